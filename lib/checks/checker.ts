@@ -1,13 +1,26 @@
-// Runs a list of properties over the steps of a run, and gives them the history that they need.
+// Checks a simulated run against a list of properties (Raft's invariants), one step at a time. A
+// property is given the current step and the same node's previous step. Some properties also need
+// to know where a message came from, or whether the node has heard from a leader lately, so this
+// file derives that history from the earlier steps.
 
 import type { NodeEvent, NodeId, NodeState } from '../node/contract.ts';
 import { isFromLeader } from './steps.ts';
-import type { LeaderContact, NodeStep, Property, MessageOrigin, Violation } from './property.ts';
+import type {
+  Contradiction,
+  LeaderContact,
+  MessageOrigin,
+  NodeStep,
+  Property,
+  Violation,
+} from './property.ts';
 
 /** Checks one step after another, and returns each step's first violation. */
 export type PropertyChecker = (now: NodeStep) => Violation | undefined;
 
-/** `report` gets every violation, even several in one step. With `onError`, a property that throws doesn't stop the others. */
+/**
+ * Creates the checker for one run. `report` gets every violation, even several in one step. If
+ * `onError` is given, a property that throws doesn't stop the other properties.
+ */
 export function createChecker(
   properties: readonly Property[],
   report?: (violation: Violation, property: Property) => void,
@@ -18,12 +31,14 @@ export function createChecker(
   const withHistory = properties.some((property) => property.needsHistory)
     ? trackHistory()
     : (step: NodeStep) => step;
+
   return (step) => {
     const before = latestSteps.get(step.node);
     const now = withHistory(step, before);
     latestSteps.set(now.node, now);
-    let violation: Violation | undefined;
-    // Each property must see every step, even if an earlier one is violated.
+
+    // Each property must see every step, even if an earlier property is violated.
+    let firstViolation: Violation | undefined;
     for (const { property, watch } of watches) {
       let contradiction;
       try {
@@ -33,75 +48,107 @@ export function createChecker(
         onError(error, property);
       }
       if (!contradiction) continue;
-      const { name, paper } = property;
-      const [earlier, says] = contradiction;
-      const fact = typeof earlier === 'string' ? { step: now.step, says: earlier } : earlier;
-      const later = { step: now.step, says };
-      const found = { property: name, paper, earlier: fact, later };
-      report?.(found, property);
-      violation ??= found;
+
+      const violation = buildViolation(property, contradiction, now.step);
+      report?.(violation, property);
+      firstViolation ??= violation;
     }
-    return violation;
+    return firstViolation;
   };
 }
 
-/** Adds `received` and `contact` to each step, from the steps before it. */
+function buildViolation(
+  { name, paper }: Property,
+  [earlier, later]: Contradiction,
+  step: number,
+): Violation {
+  return {
+    property: name,
+    paper,
+    earlier: typeof earlier === 'string' ? { step, says: earlier } : earlier,
+    later: { step, says: later },
+  };
+}
+
+/** Returns a function that adds `received` and `contact` to each step, from the steps before it. */
 function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeStep {
   const origins = new Map<NodeEvent, MessageOrigin>();
-  const contactOf = trackLeaderContact();
+  const contacts = new LeaderContactTracker();
+
   return (step, before) => {
-    const { event, interrupted = event, lost, state, effects = [] } = step;
-    const received = interrupted && origins.get(interrupted);
+    const handled = step.interrupted ?? step.event;
+    const received = handled && origins.get(handled);
+
     const origin: MessageOrigin = {
-      sender: lost ?? state,
-      handled: interrupted,
+      sender: step.lost ?? step.state,
+      handled,
       senderBefore: before?.state,
       ...(received && { asked: received.sender }),
     };
-    for (const effect of effects) if (effect.type === 'send') origins.set(effect.message, origin);
-    const contact = before && contactOf(step, before.state, received);
+    for (const effect of step.effects ?? []) {
+      if (effect.type === 'send') origins.set(effect.message, origin);
+    }
+
+    const contact = before && contacts.see(step, before.state, received);
     return { ...step, received, contact };
   };
 }
 
-/** Tracks from its messages and timers whether each node has recently heard from a leader, as of just before a step. */
-function trackLeaderContact(): (
-  now: NodeStep,
-  before: NodeState,
-  received: MessageOrigin | undefined,
-) => LeaderContact {
+/** Infers from each node's messages and timers whether it has recently heard from a leader. */
+class LeaderContactTracker {
   /**
-   * The term of the leader that each node has heard from. Undefined if we can't tell whether the node counts that contact: after
-   * a restart, if its election timer fires before its contact timer, or if the run doesn't begin with fresh nodes.
+   * The term of the leader that each node has heard from. A node without contact has no key. The
+   * value is undefined if we can't tell whether the node counts the contact: after a restart, if
+   * its election timer fires before its contact timer, or if the run doesn't begin with new nodes.
    */
-  const heardTerm = new Map<NodeId, number | undefined>();
+  private readonly heardTerm = new Map<NodeId, number | undefined>();
   /** The nodes that have heard from the leader again without restarting their contact timers. */
-  const staleTimers = new Set<NodeId>();
-  const seenNodes = new Set<NodeId>();
-  return ({ node, event, effects = [], restarted, isRunning }, before, received) => {
-    const { currentTerm: term = 0 } = before;
-    if (!seenNodes.has(node) && term > 0) heardTerm.set(node, undefined);
-    seenNodes.add(node);
-    const contact = { hears: heardTerm.has(node), follows: heardTerm.get(node) === term };
-    if (restarted) heardTerm.set(node, undefined);
-    const timedOutBeforeContact =
-      event?.type === 'ElectionTimeout' && isRunning?.('contact') === true;
-    if (timedOutBeforeContact && heardTerm.has(node)) heardTerm.set(node, undefined);
-    else if (event?.type === 'ElectionTimeout') heardTerm.delete(node);
-    // A contact timer that began before the leader's latest message doesn't show that the leader is silent.
-    else if (event?.type === 'ContactTimeout' && !staleTimers.delete(node)) heardTerm.delete(node);
+  private readonly staleTimers = new Set<NodeId>();
+  private readonly seenNodes = new Set<NodeId>();
+
+  /** Records a step, and returns the node's contact as it was just before that step. */
+  see(now: NodeStep, before: NodeState, received: MessageOrigin | undefined): LeaderContact {
+    const { node, restarted, effects = [] } = now;
+    const term = before.currentTerm ?? 0;
+    if (!this.seenNodes.has(node) && term > 0) this.heardTerm.set(node, undefined);
+    this.seenNodes.add(node);
+    const contact = { hears: this.heardTerm.has(node), follows: this.heardTerm.get(node) === term };
+
+    if (restarted) this.heardTerm.set(node, undefined);
+    this.recordTimeout(now);
+    this.recordMessage(now, received, term);
+
+    const restartsContactTimer = effects.some(
+      (effect) => effect.type === 'restartTimer' && effect.timer === 'contact',
+    );
+    if (restarted || restartsContactTimer) this.staleTimers.delete(node);
+    return contact;
+  }
+
+  private recordTimeout({ node, event, isRunning }: NodeStep): void {
+    if (event?.type === 'ElectionTimeout') {
+      const mayStillCountContact = isRunning?.('contact') === true && this.heardTerm.has(node);
+      if (mayStillCountContact) this.heardTerm.set(node, undefined);
+      else this.heardTerm.delete(node);
+    } else if (event?.type === 'ContactTimeout') {
+      // A timer that began before the leader's latest message doesn't show that it has gone silent.
+      const wasStale = this.staleTimers.delete(node);
+      if (!wasStale) this.heardTerm.delete(node);
+    }
+  }
+
+  private recordMessage(
+    { node, event, isRunning }: NodeStep,
+    received: MessageOrigin | undefined,
+    receiverTerm: number,
+  ): void {
     const isLeaderMessage = received && isFromLeader({ event, received });
     const leaderTerm = isLeaderMessage ? (received.sender.currentTerm ?? 0) : -1;
-    if (leaderTerm >= term) {
+    if (leaderTerm >= receiverTerm) {
       // We can't tell whether the node counts any other message as a heartbeat.
       const isHeartbeat = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
-      heardTerm.set(node, isHeartbeat ? leaderTerm : undefined);
-      if (isRunning?.('contact')) staleTimers.add(node);
+      this.heardTerm.set(node, isHeartbeat ? leaderTerm : undefined);
+      if (isRunning?.('contact')) this.staleTimers.add(node);
     }
-    const restartsContactTimer = effects.some(
-      (each) => each.type === 'restartTimer' && each.timer === 'contact',
-    );
-    if (restarted || restartsContactTimer) staleTimers.delete(node);
-    return contact;
-  };
+  }
 }

@@ -1,4 +1,5 @@
-// Records every entry that a run commits, so that checks can still look it up after log compaction, in any snapshot format.
+// Once a node compacts its log, a check can't read the discarded entries, and a snapshot may have
+// any format. So this file records each entry when a run commits it, for checks to look up later.
 
 import type { NodeState, Snapshot } from '../node/contract.ts';
 import type { Entry } from '../node/log.ts';
@@ -11,24 +12,31 @@ export const lastSnapshotIndex = (state: NodeState): number =>
   Math.max(logOf(state).lastIncludedIndex, state.snapshot?.lastIncludedIndex ?? 0);
 
 export class CommittedEntries {
-  /** The snapshots with which the run begins. No step shows their entries, but we wrote them, so they are trusted. */
+  /**
+   * The snapshots that the run begins with. No step shows their entries; we wrote and trust them.
+   */
   readonly initialSnapshots: Snapshot[] = [];
   private readonly entries = new Map<number, Entry>();
 
   /** Records the entries that a step commits. Call it for every step of the run. */
-  see({ state: after, lost: state = after, effects = [] }: NodeStep, before?: NodeStep): void {
+  see(now: NodeStep, before?: NodeStep): void {
+    const state = now.lost ?? now.state;
     if (!before && state.snapshot) this.initialSnapshots.push(state.snapshot);
-    const { commitIndex = 0 } = state;
+
     const log = logOf(state);
-    // Stop at the end of the surviving log: an entry that a sole voter crashed before writing was never committed.
-    const lastCommit = Math.min(commitIndex, logOf(after).lastIndex);
+    // Stop at the end of the log that survives the step. If a sole voter crashes before it writes
+    // an entry, that entry was never committed.
+    const lastCommit = Math.min(state.commitIndex ?? 0, logOf(now.state).lastIndex);
     const isOrWasLeader = state.role === 'leader' || isLeaderInSameTerm(before?.state, state);
+
     for (let index = (before?.state.commitIndex ?? 0) + 1; index <= lastCommit; index++) {
       if (this.entries.has(index)) continue;
-      // A leader may compact an entry in the step that commits it, and a sole voter even in the step that appends it.
+
+      // A leader may compact an entry in the step that commits it, and a sole voter may even do so
+      // in the step that appends it. Then only the previous log or a disk write shows the entry.
       const leaderLog = before && isOrWasLeader ? logOf(before.state) : undefined;
       const entry =
-        log.entryAt(index) ?? leaderLog?.entryAt(index) ?? findPersistedEntry(index, effects);
+        log.entryAt(index) ?? leaderLog?.entryAt(index) ?? findPersistedEntry(index, now.effects);
       if (entry) this.entries.set(index, entry);
     }
   }
@@ -45,13 +53,12 @@ export class CommittedEntries {
   }
 }
 
-function findPersistedEntry(
-  index: number,
-  effects: NonNullable<NodeStep['effects']>,
-): Entry | undefined {
+function findPersistedEntry(index: number, effects: NodeStep['effects'] = []): Entry | undefined {
   for (const effect of effects) {
-    const { from, entries } = (effect.type === 'persist' && effect.fields.log) || {};
-    const entry = from === undefined ? undefined : entries?.[index - from];
+    if (effect.type !== 'persist') continue;
+    const write = effect.fields.log;
+    if (write?.from === undefined) continue;
+    const entry = write.entries?.[index - write.from];
     if (entry) return entry;
   }
   return undefined;

@@ -1,4 +1,5 @@
-// Puts into words only what differs between two records, such as two state machines, which may have hundreds of keys.
+// When two nodes disagree about a large value, such as a state machine with hundreds of keys, the
+// report of the violation should show only what differs. This file finds and formats those keys.
 
 import { isRecord, sameContent } from '../node/canonical.ts';
 import { list, formatValue } from '../trace/format-values.ts';
@@ -15,30 +16,28 @@ export function formatDifferingKeys(
   other: Values,
 ): [string, string] {
   const named = keys.slice(0, maxKeysNamed);
-  const say = (values: Values) =>
-    list(
-      named.map((key) =>
-        values[key] === undefined ? `no ${key}` : `${key}=${formatValue(values[key])}`,
-      ),
-    );
-  const count = keys.length > named.length ? ` (${keys.length} keys differ)` : '';
-  return [say(one), say(other) + count];
+  const formatKey = (values: Values, key: string) =>
+    values[key] === undefined ? `no ${key}` : `${key}=${formatValue(values[key])}`;
+  const formatKeys = (values: Values) => list(named.map((key) => formatKey(values, key)));
+
+  const countSuffix = keys.length > named.length ? ` (${keys.length} keys differ)` : '';
+  return [formatKeys(one), formatKeys(other) + countSuffix];
 }
 
-/** A claim whose `says` ends just before its value: `A holds`. */
+/** A claim (see property.ts) whose sentence ends just before its value, as in `A holds`. */
 export interface ValueClaim extends Claim {
   readonly value: unknown;
 }
 
 /** Completes the sentences of two claims with the difference of their values. */
 export function contrastValueClaims(known: ValueClaim, claim: ValueClaim): [string, string] {
-  const [earlier, later] = sayDifference(known.value, claim.value);
+  const [earlier, later] = formatDifference(known.value, claim.value);
   return [`${known.says} ${earlier}`, `${claim.says} ${later}`];
 }
 
-function sayDifference(one: unknown, other: unknown): [string, string] {
+function formatDifference(one: unknown, other: unknown): [string, string] {
   if (Array.isArray(one) && Array.isArray(other)) {
-    return sayDifference(byIndex(one), byIndex(other));
+    return formatDifference(byIndex(one), byIndex(other));
   }
   if (!isRecord(one) || !isRecord(other)) return [formatValue(one), formatValue(other)];
   const keys = Object.keys({ ...one, ...other }).filter(
@@ -47,5 +46,6 @@ function sayDifference(one: unknown, other: unknown): [string, string] {
   return formatDifferingKeys(keys, one, other);
 }
 
+/** Turns `['a', 'b']` into `{ '[0]': 'a', '[1]': 'b' }`, so that arrays compare like records. */
 const byIndex = (items: readonly unknown[]): Values =>
   Object.fromEntries(items.map((item, index) => [`[${index}]`, item]));

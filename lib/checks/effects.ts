@@ -1,4 +1,6 @@
-// Helpers with which checks read a step's effects: the messages sent, the timers reset, and what was durable at each send.
+// A node's step returns effects, such as "send this message" or "write that to disk". These helpers
+// let checks ask what a step sent, what was durable at each send, and which client requests the
+// nodes have seen so far.
 
 import type { Effect, Message, NodeState, Saved } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
@@ -18,27 +20,32 @@ export const resetsElectionTimer = (effects: readonly Effect[] = []): boolean =>
   effects.some((effect) => effect.type === 'restartTimer' && effect.timer === 'election');
 
 /**
- * Checks that what a message relies on is durable before it is sent. It replays the step's effects in order, so a later or
- * unsynced write doesn't count. `missing` describes what the disk holds instead, or returns undefined if all is there.
+ * Returns what the disk holds instead, if something that the message relies on is not `saved`.
+ * `memory` is the sender's state after the step, and `stateBefore` is its state before the step.
  */
-export const watchWritesBeforeSends =
-  (
-    missing: (
-      message: Message,
-      memory: NodeState,
-      saved: Saved,
-      old?: NodeState,
-    ) => string | undefined,
-  ): Watch =>
-  ({ node, state, lost, effects = [], diskBefore }, before) => {
+type FindMissingWrite = (
+  message: Message,
+  memory: NodeState,
+  saved: Saved,
+  stateBefore?: NodeState,
+) => string | undefined;
+
+/**
+ * Checks that what a message relies on is durable before it is sent. It replays the step's effects
+ * in order, so a later or unsynced write doesn't count.
+ */
+export function watchWritesBeforeSends(findMissingWrite: FindMissingWrite): Watch {
+  return ({ node, state, lost, effects = [], diskBefore }, before) => {
     let disk = diskBefore;
     if (!disk) return undefined;
+
     for (const effect of effects) {
       if (effect.type === 'persist') disk = afterWrite(disk, effect);
       if (effect.type !== 'send') continue;
-      const diskContents = missing(effect.message, lost ?? state, disk.synced, before?.state);
-      if (diskContents === undefined) continue;
+
       const { message } = effect;
+      const diskContents = findMissingWrite(message, lost ?? state, disk.synced, before?.state);
+      if (diskContents === undefined) continue;
       return [
         `${node} has ${diskContents} on its disk`,
         `${node} sends ${formatMessage(message)} to ${message.to}`,
@@ -46,10 +53,12 @@ export const watchWritesBeforeSends =
     }
     return undefined;
   };
+}
 
 /**
- * Returns the ID of the lease read that a node receives in a step, unless it is a retry. Only an answer in that same step
- * certainly relies on the lease: a later one may have been confirmed earlier, and only have waited for an entry to be applied.
+ * Creates a function that returns the ID of the lease read that a node receives in a step, unless
+ * the read is a retry. Only an answer in that same step certainly relies on the lease. A later
+ * answer may have been confirmed earlier, and only have waited for an entry to be applied.
  */
 export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
   const seen = new Set<string>();
@@ -64,22 +73,27 @@ export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
 }
 
 /**
- * Tracks the IDs of the client commands that have entered any log. Any node may answer a retry of one from its sessions (thesis
- * §6.3), and we can't read the sessions, because each design has its own fields for them.
+ * Tracks the IDs of the client commands that have entered any log. Any node may answer a retry of
+ * such a command from its sessions (thesis §6.3), and we can't read a node's sessions, because each
+ * design has its own fields for them.
  */
 export function trackLoggedCommands(): (now: NodeStep, before?: NodeStep) => ReadonlySet<string> {
   const ids = new Set<string>();
-  return ({ state, event, interrupted = event }, before) => {
+  return ({ state, event, interrupted }, before) => {
     const log = logOf(state);
     const oldLog = before && logOf(before.state);
     if (oldLog === log) return ids;
-    const newEntries = log.entriesFrom(oldLog?.firstDifference(log) ?? log.lastIncludedIndex + 1);
-    for (const entry of newEntries) ids.add(operationIdOf(entry));
-    // A sole voter may discard an entry in the step that appends it, so take the ID from the request.
-    const request = clientRequestIn(interrupted);
+
+    const firstNewIndex = oldLog?.firstDifference(log) ?? log.lastIncludedIndex + 1;
+    for (const entry of log.entriesFrom(firstNewIndex)) ids.add(operationIdOf(entry));
+
+    // A sole voter may discard an entry in the step that appends it, so use the request's ID.
+    const request = clientRequestIn(interrupted ?? event);
     if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex) {
       ids.add(operationIdOf(request));
     }
+
+    // A snapshot that the run begins with stands for commands that were logged before the run.
     if (!before) {
       for (const [client, { sequence }] of Object.entries(state.snapshot?.sessions ?? {})) {
         ids.add(operationIdOf({ client, sequence }));

@@ -1,4 +1,5 @@
-// The consequences that many checks share, as the sentences that end a verdict: safety first, then availability and cost.
+// The grader ends its explanation of a failed check with a sentence about the harm that the mistake
+// can do. These are the sentences that many checks share: first safety, then availability and cost.
 
 export const twoLeaders = 'Two nodes can lead the same term.';
 export const lostEntry = 'A committed entry can be lost.';

@@ -1,34 +1,33 @@
-// Defines a property: a condition that is checked after every step of a run, given all earlier steps. Most state a safety
-// invariant, or a rule of the paper. Liveness itself is tested in lib/trials, as goals with deadlines.
+// Defines a property: a condition that is checked after every step of a simulated run. Most state a
+// safety invariant or a rule of the paper. There are two ways to write one:
+// - `everyStep` checks each step as it comes. An exhaustive search restarts it for each step of a
+//   node, so in such a search it knows nothing of the rest of the run.
+// - `claimsAgree` lists what each step claims ("A leads term 2"), and no two claims may contradict
+//   each other. An exhaustive search remembers claims, so use this across nodes or a whole run.
 //
-// There are two ways to write one:
-// - `everyStep` checks each step as it comes. An exhaustive search restarts it for each step of a node, so there it
-//   knows nothing of the rest of the run.
-// - `claimsAgree` lists what each step claims, and no two claims may contradict each other. An exhaustive search remembers claims,
-//   so this is the way for a property that it must check across nodes or across a whole run.
-//
-// A property sees only steps that happened, and has no way to ask a node what it would do. If a mistake shows only in a rare
-// situation, a short run in lib/trials sets that situation up.
+// A property sees only steps that happened, and can't ask a node what it would do. If a mistake
+// shows only in a rare situation, a run in lib/trials sets that situation up. Liveness is tested
+// there, too, as goals with deadlines.
 
 import type { Effect, NodeEvent, NodeId, NodeState, TimerName } from '../node/contract.ts';
 import type { Disk } from '../node/disk.ts';
 
 /** What one node did in one step, as properties see it. */
 export interface NodeStep {
-  /** From 1; 0 for the start of the run. */
+  /** The step's number, counted from 1. Step 0 is the start of the run. */
   readonly step: number;
   readonly node: NodeId;
   /** The state of the node after the step. */
   readonly state: NodeState;
   /** The event that the node handled. Absent if it crashed during the step. */
   readonly event?: NodeEvent | undefined;
-  /** If the node handled a message that was sent during the run: the sender's state at that time. */
+  /** Where the handled message came from, if it was sent during the run. See `needsHistory`. */
   readonly received?: MessageOrigin | undefined;
-  /** Whether the node had recently heard from a leader, before the step. */
+  /** Whether the node had recently heard from a leader, before the step. See `needsHistory`. */
   readonly contact?: LeaderContact | undefined;
   /** The event that the node was handling when it crashed. */
   readonly interrupted?: NodeEvent | undefined;
-  /** If it crashed during the step, only the effects before the crash. Check them against `lost ?? state`. */
+  /** The step's effects, up to the crash if there was one. Check them against `lost ?? state`. */
   readonly effects?: readonly Effect[] | undefined;
   /** The state that the node would have reached if it had not crashed during the step. */
   readonly lost?: NodeState | undefined;
@@ -59,18 +58,19 @@ export interface LeaderContact {
 }
 
 /**
- * Something that was true at a step. A faulty node may send other values than it holds, so a value from `received.sender` is
- * worded as the sender's, never as the message's.
+ * Something that was true at a step. A faulty node may send other values than it holds, so a
+ * sentence must attribute a value from `received.sender` to the sender, never to the message.
  */
 export interface Fact {
   readonly step: number;
   readonly says: string;
 }
 
-/** Two sentences that cannot both be true. The first may be about an earlier step. */
+/** Two sentences that show a violation. A plain string is about the current step. */
 export type Contradiction = readonly [earlier: string | Fact, later: string];
 
 export interface Violation {
+  /** The name of the violated property. */
   readonly property: string;
   readonly paper: string;
   readonly earlier: Fact;
@@ -78,39 +78,42 @@ export interface Violation {
 }
 
 /**
- * Checks one step after another, and returns a contradiction if the step violates the property. `before` is the previous step of
- * the same node.
+ * Checks one step after another, and returns a contradiction if the step violates the property.
+ * `before` is the previous step of the same node.
  */
 export type Watch = (now: NodeStep, before: NodeStep | undefined) => Contradiction | undefined;
 
 export interface Property {
   readonly name: string;
+  /** Where the paper or the dissertation states the property, such as `§5.2`. */
   readonly paper: string;
+  /** The property as a sentence for people. */
   readonly says: string;
   /** True if the pictures of a violation must show the disks, even in a run without a crash. */
   readonly isAboutDisks?: true;
   /** Starts watching a run. */
   watch(): Watch;
-  /** True if it reads `received` or `contact`. Tracking every message costs time and memory, so that is opt-in. */
+  /** True if the property reads `received` or `contact`. Tracking them costs time and memory. */
   readonly needsHistory?: true;
   /**
-   * What an exhaustive search must remember of earlier steps. Without it, the search judges each step only together with
-   * the previous step of the same node.
+   * What an exhaustive search must remember of earlier steps. Without it, the search judges each
+   * step only together with the previous step of the same node.
    */
   readonly remembers?: ClaimInvariant;
 }
 
-/** A fact that a step establishes, as a key (`about`) and a value (`is`). It stays true for the rest of the run. */
+/** A fact that a step establishes, as a key and a value. It stays true for the rest of the run. */
 export interface Claim {
-  /** `the leader of term 2` */
+  /** The key, such as `the leader of term 2`. */
   readonly about: string;
-  /** `A` */
+  /** The value, such as `A`. */
   readonly is: string;
   /** The claim as a sentence: `A leads term 2`. */
   readonly says: string;
 }
 
 interface Conflict<F extends Claim = Claim> {
+  /** The known claim that the new claim contradicts. */
   readonly by: F;
   /** Sentences that replace the `says` of the known claim and of the new one in the report. */
   readonly earlier?: string;
@@ -119,15 +122,19 @@ interface Conflict<F extends Claim = Claim> {
 
 /** An invariant over a whole run, stated as claims that must not contradict each other. */
 interface ClaimInvariant<F extends Claim = Claim> {
+  /** Lists the claims that a step establishes. */
   shows(now: NodeStep, before: NodeStep | undefined): readonly F[];
   /**
-   * Finds a known claim that a new one contradicts. By default, two claims contradict each other if they have the same `about` and
-   * a different `is`, such as two leaders of term 2.
+   * Finds a known claim that a new claim contradicts. By default, two claims contradict each other
+   * if they have the same `about` and a different `is`, such as two leaders of term 2.
    */
   contradicted?(known: readonly F[], claim: F): Conflict<F> | undefined;
-  /** Words two claims that contradict each other by that default, in place of their `says`. */
+  /** Returns sentences that replace the `says` of two claims that conflict by that default. */
   contrast?(known: F, claim: F): readonly [earlier: string, later: string];
-  /** True if a search may forget the claims that the node's state no longer shows after this step. That shrinks the state space. */
+  /**
+   * True if a search may forget the claims that the node's state stops showing in this step. That
+   * shrinks the state space.
+   */
   forgets?(now: NodeStep, before: NodeStep): boolean;
 }
 
@@ -145,24 +152,30 @@ function watchClaims<F extends Claim>({ shows, contradicted, contrast }: ClaimIn
   const known = new Map<string, { readonly step: number; readonly claim: F }>();
   /** The claims in `known`, cached until it changes. */
   let claims: readonly F[] | undefined;
+
   const findConflict = (claim: F): Conflict<F> | undefined => {
     if (contradicted) {
       claims ??= [...known.values()].map((each) => each.claim);
       return contradicted(claims, claim);
     }
+
     const by = known.get(claim.about)?.claim;
     if (!by || by.is === claim.is) return undefined;
     const [earlier, later] = contrast?.(by, claim) ?? [by.says, claim.says];
     return { by, earlier, later };
   };
+
   return (now, before) => {
     const { step } = now;
     for (const claim of shows(now, before)) {
       const conflict = findConflict(claim);
       if (conflict) {
-        const { by: knownClaim, earlier = knownClaim.says, later = claim.says } = conflict;
-        return [{ step: known.get(knownClaim.about)?.step ?? step, says: earlier }, later];
+        const earlierStep = known.get(conflict.by.about)?.step ?? step;
+        const earlier = { step: earlierStep, says: conflict.earlier ?? conflict.by.says };
+        return [earlier, conflict.later ?? claim.says];
       }
+
+      // A repeated claim keeps the step that first made it.
       if (known.get(claim.about)?.claim.is === claim.is) continue;
       known.set(claim.about, { step, claim });
       claims = undefined;
@@ -171,7 +184,10 @@ function watchClaims<F extends Claim>({ shows, contradicted, contrast }: ClaimIn
   };
 }
 
-/** `breaks` is stateless. A check that needs more than the node's previous step has `watch` make a closure for each run. */
+/**
+ * A property has either `breaks`, which is stateless, or `watch`, which makes a closure for each
+ * run. It needs the closure to remember more than the node's previous step.
+ */
 type StepCheck =
   | { readonly breaks: Watch; readonly watch?: never }
   | { readonly watch: () => Watch; readonly breaks?: never };
@@ -186,28 +202,30 @@ export const everyStep = ({
   watch: breaks ? () => breaks : watch,
 });
 
-/** Checks only completed steps and restarts, not the start of a run or a crash, so there is always a previous state. */
+/** Checks only completed steps and restarts. It skips crashes and the start of the run. */
 export const unlessCrashed =
   (judge: (now: NodeStep, before: NodeState) => Contradiction | undefined): Watch =>
   (now, before) =>
     before && (now.restarted || now.event) ? judge(now, before.state) : undefined;
 
-/** The facts that contradict each other, without the earlier one if the later one repeats it. */
+/** The two facts of a violation, or only the later fact if it repeats the earlier one. */
 export const listViolationFacts = ({ earlier, later }: Violation) =>
   later.says.includes(earlier.says) ? [later] : [earlier, later];
 
 /** The facts of a violation as sentences, worded as if the violating step were now. */
 export function describeViolationFacts(violation: Violation): string {
+  // Only a plain word is capitalized. A command or a field (x=1, matchIndex) keeps its spelling.
+  const capitalize = (word: string) => word.charAt(0).toUpperCase() + word.slice(1);
+  return `${joinFacts(violation).replace(/^[a-z]+ /, capitalize)}.`;
+}
+
+function joinFacts(violation: Violation): string {
   const { earlier, later } = violation;
+  if (listViolationFacts(violation).length === 1) return later.says;
+  if (earlier.step === later.step) return `${earlier.says}, but ${later.says}`;
+
   const when = earlier.step === 0 ? 'At the start' : `In step ${earlier.step}`;
-  const says =
-    listViolationFacts(violation).length === 1
-      ? later.says
-      : earlier.step === later.step
-        ? `${earlier.says}, but ${later.says}`
-        : `${when}, ${earlier.says}. But now ${later.says}`;
-  // A command or a field, such as x=1 or matchIndex, keeps its spelling.
-  return `${says.replace(/^[a-z]+ /, (word) => word.charAt(0).toUpperCase() + word.slice(1))}.`;
+  return `${when}, ${earlier.says}. But now ${later.says}`;
 }
 
 /** A violation as two or three lines for a person. */

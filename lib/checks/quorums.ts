@@ -1,4 +1,6 @@
-// Quorum arithmetic for the checks. A quorum is a majority of the voters; during joint consensus, of each of the two groups.
+// Quorum arithmetic for the checks, and the sentences that report a missing quorum. A configuration
+// is a list of groups of voters: one group normally, and the old and the new group during joint
+// consensus (§6). A quorum is a majority of every group.
 
 import { configurationOf } from '../meaning/fields.ts';
 import { list, formatVoters } from '../trace/format-values.ts';
@@ -7,7 +9,9 @@ import { logOf } from '../node/log.ts';
 import type { NodeId, NodeState } from '../node/contract.ts';
 import type { Contradiction, NodeStep } from './property.ts';
 
-/** The groups of voters in a node's configuration. Without a configuration, all nodes are one group. */
+/**
+ * The groups of voters in a node's configuration. Without a configuration, all nodes are one group.
+ */
 export const groupsOf = ({ id, peers, configuration }: NodeState): Configuration =>
   configuration ?? [[id, ...peers]];
 
@@ -18,7 +22,7 @@ const countIn = (group: readonly NodeId[], nodes: ReadonlySet<NodeId>) =>
 export const isMajority = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
   groups.every((group) => 2 * countIn(group, nodes) > group.length);
 
-/** True if the nodes intersect every majority of each group. In a group of even size, half are enough for that. */
+/** True if the nodes intersect every majority of each group. Half of an even group is enough. */
 export const intersectsEveryQuorum = (groups: Configuration, nodes: ReadonlySet<NodeId>): boolean =>
   groups.every((group) => 2 * countIn(group, nodes) >= group.length);
 
@@ -28,14 +32,19 @@ export const intersectsEveryQuorum = (groups: Configuration, nodes: ReadonlySet<
  */
 export function describeVoterCount(
   groups: Configuration,
-  what: string,
+  pluralNoun: string,
   nodes: ReadonlySet<NodeId>,
 ): string {
-  const [group = [], other] = groups;
+  const [group = [], newGroup] = groups;
   const count = countIn(group, nodes);
-  return other
-    ? `in the joint configuration, of the ${what} ${formatVoters([group])}, ${count}, and of ${formatVoters([other])}, ${countIn(other, nodes)}`
-    : `of ${group.length} ${group.length === 1 ? what.replace(/s$/, '') : what}, ${count}`;
+  if (!newGroup) {
+    const noun = group.length === 1 ? pluralNoun.replace(/s$/, '') : pluralNoun;
+    return `of ${group.length} ${noun}, ${count}`;
+  }
+
+  const ofOldGroup = `of the ${pluralNoun} ${formatVoters([group])}, ${count}`;
+  const ofNewGroup = `of ${formatVoters([newGroup])}, ${countIn(newGroup, nodes)}`;
+  return `in the joint configuration, ${ofOldGroup}, and ${ofNewGroup}`;
 }
 
 export const isSameConfiguration = (one: Configuration, other: Configuration): boolean =>
@@ -43,12 +52,13 @@ export const isSameConfiguration = (one: Configuration, other: Configuration): b
   one.every((group, index) => group.toSorted().join() === other[index]?.toSorted().join());
 
 /**
- * True if `next` may directly follow `before`: it enters or leaves joint consensus, or adds or removes at most one voter. In each
- * case, every old quorum intersects every new one (§6, thesis §4.1).
+ * True if `next` may directly follow `before`: it enters or leaves joint consensus, or adds or
+ * removes at most one voter. Then every old quorum intersects every new one (§6, thesis §4.1).
  */
 export function isSafeTransition(before: Configuration, next: Configuration): boolean {
   if (before.length > 1) return isSameConfiguration(before.slice(-1), next);
   if (next.length > 1) return isSameConfiguration(before, next.slice(0, 1));
+
   const oldVoters = before.flat();
   const newVoters = next.flat();
   const removed = oldVoters.filter((id) => !newVoters.includes(id));
@@ -57,59 +67,69 @@ export function isSafeTransition(before: Configuration, next: Configuration): bo
 }
 
 /**
- * The configurations by which a leader may have counted during a step: the first, the last, and any that it appended in between.
- * If it has already discarded such an entry, its snapshot has the configuration.
- * So a sole voter that adds a node may commit the joint configuration alone. §6 asks for both majorities, but this is safe,
- * because no quorum of the old or the joint configuration can do without that voter.
+ * Lists the configurations by which a leader may have counted during a step: the first, the last,
+ * and any that it appended in between.
+ *
+ * So a sole voter that adds a node may commit the joint configuration alone. §6 asks for both
+ * majorities, but this is safe, because every quorum of the old or the joint configuration includes
+ * that voter.
  */
 export function listStepConfigurations({ state }: NodeStep, before?: NodeStep): Configuration[] {
   const oldState = before?.state ?? state;
   const log = logOf(state);
-  const next = logOf(oldState).lastIndex + 1;
-  const newRecords = [
-    ...log.entriesFrom(next),
-    log.lastIncludedIndex >= next ? state.snapshot : null,
-  ];
-  const intermediate = newRecords.map(configurationOf).filter((each) => !!each);
-  return [groupsOf(state), groupsOf(oldState), ...(state.configuration ? intermediate : [])];
+  const firstNewIndex = logOf(oldState).lastIndex + 1;
+
+  // If the leader has already discarded a new entry, its snapshot has the configuration.
+  const newSnapshot = log.lastIncludedIndex >= firstNewIndex ? state.snapshot : null;
+  const appended = [...log.entriesFrom(firstNewIndex), newSnapshot]
+    .map(configurationOf)
+    .filter((configuration) => configuration !== undefined);
+  return [groupsOf(state), groupsOf(oldState), ...(state.configuration ? appended : [])];
 }
 
-/** True for a quorum of any configuration of the step, since a node may count first and then change it. */
+/** True for a quorum of any configuration of the step. A node may count first, then reconfigure. */
 export const isQuorumInStep = (
   nodes: ReadonlySet<NodeId>,
   now: NodeStep,
   before?: NodeStep,
 ): boolean => listStepConfigurations(now, before).some((groups) => isMajority(groups, nodes));
 
-/** Joins node IDs with "or". It is created on first use, because that is slow, and a correct node never needs it. */
+/**
+ * Joins node IDs with "or". Creating it is slow, and a correct node never needs it, so it's lazy.
+ */
 let orListFormat: Intl.ListFormat | undefined;
 
 /**
- * Reports that a node acted without a quorum: `A needs a majority of A B C, and has received no vote from B or C`. It names the
- * first group that lacks a majority. The sentence is about what has reached the node, because the others may have sent more.
- * If `nodes` has others that are no voters, it says so: the node may well have counted them.
+ * Reports that a node did `action` with the support of only `supporters`, which are no quorum:
+ * `A needs a majority of A B C, and has received no vote from B or C`. It names the first group
+ * that lacks a majority. `describeLack` turns `B or C` into the end of that sentence, which should
+ * be about what has reached the node, because the other nodes may have sent more.
  */
 export function reportMissingQuorum(
-  nodes: ReadonlySet<NodeId>,
+  supporters: ReadonlySet<NodeId>,
   state: NodeState,
-  lacks: (others: string) => string,
-  does: string,
+  describeLack: (missingVoters: string) => string,
+  action: string,
 ): Contradiction {
+  const { id } = state;
   const groups = groupsOf(state);
-  const group = groups.find((each) => !isMajority([each], nodes))?.toSorted() ?? [];
-  if (group.length === 0) {
-    return [`${state.id} has an empty group of voters`, `${state.id} ${does}`];
-  }
-  const needs = `${group.length === 1 ? 'the only voter,' : 'a majority of'} ${formatVoters([group])}`;
-  const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
+  const group = groups.find((each) => !isMajority([each], supporters))?.toSorted() ?? [];
+  if (group.length === 0) return [`${id} has an empty group of voters`, `${id} ${action}`];
+
+  const share = group.length === 1 ? 'the only voter,' : 'a majority of';
+  const jointNote = groups.length > 1 ? ' (one group of its joint configuration)' : '';
+  const needed = `${share} ${formatVoters([group])}${jointNote}`;
+
   orListFormat ??= new Intl.ListFormat('en-US', { type: 'disjunction' });
-  const others = orListFormat.format(group.filter((voter) => !nodes.has(voter)));
-  const shortfall = `${lacks(others)}${sayNonVoters(nodes, state)}`;
-  return [`${state.id} needs ${needs}${joint}, and ${shortfall}`, `${state.id} ${does}`];
+  const missingVoters = orListFormat.format(group.filter((voter) => !supporters.has(voter)));
+  const shortfall = describeLack(missingVoters) + describeNonVoters(supporters, state);
+  return [`${id} needs ${needed}, and ${shortfall}`, `${id} ${action}`];
 }
 
-/** A remark on the other nodes among `nodes` that are in no group of voters, or '' if none is. */
-function sayNonVoters(nodes: ReadonlySet<NodeId>, state: NodeState): string {
+/**
+ * Points out any other nodes in `nodes` that have no vote, since the node may have counted them.
+ */
+function describeNonVoters(nodes: ReadonlySet<NodeId>, state: NodeState): string {
   const voters = groupsOf(state).flat();
   const nonVoters = [...nodes].filter((id) => id !== state.id && !voters.includes(id)).sort();
   if (nonVoters.length === 0) {

@@ -1,15 +1,20 @@
-// Defines a check: a property, plus what is at stake if a node violates it. The stake decides what that costs in a grade.
+// Not every violated property should cost a student the same. This file defines a check: a property
+// that is graded, plus its stake, which says how serious a violation is and so decides its cost.
 
 import type { RaftNode } from '../node/contract.ts';
 import type { Property } from './property.ts';
 
 /**
- * - `guarantee`: a safety property itself (Fig. 3, linearizability). A violation costs the points for safety.
- * - `unsafe`: an invariant that a guarantee rests on. It costs them, too. A run in traces/harm shows how the guarantee then breaks.
- * - `departure`: the node contradicts the paper or the dissertation, at the place that the property names. It costs a small test.
- * - `difference`: the node only differs from our lesson. It gets a note.
+ * - `guarantee`: a safety property itself (Fig. 3, linearizability). A violation costs the points
+ *   for safety.
+ * - `unsafe`: an invariant that a guarantee rests on. A violation costs those points, too. A run in
+ *   traces/harm shows how the guarantee then breaks.
+ * - `departure`: the node contradicts the passage of the paper or the dissertation that the
+ *   property cites. A violation fails a small test.
+ * - `difference`: the node only differs from our lesson. The student gets a note.
  *
- * If a property asks for more than the sources do, its citation says "our own addition", and it is never a `departure`.
+ * If a property asks for more than the sources do, its citation says "our own addition", and it is
+ * never a `departure`.
  */
 export type Stake = 'guarantee' | 'unsafe' | 'departure' | 'difference';
 
@@ -17,13 +22,13 @@ export type Stake = 'guarantee' | 'unsafe' | 'departure' | 'difference';
 export interface Check {
   readonly property: Property;
   readonly stake: Stake;
-  /** The consequence of a violation, in one sentence. A verdict ends with it. */
+  /** The consequence of a violation, in one sentence. The grader's explanation ends with it. */
   readonly harm: string;
-  /** Only nodes for which this is true have to keep it. */
+  /** If present, the check applies only to the nodes for which this returns true. */
   readonly appliesTo?: (node: RaftNode) => boolean;
 }
 
-const checkOf =
+const checkFactoryFor =
   (stake: Stake) =>
   (property: Property, harm: string, appliesTo?: Check['appliesTo']): Check => ({
     property,
@@ -32,15 +37,15 @@ const checkOf =
     ...(appliesTo && { appliesTo }),
   });
 
-export const guarantee = checkOf('guarantee');
-export const unsafe = checkOf('unsafe');
-export const departure = checkOf('departure');
-export const difference = checkOf('difference');
+export const guarantee = checkFactoryFor('guarantee');
+export const unsafe = checkFactoryFor('unsafe');
+export const departure = checkFactoryFor('departure');
+export const difference = checkFactoryFor('difference');
 
 export const isAboutSafety = ({ stake }: Pick<Check, 'stake'>): boolean =>
   stake === 'guarantee' || stake === 'unsafe';
 
-/** The name of the stored run that shows the consequence of violating a property. */
+/** Names the stored run that shows the harm of a violation: `Log Matching` gives `log-matching`. */
 export const harmRunNameOf = ({ name }: Property): string =>
   name
     .toLowerCase()

@@ -1,4 +1,6 @@
-// Helpers with which checks read a step: terms, votes, whose log is more up to date, and leadership transfers.
+// Questions that many checks ask about one step of a node (a `NodeStep`, see property.ts), and the
+// phrases that they share. They concern terms, votes, whose log is more up to date, and leadership
+// transfers. The nodes may be a student's, so their messages and fields can differ from ours.
 
 import { messageField, isPreVote, voteGrantedOf } from '../meaning/messages.ts';
 import type { Effect, Message, NodeId, NodeState } from '../node/contract.ts';
@@ -14,37 +16,40 @@ export const isLeaderInSameTerm = (before: NodeState | undefined, state: NodeSta
   before?.role === 'leader' && termOf(before) === termOf(state);
 
 /**
- * Whether a node outside its own configuration may have stopped leading by itself (§6). It can do that while it handles any event,
- * such as once it has applied its removal, and even in the step in which it wins.
+ * Whether a node outside its own configuration may have stopped leading by itself in this step
+ * (§6). It can do that while it handles any event, such as once it has applied its removal, and
+ * even in the step in which it wins.
  */
-export const hasResigned = (
-  before: NodeState,
-  { id, role, votedFor, currentTerm, configuration }: NodeState,
-): boolean =>
-  role === 'follower' &&
-  votedFor === id &&
-  (before.role !== role || before.currentTerm !== currentTerm) &&
-  configuration?.flat().includes(id) === false;
+export function hasResigned(before: NodeState, state: NodeState): boolean {
+  const { id, role, votedFor, currentTerm, configuration } = state;
+  const mayHaveLedTerm = role === 'follower' && votedFor === id;
+  const hasJustChanged = before.role !== role || before.currentTerm !== currentTerm;
+  return mayHaveLedTerm && hasJustChanged && configuration?.flat().includes(id) === false;
+}
 
 /** ` in term 2`, or nothing for a node that has no terms. */
 export const formatInTerm = ({ currentTerm }: NodeState): string =>
   currentTerm === undefined ? '' : ` in term ${currentTerm}`;
 
-/** Whether the node handles a message from a leader. A heartbeat may have a type of its own, as in etcd. */
+/** Whether the node handles a leader's message. A heartbeat may have its own type, as in etcd. */
 export const isFromLeader = ({ event, received }: Pick<NodeStep, 'event' | 'received'>): boolean =>
   event?.type === 'AppendEntries' ||
   event?.type === 'InstallSnapshot' ||
   (event !== undefined && !isReply(event) && received?.sender.role === 'leader');
 
 /**
- * Whether a commit in this step is the node's own decision. A leader that commits its own removal resigns in the same step (§6).
- * It is still in its term then, so no other leader can have told it of the commit.
+ * Whether a commit in this step is the node's own decision. A leader that commits its own removal
+ * resigns in the same step (§6). It is still in its term then, so no other leader can have told it
+ * of the commit.
  */
 export const commitsAsLeader = (now: NodeStep, before: NodeStep | undefined): boolean =>
   now.state.role === 'leader' ||
   (now.event !== undefined && isLeaderInSameTerm(before?.state, now.state) && !isFromLeader(now));
 
-/** The election restriction (§5.4.1): whether the candidate's log is at least as up to date as the voter's. */
+/**
+ * The election restriction (§5.4.1): whether the candidate's log is at least as up to date as the
+ * voter's.
+ */
 export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
   const candidateLog = logOf(candidate);
   const voterLog = logOf(voter);
@@ -56,13 +61,13 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
 export const howLogsCompare =
   'The term of the last entry decides first, and the length only if those terms are equal.';
 
-/** Describes the end of a log: `3 with term 2`. The index alone would make two different logs read the same. */
+/** Formats the end of a log: `3 with term 2`. By index alone, different logs could read alike. */
 export const formatLogEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
 
 export const describeNodeLogEnd = (state: NodeState) =>
   `the log of ${state.id} ends at ${formatLogEnd(logOf(state))}`;
 
-/** Describes the two logs that a voter compares. `candidate` is its state when it asked, since its log may have changed. */
+/** Describes the two logs that a voter compares. Pass the candidate's state from when it asked. */
 export const describeLogComparison = (candidate: NodeState, voter: NodeState): string =>
   `the log of ${candidate.id} ended at ${formatLogEnd(logOf(candidate))} when it asked, and ${describeNodeLogEnd(voter)}`;
 
@@ -70,22 +75,24 @@ export const describeLogComparison = (candidate: NodeState, voter: NodeState): s
 export const formatLogComparisonSuffix = (candidate: NodeState, voter: NodeState): string =>
   voter.log ? ` (${describeLogComparison(candidate, voter)})` : '';
 
-/** Whether the node granted a vote or a pre-vote; undefined if it did not reply. */
-export const findVoteGranted = (
+/** Whether the node's reply of this type grants a vote or pre-vote. Undefined without a reply. */
+export function findVoteGranted(
   effects: readonly Effect[] = [],
-  type: string,
-): boolean | undefined => {
-  const found = effects.find((effect) => effect.type === 'send' && effect.message.type === type);
-  return found?.type === 'send' ? voteGrantedOf(found.message) === true : undefined;
-};
+  replyType: string,
+): boolean | undefined {
+  const reply = effects.find(
+    (effect) => effect.type === 'send' && effect.message.type === replyType,
+  );
+  return reply?.type === 'send' ? voteGrantedOf(reply.message) === true : undefined;
+}
 
 /** A message's term, or its sender's if the message has none. */
 export const messageTermOf = (message: Message, sender: NodeState): number =>
   Number(messageField(message, 'term') ?? termOf(sender));
 
 /**
- * Describes a vote: `A votes for B in term 2`. If a faulty voter's message names another term, it says so, because the vote counts
- * in the message's term.
+ * Describes a vote: `A votes for B in term 2`. If a faulty voter's message names another term, the
+ * sentence says so, because the vote counts in the message's term.
  */
 export function describeSentVote(
   message: Message,
@@ -98,22 +105,25 @@ export function describeSentVote(
 }
 
 /**
- * Tracks the nodes that may be campaigning because of a leadership transfer (thesis §3.10). A transfer may take any time and any
- * number of messages, so this overapproximates: use it to excuse a voter. To require something of a voter, use
- * `trackTransferElections`.
+ * Tracks the nodes that may be campaigning because of a leadership transfer (thesis §3.10). A
+ * transfer may take any time and any number of messages, so this overapproximates: use it to excuse
+ * a voter. To require something of a voter, use `trackTransferElections`.
  */
 export class TransferTargets {
+  /** Each target with the term of the leader that chose it, as in `B 2`. */
   private readonly targets = new Set<string>();
 
   see(now: NodeStep, before: NodeStep | undefined): void {
-    const { node, state: after, lost: state = after, event, interrupted = event } = now;
-    if (interrupted?.type === 'TimeoutNow' && isMessage(interrupted)) {
-      this.targets.add(`${node} ${messageTermOf(interrupted, before?.state ?? state)}`);
+    const state = now.lost ?? now.state;
+    const event = now.interrupted ?? now.event;
+    if (event?.type === 'TimeoutNow' && isMessage(event)) {
+      this.targets.add(`${now.node} ${messageTermOf(event, before?.state ?? state)}`);
     }
-    // Record the target at the request, too, because a design may use another message than TimeoutNow.
-    const isTransferRequest = interrupted?.type === 'TransferLeadership' && 'target' in interrupted;
+
+    // Record the target at the request, too, since a design may use a message besides TimeoutNow.
+    const isTransferRequest = event?.type === 'TransferLeadership' && 'target' in event;
     if (isTransferRequest && state.role === 'leader') {
-      this.targets.add(`${interrupted.target} ${termOf(state)}`);
+      this.targets.add(`${event.target} ${termOf(state)}`);
     }
   }
 
@@ -123,19 +133,24 @@ export class TransferTargets {
   }
 }
 
-/** Tells whether a step handles a RequestVote that is certainly part of a leadership transfer: TimeoutNow began its term. */
+/**
+ * Creates a function that must see every step. It tells whether the step handles a RequestVote that
+ * is certainly part of a leadership transfer, because TimeoutNow began the candidate's term.
+ */
 export function trackTransferElections(): (
   now: NodeStep,
   before: Pick<NodeStep, 'state'> | undefined,
 ) => boolean {
-  /** By candidate and term. */
+  /** Each candidate with the term of its election, as in `B 3`. */
   const transferElections = new Set<string>();
-  return ({ node, event, interrupted = event, received, state }, before) => {
+
+  return ({ node, event, interrupted, received, state }, before) => {
     // If the node crashed before it wrote the new term, it has not begun this election.
     const isNewTerm = before && termOf(state) > termOf(before.state);
-    if (interrupted?.type === 'TimeoutNow' && isNewTerm) {
+    if ((interrupted ?? event)?.type === 'TimeoutNow' && isNewTerm) {
       transferElections.add(`${node} ${termOf(state)}`);
     }
+
     const isVoteRequest = event?.type === 'RequestVote' && !isPreVote(event);
     return (
       isVoteRequest &&

@@ -1,4 +1,7 @@
-// Shrinks a history that is not linearizable to a minimal counterexample, which a person can check by eye.
+// A history of client operations that is not linearizable may be far too long to check by eye. This
+// file shrinks it to a few operations that contradict each other, the "part". The operations that
+// are left out become "free": each may take effect any number of times, or never, while it is in
+// progress. Dropping them would be wrong, because without a write, a read of its value looks bad.
 
 import type { Operation } from '../operation.ts';
 import { historyKeyOf, asPending } from '../operation.ts';
@@ -9,76 +12,86 @@ import { findLinearization, unlimitedBudget } from './search.ts';
 
 export interface MinimalCounterexample {
   readonly key: string;
-  /** The position of the first answer with which the history is no longer linearizable. */
+  /** The time of the first answer that makes the history nonlinearizable. */
   readonly at: number;
-  /** The operations that contradict each other, in order of invocation. One that is answered after `at` is shown as pending. */
+  /**
+   * The operations that contradict each other, in order of invocation. An operation that is
+   * answered after `at` is shown as pending.
+   */
   readonly part: readonly Operation[];
   /**
-   * Other operations that show where values came from. With them, `part` becomes linearizable if any one of its operations is
-   * removed.
+   * Other operations that show where values came from. With them, `part` becomes linearizable if
+   * any one of its operations is removed.
    */
   readonly context: readonly Operation[];
-  /** The operation in `part` whose result the others rule out. If several results are needed for the contradiction, it is the last. */
+  /** The operation in `part` whose result the others rule out; the last, if several are needed. */
   readonly unexplained: Operation;
   /** Why the part is not linearizable, in a sentence that names its operations. */
   readonly reason: string;
 }
 
 /**
- * A minimal counterexample in a nonlinearizable history of one key: without any one of its operations, it proves nothing.
+ * Finds a minimal counterexample in a nonlinearizable history of one key.
  *
- * Everything after the first unexplained answer is dropped, since no later event undoes a violation. Earlier operations can't
- * just be dropped: without a write, a read of its value looks wrong. So those outside the part become free: each may take effect
- * any number of times, or never, while it is in progress. A linearization of the whole history is then one of every part, so a
- * part without one proves the violation. And keeping more only rules out more orders, so if no single operation can be removed,
- * no subset is a counterexample.
+ * It is a proof, because a linearization of the whole history would also be a linearization of any
+ * part whose other operations are free. It is minimal, because keeping more operations only rules
+ * out more orders: if no single operation can be removed, no subset is a counterexample.
  */
 export function findCounterexample(
   operations: readonly Operation[],
   budget = unlimitedBudget,
 ): MinimalCounterexample {
+  // No later event undoes a violation, so everything after it is dropped.
   const at = findFirstViolation(operations, budget);
   const prefix = historyUpTo(operations, at);
-  const contradicts = (kept: readonly Operation[]) =>
-    isContradictory(kept, without(prefix, kept), budget);
-  // Most contradictions are with what happened just before.
-  const newestFirst = [...prefix].sort((a, b) => lastPositionOf(b) - lastPositionOf(a));
-  let recentCount = 1;
-  while (recentCount < newestFirst.length && !contradicts(newestFirst.slice(0, recentCount))) {
-    recentCount *= 2;
-  }
-  const recent = newestFirst.slice(0, recentCount);
-  // The order of the candidates decides which minimal subset is found, so try both orders and keep the smaller result.
-  const preferringNewest = findMinimalSubset(contradicts, [], false, recent);
-  const preferringOldest = findMinimalSubset(contradicts, [], false, recent.reverse());
-  const smallest =
-    preferringOldest.length < preferringNewest.length ? preferringOldest : preferringNewest;
-  const part = prefix.filter((operation) => smallest.includes(operation));
+  const part = findContradictoryPart(prefix, budget);
+
   const others = without(prefix, part);
   const facts = findWeakestFacts(part, others, budget);
   const unexplained = findUnexplainedOperation(facts);
-  const key = historyKeyOf(unexplained.command);
-  const context = contextOf(part, others, budget);
   return {
-    key,
+    key: historyKeyOf(unexplained.command),
     at,
     part,
-    context,
+    context: findContext(part, others, budget),
     unexplained,
     reason: explainNonlinearizability(facts, unexplained),
   };
 }
 
-/** Binary search for the first answer with which a history is no longer linearizable. */
+function findContradictoryPart(
+  history: readonly Operation[],
+  budget: LinearizationBudget,
+): readonly Operation[] {
+  const contradicts = (kept: readonly Operation[]) =>
+    isContradictory(kept, without(history, kept), budget);
+
+  // Most contradictions are with what happened just before, so try the newest 1, 2, 4, … first.
+  const newestFirst = [...history].sort((a, b) => latestTimeOf(b) - latestTimeOf(a));
+  let recentCount = 1;
+  while (recentCount < newestFirst.length && !contradicts(newestFirst.slice(0, recentCount))) {
+    recentCount *= 2;
+  }
+  const recent = newestFirst.slice(0, recentCount);
+
+  // The order of the candidates decides which minimal subset is found, so try both orders.
+  const preferringNewest = findMinimalSubset(contradicts, [], false, recent);
+  const preferringOldest = findMinimalSubset(contradicts, [], false, recent.toReversed());
+  const smallest =
+    preferringOldest.length < preferringNewest.length ? preferringOldest : preferringNewest;
+  return history.filter((operation) => smallest.includes(operation));
+}
+
+/** Finds by binary search the time of the first answer that makes a history nonlinearizable. */
 function findFirstViolation(operations: readonly Operation[], budget: LinearizationBudget): number {
   const answers = operations.flatMap(({ answered }) => answered ?? []).sort((a, b) => a - b);
   let low = 0;
   let high = answers.length - 1;
   while (low < high) {
-    const middle = (low + high) >> 1;
-    if (findLinearization(historyUpTo(operations, answers[middle] ?? 0), [], budget)) {
-      low = middle + 1;
-    } else high = middle;
+    const middle = Math.floor((low + high) / 2);
+    const prefix = historyUpTo(operations, answers[middle] ?? 0);
+    if (findLinearization(prefix, [], budget)) low = middle + 1;
+    else high = middle;
   }
   return answers[low] ?? 0;
 }
@@ -89,7 +102,7 @@ const historyUpTo = (operations: readonly Operation[], position: number): readon
     .filter(({ invoked }) => invoked <= position)
     .map((operation) => ((operation.answered ?? 0) <= position ? operation : asPending(operation)));
 
-const lastPositionOf = ({ invoked, answered = invoked }: Operation) => answered;
+const latestTimeOf = ({ invoked, answered }: Operation) => answered ?? invoked;
 
 const without = (operations: readonly Operation[], some: readonly Operation[]) =>
   operations.filter((operation) => !some.includes(operation));
@@ -101,30 +114,36 @@ export const isContradictory = (
   budget = unlimitedBudget,
 ): boolean => !findLinearization(operations, others, budget);
 
-/** A minimal subset of the candidates that is enough together with `kept`. `isEnough` must be monotonic (QuickXplain, Junker 2004). */
+/**
+ * Finds a minimal subset of the candidates that is enough together with `kept` (QuickXplain, Junker
+ * 2004). `isEnough` must be monotonic, and true for `kept` plus all candidates. Pass false for
+ * `mayBeEnough` to save a test if `kept` alone is known not to be enough.
+ */
 function findMinimalSubset(
   isEnough: (kept: readonly Operation[]) => boolean,
   kept: readonly Operation[],
-  hasKeptMore: boolean,
+  mayBeEnough: boolean,
   candidates: readonly Operation[],
 ): readonly Operation[] {
-  if (hasKeptMore && isEnough(kept)) return [];
+  if (mayBeEnough && isEnough(kept)) return [];
   if (candidates.length <= 1) return candidates;
-  const half = candidates.length >> 1;
+
+  const half = Math.floor(candidates.length / 2);
   const first = candidates.slice(0, half);
   const second = candidates.slice(half);
-  const needed = findMinimalSubset(isEnough, [...kept, ...first], true, second);
-  return [
-    ...findMinimalSubset(isEnough, [...kept, ...needed], needed.length > 0, first),
-    ...needed,
-  ];
+
+  // Minimize the second half while keeping all of the first, and then minimize the first half.
+  const fromSecond = findMinimalSubset(isEnough, [...kept, ...first], true, second);
+  const keptMore = [...kept, ...fromSecond];
+  const fromFirst = findMinimalSubset(isEnough, keptMore, fromSecond.length > 0, first);
+  return [...fromFirst, ...fromSecond];
 }
 
 /**
- * A small set of other operations, such as the write of a value that was read, with which `part` is linearizable once any one of
- * its operations is free.
+ * Finds a small set of other operations, such as the write of a value that was read, with which
+ * `part` is linearizable once any one of its operations is free.
  */
-function contextOf(
+function findContext(
   part: readonly Operation[],
   others: readonly Operation[],
   budget: LinearizationBudget,
@@ -147,13 +166,11 @@ function findWeakestFacts(
   budget: LinearizationBudget,
 ): readonly OperationFact[] {
   const facts = part.map((operation): OperationFact => ({ operation, known: 'result' }));
-  for (const [index, { operation }] of facts.entries()) {
+  for (const [position, operation] of part.entries()) {
     for (const known of ['once', 'invoked', 'answered'] as const) {
-      const weaker = facts.map((fact, otherIndex) =>
-        otherIndex === index ? { operation, known } : fact,
-      );
-      if (!isContradictory(weaker.map(reduceToFact), others, budget)) continue;
-      facts[index] = { operation, known };
+      const weakened = facts.with(position, { operation, known });
+      if (!isContradictory(weakened.map(reduceToFact), others, budget)) continue;
+      facts[position] = { operation, known };
       break;
     }
   }

@@ -1,4 +1,6 @@
-// The history of operations on one key, with a linearization of it: a sequential order that explains every answer so far.
+// Keeps the history of client operations on one key, together with a linearization of it: a
+// sequential order that explains every answer so far. The linearization may include pending
+// operations (those without an answer yet), if another answer shows that they have taken effect.
 
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute } from '../../node/key-value.ts';
@@ -8,8 +10,9 @@ import type { LinearizationBudget } from './search.ts';
 import { findLinearization, unlimitedBudget } from './search.ts';
 
 /**
- * Most answers just extend the current linearization. Only one that doesn't starts a new search, which is slow if many operations
- * are pending: the problem is NP-complete (Gibbons and Korach 1997). So with a budget, a method may throw Undecided.
+ * Most answers just extend the current linearization. Any other answer starts a new search, which
+ * is slow if many operations are pending: the problem is NP-complete (Gibbons and Korach 1997). So
+ * a method that is given a budget may throw `LinearizabilityUndecided`.
  */
 export class KeyHistory {
   /** The operations by ID, such as `K2 #3`. */
@@ -17,7 +20,7 @@ export class KeyHistory {
   /** The state at the end of the linearization. */
   private state: KeyValues = {};
   /** The results that the linearization assumes for the pending operations in it. */
-  private assumed = new Map<string, string | null>();
+  private assumedResults = new Map<string, string | null>();
 
   constructor(initialWrite?: Operation) {
     if (!initialWrite) return;
@@ -33,8 +36,11 @@ export class KeyHistory {
   answer(operation: Required<Operation>, budget = unlimitedBudget): boolean {
     const id = operationIdOf(operation);
     this.operations.set(id, operation);
-    const assumedResult = this.assumed.get(id);
+
+    const assumedResult = this.assumedResults.get(id);
     if (assumedResult === operation.result) return true;
+
+    // An operation that is not in the linearization yet may fit at its end.
     if (assumedResult === undefined) {
       const { store, result } = execute(this.state, operation.command);
       if (result === operation.result) {
@@ -45,11 +51,11 @@ export class KeyHistory {
     return this.search(budget);
   }
 
-  /** Removes an operation that certainly never took effect. False if the history is not linearizable without it. */
+  /** Removes an operation that never took effect. False if the rest is not linearizable. */
   withdraw(operation: Operation, budget = unlimitedBudget): boolean {
     const id = operationIdOf(operation);
     this.operations.delete(id);
-    return !this.assumed.has(id) || this.search(budget);
+    return !this.assumedResults.has(id) || this.search(budget);
   }
 
   private search(budget: LinearizationBudget): boolean {
@@ -58,13 +64,16 @@ export class KeyHistory {
     return order !== undefined;
   }
 
+  /** Makes `order` the current linearization, by replaying it from an empty store. */
   private adopt(order: readonly Operation[]): void {
-    this.assumed = new Map();
+    this.assumedResults = new Map();
     this.state = {};
     for (const operation of order) {
       const { store, result } = execute(this.state, operation.command);
       this.state = store;
-      if (operation.answered === undefined) this.assumed.set(operationIdOf(operation), result);
+      if (operation.answered === undefined) {
+        this.assumedResults.set(operationIdOf(operation), result);
+      }
     }
   }
 }

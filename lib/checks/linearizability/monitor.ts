@@ -1,5 +1,6 @@
-// Checks a run for linearizability as it goes, and finds the first answer that violates it. A history is linearizable if every
-// operation appears to take effect atomically, at some instant between its request and its answer (Herlihy and Wing 1990).
+// Checks a run for linearizability as it goes, and finds the first answer that violates it. A
+// history of client operations is linearizable if every operation appears to take effect
+// atomically, at some instant between its request and its answer (Herlihy and Wing 1990).
 
 import type { NodeStep } from '../property.ts';
 import type { NodeState, Snapshot } from '../../node/contract.ts';
@@ -10,11 +11,15 @@ import { historyKeyOf, operationIdOf, clientRequestIn } from '../operation.ts';
 import type { MinimalCounterexample } from './counterexample.ts';
 import { findCounterexample } from './counterexample.ts';
 
-/** Each key is checked separately, because linearizability is local: a history is linearizable if and only if that of each key is. */
+type ClientStep = Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>;
+
+/**
+ * Each key is checked separately, because linearizability is local: a history is linearizable if
+ * and only if the history of each key is.
+ */
 export class LinearizabilityMonitor {
-  private readonly keys = new Map<string, KeyHistory>();
-  /** The history that each operation belongs to, by operation ID. */
-  private readonly histories = new Map<string, KeyHistory>();
+  private readonly historyByKey = new Map<string, KeyHistory>();
+  private readonly historyByOperationId = new Map<string, KeyHistory>();
   private anonymousCount = 0;
   private highestLastApplied = 0;
 
@@ -23,68 +28,76 @@ export class LinearizabilityMonitor {
     const { lastApplied = 0 } = state;
     if (lastApplied > this.highestLastApplied) {
       this.highestLastApplied = lastApplied;
-      const { machine = {}, sessions = {} }: Partial<Snapshot> = state;
-      for (const [key, value] of Object.entries(machine)) {
-        const command = `${key}=${value}`;
-        const initialWrite = { client: 'before', sequence: 1, command, invoked: 0, answered: 0 };
-        this.keys.set(key, new KeyHistory({ ...initialWrite, result: value }));
-      }
-      // A retry of a command from before the run is no new operation.
-      for (const [client, { sequence }] of Object.entries(sessions)) {
-        this.histories.set(operationIdOf({ client, sequence }), this.historyOf(''));
-      }
+      this.adoptAppliedState(state);
     }
+
+    // An entry that is not applied yet may still take effect, so it is a pending operation.
     for (const entry of logOf(state).entriesFrom(lastApplied + 1)) {
       const { client, sequence, command } = entry;
-      if (
-        client === undefined ||
-        sequence === undefined ||
-        this.histories.has(operationIdOf(entry))
-      ) {
-        continue;
-      }
-      this.invoke({ client, sequence, command, invoked: 0 });
+      if (client === undefined || sequence === undefined) continue;
+      this.invokeUnlessKnown({ client, sequence, command, invoked: 0 });
     }
   }
 
-  /** Records the requests and answers of a step. Returns a counterexample if the history is no longer linearizable. */
-  see({
-    step,
-    event,
-    interrupted,
-    effects = [],
-  }: Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>):
-    | MinimalCounterexample
-    | undefined {
+  /** Records a step's requests and answers. Returns a counterexample if they break the history. */
+  see({ step, event, interrupted, effects = [] }: ClientStep): MinimalCounterexample | undefined {
     const request = clientRequestIn(event ?? interrupted);
     if (request) {
       // A command without a client ID is an operation of its own, and is never answered.
-      const { command, client = 'somebody', sequence = ++this.anonymousCount } = request;
-      const operation = { client, sequence, command, invoked: step };
-      if (!this.histories.has(operationIdOf(operation))) this.invoke(operation);
+      if (request.sequence === undefined) this.anonymousCount += 1;
+      const { command, client = 'somebody', sequence = this.anonymousCount } = request;
+      this.invokeUnlessKnown({ client, sequence, command, invoked: step });
     }
+
     for (const effect of effects) {
       if (effect.type !== 'answer' || !effect.applied || effect.result === undefined) continue;
-      const history = this.histories.get(operationIdOf(effect));
+      const history = this.historyByOperationId.get(operationIdOf(effect));
       const operation = history?.operations.get(operationIdOf(effect));
+      if (!history || !operation) continue;
+
       // Only the first answer counts.
-      if (!history || !operation || operation.answered !== undefined) continue;
-      if (!history.answer({ ...operation, answered: step, result: effect.result })) {
+      if (operation.answered !== undefined) continue;
+
+      const isLinearizable = history.answer({
+        ...operation,
+        answered: step,
+        result: effect.result,
+      });
+      if (!isLinearizable) {
         return findCounterexample([...history.operations.values()]);
       }
     }
     return undefined;
   }
 
-  private historyOf(key: string): KeyHistory {
-    const history = this.keys.get(key) ?? new KeyHistory();
-    this.keys.set(key, history);
+  /** Treats each value in the state machine as a write that was answered before the run. */
+  private adoptAppliedState({ machine = {}, sessions = {} }: Partial<Snapshot>): void {
+    for (const [key, value] of Object.entries(machine)) {
+      const command = `${key}=${value}`;
+      const initialWrite = { client: 'before', sequence: 1, command, invoked: 0, answered: 0 };
+      this.historyByKey.set(key, new KeyHistory({ ...initialWrite, result: value }));
+    }
+
+    // A retry of a command from before the run is not a new operation. Filing its ID under a
+    // placeholder history makes the monitor ignore both the retry and its answer.
+    for (const [client, { sequence }] of Object.entries(sessions)) {
+      const id = operationIdOf({ client, sequence });
+      this.historyByOperationId.set(id, this.getOrCreateHistory(''));
+    }
+  }
+
+  private getOrCreateHistory(key: string): KeyHistory {
+    const history = this.historyByKey.get(key) ?? new KeyHistory();
+    this.historyByKey.set(key, history);
     return history;
   }
 
-  private invoke(operation: Operation): void {
-    const history = this.historyOf(historyKeyOf(operation.command));
-    this.histories.set(operationIdOf(operation), history);
+  private invokeUnlessKnown(operation: Operation): void {
+    const id = operationIdOf(operation);
+    if (this.historyByOperationId.has(id)) return;
+
+    const history = this.getOrCreateHistory(historyKeyOf(operation.command));
+    this.historyByOperationId.set(id, history);
     history.invoke(operation);
   }
 }

@@ -1,26 +1,34 @@
-// Searches for a linearization of the operations on one key (Wing and Gong 1993, with Lowe's memoization, 2017). The search is
-// depth first and goes answer by answer; it linearizes an operation only when an answer needs it.
+// Searches for a linearization of the client operations on one key: a sequential order that
+// respects real time and explains every answer (Wing and Gong 1993, with Lowe's memoization, 2017).
+// The search is depth first, goes answer by answer, and places an operation only when an answer
+// needs it. An operation is "answered" (it takes effect once, with its recorded result), "pending"
+// (at most once), or "free" (any number of times while it is in progress, with any result).
 
 import type { KeyValues } from '../../node/key-value.ts';
 import { execute, expectedBy } from '../../node/key-value.ts';
 import type { Operation } from '../operation.ts';
 
-/** A node of the search tree. Operations are numbered: first the answered ones, by time of answer, then the pending, then the free. */
+/**
+ * A node of the search tree. It refers to operations by number: first come the answered ones, by
+ * time of answer, then the pending ones, and then the free ones.
+ */
 interface PartialLinearization {
-  /** How many answers it explains. */
+  /**
+   * The operations with a lower number are all linearized, so this answer is the next to explain.
+   */
   readonly explained: number;
-  /** The state of the key at its end, as numbered by `States`. */
+  /** The state of the key at the end of this order, as numbered by `KeyStates`. */
   readonly state: number;
-  /** The operations that are already linearized although their answers come later. */
+  /** The operations that are already linearized although their answers come later, sorted. */
   readonly early: readonly number[];
-  /** The pending operations that are assumed to have taken effect. */
+  /** The pending operations that are assumed to have taken effect, sorted. */
   readonly assumed: readonly number[];
-  /** The latest invocation among the linearized operations, except free ones. Nothing can take effect before it any more. */
-  readonly moment: number;
-  /** The operation that was linearized last. */
-  readonly last: number;
-  /** The next operation to try. */
-  next: number;
+  /** The latest invocation of a linearized, nonfree operation. The rest take effect no earlier. */
+  readonly latestInvocation: number;
+  /** The operation that was linearized last, or -1 at the root. */
+  readonly lastOperation: number;
+  /** How many of the candidates for the next operation the search has tried from here. */
+  triedCount: number;
 }
 
 /** How many more steps the searches for one answer may take. They count it down. */
@@ -34,84 +42,163 @@ export const unlimitedBudget: LinearizationBudget = { steps: Infinity };
 export class LinearizabilityUndecided extends Error {}
 
 /**
- * A linearization of the operations on one key; undefined if there is none. A `free` operation may take effect any number of
- * times, or never, while it is in progress, and its result is ignored. Throws Undecided.
+ * Returns a linearization of the operations on one key, or undefined if there is none. It throws
+ * `LinearizabilityUndecided` if the budget runs out.
  */
 export function findLinearization(
   operations: readonly Operation[],
   free: readonly Operation[] = [],
   budget = unlimitedBudget,
 ): readonly Operation[] | undefined {
-  const answered = operations.filter((operation) => operation.answered !== undefined);
-  answered.sort((a, b) => (a.answered ?? 0) - (b.answered ?? 0));
-  const pending = operations.filter((operation) => operation.answered === undefined);
-  pending.sort((a, b) => a.invoked - b.invoked);
-  const numbered = [...answered, ...pending, ...free];
-  const firstFree = answered.length + pending.length;
-  const candidates = candidatesOf(answered, pending, free);
-  const equivalents = findEquivalentPending(numbered, answered.length, firstFree);
-  const states = new States(numbered, answered.length);
-  const seen = new Map<string, (readonly number[])[]>();
+  return new LinearizationSearch(operations, free, budget).run();
+}
 
-  const start = { explained: 0, state: 0, early: [], assumed: [], moment: -Infinity };
-  const path: PartialLinearization[] = [{ ...start, last: -1, next: 0 }];
-  for (;;) {
-    const here = path.at(-1);
-    if (!here) return undefined;
-    if (here.explained === answered.length) {
-      return path.slice(1).flatMap(({ last }) => numbered[last] ?? []);
-    }
-    if (--budget.steps < 0) throw new LinearizabilityUndecided();
-    const next = successor(here);
-    if (!next) path.pop();
-    else if (isNew(next)) path.push(next);
+class LinearizationSearch {
+  private readonly budget: LinearizationBudget;
+  /** All operations, by number. */
+  private readonly operations: readonly Operation[];
+  private readonly answeredCount: number;
+  private readonly firstFree: number;
+  private readonly candidatesByAnswer: readonly (readonly number[])[];
+  private readonly equivalents: readonly (number | undefined)[];
+  private readonly states: KeyStates;
+  /** For each situation that the search has reached, each `assumed` with which it got there. */
+  private readonly visits = new Map<string, (readonly number[])[]>();
+
+  constructor(
+    operations: readonly Operation[],
+    free: readonly Operation[],
+    budget: LinearizationBudget,
+  ) {
+    const answered = operations.filter((operation) => operation.answered !== undefined);
+    answered.sort((a, b) => (a.answered ?? 0) - (b.answered ?? 0));
+    const pending = operations.filter((operation) => operation.answered === undefined);
+    pending.sort((a, b) => a.invoked - b.invoked);
+
+    this.budget = budget;
+    this.operations = [...answered, ...pending, ...free];
+    this.answeredCount = answered.length;
+    this.firstFree = answered.length + pending.length;
+    this.candidatesByAnswer = listCandidates(answered, pending, free);
+    this.equivalents = findEquivalentPending(this.operations, answered.length, this.firstFree);
+    this.states = new KeyStates(this.operations, answered.length);
   }
 
-  /** Extends `here` by the next operation that can be linearized there. */
-  function successor(here: PartialLinearization): PartialLinearization | undefined {
-    const open = candidates[here.explained] ?? [];
-    for (;;) {
-      const number = open[here.next++];
-      const operation = number === undefined ? undefined : numbered[number];
-      if (number === undefined || !operation) return undefined;
-      if (here.early.includes(number) || here.assumed.includes(number)) continue;
-      const equivalent = equivalents[number];
-      if (equivalent !== undefined && !here.assumed.includes(equivalent)) continue;
-      const isFree = number >= firstFree;
-      if (isFree && (operation.answered ?? Infinity) < here.moment) continue;
-      const state = states.after(here.state, number);
-      if (state === undefined) continue;
-      const isAnswered = number < answered.length;
-      // Prune an optional operation that changes nothing.
-      if (!isAnswered && state === here.state) continue;
-      let { explained, early, assumed, moment } = here;
-      if (isAnswered) early = inserted(early, number);
-      else if (!isFree) assumed = inserted(assumed, number);
-      if (!isFree) moment = Math.max(moment, operation.invoked);
-      let newlyExplainedCount = 0;
-      while (early[newlyExplainedCount] === explained) {
-        newlyExplainedCount += 1;
-        explained += 1;
+  run(): readonly Operation[] | undefined {
+    const root: PartialLinearization = {
+      explained: 0,
+      state: 0,
+      early: [],
+      assumed: [],
+      latestInvocation: -Infinity,
+      lastOperation: -1,
+      triedCount: 0,
+    };
+    const path = [root];
+
+    for (let current = path.at(-1); current; current = path.at(-1)) {
+      if (current.explained === this.answeredCount) {
+        return path.slice(1).flatMap(({ lastOperation }) => this.operations[lastOperation] ?? []);
       }
-      if (newlyExplainedCount > 0) early = early.slice(newlyExplainedCount);
-      return { explained, state, early, assumed, moment, last: number, next: 0 };
+
+      this.budget.steps -= 1;
+      if (this.budget.steps < 0) throw new LinearizabilityUndecided();
+
+      const child = this.findNextChild(current);
+      if (!child) path.pop();
+      else if (this.recordIfNew(child)) path.push(child);
+    }
+    return undefined;
+  }
+
+  /** Extends `parent` by its next untried candidate that can be linearized there. */
+  private findNextChild(parent: PartialLinearization): PartialLinearization | undefined {
+    const candidates = this.candidatesByAnswer[parent.explained] ?? [];
+    for (;;) {
+      const number = candidates[parent.triedCount];
+      parent.triedCount += 1;
+      const operation = number === undefined ? undefined : this.operations[number];
+      if (number === undefined || !operation) return undefined;
+      if (!this.isAvailable(parent, number, operation)) continue;
+
+      const state = this.states.after(parent.state, number);
+      if (state === undefined) continue;
+
+      // An optional operation that changes nothing can't help to explain an answer.
+      const isOptional = number >= this.answeredCount;
+      if (isOptional && state === parent.state) continue;
+
+      return this.extend(parent, number, operation, state);
     }
   }
 
-  /** Memoization. False if the search has already reached the same answers and state with a subset of these assumptions. */
-  function isNew({ explained, early, state, assumed }: PartialLinearization): boolean {
-    const key = `${explained} ${state} ${early.join()}`;
-    const others = seen.get(key);
-    budget.steps -= others?.length ?? 0;
-    if (!others) seen.set(key, [assumed]);
-    else if (others.some((other) => other.every((each) => assumed.includes(each)))) return false;
-    else others.push(assumed);
+  private isAvailable(parent: PartialLinearization, number: number, operation: Operation): boolean {
+    if (parent.early.includes(number) || parent.assumed.includes(number)) return false;
+
+    // Pending operations with the same command are used in order of invocation.
+    const equivalent = this.equivalents[number];
+    if (equivalent !== undefined && !parent.assumed.includes(equivalent)) return false;
+
+    const hasEnded = (operation.answered ?? Infinity) < parent.latestInvocation;
+    return number < this.firstFree || !hasEnded;
+  }
+
+  private extend(
+    parent: PartialLinearization,
+    number: number,
+    operation: Operation,
+    state: number,
+  ): PartialLinearization {
+    let { explained, early, assumed, latestInvocation } = parent;
+    const isFree = number >= this.firstFree;
+    if (number < this.answeredCount) early = insertSorted(early, number);
+    else if (!isFree) assumed = insertSorted(assumed, number);
+    if (!isFree) latestInvocation = Math.max(latestInvocation, operation.invoked);
+
+    // Advance over the answers that are explained. For example, `explained` 3 with `early`
+    // [3, 4, 6] becomes 5 with [6].
+    let newlyExplainedCount = 0;
+    while (early[newlyExplainedCount] === explained) {
+      newlyExplainedCount += 1;
+      explained += 1;
+    }
+    if (newlyExplainedCount > 0) early = early.slice(newlyExplainedCount);
+
+    return {
+      explained,
+      state,
+      early,
+      assumed,
+      latestInvocation,
+      lastOperation: number,
+      triedCount: 0,
+    };
+  }
+
+  /**
+   * Memoizes a node of the search tree. Returns false if the search has already reached the same
+   * answers and state with a subset of these assumptions, since that left it at least these
+   * options.
+   */
+  private recordIfNew({ explained, early, state, assumed }: PartialLinearization): boolean {
+    const situation = `${explained} ${state} ${early.join()}`;
+    const visits = this.visits.get(situation);
+    if (!visits) {
+      this.visits.set(situation, [assumed]);
+      return true;
+    }
+
+    this.budget.steps -= visits.length;
+    if (visits.some((visit) => visit.every((number) => assumed.includes(number)))) return false;
+    visits.push(assumed);
     return true;
   }
 }
 
-/** For each answer, the operations that may be linearized right before it: none that was invoked after it. */
-function candidatesOf(
+/**
+ * For each answer, lists the operations that may take effect between the previous answer and it.
+ */
+function listCandidates(
   answered: readonly Operation[],
   pending: readonly Operation[],
   free: readonly Operation[],
@@ -121,24 +208,30 @@ function candidatesOf(
     number,
   }));
   byInvocation.sort((a, b) => a.operation.invoked - b.operation.invoked);
+
   let invokedCount = 0;
   let open: readonly number[] = [];
-  let moment = -Infinity;
-  return answered.map(({ invoked, answered: answer = 0 }, answerIndex) => {
-    const more: number[] = [];
+  let latestInvocation = -Infinity;
+  return answered.map(({ invoked, answered: answerTime = 0 }, answerNumber) => {
+    const newlyInvoked: number[] = [];
     for (; invokedCount < byInvocation.length; invokedCount++) {
       const next = byInvocation[invokedCount];
-      if (!next || next.operation.invoked > answer) break;
-      more.push(next.number);
+      if (!next || next.operation.invoked > answerTime) break;
+      newlyInvoked.push(next.number);
     }
-    open = [...open.filter((number) => number >= answerIndex), ...more].sort((a, b) => a - b);
-    const others = inProgress(free, moment, answer).map((number) => byInvocation.length + number);
-    moment = Math.max(moment, invoked);
-    return [...open, ...others];
+    const stillOpen = open.filter((number) => number >= answerNumber);
+    open = [...stillOpen, ...newlyInvoked].sort((a, b) => a - b);
+
+    const freePositions = listInProgress(free, latestInvocation, answerTime);
+    latestInvocation = Math.max(latestInvocation, invoked);
+    return [...open, ...freePositions.map((position) => byInvocation.length + position)];
   });
 }
 
-/** Symmetry reduction: for each pending operation, the previous one with the same command, which can be assumed instead. */
+/**
+ * For each pending operation, finds the previous pending operation with the same command. The
+ * search can assume that one instead, so it need not try both (symmetry reduction).
+ */
 function findEquivalentPending(
   numbered: readonly Operation[],
   firstPending: number,
@@ -153,34 +246,43 @@ function findEquivalentPending(
   });
 }
 
-/** The free operations in progress between two positions. Of those with the same command, only the one that ends last. */
-function inProgress(free: readonly Operation[], from: number, to: number): readonly number[] {
-  const last = new Map<string, { readonly number: number; readonly end: number }>();
-  for (const [number, { command, invoked, answered: end = Infinity }] of free.entries()) {
-    if (invoked > to || end < from || end <= (last.get(command)?.end ?? -Infinity)) continue;
-    last.set(command, { number, end });
+/**
+ * Lists the positions in `free` of the operations that are in progress between two times. Of those
+ * with the same command, it keeps only the operation that ends last.
+ */
+function listInProgress(free: readonly Operation[], from: number, to: number): readonly number[] {
+  const lastToEnd = new Map<string, { readonly position: number; readonly end: number }>();
+  for (const [position, { command, invoked, answered }] of free.entries()) {
+    const end = answered ?? Infinity;
+    if (invoked > to || end < from) continue;
+    const latestEnd = lastToEnd.get(command)?.end ?? -Infinity;
+    if (end > latestEnd) lastToEnd.set(command, { position, end });
   }
-  return [...last.values()].map(({ number }) => number);
+  return [...lastToEnd.values()].map(({ position }) => position);
 }
 
-const inserted = (numbers: readonly number[], number: number): readonly number[] =>
+const insertSorted = (numbers: readonly number[], number: number): readonly number[] =>
   [...numbers, number].sort((a, b) => a - b);
 
 /**
- * The states of one key, merged if the operations can't tell them apart, and numbered as they are reached; 0 is the initial
- * state. There are finitely many, so a search terminates even though a free operation can repeat.
+ * The states of one key, numbered as they are reached; 0 is the initial state. States that the
+ * operations can't tell apart share a number. That leaves finitely many, so a search terminates
+ * even though a free operation can repeat.
  */
-class States {
+class KeyStates {
   private readonly operations: readonly Operation[];
   private readonly answeredCount: number;
   /** Every value that an answer returns, or that a compare-and-set expects. */
   private readonly values: readonly string[];
   private readonly states: KeyValues[] = [];
-  /** By the value of the key; undefined if it has none, and null for every value that does not matter. */
+  /**
+   * State numbers by the key's value: undefined for no value, and null for all unobserved values.
+   */
   private readonly numbers = new Map<string | null | undefined, number>();
+  /** Caches `after`, with one number for each pair of a state and an operation as the key. */
   private readonly successors = new Map<number, number | undefined>();
 
-  /** Only the results of the first `answeredCount` operations must match; the others may have returned anything. */
+  /** Only the results of the first `answeredCount` operations must match their records. */
   constructor(operations: readonly Operation[], answeredCount: number) {
     this.operations = operations;
     this.answeredCount = answeredCount;
@@ -199,6 +301,7 @@ class States {
     const key = state * this.operations.length + operation;
     const cached = this.successors.get(key);
     if (cached !== undefined || this.successors.has(key)) return cached;
+
     const { command = '', result: recordedResult } = this.operations[operation] ?? {};
     const { store, result } = execute(this.states[state] ?? {}, command);
     const isMismatch =
@@ -212,10 +315,16 @@ class States {
     const [value] = Object.values(state);
     const cached = this.numbers.get(value);
     if (cached !== undefined) return cached;
-    // Appending can't turn a value into a known one unless it is a prefix of one, so all other values are equivalent.
+
+    // Appending can't turn a value into one of `values` unless it is a prefix of it, so all other
+    // values are equivalent.
     const isUnobserved = value !== undefined && !this.values.some((each) => each.startsWith(value));
     const representative = isUnobserved ? null : value;
-    const number = this.numbers.get(representative) ?? this.states.push(state) - 1;
+    let number = this.numbers.get(representative);
+    if (number === undefined) {
+      number = this.states.length;
+      this.states.push(state);
+    }
     this.numbers.set(representative, number).set(value, number);
     return number;
   }

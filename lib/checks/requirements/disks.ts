@@ -1,6 +1,10 @@
-// The requirements for persistent state. They trace a broken promise back to the step in which memory and disk came apart.
+// A durability check fails when a node sends or commits something that is not on its disk, but the
+// mistake is often older. The properties here wrap such a check, and trace its violation back to
+// the step in which memory and disk came apart. A disk has two views: `latest` includes every
+// write, and `synced` includes only the writes that are sure to survive a crash.
 
 import type { NodeId, NodeState, Saved } from '../../node/contract.ts';
+import type { Disk } from '../../node/disk.ts';
 import { afterWrite } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { formatValue } from '../../trace/format-values.ts';
@@ -10,21 +14,25 @@ import { findReplySuccess } from './requests.ts';
 
 export type PersistentField = 'currentTerm' | 'votedFor' | 'log';
 
+/** Whether a field of `state` differs in `other`. A term of 0 or an empty vote never counts. */
 export function persistentFieldDiffers(
   name: PersistentField,
   state: NodeState,
   other: NodeState | Saved,
 ): boolean {
   if (name !== 'log') return Boolean(state[name]) && state[name] !== other[name];
-  const [own, theirs] = [logOf(state), logOf(other)];
-  return own.firstDifference(theirs) <= Math.max(own.lastIndex, theirs.lastIndex);
+
+  const log = logOf(state);
+  const otherLog = logOf(other);
+  return log.firstDifference(otherLog) <= Math.max(log.lastIndex, otherLog.lastIndex);
 }
 
-/** What a step changes, and why that is not on the disk in time. `saved` is the disk after the step. */
-function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved): string {
-  const { lost, state: after, effects = [] } = now;
-  const state = lost ?? after;
+/** Says what a step changes, and why that is not on disk in time. `saved` is the disk afterward. */
+function describeUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved): string {
+  const { lost, effects = [] } = now;
+  const state = lost ?? now.state;
   const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
+
   if (!persistentFieldDiffers(name, state, saved)) {
     return `${change}, and writes it to disk only after sending`;
   }
@@ -34,6 +42,7 @@ function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved
   if (now.diskAfter && !persistentFieldDiffers(name, state, now.diskAfter.latest)) {
     return `${change}, and does not wait for that write`;
   }
+
   const index = logOf(state).firstDifference(logOf(saved));
   const deletedEntry =
     name === 'log' && index > logOf(state).lastIndex && logOf(saved).entryAt(index);
@@ -43,8 +52,8 @@ function sayUnpersistedChange(name: PersistentField, now: NodeStep, saved: Saved
 }
 
 /**
- * Traces a violation of `durability` back to the step that changed this field without persisting it. A node may write late, so that
- * step alone is no violation.
+ * Traces a violation of `durability` back to the step that changed this field without persisting
+ * it. A node may write late, so that step alone is not a violation.
  */
 export const changeIsWritten = (name: PersistentField, durability: Property): Property =>
   everyStep({
@@ -55,32 +64,32 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
     needsHistory: true,
     watch() {
       const checkDurability = durability.watch();
+      /** For each node, the step that made the change that is not on its disk yet. */
       const dirtySince = new Map<NodeId, Fact>();
+
       return (now, before) => {
-        const { step, node, state: after, lost: state = after, effects = [] } = now;
+        const { step, node, diskBefore, diskAfter } = now;
+        const state = now.lost ?? now.state;
         const contradiction = checkDurability(now, before);
-        let disk = now.diskBefore;
-        if (!disk || !before || !now.diskAfter) return undefined;
-        for (const effect of effects) {
-          if (effect.type === 'send') break;
-          if (effect.type === 'persist') disk = afterWrite(disk, effect);
-        }
-        const isWritten = !persistentFieldDiffers(name, state, now.diskAfter.synced);
-        if (
-          persistentFieldDiffers(name, state, before.state) &&
-          !(name === 'log' && dirtySince.has(node))
-        ) {
-          dirtySince.set(node, {
-            step,
-            says: `${node} ${sayUnpersistedChange(name, now, now.diskAfter.synced)}`,
-          });
+        if (!diskBefore || !before || !diskAfter) return undefined;
+
+        // A new term or vote replaces an unwritten one, but for the log, the first change counts.
+        const keepsEarlierChange = name === 'log' && dirtySince.has(node);
+        if (persistentFieldDiffers(name, state, before.state) && !keepsEarlierChange) {
+          const change = describeUnpersistedChange(name, now, diskAfter.synced);
+          dirtySince.set(node, { step, says: `${node} ${change}` });
         }
         const since = dirtySince.get(node);
+        const isWritten = !persistentFieldDiffers(name, state, diskAfter.synced);
         if (isWritten) dirtySince.delete(node);
-        if (!contradiction || !since || !persistentFieldDiffers(name, state, disk.synced)) {
-          return undefined;
-        }
-        // The reply to another request may be meant for fewer entries, but only the node's own fields could tell.
+        if (!contradiction || !since) return undefined;
+
+        // If this field was on disk in time, the violation is about another field.
+        const { synced } = diskAtFirstSend(diskBefore, now);
+        if (!persistentFieldDiffers(name, state, synced)) return undefined;
+
+        // The reply to a later request may be meant for fewer entries, but only the node's own
+        // fields could tell.
         const mayMeanLess = name === 'log' && since.step < step && findReplySuccess(now);
         const meaning = mayMeanLess
           ? ', and our protocol takes success to mean that the whole log is on disk'
@@ -90,8 +99,18 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
     },
   });
 
-/** The first difference in a field: `t1 x=2 at index 2 on its disk, and no entry in its memory`. */
-function sayDifference(name: PersistentField, state: NodeState, saved: Saved): string {
+/** Replays a step's writes up to its first message, or all of them if it sends nothing. */
+function diskAtFirstSend(diskBefore: Disk, { effects = [] }: NodeStep): Disk {
+  let disk = diskBefore;
+  for (const effect of effects) {
+    if (effect.type === 'send') break;
+    if (effect.type === 'persist') disk = afterWrite(disk, effect);
+  }
+  return disk;
+}
+
+/** Describes a difference: `t1 x=2 at index 2 on its disk, and no entry in its memory`. */
+function describeDifference(name: PersistentField, state: NodeState, saved: Saved): string {
   if (name !== 'log') {
     return `${name} ${formatValue(saved[name])} on its disk, and ${state[name]} in its memory`;
   }
@@ -102,7 +121,7 @@ function sayDifference(name: PersistentField, state: NodeState, saved: Saved): s
   return `${onDisk} at index ${index} on its disk, and ${inMemory} in its memory`;
 }
 
-/** Traces a violation of `durability` back to a write that spoiled a field which was right on disk. */
+/** Traces a violation of `durability` back to a write that spoiled a correct field on disk. */
 export const writeMatchesMemory = (name: PersistentField, durability: Property): Property =>
   everyStep({
     name: 'A node writes what it holds',
@@ -112,17 +131,20 @@ export const writeMatchesMemory = (name: PersistentField, durability: Property):
     watch() {
       const checkDurability = durability.watch();
       const spoiledSince = new Map<NodeId, Fact>();
+
       return (now, before) => {
-        const { step, node, state: after, lost: state = after, diskBefore, diskAfter } = now;
+        const { step, node, diskBefore, diskAfter } = now;
+        const state = now.lost ?? now.state;
         const contradiction = checkDurability(now, before);
         if (!diskBefore || !diskAfter) return undefined;
-        if (!persistentFieldDiffers(name, state, diskAfter.latest)) spoiledSince.delete(node);
-        else if (now.event && !persistentFieldDiffers(name, state, diskBefore.latest)) {
-          spoiledSince.set(node, {
-            step,
-            says: `a write leaves ${node} with ${sayDifference(name, state, diskAfter.latest)}`,
-          });
+
+        if (!persistentFieldDiffers(name, state, diskAfter.latest)) {
+          spoiledSince.delete(node);
+        } else if (now.event && !persistentFieldDiffers(name, state, diskBefore.latest)) {
+          const difference = describeDifference(name, state, diskAfter.latest);
+          spoiledSince.set(node, { step, says: `a write leaves ${node} with ${difference}` });
         }
+
         const since = spoiledSince.get(node);
         return contradiction && since && [since, contradiction[1]];
       };

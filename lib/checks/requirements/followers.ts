@@ -1,5 +1,6 @@
-// Figure 2's requirements for the receiver of AppendEntries. Like all checks in this folder, they only explain a run that has
-// failed.
+// Figure 2's requirements for the receiver of AppendEntries. Like all properties in this folder,
+// they only explain a run that has already failed, by pointing to the step with the mistake.
+// A request is read against its sender's log at the time of sending (see requests.ts).
 
 import { messageField } from '../../meaning/messages.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -16,50 +17,57 @@ import { parseAppendEntries, describeAppendRequest, findReplySuccess } from './r
 
 interface HandledRequest extends AppendRequest {
   /** The follower's log before and after the step. */
-  readonly old: Log;
+  readonly oldLog: Log;
   readonly log: Log;
-  /** Whether the request passes the consistency check: the old log has prevLogTerm at prevLogIndex. */
+  /** Whether the old log passes the consistency check, by having prevLogTerm at prevLogIndex. */
   readonly prevLogMatches: boolean;
+  /** Whether the follower's reply accepts the request. Undefined if it doesn't say. */
   readonly success: boolean | undefined;
 }
 
+/** Says what the follower does wrong, as a phrase to follow its name, or returns undefined. */
+type FindMistake = (request: HandledRequest, now: NodeStep) => string | undefined;
+
 /** Judges the steps in which a node handles a request from the current leader. */
-const onRequest = (judge: (request: HandledRequest, now: NodeStep) => string | false): Watch =>
+const onRequest = (findMistake: FindMistake): Watch =>
   unlessCrashed((now, before): Contradiction | undefined => {
     const { node, state, event, received } = now;
     const request = parseAppendEntries(event, received?.sender);
-    if (!request || !received || termOf(received.sender) < termOf(before)) return undefined;
-    const old = logOf(before);
-    // Skip a node's request to itself, and one that reaches into compacted entries, which designs handle differently.
-    if (received.sender.id === node || request.prevLogIndex < old.lastIncludedIndex) {
-      return undefined;
-    }
-    const prevLogMatches = old.mayHold(request.prevLogIndex, request.prevLogTerm);
-    const does = judge(
-      { ...request, old, log: logOf(state), prevLogMatches, success: findReplySuccess(now) },
+    if (!request || !received) return undefined;
+    if (termOf(received.sender) < termOf(before)) return undefined;
+    if (received.sender.id === node) return undefined;
+
+    // Designs differ in how they handle a request that reaches into compacted entries.
+    const oldLog = logOf(before);
+    if (request.prevLogIndex < oldLog.lastIncludedIndex) return undefined;
+
+    const prevLogMatches = oldLog.mayHold(request.prevLogIndex, request.prevLogTerm);
+    const mistake = findMistake(
+      { ...request, oldLog, log: logOf(state), prevLogMatches, success: findReplySuccess(now) },
       now,
     );
-    if (does === false) return undefined;
+    if (mistake === undefined) return undefined;
     return [
       `the request from ${received.sender.id} has ${describeAppendRequest(request)}`,
-      `${node} ${does}`,
+      `${node} ${mistake}`,
     ];
   });
 
-export const sayEntry = (log: Log, index: number) =>
-  `${log.termAt(index) === undefined ? 'no entry' : `an entry of term ${log.termAt(index)}`} at index ${index}`;
+export function describeEntryAt(log: Log, index: number): string {
+  const term = log.termAt(index);
+  const entry = term === undefined ? 'no entry' : `an entry of term ${term}`;
+  return `${entry} at index ${index}`;
+}
 
 export const mismatchIsRejected = everyStep({
   name: 'A request that does not match is rejected',
   paper: '§5.3, Fig. 2 AppendEntries 2',
   says: 'A follower rejects a request unless it has an entry of prevLogTerm at prevLogIndex.',
   needsHistory: true,
-  breaks: onRequest(
-    ({ success, prevLogMatches, old, prevLogIndex }) =>
-      success === true &&
-      !prevLogMatches &&
-      `accepts it, although it has ${sayEntry(old, prevLogIndex)}`,
-  ),
+  breaks: onRequest(({ success, prevLogMatches, oldLog, prevLogIndex }) => {
+    if (success !== true || prevLogMatches) return undefined;
+    return `accepts it, although it has ${describeEntryAt(oldLog, prevLogIndex)}`;
+  }),
 });
 
 export const matchIsAccepted = everyStep({
@@ -67,12 +75,10 @@ export const matchIsAccepted = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 2, Results',
   says: 'A follower accepts a request from the current leader if its log matches at prevLogIndex.',
   needsHistory: true,
-  breaks: onRequest(
-    ({ success, prevLogMatches, prevLogIndex }) =>
-      success === false &&
-      prevLogMatches &&
-      `rejects it, although its log matches the leader's at index ${prevLogIndex}`,
-  ),
+  breaks: onRequest(({ success, prevLogMatches, prevLogIndex }) => {
+    if (success !== false || !prevLogMatches) return undefined;
+    return `rejects it, although its log matches the leader's at index ${prevLogIndex}`;
+  }),
 });
 
 export const conflictIsDeleted = everyStep({
@@ -80,15 +86,19 @@ export const conflictIsDeleted = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 3',
   says: 'If a new entry has the same index as a stored one but another term, the follower deletes the stored entry and all after it.',
   needsHistory: true,
-  breaks: onRequest(({ success, prevLogMatches, old, log, prevLogIndex, entries, end }) => {
-    const index =
-      success && prevLogMatches ? old.firstConflict(prevLogIndex + 1, entries) : undefined;
-    if (index === undefined) return false;
-    if (log.termAt(index) === old.termAt(index)) {
-      return `accepts it and keeps ${sayEntry(old, index)}, where the leader's log has term ${entries[index - prevLogIndex - 1]?.term}`;
+  breaks: onRequest(({ success, prevLogMatches, oldLog, log, prevLogIndex, entries, end }) => {
+    if (!success || !prevLogMatches) return undefined;
+    const index = oldLog.firstConflict(prevLogIndex + 1, entries);
+    if (index === undefined) return undefined;
+
+    if (log.termAt(index) === oldLog.termAt(index)) {
+      const leaderTerm = entries[index - prevLogIndex - 1]?.term;
+      return `accepts it and keeps ${describeEntryAt(oldLog, index)}, where the leader's log has term ${leaderTerm}`;
     }
-    const keepsTail = log.lastIndex > end && log.termAt(end + 1) === old.termAt(end + 1);
-    return keepsTail && `has a conflict at index ${index} and keeps ${sayEntry(old, end + 1)}`;
+
+    const keepsTail = log.lastIndex > end && log.termAt(end + 1) === oldLog.termAt(end + 1);
+    if (!keepsTail) return undefined;
+    return `has a conflict at index ${index} and keeps ${describeEntryAt(oldLog, end + 1)}`;
   }),
 });
 
@@ -99,12 +109,15 @@ export const matchingEntriesAreKept = everyStep({
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }, before) => {
     if (event?.type !== 'AppendEntries' || !received) return undefined;
-    const old = logOf(before);
-    const index = old.firstDifference(logOf(state));
-    // If the log ends in the sender's term, it is a prefix of that leader's log, so none of the leader's requests conflicts with it.
-    if (index > old.lastIndex || old.lastTerm !== termOf(received.sender)) return undefined;
+    const oldLog = logOf(before);
+    const index = oldLog.firstDifference(logOf(state));
+    if (index > oldLog.lastIndex) return undefined;
+
+    // A log that ends in the sender's term is a prefix of that leader's log, so none of the
+    // leader's requests conflicts with it. Any other log may have a real conflict.
+    if (oldLog.lastTerm !== termOf(received.sender)) return undefined;
     return [
-      `the log of ${node} matches that of ${received.sender.id} up to index ${old.lastIndex}`,
+      `the log of ${node} matches that of ${received.sender.id} up to index ${oldLog.lastIndex}`,
       `${node} deletes its entries from index ${index} on, although nothing conflicts`,
     ];
   }),
@@ -115,23 +128,22 @@ export const newEntriesAreAppended = everyStep({
   paper: '§5.3, Fig. 2 AppendEntries 4',
   says: 'A follower that accepts a request appends the entries that it lacks, unchanged, and no others.',
   needsHistory: true,
-  breaks: onRequest(
-    ({ success, prevLogMatches, old, log, prevLogIndex, entries, end }, { received }) => {
-      if (!success || !prevLogMatches || !received) return false;
-      const offset = entries.findIndex(({ term }, i) => !log.mayHold(prevLogIndex + 1 + i, term));
-      if (offset >= 0) {
-        return `accepts it and then has ${sayEntry(log, prevLogIndex + 1 + offset)}, where the leader's log has term ${entries[offset]?.term}`;
-      }
-      // Detects entries that are appended twice. A follower may also append what it has buffered, so a longer log alone proves
-      // nothing.
-      const grewByAllEntries = log.lastIndex === old.lastIndex + entries.length;
-      return (
-        grewByAllEntries &&
-        log.lastIndex > Math.max(end, old.lastIndex) &&
-        `extends its log from index ${old.lastIndex} to ${log.lastIndex}, although those entries end at ${end} in the leader's log`
-      );
-    },
-  ),
+  breaks: onRequest(({ success, prevLogMatches, oldLog, log, prevLogIndex, entries, end }) => {
+    if (!success || !prevLogMatches) return undefined;
+
+    const offset = entries.findIndex(({ term }, i) => !log.mayHold(prevLogIndex + 1 + i, term));
+    if (offset >= 0) {
+      const stored = describeEntryAt(log, prevLogIndex + 1 + offset);
+      return `accepts it and then has ${stored}, where the leader's log has term ${entries[offset]?.term}`;
+    }
+
+    // Look for entries that are appended twice. A follower may also append what it has buffered, so
+    // a longer log alone proves nothing.
+    const grewByAllEntries = log.lastIndex === oldLog.lastIndex + entries.length;
+    const isTooLong = log.lastIndex > Math.max(end, oldLog.lastIndex);
+    if (!grewByAllEntries || !isTooLong) return undefined;
+    return `extends its log from index ${oldLog.lastIndex} to ${log.lastIndex}, although those entries end at ${end} in the leader's log`;
+  }),
 });
 
 /**
@@ -162,16 +174,22 @@ export const entriesKeepTheirIndex = everyStep({
   ),
 });
 
-/** A node may defer work, so an omission is reported only after this many missed chances in a row. */
+/**
+ * A node may defer work, so an omission is reported only after this many missed chances in a row.
+ */
 export const maxMissedChances = 3;
 
-/** Reports a node's omission once it has happened `maxMissedChances` times. A step for which `isDone` holds resets the count. */
+/**
+ * Reports a node's omission after `maxMissedChances` times. A step that `isDone` resets the count.
+ */
 const reportIfRepeated =
   (findOmission: Watch, isDone: (now: NodeStep, before?: NodeStep) => boolean) => (): Watch => {
     const counts = new Map<NodeId, number>();
     return (now, before) => {
       const omission = findOmission(now, before);
-      const count = isDone(now, before) ? 0 : (counts.get(now.node) ?? 0) + (omission ? 1 : 0);
+      let count = counts.get(now.node) ?? 0;
+      if (isDone(now, before)) count = 0;
+      else if (omission) count += 1;
       counts.set(now.node, count);
       return count >= maxMissedChances ? omission : undefined;
     };
@@ -183,7 +201,7 @@ export const requestsGetReplies = everyStep({
   says: 'A follower replies to AppendEntries, whether it accepts or rejects it.',
   needsHistory: true,
   watch: reportIfRepeated(
-    onRequest(({ entries }) => entries.length > 0 && 'once again does not reply'),
+    onRequest(({ entries }) => (entries.length > 0 ? 'once again does not reply' : undefined)),
     ({ effects }) => listSentMessages(effects).length > 0,
   ),
 });
@@ -195,12 +213,13 @@ export const commitsAreLearned = everyStep({
   needsHistory: true,
   watch: reportIfRepeated(
     onRequest(({ success, end }, { event, state: { commitIndex = 0 } }) => {
-      const leaderCommit = Number(event && isMessage(event) && messageField(event, 'leaderCommit'));
-      return (
-        success === true &&
-        commitIndex < Math.min(leaderCommit, end) &&
-        `accepts it and leaves its commitIndex at ${commitIndex}, although leaderCommit is ${leaderCommit}`
-      );
+      if (success !== true || !event || !isMessage(event)) return undefined;
+
+      // Without a field of this name, the value is NaN, and the comparison is false.
+      const leaderCommit = Number(messageField(event, 'leaderCommit'));
+      const lagsBehind = commitIndex < Math.min(leaderCommit, end);
+      if (!lagsBehind) return undefined;
+      return `accepts it and leaves its commitIndex at ${commitIndex}, although leaderCommit is ${leaderCommit}`;
     }),
     ({ state }, before) => state.commitIndex !== before?.state.commitIndex,
   ),
@@ -213,9 +232,9 @@ export const commitsAreApplied = everyStep({
   watch: reportIfRepeated(
     (now) => {
       const { id, role, commitIndex = 0, lastApplied = 0 } = now.state;
-      const isChance =
+      const isChanceToApply =
         role === 'leader' ? now.event?.type === 'HeartbeatTimeout' : findReplySuccess(now);
-      if (!isChance || lastApplied >= commitIndex) return undefined;
+      if (!isChanceToApply || lastApplied >= commitIndex) return undefined;
       return [`${id} has commitIndex ${commitIndex}`, `${id} leaves lastApplied at ${lastApplied}`];
     },
     ({ state }, before) => state.lastApplied !== before?.state.lastApplied,

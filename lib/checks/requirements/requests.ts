@@ -1,4 +1,6 @@
-// Reads what an AppendEntries request says about its sender's log, even if its fields have names of their own.
+// The requirements in this folder need to know which part of the leader's log an AppendEntries
+// request stands for. A student's messages may name their fields differently from Figure 2, or hold
+// wrong values, so this file reads each request against its sender's state at the time of sending.
 
 import {
   messageEntriesOf,
@@ -10,14 +12,16 @@ import {
 import { isRecord, sameContent } from '../../node/canonical.ts';
 import type { Message, NodeEvent, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
-import type { Entry } from '../../node/log.ts';
+import type { Entry, Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { formatValue } from '../../trace/format-values.ts';
 import { listSentMessages } from '../effects.ts';
 import type { NodeStep } from '../property.ts';
 import { termOf } from '../steps.ts';
 
-/** The part of its sender's log that a request stands for. A faulty sender's `message` may say something else. */
+/**
+ * The part of the sender's log that a request stands for. A faulty `message` may differ from it.
+ */
 export interface AppendRequest {
   readonly message: Message;
   /** How many entries the message has. */
@@ -30,8 +34,8 @@ export interface AppendRequest {
 }
 
 /**
- * A message's prevLogIndex. A 0 is ignored if the message has a nested record: it may be an unused default, with the real index in
- * that record.
+ * Reads a message's prevLogIndex. A 0 is ignored if the message has a nested record: it may be an
+ * unused default, with the real index in that record.
  */
 export function findPrevLogIndex(message: Message): number | undefined {
   const index = messageField(message, 'prevLogIndex');
@@ -40,33 +44,27 @@ export function findPrevLogIndex(message: Message): number | undefined {
 }
 
 /**
- * Reads an AppendEntries against its sender's log. Without a field `prevLogIndex`, that works only if its entries occur at exactly
- * one index of the log.
+ * Reads an AppendEntries against its sender's log. Without a field `prevLogIndex`, that works only
+ * if its entries occur at exactly one index of the log.
  */
 export function parseAppendEntries(
   message?: NodeEvent,
   sender?: NodeState,
 ): AppendRequest | undefined {
   if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
+
   const log = logOf(sender);
   const sentEntries =
     messageField(message, 'entries') ??
     Object.values(message).find(Array.isArray) ??
     messageEntriesOf(message);
   if (!Array.isArray(sentEntries)) return undefined;
-  const statedIndex = findPrevLogIndex(message);
-  const [prevLogIndex, ...others] =
-    statedIndex !== undefined
-      ? [statedIndex]
-      : Array.from(
-          { length: sentEntries.length > 0 ? log.lastIndex : 0 },
-          (_, index) => index,
-        ).filter((index) =>
-          sentEntries.every((entry, offset) => sameContent(entry, log.entryAt(index + 1 + offset))),
-        );
-  if (prevLogIndex === undefined || others.length > 0) return undefined;
+
+  const prevLogIndex = findPrevLogIndex(message) ?? inferPrevLogIndex(sentEntries, log);
+  if (prevLogIndex === undefined) return undefined;
   const prevLogTerm = log.termAt(prevLogIndex);
   if (prevLogTerm === undefined) return undefined;
+
   const entries = log.entriesFrom(prevLogIndex + 1, sentEntries.length);
   return {
     message,
@@ -78,7 +76,21 @@ export function parseAppendEntries(
   };
 }
 
-/** Quotes a request. What only its sender's log tells is worded as that. */
+/** Finds the index after which the log has these entries, if there is exactly one such index. */
+function inferPrevLogIndex(entries: readonly unknown[], log: Log): number | undefined {
+  if (entries.length === 0) return undefined;
+
+  const indexes = Array.from({ length: log.lastIndex }, (_, index) => index);
+  const matches = indexes.filter((index) =>
+    entries.every((entry, offset) => sameContent(entry, log.entryAt(index + 1 + offset))),
+  );
+  return matches.length === 1 ? matches[0] : undefined;
+}
+
+/**
+ * Describes a request: `prevLogIndex 2, prevLogTerm 1, and 3 entries`. A value that comes from the
+ * sender's log, and not from the message, is attributed to that log.
+ */
 export function describeAppendRequest({
   message,
   count,
@@ -91,24 +103,35 @@ export function describeAppendRequest({
   if (findPrevLogIndex(message) === undefined) {
     return `${entries} that ${message.from} stores after index ${prevLogIndex}${inLog}`;
   }
-  const stated = messageField(message, 'prevLogTerm');
-  if (stated === undefined) return `prevLogIndex ${prevLogIndex}${inLog} and ${entries}`;
-  return `prevLogIndex ${prevLogIndex}, prevLogTerm ${formatValue(stated)}${stated === prevLogTerm ? '' : inLog}, and ${entries}`;
+
+  const statedTerm = messageField(message, 'prevLogTerm');
+  if (statedTerm === undefined) return `prevLogIndex ${prevLogIndex}${inLog} and ${entries}`;
+
+  const correction = statedTerm === prevLogTerm ? '' : inLog;
+  return `prevLogIndex ${prevLogIndex}, prevLogTerm ${formatValue(statedTerm)}${correction}, and ${entries}`;
 }
 
-/** Whether the message that a node handles disagrees with its sender's state, by which the requirements judge the receiver. */
+/**
+ * Whether the message that a node handles disagrees with its sender's state. The requirements judge
+ * the receiver by that state, so they could blame it for the sender's mistake.
+ */
 export function misstatesSender(now: NodeStep): boolean {
   const { event, received } = now;
+  if (!event || !isMessage(event) || !received) return false;
+
   // An accepted request was understood. For example, both sides may use prevLogTerm -1 at index 0.
-  if (!event || !isMessage(event) || !received || findReplySuccess(now)) return false;
+  if (findReplySuccess(now)) return false;
+
   const { sender } = received;
-  const log = isPreVote(event) && !isReply(event) ? logOf(sender) : undefined;
-  return [
-    [startedTermOf(event), termOf(sender)],
-    [messageField(event, 'prevLogTerm'), parseAppendEntries(event, sender)?.prevLogTerm],
-    [messageField(event, 'lastLogIndex'), log?.lastIndex],
-    [messageField(event, 'lastLogTerm'), log?.lastTerm],
-  ].some(([stated, held]) => stated !== undefined && held !== undefined && stated !== held);
+  const preVoteLog = isPreVote(event) && !isReply(event) ? logOf(sender) : undefined;
+  const differs = (stated: unknown, held: unknown) =>
+    stated !== undefined && held !== undefined && stated !== held;
+  return (
+    differs(startedTermOf(event), termOf(sender)) ||
+    differs(messageField(event, 'prevLogTerm'), parseAppendEntries(event, sender)?.prevLogTerm) ||
+    differs(messageField(event, 'lastLogIndex'), preVoteLog?.lastIndex) ||
+    differs(messageField(event, 'lastLogTerm'), preVoteLog?.lastTerm)
+  );
 }
 
 /** Whether a follower accepts in this step; undefined if it doesn't say. */
@@ -117,13 +140,27 @@ export function findReplySuccess({ effects }: NodeStep): boolean | undefined {
   return reply && successOf(reply);
 }
 
-/** If a leader handles the reply to an AppendEntries of its current term: both sides of that exchange. */
-export function exchangeIn({ state, event, received }: NodeStep) {
+/** A request from a leader, and the follower's reply to it. */
+export interface Exchange {
+  /** The follower's state right after it replied. */
+  readonly follower: NodeState;
+  /** The event that the follower replied to. */
+  readonly sent: NodeEvent;
+  /** `sent` as a part of the leader's log, if it can be read that way. */
+  readonly request: AppendRequest | undefined;
+  readonly isAccepted: boolean;
+}
+
+/** Returns the exchange if a leader handles the reply to a request of its current term. */
+export function exchangeIn({ state, event, received }: NodeStep): Exchange | undefined {
   if (state.role !== 'leader' || event?.type !== 'AppendEntriesReply' || !isMessage(event)) {
     return undefined;
   }
+
   const { sender: follower, asked: requester, handled: sent } = received ?? {};
-  if (!follower || !requester || !sent || termOf(requester) !== termOf(state)) return undefined;
+  if (!follower || !requester || !sent) return undefined;
+  if (termOf(requester) !== termOf(state)) return undefined;
+
   const isAccepted = successOf(event) === true;
   return { follower, sent, request: parseAppendEntries(sent, requester), isAccepted };
 }

@@ -1,4 +1,6 @@
-// The requirements for terms, votes, and RPC arguments.
+// The paper's requirements for terms, votes, RPC arguments, and restarts. Like all properties in
+// this folder, they only explain a run that has already failed, by pointing to the step with the
+// mistake. Each returns two sentences that show the mistake, or undefined if the step is fine.
 
 import { voteOf } from '../../meaning/fields.ts';
 import {
@@ -8,14 +10,14 @@ import {
   isPositiveReply,
   startedTermOf,
 } from '../../meaning/messages.ts';
-import type { Message, NodeId } from '../../node/contract.ts';
+import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/format-values.ts';
 import { listSentMessages } from '../effects.ts';
 import { describeLogBehindSnapshot } from '../properties/log.ts';
 import { repliesCarryCurrentTerm, votesAreNotRefused } from '../properties/rpc-handling.ts';
-import type { Fact, Property } from '../property.ts';
+import type { Contradiction, Fact, Property } from '../property.ts';
 import { everyStep, unlessCrashed } from '../property.ts';
 import { groupsOf, isMajority } from '../quorums.ts';
 import { howLogsCompare, describeNodeLogEnd, messageTermOf, termOf } from '../steps.ts';
@@ -38,8 +40,9 @@ export const newerTermDeposes = everyStep({
 });
 
 /**
- * `newerTermIsAdopted` skips replies with the flag `preVote`, because a node may learn the term in another way. But if its cluster
- * stalls, a refusal that carries the voter's real term explains that.
+ * `newerTermIsAdopted` skips replies with the flag `preVote`, because a node may learn the term in
+ * another way. But if its cluster stalls, an ignored refusal with the voter's real term explains
+ * it.
  */
 export const refusedPreVoteTeachesTerm = everyStep({
   name: 'A refused pre-vote brings the newer term',
@@ -47,9 +50,10 @@ export const refusedPreVoteTeachesTerm = everyStep({
   says: 'A node whose pre-vote is refused by a node in a newer term adopts that term.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }) => {
-    if (!event || !received || !isPreVote(event) || isPositiveReply(event) || !isReply(event)) {
-      return undefined;
-    }
+    if (!event || !received) return undefined;
+    const isRefusedPreVote = isPreVote(event) && !isPositiveReply(event) && isReply(event);
+    if (!isRefusedPreVote) return undefined;
+
     const term = termOf(received.sender);
     if (messageField(event, 'term') !== term || term <= termOf(state)) return undefined;
     return [`${node} receives a refusal from term ${term}`, `${node} is in term ${termOf(state)}`];
@@ -64,6 +68,7 @@ export const newerTermFreesVote = everyStep({
     const { votedFor, role } = state;
     if (!event || !isMessage(event) || termOf(state) <= termOf(before)) return undefined;
     if (role !== 'follower' || !votedFor) return undefined;
+
     // A request may get its sender a new vote, but a reply can't.
     if (votedFor === event.from && !isReply(event)) return undefined;
     if (votedFor !== before.votedFor || startedTermOf(event) !== termOf(state)) return undefined;
@@ -86,7 +91,10 @@ export const votesAreRecorded = everyStep({
   }),
 });
 
-/** `repliesCarryCurrentTerm` for granted votes only. A vote with a wrong term counts in another election, and can explain a second leader. */
+/**
+ * `repliesCarryCurrentTerm` for granted votes only. A vote with a wrong term counts in another
+ * election, and can explain a second leader.
+ */
 export const votesCarryCurrentTerm: Property = {
   ...repliesCarryCurrentTerm,
   watch() {
@@ -96,7 +104,10 @@ export const votesCarryCurrentTerm: Property = {
   },
 };
 
-/** `votesAreNotRefused` where there are entries to compare. That check can't speak of logs, because it also grades nodes without one. */
+/**
+ * `votesAreNotRefused` for candidates that have entries, with a sentence about comparing logs. The
+ * original can't mention logs, because it also grades nodes that have none.
+ */
 export const upToDateLogsGetVotes: Property = {
   ...votesAreNotRefused,
   says: `A node that is free to vote does so if the candidate's log is at least as up to date. ${howLogsCompare}`,
@@ -114,16 +125,22 @@ export const majoritiesElect = everyStep({
   paper: '§5.2, Fig. 2 Candidates 2',
   says: 'A candidate becomes the leader once a majority has voted for it. Its own vote counts.',
   watch() {
+    /** The voters so far, by candidate and term. */
     const votes = new Map<string, Set<NodeId>>();
+
     return unlessCrashed(({ node, state, event, effects }, before) => {
       const election = `${node} ${termOf(state)}`;
       if (termOf(state) > termOf(before)) votes.set(election, new Set([node]));
       // A candidate that asks for pre-votes again has given this election up.
       if (listSentMessages(effects).some(isPreVote)) votes.delete(election);
+
       if (state.role !== 'candidate' || !event || !isMessage(event)) return undefined;
       if (!isGrantedVote(event) || messageTermOf(event, state) !== termOf(state)) return undefined;
-      const voters = votes.get(election)?.add(event.from);
-      if (!voters || !isMajority(groupsOf(state), voters)) return undefined;
+      const voters = votes.get(election);
+      if (!voters) return undefined;
+      voters.add(event.from);
+
+      if (!isMajority(groupsOf(state), voters)) return undefined;
       return [
         `${node} has the votes of ${list([...voters].sort())} in term ${termOf(state)}, a majority`,
         `${node} stays a candidate`,
@@ -136,18 +153,16 @@ export const leadersStartNoElection = everyStep({
   name: 'A leader starts no election',
   paper: '§5.2, Fig. 2 Followers 2, Candidates 4',
   says: 'Only followers and candidates start an election when their election timer runs out.',
-  breaks: unlessCrashed(({ node, state, event }, before) =>
-    event?.type === 'ElectionTimeout' &&
-    before.role === 'leader' &&
-    state.role === 'candidate' &&
-    termOf(state) > termOf(before)
-      ? [`${node} leads term ${termOf(before)}`, `${node} starts term ${termOf(state)}`]
-      : undefined,
-  ),
+  breaks: unlessCrashed(({ node, state, event }, before) => {
+    if (event?.type !== 'ElectionTimeout' || before.role !== 'leader') return undefined;
+    const startsElection = state.role === 'candidate' && termOf(state) > termOf(before);
+    if (!startsElection) return undefined;
+    return [`${node} leads term ${termOf(before)}`, `${node} starts term ${termOf(state)}`];
+  }),
 });
 
-/** Describes a numeric field whose value is not `expected`, such as `lastLogTerm 2`. Undefined if it is right or absent. */
-function sayWrongField(
+/** Describes a numeric field with a wrong value: `lastLogTerm 2`. Undefined if right or absent. */
+function describeWrongField(
   message: Message,
   name: string,
   expected: number | undefined,
@@ -160,13 +175,16 @@ export const requestVoteDescribesLog = everyStep({
   name: "RequestVote describes the candidate's log",
   paper: '§5.4.1, Fig. 2 RequestVote Arguments',
   says: "lastLogIndex and lastLogTerm are the index and the term of the candidate's last entry.",
-  breaks({ node, state: after, lost: state = after, effects }) {
+  breaks(now) {
+    const { node, effects } = now;
+    const state = now.lost ?? now.state;
     const { lastIndex, lastTerm } = logOf(state);
     const request = listSentMessages(effects).find(({ type }) => type === 'RequestVote');
     if (!request || state.role === 'leader') return undefined;
+
     const wrongField =
-      sayWrongField(request, 'lastLogIndex', lastIndex) ??
-      sayWrongField(request, 'lastLogTerm', lastTerm);
+      describeWrongField(request, 'lastLogIndex', lastIndex) ??
+      describeWrongField(request, 'lastLogTerm', lastTerm);
     return wrongField
       ? [describeNodeLogEnd(state), `${node} asks for votes with ${wrongField}`]
       : undefined;
@@ -177,61 +195,73 @@ export const appendEntriesDescribesLog = everyStep({
   name: "AppendEntries describes the leader's log",
   paper: '§5.3, Fig. 2 AppendEntries Arguments',
   says: "prevLogTerm is the term of the leader's entry at prevLogIndex, the entries are those right after it, and leaderCommit is its commitIndex.",
-  breaks({ node, state: after, lost: state = after, effects }) {
-    const log = logOf(state);
-    for (const message of listSentMessages(effects).filter(
-      ({ type }) => type === 'AppendEntries',
-    )) {
-      const sends = `${node} sends ${message.to}`;
-      const leaderCommit = Number(messageField(message, 'leaderCommit'));
-      if (leaderCommit > (state.commitIndex ?? 0)) {
-        return [
-          `${node} has commitIndex ${state.commitIndex}`,
-          `${sends} leaderCommit ${leaderCommit}`,
-        ];
-      }
-      const index = findPrevLogIndex(message) ?? NaN;
-      if (index > log.lastIndex) {
-        return [describeNodeLogEnd(state), `${sends} prevLogIndex ${index}`];
-      }
-      const term = Number.isInteger(index) ? log.termAt(index) : undefined;
-      if (term === undefined) continue;
-      const wrongField = index > 0 && sayWrongField(message, 'prevLogTerm', term);
-      if (wrongField) {
-        return [
-          `entry ${index} of ${node} has term ${term}`,
-          `${sends} prevLogIndex ${index} with ${wrongField}`,
-        ];
-      }
-      const entries = messageField(message, 'entries');
-      const first: unknown = Array.isArray(entries) ? entries[0] : undefined;
-      const ownCommand = log.entryAt(index + 1)?.command;
-      if (
-        first &&
-        typeof first === 'object' &&
-        'command' in first &&
-        first.command !== ownCommand
-      ) {
-        return [
-          `${node} has ${ownCommand ?? 'no entry'} at index ${index + 1}`,
-          `${sends} prevLogIndex ${index}, followed by ${String(first.command)}`,
-        ];
-      }
+  breaks({ node, state, lost, effects }) {
+    for (const message of listSentMessages(effects)) {
+      if (message.type !== 'AppendEntries') continue;
+      const contradiction = findWrongArgument(message, node, lost ?? state);
+      if (contradiction) return contradiction;
     }
     return undefined;
   },
 });
 
-/** A leader may recover from going too far back, so this objects only once such a request changes a log. */
+/** Compares an AppendEntries with its sender's state. Fields with other names are not checked. */
+function findWrongArgument(
+  message: Message,
+  node: NodeId,
+  state: NodeState,
+): Contradiction | undefined {
+  const sends = `${node} sends ${message.to}`;
+  const leaderCommit = Number(messageField(message, 'leaderCommit'));
+  if (leaderCommit > (state.commitIndex ?? 0)) {
+    return [
+      `${node} has commitIndex ${state.commitIndex}`,
+      `${sends} leaderCommit ${leaderCommit}`,
+    ];
+  }
+
+  const log = logOf(state);
+  const index = findPrevLogIndex(message);
+  if (index === undefined) return undefined;
+  if (index > log.lastIndex) return [describeNodeLogEnd(state), `${sends} prevLogIndex ${index}`];
+
+  const term = Number.isInteger(index) ? log.termAt(index) : undefined;
+  if (term === undefined) return undefined;
+
+  // There is no entry at index 0, so a design may send any prevLogTerm for it.
+  const wrongField = index > 0 && describeWrongField(message, 'prevLogTerm', term);
+  if (wrongField) {
+    return [
+      `entry ${index} of ${node} has term ${term}`,
+      `${sends} prevLogIndex ${index} with ${wrongField}`,
+    ];
+  }
+
+  const entries = messageField(message, 'entries');
+  const firstEntry: unknown = Array.isArray(entries) ? entries[0] : undefined;
+  if (!firstEntry || typeof firstEntry !== 'object' || !('command' in firstEntry)) return undefined;
+  const storedCommand = log.entryAt(index + 1)?.command;
+  if (firstEntry.command === storedCommand) return undefined;
+  return [
+    `${node} has ${storedCommand ?? 'no entry'} at index ${index + 1}`,
+    `${sends} prevLogIndex ${index}, followed by ${String(firstEntry.command)}`,
+  ];
+}
+
+/** A leader may recover from going too far back, so this objects only once a log is changed. */
 export const prevLogIndexIsNotNegative = everyStep({
   name: 'A leader backs up no further than its first entry',
   paper: '§5.3, Fig. 2 nextIndex',
   says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex at least 0.',
   watch() {
+    /** The step in which nextIndex fell below 1, by leader and follower. */
     const underflows = new Map<string, Fact>();
+
     return unlessCrashed(({ step, node, state, event }, before) => {
       if (!event || !isMessage(event)) return undefined;
       const { type, from } = event;
+
+      // As a leader, the node may lower its nextIndex for the sender too far.
       const next = state.nextIndex?.[from] ?? 1;
       if (next < 1 && (before.nextIndex?.[from] ?? 0) >= 1) {
         underflows.set(`${node} ${from}`, {
@@ -239,14 +269,14 @@ export const prevLogIndexIsNotNegative = everyStep({
           says: `${node} lowers its nextIndex for ${from} to ${next}`,
         });
       }
+
+      // As a follower, it may get a request from a leader that has done so.
       const since = underflows.get(`${from} ${node}`);
+      if (!since || type !== 'AppendEntries') return undefined;
       const index = findPrevLogIndex(event) ?? 0;
-      return since &&
-        type === 'AppendEntries' &&
-        index < 0 &&
-        persistentFieldDiffers('log', state, before)
-        ? [since, `a request with prevLogIndex ${index} changes the log of ${node}`]
-        : undefined;
+      const isHarmful = index < 0 && persistentFieldDiffers('log', state, before);
+      if (!isHarmful) return undefined;
+      return [since, `a request with prevLogIndex ${index} changes the log of ${node}`];
     });
   },
 });
@@ -257,8 +287,8 @@ export const restartCommitsNothing = everyStep({
   says: 'A stored entry need not be committed, so a node that restarts waits to learn which are.',
   watch() {
     let highestCommitIndex = 0;
-    return ({ step, node, state, lost: memory = state, restarted }) => {
-      const { commitIndex = 0 } = memory;
+    return ({ step, node, state, lost, restarted }) => {
+      const { commitIndex = 0 } = lost ?? state;
       highestCommitIndex = Math.max(highestCommitIndex, state.snapshot?.lastIncludedIndex ?? 0);
       if ((restarted || step === 0) && commitIndex > highestCommitIndex) {
         return [
@@ -278,6 +308,7 @@ export const logsFollowSnapshots = everyStep({
   says: 'A node discards a log that ends before its snapshot. Its next entry is the one after the snapshot.',
   breaks(now) {
     const says = describeLogBehindSnapshot(now);
+    // A violation shows a repeated sentence only once.
     return says === undefined ? undefined : [says, says];
   },
 });

@@ -1,4 +1,5 @@
-// Figure 13's requirement for the receiver of InstallSnapshot: it installs a snapshot that it needs.
+// Figure 13's requirement for the receiver of InstallSnapshot: it installs a snapshot that it
+// needs.
 //
 // A follower has many good reasons not to: the snapshot is stale, a chunk is missing or out of
 // order, or the work is deferred. So the check objects only if the run rules all of those out.
@@ -12,7 +13,7 @@ import { logOf } from '../../node/log.ts';
 import type { Contradiction, Fact, NodeStep } from '../property.ts';
 import { everyStep } from '../property.ts';
 import { termOf } from '../steps.ts';
-import { maxMissedChances, sayEntry } from './followers.ts';
+import { maxMissedChances, describeEntryAt } from './followers.ts';
 
 /** What one follower has received since it last restarted or changed its term. */
 interface Reception {
@@ -109,7 +110,7 @@ function findUninstalled(
   }
 
   const isLastChunk = addChunk(reception, message, snapshot);
-  const isComplete = isLastChunk || carriesWhole(message, snapshot);
+  const isComplete = isLastChunk || hasCompleteSnapshot(message, snapshot);
   if (!isComplete || !needs(state, snapshot)) {
     return undefined;
   }
@@ -118,8 +119,8 @@ function findUninstalled(
   const arrives = isLastChunk
     ? `${node} has received all chunks, up to one marked done, of a snapshot from its leader ${message.from}`
     : `${node} receives a snapshot from its leader ${message.from}`;
-  const ownEntry = sayEntry(logOf(state), lastIncludedIndex);
-  const says = `${arrives}. ${node} needs it: its log has ${ownEntry}, where the snapshot ends with term ${lastIncludedTerm}`;
+  const followerEntry = describeEntryAt(logOf(state), lastIncludedIndex);
+  const says = `${arrives}. ${node} needs it: its log has ${followerEntry}, where the snapshot ends with term ${lastIncludedTerm}`;
   return { snapshot, arrival: { step, says }, missedChances: 0, hasTimerFired: false };
 }
 
@@ -146,7 +147,7 @@ function addChunk(reception: Reception, message: Message, snapshot: Snapshot): b
 }
 
 /** True if a message has the whole snapshot, in one field of any name or spread over its fields. */
-function carriesWhole(message: Message, snapshot: Snapshot): boolean {
+function hasCompleteSnapshot(message: Message, snapshot: Snapshot): boolean {
   const isChunk =
     Boolean(messageField(message, 'offset')) || messageField(message, 'done') === false;
   const misstatesEnd = (['lastIncludedIndex', 'lastIncludedTerm'] as const).some(
