@@ -1,31 +1,39 @@
-// Points out another way to read logs that were accepted, if the reader may well have meant that one.
+// Some typed logs parse well, but not as the reader meant them: "11" may be two entries of term 1,
+// and a first row "1 2 3" may be the indexes. This file offers a hint about the other reading.
 
 import type { LogAnalysis } from './analyze.ts';
 import type { Terms } from './logs.ts';
 import { parsePastedRows } from './rows.ts';
 
+/** Whether there are at least three numbers, each one more than the last, as in 4 5 6. */
 const countsUp = (numbers: Terms) =>
-  numbers.length > 2 && numbers.every((each, place) => each - place === numbers[0]);
+  numbers.length > 2 && numbers.every((each, position) => each - position === numbers[0]);
 
-/** `analysis` is about the logs in `text`. Empty if there is no doubt. */
+/** Takes the typed text and the analysis of its logs. Returns a hint, or '' if none is needed. */
 export function describeAmbiguousLogs(text: string, { logs, possible }: LogAnalysis): string {
   const { indexes, rows } = parsePastedRows(text);
   if (indexes.length > 0) return '';
-  const joined = logs.flat().find((term) => /^[1-9]{2}$/.test(String(term)));
-  if (joined && logs.every(({ length }) => length <= 1)) {
-    return `If ${joined} means two entries, write "${String(joined).split('').join(' ')}".`;
+
+  // In "11, 11, 1", the reader has probably left out the spaces.
+  const twoDigitTerm = logs.flat().find((term) => /^[1-9]{2}$/.test(String(term)));
+  if (twoDigitTerm && logs.every(({ length }) => length <= 1)) {
+    const spaced = String(twoDigitTerm).split('').join(' ');
+    return `If ${twoDigitTerm} means two entries, write "${spaced}".`;
   }
+
   if (rows.some(({ name }) => name !== undefined)) return '';
-  const [first = []] = logs;
-  const isImpossible = possible.answer === 'impossible';
-  // A cluster usually has an odd size, so a row of indexes makes the number of lines even.
-  const hasSpareLine = logs.length % 2 === 0 && text.trim().includes('\n');
-  if (countsUp(first) && logs.every(({ length }) => length <= first.length)) {
-    return isImpossible || hasSpareLine
+
+  const [firstRow = []] = logs;
+  if (countsUp(firstRow) && logs.every(({ length }) => length <= firstRow.length)) {
+    // A cluster usually has an odd size, so a row of indexes makes the number of lines even.
+    const hasSpareLine = logs.length % 2 === 0 && text.trim().includes('\n');
+    return possible.answer === 'impossible' || hasSpareLine
       ? 'If the first row has the indexes, begin it with the word "index".'
       : '';
   }
-  return countsUp(logs.map(([term = 0]) => term))
+
+  const firstColumn = logs.map((log) => log[0] ?? 0);
+  return countsUp(firstColumn)
     ? 'If the first column numbers the nodes, put a colon after each number.'
     : '';
 }

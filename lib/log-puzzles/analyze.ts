@@ -1,4 +1,7 @@
-// Answers the questions that exams ask about logs: can they occur, who can win, and which entries are safe?
+// Answers the questions that exams ask about a cluster's logs: can they occur, who can win the next
+// election, and which entries are safe (every future leader has them)? An answer that says that
+// something can happen comes with a history: the elections, appends, and copies that bring it
+// about.
 
 import type { MoveHistory, Logs } from './logs.ts';
 import { canWin, buildElectionMove, highestTerm, findMostUpToDateLog, votersFor } from './logs.ts';
@@ -11,7 +14,7 @@ export interface ElectionProspect {
   /** All who would grant their vote in a new term, including the node itself. */
   readonly voters: readonly number[];
   readonly canWin: boolean;
-  /** Its election, or nothing if it can't win. */
+  /** The move that elects the node, or no moves if it can't win. */
   readonly history: MoveHistory;
 }
 
@@ -19,19 +22,21 @@ export interface ElectionProspect {
 export interface LogAnalysis {
   readonly logs: Logs;
   readonly possible: Possibility;
-  /** For each node. */
+  /** Each node's prospects in the next election. */
   readonly votes: readonly ElectionProspect[];
-  /** Each entry once. Empty if the logs are impossible. */
+  /** One result for each distinct entry. Empty if the logs are impossible. */
   readonly entries: readonly EntrySafetyResult[];
-  /** The last safe index in the most up-to-date log, or 0. Undefined if that is not decided, or the logs are impossible. */
+  /** The last safe index of the most up-to-date log, or 0. Undefined if undecided or impossible. */
   readonly safeUpTo: number | undefined;
 }
 
 /** The logs must be within the limits in limits.ts. Each search gives up after `budgetSteps`. */
 export function analyzeLogPuzzle(logs: Logs, budgetSteps = 50_000): LogAnalysis {
   const possible = decidePossibility(logs, budgetSteps);
-  const past = possible.answer === 'possible' ? possible.history : [];
-  const term = past.findLast((move) => move.type === 'elect')?.term ?? highestTerm(logs);
+
+  // The next election must be in a later term than any election that led to these logs.
+  const history = possible.answer === 'possible' ? possible.history : [];
+  const term = history.findLast((move) => move.type === 'elect')?.term ?? highestTerm(logs);
   const votes = logs.map((log, node) => ({
     voters: votersFor(logs, log),
     canWin: canWin(logs, log),
@@ -42,9 +47,9 @@ export function analyzeLogPuzzle(logs: Logs, budgetSteps = 50_000): LogAnalysis 
   }
 
   const entries = decideEntrySafety(logs, term, budgetSteps);
-  const newest = findMostUpToDateLog(logs);
+  const mostUpToDate = findMostUpToDateLog(logs);
   const answers = entries
-    .filter((entry) => newest[entry.index - 1] === entry.term)
+    .filter((entry) => mostUpToDate[entry.index - 1] === entry.term)
     .map(({ safety }) => safety.answer);
   const safeUpTo = answers.includes('undecided') ? undefined : answers.lastIndexOf('safe') + 1;
   return { logs, possible, votes, entries, safeUpTo };

@@ -1,4 +1,7 @@
-// The answers about logs as sentences, for the terminal, Markdown, and the browser. They are plain data, so a worker can send them.
+// Puts the analysis of a log puzzle (see analyze.ts) into sentences: can these logs occur, who can
+// win the next election, and which entries are safe? Each answer has a short verdict, a reason, and
+// perhaps a run that proves it. The terminal, Markdown, and the browser all show these answers, and
+// they are plain data, so that a worker can send them.
 
 import { sameContent } from '../node/canonical.ts';
 import { list } from '../trace/format-values.ts';
@@ -21,7 +24,7 @@ import type { EntrySafetyResult, SafetyArgument } from './safety.ts';
 /** An index and a term identify an entry (§5.3). */
 export type EntryId = Pick<EntrySafetyResult, 'index' | 'term'>;
 
-/** The run that shows an answer. */
+/** The run that proves an answer: how the logs came about, an election, or an entry's loss. */
 export type Proof =
   | { readonly kind: 'origin'; readonly history: MoveHistory }
   | { readonly kind: 'election'; readonly node: number; readonly term: number }
@@ -35,12 +38,13 @@ export interface PuzzleAnswer {
 
 export interface PuzzleAnswers {
   readonly possible: PuzzleAnswer;
-  /** For each node, unless the logs are impossible. */
+  /** Whether each node can win. Empty if the logs are impossible. */
   readonly elections: readonly PuzzleAnswer[];
-  /** In the order of the analysis. */
+  /** Whether each entry is safe, in the order of the analysis. */
   readonly entries: readonly (PuzzleAnswer & EntryId)[];
-  /** The same for a worksheet: entries that are safe, or are lost in the same run, share an answer. */
+  /** `entries` for a worksheet: the safe entries share an answer, as do those lost in one run. */
   readonly groups: readonly PuzzleAnswer[];
+  /** The second and third of `puzzleQuestions`, each answered in one sentence. */
   readonly winners: string;
   readonly safety: string;
 }
@@ -62,9 +66,9 @@ export const safeVersusCommitted =
 
 export const sayEntry = ({ index, term }: EntryId): string => `entry ${index} (term ${term})`;
 
-const gaveUp = 'The search found neither a run nor a proof that there is none.';
+const undecidedReason = 'The search found neither a run nor a proof that there is none.';
 
-function sayImpossible(grid: Grid, why: ImpossibilityReason): string {
+function explainImpossibility(grid: Grid, why: ImpossibilityReason): string {
   const { logs } = grid;
   if (why.kind === 'terms-decrease') {
     const [earlier, later] = logs[why.node]?.slice(why.index - 2) ?? [];
@@ -75,16 +79,19 @@ function sayImpossible(grid: Grid, why: ImpossibilityReason): string {
   }
   if (why.kind === 'term-starts-twice') {
     const starts = why.nodes.map(
-      (node, at) => `at index ${why.indexes[at]} on ${nameIn(grid, node)}`,
+      (node, i) => `at index ${why.indexes[i]} on ${nameIn(grid, node)}`,
     );
     return `The entries of term ${why.term} start ${starts.join(', but ')}. A term has at most one leader, and every log with its entries matches that leader's log up to them. So they start at the same index everywhere.`;
   }
+
+  // The two remaining reasons are about an election that the leader of a term can't have won.
   const log =
     why.candidate.length > 0 ? `the log ${formatGridLog(grid, why.candidate)}` : 'an empty log';
   const elected = `The entries of term ${why.term} start at index ${why.candidate.length + 1}, so its leader was elected with ${log}.`;
   if (why.kind === 'no-history') {
     return `${elected} A search through every choice of later leaders and voters finds no run in which it wins that election, and the logs still end up like this.`;
   }
+
   const survivors = list(why.rivals.map((rival) => formatGridLog(grid, rival)));
   const holders =
     why.rivals.length === 1
@@ -93,19 +100,24 @@ function sayImpossible(grid: Grid, why: ImpossibilityReason): string {
   return `${elected} But ${holders} can't have voted for it: a node with a more up-to-date log refuses, and a node that has voted takes nothing more from an earlier term. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
 }
 
-function possibleAnswer(grid: Grid, { possible }: LogAnalysis): PuzzleAnswer {
+function answerWhetherPossible(grid: Grid, { possible }: LogAnalysis): PuzzleAnswer {
   if (possible.answer === 'impossible') {
-    return { verdict: "These logs can't occur.", reason: sayImpossible(grid, possible.reason) };
+    return {
+      verdict: "These logs can't occur.",
+      reason: explainImpossibility(grid, possible.reason),
+    };
   }
   if (possible.answer === 'undecided') {
     return {
       verdict: 'Whether these logs can occur is not decided.',
-      reason: `${gaveUp} The other answers take the logs as given.`,
+      reason: `${undecidedReason} The other answers take the logs as given.`,
     };
   }
+
   const { history } = possible;
   const verdict = 'These logs can occur.';
   if (history.length === 0) return { verdict, reason: 'Every cluster starts with empty logs.' };
+
   const leaders = history
     .filter((move) => move.type === 'elect')
     .map(({ node, term, voters }) => {
@@ -123,31 +135,36 @@ function possibleAnswer(grid: Grid, { possible }: LogAnalysis): PuzzleAnswer {
 /** Who votes for a node, and why the others refuse (§5.4.1). */
 export function sayVotes(grid: Grid, node: number): string {
   const { logs } = grid;
-  const own = logs[node] ?? [];
-  const others = nodesWhere(logs, (log, other) => other !== node && compareUpToDate(own, log) >= 0);
-  const later = nodesWhere(logs, (log) => lastTerm(log) > lastTerm(own));
+  const candidate = logs[node] ?? [];
+  const otherVoters = nodesWhere(
+    logs,
+    (log, other) => other !== node && compareUpToDate(candidate, log) >= 0,
+  );
+  const otherNames = otherVoters.map((other) => nameIn(grid, other));
+  const voters = otherNames.length > 0 ? list(['itself', ...otherNames]) : 'itself alone';
+  const needed = `${majoritySize(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'}`;
+  const tally = `${nameIn(grid, node)} needs ${needed} and gets ${otherVoters.length + 1} (from ${voters}).`;
+
+  const describeRefusal = (nodes: number[], singular: string, plural: string, rest: string) => {
+    if (nodes.length === 0) return '';
+    const oneRefuses = `refuses, because its log ${singular}`;
+    const severalRefuse = `refuse, because their logs ${plural}`;
+    return ` ${nodesDo(grid, nodes, oneRefuses, severalRefuse)} ${rest}.`;
+  };
+  const later = nodesWhere(logs, (log) => lastTerm(log) > lastTerm(candidate));
   const longer = nodesWhere(
     logs,
-    (log) => lastTerm(log) === lastTerm(own) && log.length > own.length,
+    (log) => lastTerm(log) === lastTerm(candidate) && log.length > candidate.length,
   );
-  const refusal = (nodes: readonly number[], one: string, several: string, how: string) =>
-    nodes.length > 0
-      ? ` ${nodesDo(grid, nodes, `refuses, because its log ${one}`, `refuse, because their logs ${several}`)} ${how}.`
-      : '';
-  const voters =
-    others.length > 0
-      ? list(['itself', ...others.map((other) => nameIn(grid, other))])
-      : 'itself alone';
-  return (
-    `${nameIn(grid, node)} needs ${majoritySize(logs.length)} ${logs.length === 1 ? 'vote' : 'votes'} and gets ${others.length + 1} (from ${voters}).` +
-    (own.length > 0
-      ? refusal(later, 'ends', 'end', 'in a later term')
-      : refusal(later, 'has', 'have', 'entries')) +
-    refusal(longer, 'is', 'are', 'longer, with the same last term')
-  );
+  const refusalsByTerm =
+    candidate.length > 0
+      ? describeRefusal(later, 'ends', 'end', 'in a later term')
+      : describeRefusal(later, 'has', 'have', 'entries');
+  const refusalsByLength = describeRefusal(longer, 'is', 'are', 'longer, with the same last term');
+  return tally + refusalsByTerm + refusalsByLength;
 }
 
-function saySafe(
+function explainSafety(
   grid: Grid,
   holders: readonly number[],
   { keepers, floor }: SafetyArgument,
@@ -162,27 +179,44 @@ function saySafe(
   return `${sayNodes(grid, keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${formatGridLog(grid, floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
 }
 
-function sayLoss(grid: Grid, holders: readonly number[], history: MoveHistory): string {
+function explainLoss(grid: Grid, holders: readonly number[], history: MoveHistory): string {
   const { logs } = grid;
-  const last = history.findLast((move) => move.type === 'elect');
-  if (!last) throw new Error('expected an election in the history of a loss');
-  const copies = history.slice(0, history.indexOf(last)).filter((move) => move.type === 'copy');
-  const detours = copies.map(({ node, to }, at) => {
-    const log = formatGridLog(grid, copies.slice(0, at + 1).reduce(afterMove, logs)[to] ?? []);
-    return copies[at - 1]?.node === node
-      ? ` It also leaves ${nameIn(grid, to)} with ${log}.`
-      : ` ${at === 0 ? 'But' : 'Next,'} ${nameIn(grid, node)} can win, and overwrite ${nameIn(grid, to)}'s log with a part of its own, so that ${nameIn(grid, to)} has just ${log}.`;
-  });
-  const wins = `${nameIn(grid, last.node)}, which lacks the entry, can win with the votes of ${sayNodes(grid, last.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
-  if (copies.length > 0) {
-    return `Every node that can win now has it.${detours.join('')} Then ${wins}`;
-  }
+  const lastElection = history.findLast((move) => move.type === 'elect');
+  if (!lastElection) throw new Error('expected an election in the history of a loss');
+  const wins = `${nameIn(grid, lastElection.node)}, which lacks the entry, can win with the votes of ${sayNodes(grid, lastElection.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
+
+  const detour = describeDetour(grid, history.slice(0, history.indexOf(lastElection)));
+  if (detour !== '') return `Every node that can win now has it.${detour} Then ${wins}`;
+
   return holders.length >= majoritySize(logs.length)
     ? `A majority has it, but that is not enough. ${wins}`
     : wins;
 }
 
-function entryAnswer(
+/** Describes how earlier leaders set logs back, so that a node without the entry can win. */
+function describeDetour(grid: Grid, moves: MoveHistory): string {
+  let logs = grid.logs;
+  let previousLeader: number | undefined;
+  let text = '';
+
+  for (const move of moves) {
+    if (move.type !== 'copy') continue;
+    logs = afterMove(logs, move);
+    const follower = nameIn(grid, move.to);
+    const log = formatGridLog(grid, logs[move.to] ?? []);
+
+    if (move.node === previousLeader) {
+      text += ` It also leaves ${follower} with ${log}.`;
+    } else {
+      const opening = previousLeader === undefined ? 'But' : 'Next,';
+      text += ` ${opening} ${nameIn(grid, move.node)} can win, and overwrite ${follower}'s log with a part of its own, so that ${follower} has just ${log}.`;
+    }
+    previousLeader = move.node;
+  }
+  return text;
+}
+
+function answerForEntry(
   grid: Grid,
   { index, term, holders, safety }: EntrySafetyResult,
 ): PuzzleAnswer & EntryId {
@@ -192,96 +226,112 @@ function entryAnswer(
     return {
       ...entry,
       verdict: `Whether ${sayEntry(entry)} can be lost is not decided.`,
-      reason: gaveUp,
+      reason: undecidedReason,
     };
   }
   if (safety.answer === 'safe') {
-    return { ...entry, verdict: `${name} is safe.`, reason: saySafe(grid, holders, safety.reason) };
+    return {
+      ...entry,
+      verdict: `${name} is safe.`,
+      reason: explainSafety(grid, holders, safety.reason),
+    };
   }
   const { history } = safety;
   return {
     ...entry,
     verdict: `${name} can be lost.`,
-    reason: sayLoss(grid, holders, history),
+    reason: explainLoss(grid, holders, history),
     proof: { kind: 'loss', entry, history },
   };
 }
 
-function groupsOf(grid: Grid, entries: readonly EntrySafetyResult[]): PuzzleAnswer[] {
+/** Gives one answer for each group of entries that have the same proof, the safe group first. */
+function answerInGroups(grid: Grid, entries: readonly EntrySafetyResult[]): PuzzleAnswer[] {
   const rank = ({ safety }: EntrySafetyResult) => (safety.answer === 'safe' ? 0 : 1);
-  return entries
-    .toSorted((a, b) => rank(a) - rank(b))
-    .flatMap((entry) => {
-      const answer = entryAnswer(grid, entry);
-      if (entry.safety.answer === 'undecided') return answer;
-      const group = entries.filter(({ safety }) => sameContent(safety, entry.safety));
-      const isSafe = entry.safety.answer === 'safe';
-      if (entry !== group.at(isSafe ? -1 : 0)) return [];
-      if (group.length === 1) return answer;
-      const rest = isSafe
-        ? 'Whoever has this entry also has the entries before it, so they are safe, too.'
-        : `Overwriting it also removes ${list(group.slice(1).map(sayEntry))}.`;
-      return { ...answer, reason: `${answer.reason} ${rest}` };
-    });
+  const answers: PuzzleAnswer[] = [];
+
+  for (const entry of entries.toSorted((a, b) => rank(a) - rank(b))) {
+    const answer = answerForEntry(grid, entry);
+    const group = entries.filter(({ safety }) => sameContent(safety, entry.safety));
+    if (entry.safety.answer === 'undecided' || group.length === 1) {
+      answers.push(answer);
+      continue;
+    }
+
+    // The last safe entry implies the earlier ones, and the first lost entry takes the later ones.
+    const isSafe = entry.safety.answer === 'safe';
+    const representative = isSafe ? group.at(-1) : group[0];
+    if (entry !== representative) continue;
+
+    const aboutOthers = isSafe
+      ? 'Whoever has this entry also has the entries before it, so they are safe, too.'
+      : `Overwriting it also removes ${list(group.slice(1).map(sayEntry))}.`;
+    answers.push({ ...answer, reason: `${answer.reason} ${aboutOthers}` });
+  }
+  return answers;
 }
 
-function saySafety(grid: Grid, { safeUpTo, entries }: LogAnalysis): string {
+function summarizeSafety(grid: Grid, { safeUpTo, entries }: LogAnalysis): string {
   if (safeUpTo === undefined) return 'Whether some entries are safe is not decided.';
   if (entries.length === 0) return 'There are no entries.';
   if (safeUpTo === 0) return 'No entry is safe.';
-  const owner = nameIn(
-    grid,
-    grid.logs.findIndex((log) => compareUpToDate(log, findMostUpToDateLog(grid.logs)) === 0),
-  );
-  return `${owner}'s log is safe up to index ${safeUpTo}.`;
+
+  const mostUpToDate = findMostUpToDateLog(grid.logs);
+  const node = grid.logs.findIndex((log) => compareUpToDate(log, mostUpToDate) === 0);
+  return `${nameIn(grid, node)}'s log is safe up to index ${safeUpTo}.`;
 }
 
 export function buildPuzzleAnswers(grid: Grid, analysis: LogAnalysis): PuzzleAnswers {
   const { logs } = grid;
   const { votes, entries } = analysis;
-  const possible = possibleAnswer(grid, analysis);
+  const possible = answerWhetherPossible(grid, analysis);
   if (analysis.possible.answer === 'impossible') {
     const moot = "The question doesn't arise, because these logs can't occur.";
     return { possible, elections: [], entries: [], groups: [], winners: moot, safety: moot };
   }
-  const next = votes.flatMap(({ history }) => history).find((move) => move.type === 'elect');
-  const election = ({ canWin }: ElectionProspect, node: number): PuzzleAnswer => ({
+
+  const nextElection = votes
+    .flatMap(({ history }) => history)
+    .find((move) => move.type === 'elect');
+  const nextTerm = nextElection?.term ?? highestTerm(logs) + 1;
+  const winners = nodesWhere(votes, ({ canWin }) => canWin);
+  const answerForNode = ({ canWin }: ElectionProspect, node: number): PuzzleAnswer => ({
     verdict: `${nameIn(grid, node)} ${canWin ? 'can' : "can't"} win.`,
     reason: sayVotes(grid, node),
-    proof: { kind: 'election', node, term: next?.term ?? highestTerm(logs) + 1 },
+    proof: { kind: 'election', node, term: nextTerm },
   });
   return {
     possible,
-    elections: votes.map(election),
-    entries: entries.map((entry) => entryAnswer(grid, entry)),
-    groups: groupsOf(grid, entries),
-    winners: `${sayNodes(
-      grid,
-      nodesWhere(votes, ({ canWin }) => canWin),
-    )} can win.`,
-    safety: saySafety(grid, analysis),
+    elections: votes.map(answerForNode),
+    entries: entries.map((entry) => answerForEntry(grid, entry)),
+    groups: answerInGroups(grid, entries),
+    winners: `${sayNodes(grid, winners)} can win.`,
+    safety: summarizeSafety(grid, analysis),
   };
 }
 
-/** What a reader asks about: an entry, a node's election, or, with neither, whether the logs can occur. */
+/**
+ * What a reader asks about: a node's entry at `index`, the election of `node` if there is no index,
+ * or whether the logs can occur if there is neither.
+ */
 export interface AnswerSubject {
   readonly node?: number;
   readonly index?: number;
 }
 
-/** If there is no answer about the subject, as in logs that can't occur, it is the answer to the first question. */
+/** Falls back on whether the logs can occur, since impossible logs have no other answers. */
 export function findAnswerAbout(
   { logs }: Grid,
   answers: PuzzleAnswers,
   { node = -1, index }: AnswerSubject,
 ): PuzzleAnswer {
-  const found =
+  const answer =
     index === undefined
       ? answers.elections[node]
       : answers.entries.find(
           (each) => each.index === index && each.term === logs[node]?.[index - 1],
         );
-  return found ?? answers.possible;
+  return answer ?? answers.possible;
 }
 
 export const listProofs = ({ possible, elections, entries }: PuzzleAnswers): Proof[] =>

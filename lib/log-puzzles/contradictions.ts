@@ -1,4 +1,6 @@
-// The direct arguments that some logs can't occur.
+// Finds a direct argument that Raft can't produce a given set of logs, such as a violation of Log
+// Matching. These arguments are short enough for a reader to check. Logs that pass them may still
+// be impossible, which takes the search in rewind.ts to prove.
 
 import type { Logs, Terms } from './logs.ts';
 import {
@@ -16,7 +18,7 @@ type Pair = readonly [number, number];
 export type ImpossibilityReason =
   /** The entry at `index` has a lower term than the one before it. */
   | { readonly kind: 'terms-decrease'; readonly node: number; readonly index: number }
-  /** Both have an entry of `term` at `index`, but differ before it. */
+  /** Both nodes have an entry of `term` at `index`, but differ at the earlier `differAt`. */
   | {
       readonly kind: 'log-matching';
       readonly nodes: Pair;
@@ -32,8 +34,9 @@ export type ImpossibilityReason =
       readonly indexes: Pair;
     }
   /**
-   * The leader of `term` was elected with the log `candidate`. Each of the `rivals` is from an earlier term and has survived, so
-   * some node's log started with it. No log starts with two of them, each is more up-to-date, and the other nodes are no majority.
+   * The leader of `term` was elected with the log `candidate`. Each of the `rivals` is from an
+   * earlier term and has survived, so some node's log started with it. No log starts with two
+   * rivals, each is more up to date than the candidate, and the other nodes are not a majority.
    */
   | {
       readonly kind: 'no-majority';
@@ -41,17 +44,38 @@ export type ImpossibilityReason =
       readonly candidate: Terms;
       readonly rivals: Logs;
     }
-  /** Undoing the terms from the last one, in every way, never gets past the election in `term`, of a node with the log `candidate`. */
+  /**
+   * The search in rewind.ts undid the terms in every way, and never got past the election in
+   * `term`, of a node with the log `candidate`.
+   */
   | { readonly kind: 'no-history'; readonly term: number; readonly candidate: Terms };
 
-function mismatch(a: Terms, b: Terms, nodes: Pair): ImpossibilityReason | undefined {
-  const shared = sharedLength(a, b);
-  for (const [place, term] of a.entries()) {
-    if (place > shared && b[place] === term) {
-      return { kind: 'log-matching', nodes, index: place + 1, term, differAt: shared + 1 };
+export function findLogContradiction(logs: Logs): ImpossibilityReason | undefined {
+  for (const [node, log] of logs.entries()) {
+    const position = log.findIndex((term, i) => term < (log[i - 1] ?? 0));
+    if (position >= 0) return { kind: 'terms-decrease', node, index: position + 1 };
+  }
+
+  for (const [node, log] of logs.entries()) {
+    for (const [otherNode, otherLog] of logs.entries()) {
+      const mismatch = findMismatch(log, otherLog, [node, otherNode]);
+      if (mismatch) return mismatch;
     }
   }
-  const term = a.find((own) => b.includes(own) && a.indexOf(own) !== b.indexOf(own));
+
+  return findUnwinnableElection(logs);
+}
+
+/** Finds a reason why two logs can't both exist. */
+function findMismatch(a: Terms, b: Terms, nodes: Pair): ImpossibilityReason | undefined {
+  const shared = sharedLength(a, b);
+  for (const [position, term] of a.entries()) {
+    if (position > shared && b[position] === term) {
+      return { kind: 'log-matching', nodes, index: position + 1, term, differAt: shared + 1 };
+    }
+  }
+
+  const term = a.find((each) => b.includes(each) && a.indexOf(each) !== b.indexOf(each));
   if (term === undefined) return undefined;
   return {
     kind: 'term-starts-twice',
@@ -61,7 +85,11 @@ function mismatch(a: Terms, b: Terms, nodes: Pair): ImpossibilityReason | undefi
   };
 }
 
-function lostElection(logs: Logs): ImpossibilityReason | undefined {
+/**
+ * Finds a term whose leader can't have won. For example, in `1, 2, 3, 4, -`, the leader of term 4
+ * had an empty log, but the entries of terms 1, 2, and 3 show that three nodes would have refused.
+ */
+function findUnwinnableElection(logs: Logs): ImpossibilityReason | undefined {
   const entries = listEntryPrefixes(logs);
   for (const entry of entries) {
     const term = lastTerm(entry);
@@ -69,6 +97,7 @@ function lostElection(logs: Logs): ImpossibilityReason | undefined {
     const ahead = entries.filter(
       (other) => lastTerm(other) < term && compareUpToDate(other, candidate) > 0,
     );
+    // One node can account for a log and all its prefixes, so count only the longest logs.
     const rivals = ahead.filter(
       (log) => !ahead.some((other) => other !== log && logStartsWith(other, log)),
     );
@@ -77,15 +106,4 @@ function lostElection(logs: Logs): ImpossibilityReason | undefined {
     }
   }
   return undefined;
-}
-
-export function findLogContradiction(logs: Logs): ImpossibilityReason | undefined {
-  for (const [node, log] of logs.entries()) {
-    const index = log.findIndex((term, place) => term < (log[place - 1] ?? 0)) + 1;
-    if (index > 0) return { kind: 'terms-decrease', node, index };
-  }
-  const mismatches = logs.flatMap((a, first) =>
-    logs.flatMap((b, second) => mismatch(a, b, [first, second]) ?? []),
-  );
-  return mismatches[0] ?? lostElection(logs);
 }

@@ -1,7 +1,9 @@
-// Finds a history that leads to some logs, by undoing one term after another.
+// Decides whether Raft can produce a given set of logs, the "goal". To show that it can, this file
+// finds a history of elections, appends, and copies, by undoing one term after another. For each
+// node, it keeps its "options": the logs from which the later terms lead to the goal.
 //
-// For each node, it keeps the set of logs from which the later terms lead to the goal. It doesn't try every history, so failing
-// proves nothing. "Impossible" comes only from contradictions.ts and rewind.ts.
+// It doesn't try every history, so failing proves nothing. The answer "impossible" comes only from
+// contradictions.ts and rewind.ts.
 
 import type { ImpossibilityReason } from './contradictions.ts';
 import { findLogContradiction } from './contradictions.ts';
@@ -29,6 +31,7 @@ export type Possibility =
 /** The logs that one node may have, from the least up-to-date to the most. */
 type Options = readonly Terms[];
 
+/** One term of a history, and the node that leads it. */
 interface Leadership {
   readonly term: number;
   readonly node: number;
@@ -37,100 +40,168 @@ interface Leadership {
   readonly options: readonly Options[];
 }
 
-function* subsets(items: readonly number[], size: number): Generator<number[]> {
-  if (size <= 0) yield [];
-  else {
-    for (const [place, item] of items.entries()) {
-      for (const rest of subsets(items.slice(place + 1), size - 1)) yield [item, ...rest];
-    }
-  }
-}
-
-/** The options before a term, for each choice of voters. `older` has all logs that could exist then. */
-function* undo({ term, node, log, options }: Leadership, older: Options): Generator<Options[]> {
-  const candidate = logBeforeTerm(log, term);
-  const grants = (other: Terms) => compareUpToDate(candidate, other) >= 0;
-  const earlier = options.map((own, other) => {
-    if (other === node) return older.filter((each) => compareUpToDate(each, candidate) === 0);
-    const copied = own.findLast((each) => logStartsWith(log, each)) ?? [];
-    return older.filter((each) => !logStartsWith(each, copied) || own.includes(each));
-  });
-  if (earlier.some((own) => own.length === 0)) return;
-  const certain = nodesWhere(earlier, (own) => own.every(grants));
-  const open = nodesWhere(earlier, (own) => own.some(grants) && !own.every(grants));
-  for (const voters of subsets(open, majoritySize(options.length) - certain.length)) {
-    yield earlier.map((own, other) => (voters.includes(other) ? own.filter(grants) : own));
-  }
-}
-
-function historyOf(leaderships: readonly Leadership[], goal: Logs): MoveHistory {
-  const history: Move[] = [];
-  let logs: Logs = goal.map(() => []);
-  let term = 0;
-  for (const { node, log, options, term: earliest } of leaderships) {
-    term = Math.max(term + 1, earliest);
-    const moves = log.slice(logs[node]?.length).map((): Move => ({ type: 'append', node, term }));
-    for (const [to, own] of options.entries()) {
-      const has = logs[to] ?? [];
-      if (to === node || own.some((each) => compareUpToDate(each, has) === 0)) continue;
-      const copied = own.findLast((each) => logStartsWith(log, each)) ?? [];
-      moves.push({ type: 'copy', node, to, upTo: copied.length });
-    }
-    if (moves.length > 0) history.push(buildElectionMove(logs, node, term), ...moves);
-    logs = moves.reduce(afterMove, logs);
-  }
-  return history;
-}
+/** Whether these logs, on different nodes, are not ruled out at the end of this term. */
+type MayOccur = (term: number, logs: Logs) => boolean;
 
 export function decidePossibility(logs: Logs, budgetSteps: number): Possibility {
   const reason = findLogContradiction(logs);
   if (reason) return { answer: 'impossible', reason };
-  // This one stands for any number of terms after the last entry.
-  const afterward = highestTerm(logs) + 1;
+
+  // This term stands for any number of terms after the last entry.
+  const finalTerm = highestTerm(logs) + 1;
   const { mayOccur, obstacle } = createRewinder(logs, budgetSteps);
-  if (!mayOccur(afterward, logs)) return { answer: 'impossible', reason: obstacle() };
+  if (!mayOccur(finalTerm, logs)) return { answer: 'impossible', reason: obstacle() };
 
-  const all: Options = [[], ...listEntryPrefixes(logs)];
-  const letters = new Map(all.map((log, place) => [log, String.fromCharCode(65 + place)]));
+  const leaderships = findLeaderships(logs, finalTerm, mayOccur, budgetSteps);
+  if (!leaderships) return { answer: 'undecided' };
+  return { answer: 'possible', history: buildHistory(leaderships, logs) };
+}
+
+/** Searches backward from the goal, depth first. Returns the leaderships from first to last. */
+function findLeaderships(
+  goal: Logs,
+  finalTerm: number,
+  mayOccur: MayOccur,
+  budgetSteps: number,
+): Leadership[] | undefined {
+  // All options are elements of this array, so they can be compared by identity.
+  const allLogs: Options = [[], ...listEntryPrefixes(goal)];
+  const letters = new Map(allLogs.map((log, i) => [log, String.fromCharCode(65 + i)]));
   const seen = new Set<string>();
+  let stepsLeft = budgetSteps;
 
+  /** Remembers a state, with a letter for each log. Which node has which options doesn't matter. */
+  function recordIfNew(term: number, options: readonly Options[]): boolean {
+    const nodeKeys = options.map((logs) => logs.map((log) => letters.get(log)).join(''));
+    const key = `${term} ${nodeKeys.toSorted().join()}`;
+    if (seen.has(key)) return false;
+    seen.add(key);
+    return true;
+  }
+
+  /** Finds leaderships up to `term` that leave each node with one of its options. */
   function search(term: number, options: readonly Options[]): Leadership[] | undefined {
     if (term === 0) return [];
-    if (budgetSteps-- <= 0) return undefined;
-    const keys = options.map((own) => own.map((log) => letters.get(log)).join(''));
-    const key = `${term} ${keys.toSorted().join()}`;
-    if (seen.has(key)) return undefined;
-    seen.add(key);
-    const known = options.filter((own) => own.length === 1).flat();
-    if (!mayOccur(term, known)) return undefined;
+    if (stepsLeft <= 0) return undefined;
+    stepsLeft -= 1;
+    if (!recordIfNew(term, options)) return undefined;
 
-    const written = all.findLast((log) => lastTerm(log) === term);
-    const withoutLeader = written ? undefined : search(term - 1, options);
+    const certainLogs = options.filter((logs) => logs.length === 1).flat();
+    if (!mayOccur(term, certainLogs)) return undefined;
+
+    // A term that has no entries in the goal may have had no leader.
+    const writtenLog = allLogs.findLast((log) => lastTerm(log) === term);
+    const withoutLeader = writtenLog ? undefined : search(term - 1, options);
     if (withoutLeader) return withoutLeader;
-    const older = all.filter((log) => lastTerm(log) < term);
-    const leaders = [...options.entries()].sort(([, a], [, b]) => a.length - b.length);
-    for (const [node, own] of leaders) {
-      for (const log of own) {
-        // A leader without entries of its own is tried only if it can explain another node's log.
-        const explains = (other: Options) =>
-          other !== own &&
-          other.length === 1 &&
-          other.some((each) => each.length > 0 && logStartsWith(log, each));
-        if (written ? log !== written : !options.some(explains)) continue;
-        const leadership = { term, node, log, options };
-        for (const earlier of undo(leadership, older)) {
-          const past = search(term === afterward ? term : term - 1, earlier);
-          if (past) return [...past, leadership];
-          if (budgetSteps <= 0) return undefined;
-        }
+
+    const olderLogs = allLogs.filter((log) => lastTerm(log) < term);
+    const previousTerm = term === finalTerm ? term : term - 1;
+    for (const leadership of listLeaderships(term, options, writtenLog)) {
+      for (const earlierOptions of undoTerm(leadership, olderLogs)) {
+        const earlierLeaderships = search(previousTerm, earlierOptions);
+        if (earlierLeaderships) return [...earlierLeaderships, leadership];
+        if (stepsLeft <= 0) return undefined;
       }
     }
     return undefined;
   }
 
-  const found = search(
-    afterward,
-    logs.map((log) => all.filter((each) => compareUpToDate(each, log) === 0)),
+  const goalOptions = goal.map((log) => allLogs.filter((each) => compareUpToDate(each, log) === 0));
+  return search(finalTerm, goalOptions);
+}
+
+/**
+ * Yields the leaders to try for a term, the nodes with the fewest options first. If the goal has
+ * entries of the term, `writtenLog` ends with the last of them, and the leader must have that log.
+ */
+function* listLeaderships(
+  term: number,
+  options: readonly Options[],
+  writtenLog: Terms | undefined,
+): Generator<Leadership> {
+  const nodes = [...options.entries()].sort(([, a], [, b]) => a.length - b.length);
+  for (const [node, leaderOptions] of nodes) {
+    for (const log of leaderOptions) {
+      // A leader without entries of its own is tried only if it can explain another node's log.
+      const isExplained = (other: Options) =>
+        other !== leaderOptions &&
+        other.length === 1 &&
+        other.some((otherLog) => otherLog.length > 0 && logStartsWith(log, otherLog));
+      const isWorthTrying = writtenLog ? log === writtenLog : options.some(isExplained);
+      if (isWorthTrying) yield { term, node, log, options };
+    }
+  }
+}
+
+/**
+ * Yields every node's options before a term, once for each choice of voters. `olderLogs` has all
+ * the logs that could exist then.
+ */
+function* undoTerm(leadership: Leadership, olderLogs: Options): Generator<Options[]> {
+  const { term, node: leader, log: leaderLog, options } = leadership;
+  const candidate = logBeforeTerm(leaderLog, term);
+  const earlier = options.map((logs, node) => {
+    if (node === leader) return olderLogs.filter((log) => compareUpToDate(log, candidate) === 0);
+
+    // The copy replaces any log that lacks it. Any other log stays, so it must already be an
+    // option.
+    const copied = findLongestCopy(logs, leaderLog);
+    return olderLogs.filter((log) => !logStartsWith(log, copied) || logs.includes(log));
+  });
+  if (earlier.some((logs) => logs.length === 0)) return;
+
+  // Some nodes vote for the leader whichever option they have. To complete the majority, other
+  // nodes are restricted to the options with which they grant the vote.
+  const grantsVote = (log: Terms) => compareUpToDate(candidate, log) >= 0;
+  const certainVoters = nodesWhere(earlier, (logs) => logs.every(grantsVote));
+  const swingVoters = nodesWhere(
+    earlier,
+    (logs) => logs.some(grantsVote) && !logs.every(grantsVote),
   );
-  return found ? { answer: 'possible', history: historyOf(found, logs) } : { answer: 'undecided' };
+  const missingVotes = majoritySize(options.length) - certainVoters.length;
+  for (const voters of subsets(swingVoters, missingVotes)) {
+    yield earlier.map((logs, node) => (voters.includes(node) ? logs.filter(grantsVote) : logs));
+  }
+}
+
+/** The longest of a node's options that it can get by a copy from the leader, or the empty log. */
+const findLongestCopy = (options: Options, leaderLog: Terms): Terms =>
+  options.findLast((log) => logStartsWith(leaderLog, log)) ?? [];
+
+function* subsets(items: readonly number[], size: number): Generator<number[]> {
+  if (size <= 0) {
+    yield [];
+    return;
+  }
+  for (const [position, item] of items.entries()) {
+    for (const rest of subsets(items.slice(position + 1), size - 1)) yield [item, ...rest];
+  }
+}
+
+/**
+ * Plays the leaderships forward from empty logs, and leaves out leaders that have nothing to do.
+ */
+function buildHistory(leaderships: readonly Leadership[], goal: Logs): MoveHistory {
+  const history: Move[] = [];
+  let logs: Logs = goal.map(() => []);
+  let term = 0;
+
+  for (const leadership of leaderships) {
+    const { node, log, options } = leadership;
+    // Several leaderships may share the final term, and each needs a term of its own.
+    term = Math.max(term + 1, leadership.term);
+
+    const newEntries = log.slice(logs[node]?.length);
+    const moves = newEntries.map((): Move => ({ type: 'append', node, term }));
+    for (const [to, wantedLogs] of options.entries()) {
+      const currentLog = logs[to] ?? [];
+      const isAsWanted = wantedLogs.some((wanted) => compareUpToDate(wanted, currentLog) === 0);
+      if (to === node || isAsWanted) continue;
+      moves.push({ type: 'copy', node, to, upTo: findLongestCopy(wantedLogs, log).length });
+    }
+
+    if (moves.length > 0) history.push(buildElectionMove(logs, node, term), ...moves);
+    logs = moves.reduce(afterMove, logs);
+  }
+  return history;
 }

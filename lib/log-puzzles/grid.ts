@@ -1,15 +1,17 @@
-// Logs as their reader has written them: with the reader's names for the nodes, and perhaps without their first entries.
+// A grid is a cluster's logs as a reader has written them: with the reader's names for the nodes,
+// and perhaps starting at an index after 1. The analysis needs whole logs and numbered nodes, so
+// these helpers translate its results back into the reader's notation.
 
 import { list } from '../trace/format-values.ts';
 import type { Logs, Terms } from './logs.ts';
 import { nodeLetter } from './logs.ts';
 
 export interface Grid {
-  /** Whole, from index 1. */
+  /** The complete logs from index 1, including the skipped entries. */
   readonly logs: Logs;
-  /** For each node. Each is a valid name for a node of a run. */
+  /** The name of each node. Each is also valid as the ID of a simulated node. */
   readonly names: readonly string[];
-  /** How many entries the reader has left out. We assume that every node has them, and that they are from term 1. */
+  /** How many first entries the reader left out. We assume that all nodes have them, in term 1. */
   readonly skipped: number;
 }
 
@@ -30,24 +32,25 @@ export const listShownLogs = ({ logs, skipped }: Grid): Logs =>
 /** The indexes of the columns, of which there is at least one. */
 export function listGridIndexes(grid: Grid): number[] {
   const length = Math.max(1, ...listShownLogs(grid).map((log) => log.length));
-  return Array.from({ length }, (_, place) => grid.skipped + place + 1);
+  return Array.from({ length }, (_, position) => grid.skipped + position + 1);
 }
 
 export const nameIn = ({ names }: Grid, node: number): string => names[node] ?? nodeLetter(node);
 
+/** Whether the reader has named the nodes anything but A, B, C, and so on. */
 export const hasOwnNames = ({ names }: Grid): boolean =>
   names.some((name, node) => name !== nodeLetter(node));
 
 export const sayNodes = (grid: Grid, nodes: readonly number[]): string =>
   list(nodes.map((node) => nameIn(grid, node)));
 
-/** `A refuses`, or `A and B refuse`. */
+/** Joins nodes and a verb that agrees with them: `A refuses`, or `A and B refuse`. */
 export const nodesDo = (
   grid: Grid,
   nodes: readonly number[],
-  one: string,
-  several: string,
-): string => `${sayNodes(grid, nodes)} ${nodes.length === 1 ? one : several}`;
+  singular: string,
+  plural: string,
+): string => `${sayNodes(grid, nodes)} ${nodes.length === 1 ? singular : plural}`;
 
 /** `[1 2]`, or `[… 3 4]` after skipped entries. */
 export function formatGridLog({ skipped }: Grid, log: Terms): string {
@@ -64,12 +67,15 @@ export function describeSkippedEntries({ skipped }: Grid): string {
     : `The first ${skipped} entries aren't shown. Assume that every node has them, and that they are from term 1.`;
 }
 
-/** The shortest text that `parseLogs` reads as this grid: `1 2 4, 1 2, -`. Logs with names have `between` between them. */
-export function formatLogs(grid: Grid, between = '\n'): string {
+/**
+ * Returns the shortest text that `parseLogs` reads as this grid, such as `1 2 4, 1 2, -`. If the
+ * grid needs names or indexes, each node gets a row, and `rowSeparator` joins the rows.
+ */
+export function formatLogs(grid: Grid, rowSeparator = '\n'): string {
   const logs = listShownLogs(grid).map((log) => log.join(' ') || '-');
   if (!hasOwnNames(grid) && grid.skipped === 0) return logs.join(', ');
-  return [
-    ...(grid.skipped > 0 ? [`index ${listGridIndexes(grid).join(' ')}`] : []),
-    ...logs.map((log, node) => `${nameIn(grid, node)}: ${log}`),
-  ].join(between);
+
+  const rows = logs.map((log, node) => `${nameIn(grid, node)}: ${log}`);
+  if (grid.skipped > 0) rows.unshift(`index ${listGridIndexes(grid).join(' ')}`);
+  return rows.join(rowSeparator);
 }

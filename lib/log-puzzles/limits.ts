@@ -1,8 +1,10 @@
-// Refuses logs that are too large to answer for, or that are not lists of terms.
+// Validates the logs that a reader enters for analysis. Each log must be a list of terms, and small
+// enough for the searches in this folder. The errors say what to write instead.
 
 import type { Logs } from './logs.ts';
 import { nodeLetter } from './logs.ts';
 
+/** The maximum of each quantity. `firstIndex` is the index at which the shown entries begin. */
 export const logPuzzleLimits = {
   nodes: 7,
   entries: 12,
@@ -11,7 +13,7 @@ export const logPuzzleLimits = {
   nameLetters: 12,
 } as const;
 
-/** Its message names what is unclear or too large. */
+/** An error for the reader, whose message says what is unclear or too large. */
 export class UnclearLogsError extends Error {}
 
 export const logFormatHint =
@@ -19,7 +21,7 @@ export const logFormatHint =
 export const onlyTermsHint =
   'Write only the term of each entry, without its index or command, and with spaces in between, as in "1 1 2, 1 1, -".';
 
-/** Throws unless these are lists of terms within the limits. Whether they can occur is another question. */
+/** Throws unless these are lists of terms within the limits. They may still be impossible. */
 export function assertValidLogs(
   logs: unknown,
   names: readonly string[] = [],
@@ -34,26 +36,35 @@ export function assertValidLogs(
       `There are ${logs.length} logs, but the limit is ${logPuzzleLimits.nodes} nodes.`,
     );
   }
+
   for (const [node, log] of logs.entries()) {
-    const has = `The log of ${names[node] ?? nodeLetter(node)} has`;
-    if (log.length > logPuzzleLimits.entries) {
-      throw new UnclearLogsError(
-        `${has} ${log.length} entries, but the limit is ${logPuzzleLimits.entries}.`,
-      );
-    }
-    const at = log.findIndex((term) => !isTerm(term));
-    if (at === -1) continue;
-    const found = typeof log[at] === 'string' ? `"${log[at]}"` : String(log[at]);
-    throw new UnclearLogsError(
-      `${has} ${found} at index ${firstIndex + at}, but a term must be a whole number from 1 to ${logPuzzleLimits.term}.${hintFor(found)}`,
-    );
+    assertValidLog(log, names[node] ?? nodeLetter(node), firstIndex);
   }
 }
 
-function hintFor(found: string): string {
-  if (found === '0') return ' If that is a dummy entry, leave it out.';
-  return /^[1-9]{2,}$/.test(found)
-    ? ` If you mean several entries, write "${found.split('').join(' ')}".`
+function assertValidLog(log: readonly unknown[], name: string, firstIndex: number): void {
+  if (log.length > logPuzzleLimits.entries) {
+    throw new UnclearLogsError(
+      `The log of ${name} has ${log.length} entries, but the limit is ${logPuzzleLimits.entries}.`,
+    );
+  }
+
+  const position = log.findIndex((term) => !isTerm(term));
+  if (position === -1) return;
+
+  const value = log[position];
+  const badTerm = typeof value === 'string' ? `"${value}"` : String(value);
+  throw new UnclearLogsError(
+    `The log of ${name} has ${badTerm} at index ${firstIndex + position}, but a term must be a whole number from 1 to ${logPuzzleLimits.term}.${hintFor(badTerm)}`,
+  );
+}
+
+function hintFor(badTerm: string): string {
+  if (badTerm === '0') return ' If that is a dummy entry, leave it out.';
+
+  // "112" is probably "1 1 2" without its spaces.
+  return /^[1-9]{2,}$/.test(badTerm)
+    ? ` If you mean several entries, write "${badTerm.split('').join(' ')}".`
     : '';
 }
 

@@ -1,8 +1,10 @@
-// Logs as an exam shows them, with terms only, and the moves of Figure 2 that change them.
+// The model behind the log puzzles. As on an exam, a log is only the term of each entry, such as
+// [1, 1, 2]. Three moves from Figure 2 change the logs: a node is elected, a leader appends an
+// entry, or a leader copies entries to a follower. A list of moves is a history.
 
 /** A log: the term of each entry. By Log Matching, a log also stands for its last entry. */
 export type Terms = readonly number[];
-/** A log for each node. A node is its place in this list, so A is 0. Indexes of entries start at 1. */
+/** A log for each node. A node is its position in this list, so A is 0. Log indexes start at 1. */
 export type Logs = readonly Terms[];
 
 export type Move =
@@ -15,7 +17,9 @@ export type Move =
     }
   /** The leader appends one entry. */
   | { readonly type: 'append'; readonly node: number; readonly term: number }
-  /** The leader copies its log up to an entry that the follower lacks, so the follower's log ends there. */
+  /**
+   * The leader copies its log up to an index where the follower's differs, which then ends there.
+   */
   | { readonly type: 'copy'; readonly node: number; readonly to: number; readonly upTo: number };
 
 export type MoveHistory = readonly Move[];
@@ -32,6 +36,7 @@ export const compareUpToDate = (a: Terms, b: Terms): number =>
 export const findMostUpToDateLog = (logs: Logs): Terms =>
   logs.toSorted(compareUpToDate).at(-1) ?? [];
 
+/** The length of the longest common prefix. */
 export function sharedLength(a: Terms, b: Terms): number {
   let length = 0;
   while (length < a.length && a[length] === b[length]) length++;
@@ -41,8 +46,16 @@ export function sharedLength(a: Terms, b: Terms): number {
 export const logStartsWith = (log: Terms, prefix: Terms): boolean =>
   sharedLength(prefix, log) === prefix.length;
 
-export function nodesWhere<T>(logs: readonly T[], is: (log: T, node: number) => boolean): number[] {
-  return [...logs.keys()].filter((node) => is(logs[node] as T, node));
+/** Takes a value for each node, and lists the nodes whose values match. */
+export function nodesWhere<T>(
+  values: readonly T[],
+  matches: (value: T, node: number) => boolean,
+): number[] {
+  const nodes: number[] = [];
+  for (const [node, value] of values.entries()) {
+    if (matches(value, node)) nodes.push(node);
+  }
+  return nodes;
 }
 
 export const votersFor = (logs: Logs, candidate: Terms): number[] =>
@@ -50,10 +63,14 @@ export const votersFor = (logs: Logs, candidate: Terms): number[] =>
 export const canWin = (logs: Logs, candidate: Terms): boolean =>
   votersFor(logs, candidate).length >= majoritySize(logs.length);
 
-/** Each entry once, as the log that ends with it, from the least up-to-date to the most. */
+/**
+ * Lists each distinct entry as the log that ends with it, from the least up to date to the most.
+ * For the logs [1, 3] and [1, 2], that is [1], [1, 2], and [1, 3].
+ */
 export function listEntryPrefixes(logs: Logs): Terms[] {
-  const all = logs.flatMap((log) => log.map((_, place) => log.slice(0, place + 1)));
-  return [...new Map(all.map((entry) => [entry.join(), entry])).values()].sort(compareUpToDate);
+  const prefixes = logs.flatMap((log) => log.map((_, position) => log.slice(0, position + 1)));
+  const distinct = new Map(prefixes.map((prefix) => [prefix.join(), prefix]));
+  return [...distinct.values()].sort(compareUpToDate);
 }
 
 /** What the log had before its entries of this term and later ones. */

@@ -1,4 +1,6 @@
-// Which entries a picture of the logs marks: those that are safe, and those that contradict each other.
+// A table of a puzzle's logs highlights some entries. If the logs are impossible, it marks the
+// entries that prove so. Otherwise, it marks the entries that are safe (every future leader has
+// them), and those for which the analysis could not decide.
 
 import type { LogAnalysis } from './analyze.ts';
 import type { ImpossibilityReason } from './contradictions.ts';
@@ -7,18 +9,23 @@ import { logStartsWith } from './logs.ts';
 
 export type EntryMark = 'safe' | 'undecided' | 'contradiction';
 
-/** True for the entries that the reason speaks of. */
-function contradicts(logs: Logs, why: ImpossibilityReason, node: number, index: number): boolean {
+/** Whether the reason why the logs are impossible relies on this node's entry at this index. */
+function isCitedBy(logs: Logs, reason: ImpossibilityReason, node: number, index: number): boolean {
   const log = logs[node] ?? [];
-  if (why.kind === 'terms-decrease') {
-    return node === why.node && [why.index - 1, why.index].includes(index);
+  if (reason.kind === 'terms-decrease') {
+    return node === reason.node && [reason.index - 1, reason.index].includes(index);
   }
-  if (why.kind === 'log-matching') {
-    return why.nodes.includes(node) && [why.differAt, why.index].includes(index);
+  if (reason.kind === 'log-matching') {
+    return reason.nodes.includes(node) && [reason.differAt, reason.index].includes(index);
   }
-  if (why.kind === 'term-starts-twice') return why.indexes[why.nodes.indexOf(node)] === index;
-  // The first entry of the leader that can't have won, and the last entry of each log that would have refused it.
-  const entries = [[...why.candidate, why.term], ...(why.kind === 'no-majority' ? why.rivals : [])];
+  if (reason.kind === 'term-starts-twice') {
+    return reason.indexes[reason.nodes.indexOf(node)] === index;
+  }
+
+  // The other reasons cite the first entry of the leader that can't have won, and the last entry of
+  // each log that would have refused it. Each entry is given as the log that ends with it.
+  const rivals = reason.kind === 'no-majority' ? reason.rivals : [];
+  const entries = [[...reason.candidate, reason.term], ...rivals];
   return entries.some((entry) => entry.length === index && logStartsWith(log, entry));
 }
 
@@ -29,9 +36,9 @@ export function findEntryMark(
   index: number,
 ): EntryMark | undefined {
   if (possible.answer === 'impossible') {
-    return contradicts(logs, possible.reason, node, index) ? 'contradiction' : undefined;
+    return isCitedBy(logs, possible.reason, node, index) ? 'contradiction' : undefined;
   }
-  const found = entries.find((each) => each.index === index && each.holders.includes(node));
-  const answer = found?.safety.answer;
+  const result = entries.find((each) => each.index === index && each.holders.includes(node));
+  const answer = result?.safety.answer;
   return answer === 'can-be-lost' ? undefined : answer;
 }

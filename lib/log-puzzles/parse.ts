@@ -1,4 +1,6 @@
-// Reads logs as people type or paste them, and refuses those that are unclear.
+// Parses a cluster's logs as people type or paste them, such as `1 2 4, 1 2, -` or a table with a
+// row for each node. rows.ts splits the text into rows, and this file reads their terms. Where the
+// text could mean two things, it throws an error that asks the reader, instead of guessing.
 
 import type { Grid } from './grid.ts';
 import { buildLogGrid } from './grid.ts';
@@ -7,38 +9,57 @@ import { nodeLetter } from './logs.ts';
 import type { PastedRow } from './rows.ts';
 import { parsePastedRows } from './rows.ts';
 
-/** Nodes without names are A, B, and so on. Nodes stay in the order of the text, unless it has exactly those names in another order. */
+const maxTextLength = 5000;
+
+/** Matches a blank line between two logs, as in "1 2\n\n1". */
+const blankLineBetweenLogs = /[\d-][ \t\r]*\n\s*\n\s*[\d-]/;
+
+/**
+ * Nodes without names become A, B, and so on. Nodes stay in the order of the text, unless it has
+ * exactly those names in another order.
+ */
 export function parseLogs(text: string): Grid {
-  if (text.length > 5000) {
+  if (text.length > maxTextLength) {
     throw new UnclearLogsError(`This text is too long to be logs. ${logFormatHint}`);
   }
+
   const { indexes, rows } = parsePastedRows(text);
-  if (rows[0]?.name === undefined && /[\d-][ \t\r]*\n\s*\n\s*[\d-]/.test(text)) {
+  if (rows[0]?.name === undefined && blankLineBetweenLogs.test(text)) {
     throw new UnclearLogsError(
       'Is the blank line a node? Write - for an empty log, or remove the line.',
     );
   }
-  const ordered = inOrder(rows);
-  const logs = ordered.map((row) => termsOf(row, indexes.length > 0));
+
+  const ordered = orderRows(rows);
+  const logs = ordered.map((row) => parseTerms(row, indexes.length > 0));
   const names = ordered.map(({ name }, node) => name ?? nodeLetter(node));
   const [firstIndex = 1] = indexes;
   assertValidLogs(logs, names, firstIndex);
   return buildLogGrid(logs, names, firstIndex - 1);
 }
 
-function inOrder(rows: readonly PastedRow[]): readonly PastedRow[] {
+function orderRows(rows: readonly PastedRow[]): readonly PastedRow[] {
   if (rows.every(({ name }) => name === undefined)) return rows;
-  // It may be the rest of the line before it.
+  assertClearNames(rows);
+
+  const byLetter = rows.flatMap((_, node) => rows.filter(({ name }) => name === nodeLetter(node)));
+  return byLetter.length === rows.length ? byLetter : rows;
+}
+
+function assertClearNames(rows: readonly PastedRow[]): void {
+  // A row without a name may be a node, or the rest of the line before it.
   const unnamed = rows.find(({ name }) => name === undefined);
   if (unnamed) {
     throw new UnclearLogsError(
       `Whose log is "${unnamed.text}"? Give a name to every log, or to none.`,
     );
   }
-  const twice = rows.find(
-    (row) => row !== rows.find(({ name }) => name?.toLowerCase() === row.name?.toLowerCase()),
-  );
-  if (twice) throw new UnclearLogsError(`There are two logs for ${twice.name}.`);
+
+  const findFirstNamed = (name: string | undefined) =>
+    rows.find((row) => row.name?.toLowerCase() === name?.toLowerCase());
+  const duplicate = rows.find((row) => row !== findFirstNamed(row.name));
+  if (duplicate) throw new UnclearLogsError(`There are two logs for ${duplicate.name}.`);
+
   // A title, such as "Logs:", would pass for a node with an empty log.
   const title = rows.find(({ name = '', entries }) => !entries && name.length > 2);
   if (title) {
@@ -46,32 +67,48 @@ function inOrder(rows: readonly PastedRow[]): readonly PastedRow[] {
       `Is "${title.text}" a node? Write - for its empty log, or remove it.`,
     );
   }
-  const sorted = rows.flatMap((_, node) => rows.filter(({ name }) => name === nodeLetter(node)));
-  return sorted.length === rows.length ? sorted : rows;
 }
 
+/** Whether a word stands for an empty log or an empty cell. */
 const isBlank = (word: string) => /^([-–—−_∅]+|empty|none)$/i.test(word);
 
-function termsOf({ text, entries }: PastedRow, hasIndexes: boolean): number[] {
+function parseTerms(row: PastedRow, hasIndexes: boolean): number[] {
+  assertOneListOfTerms(row);
+
+  const { text, entries } = row;
+  const words = entries.match(/[^\s,;|()[\]{}]+/g) ?? [];
+  // A table pads a short log with blank cells at its end.
+  const terms = words.slice(0, words.findLastIndex((word) => !isBlank(word)) + 1);
+
+  // Two separators in a row enclose an empty cell: at the start in ",,3", or later in "1,,3".
+  const startsLate = hasIndexes && /^ *([,;|\t] *){2,}\d/.test(entries);
+  const skipsCell = /\d *([,;|\t] *){2,}\d/.test(entries);
+  if (startsLate || skipsCell || terms.some(isBlank)) {
+    throw new UnclearLogsError(`"${text}" has a gap, but a log never skips an index.`);
+  }
+
+  return terms.map((word) => parseTerm(word, text));
+}
+
+function assertOneListOfTerms({ text, entries }: PastedRow): void {
+  // This matches entries with several fields: "(1,1) (1,2)", "[{1 5}]", or "{1 5} {1 6}".
   if (/(\(\s*\w+\s*,[^,()]+\)[\s,]*){2}|\[\s*\{|\}[\s,]*\{/.test(entries)) {
     throw new UnclearLogsError(`"${text}" has pairs. ${onlyTermsHint}`);
   }
+
+  // In "1 2, 1 2" or "[1], [2]", spaces or brackets form groups, and a comma divides them.
   const hasGroups = /\d\s+\d/.test(entries) || /[\])}].*[[({]/.test(entries);
-  if (hasGroups && /[\d\])}]\s*[,;]\s*[-\d[({]/.test(entries)) {
+  const hasDivider = /[\d\])}]\s*[,;]\s*[-\d[({]/.test(entries);
+  if (hasGroups && hasDivider) {
     throw new UnclearLogsError(`Is "${text}" one log, or several? ${logFormatHint}`);
   }
-  const words = entries.match(/[^\s,;|()[\]{}]+/g) ?? [];
-  const filled = words.slice(0, words.findLastIndex((word) => !isBlank(word)) + 1);
-  const startsLate = hasIndexes && /^ *([,;|\t] *){2,}\d/.test(entries);
-  if (startsLate || filled.some(isBlank) || /\d *([,;|\t] *){2,}\d/.test(entries)) {
-    throw new UnclearLogsError(`"${text}" has a gap, but a log never skips an index.`);
+}
+
+/** Reads "3" or "t3". */
+function parseTerm(word: string, rowText: string): number {
+  if (!/^t?\d+$/i.test(word)) {
+    const hint = /\d/.test(word) ? onlyTermsHint : logFormatHint;
+    throw new UnclearLogsError(`"${word}" in "${rowText}" is not a term. ${hint}`);
   }
-  return filled.map((word) => {
-    if (!/^t?\d+$/i.test(word)) {
-      throw new UnclearLogsError(
-        `"${word}" in "${text}" is not a term. ${/\d/.test(word) ? onlyTermsHint : logFormatHint}`,
-      );
-    }
-    return Number(word.replace(/t/i, ''));
-  });
+  return Number(word.replace(/t/i, ''));
 }

@@ -1,4 +1,7 @@
-// Makes a practice problem from a seed, and says what in its logs refutes each wrong answer.
+// Generates multiple-choice problems about five nodes' logs from a seed: can the logs occur, who
+// can win, or which entries are safe? Many problems have a "trap": logs on which a tempting
+// shortcut, such as "the longest log wins", gives the wrong answer. A seed must keep giving the
+// same problem, so the order of the random draws matters.
 
 import type { Random } from '../cluster/random.ts';
 import { randomFrom } from '../cluster/random.ts';
@@ -24,7 +27,7 @@ import { puzzleQuestions } from './answers.ts';
 export interface PracticeChoice {
   readonly label: string;
   readonly isRight: boolean;
-  /** The answer about this says why the choice is right, or why not. */
+  /** The node or entry whose analysis explains why the choice is right or wrong. */
   readonly subject: AnswerSubject;
   /** The shortcut that a reader who gets it wrong may have taken. */
   readonly trap?: string;
@@ -44,86 +47,100 @@ export interface PracticeProblem extends Question {
   readonly analysis: LogAnalysis;
 }
 
-const size = 5;
-const mostEntries = 6;
+const clusterSize = 5;
+const maxLogLength = 6;
 
-/** Draws logs until everything about them is decided. */
+/**
+ * Draws logs until they suit the kind of problem, and the analysis decides everything about them.
+ */
 export function generatePracticeProblem(seed: number): PracticeProblem {
   const random = randomFrom(seed);
   const kind = random.pick(['possible', 'winners', 'winners', 'safe', 'safe'] as const);
   // If the shortcuts were always wrong, that would be a shortcut, too.
   const hasTrap = random.chance(kind === 'possible' ? 0.5 : 0.75);
   const isImpossible = kind === 'possible' && hasTrap;
+
   for (;;) {
-    const real = randomLogs(random);
-    if (new Set(real.map(String)).size < 3) continue;
-    if (hasTrap && kind === 'winners' && !longestLoses(real)) continue;
-    if (hasTrap && kind === 'safe' && !majorityLoses(real)) continue;
-    const logs = isImpossible ? withOneTermChanged(real, random) : real;
+    const realLogs = generateLogs(random);
+    const distinctLogCount = new Set(realLogs.map(String)).size;
+    if (distinctLogCount < 3) continue;
+    if (hasTrap && kind === 'winners' && !hasLongestLogThatLoses(realLogs)) continue;
+    if (hasTrap && kind === 'safe' && !canMajorityEntryBeLost(realLogs)) continue;
+
+    const logs = isImpossible ? changeOneTerm(realLogs, random) : realLogs;
     const analysis = analyzeLogPuzzle(logs);
-    if (analysis.possible.answer !== (isImpossible ? 'impossible' : 'possible')) continue;
-    if (analysis.entries.some(({ safety }) => safety.answer === 'undecided')) continue;
-    // A reader can't be expected to repeat a search.
-    if (
-      analysis.possible.answer === 'impossible' &&
-      analysis.possible.reason.kind === 'no-history'
-    ) {
-      continue;
-    }
+    if (!isSuitable(analysis, isImpossible)) continue;
+
     const ask = { possible: askIfPossible, winners: askWhoWins, safe: askWhatIsSafe }[kind];
     return { seed, kind, logs, analysis, ...ask(analysis) };
   }
 }
 
-/** The choices that were wrongly picked, and then those that were wrongly left out. `picked` has places in `choices`. */
+function isSuitable({ possible, entries }: LogAnalysis, mustBeImpossible: boolean): boolean {
+  if (entries.some(({ safety }) => safety.answer === 'undecided')) return false;
+  if (!mustBeImpossible) return possible.answer === 'possible';
+
+  // A reader can't be expected to repeat a search, so there must be a direct argument.
+  return possible.answer === 'impossible' && possible.reason.kind !== 'no-history';
+}
+
+/**
+ * Lists the choices that were wrongly picked, and then those that were wrongly left out. For a
+ * single choice, a wrong pick is listed alone. `picked` has positions in `choices`.
+ */
 export function listWrongChoices(
   { choices, isMultiple }: PracticeProblem,
   picked: readonly number[],
 ): PracticeChoice[] {
-  const wrong = choices.filter(({ isRight }, place) => isRight !== picked.includes(place));
-  const [chosen, missed] = [
-    wrong.filter((each) => !each.isRight),
-    wrong.filter((each) => each.isRight),
-  ];
+  const wrong = choices.filter(({ isRight }, position) => isRight !== picked.includes(position));
+  const chosen = wrong.filter((choice) => !choice.isRight);
+  const missed = wrong.filter((choice) => choice.isRight);
   return isMultiple || picked.length === 0 ? [...chosen, ...missed] : chosen;
 }
 
 /** What a few leaders leave behind if each reaches only some nodes. */
-function randomLogs(random: Random): Logs {
-  let logs: Logs = Array.from({ length: size }, () => []);
+function generateLogs(random: Random): Logs {
+  let logs: Logs = Array.from({ length: clusterSize }, () => []);
   const terms = random.between(3, 5);
-  for (let term = 1; term <= terms; term++) logs = afterTerm(logs, term, random);
+  for (let term = 1; term <= terms; term++) logs = simulateTerm(logs, term, random);
   return logs;
 }
 
-function afterTerm(before: Logs, term: number, random: Random): Logs {
+/** Elects a random node that can win. It appends a few entries, and copies them to some nodes. */
+function simulateTerm(before: Logs, term: number, random: Random): Logs {
   const node = random.pick(nodesWhere(before, (log) => canWin(before, log)));
   const added = Array.from({ length: random.pick([0, 1, 1, 2, 2, 3]) }, () => term);
-  const own = [...(before[node] ?? []), ...added].slice(0, mostEntries);
-  let logs: Logs = before.with(node, own);
-  for (const to of nodesWhere(logs, (log) => !logStartsWith(log, own))) {
-    const upTo = random.between(sharedLength(before[to] ?? [], own) + 1, own.length);
-    if (random.chance(term === 1 ? 0.85 : 0.35)) {
+  const leaderLog = [...(before[node] ?? []), ...added].slice(0, maxLogLength);
+
+  // The first leader reaches most nodes, so that the logs tend to begin alike.
+  const copyChance = term === 1 ? 0.85 : 0.35;
+  let logs: Logs = before.with(node, leaderLog);
+  for (const to of nodesWhere(logs, (log) => !logStartsWith(log, leaderLog))) {
+    const upTo = random.between(sharedLength(before[to] ?? [], leaderLog) + 1, leaderLog.length);
+    if (random.chance(copyChance)) {
       logs = afterMove(logs, { type: 'copy', node, to, upTo });
     }
   }
   return logs;
 }
 
-function withOneTermChanged(logs: Logs, random: Random): Logs {
+function changeOneTerm(logs: Logs, random: Random): Logs {
   const node = random.pick(nodesWhere(logs, (log) => log.length > 0));
   const log = logs[node] ?? [];
-  const place = random.between(0, log.length - 1);
-  const term = random.between(1, log[place + 1] ?? highestTerm(logs) + 1);
-  return logs.with(node, log.with(place, term));
+  const position = random.between(0, log.length - 1);
+  const term = random.between(1, log[position + 1] ?? highestTerm(logs) + 1);
+  return logs.with(node, log.with(position, term));
 }
 
 const isLongest = (logs: Logs, log: Terms) => logs.every(({ length }) => length <= log.length);
 const isOnMajority = (logs: Logs, entry: Terms) =>
   logs.filter((log) => logStartsWith(log, entry)).length >= majoritySize(logs.length);
 
-const longestLoses = (logs: Logs) => logs.some((log) => isLongest(logs, log) && !canWin(logs, log));
-const majorityLoses = (logs: Logs) =>
+const hasLongestLogThatLoses = (logs: Logs) =>
+  logs.some((log) => isLongest(logs, log) && !canWin(logs, log));
+
+/** Whether a node can win without an entry of the most up-to-date log that a majority stores. */
+const canMajorityEntryBeLost = (logs: Logs) =>
   listEntryPrefixes([findMostUpToDateLog(logs)]).some(
     (entry) =>
       isOnMajority(logs, entry) &&
@@ -145,22 +162,33 @@ function askIfPossible({ possible }: LogAnalysis): Question {
 function askWhoWins({ logs }: LogAnalysis): Question {
   const choices = logs.map((log, node): PracticeChoice => {
     const isRight = canWin(logs, log);
-    const trap = isRight
-      ? compareUpToDate(log, findMostUpToDateLog(logs)) < 0 &&
-        'Winning takes a majority, not the most up-to-date log.'
-      : isLongest(logs, log) && 'Length counts only between logs that end in the same term.';
+    const trap = findElectionTrap(logs, log);
     return { label: nodeLetter(node), isRight, subject: { node }, ...(trap && { trap }) };
   });
   return { question: `${puzzleQuestions.winners} Pick all who can.`, isMultiple: true, choices };
 }
 
+/**
+ * Returns the correction for a shortcut that misjudges whether this log can win, if there is one.
+ */
+function findElectionTrap(logs: Logs, log: Terms): string | undefined {
+  if (canWin(logs, log)) {
+    const isBehind = compareUpToDate(log, findMostUpToDateLog(logs)) < 0;
+    return isBehind ? 'Winning takes a majority, not the most up-to-date log.' : undefined;
+  }
+  return isLongest(logs, log)
+    ? 'Length counts only between logs that end in the same term.'
+    : undefined;
+}
+
 function askWhatIsSafe({ logs, safeUpTo = 0 }: LogAnalysis): Question {
-  const newest = findMostUpToDateLog(logs);
-  const node = logs.findIndex((log) => compareUpToDate(log, newest) === 0);
-  const choices = Array.from({ length: newest.length + 1 }, (_, index) => ({
+  const mostUpToDate = findMostUpToDateLog(logs);
+  const node = logs.findIndex((log) => compareUpToDate(log, mostUpToDate) === 0);
+  const choices = Array.from({ length: mostUpToDate.length + 1 }, (_, index) => ({
     label: index === 0 ? 'None' : `Up to index ${index}`,
     isRight: index === safeUpTo,
-    // Too low an answer is refuted by the first entry that it leaves out, and too high a one by its last.
+    // An answer that is too low is refuted by the first entry that it leaves out, and an answer
+    // that is too high by its last entry.
     subject: { node, index: index < safeUpTo || index === 0 ? index + 1 : index },
   }));
   return {

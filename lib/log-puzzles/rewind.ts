@@ -1,15 +1,21 @@
-// Proves that no run leads to some logs, by undoing their terms in every way, with every doubt decided in the logs' favor.
+// Proves that no run of Raft leads to a given set of logs, the "goal". It undoes their terms, from
+// the last to the first, in every possible way, and decides every doubt in the goal's favor. If it
+// still can't get back to term 0, the goal is impossible. An entry "survives" if the goal has it.
 //
 // Why no run is missed:
-// 1. A node's term never decreases, and it refuses messages of earlier terms. So the steps of any run can be sorted by term. In a
-//    term, at most one node is elected, and then it appends, and copies prefixes of its log.
-// 2. We keep only the logs that some nodes must have had at the end of a term. A log that the leader could have copied is forgotten.
-//    A node whose log we don't know may vote for anybody, and may be the leader. So knowing less never rules out a run.
+// 1. A node's term never decreases, and it refuses messages of earlier terms. So the steps of any
+//    run can be sorted by term. In a term, at most one node is elected, and then it appends entries
+//    and copies prefixes of its log.
+// 2. We keep only the logs that some nodes must have had at the end of a term. A log that the
+//    leader could have copied is forgotten. A node whose log we don't know may vote for anybody,
+//    and may be the leader. So knowing less never rules out a run.
 // 3. If entries of a term have survived, they tell with which log its leader was elected.
-// 4. Any other term had no leader, or one with any log: surviving entries, perhaps followed by some that have vanished since.
-//    Vanished entries of the last surviving entry's term only break ties with a surviving log, and a tie already gets the vote, so we ignore them.
-//    With those of a later term, the log has a "tail". We let it win any election, and vote as if it had no tail. But the tail
-//    must have been started by a leader without one, in a term of which nothing has survived.
+// 4. Any other term had no leader, or a leader with any log: surviving entries, perhaps followed by
+//    some that have vanished since. Vanished entries of the last surviving entry's term only break
+//    ties with a surviving log, and a tie already gets the vote, so we ignore them. If the vanished
+//    entries are of a later term, the log has a "tail". We let such a log win any election, and
+//    vote as if it had no tail. But the tail must have been started by a leader without a tail, in
+//    a term of which nothing has survived.
 
 import type { ImpossibilityReason } from './contradictions.ts';
 import type { Logs, Terms } from './logs.ts';
@@ -23,99 +29,133 @@ import {
   logStartsWith,
 } from './logs.ts';
 
-interface Known {
+/** A log that some node must have had: its surviving entries, and whether a tail followed them. */
+interface KnownLog {
   readonly log: Terms;
   readonly hasTail: boolean;
 }
 
 interface Rewinder {
-  /** False only if no run that leads to the goal has these logs, on different nodes, at the end of this term. */
+  /**
+   * False only if no run to the goal has these logs, on different nodes, at the end of this term.
+   */
   readonly mayOccur: (term: number, logs: Logs) => boolean;
-  /** The earliest election that was reached. */
+  /** Names the earliest election that the searches have reached, as the reason for a false. */
   readonly obstacle: () => ImpossibilityReason;
 }
 
-const keyOf = ({ log, hasTail }: Known) => (lastTerm(log) * 100 + log.length) * (hasTail ? -1 : 1);
+/** Identifies a log by its last term and length (below 100): [1, 3] is 302, or -302 with a tail. */
+const logKeyOf = ({ log, hasTail }: KnownLog) =>
+  (lastTerm(log) * 100 + log.length) * (hasTail ? -1 : 1);
 
-/** The goal must be free of direct contradictions. The term after its highest one stands for all later terms. */
+/** Identifies a state of the search, in which it doesn't matter which node has which log. */
+function stateKeyOf(term: number, known: readonly KnownLog[]): string {
+  const logKeys = known.map(logKeyOf).sort((a, b) => a - b);
+  return `${term} ${logKeys.join()}`;
+}
+
+/**
+ * The goal must be free of the contradictions in contradictions.ts. Once the searches have taken
+ * `budgetSteps` in all, they assume that whatever is not yet ruled out may occur.
+ */
 export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
   const entries = listEntryPrefixes(goal);
-  const afterward = highestTerm(goal) + 1;
-  const written = new Map(entries.map((log) => [lastTerm(log), log]));
-  const answers = new Map<string, boolean>();
-  let earliest = afterward;
+  /** This term stands for any number of terms after the goal's last entry. */
+  const finalTerm = highestTerm(goal) + 1;
+  /** For each term with surviving entries, its leader's log up to the last of them. */
+  const leaderLogs = new Map(entries.map((log) => [lastTerm(log), log]));
+  const cache = new Map<string, boolean>();
+  let earliestElection = finalTerm;
+  let stepsLeft = budgetSteps;
 
-  /** What is known before the term, if its leader can end it with `log`. */
-  function undo(
-    term: number,
-    known: readonly Known[],
-    { log, hasTail }: Known,
-  ): Known[] | undefined {
-    const isLeaders = (other: Known) =>
-      compareUpToDate(other.log, log) === 0 && !(other.hasTail && written.has(term));
-    if (
-      known.length === goal.length &&
-      !known.some((other) => isLeaders(other) && (other.hasTail || !hasTail))
-    ) {
-      return undefined;
-    }
-    const rest = known.filter((other) =>
-      other.hasTail ? !isLeaders(other) : other.log.length === 0 || !logStartsWith(log, other.log),
-    );
-    const candidate = logBeforeTerm(log, term);
-    const refusals = rest.filter((other) => compareUpToDate(other.log, candidate) > 0).length;
-    if (!hasTail && goal.length - refusals < majoritySize(goal.length)) return undefined;
-    return [...rest, { log: candidate, hasTail }];
-  }
-
-  function* pasts(term: number, known: readonly Known[]): Generator<readonly Known[]> {
-    const own = written.get(term);
-    if (own) earliest = Math.min(earliest, term);
-    else yield known;
-    for (const hasTail of own ? [false] : [false, true]) {
-      for (const log of own ? [own] : entries.filter((entry) => lastTerm(entry) < term)) {
-        const past = undo(term, known, { log, hasTail });
-        // A leader that explains no log only adds to what is known, so the term might as well have had none.
-        if (past && (own || past.length <= known.length)) yield past;
-      }
-    }
-  }
-
-  function search(term: number, start: readonly Known[]): boolean {
+  /** Whether the logs in `start` may exist at the end of `term`. */
+  function search(term: number, start: readonly KnownLog[]): boolean {
     if (start.some(({ log }) => lastTerm(log) > term)) return false;
     if (term === 0) return true;
-    const stateKey = (known: readonly Known[]) =>
-      `${term} ${known
-        .map(keyOf)
-        .sort((a, b) => a - b)
-        .join()}`;
-    const key = stateKey(start);
-    const answer = answers.get(key);
-    if (answer !== undefined) return answer;
+
+    const key = stateKeyOf(term, start);
+    const cached = cache.get(key);
+    if (cached !== undefined) return cached;
+
+    // The final term can be undone repeatedly, so there, this map grows while the loop reads it.
     const states = new Map([[key, start]]);
     for (const known of states.values()) {
-      for (const past of pasts(term, known)) {
-        if (budgetSteps-- <= 0 || search(term - 1, past)) {
-          answers.set(key, true);
+      for (const earlier of listEarlierStates(term, known)) {
+        const isOutOfBudget = stepsLeft <= 0;
+        stepsLeft -= 1;
+        if (isOutOfBudget || search(term - 1, earlier)) {
+          cache.set(key, true);
           return true;
         }
-        if (term === afterward) states.set(stateKey(past), past);
+        if (term === finalTerm) states.set(stateKeyOf(term, earlier), earlier);
       }
     }
-    for (const failed of states.keys()) answers.set(failed, false);
+
+    for (const failedKey of states.keys()) cache.set(failedKey, false);
     return false;
   }
 
+  /** Yields what is known before the term, for each leader that it may have had, or for none. */
+  function* listEarlierStates(
+    term: number,
+    known: readonly KnownLog[],
+  ): Generator<readonly KnownLog[]> {
+    const leaderLog = leaderLogs.get(term);
+    if (leaderLog) {
+      earliestElection = Math.min(earliestElection, term);
+      const earlier = undoTerm(term, known, { log: leaderLog, hasTail: false });
+      if (earlier) yield earlier;
+      return;
+    }
+
+    // Nothing of this term has survived, so it had no leader, or a leader with any older log.
+    yield known;
+    const olderLogs = entries.filter((entry) => lastTerm(entry) < term);
+    for (const hasTail of [false, true]) {
+      for (const log of olderLogs) {
+        const earlier = undoTerm(term, known, { log, hasTail });
+        // A leader that explains no log only adds to what is known, so it is no better than none.
+        if (earlier && earlier.length <= known.length) yield earlier;
+      }
+    }
+  }
+
+  /** Returns what is known before the term, or undefined if `leader` can't have led it. */
+  function undoTerm(
+    term: number,
+    known: readonly KnownLog[],
+    leader: KnownLog,
+  ): KnownLog[] | undefined {
+    const { log, hasTail } = leader;
+    // By point 4, a term with surviving entries can't account for a tail.
+    const matchesLeader = (other: KnownLog) =>
+      compareUpToDate(other.log, log) === 0 && !(other.hasTail && leaderLogs.has(term));
+
+    // If every node's log is known, the leader must be one of those nodes.
+    const mayBeLeader = (other: KnownLog) => matchesLeader(other) && (other.hasTail || !hasTail);
+    if (known.length === goal.length && !known.some(mayBeLeader)) return undefined;
+
+    // Forget the logs that the leader could have written or copied (point 2).
+    const remaining = known.filter((other) => {
+      if (other.hasTail) return !matchesLeader(other);
+      return other.log.length === 0 || !logStartsWith(log, other.log);
+    });
+
+    const candidate = logBeforeTerm(log, term);
+    const refusals = remaining.filter((other) => compareUpToDate(other.log, candidate) > 0).length;
+    if (!hasTail && goal.length - refusals < majoritySize(goal.length)) return undefined;
+    return [...remaining, { log: candidate, hasTail }];
+  }
+
   return {
-    mayOccur: (term, logs) =>
-      search(
-        term,
-        logs.map((log) => ({ log, hasTail: false })),
-      ),
+    mayOccur(term, logs) {
+      const known = logs.map((log) => ({ log, hasTail: false }));
+      return search(term, known);
+    },
     obstacle: () => ({
       kind: 'no-history',
-      term: earliest,
-      candidate: logBeforeTerm(written.get(earliest) ?? [], earliest),
+      term: earliestElection,
+      candidate: logBeforeTerm(leaderLogs.get(earliestElection) ?? [], earliestElection),
     }),
   };
 }

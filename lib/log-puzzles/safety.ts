@@ -1,4 +1,7 @@
-// Which entries every future leader has, and how the others can be lost. Nobody leads at the start, and nothing is in flight.
+// Decides which entries in a cluster's logs are safe, meaning that every future leader has them. It
+// assumes that nobody leads at the start, and that no message is in flight. An entry is proved safe
+// by a `SafetyArgument`, and proved unsafe by a search for a history that overwrites every copy.
+// An entry is represented by the log that ends with it.
 
 import type { MoveHistory, Logs, Move, Terms } from './logs.ts';
 import {
@@ -14,11 +17,17 @@ import {
 } from './logs.ts';
 
 /**
- * Why the entries up to `upTo` are safe. The `keepers` all have them, and every majority includes a keeper. Their logs are at least
- * as up-to-date as `floor`, and no other log is, so only a keeper can win. A keeper that leads can overwrite another only after
- * `upTo`, and leaves there a keeper's entry or a new one, so that log stays at or above the floor. Any other node reaches the floor
- * only by getting a leader's log at least up to `upTo`, and is a keeper from then on. This takes the steps of a run in the order of
- * their terms (rewind.ts). A new leader's term is later than any in the logs, because a majority has voted in the latest of those.
+ * Why the entries up to index `upTo` are safe:
+ * 1. The `keepers` are nodes that all have those entries, and every majority includes a keeper.
+ * 2. Their logs are at least as up to date as the log `floor`, and no other log is. So only a
+ *    keeper can win.
+ * 3. A keeper that leads can overwrite another keeper only after `upTo`, and leaves a keeper's
+ *    entry or a new entry there. So that log stays at or above the floor.
+ * 4. Any other node reaches the floor only by getting a leader's log at least up to `upTo`, and is
+ *    a keeper from then on.
+ *
+ * This takes the steps of a run in the order of their terms (see rewind.ts). A new leader's term is
+ * later than any term in the logs, because a majority has voted in the latest of those terms.
  */
 export interface SafetyArgument {
   readonly keepers: readonly number[];
@@ -28,28 +37,36 @@ export interface SafetyArgument {
 
 export type EntrySafety =
   | { readonly answer: 'safe'; readonly reason: SafetyArgument }
-  /** The history starts at the given logs. Its last leader is `winner`, who overwrites every copy. */
+  /** The history starts at the given logs. Its last leader, `winner`, overwrites every copy. */
   | { readonly answer: 'can-be-lost'; readonly winner: number; readonly history: MoveHistory }
   | { readonly answer: 'undecided' };
 
 export interface EntrySafetyResult {
   readonly index: number;
   readonly term: number;
+  /** The nodes that have the entry. */
   readonly holders: readonly number[];
   readonly safety: EntrySafety;
 }
 
-/** Starts with those who can win now, and adds nodes until the argument holds. */
-function guardOf(logs: Logs, kept = logs.filter((log) => canWin(logs, log))): SafetyArgument {
-  const upTo = Math.min(...kept.map((log) => sharedLength(log, kept[0] ?? [])));
-  const [floor = []] = kept.map((log) => log.slice(0, upTo + 1)).sort(compareUpToDate);
-  const reaches = (log: Terms) => compareUpToDate(log, floor) >= 0;
-  const keepers = nodesWhere(logs, reaches);
-  return keepers.length === kept.length
-    ? { keepers, upTo, floor }
-    : guardOf(logs, logs.filter(reaches));
+/** Starts with the nodes that can win as the keepers, and adds nodes until the argument holds. */
+function buildSafetyArgument(logs: Logs): SafetyArgument {
+  let keeperLogs = logs.filter((log) => canWin(logs, log));
+  for (;;) {
+    const [firstLog = []] = keeperLogs;
+    const upTo = Math.min(...keeperLogs.map((log) => sharedLength(log, firstLog)));
+
+    // The floor is the lowest that a keeper can fall: the common prefix, and at most one more
+    // entry.
+    const [floor = []] = keeperLogs.map((log) => log.slice(0, upTo + 1)).sort(compareUpToDate);
+    const reachesFloor = (log: Terms) => compareUpToDate(log, floor) >= 0;
+    const keepers = nodesWhere(logs, reachesFloor);
+    if (keepers.length === keeperLogs.length) return { keepers, upTo, floor };
+    keeperLogs = logs.filter(reachesFloor);
+  }
 }
 
+/** The logs and the latest term after `history`, which starts at the puzzle's logs. */
 interface Future {
   readonly logs: Logs;
   readonly term: number;
@@ -57,7 +74,7 @@ interface Future {
 }
 
 /** The future after one more move, and the election that it may need. */
-function extended({ logs, term, history }: Future, move: Move): Future {
+function extendFuture({ logs, term, history }: Future, move: Move): Future {
   const elections =
     history.at(-1)?.node === move.node ? [] : [buildElectionMove(logs, move.node, term + 1)];
   return {
@@ -67,39 +84,58 @@ function extended({ logs, term, history }: Future, move: Move): Future {
   };
 }
 
-/** Nearest first. Leaders only overwrite the first entry that conflicts, because that leaves a voter as far behind as they can. */
-function* futuresOf(start: Future, budgetSteps: number): Generator<Future> {
-  const futures = [start];
+/** Yields the futures breadth first, until it has tried `budgetSteps` moves. */
+function* exploreFutures(start: Future, budgetSteps: number): Generator<Future> {
+  const queue = [start];
   const seen = new Set<string>();
+  let stepsLeft = budgetSteps;
+
   yield start;
-  for (const future of futures) {
-    for (const [node, log] of future.logs.entries()) {
-      if (!canWin(future.logs, log)) continue;
-      for (const [to, other] of future.logs.entries()) {
-        const upTo = sharedLength(log, other) + 1;
-        if (upTo > Math.min(log.length, other.length)) continue;
-        if (budgetSteps-- <= 0) return;
-        const next = extended(future, { type: 'copy', node, to, upTo });
-        const key = next.logs
-          .map((each) => `${each.length} ${lastTerm(each)}`)
-          .sort()
-          .join();
-        if (seen.has(key)) continue;
-        seen.add(key);
-        futures.push(next);
-        yield next;
-      }
+  for (const future of queue) {
+    for (const move of listOverwrites(future.logs)) {
+      if (stepsLeft <= 0) return;
+      stepsLeft -= 1;
+
+      // A log's last index and term identify it, and it doesn't matter which node has which log.
+      const next = extendFuture(future, move);
+      const logEnds = next.logs.map((log) => `${log.length} ${lastTerm(log)}`);
+      const key = logEnds.sort().join();
+      if (seen.has(key)) continue;
+
+      seen.add(key);
+      queue.push(next);
+      yield next;
     }
   }
 }
 
-function lossOf(entry: Terms, { logs, term, history }: Future): EntrySafety | undefined {
+/**
+ * Lists the moves in which a node that can win overwrites another node's log. It copies only up to
+ * the first entry that conflicts, because that leaves the other node as far behind as possible.
+ */
+function listOverwrites(logs: Logs): Move[] {
+  const moves: Move[] = [];
+  for (const [node, log] of logs.entries()) {
+    if (!canWin(logs, log)) continue;
+    for (const [to, otherLog] of logs.entries()) {
+      const upTo = sharedLength(log, otherLog) + 1;
+      const conflicts = upTo <= Math.min(log.length, otherLog.length);
+      if (conflicts) moves.push({ type: 'copy', node, to, upTo });
+    }
+  }
+  return moves;
+}
+
+/** If a node without the entry can win in this future, lets it win and overwrite every copy. */
+function findLoss(entry: Terms, { logs, term, history }: Future): EntrySafety | undefined {
   const winners = logs.filter((log) => !logStartsWith(log, entry) && canWin(logs, log));
   const log = winners.sort((a, b) => compareUpToDate(b, a))[0];
   if (!log) return undefined;
+
   const node = logs.indexOf(log);
   const upTo = sharedLength(log, entry) + 1;
   const moves = [...history, buildElectionMove(logs, node, term + 1)];
+  // If the winner's log is a prefix of the entry's, it needs a new entry to cause a conflict.
   if (upTo > log.length) moves.push({ type: 'append', node, term: term + 1 });
   for (const to of nodesWhere(logs, (other) => logStartsWith(other, entry))) {
     moves.push({ type: 'copy', node, to, upTo });
@@ -107,13 +143,13 @@ function lossOf(entry: Terms, { logs, term, history }: Future): EntrySafety | un
   return { answer: 'can-be-lost', winner: node, history: moves };
 }
 
-/** The answer for each entry, by index and then by term. The histories use only terms after `term`. */
+/** Decides each entry, by index and then by term. The histories use only terms after `term`. */
 export function decideEntrySafety(
   logs: Logs,
   term: number,
   budgetSteps: number,
 ): EntrySafetyResult[] {
-  const reason = guardOf(logs);
+  const reason = buildSafetyArgument(logs);
   const entries = listEntryPrefixes(logs).sort((a, b) => a.length - b.length);
   const answers = new Map<Terms, EntrySafety>();
   for (const entry of entries) {
@@ -121,13 +157,15 @@ export function decideEntrySafety(
       answers.set(entry, { answer: 'safe', reason });
     }
   }
-  for (const future of futuresOf({ logs, term, history: [] }, budgetSteps)) {
+
+  for (const future of exploreFutures({ logs, term, history: [] }, budgetSteps)) {
     for (const entry of entries) {
-      const answer = answers.get(entry) ?? lossOf(entry, future);
+      const answer = answers.get(entry) ?? findLoss(entry, future);
       if (answer) answers.set(entry, answer);
     }
     if (answers.size === entries.length) break;
   }
+
   return entries.map((entry) => ({
     index: entry.length,
     term: lastTerm(entry),
