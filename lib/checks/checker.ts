@@ -131,7 +131,8 @@ class LeaderContactTracker {
       if (mayStillCountContact) this.heardTerm.set(node, undefined);
       else this.heardTerm.delete(node);
     } else if (event?.type === 'ContactTimeout') {
-      // A timer that began before the leader's latest message doesn't show that it has gone silent.
+      // A timer that began before the leader's latest message doesn't show that the leader has gone
+      // silent.
       const wasStale = this.staleTimers.delete(node);
       if (!wasStale) this.heardTerm.delete(node);
     }

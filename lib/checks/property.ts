@@ -202,7 +202,10 @@ export const everyStep = ({
   watch: breaks ? () => breaks : watch,
 });
 
-/** Checks only completed steps and restarts. It skips crashes and the start of the run. */
+/**
+ * Checks only completed steps and restarts. It skips crashes and the start of the run, so `judge`
+ * always gets a previous state.
+ */
 export const unlessCrashed =
   (judge: (now: NodeStep, before: NodeState) => Contradiction | undefined): Watch =>
   (now, before) =>

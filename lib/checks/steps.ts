@@ -67,7 +67,10 @@ export const formatLogEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with
 export const describeNodeLogEnd = (state: NodeState) =>
   `the log of ${state.id} ends at ${formatLogEnd(logOf(state))}`;
 
-/** Describes the two logs that a voter compares. Pass the candidate's state from when it asked. */
+/**
+ * Describes the two logs that a voter compares. Pass the candidate's state from when it asked,
+ * because its log may have changed since.
+ */
 export const describeLogComparison = (candidate: NodeState, voter: NodeState): string =>
   `the log of ${candidate.id} ended at ${formatLogEnd(logOf(candidate))} when it asked, and ${describeNodeLogEnd(voter)}`;
 

@@ -258,7 +258,7 @@ function answerInGroups(grid: Grid, entries: readonly EntrySafetyResult[]): Puzz
       continue;
     }
 
-    // The last safe entry implies the earlier ones, and the first lost entry takes the later ones.
+    // If an entry is safe, so are those before it. If an entry is lost, so are those after it.
     const isSafe = entry.safety.answer === 'safe';
     const representative = isSafe ? group.at(-1) : group[0];
     if (entry !== representative) continue;

@@ -143,8 +143,8 @@ function* undoTerm(leadership: Leadership, olderLogs: Options): Generator<Option
   const earlier = options.map((logs, node) => {
     if (node === leader) return olderLogs.filter((log) => compareUpToDate(log, candidate) === 0);
 
-    // The copy replaces any log that lacks it. Any other log stays, so it must already be an
-    // option.
+    // The leader can replace any log that doesn't start with `copied`. A log that does start with
+    // it stays as it is, so that log must already be an option.
     const copied = findLongestCopy(logs, leaderLog);
     return olderLogs.filter((log) => !logStartsWith(log, copied) || logs.includes(log));
   });

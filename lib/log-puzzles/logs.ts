@@ -18,7 +18,8 @@ export type Move =
   /** The leader appends one entry. */
   | { readonly type: 'append'; readonly node: number; readonly term: number }
   /**
-   * The leader copies its log up to an index where the follower's differs, which then ends there.
+   * The leader copies its log up to index `upTo`. The follower `to` lacks the leader's entry at
+   * that index, so afterward its log ends there.
    */
   | { readonly type: 'copy'; readonly node: number; readonly to: number; readonly upTo: number };
 

@@ -1,7 +1,7 @@
 // Generates multiple-choice problems about five nodes' logs from a seed: can the logs occur, who
 // can win, or which entries are safe? Many problems have a "trap": logs on which a tempting
-// shortcut, such as "the longest log wins", gives the wrong answer. A seed must keep giving the
-// same problem, so the order of the random draws matters.
+// shortcut, such as "the longest log wins", gives the wrong answer. A link names a problem by its
+// seed, so a change in the order of the random draws changes what old links show.
 
 import type { Random } from '../cluster/random.ts';
 import { randomFrom } from '../cluster/random.ts';

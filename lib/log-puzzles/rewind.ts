@@ -40,7 +40,7 @@ interface Rewinder {
    * False only if no run to the goal has these logs, on different nodes, at the end of this term.
    */
   readonly mayOccur: (term: number, logs: Logs) => boolean;
-  /** Names the earliest election that the searches have reached, as the reason for a false. */
+  /** Explains why `mayOccur` returned false, by the earliest election that a search reached. */
   readonly obstacle: () => ImpossibilityReason;
 }
 

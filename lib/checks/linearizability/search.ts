@@ -196,7 +196,8 @@ class LinearizationSearch {
 }
 
 /**
- * For each answer, lists the operations that may take effect between the previous answer and it.
+ * For each answer, lists the operations that the search may linearize next while that answer is the
+ * first unexplained one. An operation that was invoked after the answer is never among them.
  */
 function listCandidates(
   answered: readonly Operation[],

@@ -14,7 +14,7 @@ import { findReplySuccess } from './requests.ts';
 
 export type PersistentField = 'currentTerm' | 'votedFor' | 'log';
 
-/** Whether a field of `state` differs in `other`. A term of 0 or an empty vote never counts. */
+/** Whether a field differs in `other`. Always false if it is term 0 or no vote in `state`. */
 export function persistentFieldDiffers(
   name: PersistentField,
   state: NodeState,

@@ -180,7 +180,8 @@ export const entriesKeepTheirIndex = everyStep({
 export const maxMissedChances = 3;
 
 /**
- * Reports a node's omission after `maxMissedChances` times. A step that `isDone` resets the count.
+ * Reports a node's omission once it has happened `maxMissedChances` times. A step for which
+ * `isDone` holds resets the count.
  */
 const reportIfRepeated =
   (findOmission: Watch, isDone: (now: NodeStep, before?: NodeStep) => boolean) => (): Watch => {

@@ -29,7 +29,7 @@ export interface Requirement {
    * `only throws`, a breach explains an exception, but not a liveness failure.
    */
   readonly explains?: 'unsafety' | 'anything' | 'only throws';
-  /** True if the mistake is in the step of the violation's earlier fact, not in the later step. */
+  /** True if the mistake is in the step of the earlier fact, and the later step only proves it. */
   readonly isEarlier?: true;
   /**
    * Whether the blame may lie with the sender of the reply that the node handles. An implementation
