@@ -32,7 +32,7 @@ export interface ExerciseTexts {
 /** One name that a file imports. */
 interface Import {
   readonly keyword: 'import' | 'import type';
-  /** The specifier as written: `refine`, or `* as chapter3`. */
+  /** The specifier: `refine`, `* as chapter3`, or `default as helper` for a default import. */
   readonly specifier: string;
   /** The name that the importing file uses: `chapter3` for `* as chapter3`. */
   readonly localName: string;
@@ -136,8 +136,9 @@ function isRedundantTypeImport({ keyword, specifier, from }: Import, all: readon
 
 /** Prints import statements, sorted by module. Names share a statement where the syntax allows. */
 function printImports(imports: readonly Import[]): string {
+  // Each namespace import needs a statement of its own, even if two are of the same module.
   const statementKey = ({ keyword, specifier, from }: Import) =>
-    `${from} ${keyword} ${specifier.startsWith('*')}`;
+    `${from} ${keyword} ${specifier.startsWith('*') ? specifier : ''}`;
   const importByKey = new Map(imports.map((each) => [statementKey(each), each]));
 
   return [...importByKey]
@@ -223,18 +224,26 @@ function fullTextOf(statements: readonly ts.Statement[]): string {
   return statements.map((statement) => statement.getFullText()).join('');
 }
 
-/** Lists the names that a statement imports, except for a default import. */
+/** Lists the names that a statement imports. */
 function importsIn(statement: ts.Statement): Import[] {
-  if (!ts.isImportDeclaration(statement) || !statement.importClause?.namedBindings) return [];
+  if (!ts.isImportDeclaration(statement) || !statement.importClause) return [];
 
-  const { isTypeOnly, namedBindings } = statement.importClause;
-  const bindings = ts.isNamedImports(namedBindings) ? namedBindings.elements : [namedBindings];
+  const { isTypeOnly, name: defaultName, namedBindings } = statement.importClause;
   const keyword = isTypeOnly ? 'import type' : 'import';
   const from = statement.moduleSpecifier.getText().slice(1, -1);
-  return bindings.map((binding) => ({
-    keyword,
-    specifier: binding.getText(),
-    localName: binding.name.text,
-    from,
-  }));
+  const imports: Import[] = [];
+
+  // Written as `default as helper`, a default import can share a statement with named imports.
+  if (defaultName) {
+    const localName = defaultName.text;
+    imports.push({ keyword, specifier: `default as ${localName}`, localName, from });
+  }
+
+  if (namedBindings) {
+    const bindings = ts.isNamedImports(namedBindings) ? namedBindings.elements : [namedBindings];
+    for (const binding of bindings) {
+      imports.push({ keyword, specifier: binding.getText(), localName: binding.name.text, from });
+    }
+  }
+  return imports;
 }

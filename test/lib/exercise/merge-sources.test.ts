@@ -53,3 +53,27 @@ test('an exercise that is filled in keeps its imports and exports, in whatever f
   }
   t.end();
 });
+
+test('filling in an exercise keeps default imports and repeated namespace imports', (t) => {
+  const file = 'exercise.ts';
+  const solution =
+    "import * as reference from './other.ts';\nexport const two = () => reference.named;\n";
+  const otherModule = { __esModule: true, default: 'default', named: 'named' };
+  const cases = [
+    ["import mine from './other.ts'; export const one = mine;", 'default'],
+    ["import mine, { named } from './other.ts'; export const one = mine + named;", 'defaultnamed'],
+    ["import * as mine from './other.ts'; export const one = mine.named;", 'named'],
+    ["import a, * as b from './other.ts'; export const one = a + b.named;", 'defaultnamed'],
+  ];
+  for (const [studentCode, expected] of cases) {
+    const text = `${studentCode}\nexport const two = () => todo('two');\n`;
+    const filled = fillTodos({ file, text }, { file, text: solution });
+    const module = { exports: {} };
+    t.doesNotThrow(() => {
+      const { code } = transformSync(filled, { loader: 'ts', format: 'cjs' });
+      compileFunction(code, ['module', 'require'])(module, () => otherModule);
+      t.deepEqual([module.exports.one, module.exports.two()], [expected, 'named'], studentCode);
+    }, studentCode);
+  }
+  t.end();
+});
