@@ -1,4 +1,7 @@
-// Finds out what goes wrong if a node lacks a part of its rules: a run that violates a property, or a trial that it fails.
+// Finds evidence that each part of a chapter's Raft is needed, for the website to show. A "part" is
+// a rule, one of its conditions, or the change that the chapter makes to an earlier rule. We remove
+// the part, and search for a run that then violates a property (an invariant of Raft), or for a
+// "trial" (a seeded run with a goal and a deadline) that then fails.
 
 import type { Property } from '../checks/property.ts';
 import type { Start } from '../cluster/cluster.ts';
@@ -17,13 +20,14 @@ import { runSearchToEnd } from './run-to-end.ts';
 import { searchRandomly } from './random.ts';
 import { runActs, shortenViolatingRun } from './shorten.ts';
 
-interface Missing extends Part {
-  /** Another rule that is also as the chapter before had it, because both were changed together. */
+interface MissingPart extends Part {
+  /** A second rule to revert to its earlier version, because the two were changed together. */
   readonly besides?: string;
 }
 
 /** A short run that violates a property without the part, and none with it. */
 export interface ViolatingRun {
+  /** The name of the violated property. */
   readonly violates: string;
   readonly nodes: readonly NodeId[];
   readonly start?: Start;
@@ -36,33 +40,36 @@ export interface FailedTrial {
   readonly seed: number;
   /** What went wrong. */
   readonly problem: string;
-  /** The same in general, if something did not happen in time. */
+  /** If a goal was not reached in time, the same problem in general terms. */
   readonly harm?: string;
 }
 
-/** Nothing was found; and where. */
-interface Nothing {
+interface NothingFound {
+  /** A description of the search that found nothing. */
   readonly searched: string;
 }
 
-export type MissingPartResult = Missing & (ViolatingRun | FailedTrial | Nothing);
+export type MissingPartResult = MissingPart & (ViolatingRun | FailedTrial | NothingFound);
 
-/** How much is searched for each part. */
-const states = 100_000;
-const randomRuns = 500;
-const trialSeeds = 25;
+// The search budget for each part.
+const maxStates = 100_000;
+const maxRandomRuns = 500;
+const seedsPerTrial = 25;
 
-/** The node without the part, and the node to compare it with. */
+/** Builds `node`, which lacks the part, and `whole`, which has it, for comparison. */
 export function buildNodesForMissingPart(
   { node }: Chapter,
-  missing: Missing,
+  missing: MissingPart,
 ): { node: RuleNode; whole: RuleNode } {
   const { besides: rule } = missing;
   const whole = rule === undefined ? node : lacking(node, { rule, asBefore: true });
   return { node: lacking(whole, missing), whole };
 }
 
-/** `without the rule`, `without “is a candidate”`, `with the rule as it was before chapter 4`. */
+/**
+ * Returns a phrase such as `without the rule`, `without “is a candidate”`, or `with the rule as it
+ * was before chapter 4`.
+ */
 export function describeMissingPart(
   { name: chapter }: Chapter,
   { condition, asBefore, besides }: MissingPartResult,
@@ -74,7 +81,7 @@ export function describeMissingPart(
   return `with ${rules} before chapter ${parseChapterNumber(chapter)}`;
 }
 
-/** The properties by which a run is judged: the safety properties of the chapter, and the one that it violates. */
+/** Lists the chapter's safety properties, and the property that a run is known to violate. */
 export const listPropertiesForViolation = (
   chapter: Chapter,
   violates: string,
@@ -85,28 +92,29 @@ export const listPropertiesForViolation = (
 
 /** The parts of the rules that a chapter adds or changes. */
 export function listNewParts(chapters: readonly Chapter[], chapter: Chapter): Part[] {
+  // A chapter that is `beside` the others teaches another protocol, and inherits nothing.
   const { node, beside } = chapter;
-  const earlier = beside ? [] : chapters.slice(0, chapters.indexOf(chapter));
-  const known = new Set(earlier.flatMap((each) => each.node.rules));
-  const rules = node.rules.filter((rule) => !known.has(rule));
-  const names = rules.map(({ name }) => name);
-  const changed = beside ? [] : rules.filter((rule) => rule.earlier);
-  return [
-    ...partsOf(node).filter(({ rule }) => names.includes(rule)),
-    ...changed
-      .map(({ name }): Part => ({ rule: name, asBefore: true }))
-      .filter((part) => isComparable(node, lacking(node, part))),
-  ];
+  const earlierChapters = beside ? [] : chapters.slice(0, chapters.indexOf(chapter));
+  const earlierRules = new Set(earlierChapters.flatMap((each) => each.node.rules));
+  const newRules = node.rules.filter((rule) => !earlierRules.has(rule));
+  const newNames = newRules.map(({ name }) => name);
+  const removals = partsOf(node).filter(({ rule }) => newNames.includes(rule));
+
+  const changedRules = beside ? [] : newRules.filter((rule) => rule.earlier);
+  const reversions = changedRules
+    .map(({ name }): Part => ({ rule: name, asBefore: true }))
+    .filter((part) => isComparable(node, lacking(node, part)));
+  return [...removals, ...reversions];
 }
 
-/** True if an earlier node sends no messages that this one does not know. */
+/** True if the node with a reverted rule sends only kinds of messages that `node` sends, too. */
 function isComparable(node: RuleNode, earlier: RuleNode): boolean {
-  const known = messagesOf(node);
-  return [...messagesOf(earlier)].every((message) => known.has(message));
+  const known = collectMessageShapes(node);
+  return [...collectMessageShapes(earlier)].every((message) => known.has(message));
 }
 
-/** The types of the messages that nodes send in a long run, each with its fields. */
-function messagesOf(node: RuleNode): ReadonlySet<string> {
+/** Collects the kinds of messages sent in a long run, each as its field names and its type. */
+function collectMessageShapes(node: RuleNode): ReadonlySet<string> {
   const messages = new Set<string>();
   const run = new Run(node, { nodes: firstNodeIds(3), seed: 1 });
   run.listen(({ sent = [] }) => {
@@ -116,7 +124,7 @@ function messagesOf(node: RuleNode): ReadonlySet<string> {
   return messages;
 }
 
-/** Checks what is known about a part. Searches only if nothing is known, or if it no longer holds. */
+/** Rechecks an earlier result for a part, and searches only if there is none or it is outdated. */
 export function investigateMissingPart(
   chapter: Chapter,
   part: Part,
@@ -124,47 +132,52 @@ export function investigateMissingPart(
 ): MissingPartResult {
   const missing = { ...part, ...(known?.besides !== undefined && { besides: known.besides }) };
   const search = new Search(chapter, missing);
-  return { ...missing, ...((known && search.check(known)) ?? search.find()) };
+  const confirmed = known && search.recheck(known);
+  return { ...missing, ...(confirmed ?? search.find()) };
 }
 
 class Search {
   private readonly chapter: Chapter;
   private readonly node: RuleNode;
-  private readonly whole: RuleNode;
+  private readonly completeNode: RuleNode;
 
-  constructor(chapter: Chapter, missing: Missing) {
+  constructor(chapter: Chapter, missing: MissingPart) {
     this.chapter = chapter;
     const { node, whole } = buildNodesForMissingPart(chapter, missing);
     this.node = node;
-    this.whole = whole;
+    this.completeNode = whole;
   }
 
-  /** What is known, as it is now; undefined if it no longer holds. */
-  check(known: MissingPartResult): ViolatingRun | FailedTrial | Nothing | undefined {
+  /** Brings an earlier result up to date. Returns undefined if it does not hold anymore. */
+  recheck(known: MissingPartResult): ViolatingRun | FailedTrial | NothingFound | undefined {
     if ('searched' in known) return { searched: known.searched };
     if ('acts' in known) {
-      return this.shortRun(known, listPropertiesForViolation(this.chapter, known.violates));
+      return this.toCounterexample(known, listPropertiesForViolation(this.chapter, known.violates));
     }
     const trial = this.chapter.trials.find(({ name }) => name === known.trial);
-    return (trial && this.failed(trial, known.seed)) ?? this.inTrials();
+    return (trial && this.findTrialFailure(trial, known.seed)) ?? this.searchTrials();
   }
 
-  find(): ViolatingRun | FailedTrial | Nothing {
+  /**
+   * Tries the kinds of search in turn. `chapter.properties` has the safety properties, and the last
+   * two searches use all of the chapter's properties.
+   */
+  find(): ViolatingRun | FailedTrial | NothingFound {
     const { properties } = this.chapter;
     const searched =
-      `${states.toLocaleString('en')} states of three nodes, ${randomRuns} random runs, ` +
-      `and ${trialSeeds} runs of each trial`;
+      `${maxStates.toLocaleString('en')} states of three nodes, ${maxRandomRuns} random runs, ` +
+      `and ${seedsPerTrial} runs of each trial`;
     return (
-      this.inEveryOrder() ??
-      this.inScenarios() ??
-      this.atRandom(properties) ??
-      this.inTrials() ??
-      this.atRandom(listChapterProperties(this.chapter)) ??
-      this.onTheWayToGoals() ?? { searched }
+      this.searchAllOrders() ??
+      this.searchScenarios() ??
+      this.searchRandomRuns(properties) ??
+      this.searchTrials() ??
+      this.searchRandomRuns(listChapterProperties(this.chapter)) ??
+      this.searchTrialsWithAllProperties() ?? { searched }
     );
   }
 
-  private inEveryOrder(): ViolatingRun | undefined {
+  private searchAllOrders(): ViolatingRun | undefined {
     const { chapter, node } = this;
     const { properties, beside } = chapter;
     const { restarts, changes } = chapter.rubric.abilities;
@@ -176,86 +189,95 @@ class Search {
       changes: changes ? 1 : 0,
       depth: Infinity,
     };
+
     const nodes = firstNodeIds(3);
     const results = runSearchToEnd(
-      searchInPasses({ node, nodes, properties, bounds, limit: states }),
+      searchInPasses({ node, nodes, properties, bounds, limit: maxStates }),
     );
-    const { acts } = results.at(-1)?.counterexample ?? {};
-    return acts && this.shortRun({ nodes, acts });
+    const acts = results.at(-1)?.counterexample?.acts;
+    return acts && this.toCounterexample({ nodes, acts });
   }
 
-  /** Carries out the acts of the chapter's scenarios. */
-  private inScenarios(): ViolatingRun | undefined {
+  /** Replays the chapter's scripted scenarios on the node that lacks the part. */
+  private searchScenarios(): ViolatingRun | undefined {
     for (const scenario of listAllScenarios(this.chapter)) {
       const acts = recordScenario(this.chapter, scenario).trace.steps.map(({ act }) => act);
-      const found = this.shortRun({ ...scenario, acts });
+      const found = this.toCounterexample({ ...scenario, acts });
       if (found) return found;
     }
     return undefined;
   }
 
-  private atRandom(properties: readonly Property[]): ViolatingRun | undefined {
+  private searchRandomRuns(properties: readonly Property[]): ViolatingRun | undefined {
     const { node } = this;
     const search = {
       node,
       properties,
       firstSeed: 1,
-      runs: randomRuns,
+      runs: maxRandomRuns,
       abilities: this.chapter.rubric.abilities,
     };
     const { best } = runSearchToEnd(searchRandomly(search));
-    return best && this.shortRun(best, properties);
+    return best && this.toCounterexample(best, properties);
   }
 
-  private inTrials(): ViolatingRun | FailedTrial | undefined {
+  /** Finds a failing trial. If its run also violates a property, that run is the result. */
+  private searchTrials(): ViolatingRun | FailedTrial | undefined {
     for (const trial of this.chapter.trials) {
-      for (let seed = 0; seed < trialSeeds; seed++) {
-        const found = this.failed(trial, seed);
+      for (let seed = 0; seed < seedsPerTrial; seed++) {
+        const found = this.findTrialFailure(trial, seed);
         if (!found) continue;
-        const { run } = this.tryOut(trial, this.node, seed);
-        return this.shortRun({ nodes: run.cluster.nodes, acts: run.acts }) ?? found;
+        const { run } = this.runTrial(trial, this.node, seed);
+        return this.toCounterexample({ nodes: run.cluster.nodes, acts: run.acts }) ?? found;
       }
     }
     return undefined;
   }
 
-  /** Some obligations are broken only in situations that a trial brings about. */
-  private onTheWayToGoals(): ViolatingRun | undefined {
+  /** Some properties are violated only in situations that a trial brings about. */
+  private searchTrialsWithAllProperties(): ViolatingRun | undefined {
     const { trials, rubric } = this.chapter;
     const properties = listChapterProperties(this.chapter);
     for (const trial of trials) {
       const { run } = playTrial(trial, this.node, 0, properties, rubric.abilities);
-      const found = this.shortRun({ nodes: run.cluster.nodes, acts: run.acts }, properties);
+      const found = this.toCounterexample({ nodes: run.cluster.nodes, acts: run.acts }, properties);
       if (found) return found;
     }
     return undefined;
   }
 
-  private tryOut(trial: Trial, node: RuleNode, seed: number) {
+  private runTrial(trial: Trial, node: RuleNode, seed: number) {
     const { properties, rubric } = this.chapter;
     return playTrial(trial, node, seed, properties, rubric.abilities);
   }
 
-  private failed(trial: Trial, seed: number): FailedTrial | undefined {
-    const { problem, harm } = this.tryOut(trial, this.node, seed);
-    if (problem === undefined || this.tryOut(trial, this.whole, seed).problem !== undefined) {
-      return undefined;
-    }
+  /** Returns a failure only if the complete node passes the same trial with the same seed. */
+  private findTrialFailure(trial: Trial, seed: number): FailedTrial | undefined {
+    const { problem, harm } = this.runTrial(trial, this.node, seed);
+    if (problem === undefined) return undefined;
+    if (this.runTrial(trial, this.completeNode, seed).problem !== undefined) return undefined;
     return { trial: trial.name, seed, problem, ...(harm !== undefined && { harm }) };
   }
 
-  /** The run without the acts that do not matter; undefined if it violates nothing, or if the whole node does so, too. */
-  private shortRun(
+  /**
+   * Shortens a run to a counterexample. Returns undefined if the run violates nothing, or if the
+   * complete node also fails the shortened run.
+   */
+  private toCounterexample(
     { nodes, start, acts, violates }: Omit<ViolatingRun, 'violates'> & { violates?: string },
     properties = this.chapter.properties,
   ): ViolatingRun | undefined {
-    const setting = { node: this.node, nodes, properties, ...(start && { start }) };
-    const { violation, steps } = runActs(setting, acts);
+    const setup = { node: this.node, nodes, properties, ...(start && { start }) };
+    const { violation, steps } = runActs(setup, acts);
     if (!violation) return undefined;
+
+    // An earlier result has been shortened already, and can stay if it still fails at its last act.
     const { property } = violation;
-    const isShort = property === violates && steps === acts.length;
-    const short = isShort ? { nodes, acts } : shortenViolatingRun(setting, acts, property);
-    if (runActs({ ...setting, ...short, node: this.whole }, short.acts).violation) return undefined;
+    const isAlreadyShort = property === violates && steps === acts.length;
+    const short = isAlreadyShort ? { nodes, acts } : shortenViolatingRun(setup, acts, property);
+
+    const comparison = runActs({ ...setup, ...short, node: this.completeNode }, short.acts);
+    if (comparison.violation) return undefined;
     return { violates: property, nodes: short.nodes, ...(start && { start }), acts: short.acts };
   }
 }

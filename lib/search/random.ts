@@ -1,4 +1,5 @@
-// Looks for a run that violates a property by trying seeds of rough runs.
+// Looks for a violation of a property (an invariant of Raft) by fuzzing. Each seed gives one random
+// run of the `extremeTiming` trial. Failing runs are shortened, and the shortest is the result.
 
 import type { Property } from '../checks/property.ts';
 import type { Run } from '../cluster/run.ts';
@@ -16,63 +17,61 @@ export interface RandomSearchOptions {
   readonly firstSeed: number;
   /** The most seeds to try. */
   readonly runs: number;
-  /** The size of the cluster; three, five and four in turn if not given. */
+  /** The size of the cluster. By default, the seeds take turns with three, five, and four nodes. */
   readonly nodes?: number;
 }
 
 /** The search ends after this many violations of the same property. */
 const enoughViolations = 20;
 
-/** A run that goes wrong, shortened. */
-interface Found extends ViolatingSchedule {
+interface ShortenedRun extends ViolatingSchedule {
   readonly seed: number;
 }
 
 /** What a search has done so far, and the shortest run that it has found. */
 interface RandomProgress {
   readonly runs: number;
-  /** How many runs violated the same property. */
+  /** The number of runs that violated the same property as the first failing run. */
   readonly failures: number;
-  readonly best: Found | undefined;
+  readonly best: ShortenedRun | undefined;
 }
 
-/** The run of one seed. */
-function randomRun({ node, properties, nodes, abilities }: RandomSearchOptions, seed: number): Run {
-  const sized =
+function playSeed({ node, properties, nodes, abilities }: RandomSearchOptions, seed: number): Run {
+  const trial =
     nodes === undefined ? extremeTiming : { ...extremeTiming, nodes: () => firstNodeIds(nodes) };
-  return playTrial(sized, node, seed, properties, abilities).run;
+  return playTrial(trial, node, seed, properties, abilities).run;
 }
 
 /**
- * Tries one seed after another. After the first violation it goes on for about as long again, to find a shorter run that
- * violates the same property. Yields its progress after each seed; answer with true to stop the search.
+ * Tries one seed after another. After the first violation, it goes on for as many runs again, plus
+ * 300, to find a shorter run that violates the same property. It yields its progress after each
+ * seed, and `next(true)` stops it.
  */
 export function* searchRandomly(
-  search: RandomSearchOptions,
+  options: RandomSearchOptions,
 ): Generator<RandomProgress, RandomProgress, boolean | void> {
-  const { node, properties, firstSeed } = search;
-  let progress: RandomProgress = { runs: 0, failures: 0, best: undefined };
-  let end = search.runs;
-  while (progress.runs < end && progress.failures < enoughViolations) {
-    const seed = firstSeed + progress.runs;
-    const { acts, violation, cluster } = randomRun(search, seed);
-    let { best } = progress;
-    const fails = violation && violation.property === (best?.violation ?? violation).property;
-    if (fails) {
-      if (!best) end = Math.min(search.runs, 2 * progress.runs + 300);
-      const { nodes } = cluster;
-      const found = {
-        ...shortenViolatingRun({ node, nodes, properties }, acts, violation.property),
-        seed,
-      };
-      if (!best || found.acts.length < best.acts.length) best = found;
+  const { node, properties, firstSeed } = options;
+  let maxRuns = options.runs;
+  let runs = 0;
+  let failures = 0;
+  let best: ShortenedRun | undefined;
+
+  while (runs < maxRuns && failures < enoughViolations) {
+    const seed = firstSeed + runs;
+    const { acts, violation, cluster } = playSeed(options, seed);
+
+    const wantedProperty = best ? best.violation.property : violation?.property;
+    if (violation && violation.property === wantedProperty) {
+      if (!best) maxRuns = Math.min(options.runs, 2 * runs + 300);
+      const setup = { node, nodes: cluster.nodes, properties };
+      const shortened = shortenViolatingRun(setup, acts, violation.property);
+      if (!best || shortened.acts.length < best.acts.length) best = { ...shortened, seed };
+      failures += 1;
     }
-    progress = {
-      runs: progress.runs + 1,
-      failures: progress.failures + (fails ? 1 : 0),
-      best,
-    };
-    if (yield progress) break;
+
+    runs += 1;
+    const shouldStop = yield { runs, failures, best };
+    if (shouldStop) break;
   }
-  return progress;
+  return { runs, failures, best };
 }

@@ -1,9 +1,8 @@
-// Runs a search to its end, which yields its progress now and then.
+// The searches are generators, so that a caller can show their progress and stop them early. This
+// helper is for callers that want only the result.
 
-export function runSearchToEnd<Result>(
-  running: Generator<unknown, Result, boolean | void>,
-): Result {
-  let step = running.next();
-  while (!step.done) step = running.next();
+export function runSearchToEnd<Result>(search: Generator<unknown, Result, boolean | void>): Result {
+  let step = search.next();
+  while (!step.done) step = search.next();
   return step.value;
 }

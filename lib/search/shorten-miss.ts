@@ -1,4 +1,7 @@
-// Shortens a run in which something does not happen in time: first what leads up to the wait, then the wait itself.
+// Shortens a run with a liveness failure, where a goal such as electing a leader is missed. Such a
+// run has two parts: the acts (deliveries, timeouts, and faults) that lead up to a wait, and the
+// wait itself. `shortenMissedRun` shrinks the first part, and `countActsUntilRepeat` trims the
+// second.
 
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Run } from '../cluster/run.ts';
@@ -8,8 +11,8 @@ import { changedFields } from '../rules/step.ts';
 import type { Expectation, MissedGoalError } from '../trials/trial.ts';
 import { expectGoal, catchMissedGoal } from '../trials/trial.ts';
 
-/** Each attempt waits until the deadline, so shortening ends after this many steps, with what it has reached by then. */
-const mostSteps = 20_000;
+/** Each attempt simulates the whole wait, so the shortening gives up after this many steps. */
+const maxSteps = 20_000;
 
 export interface MissedRun {
   readonly acts: readonly Act[];
@@ -18,62 +21,78 @@ export interface MissedRun {
   readonly missed: MissedGoalError;
 }
 
-interface Setting {
-  /** Starts a cluster of these nodes. */
+interface ShorteningSetup {
+  /** Starts a cluster in which every server runs `node`. */
   readonly start: (node: RaftNode) => Run;
   readonly node: RaftNode;
-  /** A node that must not miss it after the same acts. */
+  /** A correct node, which must still reach the goal after the shortened acts. */
   readonly correct: RaftNode;
-  /** Ends the shortening with what it has reached. An attempt during which this becomes true does not count. */
+  /** True once the caller's budget is used up. The attempt under way is then discarded. */
   readonly isSpent?: () => boolean;
 }
 
-/** Fewer acts after which the node misses the same expectation; undefined if none are found. */
+/** Finds fewer acts after which the node still misses the goal. Undefined if there are none. */
 export function shortenMissedRun(
-  { start, node, correct, isSpent = () => false }: Setting,
+  { start, node, correct, isSpent = () => false }: ShorteningSetup,
   acts: readonly Act[],
   { symptom, after, check }: Expectation,
 ): MissedRun | undefined {
-  const played = (each: RaftNode, some: readonly Act[]) => {
-    const run = start(each);
-    for (const act of some) run.attempt(act);
+  const play = (implementation: RaftNode, actsToPlay: readonly Act[]) => {
+    const run = start(implementation);
+    for (const act of actsToPlay) run.attempt(act);
     return run;
   };
+
   let kept = acts.slice(0, after);
-  // An expectation may rely on which nodes are down or cut off.
-  const faults = faultsIn(played(node, kept).cluster);
+  const originalFaults = faultKeyOf(play(node, kept).cluster);
   let best: MissedRun | undefined;
-  let steps = 0;
-  const accept = (some: readonly Act[]): boolean => {
+  let stepsUsed = 0;
+
+  /** Makes `candidate` the best run so far if it fails in the same way, and says whether it did. */
+  const tryActs = (candidate: readonly Act[]): boolean => {
     if (isSpent()) return false;
-    const run = played(node, some);
-    const before = [...run.acts];
-    const isFair = faultsIn(run.cluster) === faults;
-    const missed = isFair ? catchMissedGoal(() => expectGoal(run, symptom, check)) : undefined;
-    steps += run.steps;
+    const run = play(node, candidate);
+    const leadUp = [...run.acts];
+
+    // The goal may depend on which nodes are down or cut off, so those faults must stay the same.
+    const hasSameFaults = faultKeyOf(run.cluster) === originalFaults;
+    const missed = hasSameFaults
+      ? catchMissedGoal(() => expectGoal(run, symptom, check))
+      : undefined;
+    stepsUsed += run.steps;
     if (missed?.symptom !== symptom || run.violation) return false;
-    if (catchMissedGoal(() => check(played(correct, before))) || isSpent()) return false;
-    [kept, best] = [before, { acts: run.acts, after: before.length, missed }];
+
+    const missedByCorrectNode = catchMissedGoal(() => check(play(correct, leadUp)));
+    if (missedByCorrectNode || isSpent()) return false;
+
+    kept = leadUp;
+    best = { acts: run.acts, after: leadUp.length, missed };
     return true;
   };
-  const isFault = ({ type }: Act) =>
-    ['crash', 'restart', 'partition', 'cut', 'heal'].includes(type);
-  if (!accept([])) accept(kept.filter(isFault));
+
+  // Try the boldest cuts first: no acts at all, and then only the faults.
+  if (!tryActs([])) tryActs(kept.filter(isFault));
+
+  // Then remove ever smaller chunks, from back to front. Faults go only in chunks of one or two.
   for (let size = Math.ceil(kept.length / 2); size > 0; size >>= 1) {
-    for (
-      let end = kept.length;
-      end > 0 && steps < mostSteps;
-      end = Math.min(end - size, kept.length)
-    ) {
-      const isOutside = (place: number) => place < end - size || place >= end;
-      const fewer = kept.filter((act, place) => isOutside(place) || (size > 2 && isFault(act)));
-      if (fewer.length < kept.length) accept(fewer);
+    let end = kept.length;
+    while (end > 0 && stepsUsed < maxSteps) {
+      const isOutsideChunk = (position: number) => position < end - size || position >= end;
+      const keepsFaults = size > 2;
+      const fewer = kept.filter(
+        (act, position) => isOutsideChunk(position) || (keepsFaults && isFault(act)),
+      );
+      if (fewer.length < kept.length) tryActs(fewer);
+      end = Math.min(end - size, kept.length);
     }
   }
   return best;
 }
 
-const faultsIn = (cluster: Cluster): string =>
+const isFault = ({ type }: Act) => ['crash', 'restart', 'partition', 'cut', 'heal'].includes(type);
+
+/** Returns a key that is equal for clusters in which the same nodes are up and connected. */
+const faultKeyOf = (cluster: Cluster): string =>
   cluster.nodes
     .flatMap((from) => [
       cluster.isUp(from),
@@ -81,29 +100,33 @@ const faultsIn = (cluster: Cluster): string =>
     ])
     .join();
 
-/** How many of these acts it takes until nothing new happens any more, and the first repetitions show. */
-export function countActsUntilRepeat(run: Run, acts: readonly Act[], after: number): number {
-  const seen = new Set<string>();
-  let last = after;
+/**
+ * Plays the acts in `run`, and returns how many are worth showing. The wait ends at the last step
+ * of a new kind, plus two steps for each node, so that a reader sees the repetition begin.
+ */
+export function countActsUntilRepeat(
+  run: Run,
+  acts: readonly Act[],
+  actsBeforeWait: number,
+): number {
+  const seenKinds = new Set<string>();
+  let lastNewStep = actsBeforeWait;
   run.listen((step) => {
-    if (run.steps <= after || seen.has(kindOf(step))) return;
-    seen.add(kindOf(step));
-    last = run.steps;
+    if (run.steps <= actsBeforeWait || seenKinds.has(kindOf(step))) return;
+    seenKinds.add(kindOf(step));
+    lastNewStep = run.steps;
   });
+
   for (const act of acts) run.attempt(act);
-  return Math.min(acts.length, last + 2 * run.cluster.nodes.length);
+  return Math.min(acts.length, lastNewStep + 2 * run.cluster.nodes.length);
 }
 
-/** What kind of thing happens in a step, whichever node takes it, and whatever the numbers are. */
-const kindOf = ({ act, event, before, after, effects = [] }: Step): string =>
-  [
-    event?.type ?? act.type,
-    before?.role,
-    after?.role,
-    Object.keys(changedFields(before ?? {}, after ?? {})).filter((field) => field !== '$private'),
-    [
-      ...new Set(
-        effects.map((effect) => (effect.type === 'send' ? effect.message.type : effect.type)),
-      ),
-    ],
-  ].join();
+/** Returns a key for what happens in a step, which ignores the node's name and all numbers. */
+function kindOf({ act, event, before, after, effects = [] }: Step): string {
+  const changes = changedFields(before ?? {}, after ?? {});
+  const fields = Object.keys(changes).filter((field) => field !== '$private');
+  const effectTypes = new Set(
+    effects.map((effect) => (effect.type === 'send' ? effect.message.type : effect.type)),
+  );
+  return [event?.type ?? act.type, before?.role, after?.role, fields, [...effectTypes]].join();
+}

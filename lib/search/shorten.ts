@@ -1,5 +1,7 @@
-// Shortens a run that goes wrong: leaves out large pieces first, then single acts and pairs of them (delta debugging,
-// Zeller and Hildebrandt 2002), then nodes. No act of the result can be left out.
+// Shrinks a run that violates a property (an invariant of Raft) to a short counterexample. A run is
+// a list of "acts", such as delivering a message or crashing a node. This is delta debugging
+// (Zeller and Hildebrandt, 2002): it removes large chunks of acts, then nodes, then single acts and
+// pairs. Unless the budget runs out first, no single act of the result can be left out.
 
 import type { Start } from '../cluster/cluster.ts';
 import type { Violation } from '../checks/property.ts';
@@ -8,18 +10,19 @@ import { Run } from '../cluster/run.ts';
 import type { Act, Step } from '../cluster/step.ts';
 import type { NodeId, RaftNode } from '../node/contract.ts';
 
-/** Which nodes act, from which states, and what must hold. */
+/** What a replay needs: the node's code, the cluster, and the properties to check. */
 export interface ReplaySetup extends Pick<RunOptions, 'nodes' | 'start' | 'properties'> {
   readonly node: RaftNode;
-  /** A correct node, which must not go wrong in the shortened run. */
+  /** A correct node. A shorter run is rejected if this node violates a property in it, too. */
   readonly correct?: RaftNode;
-  /** Ends the shortening with what it has reached. An attempt during which this becomes true does not count. */
+  /** True once the caller's budget is used up. The attempt under way is then discarded. */
   readonly isSpent?: () => boolean;
 }
 
+/** A run as plain data, from which it can be replayed. */
 export interface Schedule {
   readonly nodes: readonly NodeId[];
-  /** What is on the disks at the start; nothing if not given. */
+  /** What is on the disks at the start. By default, they are empty. */
   readonly start?: Start;
   readonly acts: readonly Act[];
 }
@@ -29,8 +32,9 @@ export interface ViolatingSchedule extends Schedule {
 }
 
 /**
- * An act, and the move that sent its message. This way, a message stays the same if older ones are left out. Without a
- * source, its address counts.
+ * An act, and the act that sent its message. An act names a message by an address such as "the
+ * second RequestVote from A to B", which shifts when earlier acts are removed. With its `source`,
+ * the same message can still be found. Without a source, the address is used.
  */
 interface TracedAct {
   readonly act: Act;
@@ -38,17 +42,17 @@ interface TracedAct {
 }
 
 /** A smaller cluster would tell the reader less. */
-const fewestNodes = 3;
+const minNodes = 3;
 
-/** Shortening a run ends after this many acts, with what it has reached by then. */
-const mostActs = 300_000;
+/** After replaying this many acts in all, the shortening settles for its best run so far. */
+const maxReplayedActs = 300_000;
 
 /** Pairs of acts are tried only in runs up to this length. */
-const longestForPairs = 40;
+const maxLengthForPairs = 40;
 
-/** Carries out the acts that are possible, up to the first violation. */
-export function runActs(setting: ReplaySetup, acts: readonly Act[]): Run {
-  const run = new Run(setting.node, setting);
+/** Plays acts up to the first violation, and skips any act that is impossible. */
+export function runActs(setup: ReplaySetup, acts: readonly Act[]): Run {
+  const run = new Run(setup.node, setup);
   for (const act of acts) {
     run.attempt(act);
     if (run.violation) break;
@@ -56,127 +60,138 @@ export function runActs(setting: ReplaySetup, acts: readonly Act[]): Run {
   return run;
 }
 
-/** The run without the acts and the nodes that it does not need. Throws if these acts do not violate the property. */
+/** Removes the acts and nodes that a violation doesn't need. Throws if there is no violation. */
 export function shortenViolatingRun(
-  setting: ReplaySetup,
+  setup: ReplaySetup,
   acts: readonly Act[],
   property: string,
 ): ViolatingSchedule {
-  return new Shortening(setting, acts, property).run();
+  return new Shortening(setup, acts, property).run();
 }
 
-/** Carries out the moves that are possible, up to the first violation. Each message of the result has its source. */
-function follow(
-  setting: ReplaySetup,
-  moves: readonly TracedAct[],
-): { moves: TracedAct[]; violation?: Violation } {
-  const run = new Run(setting.node, setting);
+/** Like `runActs`, but returns the acts that were possible, each with its source in this run. */
+function replayTraced(
+  setup: ReplaySetup,
+  tracedActs: readonly TracedAct[],
+): { tracedActs: TracedAct[]; violation?: Violation } {
+  const run = new Run(setup.node, setup);
   const { cluster } = run;
-  const done: TracedAct[] = [];
-  /** What each of the given moves has become in this run. */
-  const renewed = new Map<TracedAct, TracedAct>();
-  const senders = new Map<number, TracedAct>();
+  const replayed: TracedAct[] = [];
+  const replayedByOriginal = new Map<TracedAct, TracedAct>();
+  const sourceByMessageId = new Map<number, TracedAct>();
+
   const attempt = ({ act, source }: TracedAct): Step | undefined => {
     if (!source || !('message' in act)) return run.attempt(act);
     const { type, from, to } = act.message;
     const envelope = cluster.inFlight.find(
       ({ id, message }) =>
-        senders.get(id) === renewed.get(source) &&
+        sourceByMessageId.get(id) === replayedByOriginal.get(source) &&
         message.type === type &&
         message.from === from &&
         message.to === to,
     );
     return envelope && run.attempt({ ...act, message: cluster.addressOf(envelope) });
   };
-  for (const move of moves) {
-    const step = attempt(move);
+
+  for (const traced of tracedActs) {
+    const step = attempt(traced);
     if (!step) continue;
-    const source = step.envelope && senders.get(step.envelope.id);
-    const now: TracedAct = { act: step.act, ...(source && { source }) };
-    done.push(now);
-    renewed.set(move, now);
-    for (const { id } of step.sent ?? []) senders.set(id, now);
-    if (step.copy) senders.set(step.copy.id, now);
-    if (run.violation) return { moves: done, violation: run.violation };
+
+    const source = step.envelope && sourceByMessageId.get(step.envelope.id);
+    const current: TracedAct = { act: step.act, ...(source && { source }) };
+    replayed.push(current);
+    replayedByOriginal.set(traced, current);
+    for (const { id } of step.sent ?? []) sourceByMessageId.set(id, current);
+    if (step.copy) sourceByMessageId.set(step.copy.id, current);
+    if (run.violation) return { tracedActs: replayed, violation: run.violation };
   }
-  return { moves: done };
+  return { tracedActs: replayed };
 }
 
+/** Holds the shortest failing run so far, and tries to remove more from it. */
 class Shortening {
-  private setting: ReplaySetup;
-  private moves: readonly TracedAct[] = [];
+  private setup: ReplaySetup;
+  private tracedActs: readonly TracedAct[] = [];
   private violation: Violation | undefined;
-  private acts = 0;
+  private replayedActCount = 0;
   private readonly property: string;
 
-  constructor(setting: ReplaySetup, acts: readonly Act[], property: string) {
-    this.setting = setting;
+  constructor(setup: ReplaySetup, acts: readonly Act[], property: string) {
+    this.setup = setup;
     this.property = property;
-    if (!this.accept(setting, literally(acts))) {
+    if (!this.tryCandidate(setup, withoutSources(acts))) {
       throw new Error(`the run to be shortened does not violate ${property}`);
     }
   }
 
   run(): ViolatingSchedule {
-    this.dropPieces();
-    if (!this.setting.start) this.dropNodes();
-    do this.dropSingles();
-    while (this.dropPair());
+    this.dropChunks();
+    // A given start state was made for this set of nodes.
+    if (!this.setup.start) this.dropNodes();
+    this.dropSingles();
+    while (this.dropPair()) this.dropSingles();
+
     if (!this.violation) throw new Error('a shortened run still goes wrong');
-    const { nodes } = this.setting;
-    return { nodes, acts: this.moves.map(({ act }) => act), violation: this.violation };
+    const { nodes } = this.setup;
+    return { nodes, acts: this.tracedActs.map(({ act }) => act), violation: this.violation };
   }
 
-  private get isOver(): boolean {
-    return this.acts > mostActs || this.setting.isSpent?.() === true;
+  private get isOutOfBudget(): boolean {
+    return this.replayedActCount > maxReplayedActs || this.setup.isSpent?.() === true;
   }
 
-  /** Keeps the moves if they still violate the property. Returns whether they do. */
-  private accept(setting: ReplaySetup, moves: readonly TracedAct[]): boolean {
+  /** Adopts a candidate run if it still violates the property, and returns whether it did. */
+  private tryCandidate(setup: ReplaySetup, tracedActs: readonly TracedAct[]): boolean {
     try {
-      return !this.isOver && this.attempt(setting, moves);
+      return !this.isOutOfBudget && this.adoptIfViolating(setup, tracedActs);
     } catch (error) {
-      // A node whose budget is spent cannot even start. What has been reached still holds.
-      if (setting.isSpent?.()) return false;
+      // A node whose budget is spent can't even start. The best run so far is still valid.
+      if (setup.isSpent?.()) return false;
       throw error;
     }
   }
 
-  private attempt(setting: ReplaySetup, moves: readonly TracedAct[]): boolean {
-    this.acts += moves.length;
-    // Most attempts fail, and that one property is checked in a third of the time that all of them take.
-    const properties = setting.properties?.filter(({ name }) => name === this.property) ?? [];
-    if (!follow({ ...setting, properties }, moves).violation) return false;
-    const { moves: done, violation } = follow(setting, moves);
+  private adoptIfViolating(setup: ReplaySetup, tracedActs: readonly TracedAct[]): boolean {
+    this.replayedActCount += tracedActs.length;
+
+    // Most candidates are rejected, and checking one property takes a third of the time of all.
+    const properties = setup.properties?.filter(({ name }) => name === this.property) ?? [];
+    if (!replayTraced({ ...setup, properties }, tracedActs).violation) return false;
+
+    // Another property may be violated first.
+    const { tracedActs: replayed, violation } = replayTraced(setup, tracedActs);
     if (violation?.property !== this.property) return false;
-    const { correct: node } = setting;
-    if (node && follow({ ...setting, node }, literally(done.map(({ act }) => act))).violation) {
-      return false;
+
+    if (setup.correct) {
+      const acts = withoutSources(replayed.map(({ act }) => act));
+      if (replayTraced({ ...setup, node: setup.correct }, acts).violation) return false;
     }
-    if (setting.isSpent?.()) return false;
-    this.setting = setting;
-    this.moves = done;
+    if (setup.isSpent?.()) return false;
+
+    this.setup = setup;
+    this.tracedActs = replayed;
     this.violation = violation;
     return true;
   }
 
-  /** Tries without some moves: with each message known by its sender, and then by its address. */
-  private dropped(isKept: (move: TracedAct, place: number) => boolean): boolean {
-    const kept = this.moves.filter(isKept);
+  /** Tries a subset of the acts. It finds messages by their sources, or else by their addresses. */
+  private tryKeeping(isKept: (traced: TracedAct, position: number) => boolean): boolean {
+    const kept = this.tracedActs.filter(isKept);
     return (
-      this.accept(this.setting, kept) ||
-      this.accept(this.setting, literally(kept.map(({ act }) => act)))
+      this.tryCandidate(this.setup, kept) ||
+      this.tryCandidate(this.setup, withoutSources(kept.map(({ act }) => act)))
     );
   }
 
-  private dropPieces(): void {
-    for (let size = this.moves.length >> 1; size > 1 && !this.isOver; size >>= 1) {
-      for (let end = this.moves.length; end > 0; end = Math.min(end - size, this.moves.length)) {
+  /** Removes chunks from back to front: halves, then quarters, and so on, down to single acts. */
+  private dropChunks(): void {
+    for (let size = this.tracedActs.length >> 1; size > 1 && !this.isOutOfBudget; size >>= 1) {
+      let end = this.tracedActs.length;
+      while (end > 0) {
         const start = end - size;
-        this.accept(
-          this.setting,
-          this.moves.filter((_, place) => place < start || place >= end),
-        );
+        const kept = this.tracedActs.filter((_, position) => position < start || position >= end);
+        this.tryCandidate(this.setup, kept);
+        end = Math.min(start, this.tracedActs.length);
       }
     }
     this.dropSingles();
@@ -184,48 +199,53 @@ class Shortening {
 
   /** Leaves out single acts until each of the others is needed. */
   private dropSingles(): void {
-    let before: number;
+    let lengthBefore: number;
     do {
-      before = this.moves.length;
-      for (let at = before - 1; at >= 0 && !this.isOver; at = Math.min(at, this.moves.length) - 1) {
-        this.dropped((_, place) => place !== at);
+      lengthBefore = this.tracedActs.length;
+      let dropAt = lengthBefore - 1;
+      while (dropAt >= 0 && !this.isOutOfBudget) {
+        this.tryKeeping((_, position) => position !== dropAt);
+        // Removing one act can make later acts impossible, so the run may shrink by more than one.
+        dropAt = Math.min(dropAt, this.tracedActs.length) - 1;
       }
-    } while (this.moves.length < before);
+    } while (this.tracedActs.length < lengthBefore);
   }
 
   /** Leaves out two acts at once if possible, such as sending a message and losing it. */
   private dropPair(): boolean {
-    const { length } = this.moves;
-    if (length > longestForPairs) return false;
+    const { length } = this.tracedActs;
+    if (length > maxLengthForPairs) return false;
     for (let second = length - 1; second > 0; second--) {
       for (let first = second - 1; first >= 0; first--) {
-        if (this.dropped((_, place) => place !== first && place !== second)) return true;
+        if (this.tryKeeping((_, position) => position !== first && position !== second)) {
+          return true;
+        }
       }
     }
     return false;
   }
 
-  /** Leaves out nodes. */
   private dropNodes(): void {
-    for (const node of [...this.setting.nodes].reverse()) {
-      if (this.setting.nodes.length <= fewestNodes) return;
-      const names = this.setting.nodes.filter((name) => name !== node);
-      const moves = this.moves.flatMap((move) => withoutNode(move, node));
-      if (this.accept({ ...this.setting, nodes: names }, moves)) this.dropPieces();
+    for (const node of [...this.setup.nodes].reverse()) {
+      if (this.setup.nodes.length <= minNodes) return;
+      const remaining = this.setup.nodes.filter((name) => name !== node);
+      const tracedActs = this.tracedActs.flatMap((traced) => withoutNode(traced, node));
+      if (this.tryCandidate({ ...this.setup, nodes: remaining }, tracedActs)) this.dropChunks();
     }
   }
 }
 
-const literally = (acts: readonly Act[]): readonly TracedAct[] => acts.map((act) => ({ act }));
+const withoutSources = (acts: readonly Act[]): readonly TracedAct[] => acts.map((act) => ({ act }));
 
-/** The move without a node; none if it was about that node. */
-function withoutNode(move: TracedAct, node: NodeId): TracedAct[] {
-  const { act } = move;
+/** Adapts an act to a cluster without `node`. The result is empty if the act needs that node. */
+function withoutNode(traced: TracedAct, node: NodeId): TracedAct[] {
+  const { act } = traced;
   if (act.type === 'partition') {
     const groups = act.groups.map((group) => group.filter((name) => name !== node));
     return [{ act: { ...act, groups } }];
   }
+
   const { from, to } = 'message' in act ? act.message : { from: undefined, to: undefined, ...act };
-  const isAbout = from === node || to === node || ('node' in act && act.node === node);
-  return isAbout ? [] : [move];
+  const involvesNode = from === node || to === node || ('node' in act && act.node === node);
+  return involvesNode ? [] : [traced];
 }

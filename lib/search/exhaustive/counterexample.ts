@@ -1,4 +1,6 @@
-// Turns the state at which a search found a violation back into a run of a real cluster, which confirms the violation.
+// The exhaustive search works on compact states, and remembers only which state led to which. When
+// it finds a violation, this file recovers the steps between those states, and replays them in a
+// simulated cluster. That confirms the violation, and yields a run that can be shown to a reader.
 
 import { Run } from '../../cluster/run.ts';
 import type { Step } from '../../cluster/step.ts';
@@ -16,81 +18,93 @@ export interface SearchStep {
 }
 
 /**
- * The steps through these states, which stand for others that differ in names, and then the step that violates the
- * property.
+ * Finds the steps that lead from the start through the states of `path`, and then a step that
+ * violates `property`. The path holds canonical states (see symmetry.ts), whose nodes may be
+ * renamed at each step. So this follows the actual states, and compares their canonical forms with
+ * the path.
  */
 export function reconstructSearchSteps(
   space: StateSpace,
   nodes: readonly NodeId[],
-  states: readonly Int32Array[],
+  path: readonly Int32Array[],
   property: string,
 ): SearchStep[] {
-  const now = Int32Array.from(space.start);
-  const stepWhere = (isWanted: (violated?: string) => boolean): SearchStep => {
-    let found: SearchStep | undefined;
-    const after = Int32Array.from(now);
-    const see = (place: number, event: number, violated?: string) => {
-      if (found || !isWanted(violated)) return;
-      found = { node: nodes[place] ?? '', event: space.localSteps.nodeSteps.events.value(event) };
+  const current = Int32Array.from(space.start);
+
+  /** Advances `current` by the first possible step that `isWanted` accepts. */
+  const takeStep = (isWanted: (violated?: string) => boolean): SearchStep => {
+    let step: SearchStep | undefined;
+    const after = Int32Array.from(current);
+    const consider = (position: number, eventId: number, violated?: string) => {
+      if (step || !isWanted(violated)) return;
+      const event = space.localSteps.nodeSteps.events.value(eventId);
+      step = { node: nodes[position] ?? '', event };
       after.set(space.reached);
     };
-    space.expand(now, { reach: see, violate: see });
-    if (!found) throw new Error('the search cannot repeat a step');
-    now.set(after);
-    return found;
+    space.expand(current, { reach: consider, violate: consider });
+    if (!step) throw new Error('the search cannot repeat a step');
+    current.set(after);
+    return step;
   };
-  return [
-    ...states.map((wanted) =>
-      stepWhere(
-        (violated) => violated === undefined && space.next.every((word, at) => word === wanted[at]),
-      ),
-    ),
-    stepWhere((violated) => violated === property),
-  ];
+
+  const steps: SearchStep[] = [];
+  for (const target of path) {
+    const isAtTarget = () => space.next.every((id, column) => id === target[column]);
+    steps.push(takeStep((violated) => violated === undefined && isAtTarget()));
+  }
+  steps.push(takeStep((violated) => violated === property));
+  return steps;
 }
 
-/** Carries out the steps in a cluster. */
+/**
+ * Plays a search's steps in a simulated cluster. In the search, a message can arrive many times,
+ * but in a cluster, it must be duplicated before it is delivered. So whenever a message is missing,
+ * the replay starts over, and duplicates that message at its previous delivery.
+ */
 export function replaySearchSteps(problem: SearchProblem, steps: readonly SearchStep[]): Run {
-  // A message that is sent once and arrives twice must be duplicated before it first arrives.
-  const duplicated = new Set<number>();
+  const duplicateAt = new Set<number>();
   for (;;) {
     const run = new Run(problem.node, problem);
-    const missing = follow(run, steps, duplicated);
-    if (missing === undefined) return run;
-    duplicated.add(missing);
+    const stepToDuplicate = tryReplay(run, steps, duplicateAt);
+    if (stepToDuplicate === undefined) return run;
+    duplicateAt.add(stepToDuplicate);
   }
 }
 
-/** Carries out the steps. If a message is missing, returns the step before which it must be duplicated. */
-function follow(
+/** Plays the steps. If a message is missing, returns the position of its previous delivery. */
+function tryReplay(
   run: Run,
   steps: readonly SearchStep[],
-  duplicated: ReadonlySet<number>,
+  duplicateAt: ReadonlySet<number>,
 ): number | undefined {
-  const arrivals = new Map<string, number>();
-  for (const [index, { node, event }] of steps.entries()) {
+  const lastDeliveries = new Map<string, number>();
+  for (const [position, { node, event }] of steps.entries()) {
     const { handles, crashAfter } = event;
     if (handles && isMessage(handles)) {
       const key = canonical(handles);
       const envelope = run.cluster.inFlight.find(({ message }) => canonical(message) === key);
-      if (!envelope) return arrivals.get(key);
-      arrivals.set(key, index);
+      if (!envelope) return lastDeliveries.get(key);
+      lastDeliveries.set(key, position);
+
       const message = run.cluster.addressOf(envelope);
-      if (duplicated.has(index)) run.act({ type: 'duplicate', message });
+      if (duplicateAt.has(position)) run.act({ type: 'duplicate', message });
       if (crashAfter !== undefined) run.crashAfter(crashAfter);
       run.act({ type: 'deliver', message });
     } else if (handles) {
       if (crashAfter !== undefined) run.crashAfter(crashAfter);
-      letHappen(run, node, handles);
+      triggerLocalEvent(run, node, handles);
     }
-    if (run.violation || (handles && crashAfter === undefined)) continue;
-    if (run.cluster.isUp(node)) run.crash(node);
-    run.restart(node);
+
+    const includesCrash = !handles || crashAfter !== undefined;
+    if (includesCrash && !run.violation) {
+      if (run.cluster.isUp(node)) run.crash(node);
+      run.restart(node);
+    }
   }
   return undefined;
 }
 
-function letHappen(run: Run, node: NodeId, event: LocalEvent): Step {
+function triggerLocalEvent(run: Run, node: NodeId, event: LocalEvent): Step {
   switch (event.type) {
     case 'ElectionTimeout':
       return run.timeout(node);

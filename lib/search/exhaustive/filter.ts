@@ -1,4 +1,8 @@
-// Forgets messages that can no longer do anything, so that states that differ only in them become one.
+// Shrinks the exhaustive search by forgetting sent messages that no longer seem to matter, so that
+// states which differ only in such messages become one. `MessageFilterMode` describes the modes.
+//
+// A state holds one local state for each node, and then a history (see state-space.ts). A "server"
+// is a node's state, disk, and timers. Servers, messages, and sets of messages are integer ids.
 
 import { isVoteReply } from '../../meaning/messages.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
@@ -7,97 +11,117 @@ import type { MessageFilterMode } from './problem.ts';
 import { IntPairMemo } from './tables.ts';
 
 export class MessageFilter {
-  private readonly filter: MessageFilterMode;
+  private readonly mode: MessageFilterMode;
   private readonly localSteps: LocalSteps;
-  /** The messages of a set that a server still needs. */
-  private readonly needed = new IntPairMemo((messages, server) => {
+  /** Maps a set of messages and their receiver to the subset that is worth keeping. */
+  private readonly keptMessages = new IntPairMemo((messageSetId, serverId) => {
     const { eventSets } = this.localSteps.nodeSteps;
-    return eventSets.of(
-      eventSets.membersOf(messages).filter((message) => !this.forgets(message, server)),
-    );
+    const messageIds = eventSets.membersOf(messageSetId);
+    return eventSets.of(messageIds.filter((messageId) => !this.tryToForget(messageId, serverId)));
   });
-  /** For each forgotten reply, the servers that it was sent to. */
-  private readonly forgotten = new Map<number, Set<number>>();
+  /** For each reply that the `dead` mode has forgotten, its receivers at those times. */
+  private readonly receiversByForgottenReply = new Map<number, Set<number>>();
 
-  constructor(filter: MessageFilterMode, localSteps: LocalSteps) {
-    this.filter = filter;
+  constructor(mode: MessageFilterMode, localSteps: LocalSteps) {
+    this.mode = mode;
     this.localSteps = localSteps;
   }
 
-  /** Forgets messages to and from the node at a place after it has changed. `before` is the node before that. */
-  apply(state: Int32Array, place: number, before: number): void {
+  /** Filters the messages to and from the node at `position`, which has just taken a step. */
+  apply(state: Int32Array, position: number, localBefore: number): void {
     const { localSteps } = this;
-    const now = state[place] ?? 0;
-    const hasChanged = localSteps.serverOf(now) !== localSteps.serverOf(before);
+    const localNow = state[position] ?? 0;
+    const hasChanged = localSteps.serverOf(localNow) !== localSteps.serverOf(localBefore);
+
     for (let other = 0; other < state.length - 1; other++) {
-      if (hasChanged) this.thin(state, other, place);
-      const hasSent = localSteps.messagesTo(now, other) !== localSteps.messagesTo(before, other);
-      if (hasSent) this.thin(state, place, other);
+      if (hasChanged) this.filterLink(state, other, position);
+      const hasSent =
+        localSteps.messagesTo(localNow, other) !== localSteps.messagesTo(localBefore, other);
+      if (hasSent) this.filterLink(state, position, other);
     }
   }
 
   applyToAll(state: Int32Array): void {
     for (let from = 0; from < state.length - 1; from++) {
-      for (let to = 0; to < state.length - 1; to++) this.thin(state, from, to);
+      for (let to = 0; to < state.length - 1; to++) this.filterLink(state, from, to);
     }
   }
 
   /**
-   * Whether each forgotten reply would have changed nothing, then and in every later state of its receiver. `renamed`
-   * gives the same server under the other names.
+   * Verifies, after a search, that each forgotten reply would have changed nothing, either at the
+   * time or in any later state of its receiver. `listRenamed` lists a server's symmetric versions.
    */
-  forgotOnlyDeadReplies(renamed: (server: number) => readonly number[]): boolean {
-    const next = new Map<number, number[]>();
-    const link = (from: number, to: number) => {
-      const known = next.get(from);
-      if (known) known.push(to);
-      else next.set(from, [to]);
-    };
-    for (const [from, to] of this.localSteps.nodeSteps.allSteps()) {
-      if (from === to || to < 0) continue;
-      link(from, to);
-      const others = renamed(to);
-      renamed(from).forEach((other, nth) => link(other, others[nth] ?? other));
-    }
-    for (const [message, servers] of this.forgotten) {
-      const seen = new Set(servers);
-      for (const server of seen) {
-        if (!this.doesNothing(message, server)) return false;
-        for (const after of next.get(server) ?? []) seen.add(after);
+  forgotOnlyDeadReplies(listRenamed: (serverId: number) => readonly number[]): boolean {
+    const successors = this.buildSuccessorGraph(listRenamed);
+    for (const [messageId, receivers] of this.receiversByForgottenReply) {
+      // A loop over a Set also visits what is added during the loop.
+      const reachable = new Set(receivers);
+      for (const serverId of reachable) {
+        if (!this.doesNothing(messageId, serverId)) return false;
+        for (const successor of successors.get(serverId) ?? []) reachable.add(successor);
       }
     }
     return true;
   }
 
-  private thin(state: Int32Array, from: number, to: number): void {
-    const { localSteps } = this;
-    const sender = state[from] ?? 0;
-    const messages = localSteps.messagesTo(sender, to);
-    if (messages === 0) return;
-    const needed = this.needed.of(messages, localSteps.serverOf(state[to] ?? 0));
-    if (needed !== messages) state[from] = localSteps.withMessages(sender, to, needed);
+  /** Maps each server to the servers that it has become in one step, under any naming of nodes. */
+  private buildSuccessorGraph(listRenamed: (serverId: number) => readonly number[]) {
+    const successors = new Map<number, number[]>();
+    const addEdge = (from: number, to: number) => {
+      const known = successors.get(from);
+      if (known) known.push(to);
+      else successors.set(from, [to]);
+    };
+
+    for (const [from, to] of this.localSteps.nodeSteps.allSteps()) {
+      const isOutOfBounds = to < 0;
+      if (from === to || isOutOfBounds) continue;
+      addEdge(from, to);
+      const renamedTargets = listRenamed(to);
+      listRenamed(from).forEach((source, nth) => addEdge(source, renamedTargets[nth] ?? source));
+    }
+    return successors;
   }
 
-  private forgets(event: number, server: number): boolean {
+  /** Filters the messages from one node to another, by changing `state` in place. */
+  private filterLink(state: Int32Array, from: number, to: number): void {
+    const { localSteps } = this;
+    const sender = state[from] ?? 0;
+    const messageSetId = localSteps.messagesTo(sender, to);
+    if (messageSetId === 0) return;
+
+    const keptSetId = this.keptMessages.of(messageSetId, localSteps.serverOf(state[to] ?? 0));
+    if (keptSetId !== messageSetId) state[from] = localSteps.withMessages(sender, to, keptSetId);
+  }
+
+  /** Returns whether to forget a message. The `dead` mode also records it, to verify it later. */
+  private tryToForget(messageId: number, receiverId: number): boolean {
     const { nodeSteps } = this.localSteps;
-    const { handles: message } = nodeSteps.events.value(event);
+    const { handles: message } = nodeSteps.events.value(messageId);
     if (!message || !isMessage(message)) return false;
+
+    // PreVote messages have a `nextTerm`. A term that a message lacks counts as 0.
     const { term, nextTerm } = { term: 0, nextTerm: 0, ...message };
-    const { role, currentTerm = 0 } = nodeSteps.server(server).state;
-    const age = currentTerm - Math.max(term, nextTerm);
-    if (!isReply(message)) return this.filter === 'stale' && age > 0;
-    if (!this.doesNothing(event, server)) return false;
-    if (this.filter === 'stale') return true;
-    // A leader that has more to send may still act on a reply of its own term.
-    const isToLeader = role === 'leader' && !isVoteReply(message);
-    if (age < 0 || (age === 0 && isToLeader)) return false;
-    const known = this.forgotten.get(event) ?? new Set<number>();
-    this.forgotten.set(event, known.add(server));
+    const { role, currentTerm = 0 } = nodeSteps.server(receiverId).state;
+    const ageInTerms = currentTerm - Math.max(term, nextTerm);
+
+    if (!isReply(message)) return this.mode === 'stale' && ageInTerms > 0;
+    if (!this.doesNothing(messageId, receiverId)) return false;
+    if (this.mode === 'stale') return true;
+
+    // A reply of a later term may matter once the receiver gets there.
+    if (ageInTerms < 0) return false;
+    // A leader that has more to send may still act on a reply of its current term.
+    if (ageInTerms === 0 && role === 'leader' && !isVoteReply(message)) return false;
+
+    const receivers = this.receiversByForgottenReply.get(messageId) ?? new Set<number>();
+    receivers.add(receiverId);
+    this.receiversByForgottenReply.set(messageId, receivers);
     return true;
   }
 
-  private doesNothing(event: number, server: number): boolean {
-    const { server: after, sends, isIdle } = this.localSteps.nodeSteps.outcomeOf(server, event);
-    return after === server && isIdle && sends.length === 0;
+  private doesNothing(messageId: number, serverId: number): boolean {
+    const outcome = this.localSteps.nodeSteps.outcomeOf(serverId, messageId);
+    return outcome.server === serverId && outcome.isIdle && outcome.sends.length === 0;
   }
 }

@@ -1,20 +1,30 @@
-// What a node can do next, given the messages that it has sent so far. Such a local state is a server and, for each node,
-// the set of messages to it. The search makes each list of steps only once.
+// Lists the steps that one node can take in the exhaustive search, and caches each list.
+//
+// A "local state" is one node's share of a cluster's state: its "server" (state, disk, and timers;
+// see node-steps.ts), and for each receiver, the set of messages that it has sent there so far.
+// Local states, servers, events, and sets of events are all passed around as integer ids.
 
-import { countedEventBits } from './history.ts';
+import { countedEventBits, toStepMark } from './history.ts';
 import type { NodeSteps, SearchEvent } from './node-steps.ts';
 import { outOfBoundsId } from './node-steps.ts';
 import type { SearchProblem } from './problem.ts';
 import { Ints, IntPairMemo, TupleTable } from './tables.ts';
 
+/** A step is stored as the local state after it, its event, and its mark. */
+const intsPerStep = 3;
+
 export class LocalSteps {
-  /** The server, and the set of messages to each node. */
+  /** Interns local states as `[server, messages to A, messages to B, …]`. */
   readonly locals: TupleTable;
   private readonly problem: SearchProblem;
   readonly nodeSteps: NodeSteps;
-  /** Lists of steps: the length, and then three numbers for each step. */
+  /** All lists, end to end: a length, and then the steps. A list's id is its offset here. */
   private readonly pool = new Ints();
-  private readonly lists = new IntPairMemo((local, events) => this.listOf(local, events));
+  /** The key packs the last two arguments of `listSteps` into one integer. */
+  private readonly lists = new IntPairMemo((localId, key) =>
+    this.buildList(localId, key >> 1, (key & 1) === 1),
+  );
+  /** A reusable buffer for building a local state. */
   private readonly tuple: Int32Array;
 
   constructor(problem: SearchProblem, nodeSteps: NodeSteps) {
@@ -24,86 +34,97 @@ export class LocalSteps {
     this.tuple = new Int32Array(1 + problem.nodes.length);
   }
 
-  serverOf(local: number): number {
-    return this.locals.at(local, 0);
+  serverOf(localId: number): number {
+    return this.locals.at(localId, 0);
   }
 
-  /** The set of messages to the node at a place. */
-  messagesTo(local: number, place: number): number {
-    return this.locals.at(local, 1 + place);
+  /** Returns the set of messages sent to the node at a position in `problem.nodes`. */
+  messagesTo(localId: number, position: number): number {
+    return this.locals.at(localId, 1 + position);
   }
 
-  withMessages(local: number, place: number, messages: number): number {
-    this.locals.read(local, this.tuple);
-    this.tuple[1 + place] = messages;
+  /** Returns the local state with its set of messages to one node replaced. */
+  withMessages(localId: number, position: number, messages: number): number {
+    this.locals.read(localId, this.tuple);
+    this.tuple[1 + position] = messages;
     return this.locals.intern(this.tuple);
   }
 
-  /** The list of steps when one event of a set happens; if `mayCrash` is 1, also with a crash in the middle. */
-  listSteps(local: number, events: number, mayCrash: number): number {
-    return this.lists.of(local, 2 * events + mayCrash);
+  /**
+   * Returns the id of the list of steps in which one event of a set happens. If `mayCrash` is 1,
+   * the list includes the steps that a crash cuts short.
+   */
+  listSteps(localId: number, eventSetId: number, mayCrash: number): number {
+    return this.lists.of(localId, 2 * eventSetId + mayCrash);
   }
 
-  // A list is known by where it begins.
   lengthOf(list: number): number {
     return this.pool.get(list);
   }
+
   localAfter(list: number, nth: number): number {
-    return this.pool.get(list + 1 + nth * 3);
-  }
-  eventOf(list: number, nth: number): number {
-    return this.pool.get(list + 2 + nth * 3);
-  }
-  /** For History. */
-  markOf(list: number, nth: number): number {
-    return this.pool.get(list + 3 + nth * 3);
+    return this.pool.get(list + 1 + nth * intsPerStep);
   }
 
-  private listOf(local: number, eventsAndCrash: number): number {
+  eventOf(list: number, nth: number): number {
+    return this.pool.get(list + 2 + nth * intsPerStep);
+  }
+
+  /** Returns what a step adds to the search's history; see `toStepMark`. */
+  markOf(list: number, nth: number): number {
+    return this.pool.get(list + 3 + nth * intsPerStep);
+  }
+
+  private buildList(localId: number, eventSetId: number, mayCrash: boolean): number {
     const { events, eventSets } = this.nodeSteps;
     const list = this.pool.length;
-    this.pool.push(0);
-    for (const event of eventSets.membersOf(eventsAndCrash >> 1)) {
-      this.addStep(list, local, event);
-      if ((eventsAndCrash & 1) === 0) continue;
-      const { crashPoints } = this.nodeSteps.outcomeOf(this.serverOf(local), event);
+    this.pool.push(0); // `addStep` raises this length.
+
+    for (const event of eventSets.membersOf(eventSetId)) {
+      this.addStep(list, localId, event);
+      if (!mayCrash) continue;
+
+      const { crashPoints } = this.nodeSteps.outcomeOf(this.serverOf(localId), event);
       for (const crashAfter of crashPoints) {
-        this.addStep(list, local, events.intern({ ...events.value(event), crashAfter }));
+        this.addStep(list, localId, events.intern({ ...events.value(event), crashAfter }));
       }
     }
     return list;
   }
 
-  /** Adds a step to the list at the end of the pool if it changes something. */
-  private addStep(list: number, local: number, event: number): void {
+  /** Appends a step to the last list in the pool, unless it is out of bounds or changes nothing. */
+  private addStep(list: number, localId: number, event: number): void {
     const { events, eventSets } = this.nodeSteps;
-    const {
-      server,
-      isIdle,
-      sends,
-      claimsId: shown,
-    } = this.nodeSteps.outcomeOf(this.serverOf(local), event);
+    const { server, isIdle, sends, claimsId } = this.nodeSteps.outcomeOf(
+      this.serverOf(localId),
+      event,
+    );
     if (server === outOfBoundsId) return;
-    this.locals.read(local, this.tuple);
-    let changes = !isIdle;
+
+    this.locals.read(localId, this.tuple);
+    let hasChanged = !isIdle;
     for (const message of sends) {
       const { handles } = events.value(message);
-      const to = 1 + this.problem.nodes.indexOf(handles && 'to' in handles ? handles.to : '');
-      const before = this.tuple[to] ?? 0;
+      const receiver = handles && 'to' in handles ? handles.to : '';
+      const column = 1 + this.problem.nodes.indexOf(receiver);
+      const before = this.tuple[column] ?? 0;
       const after = eventSets.with(before, message);
-      this.tuple[to] = after;
-      changes ||= after !== before;
+      this.tuple[column] = after;
+      hasChanged ||= after !== before;
     }
-    if (!changes) return;
+    if (!hasChanged) return;
+
     this.tuple[0] = server;
     this.pool.set(list, this.pool.get(list) + 1);
     this.pool.push(this.locals.intern(this.tuple));
     this.pool.push(event);
-    this.pool.push((shown << 3) | this.countedIn(events.value(event)));
+    this.pool.push(toStepMark(claimsId, this.countedBitsOf(events.value(event))));
   }
 
-  private countedIn({ handles, crashAfter }: SearchEvent): number {
+  /** Returns which of the search's bounds an event counts against. */
+  private countedBitsOf({ handles, crashAfter }: SearchEvent): number {
     const restarts = !handles || crashAfter !== undefined;
+    // Unlimited requests aren't counted, or each one would lead to a new state.
     const requests = handles?.type === 'ClientRequest' && this.problem.bounds.requests < Infinity;
     const changes =
       handles?.type === 'ChangeConfiguration' || handles?.type === 'TransferLeadership';

@@ -1,5 +1,6 @@
-// Searches in passes. The first ones keep every message that matters, so what they find is a shortest run. The last ones
-// forget more, and go further.
+// Runs the exhaustive search several times, with ever more aggressive message filters (see
+// `MessageFilterMode`). Each such search is a "pass". The first passes keep every message that
+// matters, so they find a shortest counterexample. The last ones forget more, and so reach deeper.
 
 import type {
   SearchBounds,
@@ -10,7 +11,7 @@ import type {
 } from './problem.ts';
 import { searchExhaustively } from './search.ts';
 
-/** What a pass changes in the problem. */
+/** The settings that a pass overrides. */
 type Pass = Required<Pick<SearchProblem, 'filter' | 'bounds' | 'limit'>>;
 
 export interface PassProgress extends ExhaustiveProgress {
@@ -20,44 +21,52 @@ export interface PassProgress extends ExhaustiveProgress {
   readonly bounds: SearchBounds;
 }
 
-/** The most states of a pass that keeps every message that matters. */
-const strictLimit = 1_000_000;
+/** The most states that the first two passes may each visit before the next pass takes over. */
+const maxStrictStates = 1_000_000;
 
-function passesFor({ bounds, limit = Infinity }: SearchProblem): Pass[] {
-  const strict = { bounds, limit: Math.min(limit, strictLimit) };
-  // Short logs come first, because their space is the smallest.
-  const shortest = Math.min(1, bounds.log);
-  const logs = Array.from({ length: bounds.log - shortest + 1 }, (_, more) => shortest + more);
+function planPasses({ bounds, limit = Infinity }: SearchProblem): Pass[] {
+  const strict = { bounds, limit: Math.min(limit, maxStrictStates) };
+
+  // The last passes raise the bound on the log one by one, because short logs have the fewest
+  // states. For a bound of 3, they use 1, 2, and 3.
+  const firstLogBound = Math.min(1, bounds.log);
+  const passCount = bounds.log - firstLogBound + 1;
+  const logBounds = Array.from({ length: passCount }, (_, offset) => firstLogBound + offset);
+
   return [
     { ...strict, filter: 'none' },
     { ...strict, filter: 'dead' },
-    ...logs.map((log): Pass => ({ filter: 'stale', bounds: { ...bounds, log }, limit })),
+    ...logBounds.map((log): Pass => ({ filter: 'stale', bounds: { ...bounds, log }, limit })),
   ];
 }
 
 /**
- * Searches until a pass finds a violation or proves that there is none. Yields its progress now and then; answer with true
- * to stop the search. Returns the results of all passes.
+ * Searches until a pass finds a violation or proves that there is none, or until the passes run
+ * out. It yields its progress now and then, and `next(true)` stops it. Returns the result of each
+ * pass.
  */
 export function* searchInPasses(
   problem: SearchProblem,
 ): Generator<PassProgress, readonly SearchResult[], boolean | void> {
   const results: SearchResult[] = [];
-  const passes = passesFor(problem);
+  const passes = planPasses(problem);
   let isStopped: boolean | void = false;
+
   for (let pass = passes.shift(); pass && !isStopped; pass = passes.shift()) {
-    const running = searchExhaustively({ ...problem, ...pass });
-    let step = running.next();
+    const search = searchExhaustively({ ...problem, ...pass });
+    let step = search.next();
     while (!step.done) {
       const { filter, bounds } = pass;
       isStopped = yield { ...step.value, earlier: [...results], filter, bounds };
-      step = running.next(isStopped);
+      step = search.next(isStopped);
     }
+
     const result = step.value;
     results.push(result);
     const { outcome, isProof, filter } = result;
     if (outcome === 'violation' || (outcome === 'exhausted' && isProof)) break;
-    // The filter forgot a message that mattered, so this pass goes again without it.
+
+    // This is no proof, so the filter may have forgotten a reply that matters. Retry without it.
     if (outcome === 'exhausted' && filter === 'dead') {
       passes.unshift({ ...pass, filter: 'none', limit: problem.limit ?? Infinity });
     }

@@ -1,45 +1,50 @@
-// What an exhaustive search is asked, and what it answers.
+// The input and the result of an exhaustive search. The search is a model checker: it tries every
+// order of events in a small cluster, and looks for a violation of a property (an invariant of
+// Raft).
 
 import type { Property, Violation } from '../../checks/property.ts';
 import type { Act } from '../../cluster/step.ts';
 import type { ReplaySetup } from '../shorten.ts';
 
-/** How far a search goes. It neither visits nor judges a state beyond a bound. */
+/** Limits that keep the search finite. A state beyond a bound is neither visited nor checked. */
 export interface SearchBounds {
   /** The highest currentTerm of any node. */
   readonly terms: number;
   /** The most entries in the log of any node, including those that a leader adds by itself. */
   readonly log: number;
   /**
-   * How many requests clients make: `x=1`, `x=2`, and so on. If infinite, every request is `x=1`, which is a much
-   * smaller search.
+   * The most client requests, which are `x=1`, `x=2`, and so on. With `Infinity`, every request is
+   * `x=1`, which makes the search much smaller.
    */
   readonly requests: number;
-  /** How often a node crashes, in a step or between two steps, and restarts. */
+  /**
+   * The most crashes, each followed by a restart. A crash may fall within a step or between two.
+   */
   readonly restarts: number;
-  /** How often an administrator asks a node for other voters or another leader; 0 if not given. */
+  /** The most requests to change the voters or to transfer leadership. The default is 0. */
   readonly changes?: number;
   /** The most steps from the start. */
   readonly depth: number;
 }
 
 /**
- * Which messages a search forgets, to visit fewer states. To forget a message is to lose it, so every violation that is
- * found is real.
+ * Which messages a search forgets, in order to visit fewer states. Forgetting a message is the same
+ * as losing it in the network, so every violation that the search finds is real.
  *
- * - `none`: it forgets nothing.
- * - `dead`: it forgets a reply that its receiver can never act on. Afterwards it checks that this was so.
- * - `stale`: it forgets each reply that would change nothing now, and each request of an older term. It can miss a run
- *   in which such a message matters later.
+ * - `none` forgets nothing.
+ * - `dead` forgets replies that their receivers should never act on again. After the search, it
+ *   checks that this guess was right.
+ * - `stale` forgets each reply that would change nothing now, and each request of an older term. It
+ *   can miss a run in which such a message matters later.
  */
 export type MessageFilterMode = 'none' | 'dead' | 'stale';
 
 export interface SearchProblem extends ReplaySetup {
   readonly properties: readonly Property[];
   readonly bounds: SearchBounds;
-  /** `none` if not given. */
+  /** The default is `none`. */
   readonly filter?: MessageFilterMode;
-  /** Whether to visit only one of the states that differ only in the names of nodes; true if not given. */
+  /** Whether states that differ only in the names of nodes count as one. The default is true. */
   readonly symmetry?: boolean;
   /** The search stops when it has found this many states. */
   readonly limit?: number;
@@ -47,9 +52,9 @@ export interface SearchProblem extends ReplaySetup {
 
 /** How far a search has come. */
 export interface ExhaustiveProgress {
-  /** How many different states it has found. */
+  /** The number of distinct states found so far. */
   readonly states: number;
-  /** How many steps the states that it is expanding are from the start. */
+  /** The distance from the start, in steps, of the states that are being expanded. */
   readonly depth: number;
 }
 
@@ -57,21 +62,26 @@ export interface ExhaustiveProgress {
 export interface SearchCounterexample {
   readonly violation: Violation;
   readonly acts: readonly Act[];
-  /** The number of steps from the start of the search. A crash with its restart is one; a duplication is none. */
+  /**
+   * The number of search steps. It can differ from the number of acts, because a crash and its
+   * restart count as one step, and duplicating a message counts as none.
+   */
   readonly depth: number;
 }
 
 export interface SearchResult extends ExhaustiveProgress {
-  /** `exhausted` if it has visited every state within the bounds. */
+  /** `exhausted` means that the search has visited every state within the bounds. */
   readonly outcome: 'violation' | 'exhausted' | 'stopped';
   readonly counterexample?: SearchCounterexample;
   readonly bounds: SearchBounds;
   readonly filter: MessageFilterMode;
   /**
-   * True if the result is as good as one without a filter: no run within the bounds violates a property, or none
-   * violates one in fewer steps.
+   * True if the filter has not weakened the result. Then an exhausted search proves that no run
+   * within the bounds violates a property, and a counterexample is as short as possible.
    */
   readonly isProof: boolean;
-  /** False if it was not asked to use symmetry, or could not. */
+  /**
+   * False if symmetry was switched off, or if the node's behavior turned out to depend on names.
+   */
   readonly symmetry: boolean;
 }

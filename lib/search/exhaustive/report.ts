@@ -1,4 +1,4 @@
-// Says in plain words how far a search has come, and what it has found.
+// Formats the progress and the result of an exhaustive search (see problem.ts) for people to read.
 
 import type { Violation } from '../../checks/property.ts';
 import { describeViolation } from '../../checks/property.ts';
@@ -7,52 +7,45 @@ import { describeAct } from '../../trace/format-values.ts';
 import type { PassProgress } from './passes.ts';
 import type { SearchBounds, SearchResult } from './problem.ts';
 
-const grouped = (count: number) => Math.round(count).toLocaleString('en');
+const formatCount = (count: number) => Math.round(count).toLocaleString('en');
 
-/** `terms ≤ 3, log ≤ 2, no restart`. */
-export const formatSearchBounds = ({
-  terms,
-  log,
-  requests,
-  restarts,
-  changes = 0,
-  depth,
-}: SearchBounds): string =>
-  [
-    `terms ≤ ${terms}`,
-    ...(log > 0 ? [`log ≤ ${log}`] : []),
-    ...(requests > 0 && requests < Infinity ? [`requests ≤ ${requests}`] : []),
-    restarts > 0 ? `restarts ≤ ${restarts}` : 'no restart',
-    ...(changes > 0 ? [`changes ≤ ${changes}`] : []),
-    ...(depth < Infinity ? [`steps ≤ ${depth}`] : []),
-  ].join(', ');
+/** Formats the bounds that apply, for example as `terms ≤ 3, log ≤ 2, no restart`. */
+export function formatSearchBounds(bounds: SearchBounds): string {
+  const { terms, log, requests, restarts, changes = 0, depth } = bounds;
+  const phrases = [`terms ≤ ${terms}`];
+  if (log > 0) phrases.push(`log ≤ ${log}`);
+  if (requests > 0 && requests < Infinity) phrases.push(`requests ≤ ${requests}`);
+  phrases.push(restarts > 0 ? `restarts ≤ ${restarts}` : 'no restart');
+  if (changes > 0) phrases.push(`changes ≤ ${changes}`);
+  if (depth < Infinity) phrases.push(`steps ≤ ${depth}`);
+  return phrases.join(', ');
+}
 
-/** One line on how far a search has come. */
 export const formatPassProgress = ({ earlier, states, depth }: PassProgress): string =>
-  `Pass ${earlier.length + 1}: ${grouped(states)} states, ${depth} steps from the start`;
+  `Pass ${earlier.length + 1}: ${formatCount(states)} states, ${depth} steps from the start`;
 
-/** A violation, and the steps of the run that leads to it. */
+/** Describes a violation, followed by the numbered steps of the run that leads to it. */
 export function describeViolatingRun(violation: Violation, { steps }: Trace): string {
   const lines = steps.map((step) => `${String(step.step).padStart(4)}  ${describeAct(step)}`);
   return [describeViolation(violation), '', ...lines].join('\n');
 }
 
-/** What a search has shown. */
+/** Says what a search has shown, and whether forgetting messages has weakened that result. */
 export function describeSearchResult(result: SearchResult): string {
   const { outcome, states, depth, bounds, isProof } = result;
-  const within = `${grouped(states)} states (${formatSearchBounds(bounds)})`;
-  const forgets = 'The search forgot messages that changed nothing when they arrived';
+  const scope = `${formatCount(states)} states (${formatSearchBounds(bounds)})`;
+  const caveat = 'The search forgot messages that changed nothing when they arrived';
   switch (outcome) {
     case 'violation':
       return isProof
-        ? `Found among ${within}. No run within these bounds violates a property in fewer steps.`
-        : `Found among ${within}. ${forgets}, so a shorter run may exist.`;
+        ? `Found among ${scope}. No run within these bounds violates a property in fewer steps.`
+        : `Found among ${scope}. ${caveat}, so a shorter run may exist.`;
     case 'stopped':
       return isProof
-        ? `Stopped after ${within}. No run of up to ${depth} steps violates a property.`
-        : `Stopped after ${within} without a violation. ${forgets}.`;
+        ? `Stopped after ${scope}. No run of up to ${depth} steps violates a property.`
+        : `Stopped after ${scope} without a violation. ${caveat}.`;
     case 'exhausted':
-      if (!isProof) return `No violation in ${within}. ${forgets}, so this is no proof.`;
-      return `No violation in ${within}. There are no other states within these bounds.`;
+      if (!isProof) return `No violation in ${scope}. ${caveat}, so this is no proof.`;
+      return `No violation in ${scope}. There are no other states within these bounds.`;
   }
 }

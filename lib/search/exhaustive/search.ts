@@ -1,5 +1,7 @@
-// Searches every state within the bounds, breadth first, so that the first violation it finds takes the fewest steps. The
-// same search finds the same run on every machine.
+// Visits every state of a small cluster within the given bounds, and looks for a violated property.
+// The search is breadth first, so the first violation that it finds takes the fewest steps. It is
+// deterministic, so it finds the same run on every machine. state-space.ts defines states and
+// steps.
 
 import { runSearchToEnd } from '../run-to-end.ts';
 import { replaySearchSteps, reconstructSearchSteps } from './counterexample.ts';
@@ -14,23 +16,23 @@ import { StateSpace } from './state-space.ts';
 import { AsymmetryError } from './symmetry.ts';
 import { Ints, TupleTable } from './tables.ts';
 
-/** How many states are expanded between two reports. */
-const stride = 4096;
+const statesPerReport = 4096;
 
-/** Yields its progress now and then. Answer with true to stop the search. */
+/** Yields its progress now and then. Call `next(true)` to stop the search. */
 export function* searchExhaustively(
   problem: SearchProblem,
 ): Generator<ExhaustiveProgress, SearchResult, boolean | void> {
   if (problem.symmetry === false) return yield* new Search(problem, false).run();
+
   try {
     return yield* new Search(problem, true).run();
   } catch (error) {
     if (!(error instanceof AsymmetryError)) throw error;
+    // The node's behavior depends on names, so start again and tell all nodes apart.
     return yield* new Search(problem, false).run();
   }
 }
 
-/** Searches to the end. */
 export const runExhaustiveSearch = (problem: SearchProblem): SearchResult =>
   runSearchToEnd(searchExhaustively(problem));
 
@@ -38,15 +40,16 @@ class Search implements StateSpaceVisitor {
   private readonly problem: SearchProblem;
   private readonly symmetry: boolean;
   private readonly space: StateSpace;
+  /** All states found so far. Their ids rise in order of discovery, so this is also the queue. */
   private readonly states: TupleTable;
-  /** The state from which each state was first reached. */
-  private readonly parents = new Ints();
-  /** The state that is being expanded, and its number. */
+  /** For each state, the id of the state from which it was first reached. */
+  private readonly parentIds = new Ints();
+  /** The state that is being expanded. Its id is `currentId`. */
   private readonly state: Int32Array;
-  private cursor = 0;
+  private currentId = 0;
   private depth = 0;
-  /** The number of the first state that is one step further away. */
-  private nextLevel = 1;
+  /** The id of the first state that is more than `depth` steps from the start. */
+  private nextLevelId = 1;
   private counterexample: SearchCounterexample | undefined;
 
   constructor(problem: SearchProblem, symmetry: boolean) {
@@ -54,45 +57,57 @@ class Search implements StateSpaceVisitor {
     this.symmetry = symmetry;
     this.space = new StateSpace(problem, symmetry);
     this.states = new TupleTable(problem.nodes.length + 1);
+
     this.state = Int32Array.from(this.space.start);
     this.space.canonicalize(this.state);
     this.states.intern(this.state);
-    this.parents.push(-1);
+    this.parentIds.push(-1);
   }
 
   *run(): Generator<ExhaustiveProgress, SearchResult, boolean | void> {
     const { limit = Infinity, bounds } = this.problem;
     const { states, state } = this;
-    while (this.cursor < states.count && !this.counterexample) {
-      if (this.cursor === this.nextLevel) {
+    while (this.currentId < states.count && !this.counterexample) {
+      if (this.currentId === this.nextLevelId) {
         this.depth += 1;
-        this.nextLevel = states.count;
+        this.nextLevelId = states.count;
       }
       if (this.depth === bounds.depth) break;
       if (states.count >= limit) return this.result('stopped');
-      states.read(this.cursor, state);
+
+      states.read(this.currentId, state);
       this.space.expand(state, this);
-      this.cursor += 1;
-      if (this.cursor % stride === 0 && (yield this.progress())) return this.result('stopped');
+      this.currentId += 1;
+
+      if (this.currentId % statesPerReport === 0) {
+        const shouldStop = yield this.progress();
+        if (shouldStop) return this.result('stopped');
+      }
     }
     return this.result(this.counterexample ? 'violation' : 'exhausted');
   }
 
+  /** Called by `expand` for each successor of the current state. */
   reach(): void {
-    const { count } = this.states;
-    if (this.states.intern(this.space.next) === count) this.parents.push(this.cursor);
+    const nextFreeId = this.states.count;
+    const isNew = this.states.intern(this.space.next) === nextFreeId;
+    if (isNew) this.parentIds.push(this.currentId);
   }
 
-  violate(place: number, event: number, property: string): void {
+  /** Called by `expand` for each step from the current state that violates a property. */
+  violate(_position: number, _eventId: number, property: string): void {
     if (this.counterexample) return;
-    const states: Int32Array[] = [];
-    for (let id = this.cursor; id > 0; id = this.parents.get(id)) {
+
+    // The path leads to the current state, and leaves out the start state, whose id is 0.
+    const path: Int32Array[] = [];
+    for (let id = this.currentId; id > 0; id = this.parentIds.get(id)) {
       const state = new Int32Array(this.state.length);
       this.states.read(id, state);
-      states.unshift(state);
+      path.unshift(state);
     }
+
     const { problem, space } = this;
-    const steps = reconstructSearchSteps(space, problem.nodes, states, property);
+    const steps = reconstructSearchSteps(space, problem.nodes, path, property);
     const { acts, violation } = replaySearchSteps(problem, steps);
     if (!violation) throw new Error(`the search violates ${property}, but the run does not`);
     this.counterexample = { violation, acts, depth: steps.length };
@@ -108,15 +123,17 @@ class Search implements StateSpaceVisitor {
   private result(outcome: SearchResult['outcome']): SearchResult {
     const { bounds, filter = 'none' } = this.problem;
     const { counterexample, symmetry } = this;
+
+    // The guesses of the `dead` filter can't be verified if the search was cut short.
+    const isProof =
+      filter === 'none' || (filter === 'dead' && outcome !== 'stopped' && this.space.filterHolds());
     return {
       ...this.progress(),
       outcome,
       ...(counterexample && { counterexample }),
       bounds,
       filter,
-      isProof:
-        filter === 'none' ||
-        (filter === 'dead' && outcome !== 'stopped' && this.space.filterHolds()),
+      isProof,
       symmetry,
     };
   }

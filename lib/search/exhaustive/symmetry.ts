@@ -1,5 +1,8 @@
-// Raft treats all nodes alike, so a search needs to visit only one of all the states that differ only in the names of the
-// nodes. Each new step is taken again under other names, to make sure that the node under search does so, too.
+// Raft treats all nodes alike, so states that differ only in the names of the nodes are equivalent.
+// The exhaustive search visits just one of them, the "canonical" state. A faulty node might depend
+// on names, so each newly computed step is also repeated under other names, and compared.
+//
+// A state is an array of ids: a local state for each node, and a history (see state-space.ts).
 
 import { Log } from '../../node/log.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -8,33 +11,38 @@ import type { LocalSteps } from './local-steps.ts';
 import type { NodeSteps, StepOutcome } from './node-steps.ts';
 import { IntMemo } from './tables.ts';
 
-/** The node under search would act differently under other names, so states that differ in names are not alike. */
+/** Thrown if a node acts differently under other names, so that symmetry can't be used. */
 export class AsymmetryError extends Error {}
 
-/** For each place, the place to which its node moves. */
+/** For each position, where its node moves. `[1, 0, 2]` swaps A and B. */
 type Permutation = readonly number[];
 
-/** Every permutation of that many places. The first one changes nothing. */
-function permutationsOf(count: number): Permutation[] {
+/** Lists all permutations of `count` positions. The identity comes first. */
+function listPermutations(count: number): Permutation[] {
   if (count === 0) return [[]];
-  return permutationsOf(count - 1).flatMap((shorter) =>
-    Array.from({ length: count }, (_, place) => [
-      ...shorter.map((to) => (to >= count - 1 - place ? to + 1 : to)),
-      count - 1 - place,
-    ]),
-  );
+
+  // Each shorter permutation gets every possible last element, and its other elements make room.
+  // So `[0, 1]` gives `[0, 1, 2]`, `[0, 2, 1]`, and `[1, 2, 0]`.
+  const permutations: Permutation[] = [];
+  for (const shorter of listPermutations(count - 1)) {
+    for (let last = count - 1; last >= 0; last--) {
+      const shifted = shorter.map((to) => (to >= last ? to + 1 : to));
+      permutations.push([...shifted, last]);
+    }
+  }
+  return permutations;
 }
 
-/** Gives the nodes other names in everything that a search has numbered. */
+/** One permutation of the nodes' names. Each memo maps an id to the id of the renamed value. */
 class Renaming {
-  /** For each place, the place from which a node moves there. */
+  /** The inverse permutation: for each position, where its node comes from. */
   readonly from: readonly number[];
   readonly local: IntMemo;
   readonly history: IntMemo;
   readonly server: IntMemo;
   readonly event: IntMemo;
   private readonly names: ReadonlyMap<string, NodeId>;
-  /** One or more names, one after the other. */
+  /** Matches a name, or several with spaces between them: `B`, or `A B C`. */
   private readonly namesInText: RegExp;
 
   constructor(
@@ -43,57 +51,63 @@ class Renaming {
     localSteps: LocalSteps,
     history: ClaimHistory,
   ) {
-    this.from = to.map((_, place) => to.indexOf(place));
-    this.names = new Map(nodes.map((id, place) => [id, nodes[to[place] ?? place] ?? id]));
-    this.namesInText = new RegExp(`\\b(${nodes.join('|')})( (${nodes.join('|')}))*\\b`, 'g');
+    this.from = to.map((_, position) => to.indexOf(position));
+    this.names = new Map(nodes.map((id, position) => [id, nodes[to[position] ?? position] ?? id]));
+    const anyName = nodes.join('|');
+    this.namesInText = new RegExp(`\\b(${anyName})( (${anyName}))*\\b`, 'g');
+
     const { locals, nodeSteps } = localSteps;
     const { events, eventSets } = nodeSteps;
     this.server = new IntMemo((server) => {
       const { state, disk, timers } = nodeSteps.server(server);
-      return nodeSteps.serverIdOf({ state: this.of(state), disk: this.of(disk), timers });
+      return nodeSteps.serverIdOf({ state: this.rename(state), disk: this.rename(disk), timers });
     });
-    this.event = new IntMemo((event) => events.intern(this.of(events.value(event))));
+    this.event = new IntMemo((event) => events.intern(this.rename(events.value(event))));
     const messages = new IntMemo((set) =>
       eventSets.of(eventSets.membersOf(set).map((event) => this.event.of(event))),
     );
     this.local = new IntMemo((local) => {
-      const sent = this.from.map((place) => messages.of(localSteps.messagesTo(local, place)));
+      const sent = this.from.map((position) => messages.of(localSteps.messagesTo(local, position)));
       return locals.intern(Int32Array.of(this.server.of(localSteps.serverOf(local)), ...sent));
     });
+
     const { claims } = history;
-    const claim = new IntMemo((number) => claims.intern(this.of(claims.value(number))));
-    this.history = new IntMemo((past) =>
-      history.of(
-        history.claimsOf(past).map((each) => claim.of(each)),
-        history.countsOf(past),
+    const claim = new IntMemo((claimId) => claims.intern(this.rename(claims.value(claimId))));
+    this.history = new IntMemo((historyId) =>
+      history.intern(
+        history.claimsOf(historyId).map((each) => claim.of(each)),
+        history.countsOf(historyId),
       ),
     );
   }
 
-  /** The value with every node name replaced. A list of names that was in order is in order afterwards. */
-  private of<T>(value: T): T {
-    return this.renamed(value) as T;
+  /**
+   * Copies a value, and replaces each name in its strings and keys. A sorted list of names probably
+   * stands for a set, so it is sorted again.
+   */
+  private rename<T>(value: T): T {
+    return this.renameUnknown(value) as T;
   }
 
-  private renamed(value: unknown): unknown {
-    if (typeof value === 'string') return this.renamedText(value);
+  private renameUnknown(value: unknown): unknown {
+    if (typeof value === 'string') return this.renameInText(value);
     if (typeof value !== 'object' || value === null) return value;
-    if (value instanceof Log) return Log.of(this.of(value.toJSON()));
+    if (value instanceof Log) return Log.of(this.rename(value.toJSON()));
     if (Array.isArray(value)) {
-      const items = value.map((item) => this.renamed(item));
+      const items = value.map((item) => this.renameUnknown(item));
       return this.areNamesInOrder(value) ? items.sort() : items;
     }
     return Object.fromEntries(
       Object.entries(value).map(([field, inner]): [string, unknown] => [
-        this.renamedText(field),
-        this.renamed(inner),
+        this.renameInText(field),
+        this.renameUnknown(inner),
       ]),
     );
   }
 
-  private renamedText(text: string): string {
-    return text.replace(this.namesInText, (found) => {
-      const names = found.split(' ');
+  private renameInText(text: string): string {
+    return text.replace(this.namesInText, (match) => {
+      const names = match.split(' ');
       const renamed = names.map((name) => this.names.get(name) ?? name);
       return (this.areNamesInOrder(names) ? renamed.sort() : renamed).join(' ');
     });
@@ -101,10 +115,10 @@ class Renaming {
 
   private areNamesInOrder(list: readonly unknown[]): boolean {
     return list.every(
-      (item, place) =>
+      (item, position) =>
         typeof item === 'string' &&
         this.names.has(item) &&
-        (place === 0 || String(list[place - 1]) < item),
+        (position === 0 || String(list[position - 1]) < item),
     );
   }
 }
@@ -112,67 +126,85 @@ class Renaming {
 export class SymmetryReducer {
   private readonly renamings: readonly Renaming[];
   private readonly nodeSteps: NodeSteps;
+  // `canonicalize` reuses these two buffers, so that it allocates no states.
   private best: Int32Array;
-  private other: Int32Array;
-  private checks = 0;
+  private candidate: Int32Array;
+  private checkCount = 0;
 
   constructor(nodes: readonly NodeId[], localSteps: LocalSteps, history: ClaimHistory) {
-    const [, ...others] = permutationsOf(nodes.length);
+    const [, ...others] = listPermutations(nodes.length);
     this.renamings = others.map((to) => new Renaming(nodes, to, localSteps, history));
     this.nodeSteps = localSteps.nodeSteps;
-    this.nodeSteps.onStep = (server, event, outcome) => this.check(server, event, outcome);
+    this.nodeSteps.onStep = (server, event, outcome) => this.checkStep(server, event, outcome);
     this.best = new Int32Array(nodes.length + 1);
-    this.other = new Int32Array(nodes.length + 1);
+    this.candidate = new Int32Array(nodes.length + 1);
   }
 
-  /** Writes the state that stands for a given one: the smallest of all that differ from it only in names. */
+  /** Writes the canonical state into `result`: the lexicographically smallest of all renamings. */
   canonicalize(state: Int32Array, result: Int32Array): void {
     copy(state, this.best);
     for (const renaming of this.renamings) {
-      if (this.isSmaller(renaming, state)) [this.best, this.other] = [this.other, this.best];
+      if (this.renameIfSmaller(renaming, state)) {
+        [this.best, this.candidate] = [this.candidate, this.best];
+      }
     }
     copy(this.best, result);
   }
 
-  /** The same server under each of the other namings. */
-  renamed(server: number): readonly number[] {
+  /** Returns the id of a server (see node-steps.ts) under each renaming. */
+  listRenamedServers(server: number): readonly number[] {
     return this.renamings.map((renaming) => renaming.server.of(server));
   }
 
-  /** Writes the renamed state into `other`, as long as it may be smaller than the best one so far, and says if it is. */
-  private isSmaller({ from, local, history }: Renaming, state: Int32Array): boolean {
-    const { best, other } = this;
-    const places = from.length;
+  /**
+   * Writes the renamed state into `candidate`, and returns whether it is smaller than `best`. It
+   * stops early if the state turns out to be larger.
+   */
+  private renameIfSmaller({ from, local, history }: Renaming, state: Int32Array): boolean {
+    const { best, candidate } = this;
+    const nodeCount = from.length;
+
     let isSmaller = false;
-    for (let place = 0; place < places; place++) {
-      const renamed = local.of(state[from[place] ?? 0] ?? 0);
-      other[place] = renamed;
+    for (let position = 0; position < nodeCount; position++) {
+      const renamed = local.of(state[from[position] ?? 0] ?? 0);
+      candidate[position] = renamed;
       if (isSmaller) continue;
-      const held = best[place] ?? 0;
-      if (renamed > held) return false;
-      isSmaller = renamed < held;
+      const bestSoFar = best[position] ?? 0;
+      if (renamed > bestSoFar) return false;
+      isSmaller = renamed < bestSoFar;
     }
-    const renamed = history.of(state[places] ?? 0);
-    other[places] = renamed;
-    return isSmaller || renamed < (best[places] ?? 0);
+
+    const renamed = history.of(state[nodeCount] ?? 0);
+    candidate[nodeCount] = renamed;
+    return isSmaller || renamed < (best[nodeCount] ?? 0);
   }
 
-  /** Takes a step again under other names, each time the next ones. Throws Asymmetry if its outcome is another one. */
-  private check(server: number, event: number, { server: after, sends }: StepOutcome): void {
-    const { nodeSteps } = this;
-    const renaming = this.renamings[this.checks++ % this.renamings.length];
+  /**
+   * Repeats a step under one renaming, and throws if the outcome is not the renamed original. The
+   * renamings take turns, so this is a spot check.
+   */
+  private checkStep(serverId: number, eventId: number, outcome: StepOutcome): void {
+    const renaming = this.renamings[this.checkCount % this.renamings.length];
+    this.checkCount += 1;
     if (!renaming) return;
-    const other = nodeSteps.computeOutcome(renaming.server.of(server), renaming.event.of(event));
+
+    const { nodeSteps } = this;
     const { eventSets } = nodeSteps;
-    const sent = eventSets.of(sends.map((each) => renaming.event.of(each)));
-    const isSame =
-      other.server === (after < 0 ? after : renaming.server.of(after)) &&
-      eventSets.of(other.sends) === sent;
-    if (!isSame) throw new AsymmetryError();
+    const actual = nodeSteps.computeOutcome(
+      renaming.server.of(serverId),
+      renaming.event.of(eventId),
+    );
+    const expectedSends = eventSets.of(outcome.sends.map((sentId) => renaming.event.of(sentId)));
+    const isOutOfBounds = outcome.server < 0;
+    const expectedServer = isOutOfBounds ? outcome.server : renaming.server.of(outcome.server);
+
+    if (actual.server !== expectedServer || eventSets.of(actual.sends) !== expectedSends) {
+      throw new AsymmetryError();
+    }
   }
 }
 
 /** For a few numbers, a loop is faster than `set`. */
 function copy(from: Int32Array, to: Int32Array): void {
-  for (let place = 0; place < from.length; place++) to[place] = from[place] ?? 0;
+  for (let position = 0; position < from.length; position++) to[position] = from[position] ?? 0;
 }

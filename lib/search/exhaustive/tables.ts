@@ -1,9 +1,10 @@
-// Tables for the millions of things that a search remembers, most of them in typed arrays. Two different keys are never
-// taken for the same one: a hash only says where to look.
+// Compact tables for the exhaustive search, which remembers millions of states. To "intern" a value
+// is to give it a small integer id, so that equal values get the same id. Most tables live in typed
+// arrays. Keys are always compared in full, so a hash collision never merges two different states.
 
 import { canonical } from '../../node/canonical.ts';
 
-/** A list of 32-bit numbers that grows. A number that was never set is 0. */
+/** A growable list of 32-bit integers. An element that was never set reads as 0. */
 export class Ints {
   length = 0;
   private words = new Int32Array(1024);
@@ -13,7 +14,7 @@ export class Ints {
   }
 
   set(index: number, value: number): void {
-    if (index >= this.words.length) this.words = grown(this.words, index + 1);
+    if (index >= this.words.length) this.words = growArray(this.words, index + 1);
     if (index >= this.length) this.length = index + 1;
     this.words[index] = value;
   }
@@ -23,67 +24,77 @@ export class Ints {
   }
 }
 
-/** Gives each different tuple of numbers, all of one width, a number: 0, 1, 2, … */
+/** Interns tuples of `width` integers. The ids are 0, 1, 2, and so on, in order of insertion. */
 export class TupleTable {
-  /** How many different tuples there are. */
+  /** The number of distinct tuples so far. */
   count = 0;
   readonly width: number;
+  /** All tuples, end to end. The tuple with a given id starts at `id * width`. */
   private words: Int32Array;
-  /** Where a hash leads: the number of a tuple plus one, or 0. */
-  private slots = new Int32Array(1 << 10);
+  /**
+   * A hash table with linear probing. Each slot holds a tuple's id plus one, or 0 if it is empty.
+   * The length is a power of two, so `& (length - 1)` wraps a position around.
+   */
+  private slots = new Int32Array(1024);
 
   constructor(width: number) {
     this.width = width;
-    this.words = new Int32Array(width << 9);
+    this.words = new Int32Array(width * 512);
   }
 
-  /** The number of a tuple. If `count` has grown, the tuple is new. */
+  /** Returns a tuple's id. A new tuple is copied, so the caller may reuse its array. */
   intern(tuple: Int32Array): number {
     const { width, words, slots } = this;
-    const last = slots.length - 1;
-    let slot = hashOf(tuple, 0, width) & last;
-    for (let held = slots[slot] ?? 0; held !== 0; held = slots[slot] ?? 0) {
-      const offset = (held - 1) * width;
-      let place = 0;
-      while (place < width && words[offset + place] === tuple[place]) place++;
-      if (place === width) return held - 1;
-      slot = (slot + 1) & last;
+    const mask = slots.length - 1;
+    let slot = hashOf(tuple, 0, width) & mask;
+    for (let entry = slots[slot] ?? 0; entry !== 0; entry = slots[slot] ?? 0) {
+      const offset = (entry - 1) * width;
+      let column = 0;
+      while (column < width && words[offset + column] === tuple[column]) column++;
+      if (column === width) return entry - 1;
+      slot = (slot + 1) & mask;
     }
+
     const id = this.count++;
     slots[slot] = id + 1;
     const offset = id * width;
-    if (offset + width > words.length) this.words = grown(words, offset + width);
-    for (let place = 0; place < width; place++) this.words[offset + place] = tuple[place] ?? 0;
+    if (offset + width > words.length) this.words = growArray(words, offset + width);
+    for (let column = 0; column < width; column++) this.words[offset + column] = tuple[column] ?? 0;
+
+    // Probing gets slow in a crowded table, so it doubles when it is more than 5/8 full.
     if (this.count * 8 > slots.length * 5) this.growSlots();
     return id;
   }
 
-  /** One number of a tuple. */
-  at(id: number, place: number): number {
-    return this.words[id * this.width + place] ?? 0;
+  /** Returns one element of a tuple. */
+  at(id: number, column: number): number {
+    return this.words[id * this.width + column] ?? 0;
   }
 
+  /** Copies the tuple with this id into `tuple`. */
   read(id: number, tuple: Int32Array): void {
     const offset = id * this.width;
-    for (let place = 0; place < this.width; place++) tuple[place] = this.words[offset + place] ?? 0;
+    for (let column = 0; column < this.width; column++) {
+      tuple[column] = this.words[offset + column] ?? 0;
+    }
   }
 
   private growSlots(): void {
     const slots = new Int32Array(this.slots.length * 2);
-    const last = slots.length - 1;
+    const mask = slots.length - 1;
     for (let id = 0; id < this.count; id++) {
-      let slot = hashOf(this.words, id * this.width, this.width) & last;
-      while (slots[slot] !== 0) slot = (slot + 1) & last;
+      let slot = hashOf(this.words, id * this.width, this.width) & mask;
+      while (slots[slot] !== 0) slot = (slot + 1) & mask;
       slots[slot] = id + 1;
     }
     this.slots = slots;
   }
 }
 
-/** Remembers a function of one number. It may return any number but -1. */
+/** Memoizes a function of one id. A result of -1 would look like a missing value. */
 export class IntMemo {
   private readonly compute: (argument: number) => number;
-  /** Each value plus one, or 0 if it is not known. */
+  /** For each argument, the result plus one, or 0 if it has not been computed. */
   private readonly values = new Ints();
 
   constructor(compute: (argument: number) => number) {
@@ -99,7 +110,7 @@ export class IntMemo {
   }
 }
 
-/** Remembers a function of two numbers. It may return any number but -1. */
+/** Memoizes a function of two integers. As in `IntMemo`, it should not return -1. */
 export class IntPairMemo {
   private readonly pairs = new TupleTable(2);
   private readonly pair = new Int32Array(2);
@@ -117,28 +128,33 @@ export class IntPairMemo {
   }
 }
 
-/** Gives each different set of numbers a number; the empty set is 0. A set is its largest member and the set of the others. */
+/**
+ * Interns sets of integers. A set is stored as a pair: the id of the set without its largest
+ * member, and that member. So {2, 5} is (the id of {2}, 5), and sets share their storage.
+ */
 export class SetTable {
   private readonly pairs = new TupleTable(2);
   private readonly pair = new Int32Array(2);
 
   constructor() {
-    this.joined(-1, -1);
+    // This placeholder reserves id 0 for the empty set.
+    this.internPair(-1, -1);
   }
 
+  /** Returns the id of the set with these members. */
   of(members: readonly number[]): number {
     return members.reduce((set, member) => this.with(set, member), 0);
   }
 
-  /** The set with one more member. */
+  /** Returns the id of the set with `member` added. */
   with(set: number, member: number): number {
     const largest = this.pairs.at(set, 1);
-    if (set === 0 || member > largest) return this.joined(set, member);
+    if (set === 0 || member > largest) return this.internPair(set, member);
     if (member === largest) return set;
-    return this.joined(this.with(this.pairs.at(set, 0), member), largest);
+    return this.internPair(this.with(this.pairs.at(set, 0), member), largest);
   }
 
-  /** The members in ascending order. */
+  /** Lists the members in ascending order. */
   membersOf(set: number): readonly number[] {
     const members: number[] = [];
     for (let rest = set; rest !== 0; rest = this.pairs.at(rest, 0)) {
@@ -147,14 +163,14 @@ export class SetTable {
     return members.reverse();
   }
 
-  private joined(others: number, largest: number): number {
+  private internPair(others: number, largest: number): number {
     this.pair[0] = others;
     this.pair[1] = largest;
     return this.pairs.intern(this.pair);
   }
 }
 
-/** Gives each different value a number: 0, 1, 2, … */
+/** Interns objects, which count as equal if they have the same canonical text. */
 export class Interner<T> {
   private readonly ids = new Map<string, number>();
   private readonly values: T[] = [];
@@ -174,16 +190,20 @@ export class Interner<T> {
   }
 }
 
-function grown(words: Int32Array, atLeast: number): Int32Array<ArrayBuffer> {
-  const more = new Int32Array(Math.max(words.length * 2, atLeast));
-  more.set(words);
-  return more;
+function growArray(words: Int32Array, atLeast: number): Int32Array<ArrayBuffer> {
+  const larger = new Int32Array(Math.max(words.length * 2, atLeast));
+  larger.set(words);
+  return larger;
 }
 
+/**
+ * Hashes one tuple. The multipliers are the usual ones for mixing bits: 2^32 divided by the golden
+ * ratio (rounded to a prime), and a constant from MurmurHash3.
+ */
 function hashOf(words: Int32Array, offset: number, width: number): number {
   let hash = 0;
-  for (let place = 0; place < width; place++) {
-    hash = Math.imul(hash ^ (words[offset + place] ?? 0), 0x9e3779b1);
+  for (let column = 0; column < width; column++) {
+    hash = Math.imul(hash ^ (words[offset + column] ?? 0), 0x9e3779b1);
     hash ^= hash >>> 15;
   }
   hash = Math.imul(hash, 0x85ebca6b);
