@@ -1,20 +1,24 @@
-// What a student needs for an exercise: the fields, actions, and functions that our solution uses, each with its signature and the
-// first sentence of its doc comment. All of that comes from the source, through the compiler.
+// Builds the reference that comes with an exercise: the fields, actions, and functions that our
+// solution uses, each with its signature and the first sentence of its doc comment. All of it is
+// read from the source with the TypeScript compiler. A rule's functions take up to three
+// parameters: the node's state (`me`), the event, and the actions that it can take (`act`).
 
 import ts from 'typescript';
 import { findEventParameter } from './typescript-ast.ts';
 
 export interface ApiEntry {
-  /** The name as a rule would write it, with its type: `me.log.termAt(index: number): number | undefined`. */
+  /** The name as a rule would write it, with its type: `me.log.lastIndex: number`. */
   readonly signature: string;
+  /** The first sentence of the doc comment. */
   readonly says: string;
   /** The file that declares the field or function. */
   readonly file: string;
 }
 
 /**
- * What a rule and its helpers use, without the parts that come finished. The rule is the last declaration.
- * `isGiven` says whether a student can call a function of that name, rather than having to come up with it.
+ * Lists what a rule and its helpers use. `declarations` has the helpers, and then the rule. Code
+ * that `isFinished` accepts is skipped, because the student doesn't write it. `isGiven` says
+ * whether a student may call a function of that name, rather than having to come up with it.
  */
 export function buildApiReference(
   checker: ts.TypeChecker,
@@ -22,162 +26,243 @@ export function buildApiReference(
   isGiven: (name: string) => boolean,
   isFinished: (part: ts.Node) => boolean,
 ): ApiEntry[] {
-  const found: ApiEntry[] = [];
-  const event = declarations.map(findEventParameter).at(-1);
+  const entries: ApiEntry[] = [];
+  const eventName = declarations.map(findEventParameter).at(-1);
+  const prefixOf = (object: ts.Node) => findPrefix(checker, object, eventName);
   const add = (name: string, symbol: ts.Symbol | undefined, call?: ts.Node) => {
-    if (!symbol) return;
-    const target = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
-    const message = call && messageIn(call);
-    const signature = name + formatType(checker, target, message);
-    const comment = ts.displayPartsToString(target.getDocumentationComment(checker));
-    const [says = ''] = comment.replace(/\s+/g, ' ').split(/(?<=\.) (?=[A-Z`])/);
-    found.push({ signature, says, file: target.declarations?.[0]?.getSourceFile().fileName ?? '' });
+    if (symbol) entries.push(buildEntry(checker, name, symbol, call));
   };
-  const declarationOf = (node: ts.Node) => checker.getSymbolAtLocation(node)?.declarations?.[0];
-  /** The prefix for an object's fields, such as `me.` or `me.log.`. Undefined for an object that rules aren't given. */
-  const ownerOf = (node: ts.Node): string | undefined => {
-    if (checker.getTypeAtLocation(node).getSymbol()?.name === 'Log') return 'me.log.';
-    const declaration = ts.isIdentifier(node) ? declarationOf(node) : node;
-    if (declaration && ts.isNamespaceImport(declaration)) return `${declaration.name.text}.`;
-    return declaration && ts.isParameter(declaration) ? prefixOf(declaration, event) : undefined;
+
+  const addProperty = (access: ts.PropertyAccessExpression) => {
+    const prefix = prefixOf(access.expression);
+    // `me.log.lastIndex` gets an entry, but the `me.log` inside it does not.
+    const leadsToLogMember =
+      ts.isPropertyAccessExpression(access.parent) && prefixOf(access) === 'me.log.';
+    if (!prefix || leadsToLogMember) return;
+    add(prefix + access.name.text, checker.getSymbolAtLocation(access), access.parent);
   };
-  const visit = (node: ts.Node, isInBody: boolean): void => {
+
+  const addDestructuredField = (element: ts.BindingElement) => {
+    const pattern = element.parent;
+    const declaration = pattern.parent;
+    const object = ts.isVariableDeclaration(declaration) ? declaration.initializer : declaration;
+    const prefix = object && prefixOf(object);
+    if (prefix === undefined) return;
+    const name = element.name.getText();
+    add(prefix + name, checker.getTypeAtLocation(pattern).getProperty(name));
+  };
+
+  const visit = (node: ts.Node, isInFunction: boolean): void => {
     if (isFinished(node) || ts.isTypeNode(node)) return;
-    if (isInBody && ts.isPropertyAccessExpression(node)) {
-      const owner = ownerOf(node.expression);
-      const isOnlyOwner = ts.isPropertyAccessExpression(node.parent) && ownerOf(node) === 'me.log.';
-      if (owner && !isOnlyOwner) {
-        add(owner + node.name.text, checker.getSymbolAtLocation(node), node.parent);
-      }
+
+    if (isInFunction && ts.isPropertyAccessExpression(node)) {
+      addProperty(node);
     } else if (ts.isBindingElement(node) && ts.isObjectBindingPattern(node.parent)) {
-      const { parent } = node.parent;
-      const whole = ts.isVariableDeclaration(parent) ? parent.initializer : parent;
-      const owner = whole && ownerOf(whole);
-      const name = node.name.getText();
-      if (owner !== undefined) {
-        add(owner + name, checker.getTypeAtLocation(node.parent).getProperty(name));
-      }
-    } else if (isInBody && ts.isIdentifier(node) && isGiven(node.text)) {
-      const declaration = declarationOf(node);
-      const isOutside =
-        declaration &&
-        !declaration.getSourceFile().isDeclarationFile &&
-        !ts.findAncestor(declaration.parent, ts.isFunctionLike);
-      const isField = 'name' in node.parent && node.parent.name === node;
-      if (isOutside && !isField && !ts.isNamespaceImport(declaration)) {
-        add(node.text, checker.getSymbolAtLocation(node));
-      }
+      addDestructuredField(node);
+    } else if (isInFunction && ts.isIdentifier(node) && isGiven(node.text)) {
+      if (refersToTopLevel(checker, node)) add(node.text, checker.getSymbolAtLocation(node));
     }
-    ts.forEachChild(node, (child) => visit(child, isInBody || ts.isFunctionLike(node)));
+    ts.forEachChild(node, (child) => visit(child, isInFunction || ts.isFunctionLike(node)));
   };
-  for (const each of declarations) visit(each, false);
-  return found;
+
+  for (const declaration of declarations) visit(declaration, false);
+  return entries;
 }
 
-/** Removes duplicate entries and sorts them, functions first and then by name, so that the order gives nothing away. */
+/** Drops duplicates, and sorts by name, functions first, so that the order gives nothing away. */
 export function mergeApiEntries(entries: readonly ApiEntry[]): ApiEntry[] {
-  const keyOf = ({ signature }: ApiEntry) => `${/^[\w.]+\(/.test(signature) ? 0 : 1}${signature}`;
-  const byKey = new Map(entries.map((entry) => [keyOf(entry), entry]));
+  const sortKeyOf = ({ signature }: ApiEntry) => {
+    const isFunction = /^[\w.]+\(/.test(signature);
+    return (isFunction ? '0' : '1') + signature;
+  };
+  const byKey = new Map(entries.map((entry) => [sortKeyOf(entry), entry]));
   return [...byKey].sort(([one], [other]) => (one < other ? -1 : 1)).map(([, entry]) => entry);
 }
 
-/** The prefix for a parameter's fields, such as `me.`. Undefined for a parameter of a nested callback. */
-function prefixOf(
-  parameter: ts.ParameterDeclaration,
-  event: string | undefined,
-): string | undefined {
-  if (ts.findAncestor(parameter.parent.parent, ts.isFunctionLike)) return undefined;
-  if (ts.isIdentifier(parameter.name)) return `${parameter.name.text}.`;
-  if (parameter.parent.parameters[0] === parameter) return 'me.';
-  return `${event ?? 'message'}.`;
+const declarationOf = (checker: ts.TypeChecker, node: ts.Node) =>
+  checker.getSymbolAtLocation(node)?.declarations?.[0];
+
+/** True for a use of a top-level or imported name, but not of a built-in or a namespace. */
+function refersToTopLevel(checker: ts.TypeChecker, identifier: ts.Identifier): boolean {
+  const declaration = declarationOf(checker, identifier);
+  if (!declaration || declaration.getSourceFile().isDeclarationFile) return false;
+
+  const isLocal = ts.findAncestor(declaration.parent, ts.isFunctionLike) !== undefined;
+  const isFieldName = 'name' in identifier.parent && identifier.parent.name === identifier;
+  return !isLocal && !isFieldName && !ts.isNamespaceImport(declaration);
 }
 
-/** The message that a call writes out, without its values: `{ type: 'RequestVote', term }`. */
-function messageIn(call: ts.Node): string | undefined {
+/**
+ * Finds the prefix under which an object's fields are listed, such as `me.` or `me.log.`. There is
+ * none unless the object is a log, an imported namespace, or a parameter of an outermost function.
+ */
+function findPrefix(
+  checker: ts.TypeChecker,
+  object: ts.Node,
+  eventName: string | undefined,
+): string | undefined {
+  if (checker.getTypeAtLocation(object).getSymbol()?.name === 'Log') return 'me.log.';
+
+  const declaration = ts.isIdentifier(object) ? declarationOf(checker, object) : object;
+  if (!declaration) return undefined;
+  if (ts.isNamespaceImport(declaration)) return `${declaration.name.text}.`;
+  if (!ts.isParameter(declaration)) return undefined;
+
+  const owner = declaration.parent;
+  const isInNestedFunction = ts.findAncestor(owner.parent, ts.isFunctionLike) !== undefined;
+  if (isInNestedFunction) return undefined;
+  if (ts.isIdentifier(declaration.name)) return `${declaration.name.text}.`;
+
+  // A destructured parameter has no name, so its position tells what it is.
+  return owner.parameters[0] === declaration ? 'me.' : `${eventName ?? 'message'}.`;
+}
+
+function buildEntry(
+  checker: ts.TypeChecker,
+  name: string,
+  symbol: ts.Symbol,
+  call: ts.Node | undefined,
+): ApiEntry {
+  const target = symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol;
+  const messageShape = call && formatMessageShape(call);
+  const signature = name + formatSignature(checker, target, messageShape);
+
+  // A sentence ends at a period that is followed by a capital letter or by code.
+  const comment = ts.displayPartsToString(target.getDocumentationComment(checker));
+  const [says = ''] = comment.replace(/\s+/g, ' ').split(/(?<=\.) (?=[A-Z`])/);
+  return { signature, says, file: target.declarations?.[0]?.getSourceFile().fileName ?? '' };
+}
+
+/** Formats the message that a call sends, without its values: `{ type: 'RequestVote', term }`. */
+function formatMessageShape(call: ts.Node): string | undefined {
   const body = ts.isCallExpression(call) ? call.arguments.at(-1) : undefined;
   if (!body || !ts.isObjectLiteralExpression(body)) return undefined;
-  const [type, ...others] = body.properties;
-  if (type?.name?.getText() !== 'type') return undefined;
-  return `{ ${[type.getText(), ...others.map(({ name }) => name?.getText())].join(', ')} }`;
+
+  const [typeField, ...otherFields] = body.properties;
+  if (typeField?.name?.getText() !== 'type') return undefined;
+  const fields = [typeField.getText(), ...otherFields.map(({ name }) => name?.getText())];
+  return `{ ${fields.join(', ')} }`;
 }
 
-/** What follows the name: the parameters and the result of a function, or the type of anything else. */
-function formatType(checker: ts.TypeChecker, symbol: ts.Symbol, message?: string): string {
+/** Formats what follows a name: `(index: number): Entry` for a function, or else `: number`. */
+function formatSignature(
+  checker: ts.TypeChecker,
+  symbol: ts.Symbol,
+  messageShape?: string,
+): string {
   const type = checker.getTypeOfSymbol(symbol);
   const [signature] = type.getCallSignatures();
-  if (!signature) return `: ${spell(checker, type, symbol.declarations?.[0])}`;
-  const parameters = signature.parameters.map((each) => {
-    const declaration = each.valueDeclaration;
-    if (!declaration || !ts.isParameter(declaration)) return each.name;
-    const own = checker.getTypeOfSymbol(each);
-    const isState = each.name !== 'fields' && own.getProperty('role') !== undefined;
-    if (isState || each.name === 'act') return isState ? 'me' : 'act';
-    if (each.name === 'body') return message ?? 'message';
-    const isOptional = checker.isOptionalParameter(declaration);
-    const shown = typeName(checker, isOptional ? own.getNonNullableType() : own, declaration);
-    if (!ts.isIdentifier(declaration.name)) {
-      return shown ?? (own.getProperty('from') ? 'message' : fieldsOf(checker, own));
-    }
-    return `${each.name}${isOptional ? '?' : ''}${shown ? `: ${shown}` : ''}`;
-  });
+  if (!signature) return `: ${formatType(checker, type, symbol.declarations?.[0])}`;
+
+  const parameters = signature.parameters
+    .map((parameter) => formatParameter(checker, parameter, messageShape))
+    .join(', ');
   const result = signature.getReturnType();
-  const returns =
-    result.flags & ts.TypeFlags.Void ? '' : `: ${spell(checker, result, signature.declaration)}`;
-  return `(${parameters.join(', ')})${returns}`;
+  if (result.flags & ts.TypeFlags.Void) return `(${parameters})`;
+  return `(${parameters}): ${formatType(checker, result, signature.declaration)}`;
 }
 
-/** The types that the lessons speak of. Any other is shown by its fields. */
-const lessonTypes = new Set(
-  'string number boolean true false null undefined readonly Readonly Record NodeId Entry Log Configuration Snapshot'.split(
-    ' ',
-  ),
-);
+/** Formats a parameter. The state, the actions, and messages appear as a rule would pass them. */
+function formatParameter(
+  checker: ts.TypeChecker,
+  parameter: ts.Symbol,
+  messageShape?: string,
+): string {
+  const { name, valueDeclaration: declaration } = parameter;
+  if (!declaration || !ts.isParameter(declaration)) return name;
 
-/** A type as it is declared, or else as the compiler writes it. Undefined if both have a name that a student doesn't know. */
-function typeName(
+  // A type with a `role` is the node's state, unless it is the `fields` to change in that state.
+  const type = checker.getTypeOfSymbol(parameter);
+  if (name !== 'fields' && type.getProperty('role')) return 'me';
+  if (name === 'act') return 'act';
+  if (name === 'body') return messageShape ?? 'message';
+
+  const isOptional = checker.isOptionalParameter(declaration);
+  const typeText = formatFamiliarType(
+    checker,
+    isOptional ? type.getNonNullableType() : type,
+    declaration,
+  );
+  const isDestructured = !ts.isIdentifier(declaration.name);
+  if (isDestructured) {
+    return typeText ?? (type.getProperty('from') ? 'message' : formatFields(checker, type));
+  }
+
+  const label = isOptional ? `${name}?` : name;
+  return typeText ? `${label}: ${typeText}` : label;
+}
+
+/**
+ * The words in types that students know from the lessons. Other types are shown by their fields.
+ */
+const familiarWords = new Set([
+  'string',
+  'number',
+  'boolean',
+  'true',
+  'false',
+  'null',
+  'undefined',
+  'readonly',
+  'Readonly',
+  'Record',
+  'NodeId',
+  'Entry',
+  'Log',
+  'Configuration',
+  'Snapshot',
+]);
+
+/** Formats a type as declared, or else as the compiler prints it, if students can read either. */
+function formatFamiliarType(
   checker: ts.TypeChecker,
   type: ts.Type,
   declaration?: ts.Node,
 ): string | undefined {
+  // The declared type of `field?: T` would leave out the `undefined`.
   const declared =
-    declaration && 'type' in declaration && !isOptional(declaration)
+    declaration && 'type' in declaration && !isOptionalProperty(declaration)
       ? (declaration.type as ts.Node | undefined)?.getText()
       : undefined;
-  return [declared, checker.typeToString(type, undefined, ts.TypeFormatFlags.InTypeAlias)]
-    .map((text) => text?.replaceAll('"', "'"))
-    .find(
-      (text) =>
-        text
-          ?.replace(/'[^']*'/g, '')
-          .match(/\w+|[{]/g)
-          ?.every((word) => lessonTypes.has(word)) ?? text !== undefined,
-    );
+  const printed = checker.typeToString(type, undefined, ts.TypeFormatFlags.InTypeAlias);
+  return [declared, printed]
+    .filter((text) => text !== undefined)
+    .map((text) => text.replaceAll('"', "'"))
+    .find(isFamiliar);
 }
 
-const isOptional = (declaration: ts.Node) =>
+/** String literals such as `'leader'` are always familiar, and a type with a `{` never is. */
+function isFamiliar(typeText: string): boolean {
+  const words = typeText.replace(/'[^']*'/g, '').match(/\w+|[{]/g) ?? [];
+  return words.every((word) => familiarWords.has(word));
+}
+
+const isOptionalProperty = (declaration: ts.Node) =>
   ts.isPropertySignature(declaration) && declaration.questionToken !== undefined;
 
-/** Formats a type, and spells out those whose names students don't know: `{ term, command } | null`. */
-function spell(checker: ts.TypeChecker, type: ts.Type, declaration?: ts.Node): string {
-  const words = typeName(
-    checker,
-    type.isLiteral() ? checker.getBaseTypeOfLiteralType(type) : type,
-    declaration,
-  );
-  if (words !== undefined) return words;
+/** Formats a type, and expands the names that students don't know: `{ term, command } | null`. */
+function formatType(checker: ts.TypeChecker, type: ts.Type, declaration?: ts.Node): string {
+  const widened = type.isLiteral() ? checker.getBaseTypeOfLiteralType(type) : type;
+  const familiar = formatFamiliarType(checker, widened, declaration);
+  if (familiar !== undefined) return familiar;
+
   if (type.isUnion()) {
-    const isNothing = (each: ts.Type) => Number((each.flags & ts.TypeFlags.Object) === 0);
-    const types = type.types.toSorted((one, other) => isNothing(one) - isNothing(other));
-    return types.map((each) => spell(checker, each)).join(' | ');
+    // Objects come first, so that `null` and `undefined` follow them.
+    const rankOf = (member: ts.Type) => (member.flags & ts.TypeFlags.Object ? 0 : 1);
+    const members = type.types.toSorted((one, other) => rankOf(one) - rankOf(other));
+    return members.map((member) => formatType(checker, member)).join(' | ');
   }
-  const element = type.getNumberIndexType();
-  const value = type.getStringIndexType();
-  if (value) return `Readonly<Record<string, ${spell(checker, value)}>>`;
-  if (!element) return fieldsOf(checker, type);
-  return `readonly ${element.isUnion() ? `(${spell(checker, element)})` : spell(checker, element)}[]`;
+
+  const elementType = type.getNumberIndexType();
+  const valueType = type.getStringIndexType();
+  if (valueType) return `Readonly<Record<string, ${formatType(checker, valueType)}>>`;
+  if (!elementType) return formatFields(checker, type);
+
+  const element = formatType(checker, elementType);
+  return elementType.isUnion() ? `readonly (${element})[]` : `readonly ${element}[]`;
 }
 
-function fieldsOf(checker: ts.TypeChecker, type: ts.Type): string {
+function formatFields(checker: ts.TypeChecker, type: ts.Type): string {
   const fields = checker
     .getPropertiesOfType(type)
     .map(({ name, flags }) => name + (flags & ts.SymbolFlags.Optional ? '?' : ''));

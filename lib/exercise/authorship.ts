@@ -1,4 +1,7 @@
-// Says how much of a node that builds on earlier exercises is the student's, and where our code stands in.
+// A chapter's node can build on the student's solutions to earlier exercises. Where those are
+// missing, unfinished, or incompatible, code from our reference solution "stands in" for them. This
+// file works out how much of the node is the student's, and tells them where and why ours stands
+// in.
 
 import { parseChapterNumber, stateFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -34,123 +37,149 @@ interface Borrowed {
   readonly name: string;
 }
 
-type StandIn = { readonly chapter: string } & (
-  | { readonly why: 'unwritten' | 'unfit' }
-  | { readonly why: 'unfinished'; readonly names: readonly string[] }
-  | { readonly why: 'unexported'; readonly borrowed: readonly Borrowed[] }
-);
+/** Why our code stands in for all or part of an earlier chapter. */
+type StandIn = { readonly chapter: string } &
+  // The student has no exercise for the chapter, or the node can't be built on it (`unfit`).
+  (
+    | { readonly why: 'unwritten' | 'unfit' }
+    // These rules and helpers still have a todo.
+    | { readonly why: 'unfinished'; readonly names: readonly string[] }
+    // Later chapters need these declarations, and the student's exercise doesn't export them.
+    | { readonly why: 'unexported'; readonly borrowed: readonly Borrowed[] }
+  );
 
-type Earlier = Pick<Chapter, 'name' | 'finished'>;
+type EarlierChapter = Pick<Chapter, 'name' | 'finished'>;
 
-interface CarryChoice {
-  readonly below: readonly Earlier[];
+interface ExerciseSelection {
+  /** The earlier chapters that this chapter builds on. */
+  readonly below: readonly EarlierChapter[];
+  /** The student's exercises for those chapters. */
   readonly candidates: readonly EarlierExerciseSource[];
+  /** The candidates that the node is actually built on. */
   readonly carried: readonly EarlierExerciseSource[];
 }
 
 export function measureAuthorship(
   { node }: Chapter,
   source: StudentSource,
-  choice: CarryChoice,
+  { below, candidates, carried }: ExerciseSelection,
 ): Authorship {
-  const own = node.rules.filter(({ name }) => {
+  const studentRules = node.rules.filter(({ name }) => {
     const rule = findStudentRule(name, source);
     return rule && conditionsAndActionsOf(rule).length > 0;
   });
-  const ours = choice.carried.length > 0 ? oursUsedBy(source) : [];
-  const standIns = choice.below.flatMap((earlier): StandIn[] => {
-    const { name: chapter } = earlier;
-    const isIt = (each: EarlierExerciseSource) => each.chapter === chapter;
-    const exercise = choice.carried.find(isIt);
-    if (!exercise) return [{ chapter, why: choice.candidates.some(isIt) ? 'unfit' : 'unwritten' }];
-    return standInsFor(exercise, borrowedFrom(earlier, exercise, ours));
-  });
-  return { studentRuleCount: own.length, totalRuleCount: node.rules.length, standIns };
+
+  const referenceUses = carried.length > 0 ? findReferenceUses(source) : [];
+  const standIns: StandIn[] = [];
+  for (const earlier of below) {
+    const chapter = earlier.name;
+    const exercise = carried.find((each) => each.chapter === chapter);
+    if (exercise) {
+      const borrowed = listBorrowed(earlier, exercise, referenceUses);
+      standIns.push(...listPartialStandIns(exercise, borrowed));
+    } else {
+      const isWritten = candidates.some((each) => each.chapter === chapter);
+      standIns.push({ chapter, why: isWritten ? 'unfit' : 'unwritten' });
+    }
+  }
+  return { studentRuleCount: studentRules.length, totalRuleCount: node.rules.length, standIns };
 }
 
-/** The declarations of our solutions that an exercise uses, directly or not, across the border of a chapter. */
-function oursUsedBy(source: SourceModule): ResolvedDefinition[] {
-  const used = new Map<SyntaxTreeNode, ResolvedDefinition>();
-  const users = new Map([[parseSyntaxTree(source.text), source]]);
-  for (const [code, user] of users) {
+/**
+ * Follows all references from an exercise, and finds the declarations of the reference solution
+ * that are used from outside their chapter: by a student's code, or by another chapter.
+ */
+function findReferenceUses(source: SourceModule): ResolvedDefinition[] {
+  const uses = new Map<SyntaxTreeNode, ResolvedDefinition>();
+
+  // A loop over a Map also visits what is added during the loop.
+  const moduleByCode = new Map([[parseSyntaxTree(source.text), source]]);
+  for (const [code, user] of moduleByCode) {
     for (const reference of listVariableReferences(code)) {
-      const found = resolveDefinition(reference, user);
-      if (!found) continue;
-      const { module, declared } = found;
-      users.set(declared.statement, module);
-      if (
-        module.referenceChapter !== undefined &&
-        module.referenceChapter !== user.referenceChapter
-      ) {
-        used.set(declared.target, found);
+      const definition = resolveDefinition(reference, user);
+      if (!definition) continue;
+      const { module, declared } = definition;
+      moduleByCode.set(declared.statement, module);
+
+      const chapter = module.referenceChapter;
+      if (chapter !== undefined && chapter !== user.referenceChapter) {
+        uses.set(declared.target, definition);
       }
     }
   }
-  return [...used.values()];
+  return [...uses.values()];
 }
 
-/** The declarations of `ours` from one chapter, except what students are given: the state, and finished rules that they haven't rewritten. */
-function borrowedFrom(
-  { name: chapter, finished = [] }: Earlier,
+/**
+ * Lists what is borrowed from one chapter. What students are given anyway doesn't count: the file
+ * that defines the state, and the finished rules that they haven't rewritten.
+ */
+function listBorrowed(
+  { name: chapter, finished = [] }: EarlierChapter,
   { name: file, written }: EarlierExerciseSource,
-  ours: readonly ResolvedDefinition[],
+  referenceUses: readonly ResolvedDefinition[],
 ): Borrowed[] {
   const exercise = createIsolatedModule({ file, text: written });
   const isGiven = (rule: string) =>
     finished.some(({ name }) => name === rule) && !findPartialRule(rule, exercise);
-  return ours
-    .filter(
-      ({ module }) => module.referenceChapter === chapter && module.file !== stateFile(chapter),
-    )
-    .map(({ module, declared: { name: exported, value } }) => ({
-      exported,
-      name: resolveRule(value, module)?.name ?? exported,
+
+  return referenceUses
+    .filter(({ module }) => module.referenceChapter === chapter)
+    .filter(({ module }) => module.file !== stateFile(chapter))
+    .map(({ module, declared }) => ({
+      exported: declared.name,
+      name: resolveRule(declared.value, module)?.name ?? declared.name,
     }))
     .filter(({ name }) => !isGiven(name));
 }
 
-function standInsFor(
+/** Gives the reasons why our code replaces parts of an exercise that the node is built on. */
+function listPartialStandIns(
   { chapter, written }: EarlierExerciseSource,
   borrowed: readonly Borrowed[],
 ): StandIn[] {
-  const todos = [...findTodoLines(written).keys()];
-  const others = borrowed.filter(({ name }) => !todos.includes(name));
-  // If our code replaces a name that the student exports, that helper has a todo, or shares a statement with one.
+  const rulesWithTodos = [...findTodoLines(written).keys()];
+  const others = borrowed.filter(({ name }) => !rulesWithTodos.includes(name));
+
+  // If our code replaces a name that the student does export, then that helper has a todo, or it
+  // shares a statement with a todo.
   const isUnfinished = ({ exported }: Borrowed) =>
-    todos.length > 0 && parseModuleOutline(written).exports.has(exported);
-  const names = [...todos, ...others.filter(isUnfinished).map(({ name }) => name)];
+    rulesWithTodos.length > 0 && parseModuleOutline(written).exports.has(exported);
+  const unfinished = [...rulesWithTodos, ...others.filter(isUnfinished).map(({ name }) => name)];
   const unexported = others.filter((each) => !isUnfinished(each));
-  return [
-    ...(names.length > 0 ? [{ chapter, why: 'unfinished', names } as const] : []),
-    ...(unexported.length > 0
-      ? [{ chapter, why: 'unexported', borrowed: unexported } as const]
-      : []),
-  ];
+
+  const standIns: StandIn[] = [];
+  if (unfinished.length > 0) standIns.push({ chapter, why: 'unfinished', names: unfinished });
+  if (unexported.length > 0) standIns.push({ chapter, why: 'unexported', borrowed: unexported });
+  return standIns;
 }
 
 /** Names chapters by their numbers: `chapter 8`, or `chapters 1 and 2`. */
-export const formatChapterNumbers = (names: readonly string[]): string =>
-  `chapter${names.length > 1 ? 's' : ''} ${list(names.map((name) => String(parseChapterNumber(name))))}`;
+export function formatChapterNumbers(names: readonly string[]): string {
+  const noun = names.length > 1 ? 'chapters' : 'chapter';
+  const numbers = names.map((name) => String(parseChapterNumber(name)));
+  return `${noun} ${list(numbers)}`;
+}
 
-/** Says how many rules have the student's code, and then gives each reason why our code stands in. */
-export function describeAuthorship({
-  studentRuleCount: ownRules,
-  totalRuleCount: allRules,
-  standIns,
-}: Authorship): string[] {
-  const whole = (reason: StandIn['why'], sentence: (chapters: string) => string) => {
-    const chapters = standIns.filter(({ why }) => why === reason).map(({ chapter }) => chapter);
-    return chapters.length > 0 ? [sentence(formatChapterNumbers(chapters))] : [];
-  };
-  return [
-    `Your code is in ${ownRules} of this node's ${allRules} rules.`,
-    ...whole('unwritten', (them) => `Our code stands in for ${them}, which you haven't written.`),
-    ...standIns.flatMap(describeStandIn),
-    ...whole(
-      'unfit',
-      (them) => `Our code stands in for ${them}: this chapter can't build on yours.`,
-    ),
-  ];
+/** Says how many rules have the student's code, and then each reason why our code stands in. */
+export function describeAuthorship(authorship: Authorship): string[] {
+  const { studentRuleCount, totalRuleCount, standIns } = authorship;
+  const chaptersThatAre = (reason: StandIn['why']) =>
+    standIns.filter(({ why }) => why === reason).map(({ chapter }) => chapter);
+  const unwritten = chaptersThatAre('unwritten');
+  const unfit = chaptersThatAre('unfit');
+
+  const sentences = [`Your code is in ${studentRuleCount} of this node's ${totalRuleCount} rules.`];
+  if (unwritten.length > 0) {
+    const chapters = formatChapterNumbers(unwritten);
+    sentences.push(`Our code stands in for ${chapters}, which you haven't written.`);
+  }
+  sentences.push(...standIns.flatMap(describeStandIn));
+  if (unfit.length > 0) {
+    const chapters = formatChapterNumbers(unfit);
+    sentences.push(`Our code stands in for ${chapters}: this chapter can't build on yours.`);
+  }
+  return sentences;
 }
 
 /** Says which parts of a chapter our code replaces. Empty if it replaces the whole chapter. */

@@ -1,4 +1,7 @@
-// Takes out of a chapter's rules what a student has to write, and puts a todo in its place.
+// Generates an exercise from a chapter's solution, by replacing the code that a student has to
+// write with `todo('rule-name')`. Each such hole is a "gap". A rule is an object with a description
+// (`says`), a citation (`paper`), named conditions (`when`), and actions (`then`, `also`, and
+// `otherwise`). A rule's "task", if it has one, says which of these parts the student writes.
 
 import ts from 'typescript';
 import type { ExerciseTask } from '../chapter/task.ts';
@@ -16,146 +19,198 @@ import {
 export interface GapContext {
   /** The comment to put above a rule. */
   readonly comment: (rule: RuleInfo, code: string) => string;
-  /** The statements that an action of the rule, such as `then`, replaces. */
+  /** The statements of the earlier chapter's action, such as `then`, that the rule replaces. */
   readonly earlierStatements: (rule: RuleInfo, action: string) => readonly ts.Statement[];
-  /** Tasks by rule name. If a rule has none, the student writes all of its functions and the helpers that it uses. */
+  /** Tasks by rule name. Without a task, the student writes all of a rule, and its helpers. */
   readonly tasks: Readonly<Record<string, ExerciseTask>>;
-  /** The comment above a condition or a statement that comes ready-made, by its name or its code. Undefined if it is to be written. */
+  /**
+   * Takes a condition's name or a statement's code. If students are given that part, returns the
+   * comment to put above it.
+   */
   readonly readyMadeComment?: (rule: RuleInfo, line: string) => string | undefined;
 }
 
-/** Turns a solution into an exercise, with todos for the student. `rules` is keyed by export name. */
+/** Turns a solution into an exercise. `rules` is keyed by the names of the exported constants. */
 export function replaceWithTodos(
   file: SourceText,
   rules: ReadonlyMap<string, RuleInfo>,
-  { comment, earlierStatements: earlier, tasks, readyMadeComment: readyMade }: GapContext,
+  context: GapContext,
 ): SourceText {
   const { statements } = parseTypeScript(file);
-  const ruleIn = (statement: ts.Statement) => rules.get(listDeclaredNames(statement)[0] ?? '');
-  const gaps = new Map<string, string>();
+  const nameOf = (statement: ts.Statement) => listDeclaredNames(statement)[0] ?? '';
+
+  // The todo in a helper names the first rule that needs the helper.
+  const ruleNameByHelper = new Map<string, string>();
   for (const statement of statements) {
-    const rule = ruleIn(statement);
+    const rule = rules.get(nameOf(statement));
     if (!rule) continue;
-    const task = tasks[rule.name];
-    for (const name of task ? (task.writes ?? []) : collectUsedNames(statement)) {
-      gaps.set(name, gaps.get(name) ?? rule.name);
+    const task = context.tasks[rule.name];
+    const helpers = task ? (task.writes ?? []) : collectUsedNames(statement);
+    for (const helper of helpers) {
+      if (!ruleNameByHelper.has(helper)) ruleNameByHelper.set(helper, rule.name);
     }
   }
+
   const texts = statements.map((statement) => {
-    const rule = ruleIn(statement);
-    const gap = rule?.name ?? gaps.get(listDeclaredNames(statement)[0] ?? '');
-    if (gap === undefined) return statement.getFullText();
-    const blank = blankFor(
-      gap,
-      (action) => (rule ? earlier(rule, action) : []),
-      (line) => rule && readyMade?.(rule, line),
-    );
-    if (!rule) return statement.getFullText().replace(statement.getText(), blank(statement));
-    const task = tasks[gap];
-    const text = task ? asTask(statement, gap, task, blank) : blank(statement);
-    return `\n\n${comment(rule, text)}\n${text}`;
+    const rule = rules.get(nameOf(statement));
+    if (rule) return printRule(statement, rule, context);
+
+    const ruleName = ruleNameByHelper.get(nameOf(statement));
+    if (ruleName === undefined) return statement.getFullText();
+    const blanked = blankFunctions(statement, { ruleName });
+    return statement.getFullText().replace(statement.getText(), blanked);
   });
   return { ...file, text: texts.join('') };
 }
 
-type Blank = (node: ts.Node) => string;
+/** How to blank the functions of one rule or helper. The callbacks are as in `GapContext`. */
+interface Blanking {
+  readonly ruleName: string;
+  readonly earlierStatements?: (action: string) => readonly ts.Statement[];
+  readonly readyMadeComment?: (line: string) => string | undefined;
+}
 
-/** The text of a node, with the replacement that `change` has for any node below it. */
-function rewrite(node: ts.Node, change: (node: ts.Node) => string | undefined): string {
-  const { text } = node.getSourceFile();
-  let written = '';
-  let end = node.getStart();
-  const visit = (each: ts.Node): void => {
-    const replacement = change(each);
-    if (replacement === undefined) return ts.forEachChild(each, visit);
-    written += text.slice(end, each.getStart()) + replacement;
-    end = each.end;
+function printRule(statement: ts.Statement, rule: RuleInfo, context: GapContext): string {
+  const blanking: Blanking = {
+    ruleName: rule.name,
+    earlierStatements: (action) => context.earlierStatements(rule, action),
+    readyMadeComment: (line) => context.readyMadeComment?.(rule, line),
   };
-  ts.forEachChild(node, visit);
-  return written + text.slice(end, node.end);
+  const task = context.tasks[rule.name];
+  const code = task
+    ? printRuleWithTask(statement, task, blanking)
+    : blankFunctions(statement, blanking);
+  return `\n\n${context.comment(rule, code)}\n${code}`;
 }
 
-/** Makes the body of each function a todo, except for the lines that have a comment in `readyMade`. */
-const blankFor =
-  (
-    gap: string,
-    earlier: (action: string) => readonly ts.Statement[],
-    readyMade: (line: string) => string | undefined,
-  ): Blank =>
-  (node) =>
-    rewrite(node, (each) => {
-      const why = ts.isPropertyAssignment(each) && readyMade(keyOf(each) ?? '');
-      if (why) return `${why}\n${each.getText()}`;
-      const { parent } = each;
-      if (!ts.isFunctionLike(parent) || !('body' in parent) || parent.body !== each) {
-        return undefined;
-      }
-      if (ts.isArrowFunction(parent)) return `todo('${gap}')`;
-      const start = ts.isMethodDeclaration(parent)
-        ? copyEarlierStatements(parent, earlier(parent.name.getText()))
-        : [];
-      const todo = `todo('${gap}');`;
-      const lines = (ts.isBlock(each) ? [...each.statements] : []).map((statement) => {
-        const comment = readyMade(statement.getText());
-        return comment ? `${comment}\n${statement.getText()}` : todo;
-      });
-      // One todo stands for all the statements that are left to write.
-      const body = lines.length === 0 ? [todo] : new Set(lines);
-      return `${['{', ...start, ...body].join('\n    ')}\n  }`;
-    });
-
-const keyOf = ({ name }: ts.ObjectLiteralElementLike) =>
-  name && 'text' in name ? name.text : undefined;
-
-/** The comments of our solution explain its decisions, so the finished parts come without them. */
-const printer = ts.createPrinter({ removeComments: true });
-const withoutComments = (node: ts.Node) =>
-  printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile());
-
-/** Resolves a constant to its value, because two rules may share their conditions, as in `when: refusedInTime`. */
-function inlineConstant(value: ts.Expression): ts.Expression | undefined {
-  if (!ts.isIdentifier(value)) return value;
-  return value
-    .getSourceFile()
-    .statements.filter(ts.isVariableStatement)
-    .find((each) => listDeclaredNames(each).includes(value.text))?.declarationList.declarations[0]
-    ?.initializer;
+/** Returns a node's text, in which each descendant is replaced if `replace` has a text for it. */
+function replaceDescendants(root: ts.Node, replace: (node: ts.Node) => string | undefined): string {
+  const { text } = root.getSourceFile();
+  let output = '';
+  let copiedUpTo = root.getStart();
+  const visit = (node: ts.Node): void => {
+    const replacement = replace(node);
+    if (replacement === undefined) return ts.forEachChild(node, visit);
+    output += text.slice(copiedUpTo, node.getStart()) + replacement;
+    copiedUpTo = node.end;
+  };
+  ts.forEachChild(root, visit);
+  return output + text.slice(copiedUpTo, root.end);
 }
 
-/** A rule with its purpose, and with a todo only where the task asks for one. */
-function asTask(statement: ts.Statement, gap: string, task: ExerciseTask, blank: Blank): string {
+/** Replaces the body of each function with a todo, except for the parts that are ready-made. */
+function blankFunctions(root: ts.Node, blanking: Blanking): string {
+  return replaceDescendants(root, (node) => {
+    if (ts.isPropertyAssignment(node)) {
+      const comment = blanking.readyMadeComment?.(keyOf(node));
+      if (comment) return `${comment}\n${node.getText()}`;
+    }
+
+    const { parent } = node;
+    const isFunctionBody = ts.isFunctionLike(parent) && 'body' in parent && parent.body === node;
+    if (!isFunctionBody) return undefined;
+    return ts.isArrowFunction(parent) ? `todo('${blanking.ruleName}')` : blankBlock(node, blanking);
+  });
+}
+
+function blankBlock(body: ts.Node, blanking: Blanking): string {
+  const { ruleName, earlierStatements, readyMadeComment } = blanking;
+  const owner = body.parent;
+  const earlierLines = ts.isMethodDeclaration(owner)
+    ? copyEarlierStatements(owner, earlierStatements?.(owner.name.getText()) ?? [])
+    : [];
+
+  // This is a set, so that a single todo stands for all the statements that are left to write.
+  const lines = new Set<string>();
+  const todo = `todo('${ruleName}');`;
+  const statements = ts.isBlock(body) ? body.statements : [];
+  for (const statement of statements) {
+    const comment = readyMadeComment?.(statement.getText());
+    lines.add(comment ? `${comment}\n${statement.getText()}` : todo);
+  }
+  if (lines.size === 0) lines.add(todo);
+
+  return ['{', ...earlierLines, ...lines].join('\n    ') + '\n  }';
+}
+
+/** Prints a rule with the task's purpose as its `says`, and with todos where the task asks. */
+function printRuleWithTask(
+  statement: ts.Statement,
+  task: ExerciseTask,
+  blanking: Blanking,
+): string {
   const { purpose, when = {}, writes = [] } = task;
-  const parameters = ['me', findEventParameter(statement) ?? []].flat().join(', ');
-  const unused = new Set([...Object.values(when).flat(), ...writes.filter(isActionName)]);
-  const conditionOf = (condition: ts.ObjectLiteralElementLike) => {
-    const key = keyOf(condition) ?? '';
-    const [name, ours] = Object.entries(when).find(([, each]) => each.includes(key)) ?? [];
-    if (!unused.delete(key)) return withoutComments(condition);
-    return ours?.[0] === key ? `${JSON.stringify(name)}: (${parameters}) => todo('${gap}')` : [];
+  const { ruleName } = blanking;
+  const eventName = findEventParameter(statement);
+  const parameters = eventName === undefined ? 'me' : `me, ${eventName}`;
+
+  // The conditions and actions that the task names, and that have not been found in the rule yet.
+  const pending = new Set([...Object.values(when).flat(), ...writes.filter(isActionName)]);
+
+  // A task may replace several of our conditions with one, whose name gives nothing away. The todo
+  // takes the place of the first condition that the task lists, and the others are dropped.
+  const printCondition = (condition: ts.ObjectLiteralElementLike): string | undefined => {
+    const key = keyOf(condition);
+    if (!pending.has(key)) return printWithoutComments(condition);
+    pending.delete(key);
+
+    const [neutralName, replaced] =
+      Object.entries(when).find(([, keys]) => keys.includes(key)) ?? [];
+    if (replaced?.[0] !== key) return undefined;
+    return `${JSON.stringify(neutralName)}: (${parameters}) => todo('${ruleName}')`;
   };
-  const fieldOf = (field: ts.ObjectLiteralElementLike) => {
-    const key = keyOf(field) ?? '';
+
+  const printField = (field: ts.ObjectLiteralElementLike): string => {
+    const key = keyOf(field);
     const value = ts.isPropertyAssignment(field) ? inlineConstant(field.initializer) : undefined;
     if (key === 'when' && value && ts.isObjectLiteralExpression(value)) {
-      return `when: {\n${value.properties.flatMap(conditionOf).join(',\n')}\n}`;
+      const conditions = value.properties.map(printCondition).filter((text) => text !== undefined);
+      return `when: {\n${conditions.join(',\n')}\n}`;
     }
-    return isActionName(key) && unused.delete(key) ? blank(field) : withoutComments(field);
+
+    if (!isActionName(key) || !pending.has(key)) return printWithoutComments(field);
+    pending.delete(key);
+    return blankFunctions(field, blanking);
   };
-  const text = rewrite(statement, (node) => {
+
+  const code = replaceDescendants(statement, (node) => {
     if (!ts.isObjectLiteralExpression(node)) return undefined;
-    // A refinement keeps the earlier reference to the paper, because its own would say what is new.
-    const isNew = node.properties.some((each) => keyOf(each) === 'name');
-    const omitted = isNew ? ['says'] : ['says', 'paper'];
-    const fields = node.properties.filter((each) => !omitted.includes(keyOf(each) ?? ''));
-    const head = fields.filter((each) => /^(name|paper)$/.test(keyOf(each) ?? ''));
-    const rest = fields.filter((each) => !head.includes(each));
+
+    // A rule without a name refines an earlier rule. It keeps the earlier citation, because its own
+    // would give away what is new.
+    const isNewRule = node.properties.some((field) => keyOf(field) === 'name');
+    const omitted = isNewRule ? ['says'] : ['says', 'paper'];
+    const fields = node.properties.filter((field) => !omitted.includes(keyOf(field)));
+    const leading = fields.filter((field) => ['name', 'paper'].includes(keyOf(field)));
+    const rest = fields.filter((field) => !leading.includes(field));
+
     const says = `says: ${JSON.stringify(purpose)}`;
-    return `{\n${[...head.map(fieldOf), says, ...rest.map(fieldOf)].join(',\n')}\n}`;
+    const lines = [...leading.map(printField), says, ...rest.map(printField)];
+    return `{\n${lines.join(',\n')}\n}`;
   });
-  if (unused.size > 0) {
-    throw new Error(`The task of ${gap} names what the rule lacks: ${[...unused].join(', ')}.`);
+
+  if (pending.size > 0) {
+    throw new Error(
+      `The task of ${ruleName} names what the rule lacks: ${[...pending].join(', ')}.`,
+    );
   }
-  return text;
+  return code;
 }
 
 export const isActionName = (name: string): boolean => /^(then|also|otherwise)$/.test(name);
+
+const keyOf = ({ name }: ts.ObjectLiteralElementLike) => (name && 'text' in name ? name.text : '');
+
+/** The comments of our solution explain its decisions, so the finished parts come without them. */
+const printer = ts.createPrinter({ removeComments: true });
+const printWithoutComments = (node: ts.Node) =>
+  printer.printNode(ts.EmitHint.Unspecified, node, node.getSourceFile());
+
+/** Resolves a constant to its value, because rules may share conditions: `when: refusedInTime`. */
+function inlineConstant(value: ts.Expression): ts.Expression | undefined {
+  if (!ts.isIdentifier(value)) return value;
+
+  const variables = value.getSourceFile().statements.filter(ts.isVariableStatement);
+  const statement = variables.find((each) => listDeclaredNames(each).includes(value.text));
+  return statement?.declarationList.declarations[0]?.initializer;
+}

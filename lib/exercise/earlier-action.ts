@@ -1,9 +1,11 @@
-// Writes the action that a rule replaces into its exercise, so that a student types only what is new.
+// A chapter's rule may replace an action (a method such as `then`) of an earlier chapter's rule.
+// The exercise then starts with a copy of the earlier action, so that a student types only what is
+// new.
 
 import ts from 'typescript';
 import { collectUsedNames } from './typescript-ast.ts';
 
-/** The statements of an action, such as `then`, in the declaration of a rule. Undefined if it has no such action. */
+/** Finds the statements of an action, such as `then`, in a rule's declaration. */
 export function findActionBody(rule: ts.Node, name: string): readonly ts.Statement[] | undefined {
   if (ts.isMethodDeclaration(rule)) {
     return rule.name.getText() === name ? rule.body?.statements : undefined;
@@ -11,43 +13,56 @@ export function findActionBody(rule: ts.Node, name: string): readonly ts.Stateme
   return ts.forEachChild(rule, (child) => findActionBody(child, name));
 }
 
-const codeOf = (node: ts.Node) => node.getText().replace(/\s+/g, ' ');
+const normalizedCodeOf = (node: ts.Node) => node.getText().replace(/\s+/g, ' ');
 
 /**
- * The lines that stand above the todo of an action: the earlier statements, and what to do with them. A statement that would not
- * compile in this chapter, or would mislead, becomes a comment.
+ * Returns the lines to put above the todo in an action: the earlier statements, and an instruction.
+ * `action` is from this chapter's solution. An earlier statement that would not compile in this
+ * chapter, or would mislead, is commented out.
  */
 export function copyEarlierStatements(
   action: ts.MethodDeclaration,
   earlier: readonly ts.Statement[],
 ): string[] {
   if (earlier.length === 0) return [];
-  const ours = action.body?.statements.map(codeOf) ?? [];
-  const stays = (statement: ts.Statement) => ours.includes(codeOf(statement));
-  const known = new Set([
+
+  const solution = action.body?.statements.map(normalizedCodeOf) ?? [];
+  const isInSolution = (statement: ts.Statement) => solution.includes(normalizedCodeOf(statement));
+  const isCompleteRewrite = !earlier.some(isInSolution);
+  const namesInScope = new Set([
     ...collectUsedNames(action),
     ...action.parameters.map(({ name }) => name.getText()),
   ]);
-  // A reply or broadcast that differs from ours no longer fits, because its message has gained fields.
-  const stillFits = (statement: ts.Statement) =>
-    earlier.some(stays) &&
-    !/\bact\.(reply|broadcast)\(/.test(statement.getText()) &&
-    [...collectUsedNames(statement)].every(
-      (name) =>
-        known.has(name) || name in globalThis || statement.getText().includes(`(${name}) =>`),
+
+  const isKept = (statement: ts.Statement) => {
+    if (isInSolution(statement)) return true;
+    if (isCompleteRewrite) return false;
+
+    // A reply or broadcast that differs from the solution's lacks the new fields of its message.
+    const code = statement.getText();
+    if (/\bact\.(reply|broadcast)\(/.test(code)) return false;
+
+    const isCallbackParameter = (name: string) => code.includes(`(${name}) =>`);
+    return [...collectUsedNames(statement)].every(
+      (name) => namesInScope.has(name) || name in globalThis || isCallbackParameter(name),
     );
-  const isKept = (statement: ts.Statement) => stays(statement) || stillFits(statement);
-  const lines = earlier.flatMap((statement) =>
-    statement
-      .getText()
-      .split(/\n {0,4}/)
-      .map((line) => (isKept(statement) ? line : `// ${line}`)),
-  );
-  const task =
-    earlier.map(codeOf).join() === ours.join()
-      ? "The same code works with this chapter's functions. See what they do, and delete the next line."
-      : earlier.every(isKept)
-        ? 'Above is the earlier action. Change it wherever you need to, and delete the next line.'
-        : 'Above is the earlier action. Rewrite what is commented out, and delete the next line.';
-  return [...lines, '', `// ${task}`];
+  };
+
+  // The split strips the four spaces by which an action's body is indented. The caller adds them.
+  const lines = earlier.flatMap((statement) => {
+    const codeLines = statement.getText().split(/\n {0,4}/);
+    return isKept(statement) ? codeLines : codeLines.map((line) => `// ${line}`);
+  });
+
+  const isUnchanged = earlier.map(normalizedCodeOf).join() === solution.join();
+  return [...lines, '', `// ${chooseInstruction(isUnchanged, earlier.every(isKept))}`];
+}
+
+function chooseInstruction(isUnchanged: boolean, isAllKept: boolean): string {
+  if (isUnchanged) {
+    return "The same code works with this chapter's functions. See what they do, and delete the next line.";
+  }
+  return isAllKept
+    ? 'Above is the earlier action. Change it wherever you need to, and delete the next line.'
+    : 'Above is the earlier action. Rewrite what is commented out, and delete the next line.';
 }

@@ -1,4 +1,7 @@
-// Chooses which of a student's earlier exercises a chapter builds on, and finds the source of each rule in them.
+// Each chapter's node reuses rules from earlier chapters. A student's own solutions to the earlier
+// exercises can take the place of our reference solutions there. This file chooses which of them to
+// use, and links their source texts, so that a rule can be traced to the file in which it is
+// written. A "module path" is a path from the project's root without an extension (see imports.ts).
 
 import { chapterRulesFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -15,12 +18,13 @@ import {
   usesRules,
 } from './rule-source.ts';
 
-const versionsOf = (rule: RuleInfo | undefined): RuleInfo[] =>
-  rule ? [rule, ...versionsOf(rule.refines ?? rule.earlier)] : [];
+/** Lists a rule, the rule that it refines or replaces, and so on back to the first version. */
+const listVersions = (rule: RuleInfo | undefined): RuleInfo[] =>
+  rule ? [rule, ...listVersions(rule.refines ?? rule.earlier)] : [];
 
-/** The earlier chapters from which a chapter has a rule. */
+/** Lists the earlier chapters that introduce some version of a rule of this chapter. */
 export function listPrerequisiteChapters(chapter: Chapter, all: readonly Chapter[]): Chapter[] {
-  const rules = chapter.node.rules.flatMap(versionsOf);
+  const rules = chapter.node.rules.flatMap(listVersions);
   return all.filter(
     (each) =>
       each.name < chapter.name && listRulesWithHints(each).some(({ rule }) => rules.includes(rule)),
@@ -33,64 +37,81 @@ export function isBlankExercise(chapter: Chapter, written: string): boolean {
   return listGaps(chapter, written).every(({ rule }) => todos.has(rule.name));
 }
 
-/** The exercises with which the node still loads. A node that isn't made of rules has nothing to build on. */
+/**
+ * Selects the exercises with which the node still loads. An exercise that isn't made of rules, such
+ * as a handwritten `step` function, has nothing to build on.
+ */
 export async function selectCompatibleExercises<Exercise extends EarlierExerciseSource>(
   candidates: readonly Exercise[],
-  loads: (carried: readonly Exercise[]) => Promise<boolean>,
+  loadsWith: (exercises: readonly Exercise[]) => Promise<boolean>,
 ): Promise<Exercise[]> {
-  const withRules = candidates.filter(({ text, files = new Map<string, NamedSourceFile>() }) =>
-    [{ text }, ...files.values()].some((each) => usesRules(each.text)),
-  );
-  if (withRules.length === 0 || (await loads(withRules))) return withRules;
-  // If it doesn't load on our chapters either, no earlier exercise is to blame.
-  if (!(await loads([]))) return withRules;
-  const carried: Exercise[] = [];
-  for (const each of withRules) if (await loads([...carried, each])) carried.push(each);
-  return carried;
+  const withRules = candidates.filter((exercise) => {
+    const files = [exercise, ...(exercise.files?.values() ?? [])];
+    return files.some(({ text }) => usesRules(text));
+  });
+  if (withRules.length === 0 || (await loadsWith(withRules))) return withRules;
+
+  // If the node doesn't load on our solutions either, no earlier exercise is to blame.
+  if (!(await loadsWith([]))) return withRules;
+
+  const selected: Exercise[] = [];
+  for (const exercise of withRules) {
+    if (await loadsWith([...selected, exercise])) selected.push(exercise);
+  }
+  return selected;
 }
 
-type FileAt = (place: string) => NamedSourceFile | undefined;
+/** Supplies the files that aren't earlier exercises. */
+type FindFile = (modulePath: string) => NamedSourceFile | undefined;
 
-/** Returns the place that an import means, if any. */
-type Resolve = (path: string, importer: string) => string | undefined;
+/** Returns the module path that an import refers to, if any. */
+type ResolveImport = (path: string, importer: string) => string | undefined;
 
-/** The text of an exercise in which each line keeps its number, without the declarations that have a todo. */
+/** Blanks out the declarations that have a todo. All other lines keep their numbers. */
 function eraseUnfinished({ name, written }: EarlierExerciseSource): string {
   const lines = written.split('\n');
-  const all = listTopLevelDeclarations(createIsolatedModule({ file: name, text: written }));
-  for (const each of all.filter(hasTodo)) {
-    lines.fill('', each.line - 1, each.line - 1 + each.lines.length);
+  const declarations = listTopLevelDeclarations(
+    createIsolatedModule({ file: name, text: written }),
+  );
+  for (const declaration of declarations.filter(hasTodo)) {
+    const start = declaration.line - 1;
+    lines.fill('', start, start + declaration.lines.length);
   }
   return lines.join('\n');
 }
 
-/** The module at a path, with imports resolved as at run time. `fileAt` supplies the files that aren't earlier exercises. */
-function moduleAt(
-  place: string,
-  carried: readonly EarlierExerciseSource[],
-  fileAt: FileAt,
-  resolve: Resolve,
-  known: Map<string, SourceModule>,
-): SourceModule | undefined {
-  if (known.has(place)) return known.get(place);
-  const file = findEarlierExerciseFile(place, carried) ?? fileAt(place);
-  if (!file) return undefined;
-  const exercise = carried.find((each) => each === file);
-  const imported = (path: string) => {
-    const meant = resolve(path, place);
-    return meant === undefined ? undefined : moduleAt(meant, carried, fileAt, resolve, known);
+/** Returns a function that finds the module at a path. Imports resolve as they do at run time. */
+function createModuleFinder(
+  exercises: readonly EarlierExerciseSource[],
+  findFile: FindFile,
+  resolve: ResolveImport,
+) {
+  const cache = new Map<string, SourceModule>();
+
+  return function findModule(modulePath: string): SourceModule | undefined {
+    if (cache.has(modulePath)) return cache.get(modulePath);
+    const file = findEarlierExerciseFile(modulePath, exercises) ?? findFile(modulePath);
+    if (!file) return undefined;
+
+    const findImportedModule = (path: string) => {
+      const resolved = resolve(path, modulePath);
+      return resolved === undefined ? undefined : findModule(resolved);
+    };
+    const exercise = exercises.find((each) => each === file);
+    const isUnfinished = exercise && countTodos(exercise.written) > 0;
+    const module = {
+      file: file.name,
+      text: exercise ? eraseUnfinished(exercise) : file.text,
+      findImportedModule,
+      // The path of a reference solution looks like `chapters/03-voting/voting`.
+      referenceChapter: file.isPackageFile ? modulePath.split('/')[1] : undefined,
+      fallbackModule: isUnfinished
+        ? findImportedModule(`../../${chapterRulesFile(exercise.chapter)}`)
+        : undefined,
+    };
+    cache.set(modulePath, module);
+    return module;
   };
-  const isUnfinished = exercise && countTodos(exercise.written) > 0;
-  known.set(place, {
-    file: file.name,
-    text: exercise ? eraseUnfinished(exercise) : file.text,
-    findImportedModule: imported,
-    referenceChapter: file.isPackageFile ? place.split('/')[1] : undefined,
-    fallbackModule: isUnfinished
-      ? imported(`../../${chapterRulesFile(exercise.chapter)}`)
-      : undefined,
-  });
-  return known.get(place);
 }
 
 /** An exercise, with the student's earlier ones that it builds on. */
@@ -99,42 +120,49 @@ export interface StudentSource extends SourceModule {
   readonly earlier: readonly (SourceModule & { readonly chapter: string })[];
 }
 
-/** Links the exercise at `place` with the earlier ones that it builds on. Undefined if there is no such file. */
+/** Links an exercise with the earlier `exercises`. Returns undefined if its file is missing. */
 export function linkStudentSource(
-  place: string,
-  carried: readonly EarlierExerciseSource[],
-  fileAt: FileAt,
-  resolve: Resolve = (path, importer) => resolveImportPath(path, importer, carried),
+  modulePath: string,
+  exercises: readonly EarlierExerciseSource[],
+  findFile: FindFile,
+  resolve: ResolveImport = (path, importer) => resolveImportPath(path, importer, exercises),
 ): StudentSource | undefined {
-  const known = new Map<string, SourceModule>();
-  const module = moduleAt(place, carried, fileAt, resolve, known);
-  const earlier = carried.toReversed().flatMap(({ chapter }) => {
-    const exercise = moduleAt(`chapters/${chapter}/exercise`, carried, fileAt, resolve, known);
-    return exercise ? { ...exercise, chapter } : [];
-  });
+  const findModule = createModuleFinder(exercises, findFile, resolve);
+  const module = findModule(modulePath);
+
+  const earlier: (SourceModule & { chapter: string })[] = [];
+  for (const { chapter } of exercises.toReversed()) {
+    const exercise = findModule(`chapters/${chapter}/exercise`);
+    if (exercise) earlier.push({ ...exercise, chapter });
+  }
   return module && { ...module, earlier };
 }
 
-/** Finds a rule's source in an exercise, or else in the earlier ones, because an exercise may list only the rules that it changes. */
+/**
+ * Finds a rule's source in an exercise, or else in the earlier exercises, because an exercise may
+ * list only the rules that it changes.
+ */
 export function findRuleSource(
   name: string,
   source: SourceModule & Partial<StudentSource>,
 ): RuleSource | undefined {
-  const listing = [source, ...(source.earlier ?? [])].find((each) => findRuleInModule(name, each));
-  return listing && findRuleInModule(name, listing);
+  const modules = [source, ...(source.earlier ?? [])];
+  const module = modules.find((each) => findRuleInModule(name, each));
+  return module && findRuleInModule(name, module);
 }
 
-/** A rule with only those of its conditions and actions that the student has written, in whichever chapter. */
+/** Finds a rule, with only the conditions and actions that the student wrote, in any chapter. */
 export function findStudentRule(name: string, source: StudentSource): RuleSource | undefined {
   const modules = [source, ...source.earlier];
   const rule = findRuleSource(name, source);
-  const isOwn = (part: Excerpt) => modules.some(({ file }) => file === part.file) && !hasTodo(part);
-  return (
-    rule && {
-      ...rule,
-      conditions: new Map([...rule.conditions].filter(([, part]) => isOwn(part))),
-      actions: rule.actions.filter(isOwn),
-      otherwise: rule.otherwise && isOwn(rule.otherwise) ? rule.otherwise : undefined,
-    }
-  );
+  if (!rule) return undefined;
+
+  const isByStudent = (part: Excerpt) =>
+    modules.some(({ file }) => file === part.file) && !hasTodo(part);
+  return {
+    ...rule,
+    conditions: new Map([...rule.conditions].filter(([, part]) => isByStudent(part))),
+    actions: rule.actions.filter(isByStudent),
+    otherwise: rule.otherwise && isByStudent(rule.otherwise) ? rule.otherwise : undefined,
+  };
 }

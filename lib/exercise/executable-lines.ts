@@ -1,4 +1,6 @@
-// Finds the lines of a file on which something runs. The others have only comments, types, signatures, brackets, or what a rule says about itself.
+// Finds the lines of a student's file that hold executable code. When an excerpt is too long for
+// the screen, the other lines are folded first: those with only comments, types, signatures,
+// brackets, or a rule's metadata (`name`, `says`, and `paper`).
 
 import { isRuleCall } from './rule-source.ts';
 import type { SyntaxTreeNode } from './lezer-tree.ts';
@@ -13,49 +15,67 @@ import {
 
 const isFunction = (syntax: SyntaxTreeNode) => childOf(syntax, 'ParamList') !== undefined;
 
-/** Of a rule: its event, its conditions, and its actions. */
-function partsOfRule(call: SyntaxTreeNode): SyntaxTreeNode[] {
-  const fields = argumentsOf(call).at(-1);
-  if (fields?.kind !== 'ObjectExpression') return argumentsOf(call);
-  return itemsOf(fields).flatMap((field) => {
-    const [key, value] = [propertyKeyOf(field), propertyValueOf(field)];
-    if (key === 'when' && value) return [value];
-    return ['name', 'says', 'paper'].includes(key ?? '') ? [] : [field];
-  });
+const typeOnlyKinds = new Set([
+  'TypeAnnotation',
+  'TypePredicate',
+  'TypeArgList',
+  'TypeAliasDeclaration',
+  'InterfaceDeclaration',
+]);
+
+/** Returns the event, the conditions, and the actions in a call of `rule` or `refine`. */
+function executablePartsOfRule(call: SyntaxTreeNode): SyntaxTreeNode[] {
+  const definition = argumentsOf(call).at(-1);
+  if (definition?.kind !== 'ObjectExpression') return argumentsOf(call);
+
+  const parts: SyntaxTreeNode[] = [];
+  for (const field of itemsOf(definition)) {
+    const key = propertyKeyOf(field) ?? '';
+    if (['name', 'says', 'paper'].includes(key)) continue;
+    // The line `when: {` only opens the conditions, so its key doesn't count.
+    const conditions = key === 'when' ? propertyValueOf(field) : undefined;
+    parts.push(conditions ?? field);
+  }
+  return parts;
 }
 
-function runningPartsOf(syntax: SyntaxTreeNode): readonly SyntaxTreeNode[] {
+/** Returns the parts of a syntax node in which to look for executable code. */
+function executablePartsOf(syntax: SyntaxTreeNode): readonly SyntaxTreeNode[] {
   const { kind, children } = syntax;
-  if (/^(Type(Annotation|Predicate|ArgList|AliasDeclaration)|InterfaceDeclaration)$/.test(kind)) {
-    return [];
-  }
+  if (typeOnlyKinds.has(kind)) return [];
   if (kind === 'ExportDeclaration') return itemsOf(syntax);
-  if (isRuleCall(syntax)) return partsOfRule(syntax);
+  if (isRuleCall(syntax)) return executablePartsOfRule(syntax);
+
   if (isFunction(syntax)) {
     const parameters = childOf(syntax, 'ParamList')?.children ?? [];
-    const defaults = parameters.filter((_, at) => parameters[at - 1]?.kind === 'Equals');
-    return [...defaults, ...children.slice(-1)];
+    const defaultValues = parameters.filter(
+      (_, position) => parameters[position - 1]?.kind === 'Equals',
+    );
+    const body = children.slice(-1);
+    return [...defaultValues, ...body];
   }
+
   // The name of a function or a rule is part of its signature.
   const value = ['Property', 'VariableDeclaration'].includes(kind) && propertyValueOf(syntax);
   return value && (isFunction(value) || isRuleCall(value)) ? [value] : children;
 }
 
-/** The numbers of the lines, from 1. */
+/** Returns the line numbers, counted from 1. */
 export function findExecutableLines(text: string): Set<number> {
-  const isRunning = new Uint8Array(text.length);
-  // A loop, because deeply nested code would overflow the stack.
-  const left = [parseSyntaxTree(text)];
-  for (let next = left.pop(); next; next = left.pop()) {
-    for (const part of runningPartsOf(next)) left.push(part);
-    if (next.children.length === 0 && !/^[()[\]{},;]$/.test(next.kind)) {
-      isRunning.fill(1, next.start, next.end);
-    }
+  // Flag the characters of each executable token. Recursion would overflow on deeply nested code.
+  const isExecutable = new Uint8Array(text.length);
+  const stack = [parseSyntaxTree(text)];
+  for (let syntax = stack.pop(); syntax; syntax = stack.pop()) {
+    for (const part of executablePartsOf(syntax)) stack.push(part);
+    const isToken = syntax.children.length === 0;
+    const isPunctuation = /^[()[\]{},;]$/.test(syntax.kind);
+    if (isToken && !isPunctuation) isExecutable.fill(1, syntax.start, syntax.end);
   }
+
   const lines = new Set<number>();
-  for (let at = 0, line = 1; at < text.length; at++) {
-    if (text[at] === '\n') line++;
-    else if (isRunning[at]) lines.add(line);
+  for (let offset = 0, line = 1; offset < text.length; offset++) {
+    if (text[offset] === '\n') line++;
+    else if (isExecutable[offset]) lines.add(line);
   }
   return lines;
 }

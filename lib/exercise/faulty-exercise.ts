@@ -1,4 +1,6 @@
-// Finds which of a student's earlier exercises makes a node fail. A rule may have parts from five chapters, so its name doesn't tell.
+// A node that builds on a student's earlier exercises may fail because of any of them. One rule can
+// have parts from five chapters, so the failing rule's name doesn't tell which. This file finds the
+// faulty exercise by grading the node again, with our solutions in place of some of the exercises.
 
 import { parseChapterNumber } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -8,32 +10,43 @@ import type { Problem } from './problem.ts';
 import { explainLostGuard } from './replaced-actions.ts';
 
 interface Fault<Exercise> {
-  /** Undefined if the node also fails on our chapters. */
+  /** Undefined if the node also fails on our solutions alone. */
   readonly exercise: Exercise | undefined;
-  /** The node fails with these, and passes once ours takes the place of `exercise`. */
+  /** The exercises with which the node has this `problem`. The last of them is `exercise`. */
   readonly carried: readonly Exercise[];
   readonly problem: Problem;
 }
 
-/** Bisects for the first exercise with which the node fails. `problemWith` grades it on some of them, and on ours for the rest. */
+/**
+ * Bisects for the shortest prefix of `all` with which the node fails, and blames its last exercise.
+ * `gradeWith` grades the node on the given exercises, and on our solutions for the other chapters.
+ */
 export async function findFaultyExercise<Exercise extends EarlierExerciseSource>(
   all: readonly Exercise[],
-  withAll: Problem,
-  problemWith: (carried: readonly Exercise[]) => Promise<Problem | undefined>,
+  problemWithAll: Problem,
+  gradeWith: (carried: readonly Exercise[]) => Promise<Problem | undefined>,
 ): Promise<Fault<Exercise>> {
-  let [passing, failing, problem] = [-1, all.length, withAll];
-  while (failing - passing > 1) {
-    // Most mistakes are in the chapter at hand, so the first try is without any earlier one.
-    const count = passing < 0 ? 0 : Math.floor((passing + failing) / 2);
-    const found = await problemWith(all.slice(0, count));
-    if (found) [failing, problem] = [count, found];
-    else passing = count;
+  let passingCount = -1;
+  let failingCount = all.length;
+  let problem = problemWithAll;
+  while (failingCount - passingCount > 1) {
+    // Most mistakes are in the current chapter, so the first try uses no earlier exercise.
+    const count = passingCount < 0 ? 0 : Math.floor((passingCount + failingCount) / 2);
+    const result = await gradeWith(all.slice(0, count));
+    if (result) {
+      failingCount = count;
+      problem = result;
+    } else {
+      passingCount = count;
+    }
   }
-  const carried = all.slice(0, failing);
+
+  const carried = all.slice(0, failingCount);
   const exercise = carried.at(-1);
   if (exercise && showsCodeFromExercises(carried.slice(0, -1), problem)) {
-    // A diagnosis may point to a correct rule that merely differs from ours.
-    const alone = await problemWith([exercise]);
+    // The diagnosis points to an exercise that passed, perhaps at a correct rule that merely
+    // differs from ours. Grading with the faulty exercise alone avoids that.
+    const alone = await gradeWith([exercise]);
     if (alone) return { exercise, carried: [exercise], problem: alone };
   }
   return { exercise, carried, problem };
@@ -44,33 +57,41 @@ export const showsCodeFromExercises = (
   { code }: Problem,
 ): boolean => code.some(({ file }) => exercises.some(({ name }) => name === file));
 
-/** A correct earlier exercise can change the timing of a run, and so expose a mistake in the chapter at hand. */
-const isInChapterAtHand = ({ code }: Problem, source: StudentSource): boolean =>
+/**
+ * True if all the suspect code is in the current exercise. That can happen although the bisection
+ * blames an earlier exercise: correct code can change the timing of a run, and so expose a mistake.
+ */
+const showsOnlyCurrentExercise = ({ code }: Problem, source: StudentSource): boolean =>
   code.length > 0 && code.every(({ file }) => file === source.file);
 
-/** The earlier chapter whose hints fit a problem. Undefined if those of the chapter at hand do. */
+/** Finds the earlier chapter whose hints fit a problem. Undefined if the current chapter's do. */
 export const findChapterAtFault = (
   { exercise, problem }: Pick<Fault<EarlierExerciseSource>, 'exercise' | 'problem'>,
   source: StudentSource,
   chapters: readonly Chapter[],
 ): Chapter | undefined =>
-  isInChapterAtHand(problem, source)
+  showsOnlyCurrentExercise(problem, source)
     ? undefined
     : chapters.find(({ name }) => name === exercise?.chapter);
 
-/** Names the faulty exercise in a problem, and puts its code first, unless the diagnosis clears it. */
+/**
+ * Names the faulty exercise in a problem and puts its code first, unless the diagnosis points only
+ * to the current exercise.
+ */
 export function blameExercise(
   { chapter, name }: EarlierExerciseSource,
-  found: Problem,
+  original: Problem,
   source: StudentSource,
 ): Problem {
-  const problem = explainLostGuard(found, source, name);
-  if (isInChapterAtHand(problem, source)) return problem;
-  const its = problem.code.filter(({ file }) => file === name);
-  const where = its.length > 0 ? '' : `, ${name}`;
+  const problem = explainLostGuard(original, source, name);
+  if (showsOnlyCurrentExercise(problem, source)) return problem;
+
+  const codeInExercise = problem.code.filter(({ file }) => file === name);
+  // An excerpt comes with its file's name. Without an excerpt, the sentence has to name the file.
+  const fileSuffix = codeInExercise.length > 0 ? '' : `, ${name}`;
   return {
     ...problem,
-    says: `It fails with your chapter ${parseChapterNumber(chapter)}${where}. ${problem.says}`,
-    code: [...new Set([...its, ...problem.code])],
+    says: `It fails with your chapter ${parseChapterNumber(chapter)}${fileSuffix}. ${problem.says}`,
+    code: [...new Set([...codeInExercise, ...problem.code])],
   };
 }

@@ -1,4 +1,6 @@
-// Chooses the hints for a problem, for `watch` and the workshop. They end with what the problem itself holds back.
+// Chooses the hints that a student can reveal one by one, in `watch` and in the website's editor.
+// Hints come in threes: a question, the paper's rule, and the code. A problem's `answer`, which
+// gives the fix away, is kept off the screen until the second level.
 
 import type { Hint } from '../chapter/task.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -8,37 +10,40 @@ export interface ShownHint {
   /** `Hint 1 of 3 for count-vote.`, or `General hint 1 of 3 for count-vote.` */
   readonly heading: string;
   readonly text: string;
-  /** What the problem holds back, if this hint tells it. */
+  /** The lines of the problem's answer that are revealed with this hint. */
   readonly answer: readonly string[];
 }
 
 /**
- * Each says more than the one before: a question, the paper's rule with the problem's answer, and the code. They are about the attack
- * at hand, or else about the rules at fault. Without either, the answer is the only hint. A rule's hints were written for
- * the task of writing it, so beside a failure, they say that they are general.
+ * Returns the hints of the lost attack (a scripted test of one rule), or else the hints of the
+ * rules at fault. Without either, the answer is the only hint. A rule's hints were written for the
+ * task of writing that rule, so next to a failure (when `isTask` is false), they are labeled as
+ * general.
  */
 export function chooseHints(
-  { rules = [], hints: ofAttack, answer = [] }: Pick<Problem, 'rules' | 'hints' | 'answer'>,
-  { hints = {} }: Partial<Pick<Chapter, 'hints'>> = {},
+  { rules = [], hints: attackHints, answer = [] }: Pick<Problem, 'rules' | 'hints' | 'answer'>,
+  { hints: hintsByRule = {} }: Partial<Pick<Chapter, 'hints'>> = {},
   { isTask = false } = {},
 ): ShownHint[] {
-  const topics = rules.flatMap((rule) =>
-    ofAttack ? { rule, hints: ofAttack } : hintsOfRule(rule, hints),
-  );
-  const [text, ...rest] = answer;
+  const topics: { rule: string; hints: Hint }[] = [];
+  for (const rule of rules) {
+    const ruleHints = Object.hasOwn(hintsByRule, rule) ? hintsByRule[rule] : undefined;
+    const hints = attackHints ?? ruleHints;
+    if (hints) topics.push({ rule, hints });
+  }
+
   if (topics.length === 0) {
+    const [text, ...rest] = answer;
     return text === undefined ? [] : [{ heading: 'Hint.', text, answer: rest }];
   }
-  const label = ofAttack || isTask ? 'Hint' : 'General hint';
-  // With several rules, each one's question comes before any hint that gives more away.
+
+  // With several rules, each rule's question comes before any hint that gives more away.
+  const label = attackHints || isTask ? 'Hint' : 'General hint';
   return ([0, 1, 2] as const).flatMap((level) =>
-    topics.map((topic, place) => ({
-      heading: `${label} ${level + 1} of ${topic.hints.length} for ${topic.rule}.`,
-      text: topic.hints[level],
-      answer: level === 1 && place === 0 ? answer : [],
+    topics.map(({ rule, hints }, position) => ({
+      heading: `${label} ${level + 1} of ${hints.length} for ${rule}.`,
+      text: hints[level],
+      answer: level === 1 && position === 0 ? answer : [],
     })),
   );
 }
-
-const hintsOfRule = (rule: string, all: Readonly<Record<string, Hint>>) =>
-  Object.entries(all).flatMap(([name, hints]) => (name === rule ? { rule, hints } : []));

@@ -1,5 +1,8 @@
-// Decides where an import in an exercise goes, also if it builds on the student's earlier exercises. A place is a path from the
-// root without its ending, such as `chapters/03-voting/exercise`.
+// Resolves the imports of a student's exercise. An exercise imports our solutions of earlier
+// chapters. If the student has solved such a chapter, the import is redirected to a generated
+// "bridge" module, which exports what the student's exercise exports, and our code for the rest.
+//
+// A "module path" is a path from the root without an extension: `chapters/03-voting/exercise`.
 
 import { parseModuleOutline } from './module-outline.ts';
 
@@ -7,43 +10,48 @@ export interface NamedSourceFile {
   /** The file's path as its author knows it, for messages. */
   readonly name: string;
   readonly text: string;
-  /** What the student wrote, if it is an earlier exercise. Its `text` has our rules wherever a todo is left. */
+  /** An earlier exercise as the student wrote it. In `text`, our rules have replaced any todos. */
   readonly written?: string;
-  /** True for a file of our chapters. */
+  /** True for a file of our chapters, as opposed to a student's file. */
   readonly isPackageFile?: boolean;
 }
 
-/** An earlier exercise that later chapters get in place of our solution. */
+/** An earlier exercise that later chapters get in modulePath of our solution. */
 export interface EarlierExerciseSource extends NamedSourceFile {
   readonly written: string;
   readonly chapter: string;
-  /** The student's files that it imports, by their places. */
+  /** The student's other files that the exercise imports, by module path. */
   readonly files?: ReadonlyMap<string, NamedSourceFile>;
 }
 
-/** Matches a source file's extension, even as editors and mail programs mangle it: `.ts.txt` or `.ts.ts`. */
+/**
+ * Matches a source file's extension, even if an editor or a mail program has mangled it into
+ * `.ts.txt` or `.ts.ts`.
+ */
 export const sourceExtensionPattern = /(\.[cm]?[jt]sx?)+(\.txt)?$/i;
 
-/** A bridge stands beside a file of our solution. It exports what the student's exercise does, and ours for the rest. */
-const bridgeEnding = '.own';
+/** The bridge for `chapters/03-voting/voting` is `chapters/03-voting/voting.own`. */
+const bridgeSuffix = '.own';
 
 /**
- * A namesake is a student's file with the name of one of ours, such as their own `storing.ts`. It
- * gets a place of its own, because our `replication.ts` still needs our `storing.ts`. The capital
- * letter keeps any other file from having that place: see `resolveImportPath`.
+ * A namesake is a student's file with the same name as one of our files, such as `storing.ts`. It
+ * gets a separate module path, because our `replication.ts` still needs our `storing.ts`. No other
+ * file can have that path, because `resolveImportPath` returns only lowercase.
  */
-export const toNamesakePath = (place: string): string => `${place}.Namesake`;
+export const toNamesakePath = (modulePath: string): string => `${modulePath}.Namesake`;
 
+/** Resolves `.` and `..`, so `a/./b/../c` becomes `a/c`. A `..` that leaves the root is kept. */
 function normalize(path: string): string {
   const names: string[] = [];
   for (const name of path.split('/')) {
-    if (name === '..' && (names.at(-1) ?? '..') !== '..') names.pop();
+    const canGoUp = names.length > 0 && names.at(-1) !== '..';
+    if (name === '..' && canGoUp) names.pop();
     else if (name !== '' && name !== '.') names.push(name);
   }
   return names.join('/');
 }
 
-/** The path from the root that an import of the package means; undefined for any other import. */
+/** Resolves an import of `raft-notebook` to a path from the root. Undefined for other imports. */
 export function resolvePackageImport(path: string): string | undefined {
   if (path === 'raft-notebook') return 'apps/api/node.ts';
   return path.startsWith('raft-notebook/')
@@ -51,54 +59,75 @@ export function resolvePackageImport(path: string): string | undefined {
     : undefined;
 }
 
-const inChapter = (place: string) => /^chapters\/([^/]+)\/([^/]+)$/.exec(place)?.slice(1) ?? [];
+/** Splits `chapters/03-voting/voting` into `['03-voting', 'voting']`. Other paths give `[]`. */
+const splitChapterPath = (modulePath: string) =>
+  /^chapters\/([^/]+)\/([^/]+)$/.exec(modulePath)?.slice(1) ?? [];
 
-/** Resolves an import to a path from the root, without extension. It is lowercase, because most students' file systems ignore case. */
+/**
+ * Resolves an import to a module path, in lowercase, as most students' file systems ignore case.
+ */
 export function resolveImportPath(
   path: string,
   importer: string,
-  carried: readonly EarlierExerciseSource[] = [],
+  earlierExercises: readonly EarlierExerciseSource[] = [],
 ): string | undefined {
   const target = path.startsWith('.')
     ? normalize(`${importer}/../${path}`)
     : resolvePackageImport(path);
-  const place = target?.replace(sourceExtensionPattern, '').toLowerCase();
-  const [chapter, file = ''] = inChapter(place ?? '');
-  const isReplaced =
-    carried.some((each) => each.chapter === chapter) && !['exercise', 'state'].includes(file);
-  // Imports within a chapter aren't redirected, or an exercise would import itself through finished.ts.
-  return isReplaced && !importer.startsWith(`chapters/${chapter}/`) ? place + bridgeEnding : place;
+  const modulePath = target?.replace(sourceExtensionPattern, '').toLowerCase();
+  if (modulePath === undefined) return undefined;
+
+  const [chapter, file = ''] = splitChapterPath(modulePath);
+  if (!earlierExercises.some((each) => each.chapter === chapter)) return modulePath;
+  if (file === 'exercise' || file === 'state') return modulePath;
+  // If imports within a chapter were redirected, an exercise would import itself via finished.ts.
+  if (importer.startsWith(`chapters/${chapter}/`)) return modulePath;
+  return modulePath + bridgeSuffix;
 }
 
-/** The names that an exercise exports, also with `export *` from the student's other files. An earlier exercise is none of those. */
-function exportsOf({ chapter, text, files }: EarlierExerciseSource): string[] {
-  const texts = new Map([[`chapters/${chapter}/exercise`, text]]);
-  for (const [importer, each] of texts) {
-    for (const path of parseModuleOutline(each).exportsAllOf) {
+/**
+ * Lists the names that an exercise exports. It follows `export *` into the student's other files,
+ * but not into another exercise.
+ */
+function listExportedNames({ chapter, text, files }: EarlierExerciseSource): string[] {
+  // A loop over a Map also visits what is added during the loop.
+  const textByPath = new Map([[`chapters/${chapter}/exercise`, text]]);
+  for (const [importer, importerText] of textByPath) {
+    for (const path of parseModuleOutline(importerText).exportsAllOf) {
       const target = resolveImportPath(path, importer);
-      if (target === undefined || inChapter(target)[1] === 'exercise') continue;
-      const places = [target, `${target}/index`].flatMap((each) => [each, toNamesakePath(each)]);
-      const place = places.find((each) => files?.has(each)) ?? target;
-      const file = files?.get(place);
-      if (file) texts.set(place, file.text);
+      if (target === undefined || splitChapterPath(target)[1] === 'exercise') continue;
+
+      const candidates = [target, `${target}/index`].flatMap((each) => [
+        each,
+        toNamesakePath(each),
+      ]);
+      const modulePath = candidates.find((candidate) => files?.has(candidate)) ?? target;
+      const file = files?.get(modulePath);
+      if (file) textByPath.set(modulePath, file.text);
     }
   }
-  const names = [...texts.values()].flatMap((each) => [...parseModuleOutline(each).exports.keys()]);
+
+  const names = [...textByPath.values()].flatMap((each) => [
+    ...parseModuleOutline(each).exports.keys(),
+  ]);
   return [...new Set(names)].filter((name) => name !== 'default');
 }
 
-/** The earlier exercise or the bridge at a place, if there is one. */
+/** Returns the earlier exercise at a module path, or generates the bridge that belongs there. */
 export function findEarlierExerciseFile(
-  place: string,
-  carried: readonly EarlierExerciseSource[],
+  modulePath: string,
+  earlierExercises: readonly EarlierExerciseSource[],
 ): NamedSourceFile | undefined {
-  const [chapter, file = ''] = inChapter(place);
-  const exercise = carried.find((each) => each.chapter === chapter);
+  const [chapter, file = ''] = splitChapterPath(modulePath);
+  const exercise = earlierExercises.find((each) => each.chapter === chapter);
   if (!exercise || file === 'exercise') return exercise;
-  if (!file.endsWith(bridgeEnding)) return undefined;
-  const ours = file.slice(0, -bridgeEnding.length);
+  if (!file.endsWith(bridgeSuffix)) return undefined;
+
+  // An explicit export takes precedence over the same name in an `export *`.
+  const solutionFile = file.slice(0, -bridgeSuffix.length);
+  const studentExports = listExportedNames(exercise).join(', ');
   return {
-    name: `${place}.ts`,
-    text: `export { ${exportsOf(exercise).join(', ')} } from './exercise.ts';\nexport * from './${ours}.ts';\n`,
+    name: `${modulePath}.ts`,
+    text: `export { ${studentExports} } from './exercise.ts';\nexport * from './${solutionFile}.ts';\n`,
   };
 }

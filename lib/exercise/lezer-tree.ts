@@ -1,11 +1,12 @@
-// Parses a user's TypeScript or JavaScript, also if it is half typed. The parser is Lezer, because TypeScript takes too long to load
-// for a key press.
+// Parses a student's TypeScript or JavaScript, even if it is half typed, into a plain tree, and has
+// helpers for reading that tree. The parser is Lezer, because the TypeScript compiler takes too
+// long to load for a response to a key press.
 
 import { parser } from '@lezer/javascript';
 
 /** A node of the syntax tree. Comments are left out. */
 export interface SyntaxTreeNode {
-  /** As Lezer's grammar calls it, such as `CallExpression`. For a keyword or a bracket, that is its text. */
+  /** The name in Lezer's grammar, such as `CallExpression`, or the text of a keyword or bracket. */
   readonly kind: string;
   readonly start: number;
   readonly end: number;
@@ -15,14 +16,14 @@ export interface SyntaxTreeNode {
 
 const typeScript = parser.configure({ dialect: 'ts' });
 
-/** Caches the trees of recent texts, because an editor asks several questions about each. */
-const trees = new Map<string, SyntaxTreeNode>();
-const maxTrees = 200;
+/** Caches the treeByText of recent texts, because an editor asks several questions about each. */
+const treeByText = new Map<string, SyntaxTreeNode>();
+const maxCachedTrees = 200;
 
 export function parseSyntaxTree(text: string): SyntaxTreeNode {
-  const tree = trees.get(text) ?? buildTree(text);
-  if (trees.size >= maxTrees) trees.clear();
-  trees.set(text, tree);
+  const tree = treeByText.get(text) ?? buildTree(text);
+  if (treeByText.size >= maxCachedTrees) treeByText.clear();
+  treeByText.set(text, tree);
   return tree;
 }
 
@@ -35,8 +36,9 @@ type Parsing = ReturnType<typeof typeScript.startParse> & {
 };
 
 /**
- * Lezer copies its stacks wherever the syntax is ambiguous, so thousands of open brackets would keep a grader busy for minutes. This
- * stops reading such a text. It counts work instead of time, so that every machine stops at the same place.
+ * Lezer copies its stacks wherever the syntax is ambiguous, so thousands of open brackets would
+ * keep a grader busy for minutes. This function stops reading such a text. It counts work instead
+ * of time, so that every machine stops at the same offset.
  */
 function parseWithinLimit(text: string) {
   const parsing: Parsing = typeScript.startParse(text);
@@ -51,36 +53,40 @@ function parseWithinLimit(text: string) {
 
 function buildTree(text: string): SyntaxTreeNode {
   const statements: SyntaxTreeNode[] = [];
-  const open = [statements];
-  // Lezer doesn't know the result type in `(x): x is Entry =>`. As the union `x |  Entry`, it has the same length.
-  const readable = text.replace(/is(?<=\)\s*:\s*[\w$]+\s+is)(?=\s)/g, '| ');
-  parseWithinLimit(readable).iterate({
+  // The lists of children of the nodes that have been entered but not yet left.
+  const openChildLists = [statements];
+
+  // Lezer can't parse the type predicate in `(x): x is Entry =>`. We turn it into the union
+  // `x |  Entry`, which has the same length, so that all offsets stay valid.
+  const parsableText = text.replace(/is(?<=\)\s*:\s*[\w$]+\s+is)(?=\s)/g, '| ');
+  parseWithinLimit(parsableText).iterate({
     enter({ type, name: kind, from: start, to: end }) {
       if (kind.endsWith('Comment')) return false;
       if (type.isTop) return true;
       const children: SyntaxTreeNode[] = [];
-      open.at(-1)?.push({ kind, start, end, text: text.slice(start, end), children });
-      open.push(children);
+      openChildLists.at(-1)?.push({ kind, start, end, text: text.slice(start, end), children });
+      openChildLists.push(children);
       return true;
     },
-    leave: () => void open.pop(),
+    leave: () => void openChildLists.pop(),
   });
   return { kind: 'Script', start: 0, end: text.length, text, children: statements };
 }
 
-const flattened = new WeakMap<SyntaxTreeNode, readonly SyntaxTreeNode[]>();
+const flattenedByRoot = new WeakMap<SyntaxTreeNode, readonly SyntaxTreeNode[]>();
 
 /** A syntax node and all of its descendants, in source order. */
 export function flattenTree(root: SyntaxTreeNode): readonly SyntaxTreeNode[] {
-  const known = flattened.get(root);
+  const known = flattenedByRoot.get(root);
   if (known) return known;
   const all: SyntaxTreeNode[] = [];
-  const left = [root];
-  for (let next = left.pop(); next; next = left.pop()) {
+
+  const stack = [root];
+  for (let next = stack.pop(); next; next = stack.pop()) {
     all.push(next);
-    for (const child of next.children.toReversed()) left.push(child);
+    for (const child of next.children.toReversed()) stack.push(child);
   }
-  flattened.set(root, all);
+  flattenedByRoot.set(root, all);
   return all;
 }
 
@@ -89,11 +95,14 @@ export const childOf = (
   kind: string,
 ): SyntaxTreeNode | undefined => parent?.children.find((each) => each.kind === kind);
 
-/** What stands between the commas of a list, an object, or the arguments of a call. */
+/**
+ * Returns the items of an array, an object, or an argument list. It drops the children that are
+ * punctuation or keywords, whose kinds do not start with a capital letter.
+ */
 export const itemsOf = (list: SyntaxTreeNode | undefined): SyntaxTreeNode[] =>
   list?.children.filter(({ kind }) => /^[A-Z]/.test(kind)) ?? [];
 
-/** An expression without parentheses, and without what only concerns its type: `as`, `satisfies`, `!`, or `<T>`. */
+/** Strips parentheses, and syntax that affects only types: `as`, `satisfies`, `!`, and `<T>`. */
 export function unwrapExpression(
   expression: SyntaxTreeNode | undefined,
 ): SyntaxTreeNode | undefined {
@@ -106,42 +115,53 @@ export function unwrapExpression(
   return inner;
 }
 
-/** The content of a string in any quotes. Undefined for anything else. */
+/** Returns the content of a string literal in any quotes. An escape just loses its backslash. */
 export function stringValueOf(syntax: SyntaxTreeNode | undefined): string | undefined {
   const isString = syntax?.kind === 'String' || syntax?.kind === 'TemplateString';
   if (!isString || childOf(syntax, 'Interpolation')) return undefined;
   return syntax.text.slice(1, -1).replace(/\\(.)/g, '$1');
 }
 
-/** The name of a field of an object, of an object pattern, or after a dot. Undefined if it is computed. */
+/** Returns the key in `{ key: 1 }` or `object.key`. Undefined if the key is computed. */
 export function propertyKeyOf(field: SyntaxTreeNode): string | undefined {
   const parts = itemsOf(field);
   const key = field.kind === 'MemberExpression' ? parts.at(-1) : parts[0];
-  return key && /^Property|Definition$/.test(key.kind) ? key.text : stringValueOf(key);
+  // This matches kinds such as `PropertyName`, `PropertyDefinition`, and `VariableDefinition`.
+  if (key && /^Property|Definition$/.test(key.kind)) return key.text;
+  return stringValueOf(key);
 }
 
-/** What follows the colon of an object's field. For the short form `{ rules }`, the name. */
+/** Returns the value of an object's field. For the shorthand `{ rules }`, that is the name. */
 export const propertyValueOf = (field: SyntaxTreeNode | undefined): SyntaxTreeNode | undefined =>
   unwrapExpression(itemsOf(field).at(-1));
 
-/** The names in `grantVote` or `chapter3.grantVote`. None for any other expression. */
+/** Splits `chapter3.grantVote` into its two names, and `grantVote` into one. Otherwise, `[]`. */
 export function splitDottedName(expression: SyntaxTreeNode | undefined): string[] {
   const inner = unwrapExpression(expression);
   if (inner?.kind === 'VariableName' || inner?.kind === 'PropertyDefinition') return [inner.text];
   if (inner?.kind !== 'MemberExpression') return [];
-  const [owner, member] = [unwrapExpression(inner.children[0]), propertyKeyOf(inner)];
+
+  const owner = unwrapExpression(inner.children[0]);
+  const member = propertyKeyOf(inner);
   return owner?.kind === 'VariableName' && member !== undefined ? [owner.text, member] : [];
 }
 
-/** Each variable that a piece of code uses, split at its dot. `a.b` gives both ['a', 'b'] and ['a']. */
-export const listVariableReferences = (code: SyntaxTreeNode): string[][] =>
-  flattenTree(code).flatMap((each) => {
-    if (each.kind === 'Property' && each.children.length === 1) return [[each.text]];
-    const isUse = each.kind === 'VariableName' || each.kind === 'MemberExpression';
-    return isUse && splitDottedName(each).length > 0 ? [splitDottedName(each)] : [];
-  });
+/** Lists the variables that some code uses. `a.b` gives both `['a', 'b']` and `['a']`. */
+export function listVariableReferences(code: SyntaxTreeNode): string[][] {
+  const references: string[][] = [];
+  for (const syntax of flattenTree(code)) {
+    const isShorthandProperty = syntax.kind === 'Property' && syntax.children.length === 1;
+    if (isShorthandProperty) {
+      references.push([syntax.text]);
+    } else if (syntax.kind === 'VariableName' || syntax.kind === 'MemberExpression') {
+      const names = splitDottedName(syntax);
+      if (names.length > 0) references.push(names);
+    }
+  }
+  return references;
+}
 
-/** The name of the function or the method in a call. Undefined if it is no call. */
+/** Returns `f` for the call `f()` or `object.f()`. Undefined for anything but a call. */
 export function calleeNameOf(call: SyntaxTreeNode | undefined): string | undefined {
   const callee = call?.kind === 'CallExpression' ? unwrapExpression(call.children[0]) : undefined;
   return callee?.kind === 'MemberExpression' ? propertyKeyOf(callee) : splitDottedName(callee)[0];
@@ -150,13 +170,13 @@ export function calleeNameOf(call: SyntaxTreeNode | undefined): string | undefin
 export const argumentsOf = (call: SyntaxTreeNode | undefined): SyntaxTreeNode[] =>
   itemsOf(childOf(call, 'ArgList'));
 
-/** Whether the code has this name, for a variable or a field. A comment or a sentence in a string doesn't count. */
+/** Whether a variable or field has this name. Words in comments or in sentences don't count. */
 export const mentionsIdentifier = (text: string, name: string): boolean =>
   text.includes(name) &&
   flattenTree(parseSyntaxTree(text)).some((each) =>
     each.kind === 'Property' ? propertyKeyOf(each) === name : each.text === name,
   );
 
-/** The number of the line that has a character offset, from 1. */
-export const lineAtOffset = (index: number, text: string): number =>
-  text.slice(0, index).split('\n').length;
+/** Returns the line number, counted from 1, of a character offset. */
+export const lineAtOffset = (offset: number, text: string): number =>
+  text.slice(0, offset).split('\n').length;

@@ -1,4 +1,5 @@
-// Finds what a module declares, imports, and exports.
+// Finds what a student's module declares, imports, and exports, without running it. It reads the
+// tree from lezer-tree.ts, in which keywords and punctuation are children, too, next to the names.
 
 import type { SyntaxTreeNode } from './lezer-tree.ts';
 import {
@@ -51,85 +52,123 @@ export function parseModuleOutline(text: string): ModuleOutline {
 }
 
 function buildOutline(statements: readonly SyntaxTreeNode[]): ModuleOutline {
-  const ofKind = (kind: string) =>
-    statements.filter((each) => each.kind === kind && !childOf(each, 'type'));
-  const declared = statements.flatMap(declaredBy);
-  const imports = new Map(ofKind('ImportDeclaration').flatMap(bindingsIn));
-  const values = new Set([...declared.map(({ name }) => name), ...imports.keys()]);
-  const exporting = ofKind('ExportDeclaration').filter((each) => !childOf(each, 'default'));
-  const exports = new Map([
-    ...exporting.flatMap(declaredBy).map(({ name }) => [name, { name, from: undefined }] as const),
-    ...exporting
-      .flatMap(bindingsIn)
-      .filter(([, { name, from }]) => from !== undefined || values.has(name)),
-  ]);
-  const exportsAllOf = exporting
-    .filter((each) => childOf(each, 'Star') && !childOf(each, 'as'))
-    .flatMap((each) => pathIn(each) ?? []);
+  // `import type` and `export type` are left out.
+  const statementsOfKind = (kind: string) =>
+    statements.filter((statement) => statement.kind === kind && !childOf(statement, 'type'));
+
+  const declared = statements.flatMap(listDeclarations);
+  const imports = new Map(statementsOfKind('ImportDeclaration').flatMap(listBindings));
+  const valueNames = new Set([...declared.map(({ name }) => name), ...imports.keys()]);
+
+  const exportStatements = statementsOfKind('ExportDeclaration').filter(
+    (statement) => !childOf(statement, 'default'),
+  );
+  const exports = new Map<string, ModuleBinding>();
+  for (const { name } of exportStatements.flatMap(listDeclarations)) {
+    exports.set(name, { name, from: undefined });
+  }
+  for (const [alias, binding] of exportStatements.flatMap(listBindings)) {
+    // In `export { Entry }`, a name that is not a known value may be a type.
+    if (binding.from !== undefined || valueNames.has(binding.name)) exports.set(alias, binding);
+  }
+
+  const exportsAllOf = exportStatements
+    .filter((statement) => childOf(statement, 'Star') && !childOf(statement, 'as'))
+    .map(importPathOf)
+    .filter((path) => path !== undefined);
   return { declared, imports, exports, exportsAllOf };
 }
 
-function declaredBy(statement: SyntaxTreeNode): TopLevelName[] {
-  const isDeclaration = ({ kind }: SyntaxTreeNode) =>
-    /^(Variable|Function|Class|Enum)Declaration$/.test(kind);
-  const parts = [statement, ...statement.children].find(isDeclaration)?.children ?? [];
-  const isTopLevel = statement.kind === 'ExportDeclaration' || isDeclaration(statement);
-  return (isTopLevel ? parts : []).flatMap((part, at): TopLevelName[] => {
-    if (part.kind.endsWith('Pattern')) {
-      return namesInPattern(part).map((name) => ({
-        name,
-        target: part,
-        statement,
-        value: undefined,
-      }));
+const isDeclaration = ({ kind }: SyntaxTreeNode) =>
+  /^(Variable|Function|Class|Enum)Declaration$/.test(kind);
+
+function listDeclarations(statement: SyntaxTreeNode): TopLevelName[] {
+  const candidates = statement.kind === 'ExportDeclaration' ? statement.children : [statement];
+  const parts = candidates.find(isDeclaration)?.children ?? [];
+
+  // The parts are a flat list. For `const a: T = 1, b = 2`, they are `const`, `a`, `: T`, `=`, `1`,
+  // and so on.
+  const declared: TopLevelName[] = [];
+  for (const [position, target] of parts.entries()) {
+    if (target.kind.endsWith('Pattern')) {
+      for (const name of listNamesInPattern(target)) {
+        declared.push({ name, target, statement, value: undefined });
+      }
+    } else if (target.kind.endsWith('Definition')) {
+      const hasType = parts[position + 1]?.kind === 'TypeAnnotation';
+      const equalsAt = position + (hasType ? 2 : 1);
+      const initializer = parts[equalsAt]?.kind === 'Equals' ? parts[equalsAt + 1] : undefined;
+      declared.push({ name: target.text, target, statement, value: unwrapExpression(initializer) });
     }
-    if (!part.kind.endsWith('Definition')) return [];
-    const equals = at + (parts[at + 1]?.kind === 'TypeAnnotation' ? 2 : 1);
-    const value =
-      parts[equals]?.kind === 'Equals' ? unwrapExpression(parts[equals + 1]) : undefined;
-    return [{ name: part.text, target: part, statement, value }];
-  });
+  }
+  return declared;
 }
 
-function namesInPattern(pattern: SyntaxTreeNode): string[] {
+/** Lists the variables that a destructuring pattern declares, at any depth. */
+function listNamesInPattern(pattern: SyntaxTreeNode): string[] {
+  // This is a queue: the loop also visits the parts that it adds.
   const parts = [pattern];
   for (const { kind, children } of parts) {
-    if (kind.includes('Pattern')) for (const child of children) parts.push(child);
+    if (!kind.includes('Pattern')) continue;
+    for (const child of children) parts.push(child);
   }
   return parts.filter(({ kind }) => kind === 'VariableDefinition').map(({ text }) => text);
 }
 
-const pathIn = (statement: SyntaxTreeNode) => stringValueOf(childOf(statement, 'String'));
+const importPathOf = (statement: SyntaxTreeNode) => stringValueOf(childOf(statement, 'String'));
 
-/** The names that an import or an export lists, each by what follows its `as`. A name in quotes keeps them. */
-function bindingsIn(statement: SyntaxTreeNode): [string, ModuleBinding][] {
-  const from = pathIn(statement);
-  const group = childOf(statement, 'ImportGroup') ?? childOf(statement, 'ExportGroup');
-  const items: string[][] = [[]];
-  for (const each of group?.children.slice(1, -1) ?? []) {
-    if (each.kind === ',') items.push([]);
-    // Lezer takes the `type` in `export { type A }` for a name, and `A` for an error.
-    else if (each.text !== '') items.at(-1)?.push(each.text);
+/**
+ * Lists the bindings of an import or export, each under the name that follows its `as`, if it has
+ * one. A name in quotes keeps its quotes.
+ */
+function listBindings(statement: SyntaxTreeNode): [alias: string, ModuleBinding][] {
+  const from = importPathOf(statement);
+  const bindings: [string, ModuleBinding][] = [];
+
+  // An item is `name` or `name as alias`. Anything else, such as `type Entry`, is skipped.
+  for (const [name, keyword, alias] of splitItemsInBraces(statement)) {
+    if (name === undefined) continue;
+    if (keyword === undefined || keyword === 'as') bindings.push([alias ?? name, { name, from }]);
   }
-  const listed = items.flatMap(([name, word, alias]): [string, ModuleBinding][] =>
-    name === undefined || (word ?? 'as') !== 'as' ? [] : [[alias ?? name, { name, from }]],
-  );
-  const others = statement.children.flatMap(({ kind, text }, at): [string, ModuleBinding][] => {
-    const name = statement.children[at - 1]?.kind === 'as' ? '*' : 'default';
-    return /^Variable(Name|Definition)$/.test(kind) ? [[text, { name, from }]] : [];
-  });
-  return [...listed, ...others];
+
+  // A name outside the braces is either `* as name` or a default import.
+  for (const [position, { kind, text }] of statement.children.entries()) {
+    if (kind !== 'VariableName' && kind !== 'VariableDefinition') continue;
+    const isNamespace = statement.children[position - 1]?.kind === 'as';
+    bindings.push([text, { name: isNamespace ? '*' : 'default', from }]);
+  }
+  return bindings;
 }
 
-/** The path of each module that a text imports in any way, also for its types or with `require`. */
+/**
+ * Splits `{ a as b, c }` into `[['a', 'as', 'b'], ['c']]`. It goes by the text of the tokens,
+ * because Lezer takes the `type` in `export { type A }` for a name, and `A` for an error.
+ */
+function splitItemsInBraces(statement: SyntaxTreeNode): string[][] {
+  const group = childOf(statement, 'ImportGroup') ?? childOf(statement, 'ExportGroup');
+  const items: string[][] = [[]];
+  for (const token of group?.children.slice(1, -1) ?? []) {
+    if (token.kind === ',') items.push([]);
+    else if (token.text !== '') items.at(-1)?.push(token.text);
+  }
+  return items;
+}
+
+/** Lists the path of each module that a text imports, even for types only, or with `require`. */
 export function listImportedPaths(text: string): string[] {
-  return flattenTree(parseSyntaxTree(text)).flatMap((each) => {
-    if (each.kind === 'CallExpression' && each.children[0]?.text === 'require') {
-      return stringValueOf(argumentsOf(each)[0]) ?? [];
-    }
-    const isLink = /^(ImportDeclaration|DynamicImport|ImportType)$/.test(each.kind);
-    return isLink || childOf(each, 'from') ? (pathIn(each) ?? []) : [];
-  });
+  return flattenTree(parseSyntaxTree(text))
+    .map(findImportedPath)
+    .filter((path) => path !== undefined);
+}
+
+function findImportedPath(syntax: SyntaxTreeNode): string | undefined {
+  if (syntax.kind === 'CallExpression' && syntax.children[0]?.text === 'require') {
+    return stringValueOf(argumentsOf(syntax)[0]);
+  }
+
+  const isImport = /^(ImportDeclaration|DynamicImport|ImportType)$/.test(syntax.kind);
+  const hasFromClause = childOf(syntax, 'from') !== undefined;
+  return isImport || hasFromClause ? importPathOf(syntax) : undefined;
 }
 
 /** Guesses whether a source text defines a node, to choose among files without running them. */

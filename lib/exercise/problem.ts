@@ -1,4 +1,6 @@
-// The short form of a diagnostic: one problem, in the student's own code. `watch` and the workshop render it, and no result format has it.
+// A `Problem` is the short form of the grader's diagnosis: one mistake, shown in the student's own
+// code. The `watch` command and the website's editor display it. It is not part of any format for
+// results. An "attack" is a scripted run that tests one rule.
 
 import type { Hint } from '../chapter/task.ts';
 import type { Excerpt } from './rule-source.ts';
@@ -9,21 +11,21 @@ export interface ShownCode extends Excerpt {
   readonly label?: string;
   /** The line of the file that is known to be at fault. */
   readonly markedLine?: number;
-  /** The lines of the file that came with the exercise. They fold before the student's own. */
+  /** The lines that came with the exercise. To save space, they are folded before the student's. */
   readonly suppliedLines?: readonly number[];
-  /** The lines of the file on which nothing runs, such as comments and signatures. They fold first. */
+  /** The lines without executable code, such as comments and signatures. They are folded first. */
   readonly fillerLines?: readonly number[];
 }
 
 /** A field with its value, or an effect. */
 export interface StepPart {
   readonly text: string;
-  /** Whether it is worth another line. */
+  /** Whether this part is important enough to take up another line on the screen. */
   readonly isEvidence: boolean;
 }
 
 export interface StepRow {
-  /** A verb such as `sends` if the step is told in full, and otherwise its event. */
+  /** A verb such as `sends` if the step is shown in full, and otherwise the event of the step. */
   readonly label: string;
   readonly parts: readonly StepPart[];
 }
@@ -31,11 +33,11 @@ export interface StepRow {
 /** One recorded step of a failing run, in words. */
 export interface ToldStep {
   readonly step: number;
-  /** Empty for what the network does. */
+  /** The node that takes the step. It is empty if the step is an act of the network. */
   readonly node: string;
   readonly rows: readonly StepRow[];
   readonly isInFull: boolean;
-  /** Whether it is marked, because the mistake is made or shows in it. */
+  /** Whether to highlight the step, because the mistake is made in it or shows in it. */
   readonly isSuspect: boolean;
 }
 
@@ -44,9 +46,9 @@ export interface Problem {
   readonly says: string;
   /** A sentence that names the violated requirement, and its place in the paper. */
   readonly requirement?: string;
-  /** The sentences that tell a lost attack. `says` is then its title. */
+  /** The sentences that explain how an attack was lost. `says` is then their title. */
   readonly story?: readonly string[];
-  /** The steps that led to a failure that no attack has found, the most telling first. */
+  /** The steps that led to a failure that no attack has found, the most revealing first. */
   readonly steps?: readonly ToldStep[];
   /** The event, the values that decide, and what the student's code makes of them. */
   readonly facts: readonly string[];
@@ -54,11 +56,14 @@ export interface Problem {
   readonly rules?: readonly string[];
   /** An attack's hints, which replace those of the rule. */
   readonly hints?: Hint;
-  /** The paper's rule, and what ours does. Only this part gives the repair away, so a live screen leaves it to a hint. */
+  /**
+   * The paper's rule, and what our solution does. Only this part gives the fix away, so an
+   * interactive screen reveals it as a hint.
+   */
   readonly answer?: readonly string[];
   /** The student's code that may be at fault, the likeliest place first. */
   readonly code: readonly ShownCode[];
-  /** What is at stake. If there is no room, only one row of it stays. */
+  /** Why the mistake matters. If space is short, only one row of this is shown. */
   readonly background?: readonly string[];
   /** The lines that the student's code printed in the failing step. */
   readonly printed?: readonly string[];

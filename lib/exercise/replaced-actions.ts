@@ -1,4 +1,6 @@
-// Finds the actions of a student's earlier exercise that no longer run, because a later chapter has its own.
+// A later chapter may replace a rule's action (`then`), while keeping its conditions (`when`). If a
+// student wrote a guard as an `if` inside that action, the guard silently stops running, although
+// it is still there in their earlier exercise. This file detects that, and explains it.
 
 import type { StudentSource } from './earlier-exercises.ts';
 import { findRuleSource } from './earlier-exercises.ts';
@@ -10,11 +12,11 @@ import { flattenTree, lineAtOffset, parseSyntaxTree } from './lezer-tree.ts';
 const isAmong = (parts: readonly Excerpt[], { file, line }: Excerpt) =>
   parts.some((each) => each.file === file && each.line === line);
 
-/** The actions of a rule that its later version lacks. If there is no such version, that is all of them. */
+/** Finds the actions of a rule that its later version lacks: all of them, if there is none. */
 export const findReplacedActions = (rule: RuleSource, later: RuleSource | undefined): Excerpt[] =>
   actionsOf(rule).filter((action) => !later || !isAmong(actionsOf(later), action));
 
-/** The line of the first `if` in an action. */
+/** Finds the line of the first `if` in an action. */
 export const findGuardLine = (
   { line, lines }: Excerpt,
   { text }: SourceModule,
@@ -22,18 +24,24 @@ export const findGuardLine = (
   flattenTree(parseSyntaxTree(text))
     .filter(({ kind }) => kind === 'IfStatement')
     .map(({ start }) => lineAtOffset(start, text))
-    .find((at) => at >= line && at < line + lines.length);
+    .find((ifLine) => ifLine >= line && ifLine < line + lines.length);
 
-/** If the rule at fault has lost a guard of the exercise in `file`, the problem begins with that. The student still sees the guard there. */
+/**
+ * If a rule at fault has lost a guard that the earlier exercise in `file` still shows, adds a
+ * sentence about that to the problem, and puts the replaced action first in its code.
+ */
 export function explainLostGuard(problem: Problem, source: StudentSource, file: string): Problem {
   const exercise = source.earlier.find((each) => each.file === file);
   if (!exercise) return problem;
+
   for (const name of problem.rules ?? []) {
-    const [rule, later] = [findRuleInModule(name, exercise), findRuleSource(name, source)];
+    const rule = findRuleInModule(name, exercise);
+    const later = findRuleSource(name, source);
     if (!rule || !later) continue;
+
     for (const action of findReplacedActions(rule, later)) {
-      const isOwnThen = action.file === file && action !== rule.otherwise;
-      const markedLine = isOwnThen ? findGuardLine(action, exercise) : undefined;
+      const isThenInFile = action.file === file && action !== rule.otherwise;
+      const markedLine = isThenInFile ? findGuardLine(action, exercise) : undefined;
       if (markedLine === undefined) continue;
       return {
         ...problem,

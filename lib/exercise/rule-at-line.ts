@@ -1,4 +1,5 @@
-// Finds the rule that a line of an exercise belongs to. The text may be half typed.
+// Finds the rule that a line of an exercise belongs to, so that the website's editor can tell which
+// rule a student is working on. The text may be half typed.
 
 import { findDeclarationLine, listTodoCalls } from './gaps.ts';
 import { parseModuleOutline } from './module-outline.ts';
@@ -6,35 +7,48 @@ import type { SyntaxTreeNode } from './lezer-tree.ts';
 import { lineAtOffset, listVariableReferences, parseSyntaxTree } from './lezer-tree.ts';
 
 /**
- * The rule that a line belongs to, if any. A helper belongs to the rule that its todo names, or named in the `blank` exercise. One
- * that the student has added belongs to the first rule that uses it. A comment belongs to the statement below it.
+ * Returns one of `rules`, or undefined. A comment belongs to the statement below it. A helper
+ * belongs to the rule that its todo names, either in `text` or in the exercise as it was handed
+ * out. A helper that the student has added belongs to the first rule that uses it.
  */
 export function findRuleAtLine(
   line: number,
   text: string,
-  blank: string,
+  blankExercise: string,
   rules: readonly string[],
 ): string | undefined {
   const { declared } = parseModuleOutline(text);
   const statements = parseSyntaxTree(text).children;
-  const statementAt = (at = Infinity) =>
-    statements.find(({ end }) => at <= lineAtOffset(end, text));
-  const ofRules = new Map(
-    rules.map((rule) => [statementAt(findDeclarationLine(rule, text)), rule]),
-  );
-  const seen = new Set<SyntaxTreeNode>();
-  const ruleOf = (statement: SyntaxTreeNode | undefined): string | undefined => {
-    const name = declared.find((each) => each.statement === statement)?.name;
-    if (!statement || name === undefined || seen.has(statement)) return undefined;
-    seen.add(statement);
-    const given = parseModuleOutline(blank).declared.find((each) => each.name === name)?.statement;
-    const todos = [statement, given ?? []].flat().flatMap(listTodoCalls);
-    const named = ofRules.get(statement) ?? todos.find(({ rule }) => rules.includes(rule))?.rule;
-    if (named !== undefined) return named;
-    const users = statements
-      .filter((each) => listVariableReferences(each).some(([used]) => used === name))
-      .map(ruleOf);
-    return rules.find((rule) => users.includes(rule));
+  const findStatementAt = (lineNumber: number) =>
+    statements.find(({ end }) => lineNumber <= lineAtOffset(end, text));
+
+  const ruleByStatement = new Map<SyntaxTreeNode | undefined, string>();
+  for (const rule of rules) {
+    const ruleLine = findDeclarationLine(rule, text);
+    if (ruleLine !== undefined) ruleByStatement.set(findStatementAt(ruleLine), rule);
+  }
+
+  const findRuleInTodos = (statement: SyntaxTreeNode, name: string) => {
+    const original = parseModuleOutline(blankExercise).declared.find((each) => each.name === name);
+    const versions = original ? [statement, original.statement] : [statement];
+    return versions.flatMap(listTodoCalls).find(({ rule }) => rules.includes(rule))?.rule;
   };
-  return ruleOf(statementAt(line));
+
+  // Helpers may call each other in a cycle.
+  const visited = new Set<SyntaxTreeNode>();
+  const findOwningRule = (statement: SyntaxTreeNode | undefined): string | undefined => {
+    const name = declared.find((each) => each.statement === statement)?.name;
+    if (!statement || name === undefined || visited.has(statement)) return undefined;
+    visited.add(statement);
+
+    const directOwner = ruleByStatement.get(statement) ?? findRuleInTodos(statement, name);
+    if (directOwner !== undefined) return directOwner;
+
+    const ownersOfUsers = statements
+      .filter((user) => listVariableReferences(user).some(([used]) => used === name))
+      .map(findOwningRule);
+    return rules.find((rule) => ownersOfUsers.includes(rule));
+  };
+
+  return findOwningRule(findStatementAt(line));
 }

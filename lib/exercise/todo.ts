@@ -10,7 +10,10 @@ export class GapError extends Error {
   }
 }
 
-/** Marks a gap in the rule that it names. Replace the whole call with your code. A run that gets here stops. */
+/**
+ * Marks a gap in the rule that it names. Replace the whole call with your code. A run that gets
+ * here stops.
+ */
 export function todo(gap: string): never {
   throw new GapError(gap);
 }

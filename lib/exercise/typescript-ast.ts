@@ -1,4 +1,5 @@
-// Parses source text, and finds the names that it declares and uses.
+// Helpers on the TypeScript compiler's syntax tree, for generating and completing exercises. They
+// find the names that statements declare and use. They go by spelling alone, and ignore scopes.
 
 import ts from 'typescript';
 
@@ -8,17 +9,16 @@ export interface SourceText {
 }
 
 /** Caches the latest syntax tree of each file. */
-const parsed = new Map<string, ts.SourceFile>();
+const latestTreeByFile = new Map<string, ts.SourceFile>();
 
 export function parseTypeScript({ file, text }: SourceText): ts.SourceFile {
-  const known = parsed.get(file);
+  const known = latestTreeByFile.get(file);
   if (known?.text === text) return known;
   const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, true);
-  parsed.set(file, source);
+  latestTreeByFile.set(file, source);
   return source;
 }
 
-/** The names that a statement declares. */
 export function listDeclaredNames(statement: ts.Statement): string[] {
   if (ts.isVariableStatement(statement)) {
     return statement.declarationList.declarations.flatMap(({ name }) => namesBoundBy(name));
@@ -39,38 +39,44 @@ function namesBoundBy(name: ts.BindingName): string[] {
   );
 }
 
-/** Every name that is used under a node. The names of what it declares, and of properties, are not. */
+/** Collects the names that some code refers to, but not declared names or property names. */
 export function collectUsedNames(node: ts.Node): ReadonlySet<string> {
   const names = new Set<string>();
   const visit = (each: ts.Node): void => {
     const { parent } = each;
     // In `{ term }`, the name of the property is also that of a variable.
-    const isNew =
+    const isNameOfParent =
       'name' in parent && parent.name === each && !ts.isShorthandPropertyAssignment(parent);
-    if (ts.isIdentifier(each) && !isNew) names.add(each.text);
+    if (ts.isIdentifier(each) && !isNameOfParent) names.add(each.text);
     ts.forEachChild(each, visit);
   };
   visit(node);
   return names;
 }
 
-/** The statements that declare what a statement uses, directly or through one another. Each comes before those that use it. */
+/**
+ * Lists the statements that a statement depends on, directly or indirectly. Each helper comes
+ * before the helpers that use it.
+ */
 export function listHelperStatements(
   statement: ts.Statement,
   among: readonly ts.Statement[],
 ): ts.Statement[] {
   const seen = new Set([statement]);
-  const below = (user: ts.Statement): ts.Statement[] =>
+  const collectHelpers = (user: ts.Statement): ts.Statement[] =>
     [...collectUsedNames(user)].flatMap((name) => {
       const helper = among.find((each) => listDeclaredNames(each).includes(name));
       if (!helper || seen.has(helper)) return [];
       seen.add(helper);
-      return [...below(helper), helper];
+      return [...collectHelpers(helper), helper];
     });
-  return below(statement);
+  return collectHelpers(statement);
 }
 
-/** The name of a rule's event parameter, such as `request`. Undefined if it is always destructured or omitted. */
+/**
+ * Finds what a rule calls its event, such as `request`. That is the second parameter of its
+ * functions. Returns undefined if all of them destructure or omit that parameter.
+ */
 export function findEventParameter(node: ts.Node): string | undefined {
   if (!ts.isFunctionLike(node)) return ts.forEachChild(node, findEventParameter);
   const name = node.parameters[1]?.name;
