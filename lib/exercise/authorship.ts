@@ -1,7 +1,6 @@
 // A chapter's node can build on the student's solutions to earlier exercises. Where those are
 // missing, unfinished, or incompatible, code from our reference solution "stands in" for them. This
-// file works out how much of the node is the student's, and tells them where and why ours stands
-// in.
+// file works out how much of the node is the student's, and says where and why ours stands in.
 
 import { parseChapterNumber, stateFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -37,16 +36,19 @@ interface Borrowed {
   readonly name: string;
 }
 
-/** Why our code stands in for all or part of an earlier chapter. */
-type StandIn = { readonly chapter: string } &
-  // The student has no exercise for the chapter, or the node can't be built on it (`unfit`).
-  (
-    | { readonly why: 'unwritten' | 'unfit' }
-    // These rules and helpers still have a todo.
-    | { readonly why: 'unfinished'; readonly names: readonly string[] }
-    // Later chapters need these declarations, and the student's exercise doesn't export them.
-    | { readonly why: 'unexported'; readonly borrowed: readonly Borrowed[] }
-  );
+/**
+ * Why our code stands in for all or part of an earlier chapter.
+ *
+ * - `unwritten`: the student has no exercise for the chapter.
+ * - `unfit`: the node can't be built on the student's exercise.
+ * - `unfinished`: the named rules and helpers still have a todo.
+ * - `unexported`: later chapters need declarations that the student's exercise doesn't export.
+ */
+type StandIn = { readonly chapter: string } & (
+  | { readonly why: 'unwritten' | 'unfit' }
+  | { readonly why: 'unfinished'; readonly names: readonly string[] }
+  | { readonly why: 'unexported'; readonly borrowed: readonly Borrowed[] }
+);
 
 type EarlierChapter = Pick<Chapter, 'name' | 'finished'>;
 

@@ -1,6 +1,5 @@
 // A chapter's rule may replace an action (a method such as `then`) of an earlier chapter's rule.
-// The exercise then starts with a copy of the earlier action, so that a student types only what is
-// new.
+// The exercise then starts with a copy of that action, so that a student types only what is new.
 
 import ts from 'typescript';
 import { collectUsedNames } from './typescript-ast.ts';

@@ -16,7 +16,7 @@ export interface NamedSourceFile {
   readonly isPackageFile?: boolean;
 }
 
-/** An earlier exercise that later chapters get in modulePath of our solution. */
+/** An earlier exercise that later chapters get in place of our solution. */
 export interface EarlierExerciseSource extends NamedSourceFile {
   readonly written: string;
   readonly chapter: string;

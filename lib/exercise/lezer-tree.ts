@@ -16,7 +16,7 @@ export interface SyntaxTreeNode {
 
 const typeScript = parser.configure({ dialect: 'ts' });
 
-/** Caches the treeByText of recent texts, because an editor asks several questions about each. */
+/** Caches the trees of recent texts, because an editor asks several questions about each. */
 const treeByText = new Map<string, SyntaxTreeNode>();
 const maxCachedTrees = 200;
 

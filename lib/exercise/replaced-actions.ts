@@ -12,7 +12,7 @@ import { flattenTree, lineAtOffset, parseSyntaxTree } from './lezer-tree.ts';
 const isAmong = (parts: readonly Excerpt[], { file, line }: Excerpt) =>
   parts.some((each) => each.file === file && each.line === line);
 
-/** Finds the actions of a rule that its later version lacks: all of them, if there is none. */
+/** Finds the actions that a rule's later version lacks. Without that version, returns them all. */
 export const findReplacedActions = (rule: RuleSource, later: RuleSource | undefined): Excerpt[] =>
   actionsOf(rule).filter((action) => !later || !isAmong(actionsOf(later), action));
 

@@ -31,7 +31,7 @@ interface ShorteningSetup {
   readonly isSpent?: () => boolean;
 }
 
-/** Finds fewer acts after which the node still misses the goal. Undefined if there are none. */
+/** Finds fewer acts after which the node still misses the goal. Undefined if none are found. */
 export function shortenMissedRun(
   { start, node, correct, isSpent = () => false }: ShorteningSetup,
   acts: readonly Act[],
@@ -73,7 +73,7 @@ export function shortenMissedRun(
   // Try the boldest cuts first: no acts at all, and then only the faults.
   if (!tryActs([])) tryActs(kept.filter(isFault));
 
-  // Then remove ever smaller chunks, from back to front. Faults go only in chunks of one or two.
+  // Then remove ever smaller chunks, from back to front. Chunks of over two keep their faults.
   for (let size = Math.ceil(kept.length / 2); size > 0; size >>= 1) {
     let end = kept.length;
     while (end > 0 && stepsUsed < maxSteps) {

@@ -1,7 +1,7 @@
 // Shrinks a run that violates a property (an invariant of Raft) to a short counterexample. A run is
 // a list of "acts", such as delivering a message or crashing a node. This is delta debugging
-// (Zeller and Hildebrandt, 2002): it removes large chunks of acts, then nodes, then single acts and
-// pairs. Unless the budget runs out first, no single act of the result can be left out.
+// (Zeller and Hildebrandt, 2002): it removes ever smaller chunks of acts, then nodes, then pairs of
+// acts. Unless the budget runs out first, no single act of the result can be left out.
 
 import type { Start } from '../cluster/cluster.ts';
 import type { Violation } from '../checks/property.ts';
@@ -60,7 +60,7 @@ export function runActs(setup: ReplaySetup, acts: readonly Act[]): Run {
   return run;
 }
 
-/** Removes the acts and nodes that a violation doesn't need. Throws if there is no violation. */
+/** Removes needless acts and nodes. Throws if the given acts don't violate `property`. */
 export function shortenViolatingRun(
   setup: ReplaySetup,
   acts: readonly Act[],
