@@ -1,4 +1,7 @@
-// A challenge as a stage of the stepper, and what there is to read of it: goals, hints, and the lesson.
+// Lets the terminal's stepper play a challenge. In a challenge, the player acts as the network, and
+// makes moves such as `crash A` to reach some goals. The nodes usually have a flaw, such as a
+// missing rule, and the "real rules" are the chapter's rules without that flaw. This file builds
+// the runs of a challenge, and the text around them: the goals, the hints, and the lesson.
 
 import { playAttempt } from '../chapter/game/attempt.ts';
 import type { Challenge } from '../chapter/challenge.ts';
@@ -23,142 +26,157 @@ import type { StepperGame, InteractiveRun, PlayerTurn } from './interactive-run.
 export const isWon = ({ played, shows }: StepperGame): boolean =>
   shows === 'own run' && played.wonAt !== undefined;
 
-const namesIn = (moves: StepperGame['played']['moves']) => moves.map(({ name }) => name);
+const namesOf = (moves: StepperGame['played']['moves']) => moves.map(({ name }) => name);
 
-/** A challenge after these moves. */
+/** Builds the player's run of a challenge, after the given moves. */
 export function buildChallengeRun(
   chapter: Chapter,
   challenge: Challenge,
-  names: string[] = [],
+  moveNames: string[] = [],
 ): InteractiveRun {
-  const played = playAttempt(chapter, challenge, names);
+  const played = playAttempt(chapter, challenge, moveNames);
   const game: StepperGame = { challenge, played, shows: 'own run' };
-  const turnAt = (inView: number): PlayerTurn | string => {
-    // The setup cannot be changed, and a talk is one move.
-    const kept = played.moves.filter(({ ends }) => ends <= inView);
-    const step = kept.at(-1)?.ends ?? played.setupStepCount;
+
+  const turnAt = (stepInView: number): PlayerTurn | string => {
+    // A move such as `talk A B` takes several steps. The player can't interrupt it, or the setup,
+    // so the turn comes after the last complete move, or else after the setup.
+    const keptMoves = played.moves.filter(({ ends }) => ends <= stepInView);
+    const step = keptMoves.at(-1)?.ends ?? played.setupStepCount;
     const world = played.worlds[step];
     if (!world || step >= (played.wonAt ?? Infinity)) return 'You have won. u undoes a move.';
-    const make = (name: string) => buildChallengeRun(chapter, challenge, [...namesIn(kept), name]);
+
+    const make = (name: string) =>
+      buildChallengeRun(chapter, challenge, [...namesOf(keptMoves), name]);
     return { step, world, powers: challenge.powers, make };
   };
-  return { scene: sceneWith(chapter, played.trace), turnAt, game };
+  return { scene: loadChallengeTrace(chapter, played.trace), turnAt, game };
 }
 
-/** The same moves, made against nodes that lack nothing. */
-export function buildRealRulesRun(
-  chapter: Chapter,
-  { challenge, played: flawed }: StepperGame,
-): InteractiveRun {
-  const played = playAttempt(chapter, challenge, namesIn(flawed.moves), true);
+/** Replays the player's moves against nodes without the flaw. */
+export function buildRealRulesRun(chapter: Chapter, playerGame: StepperGame): InteractiveRun {
+  const { challenge } = playerGame;
+  const played = playAttempt(chapter, challenge, namesOf(playerGame.played.moves), true);
   const prevention = findPrevention(chapter, challenge, played);
+
   const game: StepperGame = { challenge, played, shows: 'real rules', prevention };
   const turnAt = () => 'These are your moves against the real rules. r goes back to your run.';
-  return { scene: sceneWith(chapter, played.trace), turnAt, game };
+  return { scene: loadChallengeTrace(chapter, played.trace), turnAt, game };
 }
 
-/** The known solution, with a turning point at the last step of each move. */
+/** Plays the known solution. The last step of each move is a turning point, which has a title. */
 export function buildSolutionRun(chapter: Chapter, challenge: Challenge): InteractiveRun {
   const played = playAttempt(chapter, challenge, challenge.solution);
-  const words = describeAttemptMoves(played);
-  const points = played.moves.map(({ name, ends }, move) => ({
+  const descriptions = describeAttemptMoves(played);
+  const points = played.moves.map(({ name, ends }, position) => ({
     step: ends,
-    title: words[move] ?? name,
+    title: descriptions[position] ?? name,
     says: `To make this move, type ${name}`,
   }));
   const start = { step: played.setupStepCount, title: 'At the start', says: challenge.about };
+
   const game: StepperGame = { challenge, played, shows: 'solution' };
   const turnAt = () => 'This is a solution to watch. v goes back to your run.';
-  return { scene: sceneWith(chapter, played.trace, [start, ...points]), turnAt, game };
+  return { scene: loadChallengeTrace(chapter, played.trace, [start, ...points]), turnAt, game };
+}
+
+function loadChallengeTrace(
+  chapter: Chapter,
+  trace: Trace,
+  points: TurningPoint[] = [],
+): LoadedRun {
+  const { header, steps } = trace;
+
+  // The player decides who times out, so timers would explain nothing, and we pass none.
+  const run = buildLoadedRun(chapter, trace, points, []);
+
+  // Logs with only no-ops are usually left out, but a no-op can cost a candidate a vote.
+  const features = { ...run.setting.features, ...(steps.some(refusesForLog) && { logs: true }) };
+  const setting = { ...run.setting, features, showsEveryMessage: true, hasSteadyFrames: true };
+
+  // `goalLines` shows the flaw and the outcome, so the pages of the steps should not repeat them.
+  const { without: _without, variant: _variant, ...headerWithoutFlaw } = header;
+  const outcome = { says: '', nodes: {} };
+  return { ...run, setting, trace: { header: { ...headerWithoutFlaw, outcome }, steps } };
 }
 
 export const describePrevention = ({ says, because }: Prevention): string => `${says} ${because}`;
 
-/** The lines of the goals say what the nodes lack and how it ends, so the steps don't. */
-function sceneWith(chapter: Chapter, trace: Trace, points: TurningPoint[] = []): LoadedRun {
-  const { header, steps } = trace;
-  const { without: _, variant: __, ...rest } = header;
-  // The player decides who times out, so timers would explain nothing.
-  const scene = buildLoadedRun(chapter, trace, points, []);
-
-  // Logs with only no-ops are usually left out, but a no-op can cost a candidate a vote.
-  const topics = { ...scene.setting.features, ...(steps.some(refusesForLog) && { logs: true }) };
-  const setting = {
-    ...scene.setting,
-    features: topics,
-    showsEveryMessage: true,
-    hasSteadyFrames: true,
-  };
-  return {
-    ...scene,
-    setting,
-    trace: { header: { ...rest, outcome: { says: '', nodes: {} } }, steps },
-  };
-}
-
-/** `2 moves · par 3` */
+/** Returns a text such as `2 moves · par 3`. Par is the length of the known solution. */
 export function formatChallengeScore({ challenge, played, shows }: StepperGame): string {
   const count = played.moves.length;
   if (shows === 'solution') return `a solution in ${count} moves`;
   return `${count} ${count === 1 ? 'move' : 'moves'} · par ${challenge.solution.length}`;
 }
 
-/** The checklist after a step, and what matters most at that step. */
+type Notice = [label: string, text: string];
+
+/** Returns the checklist of goals after a step, and below it a result, or else the flaw. */
 export function goalLines(
   { edits }: Chapter,
   game: StepperGame,
   step: number,
   width: number,
 ): string[] {
-  const isLost = lossAt(game, step) !== undefined;
-  const goals = game.challenge.goals.flatMap(({ says }, index) => {
-    const isReached = (game.played.reachedAt[index] ?? Infinity) <= step;
-    const [done, open] = isLost
-      ? ['[-] ', applyStyle('bad', '[✗] ')]
-      : [applyStyle('good', '[✓] '), '[ ] '];
+  const isLost = findLossAt(game, step) !== undefined;
+  const [reachedMark, openMark] = isLost
+    ? ['[-] ', applyStyle('bad', '[✗] ')]
+    : [applyStyle('good', '[✓] '), '[ ] '];
+  const checklist = game.challenge.goals.flatMap(({ says }, position) => {
+    const isReached = (game.played.reachedAt[position] ?? Infinity) <= step;
     const text = isLost && isReached ? `${says} (done, but in vain)` : says;
-    return wrapBesideLabel(isReached ? done : open, text, width - labelWidth);
+    return wrapBesideLabel(isReached ? reachedMark : openMark, text, width - labelWidth);
   });
-  const news = newsAt(game, step);
-  const told = news.length > 0 ? news : [flawWords(game)];
+
+  const notices = listResultsAt(game, step);
+  if (notices.length === 0) notices.push(describeFlaw(game));
   const refusals = describeRefusalsInTalk(game.played, step);
-  if (refusals) told.push(['Refused', refusals]);
-  if (edits) told.push(['Edited', 'Your edit applies here, also to the “real” rules.']);
+  if (refusals) notices.push(['Refused', refusals]);
+  if (edits) notices.push(['Edited', 'Your edit applies here, also to the “real” rules.']);
+
   return [
-    ...labelLines('Goal', goals),
-    ...told.flatMap((words) => labelParagraph(...words, width)),
+    ...labelLines('Goal', checklist),
+    ...notices.flatMap(([label, text]) => labelParagraph(label, text, width)),
   ];
 }
 
-type Labeled = [label: string, text: string];
+/** Returns why the challenge is lost, if the losing move has been made by this step. */
+function findLossAt({ played }: StepperGame, step: number) {
+  const { lost, moves } = played;
+  if (!lost) return undefined;
 
-const lossAt = ({ played: { lost, moves } }: StepperGame, step: number) =>
-  lost && step >= (moves[lost.afterMove]?.ends ?? 0) ? lost : undefined;
-
-function newsAt(game: StepperGame, step: number): Labeled[] {
-  const { played, shows, prevention } = game;
-  const news: Labeled[] = [];
-  const lost = lossAt(game, step);
-  const finding = step >= (played.wonAt ?? Infinity) && findWinEvidence(played);
-  if (lost) {
-    const says = `You can no longer win. ${lost.says} Go back to before move ${lost.afterMove + 1}.`;
-    news.push(['Lost', applyStyle('bad', says)]);
-  }
-  if (finding) news.push(['Result', applyStyle('accent', finding.says)]);
-  if (prevention?.step === step) {
-    news.push(['Saved', applyStyle('good', describePrevention(prevention))]);
-  }
-  if (shows === 'real rules' && step === played.trace.steps.length) {
-    news.push(['Outcome', describeOutcomeWithRealRules(played)]);
-  }
-  return news;
+  const lostAtStep = moves[lost.afterMove]?.ends ?? 0;
+  return step >= lostAtStep ? lost : undefined;
 }
 
-function flawWords({ challenge, shows }: StepperGame): Labeled {
+function listResultsAt(game: StepperGame, step: number): Notice[] {
+  const { played, shows, prevention } = game;
+  const results: Notice[] = [];
+
+  const loss = findLossAt(game, step);
+  if (loss) {
+    const text = `You can no longer win. ${loss.says} Go back to before move ${loss.afterMove + 1}.`;
+    results.push(['Lost', applyStyle('bad', text)]);
+  }
+
+  const hasWon = step >= (played.wonAt ?? Infinity);
+  const evidence = hasWon ? findWinEvidence(played) : undefined;
+  if (evidence) results.push(['Result', applyStyle('accent', evidence.says)]);
+
+  if (prevention?.step === step) {
+    results.push(['Saved', applyStyle('good', describePrevention(prevention))]);
+  }
+  if (shows === 'real rules' && step === played.trace.steps.length) {
+    results.push(['Outcome', describeOutcomeWithRealRules(played)]);
+  }
+  return results;
+}
+
+function describeFlaw({ challenge, shows }: StepperGame): Notice {
   const flaw = findChallengeFlaw(challenge);
   if (!flaw || shows === 'real rules') {
     return ['Missing', 'Nothing. These are the real rules of this chapter.'];
   }
+
   const { rule, condition, asBefore } = flaw;
   if (!challenge.without) return ['Changed', `The rule ${rule}`];
   if (asBefore) return ['Missing', `This chapter's change to the rule ${rule}`];
@@ -169,35 +187,40 @@ function flawWords({ challenge, shows }: StepperGame): Labeled {
 export const listGameHints = (
   chapter: Chapter,
   { challenge, played }: StepperGame,
-): readonly string[] => listChallengeHints(chapter, challenge, namesIn(played.moves));
+): readonly string[] => listChallengeHints(chapter, challenge, namesOf(played.moves));
 
-/** The situation, and the first hints. */
+/** Returns the challenge's description, followed by its first `count` hints. */
 export function hintLines(chapter: Chapter, game: StepperGame, count: number, width: number) {
   const hints = listGameHints(chapter, game);
   const shown = hints.slice(0, count);
   return joinLineBlocks(
     wrapToColumns(game.challenge.about, width),
-    shown.flatMap((hint, index) =>
-      labelParagraph(`Hint ${index + 1}/${hints.length}`, hint, width),
+    shown.flatMap((hint, position) =>
+      labelParagraph(`Hint ${position + 1}/${hints.length}`, hint, width),
     ),
   );
 }
 
-/** What a win shows. `open` says how to get to the next challenge of the chapter, and `afterLast` where to go if there is none. */
+/**
+ * Returns the page that follows a win. It ends with how to open the chapter's next challenge, or
+ * with `adviceAfterLast` if there is none.
+ */
 export function lessonLines(
   chapter: Chapter,
   game: StepperGame,
   width: number,
-  open: (next: Challenge) => string,
-  afterLast = 'For more, open another chapter with --challenge.',
+  describeHowToOpen: (next: Challenge) => string,
+  adviceAfterLast = 'For more, open another chapter with --challenge.',
 ): string[] {
   const { challenge } = game;
   const { challenges = [], node } = chapter;
+
   const rule = node.rules.find(({ name }) => name === findChallengeFlaw(challenge)?.rule);
   const next = challenges[challenges.indexOf(challenge) + 1];
-  const onward = next
-    ? `${next.title}. ${open(next)}`
-    : `This was the last challenge of the chapter. ${afterLast}`;
+  const whatComesNext = next
+    ? `${next.title}. ${describeHowToOpen(next)}`
+    : `This was the last challenge of the chapter. ${adviceAfterLast}`;
+
   return joinLineBlocks(
     [
       applyStyle('good', `You won! ${formatChallengeScore(game)}`),
@@ -206,7 +229,7 @@ export function lessonLines(
     labelParagraph('Real rule', rule && `${rule.name} (${rule.paper}): ${rule.says}`, width),
     [
       ...labelParagraph('Read on', lessonFile(chapter.name), width),
-      ...labelParagraph('Next', onward, width),
+      ...labelParagraph('Next', whatComesNext, width),
     ],
   );
 }

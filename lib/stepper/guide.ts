@@ -1,4 +1,6 @@
-// Leads a reader through the book: from a chapter's problem through its runs to its challenges, and on to the next chapter.
+// Leads a reader of the terminal's stepper through the book: from a chapter's problem, through its
+// scripted runs (scenarios), to its challenges, and on to the next chapter. This file has the links
+// between those parts, and the text that opens a chapter and ends a run.
 
 import { parseChapterNumber, exerciseFile } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -19,11 +21,11 @@ export interface BookExit {
   readonly open: () => Promise<void>;
 }
 
-/** The ways out of a chapter's runs, or out of its challenges. */
+/** Where a reader can go from a chapter's runs, or from its challenges. */
 export interface BookExits {
   readonly next?: BookExit | undefined;
   readonly previous?: BookExit | undefined;
-  /** What stays on the screen when the reader quits. */
+  /** The text that stays on the screen when the reader quits. */
   readonly farewell?: string | undefined;
 }
 
@@ -34,6 +36,7 @@ interface PartFlags {
   readonly trace?: string;
 }
 
+/** Links the part that `flags` choose to its neighbors. A trace file has no neighbors. */
 export function buildBookExits(
   chapter: Chapter,
   flags: PartFlags,
@@ -41,68 +44,83 @@ export function buildBookExits(
   openPart: (flags: PartFlags) => Promise<void>,
 ): BookExits {
   if (!book || flags.trace !== undefined) return {};
+
   const { name, scenarios, challenges = [], rulesFrom } = chapter;
-  const farewell = [!rulesFrom && describeExerciseToDo(chapter), chapter.edits?.warning]
-    .filter(Boolean)
-    .join('\n\n');
+  const exerciseAdvice = rulesFrom ? undefined : describeExerciseToDo(chapter);
+  const farewell = [exerciseAdvice, chapter.edits?.warning].filter(Boolean).join('\n\n');
+
   const open = book.openNextChapter;
   const nextChapter = open && { name: `chapter ${parseChapterNumber(name) + 1}`, open };
   if (flags.challenge === undefined) {
     const toChallenges = { name: 'challenges', open: () => openPart({ challenge: true }) };
     return { next: challenges.length > 0 ? toChallenges : nextChapter, farewell };
   }
-  const last = scenarios.at(-1);
-  const previous = last && { name: 'runs', open: () => openPart({ scenario: last.name }) };
+
+  const lastRun = scenarios.at(-1);
+  const previous = lastRun && { name: 'runs', open: () => openPart({ scenario: lastRun.name }) };
   return { next: nextChapter, previous, farewell };
 }
 
-/** Whether the stepper has all the runs of the chapter, and not just one from a file. */
-const isInLesson = ({ chapter: { scenarios }, trace }: LoadedRun, place: number, count: number) =>
-  scenarios.length === count && scenarios[place]?.name === trace.header.scenario;
-
-/** The warning takes several lines, so a screen has it only in a chapter's first run. */
-export function editNoticeLines({ edits }: Chapter, width: number, place = 0): string[] {
-  const texts = [
-    edits?.changes && applyStyle('strong', edits.changes),
-    place === 0 && edits?.warning,
-  ];
-  return texts.flatMap((text) => (text ? wrapToColumns(text, width) : []));
+/**
+ * Whether the stepper shows all the chapter's scenarios, and not just one run, as from a file.
+ * The run is at `position`, counted from 0, among the stepper's `runCount` runs.
+ */
+function isInLesson({ chapter, trace }: LoadedRun, position: number, runCount: number): boolean {
+  const { scenarios } = chapter;
+  return scenarios.length === runCount && scenarios[position]?.name === trace.header.scenario;
 }
 
+/**
+ * Says how the reader's code changes the chapter's runs. The warning about edited rules takes
+ * several lines, so only the first run (at position 0) has it.
+ */
+export function editNoticeLines({ edits }: Chapter, width: number, position = 0): string[] {
+  const lines: string[] = [];
+  if (edits?.changes) lines.push(...wrapToColumns(applyStyle('strong', edits.changes), width));
+  if (edits?.warning && position === 0) lines.push(...wrapToColumns(edits.warning, width));
+  return lines;
+}
+
+/** States the problem that the chapter solves, if this is the first run of its lesson. */
 export function chapterProblemLines(
-  scene: LoadedRun,
-  place: number,
-  count: number,
+  run: LoadedRun,
+  position: number,
+  runCount: number,
   width: number,
 ): string[] {
-  const { problem } = scene.chapter;
-  if (problem === undefined || place > 0 || !isInLesson(scene, place, count)) return [];
+  const { problem } = run.chapter;
+  if (problem === undefined || position > 0 || !isInLesson(run, position, runCount)) return [];
   return wrapToColumns(`${applyStyle('strong', 'The problem:')} ${problem}`, width);
 }
 
+/** Returns the page after a run's last step: what the run showed, and what comes next. */
 export function runEndLines(
-  scene: LoadedRun,
-  place: number,
-  count: number,
+  run: LoadedRun,
+  position: number,
+  runCount: number,
   width: number,
 ): string[] {
-  const { chapter, trace } = scene;
+  const { chapter, trace } = run;
   const { outcome, story } = trace.header;
   const section = (title: string, ...texts: (string | undefined)[]) => [
     applyStyle('accent', title),
     ...joinLineBlocks(...texts.map((text) => (text ? wrapToColumns(text, width) : []))),
   ];
-  const broken =
+
+  const violation =
     outcome.violates && applyStyle('bad', `${outcome.violates} does not hold in this run.`);
-  const shown = section('What this run showed', outcome.says, broken, story?.teaches);
-  if (!isInLesson(scene, place, count)) return shown;
-  const next = chapter.scenarios[place + 1];
-  if (next) return joinLineBlocks(shown, section(`Next, with →: ${next.title}`, next.about));
-  return joinLineBlocks(shown, section('That was the last run', describeExerciseToDo(chapter)));
+  const summary = section('What this run showed', outcome.says, violation, story?.teaches);
+  if (!isInLesson(run, position, runCount)) return summary;
+
+  const next = chapter.scenarios[position + 1];
+  if (next) return joinLineBlocks(summary, section(`Next, with →: ${next.title}`, next.about));
+  return joinLineBlocks(summary, section('That was the last run', describeExerciseToDo(chapter)));
 }
 
-/** Its command is on a line of its own. */
-export const describeExerciseToDo = (chapter: Chapter): string =>
-  chapter.rulesFrom
-    ? 'This chapter adds no rules, so it has no exercise.'
-    : `Now write the rules yourself, in ${exerciseFile(chapter)}. This checks each save:\n${formatCommand('watch')} ${parseChapterNumber(chapter.name)}`;
+/** Sends the reader to the chapter's exercise. The command to run is on a line of its own. */
+export function describeExerciseToDo(chapter: Chapter): string {
+  if (chapter.rulesFrom) return 'This chapter adds no rules, so it has no exercise.';
+
+  const command = `${formatCommand('watch')} ${parseChapterNumber(chapter.name)}`;
+  return `Now write the rules yourself, in ${exerciseFile(chapter)}. This checks each save:\n${command}`;
+}

@@ -1,4 +1,7 @@
-// A scene in which the reader can make a move, and how a recorded run becomes one.
+// Lets a reader take over a recorded run at any step, by making a move such as `crash A`. A trace
+// can't be continued, so each move replays the steps so far in a new simulator, makes the move, and
+// loads the result as a new run. Challenges implement the same interface, in game.ts.
+// A turning point is a step with a title and a text about why it matters, which is shown with a ★.
 
 import type { Powers } from '../cluster/moves.ts';
 import { buildAllPowers, detectDiskPowers, makeMove } from '../cluster/moves.ts';
@@ -27,22 +30,27 @@ import type { BookExits } from './guide.ts';
 import type { LoadedRun } from './loaded-run.ts';
 import { buildLoadedRun } from './loaded-run.ts';
 
+/** A run in which the reader may be able to make a move. It is immutable. */
 export interface InteractiveRun {
+  /** The steps so far. */
   readonly scene: LoadedRun;
-  /** The reader's turn after this many steps, or why there is none. */
+  /** Returns the reader's turn after this many steps, or a sentence about why there is none. */
   readonly turnAt: (step: number) => PlayerTurn | string;
+  /** Set if the run belongs to a challenge. */
   readonly game?: StepperGame;
-  /** Only a run that the reader has taken over has one. In a challenge, nothing happens without a move. */
+  /** Set once the reader has taken over a run. In a challenge, nothing happens without a move. */
   readonly continuation?: Continuation;
 }
 
 /** How a run goes on if nobody interferes. */
 export interface Continuation {
-  /** The step at which the reader's last move has ended. */
+  /** The step at which the reader's last move ended. */
   readonly movedAt: number;
-  /** Adds up to this many steps. It stops early if nothing is due, or if a node throws, which `thrown` then tells. */
+  /** Adds up to this many steps. It stops early if nothing is due, or if a node throws. */
   readonly play: (steps: number) => {
+    /** The longer run. */
     readonly stage: InteractiveRun;
+    /** A sentence about the exception, if a node threw one. */
     readonly thrown: string | undefined;
   };
 }
@@ -50,9 +58,11 @@ export interface Continuation {
 export interface PlayerTurn {
   /** How many steps come before the move. */
   readonly step: number;
+  /** The nodes and the network at that point. */
   readonly world: World;
+  /** The kinds of moves that are allowed. */
   readonly powers: Powers;
-  /** The stage after a move that is possible. Its run ends with that move. */
+  /** Returns a run that ends with the named move, which must be possible. */
   readonly make: (name: string) => InteractiveRun;
 }
 
@@ -60,29 +70,49 @@ export interface PlayerTurn {
 export interface StepperGame {
   readonly challenge: Challenge;
   readonly played: Attempt;
-  /** The reader's moves, the same moves against the real rules, or the known solution. */
+  /** The reader's moves, the same moves against nodes without the flaw, or the known solution. */
   readonly shows: 'own run' | 'real rules' | 'solution';
   /** Where the real rules prevent the win. */
   readonly prevention?: Prevention | undefined;
 }
 
-/** The stages to step through; each is made when it is first shown. */
+/** The runs to step through. Each is built when it is shown. */
 export interface InteractiveRuns extends BookExits {
   readonly count: number;
   at(index: number): InteractiveRun;
-  /** Stores the run of a stage, and says where. */
-  readonly save?: (stage: InteractiveRun) => string;
+  /** Stores a run, and returns a message that says where. */
+  readonly save?: (run: InteractiveRun) => string;
 }
 
-/** A run that the reader can take over at any step, if the rules of its scene have made it. */
-export function makeRunInteractive(scene: LoadedRun): InteractiveRun {
-  return { scene, turnAt: (step) => refusalOf(scene) ?? turnIn(scene, step) };
+/** Lets the reader take over at any step, provided that we can replay the run. */
+export function makeRunInteractive(run: LoadedRun): InteractiveRun {
+  return { scene: run, turnAt: (step) => findReasonAgainstMoves(run) ?? buildTurn(run, step) };
 }
 
-function refusalOf({ trace, node, exercise }: LoadedRun): string | undefined {
+function findReasonAgainstMoves({ trace, node, exercise }: LoadedRun): string | undefined {
   if (trace.header.log) return 'This is the log of a real system, so you cannot continue it.';
-  if (exercise?.own || findMismatchStep(trace, node) === undefined) return undefined;
+
+  // The student's node takes the steps, so it doesn't matter what the chapter's rules would do.
+  if (exercise?.own) return undefined;
+
+  if (findMismatchStep(trace, node) === undefined) return undefined;
   return "You cannot continue this run, because the chapter's rules do not reproduce it.";
+}
+
+/** Builds the turn after `step`. `takeoverStep` counts the steps before the reader's first move. */
+function buildTurn(run: LoadedRun, step: number, takeoverStep = step): PlayerTurn {
+  const { live, replayedSteps } = replayUpTo(run, step);
+  const requestCount = replayedSteps.filter(({ act }) => act.type === 'request').length;
+  const powers = {
+    ...buildAllPowers(run.node.rules, requestCount + 1),
+    ...detectDiskPowers(run.chapter.node),
+  };
+
+  const make = (name: string) => {
+    const afterMove = branchOff(run, step, (branch) => makeMove(branch, powers, name));
+    return buildTakenOverRun(afterMove, takeoverStep);
+  };
+  return { step, world: worldOf(live.cluster), powers, make };
 }
 
 /** The election timers that start after a reader has taken over are random (§5.2). */
@@ -91,163 +121,173 @@ const timing = (random: Random): Timing => ({
   election: () => createSeededTiming(random).election(),
 });
 
-/** A live run after the first steps of a scene, with the timers that the reader has seen. */
+/** Replays a run's first steps in a live simulator, with the timers that the reader has seen. */
 function replayUpTo({ chapter, node, exercise, recorded, known }: LoadedRun, step: number) {
   const { header, steps } = recorded;
-  const past = steps.slice(0, step);
+  const replayedSteps = steps.slice(0, step);
   const options = { ...clusterOptionsOf(header), properties: chapter.properties, timing };
-  const shown = known.slice(0, step + 1).map(({ world }) => world.due);
-  const recording = recordRun(header, exercise?.own?.node ?? node, options, (run) => {
-    const { cluster } = run;
-    cluster.setElectionTimers(shown[0]);
-    for (const { act, time } of past) {
-      // A seeded run has other delays than this one, and the clock must read as it was recorded.
+  const shownTimers = known.slice(0, step + 1).map(({ world }) => world.due);
+
+  const recording = recordRun(header, exercise?.own?.node ?? node, options, (live) => {
+    const { cluster } = live;
+    cluster.setElectionTimers(shownTimers[0]);
+    for (const { act, time } of replayedSteps) {
+      // A seeded run had other delays than this replay, and the clock must read as it was recorded.
       const envelope = act.type === 'deliver' && cluster.find(act.message);
       if (envelope) cluster.delay(envelope, time - envelope.dueAt);
+
       cluster.advanceTo(time);
-      run.act(act);
-      cluster.setElectionTimers(shown[run.steps]);
+      live.act(act);
+      cluster.setElectionTimers(shownTimers[live.steps]);
     }
   });
-  return { ...recording, past, shown };
+  return { live: recording.run, liveTrace: recording.trace, replayedSteps, shownTimers };
 }
 
-/** `takenAt` counts the steps before the reader's first move. */
-function turnIn(from: LoadedRun, step: number, takenAt = step): PlayerTurn {
-  const { run, past } = replayUpTo(from, step);
-  const requests = past.filter(({ act }) => act.type === 'request').length;
-  const powers = {
-    ...buildAllPowers(from.node.rules, requests + 1),
-    ...detectDiskPowers(from.chapter.node),
-  };
-  const make = (name: string) =>
-    takenStage(
-      sceneAfter(from, step, (live) => makeMove(live, powers, name)),
-      takenAt,
-    );
-  return { step, world: worldOf(run.cluster), powers, make };
-}
+/** Returns a run with the original's steps up to `step`, and then the steps that `drive` takes. */
+function branchOff(original: LoadedRun, step: number, drive: (live: Run) => void): LoadedRun {
+  const { live, liveTrace, replayedSteps, shownTimers } = replayUpTo(original, step);
+  const timers = [...shownTimers];
+  live.listen(() => timers.push(worldOf(live.cluster).due));
+  drive(live);
 
-/** The first steps of a scene, and then those that `drive` takes. */
-function sceneAfter(from: LoadedRun, step: number, drive: (run: Run) => void): LoadedRun {
-  const { trace, run, past, shown } = replayUpTo(from, step);
-  const timers = [...shown];
-  run.listen(() => timers.push(worldOf(run.cluster).due));
-  drive(run);
-  const violates = run.violation?.property;
-  const outcome = { says: '', nodes: {}, ...(violates !== undefined && { violates }) };
-  // The recorded steps have the notes, the questions, and what becomes of the disks.
-  const all = [...past, ...trace.steps.slice(step)];
-  const points = pointsIn(from).filter(
+  // Unlike their replay, the original steps have notes, questions, and what becomes of the disks.
+  const steps = [...replayedSteps, ...liveTrace.steps.slice(step)];
+  const points = listPointsOf(original).filter(
     (point) => point.step <= step && point.title !== runEndTitle,
   );
-  const { violation: _old, ...rest } = from.recorded.header;
-  const taken = {
-    ...rest,
-    ...(run.violation && { violation: run.violation }),
-    outcome,
-    shows: shownIn(from),
-    steps: all.length,
+
+  const violates = live.violation?.property;
+  const { violation: _violation, ...originalHeader } = original.recorded.header;
+  const header = {
+    ...originalHeader,
+    ...(live.violation && { violation: live.violation }),
+    outcome: { says: '', nodes: {}, ...(violates !== undefined && { violates }) },
+    shows: computeFeaturesToKeep(original),
+    steps: steps.length,
   };
-  return hideExerciseSpoilers(
-    buildLoadedRun(from.chapter, { header: taken, steps: all }, points, timers),
-    from.exercise,
-  );
+
+  const branch = buildLoadedRun(original.chapter, { header, steps }, points, timers);
+  return hideExerciseSpoilers(branch, original.exercise);
 }
 
-const pointsIn = ({ moments }: LoadedRun): TurningPoint[] => [
-  ...new Set(moments.flatMap(({ point }) => point ?? [])),
+const listPointsOf = ({ moments: stops }: LoadedRun): TurningPoint[] => [
+  ...new Set(stops.flatMap(({ point }) => point ?? [])),
 ];
 
-/** The stage of a run that the reader has taken over. */
-function takenStage(
-  scene: LoadedRun,
-  takenAt: number,
-  movedAt = scene.trace.steps.length,
-): InteractiveRun {
-  const { steps } = scene.recorded;
-  const kept = takenOver(scene);
-  const header = { ...kept, turningPoints: keptPoints(scene, kept, pointsIn(scene), takenAt) };
-  const play = (count: number) => {
-    let thrown: string | undefined;
-    const longer = sceneAfter(scene, steps.length, (run) => {
-      while (run.steps < steps.length + count && !thrown) {
-        const act = nextAct(run.cluster, run.random);
-        if (!act) return;
-        const { node, error } = run.act(act);
-        if (error !== undefined) thrown = `${node} throws: ${error.replace(/\p{Cc}+/gu, ' ')}`;
-      }
-    });
-    return { stage: takenStage(longer, takenAt, movedAt), thrown };
-  };
-  return {
-    scene: { ...scene, moments: withStars(scene, takenAt), recorded: { header, steps } },
-    turnAt: (later) => turnIn(scene, later, Math.min(later, takenAt)),
-    continuation: { movedAt, play },
-  };
-}
+/**
+ * Whatever a run's drawings show, such as the logs, stays in sight after a move. But nothing stays
+ * switched off, because the move may be about exactly that.
+ */
+function computeFeaturesToKeep({ trace, known }: LoadedRun): Shows {
+  const afterPrologue = known.slice(countPrologueSteps(trace));
+  const features = detectRunFeatures(afterPrologue, hasDisks(trace), trace.header.shows);
 
-/** Marks what comes of the reader's moves. A fault gets no star, because it is such a move. */
-const withStars = ({ moments, known }: LoadedRun, takenAt: number): LoadedRun['moments'] =>
-  moments.map((each) => {
-    const [last, moment] = [known[each.step - 1], known[each.step]];
-    const event = each.step > takenAt && last && moment && findNotableEvent(last, moment);
-    if (!event || event.kind === 'fault' || event.kind === 'network') return each;
-    return { ...each, point: buildTurningPoint({ ...event, moment }) };
-  });
-
-/** What a run is about stays in sight after a move. Nothing stays switched off, because the move may be about that. */
-function shownIn({ trace, known }: LoadedRun): Shows {
-  // A header cannot hold these topics.
+  // A trace's header has no fields for these features.
   const {
-    lastIndex: _index,
+    lastIndex: _lastIndex,
     conflicts: _conflicts,
     retrier: _retrier,
     rounds: _rounds,
     overlap: _overlap,
-    ...shows
-  } = detectRunFeatures(
-    known.slice(countPrologueSteps(trace)),
-    hasDisks(trace),
-    trace.header.shows,
-  );
-  return Object.fromEntries(Object.entries(shows).filter(([, isShown]) => isShown));
+    ...storable
+  } = features;
+  return Object.fromEntries(Object.entries(storable).filter(([, isShown]) => isShown));
 }
 
-/** The turning points before the reader's first move, and then those that the moves have brought about. */
-function keptPoints(
-  { trace, known }: LoadedRun,
+/** Makes a run with the reader's moves interactive again, and ready to be saved. */
+function buildTakenOverRun(
+  run: LoadedRun,
+  takeoverStep: number,
+  movedAt = run.trace.steps.length,
+): InteractiveRun {
+  const { steps } = run.recorded;
+  const baseHeader = buildTakenOverHeader(run);
+  const header = { ...baseHeader, turningPoints: listPointsToSave(run, baseHeader, takeoverStep) };
+
+  const play = (count: number) => {
+    let thrown: string | undefined;
+    const longer = branchOff(run, steps.length, (live) => {
+      thrown = playUntilStep(live, steps.length + count);
+    });
+    return { stage: buildTakenOverRun(longer, takeoverStep, movedAt), thrown };
+  };
+
+  return {
+    scene: { ...run, moments: markNotableStops(run, takeoverStep), recorded: { header, steps } },
+    turnAt: (step) => buildTurn(run, step, Math.min(step, takeoverStep)),
+    continuation: { movedAt, play },
+  };
+}
+
+/** Plays whatever is due. If a node throws, it stops, and returns a sentence about the error. */
+function playUntilStep(live: Run, lastStep: number): string | undefined {
+  while (live.steps < lastStep) {
+    const act = nextAct(live.cluster, live.random);
+    if (!act) break;
+
+    // The sentence must fit on one line, so control characters become spaces.
+    const { node, error } = live.act(act);
+    if (error !== undefined) return `${node} throws: ${error.replace(/\p{Cc}+/gu, ' ')}`;
+  }
+  return undefined;
+}
+
+/** Adds a turning point to each notable consequence of the reader's moves. */
+function markNotableStops(run: LoadedRun, takeoverStep: number): LoadedRun['moments'] {
+  return run.moments.map((stop) => {
+    const previous = run.known[stop.step - 1];
+    const moment = run.known[stop.step];
+    if (stop.step <= takeoverStep || !previous || !moment) return stop;
+
+    // A fault is not a consequence. It is the reader's move itself.
+    const event = findNotableEvent(previous, moment);
+    if (!event || event.kind === 'fault' || event.kind === 'network') return stop;
+
+    return { ...stop, point: buildTurningPoint({ ...event, moment }) };
+  });
+}
+
+/** Lists the turning points before the reader's first move, then those that the moves caused. */
+function listPointsToSave(
+  run: LoadedRun,
   header: TraceHeader,
-  earlier: readonly TurningPoint[],
-  takenAt: number,
+  takeoverStep: number,
 ): TurningPoint[] {
+  const earlier = listPointsOf(run);
+
   // A note is written for its own step, and makes no sense in a summary of several.
-  const steps = trace.steps.map(({ note: _note, question: _question, ...step }) => step);
-  const found = deriveTurningPoints({ header, steps }, known, takenAt);
-  if (earlier.length === 0) return found;
-  return [...earlier.map(({ main: _main, ...point }) => point), ...found.slice(1)];
+  const steps = run.trace.steps.map(({ note: _note, question: _question, ...step }) => step);
+  const derived = deriveTurningPoints({ header, steps }, run.known, takeoverStep);
+  if (earlier.length === 0) return derived;
+
+  // The first derived point opens the story, which the earlier points have already done.
+  return [...earlier.map(({ main: _main, ...point }) => point), ...derived.slice(1)];
 }
 
-/** The header of a run with a reader's moves. Its author's story no longer holds. */
-function takenOver({ recorded: { header }, known, exercise }: LoadedRun): TraceHeader {
+/** Builds the header of a run with a reader's moves, for which the author's story does not hold. */
+function buildTakenOverHeader(run: LoadedRun): TraceHeader {
+  const { header } = run.recorded;
   const { story: _story, findings: _findings, ...kept } = header;
-  const { violation } = header;
+
+  // By this name, `mayBeStudentRun` knows whether the saved run must keep the exercise's secrets.
+  const scenario = run.exercise ? 'my-exercise-run' : 'my-run';
+  const wasTakenOverBefore = header.scenario === scenario;
+  const about = wasTakenOverBefore
+    ? header.about
+    : `It begins like “${header.title}”, and goes on with moves that were made in the stepper.`;
+
+  const outcome = { ...header.outcome, says: describeOutcome(run) };
+  return { ...kept, scenario, title: 'My run', about, outcome };
+}
+
+function describeOutcome({ recorded, known }: LoadedRun): string {
+  const { violation } = recorded.header;
+  if (violation) return `This violates ${violation.property}.`;
+
   // An early chapter has no property yet for what it still gets wrong.
   const wrong = known.find(({ contradiction }) => contradiction);
-  const otherwise = wrong?.contradiction
+  return wrong?.contradiction
     ? `Step ${wrong.step} shows what goes wrong. ${wrong.contradiction.says}`
     : "None of the chapter's safety properties is broken.";
-  const says = violation ? `This violates ${violation.property}.` : otherwise;
-  // The name tells `mayBeStudentRun` whether the saved run has to keep the exercise's secrets.
-  const scenario = exercise ? 'my-exercise-run' : 'my-run';
-  return {
-    ...kept,
-    scenario,
-    title: 'My run',
-    about:
-      header.scenario === scenario
-        ? header.about
-        : `It begins like “${header.title}”, and goes on with moves that were made in the stepper.`,
-    outcome: { ...header.outcome, says },
-  };
 }

@@ -1,31 +1,36 @@
-// What the keys do: a pure function from where the reader is and a key to where the reader is next.
+// Handles the keys that navigate in the terminal's stepper, as a pure function from a view and a
+// key to the next view. The keys that make moves are in session.ts. The reader moves between stops:
+// the start of a run, its steps, and the quiz questions before some steps. A turning point (★) is a
+// stop with a text about why it matters.
 
 import type { StepperStop } from './loaded-run.ts';
 import { findStopOfStep, findOpeningStop } from './loaded-run.ts';
 
 /** Where the reader is. */
 export interface StepperView {
+  /** The position of the run among the stepper's runs. */
   readonly scene: number;
-  /** An index among the scene's moments; undefined where the run opens. */
+  /** The position among the run's stops. Undefined means the stop at which the run opens. */
   readonly moment: number | undefined;
+  /** What fills the screen. `end` is the summary that follows the last step. */
   readonly panel: 'step' | 'why' | 'fields' | 'help' | 'end';
-  /** How many lines of the panel are scrolled away. */
+  /** How many lines of the panel have scrolled off the top. */
   readonly scroll: number;
-  /** The digits of a step to go to, while they are typed. */
+  /** The digits entered so far, while the "Go to step" prompt is open. */
   readonly typed?: string;
-  /** Why the last key did nothing. */
+  /** A message for the bottom line, such as why the last key did nothing. */
   readonly notice?: string;
 }
 
-/** What the keys can reach from a view. */
+/** How far the keys can go from a view. */
 export interface NavigationBounds {
-  /** Counts one more if another part of the book follows the last scene. */
+  /** The number of runs, plus one if another part of the book follows the last run. */
   readonly runCount: number;
-  /** Whether another part of the book comes before the first scene, as scene -1. */
+  /** Whether another part of the book comes before the first run. Its position is -1. */
   readonly hasPrevious?: boolean;
-  /** Of the scene in view. */
+  /** The stops of the run in view. */
   readonly moments: readonly StepperStop[];
-  /** Whether a page after the last step says what the run showed. A run that the reader plays has none. */
+  /** Whether a summary follows the last step. A run that the reader plays has none. */
   readonly hasEnd?: boolean;
   /** How far the screen in view scrolls. */
   readonly maxScroll: number;
@@ -34,30 +39,27 @@ export interface NavigationBounds {
 }
 
 export interface KeyHelp {
-  /** How the help names the keys, and what they do. */
+  /** The entry on the help page. */
   readonly help?: readonly [keys: string, does: string];
-  /** How the last line of every screen names the key, and what it does. */
+  /** The short entry in the bottom line of the screen. */
   readonly hint?: readonly [key: string, does: string];
 }
 
 interface Binding extends KeyHelp {
   readonly keys: readonly string[];
-  readonly press: (view: StepperView, reach: NavigationBounds) => StepperView;
+  readonly press: (view: StepperView, bounds: NavigationBounds) => StepperView;
 }
 
-/** The first view of a scene, or that of one of its moments. */
-export const createStepperView = (scene = 0, moment?: number): StepperView => ({
-  scene,
-  moment,
+/** Creates the view of a stop. Without one, it shows the stop at which the run opens. */
+export const createStepperView = (runPosition = 0, stopPosition?: number): StepperView => ({
+  scene: runPosition,
+  moment: stopPosition,
   panel: 'step',
   scroll: 0,
 });
 
-/** Where a view is among the moments of its scene. */
-export const currentStopPosition = (
-  { moment }: StepperView,
-  moments: readonly StepperStop[],
-): number => moment ?? findOpeningStop(moments);
+export const currentStopPosition = (view: StepperView, stops: readonly StepperStop[]): number =>
+  view.moment ?? findOpeningStop(stops);
 
 export const forwardKeys: readonly string[] = ['right', 'n', ' ', 'return'];
 
@@ -66,28 +68,31 @@ export const navigationBindings: readonly Binding[] = [
     keys: forwardKeys,
     help: ['→ n Enter', 'forward, as does space; a question comes before its answer'],
     hint: ['→', 'step'],
-    press: (view, reach) => goTo(view, reach, currentStopPosition(view, reach.moments) + 1),
+    press: (view, bounds) => goToStop(view, bounds, currentStopPosition(view, bounds.moments) + 1),
   },
   {
     keys: ['left', 'p'],
     help: ['← p', 'back'],
     hint: ['←', 'back'],
-    press: (view, reach) =>
-      goTo(view, reach, currentStopPosition(view, reach.moments) - (view.panel === 'end' ? 0 : 1)),
+    press: (view, bounds) => {
+      // The summary has the position of the last stop, so going back from it only closes it.
+      const distance = view.panel === 'end' ? 0 : 1;
+      return goToStop(view, bounds, currentStopPosition(view, bounds.moments) - distance);
+    },
   },
   {
     keys: ['N'],
     help: ['N P', 'to the next turning point or question, and to the previous one'],
     hint: ['N', 'next ★'],
-    press: (view, reach) => goToPoint(view, reach, 1),
+    press: (view, bounds) => goToPoint(view, bounds, 1),
   },
-  { keys: ['P'], press: (view, reach) => goToPoint(view, reach, -1) },
+  { keys: ['P'], press: (view, bounds) => goToPoint(view, bounds, -1) },
   {
     keys: ['home'],
     help: ['Home End', 'to where the run opens, and to its last step'],
-    press: (view, reach) => jumpTo(view, reach, findOpeningStop(reach.moments)),
+    press: (view, bounds) => jumpToStop(view, bounds, findOpeningStop(bounds.moments)),
   },
-  { keys: ['end'], press: (view, reach) => jumpTo(view, reach, reach.moments.length - 1) },
+  { keys: ['end'], press: (view, bounds) => jumpToStop(view, bounds, bounds.moments.length - 1) },
   {
     keys: ['w'],
     help: [
@@ -98,13 +103,13 @@ export const navigationBindings: readonly Binding[] = [
     press: (view, { moments }) =>
       moments[currentStopPosition(view, moments)]?.kind === 'question'
         ? { ...view, notice: '→ takes the step that answers the question, and then w explains it.' }
-        : toggle(view, 'why'),
+        : togglePanel(view, 'why'),
   },
   {
     keys: ['f'],
     help: ['f', 'every field of every node and message, and all that the step did'],
     hint: ['f', 'fields'],
-    press: (view) => toggle(view, 'fields'),
+    press: (view) => togglePanel(view, 'fields'),
   },
   {
     keys: ['g'],
@@ -116,22 +121,26 @@ export const navigationBindings: readonly Binding[] = [
     keys: ['s'],
     help: ['s S', 'to the next run, challenge, or chapter, and back within a chapter'],
     hint: ['s', 'next run'],
-    press: (view, reach) => goToScene(view, reach, view.scene + 1),
+    press: (view, bounds) => goToRun(view, bounds, view.scene + 1),
   },
-  { keys: ['S'], press: (view, reach) => goToScene(view, reach, view.scene - 1) },
+  { keys: ['S'], press: (view, bounds) => goToRun(view, bounds, view.scene - 1) },
   {
     keys: ['down', 'j'],
     help: ['↓ ↑ j k', 'scroll down and up when there is more than fits'],
-    press: (view, reach) => scrollBy(view, reach, 1),
+    press: (view, bounds) => scrollBy(view, bounds, 1),
   },
-  { keys: ['up', 'k'], press: (view, reach) => scrollBy(view, reach, -1) },
+  { keys: ['up', 'k'], press: (view, bounds) => scrollBy(view, bounds, -1) },
   {
     keys: ['pagedown'],
     help: ['PgDn PgUp', 'the same, a page at a time'],
-    press: (view, reach) => scrollBy(view, reach, reach.pageLines ?? 1),
+    press: (view, bounds) => scrollBy(view, bounds, bounds.pageLines ?? 1),
   },
-  { keys: ['pageup'], press: (view, reach) => scrollBy(view, reach, -(reach.pageLines ?? 1)) },
-  { keys: ['?', 'h'], help: ['?', 'this help, and back'], press: (view) => toggle(view, 'help') },
+  { keys: ['pageup'], press: (view, bounds) => scrollBy(view, bounds, -(bounds.pageLines ?? 1)) },
+  {
+    keys: ['?', 'h'],
+    help: ['?', 'this help, and back'],
+    press: (view) => togglePanel(view, 'help'),
+  },
   {
     keys: ['escape'],
     help: ['Esc', 'back to the step'],
@@ -139,91 +148,104 @@ export const navigationBindings: readonly Binding[] = [
   },
 ];
 
-/** The view after a key. */
+const maxStepDigits = 6;
+
+/** Returns the view after a key press. */
 export function pressNavigationKey(
   view: StepperView,
   key: string,
-  reach: NavigationBounds,
+  bounds: NavigationBounds,
 ): StepperView {
-  const { typed, scene, moment, panel, scroll } = view;
-  const clear: StepperView = { scene, moment, panel, scroll };
-  if (typed !== undefined) {
-    if (/^[0-9]$/.test(key)) return { ...clear, typed: (typed + key).slice(0, 6) };
-    if (key === 'backspace') return { ...clear, typed: typed.slice(0, -1) };
-    if (key === 'return') return goToStep(clear, reach, typed);
-    if (key === 'escape') return clear;
+  // Every key clears the notice, and closes the prompt unless it edits the number.
+  const { typed: digits, scene, moment, panel, scroll } = view;
+  const cleared: StepperView = { scene, moment, panel, scroll };
+
+  if (digits !== undefined) {
+    if (/^[0-9]$/.test(key)) return { ...cleared, typed: (digits + key).slice(0, maxStepDigits) };
+    if (key === 'backspace') return { ...cleared, typed: digits.slice(0, -1) };
+    if (key === 'return') return goToStep(cleared, bounds, digits);
+    if (key === 'escape') return cleared;
   }
+
   const binding = navigationBindings.find(({ keys }) => keys.includes(key));
-  return binding ? binding.press(clear, reach) : { ...clear, notice: sayUnknown(key) };
+  return binding ? binding.press(cleared, bounds) : { ...cleared, notice: describeUnknownKey(key) };
 }
 
-const sayUnknown = (key: string): string =>
-  `That key does nothing here.${/^[A-Z]$/.test(key) ? ' Is Caps Lock on?' : ''} Press ? for help.`;
-
-function jumpTo(view: StepperView, reach: NavigationBounds, moment: number): StepperView {
-  const next = goTo(view, reach, moment);
-  const stays = moment === currentStopPosition(view, reach.moments) && next.panel === view.panel;
-  return stays ? { ...next, notice: 'You are already at that step.' } : next;
+function describeUnknownKey(key: string): string {
+  const capsLockHint = /^[A-Z]$/.test(key) ? ' Is Caps Lock on?' : '';
+  return `That key does nothing here.${capsLockHint} Press ? for help.`;
 }
 
-function goTo(view: StepperView, reach: NavigationBounds, moment: number): StepperView {
-  const { moments, runCount: scenes, hasEnd } = reach;
-  if (moment < 0) return { ...view, notice: 'This is the start of the run.' };
-  if (moment >= moments.length) {
-    if (view.panel === 'end') return goToScene(view, reach, view.scene + 1);
-    if (hasEnd) return { ...view, moment: moments.length - 1, panel: 'end', scroll: 0 };
-    const next = view.scene + 1 < scenes ? 's skips to what comes next.' : 'q quits.';
-    return { ...view, notice: `This is the end of the run. m makes a move, and ${next}` };
-  }
-  return moveViewToStop(view, moment);
+/** Works like `goToStop`, but tells the reader if nothing changes. */
+function jumpToStop(view: StepperView, bounds: NavigationBounds, position: number): StepperView {
+  const next = goToStop(view, bounds, position);
+  const isUnchanged =
+    position === currentStopPosition(view, bounds.moments) && next.panel === view.panel;
+  return isUnchanged ? { ...next, notice: 'You are already at that step.' } : next;
 }
 
-/** The view of another moment of its scene. The panels that explain a step stay open. */
-export function moveViewToStop(view: StepperView, moment: number): StepperView {
-  const stays = view.panel === 'why' || view.panel === 'fields';
-  return { ...view, moment, panel: stays ? view.panel : 'step', scroll: 0 };
+/** Past the last stop come the summary, if there is one, and then the next run. */
+function goToStop(view: StepperView, bounds: NavigationBounds, position: number): StepperView {
+  const stopCount = bounds.moments.length;
+  if (position < 0) return { ...view, notice: 'This is the start of the run.' };
+  if (position < stopCount) return moveViewToStop(view, position);
+
+  if (view.panel === 'end') return goToRun(view, bounds, view.scene + 1);
+  if (bounds.hasEnd) return { ...view, moment: stopCount - 1, panel: 'end', scroll: 0 };
+
+  const advice = view.scene + 1 < bounds.runCount ? 's skips to what comes next.' : 'q quits.';
+  return { ...view, notice: `This is the end of the run. m makes a move, and ${advice}` };
 }
 
-function goToPoint(view: StepperView, reach: NavigationBounds, direction: 1 | -1): StepperView {
-  const { moments } = reach;
-  const here = view.panel === 'end' ? moments.length : currentStopPosition(view, moments);
-  // A second start has the turning point of the step before it.
-  const stops = moments.flatMap(({ kind, point }, index) =>
-    kind === 'question' || (point && point !== moments[index + 1]?.point) ? [index] : [],
-  );
-  const next =
-    direction === 1 ? stops.find((index) => index > here) : stops.findLast((index) => index < here);
-  if (next !== undefined) return goTo(view, reach, next);
-  if (direction === 1 && reach.hasEnd) return goTo(view, reach, moments.length);
+/** Moves to another stop of the same run. The panels that explain a step stay open. */
+export function moveViewToStop(view: StepperView, position: number): StepperView {
+  const keepsPanel = view.panel === 'why' || view.panel === 'fields';
+  return { ...view, moment: position, panel: keepsPanel ? view.panel : 'step', scroll: 0 };
+}
+
+/** Goes to the next or the previous turning point or question. */
+function goToPoint(view: StepperView, bounds: NavigationBounds, direction: 1 | -1): StepperView {
+  const stops = bounds.moments;
+  const current = view.panel === 'end' ? stops.length : currentStopPosition(view, stops);
+
+  // A run with a setup has a second start after it, which shares its turning point with the last
+  // step of the setup. Only the later of the two stops counts.
+  const isTarget = ({ kind, point }: StepperStop, position: number) =>
+    kind === 'question' || (point !== undefined && point !== stops[position + 1]?.point);
+
+  const target =
+    direction === 1
+      ? stops.findIndex((stop, position) => position > current && isTarget(stop, position))
+      : stops.findLastIndex((stop, position) => position < current && isTarget(stop, position));
+  if (target >= 0) return goToStop(view, bounds, target);
+
+  if (direction === 1 && bounds.hasEnd) return goToStop(view, bounds, stops.length);
   return { ...view, notice: `There is no ${direction === 1 ? 'later' : 'earlier'} turning point.` };
 }
 
-function goToStep(view: StepperView, reach: NavigationBounds, typed: string): StepperView {
-  const moment = typed === '' ? -1 : findStopOfStep(reach.moments, Number(typed));
-  const last = reach.moments.at(-1)?.step ?? 0;
-  return moment < 0
-    ? { ...view, notice: `The steps are numbered from 0 to ${last}.` }
-    : goTo(view, reach, moment);
+function goToStep(view: StepperView, bounds: NavigationBounds, digits: string): StepperView {
+  const position = digits === '' ? -1 : findStopOfStep(bounds.moments, Number(digits));
+  if (position >= 0) return goToStop(view, bounds, position);
+
+  const lastStep = bounds.moments.at(-1)?.step ?? 0;
+  return { ...view, notice: `The steps are numbered from 0 to ${lastStep}.` };
 }
 
-function goToScene(
-  view: StepperView,
-  { runCount: scenes, hasPrevious }: NavigationBounds,
-  scene: number,
-): StepperView {
-  if (scene < 0 && !hasPrevious) return { ...view, notice: 'This is the first run.' };
-  return scene < scenes ? createStepperView(scene) : { ...view, notice: 'This is the last run.' };
+function goToRun(view: StepperView, bounds: NavigationBounds, position: number): StepperView {
+  if (position < 0 && !bounds.hasPrevious) return { ...view, notice: 'This is the first run.' };
+  if (position >= bounds.runCount) return { ...view, notice: 'This is the last run.' };
+  return createStepperView(position);
 }
 
 function scrollBy(view: StepperView, { maxScroll }: NavigationBounds, lines: number): StepperView {
-  // The screen may have become larger since.
+  // The terminal may have grown since the reader last scrolled.
   const top = Math.min(view.scroll, maxScroll);
   const scroll = Math.max(0, Math.min(top + lines, maxScroll));
   if (scroll !== top) return { ...view, scroll };
   return { ...view, notice: `This is the ${lines > 0 ? 'bottom' : 'top'} of the page.` };
 }
 
-const toggle = (view: StepperView, panel: StepperView['panel']): StepperView => ({
+const togglePanel = (view: StepperView, panel: StepperView['panel']): StepperView => ({
   ...view,
   panel: view.panel === panel ? 'step' : panel,
   scroll: 0,

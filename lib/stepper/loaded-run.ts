@@ -1,12 +1,15 @@
-// A recorded run, ready to be shown moment by moment.
+// Prepares a trace (a recorded run) for the terminal's stepper. A trace has only what each step
+// changed, so this file computes the whole cluster after every step, and lists the stops that a
+// reader moves between. A turning point is a step with a title and a text about why it matters.
+// A prologue is the setup that some runs need before they get interesting.
 
 import type { World } from '../cluster/world.ts';
-import type { Moment as Known } from '../presentation/moment/moment.ts';
+import type { Moment } from '../presentation/moment/moment.ts';
 import { buildMoments, listTraceMoments, markViolation } from '../presentation/moment/moment.ts';
 import { listTraceWorlds } from '../presentation/moment/worlds.ts';
 import { listTurningPoints } from '../presentation/narrator/turning-points.ts';
 import { buildPictureSetting } from '../presentation/picture/recorded.ts';
-import type { Scene as Picture, PictureSetting } from '../presentation/picture/scene.ts';
+import type { Scene, PictureSetting } from '../presentation/picture/scene.ts';
 import type { RuleNode } from '../rules/node.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { resolveChapterNode } from '../chapter/scenario.ts';
@@ -30,10 +33,14 @@ import {
 } from '../trace/trace.ts';
 
 /**
- * What the stepper can stop at: the start, a question before the step that answers it, and each step. A run that takes some
- * steps to get interesting has a second start after them. `step` counts the steps that have happened by then.
+ * A position that the stepper can show: the start, a step, or a question about the next step.
+ * A run with a prologue has a second start after it.
  */
-export type StepperStop = { readonly step: number; readonly point?: TurningPoint | undefined } & (
+export type StepperStop = {
+  /** How many steps have happened by this stop. */
+  readonly step: number;
+  readonly point?: TurningPoint | undefined;
+} & (
   | { readonly kind: 'start' }
   | { readonly kind: 'question'; readonly question: Question }
   | { readonly kind: 'step'; readonly record: TraceStep }
@@ -41,49 +48,53 @@ export type StepperStop = { readonly step: number; readonly point?: TurningPoint
 
 export interface LoadedRun {
   readonly chapter: Chapter;
+  /** The trace, tidied up for reading. */
   readonly trace: Trace;
-  /** The rules that ran it: those of the chapter or of a variant. */
+  /** The rules that made the run: those of the chapter, or of a variant. */
   readonly node: RuleNode & PrintCapture;
-  /** What its drawings show. */
+  /** What the run's drawings show. */
   readonly setting: PictureSetting;
   /** Set if the run is, or may be, that of a student's node. */
   readonly exercise?: ExerciseView;
-  /** The trace as the nodes made it, which `trace` has tidied up for reading. Only this one replays. */
+  /** The trace exactly as the nodes made it. Use this one for a replay. */
   readonly recorded: Trace;
+  /** The stops, in order. Their positions are not step numbers; see `findStopOfStep`. */
   readonly moments: readonly StepperStop[];
-  /** What the narrator knows, by the number of steps that have happened, as are the lists below. */
-  readonly known: readonly Known[];
+
+  // The remaining lists are indexed by the number of steps that have happened.
+
+  /** The state of the cluster, with what the narrator knows about it. */
+  readonly known: readonly Moment[];
   readonly states: readonly StatesByNode[];
-  /** None in a run in which no node writes. */
+  /** Empty if no node writes to its disk in this run. */
   readonly disks: readonly DisksByNode[];
   readonly inFlight: readonly (readonly InFlightRecord[])[];
 }
 
-/** `timers` are shown instead of those that are derived from the trace. */
+/** If `turningPoints` or `timersByStep` are given, they replace those that the trace implies. */
 export function buildLoadedRun(
   chapter: Chapter,
   recorded: Trace,
-  named?: readonly TurningPoint[],
-  timers?: readonly World['due'][],
+  turningPoints?: readonly TurningPoint[],
+  timersByStep?: readonly World['due'][],
 ): LoadedRun {
   const trace = normalizeTrace(recorded);
-  const points = named ?? listTurningPoints(trace, listTraceMoments(trace));
+  const points = turningPoints ?? listTurningPoints(trace, listTraceMoments(trace));
   const node = resolveChapterNode(chapter, trace.header);
-  const worlds =
-    timers && listTraceWorlds(trace).map((world, step) => ({ ...world, due: timers[step] ?? {} }));
-  const known = markViolation(
-    worlds ? buildMoments(trace.steps, worlds, trace.header.shows) : listTraceMoments(trace),
-    trace.header.violation,
-  );
+  const moments = timersByStep
+    ? listMomentsWithTimers(trace, timersByStep)
+    : listTraceMoments(trace);
+  const known = markViolation(moments, trace.header.violation);
+
   return {
     chapter,
     recorded,
     trace,
     node,
     setting: buildPictureSetting(trace, known, node),
-    moments: stopsOf(trace).map((moment) => ({
-      ...moment,
-      point: points.find(({ step }) => step === moment.step && moment.kind !== 'question'),
+    moments: listStops(trace).map((stop) => ({
+      ...stop,
+      point: stop.kind === 'question' ? undefined : points.find(({ step }) => step === stop.step),
     })),
     known,
     states: computeStatesByStep(trace),
@@ -92,53 +103,81 @@ export function buildLoadedRun(
   };
 }
 
-function stopsOf(trace: Trace): StepperStop[] {
-  const start = countPrologueSteps(trace);
-  const during = trace.steps.flatMap((record): StepperStop[] => {
+function listMomentsWithTimers(trace: Trace, timersByStep: readonly World['due'][]) {
+  const worlds = listTraceWorlds(trace).map((world, step) => ({
+    ...world,
+    due: timersByStep[step] ?? {},
+  }));
+  return buildMoments(trace.steps, worlds, trace.header.shows);
+}
+
+function listStops(trace: Trace): StepperStop[] {
+  const prologueLength = countPrologueSteps(trace);
+  const stops: StepperStop[] = [{ kind: 'start', step: 0 }];
+
+  for (const record of trace.steps) {
     const { step, question } = record;
-    return [
-      ...(start > 0 && step === start + 1 ? [{ kind: 'start', step: start } as const] : []),
-      ...(question ? [{ kind: 'question', step: step - 1, question } as const] : []),
-      { kind: 'step', step, record },
-    ];
-  });
-  // A challenge has only its setup until the first move.
-  const isSetup = trace.steps.length > 0 && trace.steps.every(({ prologue }) => prologue);
-  const last = isSetup ? [{ kind: 'start', step: trace.steps.length } as const] : [];
-  return [{ kind: 'start', step: 0 }, ...during, ...last];
-}
-
-/** Where a run opens: at its first turning point, or else where it gets interesting. */
-export function findOpeningStop(moments: readonly StepperStop[]): number {
-  const first = moments.find(({ point }) => point)?.point;
-  return moments.findLastIndex(({ kind, point }) => (first ? point === first : kind === 'start'));
-}
-
-/** Where a step is among the moments; step 0 is the start. */
-export const findStopOfStep = (moments: readonly StepperStop[], step: number): number =>
-  moments.findIndex((moment) => moment.step === step);
-
-export const isOpeningStop = ({ moments }: LoadedRun, moment: StepperStop): boolean =>
-  moment.kind === 'start' || moment === moments[findOpeningStop(moments)];
-
-/** What to draw. The text of a turning point tells what has changed since the one before, so its drawing marks all of that. */
-export function buildSceneAtStop(
-  { setting, known, moments }: LoadedRun,
-  { kind, step, point }: StepperStop,
-): Picture & { readonly sinceStep?: number } {
-  const now = known[step];
-  if (!now) throw new Error(`the run has no step ${step}`);
-  if (kind !== 'step') {
-    const moment = { ...now, lastStep: undefined, before: now.world, lost: [] };
-    return { ...setting, moment, isAsking: kind === 'question' };
+    const followsPrologue = prologueLength > 0 && step === prologueLength + 1;
+    if (followsPrologue) stops.push({ kind: 'start', step: prologueLength });
+    if (question) stops.push({ kind: 'question', step: step - 1, question });
+    stops.push({ kind: 'step', step, record });
   }
-  const earlier = point && moments.findLast((each) => each.point && each.step < step);
-  const since = known[earlier?.step ?? -1]?.world ?? now.before;
-  // Compared with an earlier moment, what this very step undoes would not show.
-  const acting = now.before.states[now.lastStep?.node ?? ''];
-  const after = acting && now.world.states[acting.id];
-  const hasChanged = after && (after.role !== acting.role || after.log !== acting.log);
-  const states = { ...since.states, ...(hasChanged && { [acting.id]: acting }) };
-  const span = earlier && earlier.step < step - 1 && { sinceStep: earlier.step };
-  return { ...setting, moment: now, since: { ...since, states }, ...span };
+
+  // Until the player's first move, a challenge has nothing but its prologue.
+  const isAllPrologue = trace.steps.length > 0 && trace.steps.every(({ prologue }) => prologue);
+  if (isAllPrologue) stops.push({ kind: 'start', step: trace.steps.length });
+  return stops;
+}
+
+/** Returns the position at which a run opens: its first turning point, or else its last start. */
+export function findOpeningStop(stops: readonly StepperStop[]): number {
+  // A second start shares its turning point with the step before it, and we prefer the start.
+  const firstPoint = stops.find(({ point }) => point)?.point;
+  if (firstPoint) return stops.findLastIndex(({ point }) => point === firstPoint);
+  return stops.findLastIndex(({ kind }) => kind === 'start');
+}
+
+/** Returns the position of a step among the stops, or -1. Step 0 is the start. */
+export const findStopOfStep = (stops: readonly StepperStop[], step: number): number =>
+  stops.findIndex((stop) => stop.step === step);
+
+export const isOpeningStop = (run: LoadedRun, stop: StepperStop): boolean =>
+  stop.kind === 'start' || stop === run.moments[findOpeningStop(run.moments)];
+
+/**
+ * Builds the input for a drawing of the cluster, which marks what has changed. The text of a
+ * turning point covers all steps since the previous turning point, so its drawing does, too.
+ */
+export function buildSceneAtStop(
+  { setting, known, moments: stops }: LoadedRun,
+  { kind, step, point }: StepperStop,
+): Scene & { readonly sinceStep?: number } {
+  const moment = known[step];
+  if (!moment) throw new Error(`the run has no step ${step}`);
+
+  if (kind !== 'step') {
+    const unchanged = { ...moment, lastStep: undefined, before: moment.world, lost: [] };
+    return { ...setting, moment: unchanged, isAsking: kind === 'question' };
+  }
+
+  const previousPoint = point && stops.findLast((stop) => stop.point && stop.step < step);
+  const baseline = (previousPoint && known[previousPoint.step]?.world) ?? moment.before;
+  const scene = { ...setting, moment, since: keepLastChangeVisible(baseline, moment) };
+
+  const spansSeveralSteps = previousPoint && previousPoint.step < step - 1;
+  return spansSeveralSteps ? { ...scene, sinceStep: previousPoint.step } : scene;
+}
+
+/**
+ * If a follower became a candidate and is now a follower again, a comparison with the baseline
+ * would show nothing. So a node whose role or log has just changed is compared with its state
+ * right before this step.
+ */
+function keepLastChangeVisible(baseline: World, moment: Moment): World {
+  const before = moment.before.states[moment.lastStep?.node ?? ''];
+  const after = before && moment.world.states[before.id];
+
+  const states = { ...baseline.states };
+  if (after && (after.role !== before.role || after.log !== before.log)) states[before.id] = before;
+  return { ...baseline, states };
 }

@@ -1,4 +1,6 @@
-// The list of what can happen next: its moves, its keys, and its lines.
+// The menu in which a reader of the terminal's stepper chooses what happens next in the cluster.
+// Each choice is a move, such as `crash A`, or `talk A B`, which delivers the messages between
+// those nodes until none is left. Typing filters the choices, by the search in move-search.ts.
 
 import type { Move } from '../cluster/moves.ts';
 import { listPossibleMoves, findNextMessageAmong, formatTalkMove } from '../cluster/moves.ts';
@@ -18,77 +20,97 @@ import type { PlayerTurn } from './interactive-run.ts';
 
 export interface StepperMoveMenu {
   readonly turn: PlayerTurn;
+  /** What the reader has typed. */
   readonly input: string;
-  /** An index among the choices that match what is typed. */
+  /** The position of the highlighted choice, among those that match the input. */
   readonly chosen: number;
 }
 
-/** The usual moves come first, and the many smaller groups that could talk come last. */
+const maxInputLength = 60;
+
+/** Lists the most common moves first, and the many smaller groups that could talk last. */
 export function listMoveChoices({ world, powers }: PlayerTurn): MoveChoice[] {
   const moves = listPossibleMoves(world, powers);
-  const those = (...types: Move['act']['type'][]) =>
+  const choicesOfType = (...types: Move['act']['type'][]) =>
     moves
       .filter(({ act }) => types.includes(act.type))
-      .map((move) => ({ name: move.name, says: sayMove(world, move), also: wordsFor(move) }));
-  const talks = [world.nodes, ...listNodeSubsets(world.nodes).filter(({ length }) => length > 1)]
+      .map((move) => ({
+        name: move.name,
+        says: describeMove(world, move),
+        also: listExtraKeywords(move),
+      }));
+
+  const groups = [world.nodes, ...listNodeSubsets(world.nodes).filter(({ length }) => length > 1)];
+  const talks = groups
     .filter((group) => findNextMessageAmong(world, group))
     .map((group) => ({
       name: formatTalkMove(group),
       says: `${list(group)} talk until they are quiet`,
     }));
+
   return [
-    ...those('deliver'),
+    ...choicesOfType('deliver'),
     ...talks.slice(0, 1),
-    ...those('timeout'),
-    ...those('request', 'change', 'transfer'),
-    ...those('crash', 'restart'),
-    ...those('partition', 'cut', 'heal'),
-    ...those('drop'),
-    ...those('duplicate'),
+    ...choicesOfType('timeout'),
+    ...choicesOfType('request', 'change', 'transfer'),
+    ...choicesOfType('crash', 'restart'),
+    ...choicesOfType('partition', 'cut', 'heal'),
+    ...choicesOfType('drop'),
+    ...choicesOfType('duplicate'),
     ...talks.slice(1),
   ];
 }
 
-function sayMove({ inFlight }: World, { on, label, act }: Move): string {
+/** A move's `on` is the node or the message that the move applies to. */
+function describeMove({ inFlight }: World, { on, label, act }: Move): string {
   if (act.type === 'heal') {
     return on === undefined ? 'Restore every link' : `Undo the cut: ${on} reaches everybody again`;
   }
-  const flying = inFlight.find(({ id }) => id === on);
-  if (!flying) return label;
-  const { id, message } = flying;
-  // The gist comes first, because the screen cuts off the last fields.
-  return `${formatMessageId(id)} (${formatShortLabel(message)}) ${formatFields(messageContentOf(message), true)}`;
+
+  const envelope = inFlight.find(({ id }) => id === on);
+  if (!envelope) return label;
+
+  // The short label comes before the fields, because the screen cuts off the end of a long line.
+  const { id, message } = envelope;
+  const fields = formatFields(messageContentOf(message), true);
+  return `${formatMessageId(id)} (${formatShortLabel(message)}) ${fields}`;
 }
 
-function wordsFor({ on, act }: Move): string[] {
+function listExtraKeywords({ on, act }: Move): string[] {
   if (act.type === 'request') return keywordsForCommand(act.command);
   if (act.type === 'heal') return ['reconnect', 'connect'];
   if (act.type === 'partition') {
-    return keywordsForCut(act.groups.some((side) => side.length === 1 && side[0] === on));
+    const isolatesNode = act.groups.some((side) => side.length === 1 && side[0] === on);
+    return keywordsForCut(isolatesNode);
   }
   return [];
 }
 
-export const matchesMoveName = (typed: string, { name }: MoveChoice): boolean =>
-  tokenizeMove(typed).join(' ') === tokenizeMove(name).join(' ');
+/** Whether the input is the move's full name, apart from such differences as upper case. */
+export const matchesMoveName = (input: string, { name }: MoveChoice): boolean =>
+  tokenizeMove(input).join(' ') === tokenizeMove(name).join(' ');
 
 export const listMatchingMoves = ({
   turn,
-  input: typed,
+  input,
 }: Pick<StepperMoveMenu, 'turn' | 'input'>): MoveChoice[] =>
-  searchMoves(turn, listMoveChoices(turn), typed);
+  searchMoves(turn, listMoveChoices(turn), input);
 
-/** The menu after a key that types or chooses. */
+/** Returns the menu after a key that edits the input or moves the highlight, which wraps around. */
 export function pressInMenu(menu: StepperMoveMenu, key: string): StepperMoveMenu {
-  const { input: typed, chosen } = menu;
-  if (key === 'backspace') return { ...menu, input: typed.slice(0, -1), chosen: 0 };
-  if (key.length === 1) return { ...menu, input: (typed + key).slice(0, 60), chosen: 0 };
+  const { input, chosen } = menu;
+  if (key === 'backspace') return { ...menu, input: input.slice(0, -1), chosen: 0 };
+  if (key.length === 1) {
+    return { ...menu, input: (input + key).slice(0, maxInputLength), chosen: 0 };
+  }
+
   const count = Math.max(1, listMatchingMoves(menu).length);
   if (key === 'down') return { ...menu, chosen: (chosen + 1) % count };
-  return key === 'up' ? { ...menu, chosen: (chosen + count - 1) % count } : menu;
+  if (key === 'up') return { ...menu, chosen: (chosen + count - 1) % count };
+  return menu;
 }
 
-/** A line for each choice, with the descriptions in a column. */
+/** Returns a line for each choice, with the descriptions in a column. */
 export function moveChoiceLines(choices: readonly MoveChoice[]): string[] {
   const width = Math.max(...choices.map(({ name }) => name.length));
   return choices.map(
@@ -96,31 +118,33 @@ export function moveChoiceLines(choices: readonly MoveChoice[]): string[] {
   );
 }
 
-/** The list shows these moves only once they are typed, so its last line has to mention them. */
-function examplesFor({ world, powers: { free = [] } }: PlayerTurn): string[] {
-  const pair = world.nodes.slice(0, 2).join(' ');
-  const examples = free.map((verb) => (verb === 'ask' ? 'x=5, read' : `${verb} ${pair}`));
-  return examples.length > 0 && world.nodes.length > 2
-    ? [applyStyle('quiet', `  Type for more: ${examples.join(', ')}`)]
-    : [];
-}
-
-/** A heading, and as many choices around the chosen one as fit into these rows. */
+/** Returns a heading, and as many choices around the highlighted one as fit into `rows`. */
 export function moveMenuLines(menu: StepperMoveMenu, rows: number): string[] {
   const choices = listMatchingMoves(menu);
   if (choices.length === 0) {
     return ['No move that is possible now matches that. Backspace deletes a letter.'];
   }
-  const examples = menu.input === '' && rows > 3 ? examplesFor(menu.turn) : [];
-  const room = rows - 1 - examples.length;
-  const top = Math.max(0, Math.min(menu.chosen - Math.floor(room / 2), choices.length - room));
-  const lines = moveChoiceLines(choices).map((line, index) =>
-    index === menu.chosen ? applyStyle('accent', `> ${line}`) : `  ${line}`,
+
+  const counter = applyStyle('quiet', `${menu.chosen + 1} of ${choices.length}`);
+  const heading = `${applyStyle('strong', 'What happens next?')}  ${counter}`;
+  const examples = menu.input === '' && rows > 3 ? unlistedMoveLines(menu.turn) : [];
+  const lines = moveChoiceLines(choices).map((line, position) =>
+    position === menu.chosen ? applyStyle('accent', `> ${line}`) : `  ${line}`,
   );
-  const place = applyStyle('quiet', `${menu.chosen + 1} of ${choices.length}`);
-  return [
-    `${applyStyle('strong', 'What happens next?')}  ${place}`,
-    ...lines.slice(top, top + room),
-    ...examples,
-  ];
+
+  // The highlight stays in the middle, except near either end of the list.
+  const choiceRows = rows - 1 - examples.length;
+  const centeredTop = menu.chosen - Math.floor(choiceRows / 2);
+  const top = Math.max(0, Math.min(centeredTop, choices.length - choiceRows));
+  return [heading, ...lines.slice(top, top + choiceRows), ...examples];
+}
+
+/** Some moves appear only once they are typed, so the menu's last line gives examples of them. */
+function unlistedMoveLines({ world, powers }: PlayerTurn): string[] {
+  const unlistedVerbs = powers.free ?? [];
+  if (unlistedVerbs.length === 0 || world.nodes.length <= 2) return [];
+
+  const pair = world.nodes.slice(0, 2).join(' ');
+  const examples = unlistedVerbs.map((verb) => (verb === 'ask' ? 'x=5, read' : `${verb} ${pair}`));
+  return [applyStyle('quiet', `  Type for more: ${examples.join(', ')}`)];
 }

@@ -1,4 +1,6 @@
-// Opens a challenge of a chapter, after the moves that the command line names: to play on a terminal, or as plain text.
+// Handles `--challenge NAME --moves '…'`. In a challenge, the player makes moves such as `crash A`
+// to reach some goals, usually against nodes with a flaw. This file makes the moves from the
+// command line, and prepares the result for the interactive stepper, for plain text, or for a file.
 
 import { findChallengeFlaw } from '../chapter/challenge.ts';
 import { describeOutcomeWithRealRules } from '../chapter/game/prevention.ts';
@@ -21,114 +23,154 @@ import type { LoadedRun } from './loaded-run.ts';
 import { formatStopAsText, joinPlainParagraphs, plainTextWidth } from './print.ts';
 import type { StepperSession } from './session.ts';
 import { makeMoveInSession, createStepperSession } from './session.ts';
-import type { StepperGame, InteractiveRun, InteractiveRuns } from './interactive-run.ts';
+import type {
+  StepperGame,
+  InteractiveRun,
+  InteractiveRuns,
+  PlayerTurn,
+} from './interactive-run.ts';
 
-/** Without a name, the chapter's first challenge. Throws UsageError if the name or a move is wrong. */
+/**
+ * Opens a challenge after the comma-separated `moves`. The name `true` means the chapter's first
+ * challenge. Returns all the chapter's challenges as `stages`, and a session in the chosen one.
+ * Throws a UsageError if the name or a move is wrong.
+ */
 export function openChallenge(
   chapter: Chapter,
   name: string | true,
   moves = '',
 ): { stages: InteractiveRuns; session: StepperSession } {
-  const { challenges = [] } = chapter;
+  const { challenges = [], edits } = chapter;
   const [first] = challenges;
-  const { edits } = chapter;
-  if (edits?.brokenChallenges?.some((each) => !first || each === name)) {
+
+  // A reader's edits to the rules can break this challenge, or leave the chapter without any.
+  if (edits?.brokenChallenges?.some((broken) => !first || broken === name)) {
     throw new UsageError(`That challenge is not available. ${edits.changes}\n${edits.warning}`);
   }
   if (!first) throw new UsageError(`There are no challenges in ${chapterHeading(chapter)}.`);
+
   const chosen = name === true ? first : requireByName(name, challenges, 'challenge');
-  const at = (index: number) => buildChallengeRun(chapter, challenges[index] ?? first);
-  const stages = { count: challenges.length, at };
-  const session = moves
+  const at = (position: number) => buildChallengeRun(chapter, challenges[position] ?? first);
+  const runs = { count: challenges.length, at };
+
+  const inputs = moves
     .split(',')
     .map((move) => move.trim())
-    .filter((move) => move !== '')
-    .reduce(
-      afterTyped,
-      createStepperSession(stages, createStepperView(challenges.indexOf(chosen))),
-    );
-  return { stages, session };
+    .filter((move) => move !== '');
+  let session = createStepperSession(runs, createStepperView(challenges.indexOf(chosen)));
+  for (const [position, input] of inputs.entries()) {
+    session = makeNamedMove(session, input, position + 1);
+  }
+  return { stages: runs, session };
 }
 
-const lastTurn = ({ turnAt, scene }: InteractiveRun) => turnAt(scene.trace.steps.length);
+/** Returns the turn at the end of a run, or a string if the challenge is already won. */
+const lastTurnOf = ({ turnAt, scene }: InteractiveRun) => turnAt(scene.trace.steps.length);
 
-function afterTyped(session: StepperSession, typed: string, index: number): StepperSession {
-  const which = `Move ${index + 1}, '${typed}',`;
-  const turn = lastTurn(session.stage);
-  if (typeof turn === 'string') throw new UsageError(`${which} comes after the win. Leave it out.`);
+/** Unlike the menu, the command line needs a move's full name. A near miss gets a suggestion. */
+function makeNamedMove(session: StepperSession, input: string, moveNumber: number): StepperSession {
+  const subject = `Move ${moveNumber}, '${input}',`;
+  const turn = lastTurnOf(session.stage);
+  if (typeof turn === 'string') {
+    throw new UsageError(`${subject} comes after the win. Leave it out.`);
+  }
+
+  // `matchesMoveName` ignores `to` and `from`, which may reverse a move. The search heeds them.
   const choices = listMoveChoices(turn);
-  const found = listMatchingMoves({ turn, input: typed }).map(({ name }) => name);
-  // The words of a name may be there, but with `to` and `from` the other way around.
-  const choice = choices.find((each) => matchesMoveName(typed, each) && found.includes(each.name));
+  const searchResults = listMatchingMoves({ turn, input }).map(({ name }) => name);
+  const choice = choices.find(
+    (each) => matchesMoveName(input, each) && searchResults.includes(each.name),
+  );
   if (choice) return makeMoveInSession(session, turn, choice.name);
+
   const names = choices.map(({ name }) => name);
-  const [meant] = found;
   const hint =
-    names.length > 0 ? `Did you mean '${meant ?? findNearestName(typed, names)}'?` : 'No move is.';
-  throw new UsageError(`${which} is not possible at that point. ${hint}`);
+    names.length > 0
+      ? `Did you mean '${searchResults[0] ?? findNearestName(input, names)}'?`
+      : 'No move is.';
+  throw new UsageError(`${subject} is not possible at that point. ${hint}`);
 }
 
-function sayReal({ played, prevention }: StepperGame): string {
-  const saved = prevention
+/**
+ * Adds to a challenge's trace what the reader of a file needs to know: the goal, the moves, and
+ * whether they win. Any other run is returned as it is.
+ */
+export function addChallengeStory({ scene: run, game }: InteractiveRun): LoadedRun {
+  if (!game) return run;
+
+  const { challenge, played } = game;
+  const moveNames = played.moves.map(({ name }) => name);
+  const movesSentence =
+    moveNames.length > 0 ? `The moves are: ${moveNames.join(', ')}.` : 'No move was made.';
+  const result = describeResult(game);
+  const story = {
+    stake: `${challenge.about} ${movesSentence}`,
+    teaches: findNextGoal(game) ? result : `${result} ${challenge.lesson}`,
+  };
+
+  const { header, steps } = run.trace;
+  const shownHeader = { ...header, title: `Challenge: ${header.title}`, story };
+  const { violation } = played.run;
+  const isWonByViolation = violation && violation.later.step === played.wonAt;
+  if (isWonByViolation) shownHeader.violation = violation;
+
+  // To be replayed, a trace must also name the nodes' flaw, which the shown header leaves out.
+  const outcome = { says: result, nodes: {} };
+  const storedHeader = { ...played.trace.header, ...shownHeader, outcome };
+  return {
+    ...run,
+    trace: { header: shownHeader, steps },
+    recorded: { header: storedHeader, steps },
+  };
+}
+
+const findNextGoal = ({ challenge, played }: StepperGame) =>
+  challenge.goals[played.reachedAt.length];
+
+function describeResult(game: StepperGame): string {
+  const nextGoal = findNextGoal(game);
+  if (!nextGoal) return `The challenge is won (${formatChallengeScore(game)}).`;
+  if (game.played.lost) return `The challenge is lost. ${game.played.lost.says}`;
+  return `The challenge is not won yet. The next goal is “${nextGoal.says}”.`;
+}
+
+/** Formats a challenge as plain text: its last step and goals, then the moves or the lesson. */
+export function formatChallenge(interactive: InteractiveRun): string {
+  const { scene: run, game } = interactive;
+  const stop = run.moments.at(-1);
+  if (!game || !stop) throw new Error('the stage has no challenge');
+
+  const turn = lastTurnOf(interactive);
+  const goals = goalLines(run.chapter, game, stop.step, plainTextWidth);
+  const closing =
+    typeof turn === 'string' ? winParagraphs(run.chapter, game) : nextMoveParagraphs(game, turn);
+  return `${formatStopAsText(run, stop)}\n${joinPlainParagraphs([goals, ...closing])}`;
+}
+
+function nextMoveParagraphs(game: StepperGame, turn: PlayerTurn): string[][] {
+  const moves = [...game.played.moves.map(({ name }) => name), 'MOVE'].join(', ');
+  return [
+    [
+      `What happens next? (${formatChallengeScore(game)})`,
+      ...moveChoiceLines(listMoveChoices(turn)),
+    ],
+    [`To go on: --challenge ${game.challenge.name} --moves '${moves}'`],
+  ];
+}
+
+/** Returns the lesson, and what the same moves do to nodes without the flaw. */
+function winParagraphs(chapter: Chapter, game: StepperGame): string[][] {
+  const exploitedFlaw = isWon(game) && findChallengeFlaw(game.challenge);
+  const realGame = exploitedFlaw ? buildRealRulesRun(chapter, game).game : undefined;
+  return [
+    lessonLines(chapter, game, plainTextWidth, ({ name }) => `Use --challenge ${name}`),
+    realGame ? wrapToColumns(describeRealRulesGame(realGame), plainTextWidth) : [],
+  ];
+}
+
+function describeRealRulesGame({ played, prevention }: StepperGame): string {
+  const rescue = prevention
     ? ` Raft saves you at step ${prevention.step}: ${describePrevention(prevention)}`
     : '';
-  return describeOutcomeWithRealRules(played) + saved;
-}
-
-/** The scene of a challenge with what a walkthrough tells: the goal, the moves, and whether they win. */
-export function addChallengeStory({ scene, game }: InteractiveRun): LoadedRun {
-  if (!game) return scene;
-  const { challenge, played } = game;
-  const { moves, lost, wonAt, reachedAt, run } = played;
-  const made =
-    moves.length > 0
-      ? `The moves are: ${moves.map(({ name }) => name).join(', ')}.`
-      : 'No move was made.';
-  const open = challenge.goals[reachedAt.length];
-  const says = open
-    ? lost
-      ? `The challenge is lost. ${lost.says}`
-      : `The challenge is not won yet. The next goal is “${open.says}”.`
-    : `The challenge is won (${formatChallengeScore(game)}).`;
-  const { header, steps } = scene.trace;
-  const story = {
-    stake: `${challenge.about} ${made}`,
-    teaches: open ? says : `${says} ${challenge.lesson}`,
-  };
-  const isBroken = wonAt !== undefined && run.violation?.later.step === wonAt;
-  const told = {
-    ...header,
-    title: `Challenge: ${header.title}`,
-    story,
-    ...(isBroken && run.violation && { violation: run.violation }),
-  };
-  // To replay, a trace must also say which rules ran it.
-  const stored = { ...played.trace.header, ...told, outcome: { says, nodes: {} } };
-  return { ...scene, trace: { header: told, steps }, recorded: { header: stored, steps } };
-}
-
-/** The last moment of a challenge, the goals, and the possible moves or the lesson. */
-export function formatChallenge(stage: InteractiveRun): string {
-  const { scene, game } = stage;
-  const moment = scene.moments.at(-1);
-  if (!game || !moment) throw new Error('the stage has no challenge');
-  const turn = lastTurn(stage);
-  const goals = goalLines(scene.chapter, game, moment.step, plainTextWidth);
-  const soFar = [...game.played.moves.map(({ name }) => name), 'MOVE'].join(', ');
-  const real =
-    isWon(game) && findChallengeFlaw(game.challenge) && buildRealRulesRun(scene.chapter, game).game;
-  const rest =
-    typeof turn === 'string'
-      ? [
-          lessonLines(scene.chapter, game, plainTextWidth, ({ name }) => `Use --challenge ${name}`),
-          real ? wrapToColumns(sayReal(real), plainTextWidth) : [],
-        ]
-      : [
-          [
-            `What happens next? (${formatChallengeScore(game)})`,
-            ...moveChoiceLines(listMoveChoices(turn)),
-          ],
-          [`To go on: --challenge ${game.challenge.name} --moves '${soFar}'`],
-        ];
-  return `${formatStopAsText(scene, moment)}\n${joinPlainParagraphs([goals, ...rest])}`;
+  return describeOutcomeWithRealRules(played) + rescue;
 }

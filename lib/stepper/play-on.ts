@@ -1,4 +1,7 @@
-// Lets the cluster run by itself after a reader's move: for one step, or until something new happens.
+// Lets the simulated cluster run by itself after a reader's move in the terminal's stepper, either
+// for one step, or until something new happens. Heartbeats go on forever, so we look a limited
+// number of steps ahead for anything worth stopping at. The best stop is a turning point, which is
+// a step with a title and a text about why it matters.
 
 import { logOf } from '../node/log.ts';
 import type { Moment } from '../presentation/moment/moment.ts';
@@ -11,13 +14,14 @@ import { isUneventful } from '../presentation/narrator/turning-points.ts';
 import type { LoadedRun } from './loaded-run.ts';
 import type { Continuation, InteractiveRun } from './interactive-run.ts';
 
-/** Every key replays the whole run, so a run must not grow without end. */
+/** Each key press replays the whole run, so a run must not grow without end. */
 const maxStepsAfterMove = 500;
-/** A leader of five nodes takes 9 steps for each heartbeat, so this covers several election timeouts. */
+
+/** With five nodes, a heartbeat round takes 9 steps, so this spans several election timeouts. */
 const stepsToLookAhead = 200;
 
-interface PlayedOn {
-  /** Undefined if the run stays as it is. The notice then says why. */
+interface PlayOnResult {
+  /** The new run. It is undefined if the run stays as it is, and the notice then says why. */
   readonly stage?: InteractiveRun;
   readonly notice?: string | undefined;
 }
@@ -25,61 +29,68 @@ interface PlayedOn {
 export function playOn(
   { trace }: LoadedRun,
   { movedAt, play }: Continuation,
-  until: 'next step' | 'news',
-): PlayedOn {
-  const last = trace.steps.length;
-  const left = movedAt + maxStepsAfterMove - last;
-  if (left <= 0) {
+  until: 'next step' | 'something new',
+): PlayOnResult {
+  const currentStep = trace.steps.length;
+  const stepsLeft = movedAt + maxStepsAfterMove - currentStep;
+  if (stepsLeft <= 0) {
     return {
       notice: `The cluster pauses ${maxStepsAfterMove} steps after your last move. m makes another.`,
     };
   }
-  const ahead = play(until === 'news' ? Math.min(left, stepsToLookAhead) : 1);
-  const { scene } = ahead.stage;
-  const end = scene.trace.steps.length;
-  if (end === last) {
+
+  const preview = play(until === 'next step' ? 1 : Math.min(stepsLeft, stepsToLookAhead));
+  const previewRun = preview.stage.scene;
+  const previewEnd = previewRun.trace.steps.length;
+  if (previewEnd === currentStep) {
     return {
-      stage: withStanding(ahead.stage, 0),
+      stage: addClusterStatus(preview.stage, 0),
       notice: 'No message or timer is due. m makes a move.',
     };
   }
-  const stop =
-    until === 'news'
-      ? (findNews(scene, movedAt, last) ?? findNextStatusChange(scene.known, last))
-      : end;
-  if (stop === undefined && !ahead.thrown) {
+
+  const targetStep =
+    until === 'next step' ? previewEnd : findNoteworthyStep(previewRun, movedAt, currentStep);
+  if (targetStep === undefined && !preview.thrown) {
     return {
-      stage: withStanding(play(0).stage, end - last),
+      stage: addClusterStatus(play(0).stage, previewEnd - currentStep),
       notice: 'Nothing new happens. m makes a move.',
     };
   }
-  const { stage, thrown } = stop === undefined || stop === end ? ahead : play(stop - last);
-  return { stage, notice: thrown ?? sayStallEnds(stage.scene, last) };
+
+  // If the preview went too far, play again, but only up to the target.
+  const keepsPreview = targetStep === undefined || targetStep === previewEnd;
+  const { stage, thrown } = keepsPreview ? preview : play(targetStep - currentStep);
+  return { stage, notice: thrown ?? describeEndedStall(stage.scene, currentStep) };
 }
 
-/** The step of the next turning point, or else of the next thing that a node has not yet done since the move. */
-function findNews(
-  { moments, known }: LoadedRun,
+/**
+ * Finds the next turning point. Failing that, it finds the next thing that a node has not yet done
+ * since the move, or else the next change in the cluster's status.
+ */
+function findNoteworthyStep(
+  run: LoadedRun,
   movedAt: number,
-  last: number,
+  currentStep: number,
 ): number | undefined {
-  const starred = moments.find(({ step, point }) => step > last && point);
-  if (starred) return starred.step;
-  const seen = new Set(
-    known
-      .slice(movedAt, last + 1)
-      .filter(isNotable)
-      .map(repetitionKey),
-  );
-  return known.slice(last + 1).find((each) => isNotable(each) && !seen.has(repetitionKey(each)))
-    ?.step;
+  const turningPoint = run.moments.find(({ step, point }) => step > currentStep && point);
+  if (turningPoint) return turningPoint.step;
+
+  const sinceMove = run.known.slice(movedAt, currentStep + 1);
+  const seen = new Set(sinceMove.filter(isNotable).map(computeRepetitionKey));
+  const upcoming = run.known.slice(currentStep + 1);
+  const novel = upcoming.find((each) => isNotable(each) && !seen.has(computeRepetitionKey(each)));
+  return novel?.step ?? findNextStatusChange(run.known, currentStep);
 }
 
 const isNotable = (moment: Moment) => !isUneventful(moment);
 
-/** Equal for steps that repeat each other. It leaves out the term, because a node that is cut off may run for one term after another. */
-function repetitionKey({ lastStep: happened, world }: Moment): string {
-  const { node = '', event, effects = [] } = happened ?? {};
+/**
+ * Returns a key that is equal for steps that repeat each other. It leaves out the term, because a
+ * node that is cut off may start one election after another.
+ */
+function computeRepetitionKey({ lastStep, world }: Moment): string {
+  const { node = '', event, effects = [] } = lastStep ?? {};
   const { role, log, commitIndex } = world.states[node] ?? {};
   return [
     node,
@@ -91,22 +102,31 @@ function repetitionKey({ lastStep: happened, world }: Moment): string {
   ].join();
 }
 
-/** A notice has only one line, so the last step becomes a turning point that says where the cluster stands. */
-function withStanding(stage: InteractiveRun, stepsAhead: number): InteractiveRun {
-  const { moments, known } = stage.scene;
-  const [moment, now] = [moments.at(-1), known.at(-1)];
-  if (!moment || !now) return stage;
-  const { step, point = { step, title: clusterStatusTitle, says: '' } } = moment;
-  const says = `${point.says} ${describeLastingStatus(now.world, stepsAhead)}`.trim();
-  const told = moments.with(-1, { ...moment, point: { ...point, says } });
-  return { ...stage, scene: { ...stage.scene, moments: told } };
+/**
+ * Describes the cluster's status, which is known to last for `stepsAhead` more steps. A notice has
+ * only one line, so the text goes into a turning point at the last step.
+ */
+function addClusterStatus(interactive: InteractiveRun, stepsAhead: number): InteractiveRun {
+  const run = interactive.scene;
+  const stop = run.moments.at(-1);
+  const moment = run.known.at(-1);
+  if (!stop || !moment) return interactive;
+
+  const point = stop.point ?? { step: stop.step, title: clusterStatusTitle, says: '' };
+  const says = `${point.says} ${describeLastingStatus(moment.world, stepsAhead)}`.trim();
+  const stops = run.moments.with(-1, { ...stop, point: { ...point, says } });
+  return { ...interactive, scene: { ...run, moments: stops } };
 }
 
-/** Only a script holds back a node whose disk stalls, so the write finishes once the cluster runs by itself. */
-function sayStallEnds({ known }: LoadedRun, last: number): string | undefined {
-  const [node] =
-    Object.entries(known[last]?.diskFaults ?? {}).find(
-      ([id, { type }]) => type === 'stalls' && !known.at(-1)?.diskFaults[id],
-    ) ?? [];
-  return node && `${node}'s slow write has finished. Only the recorded run keeps its disk stalled.`;
+/**
+ * A disk stalls only while a script holds its node back. So once the cluster runs by itself, the
+ * write finishes, and the reader needs to be told why.
+ */
+function describeEndedStall({ known }: LoadedRun, sinceStep: number): string | undefined {
+  for (const [node, { type }] of Object.entries(known[sinceStep]?.diskFaults ?? {})) {
+    if (type === 'stalls' && !known.at(-1)?.diskFaults[node]) {
+      return `${node}'s slow write has finished. Only the recorded run keeps its disk stalled.`;
+    }
+  }
+  return undefined;
 }

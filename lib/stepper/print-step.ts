@@ -1,4 +1,7 @@
-// What a printed run says about one step: a line if it is routine, and at a turning point why it matters, once.
+// Formats one step of a run that is printed as plain text. Several texts may describe the step:
+// the narrator's generated sentence, an author's note, a quiz question with its answer, and a
+// turning point (★), which says why the steps since the previous one matter. These texts overlap,
+// so most of this file decides what to leave out, in order to say each thing only once.
 
 import { isNo } from '../meaning/messages.ts';
 import { isMessage } from '../node/contract.ts';
@@ -20,118 +23,170 @@ import {
 import { hasAuthoredStory } from './print-omissions.ts';
 import type { StepperStop, LoadedRun } from './loaded-run.ts';
 
-export function printedStepLines(scene: LoadedRun, moment: StepperStop, width: number): string[] {
-  const { point, step } = moment;
-  const { about, turningPoints: authored = [] } = scene.trace.header;
-  const printed = labelParagraph('Printed', listPrintedLines(scene, moment).join('\n'), width);
-  if (moment.kind !== 'step') {
-    return [
-      ...(point && !about.includes(point.says) ? turningPointLines(point, width) : []),
-      ...printed,
-    ];
+export function printedStepLines(run: LoadedRun, stop: StepperStop, width: number): string[] {
+  const { point } = stop;
+  const printed = labelParagraph('Printed', listPrintedLines(run, stop).join('\n'), width);
+
+  if (stop.kind !== 'step') {
+    // The run's description has been printed already.
+    const hasNewText = point && !run.trace.header.about.includes(point.says);
+    return [...(hasNewText ? turningPointLines(point, width) : []), ...printed];
   }
-  const { question, note = '' } = moment.record;
-  const next = pointFrom(authored, step);
-  // An author's turning point takes the place of the narrator's outcome.
-  const isAuthored = point !== undefined && next?.step === step;
-  const why = point && (isAuthored ? next.says : sayFinding(scene, point));
-  const unlessTold = (text: string) => ((why || next?.says)?.includes(text) ? '' : text);
-  const answer = unlessTold(answerOf(moment.record, authored));
-  // As in a walkthrough, the notes are left out if the turning points tell the same story.
-  const isNoted =
-    !question && (isFromApi(scene.trace) || (!isAuthored && !(next && hasAuthoredStory(scene))));
-  // An answer says what has come of its step, so neither the narrator nor a title says it again.
-  const says = sayStep(scene, moment.record, isAuthored || answer !== '', width);
-  const headline = isAuthored && answer ? `Answer: ${answer}` : point && titleOf(scene, point);
-  const indented = (text?: string) => (text ? wrapBesideLabel('  ', text, width) : []);
-  const prevented = crashesMidStep(moment.record)
-    ? describeStepAtStop(scene, moment)?.prevented
-    : [];
+
+  const showsRules = point !== undefined || lacksReason(run, stop.step);
+  const prevented = crashesMidStep(stop.record) ? describeStepAtStop(run, stop)?.prevented : [];
   return [
-    ...(question
-      ? wrapBesideLabel('? ', `${unlessTold(note)} ${question.asks}`.trim(), width)
-      : []),
-    ...wrapWithHangingIndent(says, width),
-    ...indented(isNoted ? unlessTold(note) : answer && !isAuthored ? `Answer: ${answer}` : ''),
-    ...(headline && (why || !says.includes(headline))
-      ? wrapBesideLabel('★ ', headline, width)
-      : []),
-    ...indented(why),
-    ...(point || lacksReason(scene, step) ? ruleLines(scene, moment, width) : []),
+    ...storyLines(run, stop.record, point, width),
+    ...(showsRules ? ruleLines(run, stop, width) : []),
     ...labelParagraph('Prevented', prevented?.join('; '), width),
     ...printed,
   ];
 }
 
-/** The lines after the first are indented. */
+/** Returns the question, the narration, the note or the answer, and the turning point. */
+function storyLines(
+  run: LoadedRun,
+  record: TraceStep,
+  point: TurningPoint | undefined,
+  width: number,
+): string[] {
+  const { question } = record;
+  const { note, answer, explanation, isAuthoredPoint, showsNote } = selectTexts(run, record, point);
+  const indent = (text: string) => (text ? wrapBesideLabel('  ', text, width) : []);
+
+  const lines: string[] = [];
+  if (question) lines.push(...wrapBesideLabel('? ', `${note} ${question.asks}`.trim(), width));
+
+  // An answer or an author's turning point says what came of the step, so the narrator need not.
+  const narration = narrate(run, record, isAuthoredPoint || answer !== '', width);
+  lines.push(...wrapWithHangingIndent(narration, width));
+
+  if (showsNote) lines.push(...indent(note));
+  else if (answer && !isAuthoredPoint) lines.push(...indent(`Answer: ${answer}`));
+  if (!point) return lines;
+
+  const title = isAuthoredPoint && answer ? `Answer: ${answer}` : formatPointTitle(run, point);
+  const addsNothing = !explanation && narration.includes(title);
+  if (title && !addsNothing) lines.push(...wrapBesideLabel('★ ', title, width));
+  return [...lines, ...indent(explanation)];
+}
+
+/** Collects the texts about a step. The note or the answer is empty if a turning point has it. */
+function selectTexts(run: LoadedRun, record: TraceStep, point: TurningPoint | undefined) {
+  const authoredPoints = run.trace.header.turningPoints ?? [];
+  const covering = findCoveringPoint(authoredPoints, record.step);
+  const isAuthoredPoint = point !== undefined && covering?.step === record.step;
+
+  let explanation = '';
+  if (point) explanation = isAuthoredPoint ? covering.says : describeFinding(run, point);
+
+  const pointText = explanation || covering?.says;
+  const unlessRepeated = (text: string) => (pointText?.includes(text) ? '' : text);
+
+  // As in a walkthrough, a note is left out if the turning points tell the same story. In a script
+  // that a user wrote with the API, they may not.
+  const isRetold = isAuthoredPoint || (covering !== undefined && hasAuthoredStory(run));
+  const showsNote = !record.question && (isFromApi(run.trace) || !isRetold);
+
+  const note = unlessRepeated(record.note ?? '');
+  const answer = unlessRepeated(formatAnswer(record, authoredPoints));
+  return { note, answer, explanation, isAuthoredPoint, showsNote };
+}
+
+/** Wraps a text, and indents all lines but the first. */
 export function wrapWithHangingIndent(text: string, width: number): string[] {
   const [first = '', ...rest] = wrapToColumns(text, width);
   return [first, ...(rest.length > 0 ? wrapBesideLabel('  ', rest.join(' '), width) : [])];
 }
 
-/** The turning point whose words tell of a step. */
-const pointFrom = (points: readonly TurningPoint[], step: number) =>
+/** Finds the turning point whose text covers a step, which is the next one that has a text. */
+const findCoveringPoint = (points: readonly TurningPoint[], step: number) =>
   points.find((each) => each.step >= step && each.says !== '');
 
-/** An answer goes without its reasons if a turning point is about to give them. */
-function answerOf({ step, question }: TraceStep, points: readonly TurningPoint[]): string {
-  const isExplained = (pointFrom(points, step)?.step ?? Infinity) <= step + 1;
+/** If a turning point is about to give the reasons, "No, because …" is shortened to "No." */
+function formatAnswer({ step, question }: TraceStep, points: readonly TurningPoint[]): string {
+  const isExplainedSoon = (findCoveringPoint(points, step)?.step ?? Infinity) <= step + 1;
   const answer = question?.answer ?? '';
-  return isExplained ? answer.replace(/(\. |, because ).*/s, '.') : answer;
+  return isExplainedSoon ? answer.replace(/(\. |, because ).*/s, '.') : answer;
 }
 
-/** An answer that is part of a turning point's words is printed only there, so the title has to say that it answers a question. */
-function titleOf({ trace }: LoadedRun, { step, title }: TurningPoint): string {
+/** An answer that is part of a turning point's text is printed only there, so the title says so. */
+function formatPointTitle({ trace }: LoadedRun, { step, title }: TurningPoint): string {
   const { turningPoints = [] } = trace.header;
-  const answers = trace.steps.some((asked) => {
-    const point = asked.question && pointFrom(turningPoints, asked.step);
-    return point?.step === step && point.says.includes(answerOf(asked, turningPoints));
+  const containsAnswer = trace.steps.some((record) => {
+    const point = record.question && findCoveringPoint(turningPoints, record.step);
+    return point?.step === step && point.says.includes(formatAnswer(record, turningPoints));
   });
-  return answers ? `Answer: ${title}` : title;
+  return containsAnswer ? `Answer: ${title}` : title;
 }
 
-function sayStep(
+/** Says what happens in a step and, unless `isBrief`, what comes of it. */
+function narrate(
   { trace, known }: LoadedRun,
   record: TraceStep,
   isBrief: boolean,
   width: number,
 ): string {
   const { step, time, event, changed = {} } = record;
-  const now = known[step];
-  if (!now) throw new Error(`the run has no step ${step}`);
-  const { what, outcome, isRoutine } = narrateStep(now);
+  const moment = known[step];
+  if (!moment) throw new Error(`the run has no step ${step}`);
+
+  const { what, outcome, isRoutine } = narrateStep(moment);
   const brief = `Step ${step}, ${formatStepTime(trace.header, time)}: ${what}`;
   if (isBrief) return brief;
+
+  const withOutcome = outcome && `${brief} ${outcome}`;
+  const withQuote = quoteMessage(brief, record);
+
+  // A rejection was described when it was sent. Its arrival matters only if the node acts on it.
   const isRejection = event && isMessage(event) && isNo(event);
-  // An earlier step has told of a rejection. When it arrives, it is news only if the node acts on it.
   const isEcho = isRoutine && isRejection && Object.keys(changed).length === 0;
-  if (outcome && !isEcho && (!isRoutine || isRejection)) return `${brief} ${outcome}`;
-  const gist =
-    event && isMessage(event) && formatShortLabel(event) !== event.type && formatShortLabel(event);
-  const quoting = gist && `${brief.slice(0, -1)}: “${gist}”.`;
-  if (isEcho && quoting) return quoting;
-  const longer = [outcome && `${brief} ${outcome}`, quoting];
-  return longer.find((line) => line && displayWidthOf(line) <= width) || brief;
+  if (isEcho && withQuote) return withQuote;
+
+  const isNoteworthy = !isEcho && (!isRoutine || isRejection);
+  if (isNoteworthy && withOutcome) return withOutcome;
+
+  // Any other step gets as much detail as fits on one line.
+  return [withOutcome, withQuote].find((line) => line && displayWidthOf(line) <= width) ?? brief;
 }
 
-/** The narrator's text for a turning point retells steps that are printed already. Only what has gone wrong is news. */
-function sayFinding({ trace, known }: LoadedRun, { step, title }: TurningPoint): string {
-  const { contradiction } = known[step] ?? {};
+/** Ends the sentence with the short label of the step's message, if it adds to the type. */
+function quoteMessage(sentence: string, { event }: TraceStep): string | undefined {
+  if (!event || !isMessage(event)) return undefined;
+
+  const label = formatShortLabel(event);
+  if (!label || label === event.type) return undefined;
+  return `${sentence.slice(0, -1)}: “${label}”.`;
+}
+
+/**
+ * The generated text of a turning point retells steps that are already printed. So this returns
+ * only what has gone wrong at that point, or an empty string.
+ */
+function describeFinding({ trace, known }: LoadedRun, { step, title }: TurningPoint): string {
   const finding = listFindingPoints(trace, known).find((each) => each.step === step);
-  return finding?.says ?? (contradiction?.title === title ? contradiction.says : '');
+  if (finding) return finding.says;
+
+  const contradiction = known[step]?.contradiction;
+  return contradiction?.title === title ? contradiction.says : '';
 }
 
-/** Whether a node refuses by a condition for which the narrator has no words, such as a student's. */
+/** Whether a node refuses by a condition that the narrator can't explain, such as a student's. */
 function lacksReason({ known }: LoadedRun, step: number): boolean {
-  const { lastStep: happened, world } = known[step] ?? {};
-  const state = world?.states[happened?.node ?? ''];
-  return Boolean(happened && state && findStepRefusal(happened, state)?.why === '');
+  const moment = known[step];
+  if (!moment?.lastStep) return false;
+
+  const state = moment.world.states[moment.lastStep.node ?? ''];
+  return state !== undefined && findStepRefusal(moment.lastStep, state)?.why === '';
 }
 
-function ruleLines(scene: LoadedRun, moment: StepperStop, width: number): string[] {
-  const names = (describeStepAtStop(scene, moment)?.rules ?? []).flatMap((rule) => {
-    if (rule.outcome === 'refused') return `✗ ${rule.name}: ${describeWhyNotFired(rule)}`;
-    return rule.outcome === 'fired' ? `✓ ${rule.name}` : [];
-  });
-  return packIntoLines(names, width - 2).map((line) => `  ${line}`);
+function ruleLines(run: LoadedRun, stop: StepperStop, width: number): string[] {
+  const labels: string[] = [];
+  for (const rule of describeStepAtStop(run, stop)?.rules ?? []) {
+    if (rule.outcome === 'refused') labels.push(`✗ ${rule.name}: ${describeWhyNotFired(rule)}`);
+    if (rule.outcome === 'fired') labels.push(`✓ ${rule.name}`);
+  }
+
+  const indent = '  ';
+  return packIntoLines(labels, width - indent.length).map((line) => indent + line);
 }

@@ -1,4 +1,6 @@
-// A run or a whole chapter as plain text: for a pipe, for a file, and for a terminal that cannot draw screens.
+// Formats a chapter, a run, or a single step as plain text, for a pipe, a file, or a terminal that
+// can't run the interactive stepper. A stop is a position in a run: its start, a step, or a
+// question. A turning point (★) is a stop with a text about why it matters.
 
 import { parseChapterNumber } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -23,151 +25,189 @@ import { wrapWithHangingIndent, printedStepLines } from './print-step.ts';
 import type { StepperStop, LoadedRun } from './loaded-run.ts';
 import { buildSceneAtStop } from './loaded-run.ts';
 
-/** The width of plain text. */
 export const plainTextWidth = 80;
 
-/** A whole run as a story, by itself. */
-export function formatRunAsText(scene: LoadedRun): string {
-  const problem = chapterProblemLines(scene, 0, scene.chapter.scenarios.length, plainTextWidth);
-  return printStory(scene, [...title(scene), ...problem], new Set());
+/** Formats a single run, from its first step to its lesson. */
+export function formatRunAsText(run: LoadedRun): string {
+  const problem = chapterProblemLines(run, 0, run.chapter.scenarios.length, plainTextWidth);
+  return formatStory(run, [...titleLines(run), ...problem], new Set());
 }
 
 /**
- * The problem, a list of the runs, their stories, and the commands to go on with. `nodeFlags` have chosen a student's node, so that
- * student has started the exercise already.
+ * Formats the chapter's problem, a list of its runs, the runs themselves, and what to do next.
+ * `nodeFlags` are the flags that chose a student's node, if any did.
  */
 export function formatChapterAsText(
   chapter: Chapter,
-  scenes: readonly LoadedRun[],
+  runs: readonly LoadedRun[],
   nodeFlags = '',
 ): string {
-  const { name, scenarios } = chapter;
-  const numberWidth = String(scenarios.length).length;
-  const opening = joinPlainParagraphs([
-    [chapterHeading(chapter), '═'.repeat(plainTextWidth)].concat(
-      scenes[0] ? chapterProblemLines(scenes[0], 0, scenes.length, plainTextWidth) : [],
-    ),
-    ['The runs:'].concat(
-      scenarios.flatMap((each, place) =>
-        wrapBesideLabel(
-          `  ${String(place + 1).padStart(numberWidth)}. `,
-          each.title,
-          plainTextWidth,
-        ),
-      ),
-    ),
+  const opening = formatChapterOpening(chapter, runs);
+
+  const explainedMarks = new Set<string>();
+  const stories = runs.map((run, position) => {
+    const heading = underline(`Run ${position + 1}: ${formatRunName(run)}`);
+    return formatStory(run, heading, explainedMarks);
+  });
+  return [opening, ...stories, formatNextSteps(chapter, nodeFlags)].join('\n\n');
+}
+
+/** Formats one stop in full, with the nodes' states and the messages in flight. */
+export function formatStopAsText(run: LoadedRun, stop: StepperStop): string {
+  const headline = headlineLines(run, stop);
+  const { nodes, captions } = drawClusterAsText(buildSceneAtStop(run, stop), plainTextWidth);
+  return joinPlainParagraphs([
+    titleLines(run),
+    headline,
+    [...nodes, ...captions],
+    allFieldsLines(run, stop, plainTextWidth),
   ]);
-  const explained = new Set<string>();
-  const stories = scenes.map((scene, place) =>
-    printStory(scene, underlined(`Run ${place + 1}: ${nameOf(scene)}`), explained),
-  );
+}
+
+/** Joins paragraphs with blank lines between them, and removes their colors. */
+export const joinPlainParagraphs = (paragraphs: readonly (readonly string[])[]): string =>
+  joinLineBlocks(...paragraphs)
+    .map((line) => `${stripStyles(line)}\n`)
+    .join('');
+
+function formatChapterOpening(chapter: Chapter, runs: readonly LoadedRun[]): string {
+  const problem = runs[0] ? chapterProblemLines(runs[0], 0, runs.length, plainTextWidth) : [];
+
+  const numberWidth = String(chapter.scenarios.length).length;
+  const contents = chapter.scenarios.flatMap(({ title }, position) => {
+    const number = String(position + 1).padStart(numberWidth);
+    return wrapBesideLabel(`  ${number}. `, title, plainTextWidth);
+  });
+
+  return joinPlainParagraphs([
+    [chapterHeading(chapter), '═'.repeat(plainTextWidth), ...problem],
+    ['The runs:', ...contents],
+  ]);
+}
+
+function formatNextSteps(chapter: Chapter, nodeFlags: string): string {
   const command = [
     formatCommand('run'),
-    parseChapterNumber(name),
+    parseChapterNumber(chapter.name),
     nodeFlags,
     '--scenario',
-    scenarios[0]?.name,
+    chapter.scenarios[0]?.name,
   ];
-  const ending = joinPlainParagraphs([
+  const hasStartedExercise = nodeFlags !== '';
+
+  return joinPlainParagraphs([
     [
-      ...underlined('What to do next'),
+      ...underline('What to do next'),
       'To step through a run in a terminal, give the name from its heading:',
       command.filter(Boolean).join(' '),
     ],
-    nodeFlags ? [] : wrapToColumns(describeExerciseToDo(chapter), plainTextWidth),
+    hasStartedExercise ? [] : wrapToColumns(describeExerciseToDo(chapter), plainTextWidth),
   ]);
-  return [opening, ...stories, ending].join('\n\n');
 }
 
 /**
- * The steps, the outcome, and the lesson. The start, each turning point, and the end are drawn.
- * `explained` collects the marks that a key has explained, so that runs printed together explain each only once.
+ * Formats the steps, the outcome, and the lesson. `explainedMarks` collects the symbols that a
+ * drawing's legend has explained, so that runs that are printed together explain each only once.
  */
-function printStory(scene: LoadedRun, heading: readonly string[], explained: Set<string>): string {
-  const { header, steps } = scene.trace;
-  // A step asks its own question, and the second start only repeats the last step of the setup.
-  const moments = scene.moments.filter(({ kind }, place) => kind === 'step' || place === 0);
-  const folded = summarizeFoldedSteps(scene);
-  const skipped = findSkippedHeartbeat(scene);
-  const paragraphs = [
-    [
-      ...heading,
-      ...wrapToColumns(header.about, plainTextWidth),
-      ...ruleVariantLines(scene, plainTextWidth),
-    ],
+function formatStory(
+  run: LoadedRun,
+  heading: readonly string[],
+  explainedMarks: Set<string>,
+): string {
+  const { header } = run.trace;
+  const introduction = [
+    ...heading,
+    ...wrapToColumns(header.about, plainTextWidth),
+    ...ruleVariantLines(run, plainTextWidth),
   ];
-  for (const moment of moments) {
-    if (moment.step === skipped?.step) {
-      paragraphs.at(-1)?.push(...wrapToColumns(skipped.says, plainTextWidth));
-    }
-    const fold = folded.get(moment.step);
-    if (fold) paragraphs.at(-1)?.push(...wrapWithHangingIndent(fold, plainTextWidth));
-    if (fold !== undefined) continue;
-    if (moment.point) paragraphs.push([]);
-    paragraphs.at(-1)?.push(...printedStepLines(scene, moment, plainTextWidth));
-    if (!moment.point && moment.step > 0 && moment.step < steps.length) continue;
-    const { nodes, captions, marks } = drawClusterAsText(
-      buildSceneAtStop(scene, moment),
-      plainTextWidth,
-    );
-    const legend = packIntoLines(
-      marks.filter((mark) => !explained.has(mark)),
-      plainTextWidth - labelWidth,
-    );
-    for (const mark of marks) explained.add(mark);
-    paragraphs.push([...nodes, ...captions, ...labelLines('Key', legend)], []);
-  }
+  const paragraphs = stepParagraphs(run, introduction, explainedMarks);
+
+  // A violated property gets no line of its own if the outcome's sentence names it.
   const { says, violates = '' } = header.outcome;
-  // Only an author's lesson: the text that ends a challenge or a test's run may repeat the outcome.
-  const teaches = hasAuthoredStory(scene) && header.story?.teaches;
+  const outcome = says.includes(violates) ? { says } : header.outcome;
+
+  // Without an author, as in a challenge or a test's run, the lesson may just repeat the outcome.
+  const lesson = hasAuthoredStory(run) ? header.story?.teaches : undefined;
+
   return joinPlainParagraphs([
     ...paragraphs,
-    outcomeLines(says.includes(violates) ? { says } : header.outcome, plainTextWidth),
-    teaches ? ['What this run teaches', ...wrapToColumns(teaches, plainTextWidth)] : [],
+    outcomeLines(outcome, plainTextWidth),
+    lesson ? ['What this run teaches', ...wrapToColumns(lesson, plainTextWidth)] : [],
   ]);
 }
 
-/** One moment of a run, with the states and the messages in flight. */
-export const formatStopAsText = (scene: LoadedRun, moment: StepperStop): string =>
-  joinPlainParagraphs([
-    title(scene),
-    head(scene, moment),
-    drawing(scene, moment),
-    allFieldsLines(scene, moment, plainTextWidth),
-  ]);
+/** Adds the steps to the introduction. The start, each turning point, and the end are drawn. */
+function stepParagraphs(
+  run: LoadedRun,
+  introduction: readonly string[],
+  explainedMarks: Set<string>,
+): string[][] {
+  // A step prints its own question, and a second start would only repeat the setup's last step.
+  const stops = run.moments.filter(({ kind }, position) => kind === 'step' || position === 0);
+  const foldSummaries = summarizeFoldedSteps(run);
+  const skippedHeartbeat = findSkippedHeartbeat(run);
 
-const nameOf = ({ trace: { header } }: LoadedRun): string => `${header.title} (${header.scenario})`;
+  const paragraphs = [[...introduction]];
+  const append = (lines: readonly string[]) => paragraphs.at(-1)?.push(...lines);
 
-const underlined = (heading: string): string[] => [
+  for (const stop of stops) {
+    if (stop.step === skippedHeartbeat?.step) {
+      append(wrapToColumns(skippedHeartbeat.says, plainTextWidth));
+    }
+
+    // Dull steps are folded: the first has a summary of them all, and the others an empty one.
+    const summary = foldSummaries.get(stop.step);
+    if (summary !== undefined) {
+      if (summary !== '') append(wrapWithHangingIndent(summary, plainTextWidth));
+      continue;
+    }
+
+    if (stop.point) paragraphs.push([]);
+    append(printedStepLines(run, stop, plainTextWidth));
+
+    const isDrawn = stop.point || stop.step === 0 || stop.step >= run.trace.steps.length;
+    if (isDrawn) paragraphs.push(drawWithLegend(run, stop, explainedMarks), []);
+  }
+  return paragraphs;
+}
+
+function drawWithLegend(run: LoadedRun, stop: StepperStop, explainedMarks: Set<string>): string[] {
+  const { nodes, captions, marks } = drawClusterAsText(buildSceneAtStop(run, stop), plainTextWidth);
+  const newMarks = marks.filter((mark) => !explainedMarks.has(mark));
+  for (const mark of newMarks) explainedMarks.add(mark);
+
+  const legend = packIntoLines(newMarks, plainTextWidth - labelWidth);
+  return [...nodes, ...captions, ...labelLines('Key', legend)];
+}
+
+const formatRunName = ({ trace: { header } }: LoadedRun): string =>
+  `${header.title} (${header.scenario})`;
+
+const underline = (heading: string): string[] => [
   ...wrapToColumns(heading, plainTextWidth),
   '─'.repeat(plainTextWidth),
 ];
 
-const title = (scene: LoadedRun): string[] => [runHeading(scene), ...underlined(nameOf(scene))];
+const titleLines = (run: LoadedRun): string[] => [
+  runHeading(run),
+  ...underline(formatRunName(run)),
+];
 
-function head(scene: LoadedRun, moment: StepperStop): string[] {
-  const when =
-    moment.kind === 'step'
-      ? `Step ${moment.step}, ${formatStepTime(scene.trace.header, moment.record.time)}: `
+function headlineLines(run: LoadedRun, stop: StepperStop): string[] {
+  const prefix =
+    stop.kind === 'step'
+      ? `Step ${stop.step}, ${formatStepTime(run.trace.header, stop.record.time)}: `
       : '';
-  const says = wrapToColumns(when + formatStopHeadline(scene, moment), plainTextWidth);
-  const { point } = moment;
-  if (!point) return says;
-  // Words that no author has written would repeat the headline.
-  if (!formatStopHeadline(scene, moment).includes(point.says)) {
-    return [...says, ...turningPointLines(point, plainTextWidth)];
+  const headline = formatStopHeadline(run, stop);
+  const lines = wrapToColumns(prefix + headline, plainTextWidth);
+
+  const { point } = stop;
+  if (!point) return lines;
+
+  // The text of a generated turning point may only repeat the headline.
+  if (!headline.includes(point.says)) {
+    return [...lines, ...turningPointLines(point, plainTextWidth)];
   }
-  return moment.kind === 'start'
-    ? says
-    : [...says, ...wrapToColumns(`★ ${point.title}`, plainTextWidth)];
+  if (stop.kind === 'start') return lines;
+  return [...lines, ...wrapToColumns(`★ ${point.title}`, plainTextWidth)];
 }
-
-function drawing(scene: LoadedRun, moment: StepperStop): string[] {
-  const { nodes, captions } = drawClusterAsText(buildSceneAtStop(scene, moment), plainTextWidth);
-  return [...nodes, ...captions];
-}
-
-export const joinPlainParagraphs = (groups: readonly (readonly string[])[]): string =>
-  joinLineBlocks(...groups)
-    .map((line) => `${stripStyles(line)}\n`)
-    .join('');

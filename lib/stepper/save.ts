@@ -1,4 +1,5 @@
-// Saves the run in the stepper as a trace file, with the reader's own moves.
+// Saves the run that the terminal's stepper shows, including the reader's moves, as a trace file.
+// A trace is a recorded run, which can be opened or replayed later.
 
 import { existsSync } from 'node:fs';
 import { formatCommand } from '../terminal/format-command.ts';
@@ -6,13 +7,15 @@ import { writeTrace } from '../trace/files.ts';
 import { addChallengeStory } from './open-challenge.ts';
 import type { InteractiveRun } from './interactive-run.ts';
 
-/** Writes a new file in the current folder, and returns what to tell the reader. */
-export function saveRun(stage: InteractiveRun): string {
+/** Writes a new file in the current folder, and returns the message to show to the reader. */
+export function saveRun(run: InteractiveRun): string {
   let file = 'my-run.trace.jsonl';
   for (let count = 2; existsSync(file); count++) file = `my-run-${count}.trace.jsonl`;
+
   try {
-    writeTrace(addChallengeStory(stage).recorded, file);
-    if (stage.scene.exercise?.own) return `Saved. Open it: ${formatCommand('run')} ${file}`;
+    writeTrace(addChallengeStory(run).recorded, file);
+    const ranStudentNode = run.scene.exercise?.own !== undefined;
+    if (ranStudentNode) return `Saved. Open it: ${formatCommand('run')} ${file}`;
     return `Saved. Replay it: ${formatCommand('test')} ${file}`;
   } catch (error) {
     return `Cannot save this run: ${error instanceof Error ? error.message : String(error)}`;

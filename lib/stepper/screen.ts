@@ -1,4 +1,6 @@
-// Arranges a screen of the stepper: a header, one page that may scroll, and a line of keys.
+// Lays out one screen of the terminal's stepper, which shows a simulated run stop by stop. A stop
+// is the run's start, a step, or a quiz question. From top to bottom, a screen has a title, a
+// status line with the current step, a panel that may scroll, a ruler, and a footer with the keys.
 
 import { latestRevision } from '../../compat/revisions.ts';
 import { joinLineBlocks, formatStepTime } from '../trace/format-values.ts';
@@ -21,153 +23,188 @@ import {
 } from '../terminal/text.ts';
 
 export interface StepperScreen {
-  /** As many lines as the screen has rows, none wider than its columns. */
+  /** At most as many lines as the terminal has rows, and none wider than its columns. */
   readonly lines: readonly string[];
-  /** How many lines of the panel are below the last one that fits. */
+  /** How many lines of the panel don't fit. */
   readonly maxScroll: number;
 }
 
-type Named = readonly [name: string, means: string];
+/** A key or a symbol, and its meaning. */
+type HelpEntry = readonly [name: string, means: string];
 
-/** What playing adds to a screen. */
+/** What a screen needs in addition when the reader can make moves. */
 export interface ScreenAdditions {
-  /** Takes the place of the run's name once the reader plays. */
+  /** Replaces the run's name in the status line, once the reader plays. */
   readonly played?: string | undefined;
-  /** Lines before the step or the panel. */
+  /** Lines to show above the step, or above `panel`. */
   readonly above?: readonly string[];
-  /** Takes the place of the view's panel; `room` is how many lines fit. */
-  readonly panel?: ((room: number) => string[]) | undefined;
+  /** Replaces the view's panel. */
+  readonly panel?: ((availableRows: number) => string[]) | undefined;
+  /** Replaces the footer. */
   readonly footer?: string | undefined;
-  /** The keys for the last line, the most important first, and further keys for the help. */
-  readonly hints?: readonly Named[];
-  readonly help?: readonly Named[];
+  /** The keys for the footer, the most important first. */
+  readonly hints?: readonly HelpEntry[];
+  /** Further keys for the help page. */
+  readonly help?: readonly HelpEntry[];
 }
 
-/** Nothing useful fits a smaller terminal. */
-const smallest: TerminalSize = { columns: 40, rows: 12 };
+/** Nothing useful fits into a smaller terminal. */
+const minSize: TerminalSize = { columns: 40, rows: 12 };
 
-/** A lower terminal, such as an editor's panel, needs the rows of the title and the ruler for the nodes. */
-const leastRowsForTitle = 16;
+/** With fewer rows, as in an editor's panel, the title and the ruler make way for the nodes. */
+const minRowsForTitle = 16;
 
-/** Draws a view of a scene; `scenes` is how many there are. */
+/** Draws a view of a run, which is one of the stepper's `runCount` runs. */
 export function drawStepperScreen(
-  scene: LoadedRun,
+  run: LoadedRun,
   view: StepperView,
-  scenes: number,
+  runCount: number,
   size: TerminalSize,
   additions: ScreenAdditions = {},
 ): StepperScreen {
   const { columns, rows } = size;
-  if (columns < smallest.columns || rows < smallest.rows) {
-    const needs = `The stepper needs ${smallest.columns} columns and ${smallest.rows} rows.`;
-    const text = `${needs} This terminal has ${columns} and ${rows}. q quits.`;
-    return { lines: wrapToColumns(text, columns).slice(0, rows), maxScroll: 0 };
-  }
-  const moment = scene.moments[currentStopPosition(view, scene.moments)];
-  if (!moment) throw new Error(`the scene has no moment ${view.moment}`);
-  const isLow = rows < leastRowsForTitle;
-  const room = rows - (isLow ? 2 : 4);
-  const panel = panelOf(scene, moment, view, scenes, columns, room, additions);
-  const maxScroll = Math.max(0, panel.length - room);
-  const top = Math.min(view.scroll, maxScroll);
-  const visible = panel.slice(top, top + room);
-  const empty = Array<string>(room - visible.length).fill('');
-  const hidden = [
-    ...(top > 0 ? [` … ${top} more (↑)`] : []),
-    ...(maxScroll > top ? [` … ${maxScroll - top} more (↓)`] : []),
-  ].join('');
-  const name = additions.played ?? `${nameAt(scene, moment)}run ${view.scene + 1} of ${scenes}`;
-  const lines = [
-    ...(isLow ? [] : [titleAt(scene, moment)]),
-    placeLine(
-      scene,
-      moment,
-      isLow && hidden ? applyStyle('accent', hidden) : applyStyle('quiet', ` ${name}`),
-      columns,
-    ),
-    ...visible,
-    ...empty,
-    ...(isLow ? [] : [ruler(columns, hidden)]),
-    additions.footer ?? footer(view, columns, additions),
-  ];
-  return { lines: lines.map((each) => fitToWidth(each, columns)), maxScroll };
+  if (columns < minSize.columns || rows < minSize.rows) return drawTooSmallNotice(size);
+
+  const stop = run.moments[currentStopPosition(view, run.moments)];
+  if (!stop) throw new Error(`the scene has no moment ${view.moment}`);
+
+  // The status line and the footer take two rows, and the title and the ruler two more.
+  const isCompact = rows < minRowsForTitle;
+  const panelRows = rows - (isCompact ? 2 : 4);
+  const panel = panelLines(run, stop, view, runCount, columns, panelRows, additions);
+  const { visible, maxScroll, scrollHint } = scrollPanel(panel, view.scroll, panelRows);
+
+  // Without a ruler, the hint about scrolling takes the place of the run's name.
+  const name =
+    additions.played ?? `${formatNamePrefix(run, stop)}run ${view.scene + 1} of ${runCount}`;
+  const statusLabel =
+    isCompact && scrollHint ? applyStyle('accent', scrollHint) : applyStyle('quiet', ` ${name}`);
+  const status = formatStatusLine(run, stop, statusLabel, columns);
+  const footer = additions.footer ?? formatFooter(view, columns, additions);
+
+  const lines = isCompact
+    ? [status, ...visible, footer]
+    : [formatTitle(run, stop), status, ...visible, formatRuler(columns, scrollHint), footer];
+  return { lines: lines.map((line) => fitToWidth(line, columns)), maxScroll };
 }
 
-/** A name such as `leader-steps-down` tells how the run ends, so it waits until no question is left. */
-const nameAt = ({ trace: { header, steps } }: LoadedRun, { step }: StepperStop): string =>
-  steps.slice(step).some(({ question }) => question) ? '' : `${header.scenario} · `;
+function drawTooSmallNotice({ columns, rows }: TerminalSize): StepperScreen {
+  const requirement = `The stepper needs ${minSize.columns} columns and ${minSize.rows} rows.`;
+  const text = `${requirement} This terminal has ${columns} and ${rows}. q quits.`;
+  return { lines: wrapToColumns(text, columns).slice(0, rows), maxScroll: 0 };
+}
 
-/** A title tells only the situation, but even that can hint at an answer. */
-const titleAt = (scene: LoadedRun, { kind }: StepperStop): string =>
-  applyStyle(
-    'strong',
-    runHeading(scene) + (kind === 'question' ? '' : ` · ${scene.trace.header.title}`),
-  );
+/** Cuts or pads a panel to exactly `rows` lines, and says how many lines are out of sight. */
+function scrollPanel(panel: readonly string[], scroll: number, rows: number) {
+  const maxScroll = Math.max(0, panel.length - rows);
+  const top = Math.min(scroll, maxScroll);
+  const visible = panel.slice(top, top + rows);
+  while (visible.length < rows) visible.push('');
 
-function placeLine(scene: LoadedRun, moment: StepperStop, right: string, width: number) {
-  const { header, steps } = scene.trace;
-  const time = steps[moment.step - 1]?.time ?? 0;
-  const count = steps.length;
-  const start = `Start${moment.step === 0 ? '' : ` after step ${moment.step}`}`;
+  let scrollHint = '';
+  if (top > 0) scrollHint += ` … ${top} more (↑)`;
+  if (maxScroll > top) scrollHint += ` … ${maxScroll - top} more (↓)`;
+  return { visible, maxScroll, scrollHint };
+}
+
+/** A name such as `leader-steps-down` reveals the ending, so it waits until no question is left. */
+function formatNamePrefix({ trace }: LoadedRun, { step }: StepperStop): string {
+  const hasQuestionAhead = trace.steps.slice(step).some(({ question }) => question);
+  return hasQuestionAhead ? '' : `${trace.header.scenario} · `;
+}
+
+/** A run's title describes only the situation, but even that can hint at a question's answer. */
+function formatTitle(run: LoadedRun, { kind }: StepperStop): string {
+  const runTitle = kind === 'question' ? '' : ` · ${run.trace.header.title}`;
+  return applyStyle('strong', runHeading(run) + runTitle);
+}
+
+/** Puts the step and the time on the left, the label on the right, and a line between them. */
+function formatStatusLine(run: LoadedRun, stop: StepperStop, label: string, width: number): string {
+  const { header, steps } = run.trace;
+  const time = steps[stop.step - 1]?.time ?? 0;
+  const left = `${formatProgress(stop, steps.length)} · ${formatStepTime(header, time)}`;
+
+  const fill = '─'.repeat(Math.max(1, width - displayWidthOf(left) - displayWidthOf(label) - 1));
+  return `${left} ${applyStyle('quiet', fill)}${label}`;
+}
+
+function formatProgress({ kind, step }: StepperStop, stepCount: number): string {
+  if (kind !== 'start') return `Step ${step} of ${stepCount}`;
+
   // A challenge has no further steps until the first move.
-  const ahead = moment.step < count ? ` of ${count} ${count === 1 ? 'step' : 'steps'}` : '';
-  const place = moment.kind === 'start' ? start + ahead : `Step ${moment.step} of ${count}`;
-  const left = `${place} · ${formatStepTime(header, time)}`;
-  const space = '─'.repeat(Math.max(1, width - displayWidthOf(left) - displayWidthOf(right) - 1));
-  return `${left} ${applyStyle('quiet', space)}${right}`;
+  const start = step === 0 ? 'Start' : `Start after step ${step}`;
+  if (step >= stepCount) return start;
+  return `${start} of ${stepCount} ${stepCount === 1 ? 'step' : 'steps'}`;
 }
 
-/** A line across the screen, with a text at its end. */
-const ruler = (width: number, text = ''): string =>
+/** Draws a line across the screen, with a text at its end. */
+const formatRuler = (width: number, text: string): string =>
   applyStyle('quiet', '─'.repeat(width - displayWidthOf(text))) + applyStyle('accent', text);
 
-/** The lines of the panel, before scrolling. */
-function panelOf(
-  scene: LoadedRun,
-  moment: StepperStop,
+/** Returns all the lines of the panel, before scrolling. */
+function panelLines(
+  run: LoadedRun,
+  stop: StepperStop,
   view: StepperView,
-  scenes: number,
+  runCount: number,
   width: number,
-  room: number,
+  availableRows: number,
   { played, above = [], panel, help = [] }: ScreenAdditions,
 ): string[] {
-  if (panel) return joinLineBlocks(above, panel(room - (above.length > 0 ? above.length + 1 : 0)));
-  if (view.panel === 'help') {
-    // The address leads to the recorded run, which has none of the reader's moves.
-    return joinLineBlocks(helpLines(width, help), played ? [] : browserLines(scene, moment, width));
+  if (panel) {
+    // A blank line separates the two blocks.
+    const rowsAbove = above.length > 0 ? above.length + 1 : 0;
+    return joinLineBlocks(above, panel(availableRows - rowsAbove));
   }
+
+  if (view.panel === 'help') {
+    // The browser's address leads to the recorded run, which has none of the reader's moves.
+    return joinLineBlocks(helpLines(width, help), played ? [] : browserLines(run, stop, width));
+  }
+
   // A question comes before its step, so there are no rules to explain yet.
-  if (view.panel === 'why' && moment.kind !== 'question') return whyLines(scene, moment, width);
+  if (view.panel === 'why' && stop.kind !== 'question') return whyLines(run, stop, width);
+
   if (view.panel === 'fields') {
     return joinLineBlocks(
-      wrapToColumns(formatStopHeadline(scene, moment), width),
-      allFieldsLines(scene, moment, width),
+      wrapToColumns(formatStopHeadline(run, stop), width),
+      allFieldsLines(run, stop, width),
     );
   }
-  if (view.panel === 'end') return runEndLines(scene, view.scene, scenes, width);
-  const isFirst = !played && moment === scene.moments[findOpeningStop(scene.moments)];
-  const edits = editNoticeLines(scene.chapter, width, view.scene);
-  const opening = edits.length > 0 ? edits : chapterProblemLines(scene, view.scene, scenes, width);
-  return drawStepPage(scene, moment, [...(isFirst ? opening : []), ...above], width, room);
+  if (view.panel === 'end') return runEndLines(run, view.scene, runCount, width);
+
+  const isOpening = !played && stop === run.moments[findOpeningStop(run.moments)];
+  const preface = isOpening ? prefaceLines(run, view.scene, runCount, width) : [];
+  return drawStepPage(run, stop, [...preface, ...above], width, availableRows);
 }
 
-/** What is typed, or why a key did nothing, or as many keys as fit. */
-function footer({ typed, notice }: StepperView, width: number, { hints }: ScreenAdditions): string {
-  if (typed !== undefined) {
-    return `${applyStyle('accent', `Go to step: ${typed}_`)}  Enter goes there, Esc stays here`;
+/** A notice about the reader's edits to the rules takes the place of the chapter's problem. */
+function prefaceLines(run: LoadedRun, position: number, runCount: number, width: number): string[] {
+  const editNotice = editNoticeLines(run.chapter, width, position);
+  return editNotice.length > 0 ? editNotice : chapterProblemLines(run, position, runCount, width);
+}
+
+/** Returns the "Go to step" prompt, or a notice, or else as many keys as fit. */
+function formatFooter(view: StepperView, width: number, { hints }: ScreenAdditions): string {
+  if (view.typed !== undefined) {
+    const prompt = applyStyle('accent', `Go to step: ${view.typed}_`);
+    return `${prompt}  Enter goes there, Esc stays here`;
   }
-  if (notice !== undefined) return applyStyle('accent', notice);
+  if (view.notice !== undefined) return applyStyle('accent', view.notice);
+
   const keys = hints ?? navigationBindings.flatMap(({ hint }) => (hint ? [hint] : []));
-  const say = (count: number) =>
+  const formatFirstKeys = (count: number) =>
     [...keys.slice(0, count), ['?', 'help'], ['q', 'quit']]
       .map(([key = '', does]) => `${applyStyle('strong', key)} ${does}`)
       .join('  ');
+
   let count = keys.length;
-  while (count > 0 && displayWidthOf(say(count)) > width) count--;
-  return say(count);
+  while (count > 0 && displayWidthOf(formatFirstKeys(count)) > width) count--;
+  return formatFirstKeys(count);
 }
 
-const marks: readonly Named[] = [
+const marks: readonly HelpEntry[] = [
   ['★', 'a turning point; its drawing marks what has changed since the one before'],
   ['└─▶', 'the node that acts, and where its message comes from'],
   ['◁╌ ✗╌', 'a message that is on its way to this node, and one that was just lost'],
@@ -182,24 +219,23 @@ const marks: readonly Named[] = [
   ['✗', 'the condition that kept a rule from firing'],
 ];
 
-/** What the keys do and what the marks mean. */
-function helpLines(width: number, more: readonly Named[]): string[] {
-  const list = (items: readonly Named[]) =>
+function helpLines(width: number, extraKeys: readonly HelpEntry[]): string[] {
+  const formatEntries = (items: readonly HelpEntry[]) =>
     items.flatMap(([name, text]) =>
       wrapBesideLabel(applyStyle('accent', padToWidth(name, 11)), text, width),
     );
   return [
     applyStyle('strong', 'Keys'),
-    ...list(more),
-    ...list(navigationBindings.flatMap(({ help }) => (help ? [help] : []))),
-    ...list([['q Ctrl-C', 'quit']]),
+    ...formatEntries(extraKeys),
+    ...formatEntries(navigationBindings.flatMap(({ help }) => (help ? [help] : []))),
+    ...formatEntries([['q Ctrl-C', 'quit']]),
     '',
     applyStyle('strong', 'Marks'),
-    ...list(marks),
+    ...formatEntries(marks),
   ];
 }
 
-/** Where the notebook in the browser shows the same moment. */
+/** Gives the address at which the notebook in the browser shows the same step. */
 function browserLines(
   { chapter, trace }: LoadedRun,
   { step }: StepperStop,

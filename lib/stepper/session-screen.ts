@@ -1,4 +1,6 @@
-// Draws a session: the stepper's screen, with the goals of a challenge, the menu of moves, the hints, or the lesson.
+// Draws the terminal's stepper for a session, which is the run in view plus the reader's progress
+// in playing it. screen.ts draws the run itself. This file adds what playing needs: the goals of a
+// challenge (a `game`), the menu of moves, the hints, the lesson after a win, and the useful keys.
 
 import type { TerminalSize } from '../terminal/full-screen.ts';
 import { applyStyle } from '../terminal/text.ts';
@@ -19,118 +21,132 @@ import type { StepperSession } from './session.ts';
 import { listPlayBindings, computeNavigationBounds } from './session.ts';
 import type { InteractiveRuns } from './interactive-run.ts';
 
+type KeyHint = NonNullable<KeyHelp['hint']>;
+
 export function drawSessionScreen(
   session: StepperSession,
-  stages: InteractiveRuns,
+  runs: InteractiveRuns,
   size: TerminalSize,
 ): StepperScreen {
-  const scenes = stages.count;
-  const { stage, view, before, page } = session;
-  const { scene, game } = stage;
-  const moment = scene.moments[currentStopPosition(view, scene.moments)];
-  if (!moment) throw new Error(`the scene has no moment ${view.moment}`);
+  const { view, page } = session;
+  const { scene: run, game } = session.stage;
+  const stop = run.moments[currentStopPosition(view, run.moments)];
+  if (!stop) throw new Error(`the scene has no moment ${view.moment}`);
+
   const additions: ScreenAdditions = {
-    ...keysOf(session, stages),
-    played: game
-      ? `${formatChallengeScore(game)} · challenge ${view.scene + 1} of ${scenes}`
-      : before && `${scene.trace.header.scenario} · with your moves`,
-    above: game ? goalLines(scene.chapter, game, moment.step, size.columns) : [],
-    panel: pageOf(session, stages, moment, size.columns),
-    footer: typeof page === 'object' ? promptOf(page) : undefined,
+    help: listPlayBindings(session).flatMap(({ help }) => (help ? [help] : [])),
+    hints: listFooterKeys(session, runs),
+    played: formatPlayStatus(session, runs.count),
+    above: game ? goalLines(run.chapter, game, stop.step, size.columns) : [],
+    panel: choosePanel(session, runs, stop, size.columns),
+    footer: typeof page === 'object' ? formatMenuPrompt(page) : undefined,
   };
-  return drawStepperScreen(scene, view, scenes, size, additions);
+  return drawStepperScreen(run, view, runs.count, size, additions);
 }
 
-/** The part of the book that comes right after the stage in view, if that is the last one. */
-const exitAfter = (
+function formatPlayStatus(session: StepperSession, runCount: number): string | undefined {
+  const { scene: run, game } = session.stage;
+  if (game) {
+    return `${formatChallengeScore(game)} · challenge ${session.view.scene + 1} of ${runCount}`;
+  }
+  return session.before ? `${run.trace.header.scenario} · with your moves` : undefined;
+}
+
+/** Returns the part of the book that comes next, if the run in view is the last one. */
+const findNextExit = (
   { view }: StepperSession,
   { count, next }: InteractiveRuns,
 ): BookExit | undefined => (view.scene === count - 1 ? next : undefined);
 
-function keysOf(
-  session: StepperSession,
-  stages: InteractiveRuns,
-): Pick<ScreenAdditions, 'hints' | 'help'> {
-  const { stage, view } = session;
-  const { game } = stage;
-  const own = listPlayBindings(session);
-  const hintsOf = (keys: readonly KeyHelp[]) => keys.flatMap(({ hint }) => (hint ? [hint] : []));
-  const reach = computeNavigationBounds(session, stages);
+/** Lists the keys that would do something right now, the most important first. */
+function listFooterKeys(session: StepperSession, runs: InteractiveRuns): KeyHint[] {
+  const { game } = session.stage;
+  const playBindings = listPlayBindings(session);
+  const bounds = computeNavigationBounds(session, runs);
+
+  // A navigation key that does nothing leaves a notice, so we can simply try it.
   const works = (key: string) =>
-    own.some(({ keys }) => keys.includes(key)) ||
-    pressNavigationKey(view, key, reach).notice === undefined;
-  const offer = (key: string, does: string) => (works(key) ? [[key, does] as const] : []);
-  const usual = (...keys: string[]) =>
+    playBindings.some(({ keys }) => keys.includes(key)) ||
+    pressNavigationKey(session.view, key, bounds).notice === undefined;
+  const hintsOf = (bindings: readonly KeyHelp[]) =>
+    bindings.flatMap(({ hint }) => (hint ? [hint] : []));
+  const customHint = (key: string, does: string): KeyHint[] => (works(key) ? [[key, does]] : []);
+  const defaultHints = (...keys: string[]) =>
     keys
       .filter(works)
       .flatMap((key) => hintsOf(navigationBindings.filter((each) => each.keys.includes(key))));
-  const useful = hintsOf(own.filter(({ isUseful }) => isUseful(session)));
-  const next = offer(
-    's',
-    exitAfter(session, stages)?.name ?? (game ? 'next challenge' : 'next run'),
-  );
-  return {
-    help: own.flatMap(({ help }) => (help ? [help] : [])),
-    hints:
-      game?.shows === 'own run'
-        ? [
-            ...useful,
-            ...(isWon(game) ? next : offer('s', 'skip')),
-            ...usual('w', 'left', 'right', 'f'),
-          ]
-        : [
-            ...(game?.shows === 'solution' ? offer('N', 'next move') : []),
-            ...usual('right', 'left'),
-            ...(game ? [] : usual('N')),
-            ...useful,
-            ...usual('w', 'f'),
-            ...next,
-            ...(game ? [] : usual('g')),
-          ],
-  };
-}
 
-function pageOf(
-  session: StepperSession,
-  stages: InteractiveRuns,
-  moment: StepperStop,
-  width: number,
-) {
-  const { stage, view, page, hints } = session;
-  const { scene, game } = stage;
-  if (typeof page === 'object') return (room: number) => menuPage(scene, moment, page, width, room);
-  const exit = exitAfter(session, stages);
-  if (exit && view.panel === 'end') {
-    const onward = applyStyle('accent', `Next, with →: ${exit.name}`);
-    return () => joinLineBlocks(runEndLines(scene, view.scene, stages.count, width), [onward]);
+  const playHints = hintsOf(playBindings.filter(({ isUseful }) => isUseful(session)));
+  const nextName = findNextExit(session, runs)?.name ?? (game ? 'next challenge' : 'next run');
+  const nextHint = customHint('s', nextName);
+
+  if (!game) {
+    return [
+      ...defaultHints('right', 'left', 'N'),
+      ...playHints,
+      ...defaultHints('w', 'f'),
+      ...nextHint,
+      ...defaultHints('g'),
+    ];
   }
-  if (!game || !page) return undefined;
-  return () =>
-    page === 'hints'
-      ? hintLines(scene.chapter, game, hints, width)
-      : lessonLines(
-          scene.chapter,
-          game,
-          width,
-          () => 'Press s.',
-          exit && `Press s for ${exit.name}.`,
-        );
+  if (game.shows === 'own run') {
+    return [
+      ...playHints,
+      ...(isWon(game) ? nextHint : customHint('s', 'skip')),
+      ...defaultHints('w', 'left', 'right', 'f'),
+    ];
+  }
+
+  // The reader is watching the solution, or their moves against the real rules.
+  return [
+    ...(game.shows === 'solution' ? customHint('N', 'next move') : []),
+    ...defaultHints('right', 'left'),
+    ...playHints,
+    ...defaultHints('w', 'f'),
+    ...nextHint,
+  ];
 }
 
-/** The drawing gives way if the menu would get fewer rows than this. */
-const leastForMenu = 4;
+/** Returns a function that draws a replacement for the view's panel, or undefined to keep it. */
+function choosePanel(
+  session: StepperSession,
+  runs: InteractiveRuns,
+  stop: StepperStop,
+  width: number,
+): ScreenAdditions['panel'] {
+  const { view, page } = session;
+  const { scene: run, game } = session.stage;
+  if (typeof page === 'object') return (rows) => menuPanelLines(run, stop, page, width, rows);
 
-function menuPage(
-  scene: LoadedRun,
-  moment: StepperStop,
+  const exit = findNextExit(session, runs);
+  if (exit && view.panel === 'end') {
+    const nextLine = applyStyle('accent', `Next, with →: ${exit.name}`);
+    return () => joinLineBlocks(runEndLines(run, view.scene, runs.count, width), [nextLine]);
+  }
+
+  if (!game || !page) return undefined;
+  if (page === 'hints') return () => hintLines(run.chapter, game, session.hints, width);
+
+  const adviceAfterLast = exit && `Press s for ${exit.name}.`;
+  return () => lessonLines(run.chapter, game, width, () => 'Press s.', adviceAfterLast);
+}
+
+/** The drawing of the cluster is left out if the menu below it would get fewer rows than this. */
+const minMenuRows = 4;
+
+function menuPanelLines(
+  run: LoadedRun,
+  stop: StepperStop,
   menu: StepperMoveMenu,
   width: number,
-  room: number,
-) {
-  const drawing = [...drawClusterAsText(buildSceneAtStop(scene, moment), width).nodes, ''];
-  const above = room - drawing.length < leastForMenu ? [] : drawing;
-  return [...above, ...moveMenuLines(menu, room - above.length)];
+  availableRows: number,
+): string[] {
+  const drawing = [...drawClusterAsText(buildSceneAtStop(run, stop), width).nodes, ''];
+  const above = availableRows - drawing.length < minMenuRows ? [] : drawing;
+  return [...above, ...moveMenuLines(menu, availableRows - above.length)];
 }
 
-const promptOf = ({ input: typed }: StepperMoveMenu): string =>
-  `${applyStyle('accent', `Move: ${typed}_`)}  type or ↓ ↑ to choose, Enter moves, Esc cancels`;
+function formatMenuPrompt({ input }: StepperMoveMenu): string {
+  const prompt = applyStyle('accent', `Move: ${input}_`);
+  return `${prompt}  type or ↓ ↑ to choose, Enter moves, Esc cancels`;
+}

@@ -1,4 +1,7 @@
-// Reads the source of the package's own rules.
+// Finds the source code of a rule that ships with this package, so that the stepper can show it.
+// A rule's name is not enough for that, because variants and myths (deliberately different versions
+// of a chapter's node) reuse the names. So we look for the loaded module that exports the rule
+// object, and then read that module's TypeScript file.
 
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -9,54 +12,60 @@ import { isRecord } from '../node/canonical.ts';
 import { packageRoot, readPackageFile } from '../root.ts';
 import type { RuleInfo } from '../rules/rule.ts';
 
-const { cache } = createRequire(__filename);
-const modules = new Map<string, SourceModule>();
+const { cache: loadedModules } = createRequire(__filename);
+const modulesByFile = new Map<string, SourceModule>();
+const sourcesByRule = new WeakMap<RuleInfo, RuleSource | undefined>();
 
-/** A source file of the package, by its path from the root. */
+/** Reads a TypeScript file by its path from the package's root, if the file exists. */
 export function readPackageModule(file: string): SourceModule | undefined {
-  if (!modules.has(file) && file.endsWith('.ts') && existsSync(join(packageRoot, file))) {
-    const imported = (path: string) => readPackageModule(posix.join(file, '..', path));
-    modules.set(file, { file, text: readPackageFile(file), findImportedModule: imported });
+  if (!modulesByFile.has(file) && file.endsWith('.ts') && existsSync(join(packageRoot, file))) {
+    const findImportedModule = (path: string) => readPackageModule(posix.join(file, '..', path));
+    modulesByFile.set(file, { file, text: readPackageFile(file), findImportedModule });
   }
-  return modules.get(file);
+  return modulesByFile.get(file);
 }
 
-const sources = new WeakMap<RuleInfo, RuleSource | undefined>();
-
-/** A rule whose action a variant has wrapped or replaced comes without actions. */
+/** If a variant has wrapped or replaced the rule's action, the result has no actions. */
 export function findPackageRuleSource(rule: RuleInfo): RuleSource | undefined {
-  if (!sources.has(rule)) sources.set(rule, searchFor(rule));
-  return sources.get(rule);
+  if (!sourcesByRule.has(rule)) sourcesByRule.set(rule, searchForSource(rule));
+  return sourcesByRule.get(rule);
 }
 
-function searchFor(rule: RuleInfo): RuleSource | undefined {
-  const exact = exportedSource((value) => isMadeFrom(value, rule));
+function searchForSource(rule: RuleInfo): RuleSource | undefined {
+  const exact = findSourceOfExport((value) => isOriginalOf(value, rule));
   if (exact) return exact;
-  const original = exportedSource(
+
+  // A copy of a rule with another action still shares the original's array of conditions.
+  const original = findSourceOfExport(
     (value) => isRecord(value) && value.conditions === rule.conditions,
   );
   return original && { ...original, actions: [], otherwise: undefined };
 }
 
-/** Variants and myths have several rules of one name, so this looks for the loaded module that exports the very rule. */
-function exportedSource(isWanted: (value: unknown) => boolean): RuleSource | undefined {
-  for (const path of Object.keys(cache)) {
+/** Searches the exports of the modules that have been loaded from chapters/ and myths/. */
+function findSourceOfExport(isWanted: (value: unknown) => boolean): RuleSource | undefined {
+  for (const path of Object.keys(loadedModules)) {
     if (!/[\\/](chapters|myths)[\\/]/.test(path)) continue;
-    const exported: unknown = cache[path]?.exports;
+
+    const exported: unknown = loadedModules[path]?.exports;
     if (!isRecord(exported)) continue;
+
     const name = Object.keys(exported).find((key) => isWanted(exported[key]));
     if (name === undefined) continue;
+
+    // The module may be compiled: the source of `dist/myths/run.js` is `myths/run.ts`.
     const file = relative(packageRoot, path).replaceAll('\\', '/');
     const module = readPackageModule(file.replace(/^dist\/(.*)\.js$/, '$1.ts'));
-    const found = module && findExportedRule(name, module);
-    if (found) return found;
+    const source = module && findExportedRule(name, module);
+    if (source) return source;
   }
   return undefined;
 }
 
-/** True if the rule is this value, or a copy of it with fewer conditions. */
-function isMadeFrom(value: unknown, rule: RuleInfo): boolean {
+/** Whether `rule` is `value` itself, or a copy of it that lacks some conditions. */
+function isOriginalOf(value: unknown, rule: RuleInfo): boolean {
   if (!isRecord(value) || value.name !== rule.name) return false;
+
   const { conditions } = value;
   return (
     ['then', 'otherwise', 'refines'].every((key) => value[key] === Reflect.get(rule, key)) &&

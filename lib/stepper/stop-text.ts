@@ -1,4 +1,7 @@
-// All there is to read at a moment of a run, as groups of lines, for the page with every field and for a printed step.
+// The texts that describe a stop of the terminal's stepper: the start of a run, a step, or a quiz
+// question. Screens and plain-text output share them. `allFieldsLines` puts together the fullest
+// description: every field of every node, the author's words, what the node did, and the disks
+// and the network. Most paragraphs have a label, such as "Rules", in a column on the left.
 
 import { narrateStep } from '../presentation/narrator/narrator.ts';
 import { sameContent } from '../node/canonical.ts';
@@ -15,7 +18,7 @@ import {
 import type { Chapter } from '../chapter/scenario.ts';
 import type { RuleDescription, StepDescription } from '../trace/describe.ts';
 import { describeStep, formatFieldChange, describeWhyNotFired } from '../trace/describe.ts';
-import type { InFlightRecord, TraceHeader, TurningPoint } from '../trace/trace.ts';
+import type { InFlightRecord, TraceHeader, TraceStep, TurningPoint } from '../trace/trace.ts';
 import { listActiveCutSteps, computeStatesByStep } from '../trace/trace.ts';
 import type { StepperStop, LoadedRun } from './loaded-run.ts';
 import {
@@ -26,56 +29,119 @@ import {
   wrapToColumns,
 } from '../terminal/text.ts';
 
-/** The chapter as a heading: `Chapter 3: Voting`. What is no chapter of the book has the number 0. */
+export const labelWidth = 11;
+
+/** Puts a label before the first line, and indents the others. Without lines, there is no label. */
+export const labelLines = (label: string, lines: readonly string[]): string[] =>
+  lines.map(
+    (line, index) => applyStyle('quiet', padToWidth(index === 0 ? label : '', labelWidth)) + line,
+  );
+
+/** Wraps a text beside a label. Without a text, there is no label. */
+export const labelParagraph = (label: string, text: string | undefined, width: number): string[] =>
+  text ? labelLines(label, wrapToColumns(text, width - labelWidth)) : [];
+
+/** Returns a heading such as `Chapter 3: Voting`. The number 0 means no chapter of the book. */
 export function chapterHeading({ name, title }: Chapter): string {
   const number = Number.parseInt(name, 10);
   return number === 0 ? title : `Chapter ${number}: ${title}`;
 }
 
-/** True for the run of a submission without rules, such as a capstone. Its trace names a chapter only to borrow its stepper. */
+/**
+ * Whether the run is from a submission that has no named rules, such as a capstone project. Its
+ * trace names a chapter only to borrow that chapter's stepper.
+ */
 export const isWithoutRules = ({ exercise, recorded }: LoadedRun): boolean =>
   exercise !== undefined && !exercise.own && recorded.steps.every(({ fired }) => !fired);
 
-export const runHeading = (scene: LoadedRun): string =>
-  isWithoutRules(scene) ? 'Your node' : chapterHeading(scene.chapter);
-
-export const labelWidth = 11;
-
-/** Lines with a label before the first of them; without lines there is no label either. */
-export const labelLines = (label: string, lines: readonly string[]): string[] =>
-  lines.map(
-    (each, index) => applyStyle('quiet', padToWidth(index === 0 ? label : '', labelWidth)) + each,
-  );
-
-/** A text with a label; nothing when there is no text. */
-export const labelParagraph = (label: string, text: string | undefined, width: number): string[] =>
-  text ? labelLines(label, wrapToColumns(text, width - labelWidth)) : [];
+export const runHeading = (run: LoadedRun): string =>
+  isWithoutRules(run) ? 'Your node' : chapterHeading(run.chapter);
 
 export const turningPointLines = ({ title, says }: TurningPoint, width: number): string[] => [
   ...wrapBesideLabel('★ ', applyStyle('accent', title), width),
   ...wrapBesideLabel('  ', says, width),
 ];
 
-/** What happens at a moment, and what comes of it. */
-export function formatStopHeadline({ trace, known }: LoadedRun, moment: StepperStop): string {
-  const now = known[moment.step];
-  if (moment.kind === 'start' || !now) return trace.header.about;
-  if (moment.kind === 'question') {
-    return applyStyle('accent', `What do you think? → shows the answer, step ${moment.step + 1}.`);
+/** Says what happens at a stop, and what comes of it. */
+export function formatStopHeadline({ trace, known }: LoadedRun, stop: StepperStop): string {
+  const moment = known[stop.step];
+  if (stop.kind === 'start' || !moment) return trace.header.about;
+  if (stop.kind === 'question') {
+    return applyStyle('accent', `What do you think? → shows the answer, step ${stop.step + 1}.`);
   }
-  const { what, outcome } = narrateStep(now);
+
+  const { what, outcome } = narrateStep(moment);
   return `${applyStyle('strong', what)} ${outcome}`.trim();
 }
 
-/** The author's words: questions, answers, notes, and at the last step the outcome. */
-function story({ trace }: LoadedRun, moment: StepperStop, width: number): string[] {
-  switch (moment.kind) {
+export const allFieldsLines = (run: LoadedRun, stop: StepperStop, width: number): string[] =>
+  joinLineBlocks(
+    stateLines(run, stop, width),
+    [...ruleVariantLines(run, width), ...storyLines(run, stop, width)],
+    actionLines(run, stop, width),
+    environmentLines(run, stop, width),
+  );
+
+/** Lists every field of every node. An asterisk marks what the step has changed. */
+function stateLines({ states, known }: LoadedRun, stop: StepperStop, width: number): string[] {
+  const { node: actingNode, changed = {} } = stop.kind === 'step' ? stop.record : {};
+
+  return Object.entries(states[stop.step] ?? {}).flatMap(([id, state]) => {
+    const fields = Object.entries(state)
+      .filter(([field]) => field !== 'id' && field !== 'peers')
+      .map(([field, value]) => {
+        const text = `${field}${nonBreakingSpace}${formatValue(value)}`;
+        const hasChanged = id === actingNode && Object.hasOwn(changed, field);
+        return hasChanged ? applyStyle('changed', `*${text}`) : text;
+      });
+
+    const isDown = known[stop.step]?.world.down.has(id);
+    return labelParagraph(isDown ? `${id} (down) ` : `${id} `, fields.join(', '), width);
+  });
+}
+
+/** Says how the run's rules differ from the chapter's, if they do. */
+export function ruleVariantLines({ chapter, trace }: LoadedRun, width: number): string[] {
+  const { variant, without } = trace.header;
+  return [
+    ...labelParagraph('Rules', variant && describeVariant(chapter, variant), width),
+    ...labelParagraph('Rules', without && describeOmission(without), width),
+  ];
+}
+
+/** Quotes the rules that a variant has rewritten, or else names the rules that it lacks. */
+function describeVariant({ node, variants }: Chapter, variant: string): string {
+  const { rules } = variants?.[variant] ?? node;
+  const rewritten = rules.filter(({ says }) => !node.rules.some((rule) => rule.says === says));
+  if (rewritten.length > 0) {
+    return `Our variant for this run: ${rewritten.map(({ says }) => says).join(' ')}`;
+  }
+
+  const missing = node.rules.filter(({ name }) => !rules.some((kept) => kept.name === name));
+  return missing.length > 0
+    ? describeOmission({ rule: formatRuleNames(missing) })
+    : `Our variant for this run: ${variant}.`;
+}
+
+function describeOmission({
+  rule,
+  condition,
+  asBefore,
+}: NonNullable<TraceHeader['without']>): string {
+  if (asBefore) return `All, but with ${rule} as the chapter before had it.`;
+  if (condition === undefined) return `All, without ${rule}.`;
+  return `All, without ${rule}'s condition "${condition}".`;
+}
+
+/** Returns the author's words: questions, answers, notes, and at the last step the outcome. */
+function storyLines({ trace }: LoadedRun, stop: StepperStop, width: number): string[] {
+  switch (stop.kind) {
     case 'start':
-      return labelParagraph('Before', moment.step > 0 ? sayBefore(moment.step) : undefined, width);
+      return stop.step > 0 ? labelParagraph('Before', describeSetupLength(stop.step), width) : [];
     case 'question':
-      return labelParagraph('Question', applyStyle('accent', moment.question.asks), width);
+      return labelParagraph('Question', applyStyle('accent', stop.question.asks), width);
     case 'step': {
-      const { question, note, step } = moment.record;
+      const { question, note, step } = stop.record;
       return [
         ...labelParagraph('Question', question?.asks, width),
         ...labelParagraph('Answer', question?.answer, width),
@@ -86,212 +152,193 @@ function story({ trace }: LoadedRun, moment: StepperStop, width: number): string
   }
 }
 
+function describeSetupLength(stepCount: number): string {
+  const subject = stepCount === 1 ? 'One step has' : `${stepCount} steps have`;
+  return `${subject} led up to this. ← goes back through them.`;
+}
+
 export function outcomeLines(
   { says, violates }: Omit<TraceHeader['outcome'], 'nodes'>,
   width: number,
 ): string[] {
-  const broken = violates && applyStyle('bad', `${violates} does not hold in this run.`);
-  return [...labelParagraph('Outcome', says, width), ...labelParagraph('Violates', broken, width)];
-}
-
-/** Which rules ran, if not the chapter's own. */
-export function ruleVariantLines({ chapter, trace }: LoadedRun, width: number): string[] {
-  const { variant, without } = trace.header;
+  const violation = violates && applyStyle('bad', `${violates} does not hold in this run.`);
   return [
-    ...labelParagraph('Rules', variant && sayVariant(chapter, variant), width),
-    ...labelParagraph('Rules', without && sayWithout(without), width),
+    ...labelParagraph('Outcome', says, width),
+    ...labelParagraph('Violates', violation, width),
   ];
-}
-
-/** The sentences of the rules that a variant has rewritten, or else the rules that it lacks. */
-function sayVariant({ node, variants }: Chapter, variant: string): string {
-  const { rules } = variants?.[variant] ?? node;
-  const rewritten = rules.filter(({ says }) => !node.rules.some((own) => own.says === says));
-  if (rewritten.length > 0) {
-    return `Our variant for this run: ${rewritten.map(({ says }) => says).join(' ')}`;
-  }
-  const missing = node.rules.filter(({ name }) => !rules.some((kept) => kept.name === name));
-  return missing.length > 0
-    ? sayWithout({ rule: formatRuleNames(missing) })
-    : `Our variant for this run: ${variant}.`;
-}
-
-const sayBefore = (steps: number) =>
-  `${steps === 1 ? 'One step has' : `${steps} steps have`} led up to this. ← goes back through them.`;
-
-/** Which rules ran when the run shows what happens without one of them. */
-function sayWithout({ rule, condition, asBefore }: NonNullable<TraceHeader['without']>): string {
-  if (asBefore) return `All, but with ${rule} as the chapter before had it.`;
-  return `All, without ${rule}${condition === undefined ? '' : `'s condition "${condition}"`}.`;
 }
 
 export function describeStepAtStop(
   { node, states }: LoadedRun,
-  moment: StepperStop,
+  stop: StepperStop,
 ): StepDescription | undefined {
-  if (moment.kind !== 'step') return undefined;
-  const { record } = moment;
+  if (stop.kind !== 'step') return undefined;
+
+  const { record } = stop;
   const before = states[record.step - 1]?.[record.node ?? ''];
   return describeStep(record, before, node);
 }
 
-/** What the node did at a step, each part with the rule that made it do so. */
-function actions(scene: LoadedRun, moment: StepperStop, width: number): string[] {
-  const step = describeStepAtStop(scene, moment);
-  const printed = labelParagraph('Printed', listPrintedLines(scene, moment).join('\n'), width);
-  if (!step || moment.kind !== 'step') return printed;
-  const { event, message: id } = moment.record;
-  const content = event && id !== undefined && formatFields(messageContentOf(event));
+/** Says what the node did in a step, and which rule made it do each thing. */
+function actionLines(run: LoadedRun, stop: StepperStop, width: number): string[] {
+  const description = describeStepAtStop(run, stop);
+  const printed = labelParagraph('Printed', listPrintedLines(run, stop).join('\n'), width);
+  if (!description || stop.kind !== 'step') return printed;
+
+  const { rules, other, prevented } = description;
   return [
-    ...labelParagraph('Message', content ? `${formatMessageId(id)}: ${content}` : undefined, width),
-    ...labelLines('Rules', ruleLines(step.rules, width - labelWidth)),
-    ...labelParagraph('Changes', step.other.changes.map(formatFieldChange).join(', '), width),
-    ...labelParagraph('Effects', step.other.effects.join('; '), width),
-    ...labelParagraph('Prevented', step.prevented.join('; '), width),
+    ...labelParagraph('Message', formatDeliveredMessage(stop.record), width),
+    ...labelLines('Rules', ruleLines(rules, width - labelWidth)),
+    ...labelParagraph('Changes', other.changes.map(formatFieldChange).join(', '), width),
+    ...labelParagraph('Effects', other.effects.join('; '), width),
+    ...labelParagraph('Prevented', prevented.join('; '), width),
     ...printed,
   ];
 }
 
-/** Every key draws the step again, and a step that loops takes long to be stopped. */
-const prints = new WeakMap<StepperStop, readonly string[]>();
+function formatDeliveredMessage({ event, message: messageId }: TraceStep): string | undefined {
+  if (!event || messageId === undefined) return undefined;
 
-/** What a student's node prints in a step. A trace doesn't have that, so the node takes the step again. */
-export function listPrintedLines(scene: LoadedRun, moment: StepperStop): readonly string[] {
-  const { exercise, recorded } = scene;
-  const { printsIn } = (exercise ? exercise.own : scene.node) ?? {};
-  const { printsInInit } = scene.node;
-  if (printsInInit && !exercise && moment.step === 0) {
-    return recorded.header.nodes.flatMap((id, at, all) => printsInInit(id, all.toSpliced(at, 1)));
+  const fields = formatFields(messageContentOf(event));
+  return fields ? `${formatMessageId(messageId)}: ${fields}` : undefined;
+}
+
+/** Every key press redraws the step, and stopping a step that loops forever takes a long time. */
+const printedLinesByStop = new WeakMap<StepperStop, readonly string[]>();
+
+/** Lists what a user's code prints in a step. A trace lacks that, so the node repeats the step. */
+export function listPrintedLines(run: LoadedRun, stop: StepperStop): readonly string[] {
+  const { exercise, recorded } = run;
+  const { printsInInit } = run.node;
+  if (printsInInit && !exercise && stop.step === 0) {
+    const { nodes } = recorded.header;
+    return nodes.flatMap((id, position) => printsInInit(id, nodes.toSpliced(position, 1)));
   }
-  if (!printsIn || moment.kind !== 'step') return [];
-  const { node = '', event } = recorded.steps[moment.step - 1] ?? {};
-  const before = computeStatesByStep(recorded)[moment.step - 1]?.[node];
-  const lines = prints.get(moment) ?? (before && event ? printsIn(before, event) : []);
-  prints.set(moment, lines);
+
+  const printsIn = exercise ? exercise.own?.printsIn : run.node.printsIn;
+  if (!printsIn || stop.kind !== 'step') return [];
+
+  const cached = printedLinesByStop.get(stop);
+  if (cached) return cached;
+
+  const { node = '', event } = recorded.steps[stop.step - 1] ?? {};
+  const before = computeStatesByStep(recorded)[stop.step - 1]?.[node];
+  const lines = before && event ? printsIn(before, event) : [];
+  printedLinesByStop.set(stop, lines);
   return lines;
 }
 
-/** The rules that fired or could have, with their sentences, and the other rules about this event. */
+/** Describes the rules that fired or refused, and then names those that did not apply. */
 function ruleLines(rules: readonly RuleDescription[], width: number): string[] {
+  const lines: string[] = [];
+  for (const rule of rules) {
+    if (rule.outcome === 'refused') lines.push(...refusedRuleLines(rule, width));
+    if (rule.outcome === 'fired') lines.push(...firedRuleLines(rule, width));
+  }
+
+  // A rule that listens to something like "any message" is not about this event in particular.
   const idle = rules.filter(
     ({ outcome, rule }) => outcome === 'did not apply' && !rule?.on.startsWith('any '),
   );
+  if (idle.length > 0) {
+    const text = applyStyle('quiet', `${formatRuleNames(idle)} did not apply`);
+    lines.push(...wrapBesideLabel('  ', text, width));
+  }
+  return lines;
+}
+
+function refusedRuleLines(description: RuleDescription, width: number): string[] {
+  const reason = describeWhyNotFired(description);
+  const changes = formatRuleChanges(description);
+  const instead = changes ? `. Instead, it ${changes}` : '';
+  return wrapBesideLabel('– ', `${description.name} did not fire: ${reason}${instead}`, width);
+}
+
+/** The rule's sentence follows its name. If it has no sentence, its changes take that place. */
+function firedRuleLines(description: RuleDescription, width: number): string[] {
+  const texts = [description.rule?.says ?? '', formatRuleChanges(description)];
+  const [first, ...rest] = texts.filter((text) => text !== '');
+
+  const name = applyStyle('good', description.name);
   return [
-    ...rules.flatMap((each) => {
-      const { name, rule, outcome } = each;
-      if (outcome === 'refused') {
-        const instead = formatRuleChanges(each) && `. Instead, it ${formatRuleChanges(each)}`;
-        return wrapBesideLabel(
-          '– ',
-          `${name} did not fire: ${describeWhyNotFired(each)}${instead}`,
-          width,
-        );
-      }
-      if (outcome !== 'fired') return [];
-      const says = [rule?.says ?? '', formatRuleChanges(each)];
-      const [first = '', ...more] = says.filter((text) => text !== '');
-      return [
-        ...wrapBesideLabel(
-          applyStyle('good', '✓ '),
-          `${applyStyle('good', name)}${first && `: ${first}`}`,
-          width,
-        ),
-        ...more.flatMap((text) => wrapBesideLabel('  → ', text, width)),
-      ];
-    }),
-    ...(idle.length > 0
-      ? wrapBesideLabel('  ', applyStyle('quiet', `${formatRuleNames(idle)} did not apply`), width)
-      : []),
+    ...wrapBesideLabel(applyStyle('good', '✓ '), first ? `${name}: ${first}` : name, width),
+    ...rest.flatMap((text) => wrapBesideLabel('  → ', text, width)),
   ];
 }
 
-export const formatRuleChanges = ({ changes, effects }: RuleDescription): string =>
-  [...(changes.length > 0 ? [changes.map(formatFieldChange).join(', ')] : []), ...effects].join(
-    '; ',
-  );
+/** Lists the fields that a rule changed, and then its effects. */
+export function formatRuleChanges({ changes, effects }: RuleDescription): string {
+  const fieldChanges = changes.length > 0 ? [changes.map(formatFieldChange).join(', ')] : [];
+  return [...fieldChanges, ...effects].join('; ');
+}
 
 export const formatRuleNames = (rules: readonly { readonly name: string }[]) =>
   rules.map(({ name }) => name).join(', ');
 
-export const allFieldsLines = (scene: LoadedRun, moment: StepperStop, width: number): string[] =>
-  joinLineBlocks(
-    stateLines(scene, moment, width),
-    [...ruleVariantLines(scene, width), ...story(scene, moment, width)],
-    actions(scene, moment, width),
-    surroundings(scene, moment, width),
-  );
+/** Describes all that is outside the nodes: their disks, the messages in flight, and cut links. */
+function environmentLines(run: LoadedRun, stop: StepperStop, width: number): string[] {
+  const textWidth = width - labelWidth;
+  const wrapEach = (texts: string[]) => texts.flatMap((text) => wrapToColumns(text, textWidth));
 
-/** Every field of every node. A star marks what the step has changed. */
-function stateLines({ states, known }: LoadedRun, moment: StepperStop, width: number): string[] {
-  const { node, changed = {} } = moment.kind === 'step' ? moment.record : {};
-  return Object.entries(states[moment.step] ?? {}).flatMap(([id, state]) => {
-    const fields = Object.entries(state)
-      .filter(([field]) => field !== 'id' && field !== 'peers')
-      .map(([field, value]) => {
-        const says = `${field}${nonBreakingSpace}${formatValue(value)}`;
-        return id === node && Object.hasOwn(changed, field)
-          ? applyStyle('changed', `*${says}`)
-          : says;
-      });
-    const isDown = known[moment.step]?.world.down.has(id);
-    return labelParagraph(isDown ? `${id} (down) ` : `${id} `, fields.join(', '), width);
-  });
-}
-
-/** What else there is: disks, messages in flight, and cut links. */
-function surroundings(scene: LoadedRun, moment: StepperStop, width: number): string[] {
-  const { step } = moment;
-  const down = scene.known[step]?.world.down;
-  const states = scene.states[step];
-  const faults = scene.known[step]?.diskFaults ?? {};
-  const troubles = Object.entries(faults).flatMap(([node, fault]) => {
-    if (fault.type === 'destroyed') return `${node}: nothing, because its disk is destroyed`;
-    if (fault.type !== 'stalls') return [];
-    const held =
-      fault.held.length > 0 ? `, which holds up ${list(fault.held.map(formatMessageId))}` : '';
-    return `${node}: its disk has been stalled in a write since ${fault.sinceMs} ms${held}`;
-  });
-  const disks = Object.entries(scene.disks[step] ?? {}).flatMap(([node, { synced }]) => {
-    if (faults[node]?.type === 'destroyed') return [];
-    const isDown = down?.has(node);
-    // What is also in the memory of a running node is among its fields.
-    const fields = Object.entries(synced).filter(
-      ([field, value]) => isDown || !sameContent(value, states?.[node]?.[field]),
-    );
-    if (fields.length === 0) return [];
-    return `${node}${isDown ? '' : ', unlike its memory'}: ${formatFields(Object.fromEntries(fields))}`;
-  });
-  const cuts = listActiveCutSteps(scene.trace, step).map(
+  const disks = [...describeDiskFaults(run, stop.step), ...describeDiskContents(run, stop.step)];
+  const cuts = listActiveCutSteps(run.trace, stop.step).map(
     (cut) => `${describeAct(cut)} (step ${cut.step})`,
   );
   return [
-    ...labelLines(
-      'On disk',
-      [...troubles, ...disks].flatMap((each) => wrapToColumns(each, width - labelWidth)),
-    ),
-    ...labelLines('In flight', messageLines(scene, moment, width - labelWidth)),
-    ...labelLines(
-      'Network',
-      cuts.flatMap((each) => wrapToColumns(each, width - labelWidth)),
-    ),
+    ...labelLines('On disk', wrapEach(disks)),
+    ...labelLines('In flight', inFlightLines(run, stop, textWidth)),
+    ...labelLines('Network', wrapEach(cuts)),
   ];
 }
 
-/** The messages in flight, those of the same content together; a star marks those sent at this step. */
-function messageLines(scene: LoadedRun, moment: StepperStop, width: number): string[] {
-  const groups = new Map<string, string[]>();
-  const say = ({ id, message: { from, to }, sentAt }: InFlightRecord) => {
-    const text = `${formatMessageId(id)}${nonBreakingSpace}${from}→${to}`;
-    return moment.kind === 'step' && sentAt === moment.step
-      ? applyStyle('changed', `*${text}`)
-      : text;
-  };
-  for (const each of scene.inFlight[moment.step] ?? []) {
-    const content = formatMessage(each.message);
-    groups.set(content, [...(groups.get(content) ?? []), say(each)]);
+function describeDiskFaults({ known }: LoadedRun, step: number): string[] {
+  const texts: string[] = [];
+  for (const [node, fault] of Object.entries(known[step]?.diskFaults ?? {})) {
+    if (fault.type === 'destroyed') {
+      texts.push(`${node}: nothing, because its disk is destroyed`);
+    } else if (fault.type === 'stalls') {
+      const heldIds = fault.held.map(formatMessageId);
+      const held = heldIds.length > 0 ? `, which holds up ${list(heldIds)}` : '';
+      texts.push(`${node}: its disk has been stalled in a write since ${fault.sinceMs} ms${held}`);
+    }
   }
-  if (groups.size === 0) return [applyStyle('quiet', 'nothing')];
-  return [...groups].flatMap(([content, ids]) =>
-    wrapBesideLabel('', [content, ...ids].join('  '), width),
+  return texts;
+}
+
+function describeDiskContents({ known, states, disks }: LoadedRun, step: number): string[] {
+  const texts: string[] = [];
+  for (const [node, { synced }] of Object.entries(disks[step] ?? {})) {
+    if (known[step]?.diskFaults[node]?.type === 'destroyed') continue;
+
+    // A running node's memory is shown above, so only the fields that differ from it are listed.
+    const isDown = known[step]?.world.down.has(node);
+    const fields = Object.entries(synced).filter(
+      ([field, value]) => isDown || !sameContent(value, states[step]?.[node]?.[field]),
+    );
+    if (fields.length === 0) continue;
+
+    const subject = isDown ? node : `${node}, unlike its memory`;
+    texts.push(`${subject}: ${formatFields(Object.fromEntries(fields))}`);
+  }
+  return texts;
+}
+
+/** Groups the messages in flight by their content. An asterisk marks those that this step sent. */
+function inFlightLines(run: LoadedRun, stop: StepperStop, width: number): string[] {
+  const formatRoute = ({ id, message: { from, to }, sentAt }: InFlightRecord) => {
+    const text = `${formatMessageId(id)}${nonBreakingSpace}${from}→${to}`;
+    const isNew = stop.kind === 'step' && sentAt === stop.step;
+    return isNew ? applyStyle('changed', `*${text}`) : text;
+  };
+
+  const routesByContent = new Map<string, string[]>();
+  for (const record of run.inFlight[stop.step] ?? []) {
+    const content = formatMessage(record.message);
+    routesByContent.set(content, [...(routesByContent.get(content) ?? []), formatRoute(record)]);
+  }
+  if (routesByContent.size === 0) return [applyStyle('quiet', 'nothing')];
+
+  return [...routesByContent].flatMap(([content, routes]) =>
+    wrapBesideLabel('', [content, ...routes].join('  '), width),
   );
 }
