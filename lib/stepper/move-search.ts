@@ -55,7 +55,7 @@ const fillers = 'the an to from and between on at by off out over node link netw
   ' ',
 );
 
-/** The names of these moves have two nodes in a fixed order: the source, and then the target. */
+/** The names of these moves have the source node first, and then the target, if there is one. */
 const directedVerbs = ['deliver', 'drop', 'copy', 'cut', 'transfer', 'heartbeat'];
 
 /** Before one of these nouns, `a` is an article and not the node A: `kill a follower`. */

@@ -11,7 +11,7 @@ import { pasteInSession, pressInSession } from './session.ts';
 import { drawSessionScreen } from './session-screen.ts';
 import type { InteractiveRuns } from './interactive-run.ts';
 
-/** The header and the footer take up to four rows, and one line of the last page stays in view. */
+/** The header and footer take up to four rows, and one line of the previous page stays in view. */
 const rowsKeptByPaging = 5;
 
 /**
