@@ -1,39 +1,56 @@
-// Points at what is wrong in the logs of a moment at which a check has found a violation.
-// Unlike the finders in contradictions.ts, these read whole logs, so they are not asked at every moment.
+// Finds the log entries that a picture should highlight after a check has reported a violation.
+// Unlike the finders in contradictions.ts, these read whole logs, so they don't run for every step
+// of every run.
 
 import type { World } from '../../cluster/world.ts';
+import type { NodeId } from '../../node/contract.ts';
+import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import type { Contradiction } from './contradictions.ts';
 import { formatEntryCommand } from './contradictions.ts';
 
-function appliedWithoutEntry({ states }: World): Contradiction | undefined {
+interface LocatedEntry {
+  readonly node: NodeId;
+  readonly index: number;
+  readonly entry: Entry;
+  /** The term of the preceding entry in the same log, or 0 if there is none. */
+  readonly termBefore: number;
+}
+
+export const findBrokenLog = (world: World): Contradiction | undefined =>
+  findAppliedMissingEntry(world) ?? findDecreasingTerm(world) ?? findConflictingCommands(world);
+
+function findAppliedMissingEntry({ states }: World): Contradiction | undefined {
   const state = Object.values(states).find(
     (each) => (each.lastApplied ?? 0) > logOf(each).lastIndex,
   );
   if (!state) return undefined;
+
+  // To show what is missing, also mark the entry on a node that has committed that index.
   const index = logOf(state).lastIndex + 1;
-  const holders = Object.values(states).flatMap((each) => {
+  const committedCopies = Object.values(states).flatMap((each) => {
     const entry = logOf(each).entryAt(index);
     return entry && (each.commitIndex ?? 0) >= index ? { node: each.id, index, entry } : [];
   });
+  const logEnd = index > 1 ? `ends at index ${index - 1}` : 'is empty';
   return {
     title: 'A missing entry was applied',
-    says: `${state.id} counts entry ${index} as applied, but its log ${index > 1 ? `ends at index ${index - 1}` : 'is empty'}.`,
-    marks: [...holders.slice(0, 1), { node: state.id, index }],
+    says: `${state.id} counts entry ${index} as applied, but its log ${logEnd}.`,
+    marks: [...committedCopies.slice(0, 1), { node: state.id, index }],
   };
 }
 
-const entriesIn = ({ states }: World) =>
+const listAllEntries = ({ states }: World): LocatedEntry[] =>
   Object.values(states).flatMap((state) => {
     const log = logOf(state);
-    return log.entriesFrom(1).map((entry, place) => {
-      const index = log.lastIncludedIndex + 1 + place;
+    return log.entriesFrom(1).map((entry, offset) => {
+      const index = log.lastIncludedIndex + 1 + offset;
       return { node: state.id, index, entry, termBefore: log.termAt(index - 1) ?? 0 };
     });
   });
 
-function termsGoBack(world: World): Contradiction | undefined {
-  const found = entriesIn(world).find(({ entry, termBefore }) => entry.term < termBefore);
+function findDecreasingTerm(world: World): Contradiction | undefined {
+  const found = listAllEntries(world).find(({ entry, termBefore }) => entry.term < termBefore);
   if (!found) return undefined;
   const { node, index, entry, termBefore } = found;
   return {
@@ -43,12 +60,13 @@ function termsGoBack(world: World): Contradiction | undefined {
   };
 }
 
-function sameTermOtherCommand(world: World): Contradiction | undefined {
-  const known = new Map<string, ReturnType<typeof entriesIn>[number]>();
-  for (const second of entriesIn(world)) {
+function findConflictingCommands(world: World): Contradiction | undefined {
+  const firstByIndexAndTerm = new Map<string, LocatedEntry>();
+  for (const second of listAllEntries(world)) {
     const { node, index, entry } = second;
-    const first = known.get(`${index} ${entry.term}`) ?? second;
-    known.set(`${index} ${entry.term}`, first);
+    const key = `${index} ${entry.term}`;
+    const first = firstByIndexAndTerm.get(key) ?? second;
+    firstByIndexAndTerm.set(key, first);
     if (first.entry.command === entry.command) continue;
     return {
       title: 'Same index and term, different commands',
@@ -61,6 +79,3 @@ function sameTermOtherCommand(world: World): Contradiction | undefined {
   }
   return undefined;
 }
-
-export const findBrokenLog = (world: World): Contradiction | undefined =>
-  appliedWithoutEntry(world) ?? termsGoBack(world) ?? sameTermOtherCommand(world);

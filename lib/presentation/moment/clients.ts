@@ -1,4 +1,6 @@
-// Follows what clients and administrators have asked, and what they were told.
+// Tracks the requests of clients and administrators during a run, so that a picture can show who is
+// waiting and who got which answer. An "exchange" is one request together with its answer. Answers
+// carry no request id, so they are matched by client, sequence number, and command.
 
 import type { World } from '../../cluster/world.ts';
 import type { ClientAnswer, NodeId } from '../../node/contract.ts';
@@ -13,27 +15,31 @@ export interface Exchange {
   readonly command: string;
   /** The node that was asked last, or that has answered. */
   readonly node: NodeId;
-  /** `planned`: no node has been asked yet. `abandoned`: that node has crashed or stepped down since. `answered`: nobody knows what the answer means. */
+  /**
+   * - `planned`: no node has been asked yet.
+   * - `abandoned`: the node crashed or stepped down before it answered.
+   * - `answered`: a recording shows an answer, but not whether it means success or refusal.
+   */
   readonly status: 'planned' | 'waiting' | 'abandoned' | 'done' | 'refused' | 'answered';
   /** The step in which the status last changed. */
   readonly changedAt: number;
   readonly isRetry?: boolean;
   readonly result?: string | null | undefined;
-  /** Whom a refusal names instead. */
+  /** The node that a refusal tells the client to ask instead. */
   readonly leaderId?: NodeId | null;
 }
 
 export const administrator = 'admin';
 
-/** A cluster that runs for hours keeps only so many. */
-const mostKept = 24;
+/** Older exchanges are dropped, because a cluster may run for hours. */
+const maxExchanges = 24;
 
 type Request = Pick<Exchange, 'client' | 'sequence' | 'command'>;
 
 export const isUnanswered = ({ status }: Exchange): boolean =>
   status === 'waiting' || status === 'abandoned';
 
-function requestIn({ act }: StepSummary): Request | undefined {
+function requestOf({ act }: StepSummary): Request | undefined {
   if (act.type === 'request') {
     return { client: act.client, sequence: act.sequence, command: act.command };
   }
@@ -44,57 +50,99 @@ function requestIn({ act }: StepSummary): Request | undefined {
   return undefined;
 }
 
-const isSame = (one: Request, other: Request): boolean =>
+const isSameRequest = (one: Request, other: Request): boolean =>
   one.client === other.client && one.sequence === other.sequence && one.command === other.command;
 
-/** The exchanges after a step, in the order in which they began. */
+/**
+ * Returns the exchanges after a step, in the order in which they began. If the step affects none of
+ * them, it returns the same array, which lets `nextMoment` skip work.
+ */
 export function updateExchanges(
   before: readonly Exchange[],
-  happened: StepSummary,
+  lastStep: StepSummary,
   step: number,
   { down, states }: World,
 ): readonly Exchange[] {
-  const { node = '', effects = [] } = happened;
-  const request = requestIn(happened);
+  const { node = '', effects = [] } = lastStep;
+  const request = requestOf(lastStep);
   const isAbandoned = (each: Exchange) =>
     each.status === 'waiting' && (down.has(each.node) || states[each.node]?.role === 'follower');
   if (!request && !before.some(isAbandoned) && effects.every(({ type }) => type !== 'answer')) {
     return before;
   }
-  const all = [...before];
-  if (request) {
-    // Without a number, nobody can tell a second attempt from a second command.
-    const first = all.findIndex((each) => each.sequence !== undefined && isSame(each, request));
-    const { askedAt = step } = all[first] ?? {};
-    const asked = { ...request, askedAt, changedAt: step, node, isRetry: first >= 0 };
-    all.splice(first < 0 ? all.length : first, 1, { ...asked, status: 'waiting' });
+
+  const exchanges = [...before];
+  if (request) recordRequest(exchanges, request, node, step);
+  for (const effect of effects) {
+    if (effect.type === 'answer') recordAnswer(exchanges, effect, node, step);
   }
-  for (const effect of effects) if (effect.type === 'answer') noteAnswer(all, effect, node, step);
-  return all
-    .slice(-mostKept)
+  return exchanges
+    .slice(-maxExchanges)
     .map((each) => (isAbandoned(each) ? { ...each, status: 'abandoned', changedAt: step } : each));
 }
 
-function noteAnswer(all: Exchange[], answer: ClientAnswer, node: NodeId, step: number): void {
-  const { command, sequence, applied, result, leaderId } = answer;
-  const { client = /^(voters|leader) /.test(command) ? administrator : undefined } = answer;
-  const request = { client, sequence, command };
-  // A joint configuration has another command than the change that was asked for.
-  const isChange = (each: Request) => each.command.startsWith('voters ');
-  const alike = all.filter(
-    (each) => isSame(each, request) || (isChange(each) && isChange(request)),
+/** Adds an exchange for the request, or for a retry, replaces the earlier attempt. */
+function recordRequest(exchanges: Exchange[], request: Request, node: NodeId, step: number): void {
+  // Without a sequence number, a retry can't be told from a second, equal command.
+  const position = exchanges.findIndex(
+    (each) => each.sequence !== undefined && isSameRequest(each, request),
   );
-  // A rule that knows no sessions answers without naming the client, even if the client has a name.
-  const isUnaddressed = client === undefined && alike.length === 0;
-  const candidates = isUnaddressed ? all.filter((each) => each.command === command) : alike;
-  const open = candidates.filter(isUnanswered);
-  // A refusal comes at once, so it is for the latest request.
-  const ofNode = (applied ? open : open.toReversed()).find((each) => each.node === node);
-  const asked = ofNode ?? open[0] ?? candidates.at(-1);
+  const isRetry = position >= 0;
+  const askedAt = exchanges[position]?.askedAt ?? step;
+  const exchange: Exchange = {
+    ...request,
+    askedAt,
+    changedAt: step,
+    node,
+    isRetry,
+    status: 'waiting',
+  };
+
+  if (isRetry) exchanges[position] = exchange;
+  else exchanges.push(exchange);
+}
+
+function recordAnswer(
+  exchanges: Exchange[],
+  answer: ClientAnswer,
+  node: NodeId,
+  step: number,
+): void {
+  const { command, sequence, applied, result, leaderId } = answer;
+  let { client } = answer;
+  if (client === undefined && /^(voters|leader) /.test(command)) client = administrator;
+  const request = { client, sequence, command };
+
+  // A refusal comes at once, so it belongs to the latest request. A success belongs to the oldest.
+  const candidates = listMatchingExchanges(exchanges, request);
+  const unanswered = candidates.filter(isUnanswered);
+  const atThisNode = (applied ? unanswered : unanswered.toReversed()).find(
+    (each) => each.node === node,
+  );
+  const exchange = atThisNode ?? unanswered[0] ?? candidates.at(-1);
+
   const status = applied ? 'done' : 'refused';
-  const told = { node, status, changedAt: step, result, leaderId } as const;
-  if (asked) all[all.indexOf(asked)] = { ...asked, ...told };
-  else {
-    all.push({ ...request, ...told, askedAt: Math.min(0, ...all.map((each) => each.askedAt)) - 1 });
+  const outcome = { node, status, changedAt: step, result, leaderId } as const;
+  if (exchange) {
+    exchanges[exchanges.indexOf(exchange)] = { ...exchange, ...outcome };
+    return;
   }
+
+  // The request was not seen. `askedAt` also identifies an exchange, so pick an unused number.
+  const askedAt = Math.min(0, ...exchanges.map((each) => each.askedAt)) - 1;
+  exchanges.push({ ...request, ...outcome, askedAt });
+}
+
+/** Lists the exchanges to which an answer with this client, sequence, and command may belong. */
+function listMatchingExchanges(exchanges: readonly Exchange[], answered: Request): Exchange[] {
+  // The command of a joint configuration differs from the change that was asked for, so any two
+  // changes of the voters match.
+  const changesVoters = (each: Request) => each.command.startsWith('voters ');
+  const matches = exchanges.filter(
+    (each) => isSameRequest(each, answered) || (changesVoters(each) && changesVoters(answered)),
+  );
+  if (matches.length > 0 || answered.client !== undefined) return matches;
+
+  // A node without sessions leaves the client out of its answer, even if the client has a name.
+  return exchanges.filter((each) => each.command === answered.command);
 }

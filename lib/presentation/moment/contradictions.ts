@@ -1,5 +1,6 @@
-// Finds the broken guarantee that a moment shows, and the nodes, entries, or answers that contradict each other.
-// The checks in lib/checks judge a run. This only points at what a reader can see for themselves.
+// Finds a "contradiction": a broken guarantee that a reader can see in the picture of a cluster,
+// such as two leaders in one term, along with the nodes, entries, and answers to highlight.
+// This file only explains a run. The checks in lib/checks decide whether it passes.
 
 import type { World } from '../../cluster/world.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -12,7 +13,7 @@ import { fieldOf } from './step-summary.ts';
 import type { AppliedEntryRecord, RunHistory } from './run-history.ts';
 import { leadersIn } from './reach.ts';
 
-/** A node, or a place in its log. */
+/** Something to highlight: a node or, with `index`, an entry of its log. */
 export interface ContradictionMark {
   readonly node: NodeId;
   readonly index?: number;
@@ -25,11 +26,11 @@ export interface Contradiction {
   readonly title: string;
   readonly says: string;
   readonly marks: readonly ContradictionMark[];
-  /** What clients were told that no longer holds, by the step in which they asked. */
+  /** The answers to clients that are contradicted, each identified by its exchange's `askedAt`. */
   readonly answers?: readonly number[];
   /** The term whose leaders the title speaks of. */
   readonly term?: number | undefined;
-  /** True once the cluster no longer shows it. The guarantee stays broken. */
+  /** True once the cluster has stopped showing the contradiction. The guarantee stays broken. */
   readonly isOutdated?: boolean;
 }
 
@@ -39,13 +40,15 @@ export const markAsOutdated = (contradiction: Contradiction): Contradiction => (
   isOutdated: true,
 });
 
-/** A contradiction about the leaders of a term is past once a later term has begun, and nobody leads the old one. */
+/** A contradiction about a term is outdated once a later term has begun and nobody leads it. */
 export function markIfOutdated(world: World, contradiction: Contradiction): Contradiction {
-  const { term, isOutdated: isPast } = contradiction;
-  if (term === undefined || isPast) return contradiction;
-  const isLed = leadersIn(world).some(({ currentTerm }) => currentTerm === term);
-  const isOver = Object.values(world.states).some(({ currentTerm = 0 }) => currentTerm > term);
-  return isOver && !isLed ? markAsOutdated(contradiction) : contradiction;
+  const { term, isOutdated } = contradiction;
+  if (term === undefined || isOutdated) return contradiction;
+  const hasLeader = leadersIn(world).some(({ currentTerm }) => currentTerm === term);
+  const hasLaterTerm = Object.values(world.states).some(
+    ({ currentTerm = 0 }) => currentTerm > term,
+  );
+  return hasLaterTerm && !hasLeader ? markAsOutdated(contradiction) : contradiction;
 }
 
 interface Evidence extends RunHistory {
@@ -64,19 +67,27 @@ const markOf = ({ node, index, term, command }: AppliedEntryRecord): Contradicti
 export const formatEntryCommand = ({ command, term }: Entry): string =>
   command === noOp ? `the no-op of term ${term}` : command;
 
+/** Returns `A and B both`, or for more nodes, their list followed by `all`. */
 export const formatBothOrAll = (nodes: readonly NodeId[]): string =>
   `${list(nodes)} ${nodes.length > 2 ? 'all' : 'both'}`;
 
-const promisesOf = ({ command }: Entry, exchanges: readonly Exchange[]): number[] =>
-  exchanges.flatMap((each) =>
-    each.status === 'done' && each.command === command ? each.askedAt : [],
-  );
+/** Lists the `askedAt` of each exchange in which a client heard that this command is done. */
+const listConfirmations = ({ command }: Entry, exchanges: readonly Exchange[]): number[] =>
+  exchanges
+    .filter((each) => each.status === 'done' && each.command === command)
+    .map((each) => each.askedAt);
 
-const leadersOfOneTerm: Finder = ({ leaders }) => {
-  const { term } =
-    leaders.findLast((one) => leaders.some((each) => each !== one && each.term === one.term)) ?? {};
-  const nodes = leaders.flatMap((each) => (each.term === term ? each.node : [])).sort();
-  if (term === undefined) return undefined;
+const findLeadersOfOneTerm: Finder = ({ leaders }) => {
+  const latestWithRival = leaders.findLast((leader) =>
+    leaders.some((other) => other !== leader && other.term === leader.term),
+  );
+  if (!latestWithRival) return undefined;
+
+  const { term } = latestWithRival;
+  const nodes = leaders
+    .filter((each) => each.term === term)
+    .map((each) => each.node)
+    .sort();
   return {
     title: `${nodes.length > 2 ? nodes.length : 'Two'} leaders in term ${term}`,
     says: `${formatBothOrAll(nodes)} became leader in term ${term}. In Raft, a term has at most one leader.`,
@@ -85,49 +96,55 @@ const leadersOfOneTerm: Finder = ({ leaders }) => {
   };
 };
 
-const differentEntries: Finder = ({ applied, world, exchanges }) => {
-  const byIndex = new Map<number, AppliedEntryRecord>();
-  const pairs = applied.flatMap((second) => {
-    const first = byIndex.get(second.index) ?? second;
-    byIndex.set(second.index, first);
-    return first.term !== second.term && first.node !== second.node ? { first, second } : [];
-  });
-  // A no-op says less to a reader.
-  const { first, second } = pairs.find((each) => each.first.command !== noOp) ?? pairs[0] ?? {};
-  if (!first || !second) return undefined;
+const findDifferentAppliedEntries: Finder = ({ applied, world, exchanges }) => {
+  const firstByIndex = new Map<number, AppliedEntryRecord>();
+  const conflicts: { first: AppliedEntryRecord; second: AppliedEntryRecord }[] = [];
+  for (const second of applied) {
+    const first = firstByIndex.get(second.index) ?? second;
+    firstByIndex.set(second.index, first);
+    if (first.term !== second.term && first.node !== second.node) conflicts.push({ first, second });
+  }
+
+  // A client's command makes a better example than a no-op.
+  const conflict = conflicts.find((each) => each.first.command !== noOp) ?? conflicts[0];
+  if (!conflict) return undefined;
+
+  const { first, second } = conflict;
   const { node, index, term } = first;
-  const log = logOf(world.states[node] ?? {});
-  const since = log.mayHold(index, term)
+  const lossRemark = logOf(world.states[node] ?? {}).mayHold(index, term)
     ? ''
     : ` ${node} has lost that entry since, but cannot take back applying it.`;
   return {
     title: 'Different entries were applied',
-    says: `At index ${index}, ${node} applied ${formatEntryCommand(first)}, but ${second.node} applied ${formatEntryCommand(second)}.${since}`,
+    says: `At index ${index}, ${node} applied ${formatEntryCommand(first)}, but ${second.node} applied ${formatEntryCommand(second)}.${lossRemark}`,
     marks: [first, second].map(markOf),
-    answers: promisesOf(first, exchanges),
+    answers: listConfirmations(first, exchanges),
   };
 };
 
-const leaderWithoutEntry: Finder = ({ applied, world, exchanges }) => {
+/** Finds a leader that lacks an entry which some node applied during an earlier term. */
+const findLeaderWithoutEntry: Finder = ({ applied, world, exchanges }) => {
   const pairs = leadersIn(world).flatMap((leader) =>
     applied
       .filter(({ during }) => (leader.currentTerm ?? 0) > during)
       .filter(({ index, term }) => !logOf(leader).mayHold(index, term))
       .map((entry) => ({ entry, leader })),
   );
-  const { entry, leader } = pairs.find((each) => each.entry.command !== noOp) ?? pairs[0] ?? {};
-  if (!entry || !leader) return undefined;
+  const pair = pairs.find((each) => each.entry.command !== noOp) ?? pairs[0];
+  if (!pair) return undefined;
+
+  const { entry, leader } = pair;
   const { node, index, asLeader } = entry;
   return {
     title: `The leader lacks ${asLeader ? 'a committed' : 'an applied'} entry`,
     says: `${node} ${asLeader ? 'committed' : 'applied'} ${formatEntryCommand(entry)} at index ${index}, but ${leader.id} leads term ${leader.currentTerm} without that entry.`,
     marks: [markOf(entry), { node: leader.id, index }],
-    answers: promisesOf(entry, exchanges),
+    answers: listConfirmations(entry, exchanges),
     term: leader.currentTerm,
   };
 };
 
-const executedTwice: Finder = ({ applied, exchanges }) => {
+const findDoubleExecution: Finder = ({ applied, exchanges }) => {
   for (const second of applied) {
     const { node, client, sequence, command, index, hadEffect } = second;
     if (sequence === undefined || !hadEffect) continue;
@@ -147,32 +164,48 @@ const executedTwice: Finder = ({ applied, exchanges }) => {
       title: 'One command was executed twice',
       says: `${client} wanted ${command} once, but ${node} applied it at index ${first.index} and again at index ${index}.`,
       marks: [first, second].map(markOf),
-      answers: second.asLeader ? promisesOf(second, atNode) : [],
+      answers: second.asLeader ? listConfirmations(second, atNode) : [],
     };
   }
   return undefined;
 };
 
-/** The value that a plain write sets. */
-const valueOf = (command: string) => /^[^=+?]+=([^ ]*)$/.exec(command)?.[1];
+/** Returns `1` for `x=1`, and undefined for a command that does not simply set a value. */
+const valueSetBy = (command: string) => /^[^=+?]+=([^ ]*)$/.exec(command)?.[1];
 
-/** A read has missed a write that was done before it began, and no other write can explain its result. */
-const staleRead: Finder = ({ exchanges }) => {
+const isDoneBefore = (exchange: Exchange, step: number) =>
+  exchange.status === 'done' && exchange.changedAt < step;
+
+/** Returns the last write that finished before the read began, if the read has missed it. */
+function findMissedWrite(read: Exchange, exchanges: readonly Exchange[]): Exchange | undefined {
+  const writes = exchanges.filter(
+    ({ command }) => !isRead(command) && keyOf(command) === keyOf(read.command),
+  );
+  const lastFinished = writes.findLast((write) => isDoneBefore(write, read.askedAt));
+  if (!lastFinished) return undefined;
+
+  // The result may come from that write, or from any other that could have taken effect after it.
+  // A write whose value we can't tell might explain any result.
+  const isExplained = writes.some((write) => {
+    if (isDoneBefore(write, lastFinished.askedAt)) return false;
+    const value = valueSetBy(write.command);
+    return value === undefined || value === read.result;
+  });
+  return isExplained ? undefined : lastFinished;
+}
+
+const describeAnswer = ({ node, client = 'a client', command, result }: Exchange) =>
+  `${node} told ${client} that ${describeCommandResult(command, result)}`;
+
+const findStaleRead: Finder = ({ exchanges }) => {
   for (const read of exchanges) {
     if (read.status !== 'done' || !isRead(read.command) || read.result === undefined) continue;
-    const writes = exchanges.filter(
-      ({ command }) => !isRead(command) && keyOf(command) === keyOf(read.command),
-    );
-    const isDoneBy = (each: Exchange, step: number) =>
-      each.status === 'done' && each.changedAt < step;
-    const write = writes.findLast((each) => isDoneBy(each, read.askedAt));
-    const explains = (each: Exchange) => [undefined, read.result].includes(valueOf(each.command));
-    if (!write || writes.some((each) => !isDoneBy(each, write.askedAt) && explains(each))) continue;
-    const told = ({ node, client = 'a client', command, result }: Exchange) =>
-      `${node} told ${client} that ${describeCommandResult(command, result)}`;
+    const write = findMissedWrite(read, exchanges);
+    if (!write) continue;
+
     return {
       title: 'A read missed a finished write',
-      says: `${told(write)}. After that, ${told(read)}.`,
+      says: `${describeAnswer(write)}. After that, ${describeAnswer(read)}.`,
       marks: [{ node: write.node }, { node: read.node }],
       answers: [write.askedAt, read.askedAt],
     };
@@ -180,7 +213,8 @@ const staleRead: Finder = ({ exchanges }) => {
   return undefined;
 };
 
-const twoValuesChosen: Finder = ({ world }) => {
+/** Applies to Paxos, whose nodes agree on a single value instead of a log. */
+const findTwoChosenValues: Finder = ({ world }) => {
   const chosen = Object.values(world.states).flatMap((state) => {
     const value = fieldOf(state, 'chosen');
     return typeof value === 'string' ? { node: state.id, value } : [];
@@ -195,11 +229,11 @@ const twoValuesChosen: Finder = ({ world }) => {
   };
 };
 
-/** With terms, an old leader beside a new one breaks nothing. */
-const leadersWithoutTerms: Finder = ({ world }) => {
-  const nodes = leadersIn(world).flatMap(({ id, currentTerm }) =>
-    currentTerm === undefined ? id : [],
-  );
+/** Applies to nodes that have no terms. With terms, an old leader beside a new one is harmless. */
+const findLeadersWithoutTerms: Finder = ({ world }) => {
+  const nodes = leadersIn(world)
+    .filter(({ currentTerm }) => currentTerm === undefined)
+    .map(({ id }) => id);
   if (nodes.length < 2) return undefined;
   return {
     title: `${nodes.length > 2 ? nodes.length : 'Two'} leaders at once`,
@@ -208,15 +242,15 @@ const leadersWithoutTerms: Finder = ({ world }) => {
   };
 };
 
-/** What a client can see comes first. */
+/** The first finder with a result wins, so a fault that a client can see comes first. */
 const finders = [
-  staleRead,
-  twoValuesChosen,
-  leadersOfOneTerm,
-  differentEntries,
-  leaderWithoutEntry,
-  executedTwice,
-  leadersWithoutTerms,
+  findStaleRead,
+  findTwoChosenValues,
+  findLeadersOfOneTerm,
+  findDifferentAppliedEntries,
+  findLeaderWithoutEntry,
+  findDoubleExecution,
+  findLeadersWithoutTerms,
 ];
 
 export function findVisibleContradiction(evidence: Evidence): Contradiction | undefined {

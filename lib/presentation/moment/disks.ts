@@ -1,22 +1,30 @@
-// Follows what has gone wrong with the disks.
+// Tracks the disk faults of a run from step to step, so that a picture can show them for as long as
+// they last. A step mentions a fault only when it begins, so its end is inferred here.
 
 import type { World } from '../../cluster/world.ts';
 import type { NodeId, Saved } from '../../node/contract.ts';
 import type { StepSummary } from './step-summary.ts';
 
 export type DiskFault =
+  /** A write has begun, but is not durable yet. */
   | {
       readonly type: 'stalls';
       readonly sinceMs: number;
-      /** What was safe before the write that is not done. */
+      /** What was durable before the stalled write. */
       readonly safe: Saved;
-      /** The ids of the messages that wait for it. */
+      /** The ids of the messages that wait for the write. */
       readonly held: readonly number[];
     }
-  /** A node that has `lost` its disk runs on a new one. */
+  /**
+   * - `destroyed`: the node is down, and its disk is gone.
+   * - `lost`: the node has restarted on a new, empty disk.
+   * - `forced`: an operator has edited the disk to make the node the only voter.
+   */
   | { readonly type: 'destroyed' | 'lost' | 'forced' };
 
 export type DiskFaults = Readonly<Record<NodeId, DiskFault>>;
+
+const isInFlight = ({ inFlight }: World, id: number) => inFlight.some((each) => each.id === id);
 
 export function updateDiskFaults(
   faults: DiskFaults,
@@ -24,17 +32,20 @@ export function updateDiskFaults(
   before: World,
   after: World,
 ): DiskFaults {
-  const isIn = ({ inFlight }: World, id: number) => inFlight.some((each) => each.id === id);
-  const lasts = ([owner, fault]: [NodeId, DiskFault]) =>
-    fault.type === 'stalls'
-      ? owner !== node && fault.held.every((id) => isIn(after, id))
-      : fault.type !== 'destroyed' || after.down.has(owner);
-  const left = Object.fromEntries(Object.entries(faults).filter(lasts));
-  if (node === undefined) return left;
-  if (act.type === 'restart' && act.disk) return { ...left, [node]: { type: act.disk } };
-  if (disk === 'destroyed') return { ...left, [node]: { type: disk } };
-  if (disk !== 'stalls') return left;
-  const held = after.inFlight.map(({ id }) => id).filter((id) => !isIn(before, id));
+  const persists = ([owner, fault]: [NodeId, DiskFault]) => {
+    if (fault.type === 'destroyed') return after.down.has(owner);
+    if (fault.type !== 'stalls') return true;
+    // A stall ends when its node takes another step, or a held message leaves the network.
+    return owner !== node && fault.held.every((id) => isInFlight(after, id));
+  };
+  const ongoing = Object.fromEntries(Object.entries(faults).filter(persists));
+
+  if (node === undefined) return ongoing;
+  if (act.type === 'restart' && act.disk) return { ...ongoing, [node]: { type: act.disk } };
+  if (disk === 'destroyed') return { ...ongoing, [node]: { type: disk } };
+  if (disk !== 'stalls') return ongoing;
+
+  const held = after.inFlight.map(({ id }) => id).filter((id) => !isInFlight(before, id));
   const safe = before.disks?.[node] ?? {};
-  return { ...left, [node]: { type: disk, sinceMs: after.time, safe, held } };
+  return { ...ongoing, [node]: { type: disk, sinceMs: after.time, safe, held } };
 }

@@ -1,9 +1,13 @@
-// Finds out whether a node holds a lease by asking it, so that it needs to know nothing about its rules.
+// Finds out whether a node holds a lease, which lets a leader answer reads without asking its
+// followers. The node is given a trial read, so this works without knowing the node's rules.
 
 import type { NodeState, RaftNode } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 
-/** True if the node would answer a read by lease at once. A new leader has its lease before it may use it. */
+/**
+ * True if the node would answer a read by lease at once. A new leader holds its lease before it has
+ * committed enough to use it, so the read is also tried as if the whole log were applied.
+ */
 export function holdsLease(node: RaftNode, state: NodeState): boolean {
   const { lastIndex } = logOf(state);
   const caughtUp = { ...state, commitIndex: lastIndex, lastApplied: lastIndex };
@@ -11,15 +15,15 @@ export function holdsLease(node: RaftNode, state: NodeState): boolean {
 }
 
 function readsByLease(node: RaftNode, state: NodeState): boolean {
-  const answers = (read: 'lease' | 'index') =>
+  const answersAtOnce = (read: 'lease' | 'index') =>
     node
       .step(state, { type: 'ClientRequest', command: 'x?', client: '', sequence: 1, read })
       .effects.some((effect) => effect.type === 'answer' && effect.applied);
   try {
     // A leader that is a majority by itself answers every read at once.
-    return answers('lease') && !answers('index');
+    return answersAtOnce('lease') && !answersAtOnce('index');
   } catch {
-    // A recorded node knows only what it was asked in its run.
+    // A node that is replayed from a recording throws on an event that its run did not contain.
     return false;
   }
 }

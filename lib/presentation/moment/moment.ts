@@ -1,4 +1,7 @@
-// A moment of a run: the world, and what a reader must remember of the steps before it to understand it.
+// Builds the moments of a run, from which pictures and narration are made. A "world" is the state
+// of the whole cluster after a step. A "moment" adds what a reader must remember of earlier steps:
+// clients' requests, disk faults, past leaders, and any "contradiction" (a visibly broken
+// guarantee, such as two leaders in one term).
 
 import type { Violation } from '../../checks/property.ts';
 import { describeViolationFacts } from '../../checks/property.ts';
@@ -24,11 +27,13 @@ export interface Moment {
   /** How many steps have happened. */
   readonly step: number;
   readonly world: World;
-  /** The step that has just happened, and the world before it. At the start, that is the same world. */
+  /** The step that led to this moment. Undefined at the start of the run. */
   readonly lastStep: StepSummary | undefined;
+  /** The world before `lastStep`. At the start of the run, it is the same as `world`. */
   readonly before: World;
   /** The messages that were lost in that step. */
   readonly lost: readonly Message[];
+  /** Clients' requests, with their answers. */
   readonly exchanges: readonly Exchange[];
   readonly diskFaults: DiskFaults;
   /** How and when a node has last had to start over as a follower. */
@@ -43,75 +48,110 @@ export interface Moment {
 }
 
 export function firstMoment(world: World, shows?: Shows): Moment {
-  const past = updateRunHistory(emptyRunHistory, undefined, world);
+  const history = updateRunHistory(emptyRunHistory, undefined, world);
   return {
-    ...{ step: 0, world, lastStep: undefined, before: world, lost: [] },
-    ...{ exchanges: [], diskFaults: {}, demotions: {}, history: past, shows },
-    contradiction: findVisibleContradiction({ ...past, world, exchanges: [] }),
+    step: 0,
+    world,
+    lastStep: undefined,
+    before: world,
+    lost: [],
+    exchanges: [],
+    diskFaults: {},
+    demotions: {},
+    history,
+    shows,
+    contradiction: findVisibleContradiction({ ...history, world, exchanges: [] }),
   };
 }
 
-export function nextMoment(last: Moment, happened: StepSummary, world: World): Moment {
-  const { world: before, shows } = last;
-  const step = last.step + 1;
-  const exchanges = updateExchanges(last.exchanges, happened, step, world);
-  const past = updateRunHistory(last.history, before, world);
-  // Most steps of a long run bring no new evidence.
-  const isKnown = past === last.history && exchanges === last.exchanges && past.applied.length > 0;
-  const found = isKnown ? undefined : findVisibleContradiction({ ...past, world, exchanges });
-  // Leaders without terms contradict each other only as long as they lead.
-  const earlier = past.leaders.length + past.applied.length > 0 ? last.contradiction : undefined;
-  const contradiction = found ?? earlier;
+export function nextMoment(previous: Moment, lastStep: StepSummary, world: World): Moment {
+  const { world: before, shows } = previous;
+  const step = previous.step + 1;
+  const exchanges = updateExchanges(previous.exchanges, lastStep, step, world);
+  const history = updateRunHistory(previous.history, before, world);
+
+  // Most steps of a long run bring no new evidence, so the search is skipped. Nodes that apply no
+  // entries are searched at each step, because their roles or chosen values may conflict.
+  const isUnchanged = history === previous.history && exchanges === previous.exchanges;
+  const canSkipSearch = isUnchanged && history.applied.length > 0;
+  const found = canSkipSearch
+    ? undefined
+    : findVisibleContradiction({ ...history, world, exchanges });
+
+  // An earlier contradiction is kept, except for nodes without terms, which leave no history. Such
+  // leaders contradict each other only as long as they lead.
+  const hasHistory = history.leaders.length + history.applied.length > 0;
+  const contradiction = found ?? (hasHistory ? previous.contradiction : undefined);
+
   return {
-    ...{ step, world, lastStep: happened, before, exchanges, history: past, shows },
-    lost: lostIn(happened, before, world),
-    diskFaults: updateDiskFaults(last.diskFaults, happened, before, world),
-    demotions: demotionsAfter(last, happened, world),
+    step,
+    world,
+    lastStep,
+    before,
+    exchanges,
+    history,
+    shows,
+    lost: listLostMessages(lastStep, before, world),
+    diskFaults: updateDiskFaults(previous.diskFaults, lastStep, before, world),
+    demotions: updateDemotions(previous, lastStep, world),
     contradiction: contradiction && markIfOutdated(world, contradiction),
   };
 }
 
-/** The time left on a node's election timer, as a share of the longest timeout. One scale for all nodes shows whose timer ends first. */
+/**
+ * The time left on a node's election timer, as a share of the longest timeout. All nodes share that
+ * scale, so a reader can see whose timer ends first.
+ */
 export const electionTimerFraction = ({ world }: Moment, node: NodeId): number =>
   Math.max(0, (world.due[node]?.election ?? 0) - world.time) / electionTimeoutRangeMs.high;
 
-function demotionsAfter(
+function updateDemotions(
   { demotions, world: before }: Moment,
-  happened: StepSummary,
+  lastStep: StepSummary,
   after: World,
 ): Moment['demotions'] {
-  const { act, node = '' } = happened;
-  const hasLed = before.states[node]?.role === 'leader' && after.states[node]?.role === 'follower';
-  if (act.type !== 'restart' && !hasLed) return demotions;
+  const { act, node = '' } = lastStep;
+  const hasSteppedDown =
+    before.states[node]?.role === 'leader' && after.states[node]?.role === 'follower';
+  if (act.type !== 'restart' && !hasSteppedDown) return demotions;
   return {
     ...demotions,
     [node]: { by: act.type === 'restart' ? 'restart' : 'stepping down', atMs: after.time },
   };
 }
 
-function lostIn({ act, effects = [] }: StepSummary, before: World, after: World): Message[] {
+/** A message is lost if the step drops it, or sends it over a link that is cut. */
+function listLostMessages(
+  { act, effects = [] }: StepSummary,
+  before: World,
+  after: World,
+): Message[] {
   if (act.type === 'drop') {
-    const left = new Set(after.inFlight.map(({ id }) => id));
-    return before.inFlight.flatMap(({ id, message }) => (left.has(id) ? [] : message));
+    const remainingIds = new Set(after.inFlight.map(({ id }) => id));
+    return before.inFlight.filter(({ id }) => !remainingIds.has(id)).map(({ message }) => message);
   }
-  return effects.flatMap((effect) =>
-    effect.type === 'send' && after.cut.has(linkKey(effect.message.from, effect.message.to))
-      ? effect.message
-      : [],
-  );
+
+  const lost: Message[] = [];
+  for (const effect of effects) {
+    if (effect.type !== 'send') continue;
+    if (after.cut.has(linkKey(effect.message.from, effect.message.to))) lost.push(effect.message);
+  }
+  return lost;
 }
 
-/** The moment before the first step, and after each one. There is a world for each. */
+/** Builds the moment before the first step and after each step. `worlds` has a world for each. */
 export function buildMoments(
   steps: readonly StepSummary[],
   worlds: readonly World[],
   shows?: Shows,
 ): Moment[] {
   const moments: Moment[] = [];
-  for (const [place, world] of worlds.entries()) {
-    const last = moments.at(-1);
-    const happened = steps[place - 1];
-    moments.push(last && happened ? nextMoment(last, happened, world) : firstMoment(world, shows));
+  for (const [step, world] of worlds.entries()) {
+    const previous = moments.at(-1);
+    const lastStep = steps[step - 1];
+    moments.push(
+      previous && lastStep ? nextMoment(previous, lastStep, world) : firstMoment(world, shows),
+    );
   }
   return moments;
 }
@@ -120,7 +160,10 @@ export const listTraceMoments = memoizePerTrace((trace: Trace): readonly Moment[
   buildMoments(trace.steps, listTraceWorlds(trace), trace.header.shows),
 );
 
-/** If a check has found a violation that the moments don't show, they point at it from then on: at the entries, or else at the nodes of its two steps. */
+/**
+ * Makes a check's violation visible from its step on, in the moments that show no contradiction of
+ * their own. It marks the faulty log entries, or else the nodes of the violation's two steps.
+ */
 export function markViolation(
   moments: readonly Moment[],
   violation?: Violation,
@@ -129,20 +172,27 @@ export function markViolation(
   const { property, earlier, later } = violation;
   const nodes = [earlier, later].flatMap(({ step }) => moments[step]?.lastStep?.node ?? []);
   const { world, exchanges = [] } = moments[later.step] ?? {};
+
+  // Only an answer can break linearizability. That answer is marked as wrong even in a moment that
+  // already shows another contradiction.
   const answered = exchanges.filter(({ changedAt }) => changedAt === later.step);
-  // Only an answer can break that one. It is wrong even if the moment already shows another contradiction.
-  const wrong = property === 'Linearizability' ? answered.map(({ askedAt }) => askedAt) : [];
-  const inLogs = world && findBrokenLog(world);
-  const found: Contradiction = inLogs ?? {
+  const wrongAnswers = property === 'Linearizability' ? answered.map(({ askedAt }) => askedAt) : [];
+
+  const brokenLog = world && findBrokenLog(world);
+  const fromViolation: Contradiction = brokenLog ?? {
     title: `Broken: ${property}`,
     says: describeViolationFacts(violation),
     marks: [...new Set(nodes)].map((node) => ({ node })),
   };
+  const contradictionAt = (moment: Moment): Contradiction => {
+    if (moment.contradiction) return moment.contradiction;
+    const isRepaired = brokenLog !== undefined && !findBrokenLog(moment.world);
+    return isRepaired ? markAsOutdated(fromViolation) : fromViolation;
+  };
+
   return moments.map((moment) => {
     if (moment.step < later.step) return moment;
-    const isRepaired = () => inLogs !== undefined && !findBrokenLog(moment.world);
-    const { answers = [], ...shown } =
-      moment.contradiction ?? (isRepaired() ? markAsOutdated(found) : found);
-    return { ...moment, contradiction: { ...shown, answers: [...answers, ...wrong] } };
+    const { answers = [], ...shown } = contradictionAt(moment);
+    return { ...moment, contradiction: { ...shown, answers: [...answers, ...wrongAnswers] } };
   });
 }

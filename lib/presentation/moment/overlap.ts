@@ -1,7 +1,10 @@
-// Finds two configurations that are in use at once, and a majority of each, as far apart as they can be (thesis §4.1).
+// During a membership change, some nodes use the old configuration (set of voters) and some the
+// new one. That is safe only if every majority of the one overlaps every majority of the other
+// (thesis §4.1). For a picture, this file picks the two majorities that share the fewest nodes.
 
 import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
+import type { Configuration } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import type { Moment } from './moment.ts';
 
@@ -11,18 +14,18 @@ export interface ChosenMajority {
 }
 
 export interface MajorityOverlap {
-  /** That of the older configuration first. */
+  /** The majority of the older configuration, and then that of the newer one. */
   readonly majorities: readonly [ChosenMajority, ChosenMajority];
   /** The voters of either configuration. */
   readonly nodes: readonly NodeId[];
-  /** No two majorities share fewer nodes. */
+  /** The nodes in both majorities. No other pair of majorities shares fewer. */
   readonly shared: readonly NodeId[];
   /** True if the newer configuration is known to be committed. */
   readonly isCommitted: boolean;
 }
 
-/** The last entry up to an index that changes the configuration. */
-function changeIn(state: NodeState, upTo = Infinity) {
+/** Finds the last entry in a node's log, up to an index, that changes the configuration. */
+function findLastChange(state: NodeState, upTo = Infinity) {
   const log = logOf(state);
   const last = Math.min(upTo, log.lastConfigurationIndex);
   for (let index = last; index > log.lastIncludedIndex; index--) {
@@ -34,52 +37,72 @@ function changeIn(state: NodeState, upTo = Infinity) {
 
 /** True for a faulty node that uses other voters than the latest in its log. */
 function ignoresItsLog(state: NodeState): boolean {
-  const latest = (changeIn(state) ?? state.snapshot)?.configuration;
-  return !!latest && !isSameConfiguration(latest, groupsOf(state));
+  const latest = (findLastChange(state) ?? state.snapshot)?.configuration;
+  return latest !== undefined && !isSameConfiguration(latest, groupsOf(state));
 }
 
-/** The voters with the lowest ranks. */
-const majorityOf = (voters: readonly NodeId[], rankOf: (id: NodeId) => number): ChosenMajority => ({
-  voters,
-  chosen: voters.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, (voters.length >> 1) + 1),
-});
+/** Picks the smallest majority, preferring the voters with the lowest ranks. */
+function pickMajority(voters: readonly NodeId[], rankOf: (id: NodeId) => number): ChosenMajority {
+  const size = Math.floor(voters.length / 2) + 1;
+  return { voters, chosen: voters.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(0, size) };
+}
 
-/** Undefined for a joint configuration, whose quorums are not mere majorities. */
+const listNodesUsing = (configuration: Configuration, states: readonly NodeState[]): NodeId[] =>
+  states.filter((state) => isSameConfiguration(groupsOf(state), configuration)).map(({ id }) => id);
+
+/**
+ * Picks a majority of each set of voters, with as few shared nodes as possible. That aim has weight
+ * 2 in the ranks. Weight 1 breaks ties, by putting a node on the side that it takes in the run.
+ */
+function pickDistantMajorities(
+  oldVoters: readonly NodeId[],
+  newVoters: readonly NodeId[],
+  nodesUsingNew: readonly NodeId[],
+): [ChosenMajority, ChosenMajority] {
+  const oldMajority = pickMajority(
+    oldVoters,
+    (id) => 2 * Number(newVoters.includes(id)) + Number(nodesUsingNew.includes(id)),
+  );
+  const newMajority = pickMajority(
+    newVoters,
+    (id) => 2 * Number(oldMajority.chosen.includes(id)) + Number(!nodesUsingNew.includes(id)),
+  );
+  return [oldMajority, newMajority];
+}
+
+/** Returns undefined unless two different configurations are in use at once. */
 export function findMajorityOverlap({ world, contradiction }: Moment): MajorityOverlap | undefined {
   const states = Object.values(world.states);
-  const changes = states.flatMap((state) => changeIn(state) ?? []);
+  const changes = states.flatMap((state) => findLastChange(state) ?? []);
   const [newest] = changes.sort((a, b) => b.term - a.term || b.index - a.index);
   if (!newest) return undefined;
   const { state, index, configuration: newer } = newest;
-  const rival =
-    changes.find((each) => !logOf(state).mayHold(each.index, each.term))?.state ??
-    states.find(ignoresItsLog);
-  // With all rules, a node with an abandoned change can't win an election, so its majorities would be a false alarm.
+
+  // A rival uses a configuration that does not precede the newest in its log. With all of Raft's
+  // rules, such a node can't win an election, so it is shown only once a guarantee is broken.
+  const abandoned = changes.find((each) => !logOf(state).mayHold(each.index, each.term));
+  const rival = abandoned?.state ?? states.find(ignoresItsLog);
   if (rival && !contradiction) return undefined;
-  const older = (rival ?? changeIn(state, index - 1) ?? state.snapshot)?.configuration;
-  if (older?.length !== 1 || newer.length !== 1 || isSameConfiguration(older, newer)) {
-    return undefined;
-  }
-  const [behind = [], ahead = []] = [older, newer].map((configuration) =>
-    states.flatMap((each) => (isSameConfiguration(groupsOf(each), configuration) ? each.id : [])),
-  );
-  if (behind.length === 0 || ahead.length === 0) return undefined;
-  const next = newer.flat();
-  // Where there is a choice, a node is on the side that it takes in the run.
-  const one = majorityOf(
+
+  // A joint configuration has two groups of voters, and its quorums are not mere majorities.
+  const older = (rival ?? findLastChange(state, index - 1) ?? state.snapshot)?.configuration;
+  if (older?.length !== 1 || newer.length !== 1) return undefined;
+  if (isSameConfiguration(older, newer)) return undefined;
+
+  const nodesUsingNew = listNodesUsing(newer, states);
+  if (listNodesUsing(older, states).length === 0 || nodesUsingNew.length === 0) return undefined;
+
+  const [oldMajority, newMajority] = pickDistantMajorities(
     older.flat(),
-    (id) => 2 * Number(next.includes(id)) + Number(ahead.includes(id)),
-  );
-  const other = majorityOf(
-    next,
-    (id) => 2 * Number(one.chosen.includes(id)) + Number(!ahead.includes(id)),
+    newer.flat(),
+    nodesUsingNew,
   );
   return {
-    majorities: [one, other],
-    nodes: [...new Set([...one.voters, ...next])].sort(),
-    shared: one.chosen.filter((id) => other.chosen.includes(id)),
+    majorities: [oldMajority, newMajority],
+    nodes: [...new Set([...oldMajority.voters, ...newMajority.voters])].sort(),
+    shared: oldMajority.chosen.filter((id) => newMajority.chosen.includes(id)),
     isCommitted: states.some(
-      ({ id, commitIndex = 0 }) => ahead.includes(id) && commitIndex >= index,
+      ({ id, commitIndex = 0 }) => nodesUsingNew.includes(id) && commitIndex >= index,
     ),
   };
 }

@@ -1,4 +1,5 @@
-// Who is running, and who can talk to whom.
+// Answers which nodes are running and which can talk to each other, given the crashes and cut links
+// of a world (the cluster's state at one time). A node's "reach" is the nodes that it can talk to.
 
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import { linkKey } from '../../cluster/network.ts';
@@ -25,10 +26,10 @@ export const reachOf = ({ nodes, down, cut }: World, id: NodeId): Set<NodeId> =>
 export const reachesMajority = (world: World, state: NodeState): boolean =>
   isMajority(groupsOf(state), reachOf(world, state.id));
 
-/** False for nodes that lead without an election. Nothing depends on a majority for them. */
+/** False for nodes that lead without an election, and so never need a majority. */
 export const countsVotes = ({ states }: World): boolean =>
   Object.values(states).some((state) => 'votesGranted' in state);
 
-/** True if no running node can reach a majority, where that matters. */
+/** True if the nodes need a majority, but no running node can reach one. */
 export const hasNoReachableMajority = (world: World): boolean =>
   countsVotes(world) && !runningIn(world).some((state) => reachesMajority(world, state));

@@ -1,4 +1,6 @@
-// Remembers what the nodes can't take back: who has led which term, and what was applied.
+// Remembers what nodes can't take back: who has led which term, and which entries were applied.
+// A node's current state may have lost both, but contradictions.ts needs them to show that a
+// guarantee is broken.
 
 import type { World } from '../../cluster/world.ts';
 import { sameContent } from '../../node/canonical.ts';
@@ -17,7 +19,10 @@ export interface AppliedEntryRecord extends Entry {
   readonly during: number;
   /** False for a follower, which may have applied an entry that nobody has committed. */
   readonly asLeader: boolean;
-  /** True for a numbered command if the state machine shows that it was executed. A session may have caught it instead. */
+  /**
+   * True if the command has a sequence number, and the state machine shows that it was executed.
+   * A client's session may have skipped it as a duplicate instead.
+   */
   readonly hadEffect: boolean;
 }
 
@@ -26,54 +31,61 @@ export interface RunHistory {
   readonly applied: readonly AppliedEntryRecord[];
 }
 
-/** A cluster that runs for hours keeps only so many of each. */
-const mostKept = 200;
+/** Older leaders and applied entries are dropped, because a cluster may run for hours. */
+const maxRecords = 200;
 
 export const emptyRunHistory: RunHistory = { leaders: [], applied: [] };
 
-/** The same object if there is nothing new. */
+/** Adds what a step has brought. If that is nothing, it returns the same object. */
 export function updateRunHistory(
-  past: RunHistory,
+  history: RunHistory,
   before: World | undefined,
   after: World,
 ): RunHistory {
   const leaders = runningIn(after).flatMap(({ id: node, role, currentTerm: term }) => {
-    const isKnown = past.leaders.some((each) => each.node === node && each.term === term);
+    const isKnown = history.leaders.some((each) => each.node === node && each.term === term);
     return role === 'leader' && term !== undefined && !isKnown ? { node, term } : [];
   });
   const applied = Object.values(after.states).flatMap((state) =>
-    appliedBetween(before?.states[state.id], state),
+    listNewlyApplied(before?.states[state.id], state),
   );
-  if (leaders.length + applied.length === 0) return past;
+  if (leaders.length + applied.length === 0) return history;
   return {
-    leaders: [...past.leaders, ...leaders].slice(-mostKept),
-    applied: [...past.applied, ...applied].slice(-mostKept),
+    leaders: [...history.leaders, ...leaders].slice(-maxRecords),
+    applied: [...history.applied, ...applied].slice(-maxRecords),
   };
 }
 
-function appliedBetween(was: NodeState | undefined, is: NodeState): AppliedEntryRecord[] {
-  const { id: node, lastApplied = 0, currentTerm: during = 0 } = is;
-  const known = Math.max(was?.lastApplied ?? 0, lastApplied - mostKept);
-  if (lastApplied <= known) return [];
-  const asLeader = is.role === 'leader' || (was?.role === 'leader' && was.currentTerm === during);
-  const log = logOf(is);
-  const first = Math.max(known, log.lastIncludedIndex) + 1;
-  const entries = log.entriesFrom(first, lastApplied - first + 1);
-  const start = keyValuesOf(was);
-  const end = keyValuesOf(is);
-  const after = (some: readonly Entry[]) =>
-    some.map(({ command }) => command).reduce(applyCommand, start);
-  const isExplained = sameContent(after(entries), end);
-  return entries.map((entry, place) => {
+function listNewlyApplied(before: NodeState | undefined, after: NodeState): AppliedEntryRecord[] {
+  const { id: node, lastApplied = 0, currentTerm: during = 0 } = after;
+  const skipUpTo = Math.max(before?.lastApplied ?? 0, lastApplied - maxRecords);
+  if (lastApplied <= skipUpTo) return [];
+
+  // A leader may step down in the very step in which it applies an entry.
+  const asLeader =
+    after.role === 'leader' || (before?.role === 'leader' && before.currentTerm === during);
+  const log = logOf(after);
+  const firstIndex = Math.max(skipUpTo, log.lastIncludedIndex) + 1;
+  const entries = log.entriesFrom(firstIndex, lastApplied - firstIndex + 1);
+
+  // An entry was executed if replaying all entries gives the node's state machine, and replaying
+  // them without that entry does not.
+  const valuesBefore = keyValuesOf(before);
+  const valuesAfter = keyValuesOf(after);
+  const explainsValues = (replayed: readonly Entry[]) => {
+    const values = replayed.map(({ command }) => command).reduce(applyCommand, valuesBefore);
+    return sameContent(values, valuesAfter);
+  };
+  const isExplained = explainsValues(entries);
+
+  return entries.map((entry, offset) => {
     const hadEffect =
-      entry.sequence !== undefined &&
-      isExplained &&
-      !sameContent(after(entries.toSpliced(place, 1)), end);
-    return { ...entry, node, index: first + place, during, asLeader, hadEffect };
+      entry.sequence !== undefined && isExplained && !explainsValues(entries.toSpliced(offset, 1));
+    return { ...entry, node, index: firstIndex + offset, during, asLeader, hadEffect };
   });
 }
 
-/** The last command that a leader committed before it crashed, as long as no other node knows of that. */
+/** Finds the last command that a crashed leader committed, if no other node knows of the commit. */
 export function findUnannouncedCommit({ states, down }: World, id: NodeId): string | undefined {
   const state = states[id];
   if (state?.role !== 'leader' || !down.has(id)) return undefined;

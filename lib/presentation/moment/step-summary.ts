@@ -1,4 +1,6 @@
-// As much of a step as a run and a trace have in common, and how to read the fields of any node's states and messages.
+// Pictures and narration must work for a live run and a stored trace, and for nodes of any chapter.
+// This file has the part of a step that runs and traces share, and accessors for the fields that
+// only some nodes' states and messages have.
 
 import type { Step } from '../../cluster/step.ts';
 import type { Effect } from '../../node/contract.ts';
@@ -8,18 +10,21 @@ export type StepSummary = Pick<Step, 'act' | 'node' | 'event' | 'fired' | 'disk'
   readonly effects?: readonly (Effect | EffectRecord)[];
 };
 
-/** A field that not every node or message has. */
-export const fieldOf = (some: unknown, name: string): unknown =>
-  typeof some === 'object' && some !== null ? Reflect.get(some, name) : undefined;
+/** Reads a field that may be missing, from a value that may not be an object. */
+export const fieldOf = (source: unknown, name: string): unknown =>
+  typeof source === 'object' && source !== null ? Reflect.get(source, name) : undefined;
 
-/** The names and values in such a field, if it is a record. */
-export function listFieldEntries(some: object | undefined, name: string): [string, unknown][] {
-  const value = fieldOf(some, name);
+/** Lists the keys and values of a field that holds a record or an array. */
+export function listFieldEntries(source: object | undefined, name: string): [string, unknown][] {
+  const value = fieldOf(source, name);
   return typeof value === 'object' && value !== null ? Object.entries(value) : [];
 }
 
-/** The round of a leader, of a message, or of a read that waits. Rounds begin at 1. */
-export function roundOf(some: unknown): number | undefined {
-  const round = fieldOf(some, 'round');
+/**
+ * Reads the round of a leader, a message, or a waiting read. A leader numbers rounds of heartbeats,
+ * from 1, to tell which replies confirm its leadership for a read.
+ */
+export function roundOf(source: unknown): number | undefined {
+  const round = fieldOf(source, 'round');
   return typeof round === 'number' && round > 0 ? round : undefined;
 }

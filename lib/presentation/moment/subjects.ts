@@ -1,4 +1,6 @@
-// Finds the messages that the text of a turning point is about: those that it names, or else those of the step in its title.
+// Finds the messages that a picture of a turning point (a key step of a run, with a caption) should
+// draw. The author can name them, as `A>B` or `RequestVote A>B`. By default, the subject is the
+// step that the turning point's title describes.
 
 import { linkKey } from '../../cluster/network.ts';
 import { sameContent } from '../../node/canonical.ts';
@@ -10,56 +12,62 @@ import type { Moment } from './moment.ts';
 export type TurningPointAnchor = Omit<TurningPoint, 'title' | 'says'>;
 
 export interface SubjectMessages {
-  /** The moments at which the delivered ones arrived. */
+  /** The moments at which the delivered messages arrived. */
   readonly arrivals: readonly Moment[];
-  /** For each of those, the moments in a row at which the same message arrived. */
+  /** For each arrival, the consecutive moments up to it at which an equal message arrived. */
   readonly copies: readonly (readonly Moment[])[];
   /** Undefined if the turning point leaves it to the picture which losses to draw. */
   readonly lost: readonly Message[] | undefined;
-  /** The ids of those that are still on their way. */
+  /** The ids of the named messages that are still in flight. */
   readonly inFlight: readonly number[];
 }
 
-export function deliveredMessageOf({ lastStep: happened }: Moment): Message | undefined {
-  const event = happened?.event;
+export function deliveredMessageOf({ lastStep }: Moment): Message | undefined {
+  const event = lastStep?.event;
   return event && isMessage(event) ? event : undefined;
 }
 
-const isNamed = (name: string, message: Message | undefined): boolean => {
-  const way = message && linkKey(message.from, message.to);
-  return name === way || name === `${message?.type} ${way}`;
+const matchesName = (name: string, message: Message | undefined): boolean => {
+  const link = message && linkKey(message.from, message.to);
+  return name === link || name === `${message?.type} ${link}`;
 };
 
-/** A name that fits no message is skipped, because other rules may send other messages in the same run. */
+/**
+ * A name stands for the latest message that matches it. A name without a match is skipped, because
+ * edited rules may send other messages in the same run. The point that opens a run describes no
+ * step, so it has no default subject.
+ */
 export function findSubjectMessages(
   point: TurningPointAnchor,
   moments: readonly Moment[],
   isOpening: boolean,
 ): SubjectMessages {
   const { step, stepsAgo = 0, arrived, lost, inFlight = [] } = point;
-  const past = moments.slice(0, step + 1);
-  const flying = past.at(-1)?.world.inFlight ?? [];
-  const titled = isOpening ? undefined : past[step - stepsAgo];
-  const arrivals =
-    arrived?.flatMap(
-      (name) => past.findLast((each) => isNamed(name, deliveredMessageOf(each))) ?? [],
-    ) ?? (titled ? [titled] : []);
-  const copiesAt = (arrival: Moment): Moment[] => {
-    const last = past[arrival.step - 1];
-    return last &&
-      deliveredMessageOf(last) &&
-      sameContent(deliveredMessageOf(last), deliveredMessageOf(arrival))
-      ? [...copiesAt(last), arrival]
-      : [arrival];
-  };
+  const history = moments.slice(0, step + 1);
+  const nowInFlight = history.at(-1)?.world.inFlight ?? [];
+
+  const findArrival = (name: string) =>
+    history.findLast((moment) => matchesName(name, deliveredMessageOf(moment)));
+  const findLost = (name: string) =>
+    history.flatMap((moment) => moment.lost).findLast((message) => matchesName(name, message));
+  const findInFlight = (name: string) =>
+    nowInFlight.findLast(({ message }) => matchesName(name, message));
+
+  const titleMoment = isOpening ? undefined : history[step - stepsAgo];
+  const defaultArrivals = titleMoment ? [titleMoment] : [];
+  const arrivals = arrived?.flatMap((name) => findArrival(name) ?? []) ?? defaultArrivals;
   return {
     arrivals,
-    copies: arrivals.map(copiesAt),
-    lost: lost?.flatMap(
-      (name) => past.flatMap((each) => each.lost).findLast((each) => isNamed(name, each)) ?? [],
-    ),
-    inFlight: inFlight.flatMap(
-      (name) => flying.findLast(({ message }) => isNamed(name, message))?.id ?? [],
-    ),
+    copies: arrivals.map((arrival) => listRepeatedArrivals(arrival, history)),
+    lost: lost?.flatMap((name) => findLost(name) ?? []),
+    inFlight: inFlight.flatMap((name) => findInFlight(name)?.id ?? []),
   };
+}
+
+function listRepeatedArrivals(arrival: Moment, history: readonly Moment[]): Moment[] {
+  const previous = history[arrival.step - 1];
+  const previousMessage = previous && deliveredMessageOf(previous);
+  if (!previous || !previousMessage) return [arrival];
+  if (!sameContent(previousMessage, deliveredMessageOf(arrival))) return [arrival];
+  return [...listRepeatedArrivals(previous, history), arrival];
 }

@@ -1,4 +1,7 @@
-// Finds the majorities that nodes are waiting for or have just reached: who counts, and who is counted so far.
+// Finds the majorities that nodes are waiting for or have just reached, so that a picture can show
+// "2 of 3 votes". A "tally" is one such count: which node counts what, who may be counted, and who
+// is counted so far. A node may count several things at once, but gets only its most telling tally.
+// Tallies are read from the nodes' states, which may lack fields or follow faulty rules.
 
 import { isNo } from '../../meaning/messages.ts';
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
@@ -23,7 +26,13 @@ import {
 export interface Tally {
   /** The node that counts. */
   readonly state: NodeState;
-  /** `read`: the nodes that have confirmed the leader since a read came. `replies`: those that CheckQuorum counts. `reach`: those that it can talk to. */
+  /**
+   * - `copies`: the nodes that are known to store an entry.
+   * - `read`: the nodes that have confirmed the leader since a read arrived.
+   * - `replies`: the nodes that a leader with CheckQuorum has heard from.
+   * - `reach`: the nodes that the network lets this node talk to.
+   * - `promises` and `acceptances`: the two phases of Paxos.
+   */
   readonly of:
     | 'votes'
     | 'pre-votes'
@@ -33,7 +42,7 @@ export interface Tally {
     | 'reach'
     | 'promises'
     | 'acceptances';
-  /** It takes a majority of each. */
+  /** The voters. A joint configuration has two groups, and needs a majority of each. */
   readonly groups: Configuration;
   readonly counted: ReadonlySet<NodeId>;
   /** The entry whose copies are counted. */
@@ -42,7 +51,7 @@ export interface Tally {
   readonly round?: number;
 }
 
-/** What a candidate of Raft or Paxos, or a leader of Paxos, keeps its count in. */
+/** For each role, the kinds of tally that a state stores, and the field that holds each. */
 const fieldsByRole = {
   'pre-candidate': [['pre-votes', 'preVotesGranted']],
   candidate: [
@@ -53,69 +62,83 @@ const fieldsByRole = {
   follower: [],
 } as const;
 
-function countIn(state: NodeState, role: NodeState['role']): Tally | undefined {
+/** Reads the count that a node keeps for a role. A leader still has its votes as a candidate. */
+function readStoredTally(state: NodeState, role: NodeState['role']): Tally | undefined {
   const [of, field] = fieldsByRole[role]?.find(([, name]) => fieldOf(state, name)) ?? [];
   if (!of) return undefined;
+
+  // The field is either a list of nodes, or a record with nodes as its keys.
   const value = fieldOf(state, field);
   const nodes = Array.isArray(value)
     ? value.map(String)
     : listFieldEntries(state, field).map(([id]) => id);
-  return nodes.length > 0
-    ? { state, of, groups: groupsOf(state), counted: new Set(nodes) }
-    : undefined;
+  if (nodes.length === 0) return undefined;
+  return { state, of, groups: groupsOf(state), counted: new Set(nodes) };
 }
 
-/** In the step in which it has counted, a leader may already have changed the voters. */
-function asCounted(
-  tally: Tally | undefined,
-  was: NodeState,
+/**
+ * Gives a finished tally the voters by which the leader counted, since it may have changed the
+ * voters in the same step. `isLastStep` says that `earlier` is its state just one step ago.
+ */
+function withDecidingVoters(
+  tally: Tally,
+  earlier: NodeState,
   isLastStep: boolean,
 ): Tally | undefined {
-  const groups = [...(isLastStep ? [groupsOf(was)] : []), ...(tally ? [tally.groups] : [])].find(
-    (each) => tally && isMajority(each, tally.counted),
-  );
-  if (tally && groups) return { ...tally, groups };
-  // A node that lacks a rule may make do with less.
-  return tally && isLastStep ? { ...tally, groups: groupsOf(was) } : undefined;
+  const candidates = isLastStep ? [groupsOf(earlier), tally.groups] : [tally.groups];
+  const groups = candidates.find((each) => isMajority(each, tally.counted));
+  if (groups) return { ...tally, groups };
+
+  // A node that lacks a rule may have acted without a majority.
+  return isLastStep ? { ...tally, groups: groupsOf(earlier) } : undefined;
 }
 
-/** The nodes of which a leader knows that they have an entry. */
+/** Finds the nodes that, as far as the leader knows, store the entry at this index. */
 export const findKnownHolders = (leader: NodeState, index: number): Set<NodeId> =>
   new Set([
     ...(index <= logOf(leader).lastIndex ? [leader.id] : []),
     ...Object.entries(leader.matchIndex ?? {}).flatMap(([node, at]) => (at >= index ? node : [])),
   ]);
 
+/** How many uncommitted entries are searched for a client's command. */
+const maxEntriesSearched = 8;
+
 /**
- * The entry that a leader is waiting for: the first command of its own term, or else its last entry. An older entry is worth a
- * count only if it has a majority and the leader still waits, as in Figure 8. Of those, the last one counts: the narrator names it, too.
+ * Picks the uncommitted entry whose copies to count: the first command of the leader's own term, or
+ * else its last entry. An entry of an earlier term is worth a count only if it has a majority and
+ * the leader still waits, as in Figure 8. The last such entry is picked, as in the narration.
  */
 export function findPendingIndex(leader: NodeState): number | undefined {
   const log = logOf(leader);
-  const first = Math.max(leader.commitIndex ?? 0, log.lastIncludedIndex) + 1;
-  if (first > log.lastIndex || !leader.matchIndex) return undefined;
+  const firstUncommitted = Math.max(leader.commitIndex ?? 0, log.lastIncludedIndex) + 1;
+  if (firstUncommitted > log.lastIndex || !leader.matchIndex) return undefined;
+
   const hasMajority = (index: number) =>
     isMajority(groupsOf(leader), findKnownHolders(leader, index));
-  const place = log
-    .entriesFrom(first, 8)
+  const commandOffset = log
+    .entriesFrom(firstUncommitted, maxEntriesSearched)
     .findIndex(
       ({ command, term }, offset) =>
-        command !== noOp && (term === leader.currentTerm || hasMajority(first + offset)),
+        command !== noOp && (term === leader.currentTerm || hasMajority(firstUncommitted + offset)),
     );
-  const heldBack = Object.values(leader.matchIndex).filter(
+  if (commandOffset < 0) return log.lastIndex;
+
+  const oldWithMajority = Object.values(leader.matchIndex).filter(
     (index) =>
       index <= log.lastIndex && log.termAt(index) !== leader.currentTerm && hasMajority(index),
   );
-  return place < 0 ? log.lastIndex : Math.max(first + place, ...heldBack);
+  return Math.max(firstUncommitted + commandOffset, ...oldWithMajority);
 }
 
-const copies = (state: NodeState, index: number): Tally => ({
-  ...{ state, index, groups: groupsOf(state) },
+const tallyCopies = (state: NodeState, index: number): Tally => ({
+  state,
+  index,
+  groups: groupsOf(state),
   of: 'copies',
   counted: findKnownHolders(state, index),
 });
 
-/** A leader, and the nodes that have replied to this round or a later one. */
+/** Finds the leader and the nodes that have replied to this round of heartbeats or a later one. */
 export const findRoundConfirmers = (leader: NodeState, round: number): Set<NodeId> =>
   new Set([
     leader.id,
@@ -124,8 +147,9 @@ export const findRoundConfirmers = (leader: NodeState, round: number): Set<NodeI
     ),
   ]);
 
-function readOf(waiting: NodeState | undefined, state: NodeState): Tally | undefined {
-  const [[, oldest] = []] = listFieldEntries(waiting, 'waitingReads');
+/** Counts, in `state`, the confirmations for the oldest read that waits in the state `waiting`. */
+function tallyRead(waiting: NodeState | undefined, state: NodeState): Tally | undefined {
+  const oldest = listFieldEntries(waiting, 'waitingReads')[0]?.[1];
   const round = fieldOf(oldest, 'round');
   if (typeof round !== 'number') return undefined;
   return {
@@ -137,121 +161,146 @@ function readOf(waiting: NodeState | undefined, state: NodeState): Tally | undef
   };
 }
 
-const reach = (world: World, state: NodeState): Tally => ({
-  ...{ state, groups: groupsOf(state) },
+const tallyReach = (world: World, state: NodeState): Tally => ({
+  state,
+  groups: groupsOf(state),
   of: 'reach',
   counted: reachOf(world, state.id),
 });
 
-/** What a leader has achieved since it was in an earlier state. */
-function achievedSince(
-  was: NodeState | undefined,
-  is: NodeState,
+/** Finds the majority behind a commit, an election, or a read that followed an earlier state. */
+function tallyAchievement(
+  earlier: NodeState | undefined,
+  leader: NodeState,
   isLastStep = false,
 ): Tally | undefined {
-  const { commitIndex = 0 } = is;
-  if (!was) return undefined;
-  const hasLed = was.role === 'leader' && was.currentTerm === is.currentTerm;
-  const fresh = logOf(is).entriesFrom(
-    (was.commitIndex ?? 0) + 1,
-    commitIndex - (was.commitIndex ?? 0),
-  );
-  const hasCommitted = commitIndex > (was.commitIndex ?? 0) && is.matchIndex !== undefined;
-  if (hasCommitted && (hasLed || fresh.some(({ command }) => command !== noOp))) {
-    return asCounted(copies(is, commitIndex), was, isLastStep);
+  if (!earlier) return undefined;
+  const { commitIndex = 0 } = leader;
+  const oldCommitIndex = earlier.commitIndex ?? 0;
+  const wasLeading = earlier.role === 'leader' && earlier.currentTerm === leader.currentTerm;
+
+  // If a new leader has committed nothing but no-ops, its election is of more interest.
+  const committed = logOf(leader).entriesFrom(oldCommitIndex + 1, commitIndex - oldCommitIndex);
+  const hasCommitted = commitIndex > oldCommitIndex && leader.matchIndex !== undefined;
+  if (hasCommitted && (wasLeading || committed.some(({ command }) => command !== noOp))) {
+    return withDecidingVoters(tallyCopies(leader, commitIndex), earlier, isLastStep);
   }
-  if (!hasLed) return asCounted(countIn(is, 'candidate'), was, isLastStep);
-  return listFieldEntries(is, 'waitingReads').length === 0 ? readOf(was, is) : undefined;
+
+  if (!wasLeading) {
+    const votes = readStoredTally(leader, 'candidate');
+    return votes && withDecidingVoters(votes, earlier, isLastStep);
+  }
+
+  const hasWaitingReads = listFieldEntries(leader, 'waitingReads').length > 0;
+  return hasWaitingReads ? undefined : tallyRead(earlier, leader);
 }
 
-/** Who had replied to a leader when its election timer ran out, if that has just happened. */
-function repliesTo({ before, lastStep: happened }: Moment, is: NodeState): Tally | undefined {
-  const was = before.states[is.id];
-  const heardFrom = fieldOf(was, 'heardFrom');
-  const isChecking = happened?.node === is.id && happened.event?.type === 'ElectionTimeout';
-  if (!isChecking || was?.role !== 'leader' || !Array.isArray(heardFrom)) return undefined;
-  const counted = new Set([is.id, ...heardFrom.map(String)]);
-  return { state: is, of: 'replies', groups: groupsOf(was), counted };
+/** If a leader's election timer has just run out, counts the nodes that it had heard from. */
+function tallyQuorumCheck({ before, lastStep }: Moment, state: NodeState): Tally | undefined {
+  const hasTimedOut = lastStep?.node === state.id && lastStep.event?.type === 'ElectionTimeout';
+  if (!hasTimedOut) return undefined;
+
+  const earlier = before.states[state.id];
+  const heardFrom = fieldOf(earlier, 'heardFrom');
+  if (earlier?.role !== 'leader' || !Array.isArray(heardFrom)) return undefined;
+
+  const counted = new Set([state.id, ...heardFrom.map(String)]);
+  return { state, of: 'replies', groups: groupsOf(earlier), counted };
 }
 
-function tallyOfLeader(moment: Moment, since: World, is: NodeState): Tally | undefined {
+/** Picks the most telling of the things that a leader counts. */
+function pickLeaderTally(moment: Moment, since: World, leader: NodeState): Tally | undefined {
   const { world, before } = moment;
-  const index = findPendingIndex(is);
-  const pending = index === undefined ? undefined : copies(is, index);
-  const { command, term } = logOf(is).entryAt(index ?? 0) ?? {};
-  const isCutOff = countsVotes(world) && !reachesMajority(world, is);
-  // An old entry may have many more copies than a leader that is cut off knows of. That matters only below a majority.
-  const isTelling = !isCutOff || (pending && isMajority(pending.groups, pending.counted));
-  const isCommand = command !== noOp && (term === is.currentTerm || isTelling);
-  return (
-    achievedSince(before.states[is.id], is, true) ??
-    readOf(is, is) ??
-    countIn(is, 'leader') ??
-    (isCommand ? pending : undefined) ??
-    repliesTo(moment, is) ??
-    achievedSince(since.states[is.id], is) ??
-    (isCutOff ? undefined : pending) ??
-    (countsVotes(world) && (isCutOff || islandsOf(world).length > 1) ? reach(world, is) : undefined)
-  );
+  const current =
+    tallyAchievement(before.states[leader.id], leader, true) ??
+    tallyRead(leader, leader) ??
+    readStoredTally(leader, 'leader');
+  if (current) return current;
+
+  const index = findPendingIndex(leader);
+  const pending = index === undefined ? undefined : tallyCopies(leader, index);
+  const isCutOff = countsVotes(world) && !reachesMajority(world, leader);
+  if (pending && isCommandWorthCounting(pending, isCutOff)) return pending;
+
+  const recent =
+    tallyQuorumCheck(moment, leader) ?? tallyAchievement(since.states[leader.id], leader);
+  if (recent) return recent;
+
+  if (isCutOff) return tallyReach(world, leader);
+  if (pending) return pending;
+  return countsVotes(world) && islandsOf(world).length > 1 ? tallyReach(world, leader) : undefined;
 }
 
-/** What a leader has counted in the step in which it has finished its work, and stepped down. */
-function lastCountOf({ before, lastStep: happened }: Moment, is: NodeState): Tally | undefined {
-  const was = before.states[is.id];
-  const event = happened?.event;
-  if (was?.role !== 'leader' || was.currentTerm !== is.currentTerm || !event || !isMessage(event)) {
-    return undefined;
-  }
-  const { commitIndex = 0 } = is;
-  const tally =
-    commitIndex > (was.commitIndex ?? 0) ? copies(was, commitIndex) : countIn(was, 'leader');
-  return tally && { ...tally, state: is, counted: new Set([...tally.counted, event.from]) };
+function isCommandWorthCounting(pending: Tally, isLeaderCutOff: boolean): boolean {
+  const { state, index = 0, groups, counted } = pending;
+  const entry = logOf(state).entryAt(index);
+  if (entry?.command === noOp) return false;
+  if (entry?.term === state.currentTerm) return true;
+
+  // An entry of an earlier term may have many more copies than a leader that is cut off knows of.
+  // So a count below a majority would mislead.
+  return !isLeaderCutOff || isMajority(groups, counted);
 }
 
-/** The majority that a node in a contradiction has relied on. */
-function reliedOn({ contradiction }: Moment, state: NodeState): Tally | undefined {
+/** Finds what a leader counted in the step in which it finished its work and stepped down. */
+function tallyFinalCount({ before, lastStep }: Moment, state: NodeState): Tally | undefined {
+  const earlier = before.states[state.id];
+  if (earlier?.role !== 'leader' || earlier.currentTerm !== state.currentTerm) return undefined;
+  const event = lastStep?.event;
+  if (!event || !isMessage(event)) return undefined;
+
+  // Take the count from before the step, and add the sender of the reply that completed it.
+  const { commitIndex = 0 } = state;
+  const hasCommitted = commitIndex > (earlier.commitIndex ?? 0);
+  const tally = hasCommitted
+    ? tallyCopies(earlier, commitIndex)
+    : readStoredTally(earlier, 'leader');
+  return tally && { ...tally, state, counted: new Set([...tally.counted, event.from]) };
+}
+
+/** If a broken guarantee involves this leader, finds the majority that the leader relied on. */
+function tallyBehindContradiction({ contradiction }: Moment, state: NodeState): Tally | undefined {
   const { marks = [], answers = [] } = contradiction ?? {};
   const mark = marks.find(({ node }) => node === state.id);
-  const { index, entry } = mark ?? {};
+  if (!mark) return undefined;
+
+  const { index, entry } = mark;
   if (entry && index) {
-    const tally = copies(state, index);
-    return logOf(state).mayHold(index, entry.term) && isMajority(tally.groups, tally.counted)
-      ? tally
-      : undefined;
+    if (!logOf(state).mayHold(index, entry.term)) return undefined;
+    const copies = tallyCopies(state, index);
+    return isMajority(copies.groups, copies.counted) ? copies : undefined;
   }
-  const votes = countIn(state, 'candidate');
-  // Its election matters if it has a rival, or lacks another node's entry. A fault in a log alone has nothing to do with votes.
+
+  // The leader's election matters if it has a rival, or lacks another node's entry. A fault in a
+  // log alone has nothing to do with votes.
   const isAboutElection = marks.some(
     (other) => other.node !== state.id && (other.entry !== undefined || other.index === undefined),
   );
-  return mark &&
-    isAboutElection &&
-    answers.length === 0 &&
-    votes &&
-    isMajority(votes.groups, votes.counted)
-    ? votes
-    : undefined;
+  if (!isAboutElection || answers.length > 0) return undefined;
+  const votes = readStoredTally(state, 'candidate');
+  return votes && isMajority(votes.groups, votes.counted) ? votes : undefined;
 }
 
-/** A write that has stalled is no copy yet. */
-function withoutStalled({ diskFaults }: Moment, tally: Tally): Tally {
+/** Leaves out a leader's own copy of an entry while its write to disk is stalled. */
+function withoutStalledCopy({ diskFaults }: Moment, tally: Tally): Tally {
   const { id } = tally.state;
   if (tally.of !== 'copies' || diskFaults[id]?.type !== 'stalls') return tally;
   return { ...tally, counted: new Set([...tally.counted].filter((each) => each !== id)) };
 }
 
-/** True once the node has acted on its count. One with other rules may still wait, although it has a majority. */
+/** True once the node has acted on its count. Its rules may make it wait despite a majority. */
 export function isTallyConcluded({ state, of, index = 0, round = 0 }: Tally): boolean {
-  const waits = ([, read]: readonly [string, unknown]) => (roundOf(read) ?? Infinity) <= round;
+  const isStillWaiting = ([, read]: readonly [string, unknown]) =>
+    (roundOf(read) ?? Infinity) <= round;
   return {
     votes: state.role === 'leader',
     'pre-votes': state.role !== 'pre-candidate',
     promises: state.role === 'leader',
     replies: state.role === 'leader',
     copies: (state.commitIndex ?? 0) >= index,
-    read: !listFieldEntries(state, 'waitingReads').some(waits),
+    read: !listFieldEntries(state, 'waitingReads').some(isStillWaiting),
     acceptances: Boolean(fieldOf(state, 'chosen')),
-    // That is a fact about the network, and needs no decision.
+    // Reach is a fact about the network, and needs no decision.
     reach: true,
   }[of];
 }
@@ -265,18 +314,21 @@ const replyTypes: Partial<Record<Tally['of'], string>> = {
   acceptances: 'AcceptReply',
 };
 
-/** The nodes that are not counted yet, but whose yes is in flight on a link that works. */
+/** Finds the nodes that are not counted yet, but whose yes is in flight on a link that works. */
 export function findYesesInFlight(tally: Tally, { inFlight, cut }: World): Set<NodeId> {
   const { state, of, counted, index = 0, round = 0 } = tally;
   const { currentTerm = 0 } = state;
   const isCurrent = (reply: Message) => {
     const term = Number(fieldOf(reply, 'term'));
     if (of !== 'pre-votes') return term === currentTerm;
-    // A pre-vote names the term that it is about, and its voter may be behind. Other programs send only one term.
+
+    // Our pre-vote replies name the term that they are about, and the voter's own term may be
+    // behind. Other implementations send only one term.
     const nextTerm = fieldOf(reply, 'nextTerm');
     if (nextTerm === undefined) return term >= currentTerm;
     return nextTerm === currentTerm + 1 && term <= currentTerm;
   };
+
   const yeses = inFlight.filter(
     ({ message }) =>
       message.to === state.id &&
@@ -292,23 +344,31 @@ export function findYesesInFlight(tally: Tally, { inFlight, cut }: World): Set<N
   return new Set(yeses.map(({ message }) => message.from));
 }
 
-/** Those of the newest terms first. What a leader has achieved after the world `since` is still news. */
+function pickTally(moment: Moment, since: World, state: NodeState): Tally | undefined {
+  if (state.role === 'leader') {
+    return tallyBehindContradiction(moment, state) ?? pickLeaderTally(moment, since, state);
+  }
+  return (
+    readStoredTally(state, state.role) ??
+    tallyFinalCount(moment, state) ??
+    tallyQuorumCheck(moment, state)
+  );
+}
+
+/**
+ * Returns at most one tally for each running node, newest term first. A majority that a leader has
+ * reached after the world `since` is still worth showing.
+ */
 export function computeTallies(moment: Moment, since: World): Tally[] {
   const { world } = moment;
   const running = runningIn(world);
   const tallies = running
-    .flatMap(
-      (state) =>
-        (state.role === 'leader'
-          ? (reliedOn(moment, state) ?? tallyOfLeader(moment, since, state))
-          : (countIn(state, state.role) ??
-            lastCountOf(moment, state) ??
-            repliesTo(moment, state))) ?? [],
-    )
-    .map((tally) => withoutStalled(moment, tally))
+    .flatMap((state) => pickTally(moment, since, state) ?? [])
+    .map((tally) => withoutStalledCopy(moment, tally))
     .sort((one, other) => (other.state.currentTerm ?? 0) - (one.state.currentTerm ?? 0));
+  if (tallies.length > 0 || !hasNoReachableMajority(world)) return tallies;
+
+  // Nobody is counting, so show why the cluster is stuck.
   const voter = running.find((each) => groupsOf(each).flat().includes(each.id));
-  return tallies.length === 0 && hasNoReachableMajority(world) && voter
-    ? [reach(world, voter)]
-    : tallies;
+  return voter ? [tallyReach(world, voter)] : [];
 }

@@ -1,4 +1,5 @@
-// The world before the first step of a trace and after each one, from the trace alone.
+// Rebuilds the state of the whole cluster (a "world") before the first step of a recorded run and
+// after each step. It needs only the recording, so a run can be drawn without running its nodes.
 
 import { SimulatedNetwork } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
@@ -17,7 +18,7 @@ export const listTraceWorlds = memoizePerTrace((trace): readonly World[] => {
   const down = computeDownNodesByStep(trace);
   const inFlight = computeInFlightByStep(trace);
   const disks = computeDisksByStep(trace);
-  const cuts = cutLinksOf(trace);
+  const cuts = computeCutLinksByStep(trace);
   const timers = deriveElectionTimers(trace);
   return computeStatesByStep(trace).map((states, step) => ({
     nodes,
@@ -31,7 +32,8 @@ export const listTraceWorlds = memoizePerTrace((trace): readonly World[] => {
   }));
 });
 
-function cutLinksOf({ header: { nodes }, steps }: Trace): ReadonlySet<string>[] {
+/** Replays the network's changes, and returns the cut links at the start and after each step. */
+function computeCutLinksByStep({ header: { nodes }, steps }: Trace): ReadonlySet<string>[] {
   const network = new SimulatedNetwork();
   const after = steps.map(({ act }) => {
     if (act.type === 'heal') network.heal();
