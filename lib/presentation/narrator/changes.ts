@@ -1,4 +1,6 @@
-// Finds what a node has done to its own state, as verbs that can be said of one node or of several, or denied.
+// Compares two states of a node, and describes the difference in words, such as "moves to term 2
+// and votes for A". The changes are first listed as verb phrases that are not yet conjugated, so
+// that callers can use them for one node or several, or negate them.
 
 import { fieldOf } from '../moment/step-summary.ts';
 import { sameContent } from '../../node/canonical.ts';
@@ -8,97 +10,129 @@ import type { Log } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { isEntry, list } from '../../trace/format-values.ts';
 
-/** A verb in its plain form, and the rest: `commit`, `entry 3`. A change of role also has the rest for several nodes. */
+/**
+ * A verb in its plain form and the words after it: `['commit', 'entry 3']`. A change of role also
+ * has those words for several nodes: `['become', 'a follower', 'followers']`.
+ */
 export type VerbPhrase = readonly [verb: string, rest: string, plural?: string];
 
-/** Only the event tells whether a new snapshot is the node's own. */
+/** Only the event tells whether a node took a new snapshot itself, or installed the leader's. */
 export function listChangePhrases(
   before: NodeState,
   after: NodeState,
   event?: NodeEvent,
 ): VerbPhrase[] {
-  return [
-    ...roleChanges(before, after),
-    ...(event?.type === 'InstallSnapshot'
-      ? [...snapshotChanges(before, after, 'install'), ...logChanges(before, after)]
-      : [...logChanges(before, after), ...snapshotChanges(before, after, event ? 'take' : 'have')]),
-    ...valueChanges(before, after),
-  ];
-}
-
-function roleChanges(
-  before: NodeState,
-  { id, role, currentTerm, votedFor }: NodeState,
-): VerbPhrase[] {
-  const phrases: VerbPhrase[] = [];
-  const isNewTerm = currentTerm !== before.currentTerm;
-  const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
-  if (role !== before.role || (isNewTerm && role !== 'follower')) {
-    phrases.push([
-      'become',
-      `${role === 'leader' ? role : `a ${role}`}${inTerm}`,
-      `${role}s${inTerm}`,
-    ]);
-  } else if (isNewTerm) phrases.push(['move', `to term ${currentTerm}`]);
-  if (votedFor && votedFor !== id && (votedFor !== before.votedFor || isNewTerm)) {
-    phrases.push(['vote', `for ${votedFor}`]);
+  const phrases = listRoleChanges(before, after);
+  if (event?.type === 'InstallSnapshot') {
+    phrases.push(
+      ...listSnapshotChanges(before, after, 'install'),
+      ...listLogChanges(before, after),
+    );
+  } else {
+    const verb = event ? 'take' : 'have';
+    phrases.push(...listLogChanges(before, after), ...listSnapshotChanges(before, after, verb));
   }
+  phrases.push(...listPaxosChanges(before, after));
   return phrases;
 }
 
-/** A node's log before and after, and the first index after its snapshot at which the two differ. */
+function listRoleChanges(before: NodeState, after: NodeState): VerbPhrase[] {
+  const { id, role, currentTerm, votedFor } = after;
+  const isNewTerm = currentTerm !== before.currentTerm;
+  const phrases: VerbPhrase[] = [];
+
+  if (role !== before.role || (isNewTerm && role !== 'follower')) {
+    const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
+    const singular = role === 'leader' ? role : `a ${role}`;
+    phrases.push(['become', `${singular}${inTerm}`, `${role}s${inTerm}`]);
+  } else if (isNewTerm) {
+    phrases.push(['move', `to term ${currentTerm}`]);
+  }
+
+  const isNewVote = votedFor !== before.votedFor || isNewTerm;
+  if (votedFor && votedFor !== id && isNewVote) phrases.push(['vote', `for ${votedFor}`]);
+  return phrases;
+}
+
+/** Returns a node's old and new log, and the first index after its snapshot where they differ. */
 export function diffNodeLogs(before: Partial<NodeState>, after: Partial<NodeState>) {
   const old = logOf(before);
   const log = logOf(after);
   return { old, log, from: Math.max(old.firstDifference(log), log.lastIncludedIndex + 1) };
 }
 
-function logChanges(before: NodeState, after: NodeState): VerbPhrase[] {
-  const phrases: VerbPhrase[] = [];
-  const { old, log, from: earliest } = diffNodeLogs(before, after);
-  const term = after.currentTerm;
-  // A faulty node may keep entries behind those that it replaces, or behind a snapshot.
-  let [from, kept] = [earliest, 0];
-  const stays = (index: number) =>
-    index >= from && index <= old.lastIndex && sameContent(old.entryAt(index), log.entryAt(index));
-  while (stays(from)) from++;
-  while (old.lastIndex === log.lastIndex && stays(log.lastIndex - kept)) kept++;
-  if (from <= old.lastIndex) {
-    phrases.push(['delete', formatEntryRange(from, old.lastIndex - kept, old, term)]);
+/**
+ * Like `diffNodeLogs`, but skips equal entries at both ends of the difference. A faulty node may
+ * keep entries after those that it replaces, or after a snapshot.
+ */
+function findChangedRange(before: NodeState, after: NodeState) {
+  const { old, log, from: firstDifference } = diffNodeLogs(before, after);
+  const isKept = (index: number) =>
+    index <= old.lastIndex && sameContent(old.entryAt(index), log.entryAt(index));
+
+  let from = firstDifference;
+  while (isKept(from)) from++;
+
+  let keptAtEnd = 0;
+  if (old.lastIndex === log.lastIndex) {
+    while (log.lastIndex - keptAtEnd >= from && isKept(log.lastIndex - keptAtEnd)) keptAtEnd++;
   }
-  const appended = from <= log.lastIndex && formatEntryRange(from, log.lastIndex - kept, log, term);
-  if (appended) phrases.push(['append', appended]);
-  const first = (before.commitIndex ?? 0) + 1;
-  const last = after.commitIndex ?? 0;
-  if (first > last) return phrases;
-  const known = pickLogHolding(last, before, after);
-  const committed = formatEntryRange(first, last, known, term);
-  // Two entries may go by the same words.
-  const what = committed === appended && first !== from ? `entry ${first}` : committed;
-  // Only a leader commits. A follower takes note of that, rightly or not.
-  if (after.role === 'leader' || (before.role === 'leader' && before.currentTerm === term)) {
-    // A commit lets a leader go on with a change of the voters, so it comes before the entry for that.
-    const isFirst = before.role === 'leader' && last < from && log.entryAt(from)?.configuration;
-    phrases.splice(isFirst ? 0 : phrases.length, 0, ['commit', what]);
-  } else if (what !== appended) phrases.push(['mark', `${what} as committed`]);
-  else phrases.push(['mark', `${first === last ? 'it' : 'them'} as committed`]);
-  return phrases;
+  return { old, log, from, keptAtEnd };
 }
 
-function snapshotChanges(before: NodeState, after: NodeState, verb: string): VerbPhrase[] {
-  const [had, has] = [before, after].map(({ snapshot }) => snapshot?.lastIncludedIndex ?? 0);
-  if (has && has !== had) return [[verb, `a snapshot up to entry ${has}`]];
+/** Lists the entries that the node has deleted, appended, and committed. */
+function listLogChanges(before: NodeState, after: NodeState): VerbPhrase[] {
+  const { old, log, from, keptAtEnd } = findChangedRange(before, after);
+  const term = after.currentTerm;
+  const phrases: VerbPhrase[] = [];
+  if (from <= old.lastIndex) {
+    phrases.push(['delete', formatEntryRange(from, old.lastIndex - keptAtEnd, old, term)]);
+  }
+  const appended =
+    from <= log.lastIndex ? formatEntryRange(from, log.lastIndex - keptAtEnd, log, term) : '';
+  if (appended) phrases.push(['append', appended]);
+
+  const firstCommitted = (before.commitIndex ?? 0) + 1;
+  const lastCommitted = after.commitIndex ?? 0;
+  if (firstCommitted > lastCommitted) return phrases;
+
+  const committedLog = pickLogHolding(lastCommitted, before, after);
+  let committed = formatEntryRange(firstCommitted, lastCommitted, committedLog, term);
+  // Two different entries may have the same command. Then the index tells them apart.
+  if (committed === appended && firstCommitted !== from) committed = `entry ${firstCommitted}`;
+
+  // Only a leader commits. A follower takes note of a commit, rightly or not.
+  const wasLeader = before.role === 'leader';
+  const actsAsLeader = after.role === 'leader' || (wasLeader && before.currentTerm === term);
+  if (!actsAsLeader) {
+    const pronoun = firstCommitted === lastCommitted ? 'it' : 'them';
+    return [...phrases, ['mark', `${committed === appended ? pronoun : committed} as committed`]];
+  }
+
+  // A commit lets a leader go on with a change of the voters, so it precedes the new configuration.
+  const commit: VerbPhrase = ['commit', committed];
+  const commitsFirst = wasLeader && lastCommitted < from && log.entryAt(from)?.configuration;
+  return commitsFirst ? [commit, ...phrases] : [...phrases, commit];
+}
+
+function listSnapshotChanges(before: NodeState, after: NodeState, verb: string): VerbPhrase[] {
+  const oldIndex = before.snapshot?.lastIncludedIndex ?? 0;
+  const newIndex = after.snapshot?.lastIncludedIndex ?? 0;
+  if (newIndex && newIndex !== oldIndex) return [[verb, `a snapshot up to entry ${newIndex}`]];
+
   const { lastIncludedIndex } = logOf(after);
   return lastIncludedIndex > logOf(before).lastIncludedIndex
     ? [['discard', `the log up to entry ${lastIncludedIndex}`]]
     : [];
 }
 
-/** Paxos agrees on a single value. */
-function valueChanges(before: NodeState, after: NodeState): VerbPhrase[] {
-  const [accepted, chosen] = ['accepted', 'chosen'].map(
-    (name) => !sameContent(fieldOf(before, name), fieldOf(after, name)) && fieldOf(after, name),
-  );
+/** Paxos agrees on a single value, which a node first accepts and then learns to be chosen. */
+function listPaxosChanges(before: NodeState, after: NodeState): VerbPhrase[] {
+  const valueIfChanged = (name: string) =>
+    sameContent(fieldOf(before, name), fieldOf(after, name)) ? undefined : fieldOf(after, name);
+  const accepted = valueIfChanged('accepted');
+  const chosen = valueIfChanged('chosen');
+
   const phrases: VerbPhrase[] = [];
   if (isEntry(accepted)) {
     phrases.push([after.role === 'leader' ? 'propose' : 'accept', accepted.command]);
@@ -107,7 +141,7 @@ function valueChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   return phrases;
 }
 
-/** The log in which to look up a committed entry. A snapshot may have replaced it in the same step. */
+/** Picks the log in which to look up a committed entry, which a new snapshot may have replaced. */
 export function pickLogHolding(index: number, before: NodeState, after: NodeState): Log {
   const old = logOf(before);
   const log = logOf(after);
@@ -116,43 +150,53 @@ export function pickLogHolding(index: number, before: NodeState, after: NodeStat
   return isReplaced && old.termAt(lastIncludedIndex) === lastIncludedTerm ? old : log;
 }
 
-const irregular: Readonly<Record<string, string>> = { have: 'has', would: 'would' };
+const irregularVerbs: Readonly<Record<string, string>> = { have: 'has', would: 'would' };
 
-/** `moves to term 2 and votes for A`; of several nodes, `move to term 2 and vote for A`. */
+/** Returns `moves to term 2 and votes for A`, or for several nodes, `move to term 2 and vote…`. */
 export function formatVerbPhrases(phrases: readonly VerbPhrase[], areSeveral = false): string {
-  const form = (verb: string) => (areSeveral ? verb : (irregular[verb] ?? `${verb}s`));
-  const does = (verb: string, rest: string) =>
+  const conjugate = (verb: string) => (areSeveral ? verb : (irregularVerbs[verb] ?? `${verb}s`));
+  const hasPhrase = (verb: string, rest: string) =>
     phrases.some((each) => each[0] === verb && each[1] === rest);
-  const said = phrases.flatMap(([verb, rest, plural]) => {
-    if (areSeveral && plural !== undefined) return `${verb} ${plural}`;
-    if (!does('append', rest)) return `${form(verb)} ${rest}`;
-    if (verb !== 'append') return [];
-    const first = form(does('delete', rest) ? 'replace' : verb);
-    return `${first}${does('commit', rest) ? ` and ${form('commit')}` : ''} ${rest}`;
-  });
-  // `appends and commits x=1 and answers` would be hard to read.
-  return said.length === 2 && said.some((each) => each.includes(' and '))
-    ? said.join(', and ')
-    : list(said);
+
+  const clauses: string[] = [];
+  for (const [verb, rest, plural] of phrases) {
+    if (areSeveral && plural !== undefined) {
+      clauses.push(`${verb} ${plural}`);
+    } else if (!hasPhrase('append', rest)) {
+      clauses.push(`${conjugate(verb)} ${rest}`);
+    } else if (verb === 'append') {
+      // Other phrases about the appended entries merge into this one: `replaces and commits x=1`.
+      const mainVerb = conjugate(hasPhrase('delete', rest) ? 'replace' : verb);
+      const andCommits = hasPhrase('commit', rest) ? ` and ${conjugate('commit')}` : '';
+      clauses.push(`${mainVerb}${andCommits} ${rest}`);
+    }
+  }
+
+  // Without a comma, `appends and commits x=1 and answers` would be hard to read.
+  const needsComma = clauses.length === 2 && clauses.some((each) => each.includes(' and '));
+  return needsComma ? clauses.join(', and ') : list(clauses);
 }
 
-/** A single entry goes by its command. Every term has a no-op, so one that is not from `currentTerm` names its own. */
+/**
+ * Names a single entry by its command (`x=1`), and several by their indexes (`entries 2 to 5`).
+ * Each leader appends a no-op, so a no-op that is not from `currentTerm` is named with its term.
+ */
 export function formatEntryRange(
   first: number,
   last: number,
   log: Log,
   currentTerm?: number,
 ): string {
-  const only = first === last ? log.entryAt(first) : undefined;
-  if (only?.configuration) {
-    return `the ${only.configuration.length > 1 ? 'joint' : 'new'} configuration`;
+  const single = first === last ? log.entryAt(first) : undefined;
+  if (single?.configuration) {
+    return `the ${single.configuration.length > 1 ? 'joint' : 'new'} configuration`;
   }
-  if (only?.command === noOp) {
-    return (currentTerm ?? only.term) === only.term
+  if (single?.command === noOp) {
+    return (currentTerm ?? single.term) === single.term
       ? 'the no-op'
-      : `the no-op of term ${only.term}`;
+      : `the no-op of term ${single.term}`;
   }
-  if (only?.command) return only.command;
+  if (single?.command) return single.command;
   if (last > first + 1) return `entries ${first} to ${last}`;
   return first === last ? `entry ${first}` : `entries ${first} and ${last}`;
 }

@@ -1,5 +1,7 @@
-// Says why a change in a cluster matters: who has a majority, and what that decides.
-// Nodes may lack rules, so each sentence is counted from the world. None promises anything about the future.
+// Explains why a change in a cluster matters: who has a majority, and what that decides. For
+// example: "B wins with 2 of 3 votes, a majority." The nodes may lack some of Raft's rules, so each
+// sentence is counted from the world (the cluster's state), and none predicts the future.
+// Each `describe…` function returns an empty string if it has nothing to report.
 
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import type { World } from '../../cluster/world.ts';
@@ -20,227 +22,316 @@ import {
 import { findKnownHolders, findPendingIndex } from '../moment/tallies.ts';
 import { listChangePhrases, diffNodeLogs, pickLogHolding, formatEntryRange } from './changes.ts';
 
-/** More would not be read. */
-const mostSentences = 2;
+/** A longer explanation would not be read. */
+const maxSentences = 2;
 const numerals = ['None', 'One', 'Two', 'Three', 'Four', 'Five', 'Six', 'Seven'];
 
 const cutOffLeadersIn = (world: World): NodeState[] =>
   leadersIn(world).filter((state) => countsVotes(world) && !reachesMajority(world, state));
 
-/** `3 of 5`; `2 of 3 old and 3 of 5 new` while the voters change. */
-function sayCount(state: NodeState, nodes: ReadonlySet<NodeId>): string {
+/** Counts the voters among `nodes`: `3 of 5`, or in a joint configuration, `2 of 3 old and…`. */
+function formatCount(state: NodeState, nodes: ReadonlySet<NodeId>): string {
   const groups = groupsOf(state);
   const ages = groups.length > 1 ? [' old', ' new'] : [];
   return groups
-    .map(
-      (group, place) =>
-        `${group.filter((id) => nodes.has(id)).length} of ${group.length}${ages[place] ?? ''}`,
-    )
+    .map((group, position) => {
+      const count = group.filter((id) => nodes.has(id)).length;
+      return `${count} of ${group.length}${ages[position] ?? ''}`;
+    })
     .join(' and ');
 }
 
-/** Until the members can change, every node votes. */
+/** The noun for those who count. In a cluster without membership changes, every node votes. */
 const membersOf = ({ configuration }: NodeState): string => (configuration ? 'voters' : 'nodes');
 
-function sayStopped(world: World): string {
-  const running = runningIn(world);
+function describeStoppedCluster(world: World): string {
   const hasLogs = Object.values(world.states).some(({ log }) => log !== undefined);
+  const purpose = hasLogs ? 'elect a leader or commit an entry' : 'elect a leader';
+  return `${describeVoterShortage(world)} Raft needs a majority to ${purpose}.`;
+}
+
+function describeVoterShortage(world: World): string {
+  const running = runningIn(world);
+  const [firstRunning] = running;
+  if (!firstRunning) return 'No node is running.';
+
   const groups = running.flatMap(groupsOf);
   const [voters = []] = groups;
-  const most = Math.max(
+  const maxReachable = Math.max(
     ...running.map(({ id }) => voters.filter((each) => reachOf(world, id).has(each)).length),
   );
-  const some = numerals[most];
-  const all = numerals[voters.length]?.toLowerCase();
+
+  // Numbers are given only if all nodes agree on who votes, and both numbers have a numeral.
+  const reachable = numerals[maxReachable]?.toLowerCase();
+  const total = numerals[voters.length]?.toLowerCase();
   const isAgreed = groups.every((group) => group.toSorted().join() === voters.toSorted().join());
-  const areApart = most < running.filter(({ id }) => voters.includes(id)).length;
+  if (!isAgreed || maxReachable === 0 || !reachable || !total) {
+    return 'No node can reach a majority of the voters.';
+  }
+
+  const runningVoters = running.filter(({ id }) => voters.includes(id));
+  if (maxReachable >= runningVoters.length) {
+    const verb = maxReachable === 1 ? 'is' : 'are';
+    return `Only ${reachable} of ${total} ${membersOf(firstRunning)} ${verb} running.`;
+  }
+
   const down = voters.filter((id) => world.down.has(id));
-  const cut = islandsOf(world).length > 1 ? 'the network split' : 'links cut';
-  const cause = down.length > 0 ? `${list(down)} down and ${cut}` : cut;
-  const count = areApart
-    ? `With ${cause}, a node can get at most ${some?.toLowerCase()} of ${all} votes.`
-    : `Only ${some?.toLowerCase()} of ${all} ${running[0] && membersOf(running[0])} ${most === 1 ? 'is' : 'are'} running.`;
-  const fact =
-    running.length === 0
-      ? 'No node is running.'
-      : isAgreed && most > 0 && some && all
-        ? count
-        : 'No node can reach a majority of the voters.';
-  return `${fact} Raft needs a majority to elect a leader${hasLogs ? ' or commit an entry' : ''}.`;
+  const networkFault = islandsOf(world).length > 1 ? 'the network split' : 'links cut';
+  const cause = down.length > 0 ? `${list(down)} down and ${networkFault}` : networkFault;
+  return `With ${cause}, a node can get at most ${reachable} of ${total} votes.`;
 }
 
-function sayCutOff(world: World, leader: NodeState): string {
-  const count = sayCount(leader, reachOf(world, leader.id));
-  return `${leader.id} still thinks it leads, but it is down to ${count} ${membersOf(leader)}${leader.log ? ', too few to commit an entry' : ', which is no majority'}.`;
+function describeCutOffLeader(world: World, leader: NodeState): string {
+  const count = formatCount(leader, reachOf(world, leader.id));
+  const verdict = leader.log ? 'too few to commit an entry' : 'which is no majority';
+  return `${leader.id} still thinks it leads, but it is down to ${count} ${membersOf(leader)}, ${verdict}.`;
 }
 
-/** What stands in the way of a cluster right now: it has no majority, or a leader has none. Otherwise empty. */
+/** Describes a cluster in which no node can reach a majority, or else a leader that can't. */
 export function describeMissingMajority(world: World): string {
-  if (hasNoReachableMajority(world)) return sayStopped(world);
+  if (hasNoReachableMajority(world)) return describeStoppedCluster(world);
   const [leader] = cutOffLeadersIn(world);
-  return leader ? sayCutOff(world, leader) : '';
+  return leader ? describeCutOffLeader(world, leader) : '';
 }
 
-function sayReach(before: World, after: World): string {
+/** Reports that the cluster has lost or regained its majority, or that a leader is cut off. */
+function describeReachChange(before: World, after: World): string {
   if (hasNoReachableMajority(after)) {
-    const says = sayStopped(after);
-    return hasNoReachableMajority(before) && says === sayStopped(before) ? '' : says;
+    const says = describeStoppedCluster(after);
+    return hasNoReachableMajority(before) && says === describeStoppedCluster(before) ? '' : says;
   }
   if (hasNoReachableMajority(before)) {
     return 'Now a majority is up and connected, which is what Raft needs to go on.';
   }
-  const known = cutOffLeadersIn(before).map(({ id }) => id);
-  const leader = cutOffLeadersIn(after).find(({ id }) => !known.includes(id));
-  return leader ? sayCutOff(after, leader) : '';
+
+  const alreadyCutOff = cutOffLeadersIn(before).map(({ id }) => id);
+  const leader = cutOffLeadersIn(after).find(({ id }) => !alreadyCutOff.includes(id));
+  return leader ? describeCutOffLeader(after, leader) : '';
 }
 
-/** One node, before and after. */
-interface Change {
-  readonly was: NodeState;
-  readonly is: NodeState;
-  /** True if the sentence before has told what the node did. Then only the reason is left to say. */
-  readonly isTold: boolean;
+interface NodeChange {
+  readonly before: NodeState;
+  readonly after: NodeState;
+  /** True if the preceding sentence says what the node did, so that only the reason is left. */
+  readonly isMentioned: boolean;
 }
 
 const isOnlyVoter = (state: NodeState): boolean => groupsOf(state).flat().join() === state.id;
 
-function sayElected({ was, is, isTold }: Change): string {
-  const votes = fieldOf(is, 'votesGranted');
-  const isNew =
-    is.role === 'leader' && (was.role !== 'leader' || was.currentTerm !== is.currentTerm);
-  if (!isNew || !Array.isArray(votes) || votes.length === 0) return '';
-  // A new leader may already have changed the voters who elected it.
+/** True if the node was leader before, in the term that it is in afterward. */
+const wasLeadingSameTerm = (before: NodeState, after: NodeState): boolean =>
+  before.role === 'leader' && before.currentTerm === after.currentTerm;
+
+/**
+ * Finds the state among whose voters these nodes are a majority. The voters may change in the step
+ * that counts them: committing a joint configuration makes a leader append the next one.
+ */
+const findStateWithMajority = ({ before, after }: NodeChange, nodes: ReadonlySet<NodeId>) =>
+  [before, after].find((state) => isMajority(groupsOf(state), nodes));
+
+function describeElection(change: NodeChange): string {
+  const { before, after, isMentioned } = change;
+  if (after.role !== 'leader' || wasLeadingSameTerm(before, after)) return '';
+  const votes = fieldOf(after, 'votesGranted');
+  if (!Array.isArray(votes) || votes.length === 0) return '';
+
   const voters = new Set(votes.map(String));
-  const counted = [was, is].find((state) => isMajority(groupsOf(state), voters));
-  const [wins, leads] = isTold
-    ? ['It has', 'It has']
-    : [`${is.id} wins with`, `${is.id} leads with`];
-  if (!counted) return `${leads} only ${sayCount(was, voters)} votes, which is no majority.`;
-  return groupsOf(counted).flat().length === 1
-    ? `${wins} ${isOnlyVoter(counted) ? 'its own vote, and there is no other' : 'the vote of the only'} voter.`
-    : `${wins} ${sayCount(counted, voters)} votes, a majority.`;
+  const deciding = findStateWithMajority(change, voters);
+  if (!deciding) {
+    const opening = isMentioned ? 'It has' : `${after.id} leads with`;
+    return `${opening} only ${formatCount(before, voters)} votes, which is no majority.`;
+  }
+
+  const opening = isMentioned ? 'It has' : `${after.id} wins with`;
+  if (isOnlyVoter(deciding)) return `${opening} its own vote, and there is no other voter.`;
+  if (groupsOf(deciding).flat().length === 1) return `${opening} the vote of the only voter.`;
+  return `${opening} ${formatCount(deciding, voters)} votes, a majority.`;
 }
 
-function sayCommitted({ was, is, isTold }: Change, { states }: World): string {
-  const { id, role, currentTerm, commitIndex = 0 } = is;
-  const log = pickLogHolding(commitIndex, was, is);
-  const entry = log.entryAt(commitIndex);
-  // A leader that has removed itself steps down as it commits that.
-  const leads = role === 'leader' || (was.role === 'leader' && was.currentTerm === currentTerm);
-  if (!leads || !entry || commitIndex <= (was.commitIndex ?? 0)) return '';
-  const holders = new Set(
-    Object.values(states)
-      .filter((state) => {
-        const theirs = logOf(state);
-        return commitIndex < theirs.lastIncludedIndex || theirs.termAt(commitIndex) === entry.term;
-      })
-      .map((state) => state.id),
-  );
-  const what = formatEntryRange(commitIndex, commitIndex, log);
-  // Committing a joint configuration makes a leader append the next one, by which it has not counted.
-  const counted = [was, is].find((state) => isMajority(groupsOf(state), holders));
-  const on = `${sayCount(counted ?? (commitIndex <= logOf(was).lastIndex ? was : is), holders)} ${membersOf(is)}`;
-  if (!counted) {
-    return isTold
-      ? `But ${what} is on only ${on}, which is no majority.`
-      : `${id} counts ${what} as committed, although it is on only ${on}.`;
-  }
-  if (isOnlyVoter(counted)) {
-    return isTold ? 'Its own copy is enough.' : `${id} is the only voter, and commits ${what}.`;
-  }
-  if (groupsOf(counted).flat().length === 1) return `The only voter has ${what}, which is enough.`;
-  // The picture counts the copies that the leader knows of. More nodes may have one.
-  const known = new Set([...findKnownHolders(is, commitIndex)].filter((each) => holders.has(each)));
-  const fact =
-    known.size < holders.size && isMajority(groupsOf(counted), known)
-      ? `Now ${id} knows that ${what} is on ${sayCount(counted, known)} ${membersOf(is)}`
-      : `Now ${what} is on ${on}`;
-  if (entry.term !== currentTerm) {
-    return isTold
-      ? `${fact}. But it is from an earlier term, so real Raft would not commit it yet.`
-      : `${fact}, so ${id} counts it as committed, although it is from an earlier term.`;
-  }
-  const majority = groupsOf(counted).length > 1 ? 'a majority of each group' : 'a majority';
-  return `${fact}, ${majority}${isTold ? '' : `, so ${id} commits it`}.`;
+/** Finds the nodes that really store an entry. A snapshot beyond its index counts as a copy. */
+function findHolders({ states }: World, index: number, term: number): Set<NodeId> {
+  const holders = Object.values(states).filter((state) => {
+    const log = logOf(state);
+    return index < log.lastIncludedIndex || log.termAt(index) === term;
+  });
+  return new Set(holders.map(({ id }) => id));
 }
 
-/** The moment of Figure 8. A run that hides majorities is about something else, and must not give that away. */
-function sayHeldBack({ was, is }: Change, shows?: Shows): string {
+/** The last entry that a leader has just committed. */
+interface Commit {
+  readonly index: number;
+  readonly term: number;
+  readonly entryName: string;
+  readonly holders: ReadonlySet<NodeId>;
+}
+
+function findCommit({ before, after }: NodeChange, world: World): Commit | undefined {
+  // A leader that has removed itself steps down as it commits that change.
+  if (after.role !== 'leader' && !wasLeadingSameTerm(before, after)) return undefined;
+  const index = after.commitIndex ?? 0;
+  if (index <= (before.commitIndex ?? 0)) return undefined;
+
+  const log = pickLogHolding(index, before, after);
+  const entry = log.entryAt(index);
+  if (!entry) return undefined;
+  const entryName = formatEntryRange(index, index, log);
+  return { index, term: entry.term, entryName, holders: findHolders(world, index, entry.term) };
+}
+
+function describeCommit(change: NodeChange, world: World): string {
+  const commit = findCommit(change, world);
+  if (!commit) return '';
+  const { after, isMentioned } = change;
+  const { id } = after;
+  const { entryName } = commit;
+
+  const deciding = findStateWithMajority(change, commit.holders);
+  if (!deciding) return describeCommitWithoutMajority(change, commit);
+  if (isOnlyVoter(deciding)) {
+    return isMentioned
+      ? 'Its own copy is enough.'
+      : `${id} is the only voter, and commits ${entryName}.`;
+  }
+  if (groupsOf(deciding).flat().length === 1) {
+    return `The only voter has ${entryName}, which is enough.`;
+  }
+
+  const copies = describeCopies(commit, after, deciding);
+  if (commit.term !== after.currentTerm) {
+    return isMentioned
+      ? `${copies}. But it is from an earlier term, so real Raft would not commit it yet.`
+      : `${copies}, so ${id} counts it as committed, although it is from an earlier term.`;
+  }
+  const majority = groupsOf(deciding).length > 1 ? 'a majority of each group' : 'a majority';
+  return isMentioned ? `${copies}, ${majority}.` : `${copies}, ${majority}, so ${id} commits it.`;
+}
+
+function describeCommitWithoutMajority(
+  { before, after, isMentioned }: NodeChange,
+  { index, entryName, holders }: Commit,
+): string {
+  const counting = index <= logOf(before).lastIndex ? before : after;
+  const count = `${formatCount(counting, holders)} ${membersOf(after)}`;
+  return isMentioned
+    ? `But ${entryName} is on only ${count}, which is no majority.`
+    : `${after.id} counts ${entryName} as committed, although it is on only ${count}.`;
+}
+
+/** The picture counts the copies that the leader knows of, so prefer that count in the text. */
+function describeCopies(
+  { index, entryName, holders }: Commit,
+  leader: NodeState,
+  deciding: NodeState,
+): string {
+  const known = new Set([...findKnownHolders(leader, index)].filter((id) => holders.has(id)));
+  const members = membersOf(leader);
+  return known.size < holders.size && isMajority(groupsOf(deciding), known)
+    ? `Now ${leader.id} knows that ${entryName} is on ${formatCount(deciding, known)} ${members}`
+    : `Now ${entryName} is on ${formatCount(deciding, holders)} ${members}`;
+}
+
+/** Explains Figure 8: an entry of an earlier term has reached a majority, but is not committed. */
+function describeWithheldCommit({ before, after }: NodeChange, shows?: Shows): string {
+  // A run that hides majorities is about something else, and must not give this rule away.
   if (shows?.majorities === false) return '';
-  const { id, role, currentTerm = 0, commitIndex = 0 } = is;
-  const log = logOf(is);
-  const isStored = (index: number, { matchIndex = {} }: NodeState) => {
+  const { id, role, currentTerm = 0, commitIndex = 0 } = after;
+  if (role !== 'leader') return '';
+
+  const hasMajority = (index: number, { matchIndex = {} }: NodeState) => {
     const others = Object.keys(matchIndex).filter((node) => (matchIndex[node] ?? 0) >= index);
-    return isMajority(groupsOf(is), new Set([id, ...others]));
+    return isMajority(groupsOf(after), new Set([id, ...others]));
   };
-  const index = Math.max(0, ...Object.values(is.matchIndex ?? {}).filter((at) => isStored(at, is)));
-  const isOld = (log.entryAt(index)?.term ?? currentTerm) < currentTerm;
-  const isKnown = was.role === 'leader' && was.currentTerm === currentTerm && isStored(index, was);
-  if (role !== 'leader' || index <= commitIndex || !isOld || isKnown) return '';
+  const matchIndexes = Object.values(after.matchIndex ?? {});
+  const index = Math.max(0, ...matchIndexes.filter((each) => hasMajority(each, after)));
+  if (index <= commitIndex) return '';
+
+  const log = logOf(after);
+  const isFromEarlierTerm = (log.entryAt(index)?.term ?? currentTerm) < currentTerm;
+  const wasKnown =
+    before.role === 'leader' && before.currentTerm === currentTerm && hasMajority(index, before);
+  if (!isFromEarlierTerm || wasKnown) return '';
   return `A majority has ${formatEntryRange(index, index, log)}, but it is from an earlier term, so ${id} does not commit it yet.`;
 }
 
-/** A leader has learned of another copy, and still has too few. That is soon out of date, so it is told only step by step. */
-export function describeTooFewCopies(was: NodeState, is: NodeState, shows?: Shows): string {
-  const index = findPendingIndex(is);
-  if (is.role !== 'leader' || was.role !== 'leader' || index === undefined) return '';
-  if (listChangePhrases(was, is).length > 0) return '';
-  if (shows?.majorities === false && logOf(is).termAt(index) !== is.currentTerm) return '';
-  const known = findKnownHolders(is, index);
-  const groups = groupsOf(is);
-  if (known.size <= findKnownHolders(was, index).size || isMajority(groups, known)) return '';
-  const needs = groups.length > 1 ? 'It needs a majority of each group' : 'That is no majority yet';
-  return `${is.id} knows that ${formatEntryRange(index, index, logOf(is))} is on ${sayCount(is, known)} ${membersOf(is)}. ${needs}.`;
+/**
+ * Reports that a leader has learned of another copy of an entry, and still has too few. That is
+ * soon out of date, so `describeConsequence` leaves it out.
+ */
+export function describeTooFewCopies(before: NodeState, after: NodeState, shows?: Shows): string {
+  const index = findPendingIndex(after);
+  if (after.role !== 'leader' || before.role !== 'leader' || index === undefined) return '';
+  if (listChangePhrases(before, after).length > 0) return '';
+  if (shows?.majorities === false && logOf(after).termAt(index) !== after.currentTerm) return '';
+
+  const holders = findKnownHolders(after, index);
+  if (holders.size <= findKnownHolders(before, index).size) return '';
+  const groups = groupsOf(after);
+  if (isMajority(groups, holders)) return '';
+
+  const entryName = formatEntryRange(index, index, logOf(after));
+  const verdict =
+    groups.length > 1 ? 'It needs a majority of each group' : 'That is no majority yet';
+  return `${after.id} knows that ${entryName} is on ${formatCount(after, holders)} ${membersOf(after)}. ${verdict}.`;
 }
 
-function sayReplaced({ was, is, isTold }: Change, { states }: World): string {
-  const { old, log, from } = diffNodeLogs(was, is);
+function describeReplacedEntries(
+  { before, after, isMentioned }: NodeChange,
+  worldBefore: World,
+): string {
+  const { old, log, from } = diffNodeLogs(before, after);
   const lost = old.entryAt(from);
-  const kept = log.entryAt(from);
-  if (!lost || !kept || lost.term === kept.term) return '';
-  const wasCommitted = Object.values(states).some(
+  const replacement = log.entryAt(from);
+  if (!lost || !replacement || lost.term === replacement.term) return '';
+
+  const wasCommitted = Object.values(worldBefore.states).some(
     (state) => (state.commitIndex ?? 0) >= from && logOf(state).termAt(from) === lost.term,
   );
-  const first = formatEntryRange(from, from, old);
   if (wasCommitted) {
-    return isTold
-      ? `But ${first} from term ${lost.term} counted as committed.`
-      : `${is.id} loses ${first}, although it counted as committed.`;
+    const entryName = formatEntryRange(from, from, old);
+    return isMentioned
+      ? `But ${entryName} from term ${lost.term} counted as committed.`
+      : `${after.id} loses ${entryName}, although it counted as committed.`;
   }
-  if (isTold) return "Its log conflicted with the leader's, and the leader's log wins.";
-  const what = formatEntryRange(from, old.lastIndex, old);
-  return `On ${is.id}, ${what} conflicted with the leader's log, and the leader's log wins.`;
+
+  if (isMentioned) return "Its log conflicted with the leader's, and the leader's log wins.";
+  const entries = formatEntryRange(from, old.lastIndex, old);
+  return `On ${after.id}, ${entries} conflicted with the leader's log, and the leader's log wins.`;
 }
 
-const sayDeposed = ({ was, is, isTold }: Change): string =>
-  was.role === 'leader' && is.role === 'follower' && (is.currentTerm ?? 0) > (was.currentTerm ?? 0)
-    ? `${isTold ? 'It' : is.id} led term ${was.currentTerm}, and steps down because it has seen a newer term.`
-    : '';
+function describeStepDown({ before, after, isMentioned }: NodeChange): string {
+  if (before.role !== 'leader' || after.role !== 'follower') return '';
+  if ((after.currentTerm ?? 0) <= (before.currentTerm ?? 0)) return '';
+  return `${isMentioned ? 'It' : after.id} led term ${before.currentTerm}, and steps down because it has seen a newer term.`;
+}
 
 /**
- * What matters about the way from one moment to a later one, or nothing.
- * `told` is the node whose actions the sentence before has told.
+ * Explains what matters about the change from one world to a later one. `mentionedNode` is the node
+ * whose actions the caller has described in the preceding sentence.
  */
 export function describeConsequence(
   before: World,
   after: World,
-  told?: NodeId,
+  mentionedNode?: NodeId,
   shows?: Shows,
 ): string {
-  const changes = runningIn(after).flatMap((is) => {
-    const was = before.states[is.id];
-    return was && !before.down.has(is.id) ? { was, is, isTold: is.id === told } : [];
-  });
-  const kinds = [
-    changes.map(sayElected),
-    changes.map(sayDeposed),
-    changes.map((change) => sayReplaced(change, before)),
-    changes.map((change) => sayCommitted(change, after) || sayHeldBack(change, shows)),
-  ];
-  const reach = [sayReach(before, after)];
-  // “It” must follow the sentence that names the node.
-  return (told === undefined ? [reach, ...kinds] : [...kinds, reach])
-    .flatMap((sentences) => sentences.find(Boolean) ?? [])
-    .slice(0, mostSentences)
-    .join(' ');
+  const changes: NodeChange[] = [];
+  for (const state of runningIn(after)) {
+    const oldState = before.states[state.id];
+    if (!oldState || before.down.has(state.id)) continue;
+    changes.push({ before: oldState, after: state, isMentioned: state.id === mentionedNode });
+  }
+
+  // Each kind of change is reported for at most one node.
+  const aboutNodes = [
+    changes.map(describeElection),
+    changes.map(describeStepDown),
+    changes.map((change) => describeReplacedEntries(change, before)),
+    changes.map((change) => describeCommit(change, after) || describeWithheldCommit(change, shows)),
+  ].map((sentences) => sentences.find(Boolean));
+  const aboutReach = describeReachChange(before, after);
+
+  // A sentence that begins with "It" must directly follow the sentence that names the node.
+  const sentences =
+    mentionedNode === undefined ? [aboutReach, ...aboutNodes] : [...aboutNodes, aboutReach];
+  return sentences.filter(Boolean).slice(0, maxSentences).join(' ');
 }

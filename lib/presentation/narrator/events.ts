@@ -1,8 +1,11 @@
-// Finds what is important in a run: violations, elections, deleted entries, faults, and commits.
+// Finds the steps of a run that a summary should mention, and gives each a title such as "A leads
+// term 2". These "notable events" are violations, elections, deleted entries, faults, commits, and
+// changes of the network. A "moment" is the state of the cluster after a step.
 
 import type { World } from '../../cluster/world.ts';
 import type { Moment } from '../moment/moment.ts';
 import type { NodeState } from '../../node/contract.ts';
+import type { StepSummary } from '../moment/step-summary.ts';
 import { noOp } from '../../node/key-value.ts';
 import { endsInCrash } from '../../trace/trace.ts';
 import { list, describeAct } from '../../trace/format-values.ts';
@@ -23,66 +26,83 @@ export interface NotableEvent {
   readonly title: string;
 }
 
-/** What is important about the step that has led from one moment to the next, if anything is. */
-export function findNotableEvent(last: Moment, moment: Moment): NotableEvent | undefined {
-  const { lastStep: happened, before, world, contradiction } = moment;
-  if (!happened) return undefined;
-  const { act, node = '' } = happened;
-  if (
-    contradiction &&
-    !contradiction.isOutdated &&
-    contradiction.title !== last.contradiction?.title
-  ) {
+/** Finds what is notable about the step from one moment to the next, if anything is. */
+export function findNotableEvent(previous: Moment, moment: Moment): NotableEvent | undefined {
+  const { lastStep, before, world, contradiction } = moment;
+  if (!lastStep) return undefined;
+
+  const isCurrent = contradiction && !contradiction.isOutdated;
+  if (isCurrent && contradiction.title !== previous.contradiction?.title) {
     return { kind: 'violation', title: contradiction.title };
   }
-  if (endsInCrash(happened)) return { kind: 'fault', title: `${node} crashes` };
+
+  const fault = findFaultOrNetworkEvent(lastStep);
+  if (fault) return fault;
+
+  const { node = '' } = lastStep;
+  const oldState = before.states[node];
+  const newState = world.states[node];
+  return oldState && newState && findStateEvent(node, oldState, newState);
+}
+
+function findFaultOrNetworkEvent(step: StepSummary): NotableEvent | undefined {
+  const { act, node = '' } = step;
+  if (endsInCrash(step)) return { kind: 'fault', title: `${node} crashes` };
   if (act.type === 'restart') return { kind: 'fault', title: describeAct({ act, node }) };
+
   if (act.type === 'partition' && act.groups.length === 2) {
-    const [few = [], others = []] = act.groups.toSorted((one, other) => one.length - other.length);
-    return {
-      kind: 'network',
-      title: `${list(few.toSorted())} ${few.length > 1 ? 'are' : 'is'} cut off from ${list(others.toSorted())}`,
-    };
+    const [smaller = [], larger = []] = act.groups.toSorted((a, b) => a.length - b.length);
+    const verb = smaller.length > 1 ? 'are' : 'is';
+    const title = `${list(smaller.toSorted())} ${verb} cut off from ${list(larger.toSorted())}`;
+    return { kind: 'network', title };
   }
   if (['partition', 'cut', 'heal'].includes(act.type)) {
     return { kind: 'network', title: describeAct({ act }) };
   }
-  const was = before.states[node];
-  const is = world.states[node];
-  if (!was || !is) return undefined;
-  const { role, currentTerm } = is;
-  if (role === 'leader' && (was.role !== role || was.currentTerm !== currentTerm)) {
+  return undefined;
+}
+
+function findStateEvent(
+  node: string,
+  before: NodeState,
+  after: NodeState,
+): NotableEvent | undefined {
+  const { role, currentTerm } = after;
+  if (role === 'leader' && (before.role !== role || before.currentTerm !== currentTerm)) {
     const title = currentTerm === undefined ? 'becomes leader' : `leads term ${currentTerm}`;
     return { kind: 'election', title: `${node} ${title}` };
   }
-  const { old, from } = diffNodeLogs(was, is);
+
+  const { old, from } = diffNodeLogs(before, after);
   if (from <= old.lastIndex) {
-    return {
-      kind: 'deletion',
-      title: `${node} deletes ${formatEntryRange(from, old.lastIndex, old)}`,
-    };
+    const deleted = formatEntryRange(from, old.lastIndex, old);
+    return { kind: 'deletion', title: `${node} deletes ${deleted}` };
   }
-  const title = role === 'leader' ? sayCommit(was, is) : undefined;
+
+  const title = role === 'leader' ? describeCommit(before, after) : undefined;
   return title === undefined ? undefined : { kind: 'commit', title };
 }
 
-/** `A commits x=1 and x=2`. Nobody waits for a no-op, so it does not count. */
-function sayCommit(was: NodeState, is: NodeState): string | undefined {
-  const first = (was.commitIndex ?? 0) + 1;
-  const last = is.commitIndex ?? 0;
+/** For example: `A commits x=1 and x=2`. No client waits for a no-op, so it does not count. */
+function describeCommit(before: NodeState, after: NodeState): string | undefined {
+  const first = (before.commitIndex ?? 0) + 1;
+  const last = after.commitIndex ?? 0;
   if (first > last) return undefined;
-  const log = pickLogHolding(last, was, is);
+
+  const log = pickLogHolding(last, before, after);
   const entries = log.entriesFrom(first, last - first + 1);
-  const names = entries.flatMap(({ command }, place) =>
-    command === noOp ? [] : formatEntryRange(first + place, first + place, log),
-  );
+  const names: string[] = [];
+  for (const [offset, { command }] of entries.entries()) {
+    if (command !== noOp) names.push(formatEntryRange(first + offset, first + offset, log));
+  }
+  // Nothing is left to report if the entries are no-ops, or lie beyond the end of the log.
   if (names.length === 0 && (entries.length > 0 || last > log.lastIndex)) return undefined;
-  const isNamed =
-    entries.at(-1)?.command !== noOp &&
-    [1, 2].includes(names.length) &&
-    first > log.lastIncludedIndex &&
-    names[0] !== names[1];
-  return `${is.id} commits ${isNamed ? list(names) : formatEntryRange(first, last, log)}`;
+
+  // One or two distinct commands are named. Anything else is given as a range of indexes.
+  const isShortList = names.length === 1 || (names.length === 2 && names[0] !== names[1]);
+  const coversRange = first > log.lastIncludedIndex && entries.at(-1)?.command !== noOp;
+  const committed = isShortList && coversRange ? list(names) : formatEntryRange(first, last, log);
+  return `${after.id} commits ${committed}`;
 }
 
 /** An event with the moment that it has led to. */
@@ -91,41 +111,49 @@ export interface NotableEventAtMoment extends NotableEvent {
 }
 
 /**
- * The events after a step, but not those in the steps that are told anyway. What a reader takes for one event, such as a crash and the
- * restart right after it, is one.
+ * Lists the events after the step `start`, except in `narratedSteps`, which the caller describes
+ * itself. Events that a reader takes for one, such as a crash and an immediate restart, are merged.
  */
 export function listNotableEventsAfter(
   start: number,
   moments: readonly Moment[],
-  told: readonly number[] = [],
+  narratedSteps: readonly number[] = [],
 ): NotableEventAtMoment[] {
-  const turns: (NotableEventAtMoment & { readonly since: World })[] = [];
+  // `since` is the world before the first of the merged events.
+  const events: (NotableEventAtMoment & { readonly since: World })[] = [];
   for (const moment of moments.slice(start + 1)) {
-    const last = moments[moment.step - 1];
-    const event = last && findNotableEvent(last, moment);
-    if (!event || told.includes(moment.step)) continue;
-    const before = turns.at(-1);
-    const isApart = told.some((step) => step > (before?.moment.step ?? 0) && step < moment.step);
-    const title =
-      before && !isApart ? sayBoth(before, before.since, { ...event, moment }) : undefined;
-    if (before && title !== undefined) turns.splice(-1, 1, { ...before, title, moment });
-    else turns.push({ ...event, moment, since: moment.before });
+    const previousMoment = moments[moment.step - 1];
+    const event = previousMoment && findNotableEvent(previousMoment, moment);
+    if (!event || narratedSteps.includes(moment.step)) continue;
+
+    // Events are not merged across a narrated step.
+    const previous = events.at(-1);
+    const canMerge =
+      previous && !narratedSteps.some((step) => step > previous.moment.step && step < moment.step);
+    const title = canMerge
+      ? mergeTitles(previous, previous.since, { ...event, moment })
+      : undefined;
+    if (previous && title !== undefined) events[events.length - 1] = { ...previous, title, moment };
+    else events.push({ ...event, moment, since: moment.before });
   }
-  return turns;
+  return events;
 }
 
-/** The title for two events together, if they are one. `since` is the world before the first. */
-function sayBoth(
+/** Returns one title for two events, if they read as one. `since` is the world before the first. */
+function mergeTitles(
   first: NotableEventAtMoment,
   since: World,
   { kind, title, moment }: NotableEventAtMoment,
 ): string | undefined {
   const { act, node = '' } = moment.lastStep ?? {};
   if (kind !== first.kind || node !== (first.moment.lastStep?.node ?? '')) return undefined;
+
   const isNext = moment.step === first.moment.step + 1;
   if (act?.type === 'restart' && !act.disk && isNext) return `${node} crashes and restarts`;
+  // A partition or a heal supersedes the change before it, but a cut adds to that change.
   if (kind === 'network' && act?.type !== 'cut' && isNext) return title;
-  const was = since.states[node];
-  const is = moment.world.states[node];
-  return kind === 'commit' && was && is ? sayCommit(was, is) : undefined;
+
+  const before = since.states[node];
+  const after = moment.world.states[node];
+  return kind === 'commit' && before && after ? describeCommit(before, after) : undefined;
 }

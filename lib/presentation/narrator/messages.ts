@@ -1,4 +1,5 @@
-// Says what a message means, in a word or two.
+// Gives messages the short labels that pictures put on their arrows, such as "vote for me", and
+// tells routine messages from interesting ones. It covers the messages of Raft and of Paxos.
 
 import { isNo } from '../../meaning/messages.ts';
 import { fieldOf } from '../moment/step-summary.ts';
@@ -11,18 +12,35 @@ export function listSentEntries(message: Message): Entry[] {
   return Array.isArray(entries) ? entries.filter(isEntry) : [];
 }
 
-/** `voters A B C` is `voters ABC`, and `voters A B C and C D E` is `ABC + CDE`. */
+/** Shortens `voters A B C` to `voters ABC`, and `voters A B C and C D E` to `ABC + CDE`. */
 export function abbreviateCommand(command: string): string {
   if (!command.startsWith('voters ')) return command;
   const groups = command.slice('voters '.length).replaceAll(' ', '').split('and');
   return groups.length > 1 ? groups.join(' + ') : `voters ${groups.join('')}`;
 }
 
-/** A reply's `offset` is optional, and without it we can't tell what the follower asks for. */
-const sayWantedChunk = (offset: unknown): string =>
-  typeof offset !== 'number' ? 'reply' : offset === 0 ? 'start over' : 'send more';
+/** A snapshot may be sent in chunks, so the label says which part of it a message carries. */
+function formatSnapshotLabel(message: Message): string {
+  const isFirst = !fieldOf(message, 'offset');
+  const isLast = fieldOf(message, 'done') !== false;
+  const lastIndex = fieldOf(message, 'lastIncludedIndex');
+  const snapshot = typeof lastIndex === 'number' ? `snapshot 1–${lastIndex}` : 'snapshot';
 
-/** `vote for me`, `my vote`, `x=1`, `heartbeat`. */
+  if (isFirst && isLast) return snapshot;
+  if (isFirst) return `start of ${snapshot}`;
+  return isLast ? `end of ${snapshot}` : `more of ${snapshot}`;
+}
+
+function formatSnapshotReplyLabel(message: Message): string {
+  if (fieldOf(message, 'installed')) return 'installed';
+
+  // The `offset` is optional, and without it we can't tell what the follower asks for.
+  const offset = fieldOf(message, 'offset');
+  if (typeof offset !== 'number') return 'reply';
+  return offset === 0 ? 'start over' : 'send more';
+}
+
+/** Returns a label such as `my vote`, `x=1`, or `heartbeat`. An unknown message gets its type. */
 export function formatShortLabel(message: Message): string {
   const { type } = message;
   const isYes = !isNo(message);
@@ -31,14 +49,11 @@ export function formatShortLabel(message: Message): string {
     if (entries.length > 1) return `${entries.length} entries`;
     return entries[0] ? abbreviateCommand(entries[0].command) : 'heartbeat';
   }
+
   const term = String(fieldOf(message, 'term'));
   const value = fieldOf(message, 'value');
   const accepted = fieldOf(message, 'accepted');
-  const isFirst = !fieldOf(message, 'offset');
-  const isLast = fieldOf(message, 'done') !== false;
-  const upTo = fieldOf(message, 'lastIncludedIndex');
-  const part = isFirst ? (isLast ? '' : 'start of ') : isLast ? 'end of ' : 'more of ';
-  const words: Readonly<Record<string, string>> = {
+  const labels: Readonly<Record<string, string>> = {
     Heartbeat: 'heartbeat',
     HeartbeatReply: isYes ? 'ok' : 'rejected',
     AppendEntriesReply: isYes ? 'ok' : 'rejected',
@@ -46,10 +61,8 @@ export function formatShortLabel(message: Message): string {
     RequestVoteReply: isYes ? 'my vote' : 'no vote',
     PreVote: 'pre-vote?',
     PreVoteReply: isYes ? 'would vote' : 'would not',
-    InstallSnapshot: `${part}snapshot ${typeof upTo === 'number' ? `1–${upTo}` : ''}`.trim(),
-    InstallSnapshotReply: fieldOf(message, 'installed')
-      ? 'installed'
-      : sayWantedChunk(fieldOf(message, 'offset')),
+    InstallSnapshot: formatSnapshotLabel(message),
+    InstallSnapshotReply: formatSnapshotReplyLabel(message),
     TimeoutNow: 'take over',
     Prepare: 'promise?',
     // A refusal is the same message with a rival's term, so the words must be true of both.
@@ -60,15 +73,18 @@ export function formatShortLabel(message: Message): string {
     AcceptReply: isYes ? 'accepted' : 'rejected',
     Chosen: `${String(value)} is chosen`,
   };
-  return Object.hasOwn(words, type) ? (words[type] ?? type) : type;
+  return Object.hasOwn(labels, type) ? (labels[type] ?? type) : type;
 }
 
-/** True for a reply that has no field for a rejection, and rejects by a term newer than its receiver's (Fig. 13). */
+/**
+ * Some replies have no field for a rejection (Figure 13). True if this is such a reply, and it
+ * rejects by carrying a term newer than its receiver's.
+ */
 export const rejectsByTerm = (message: Message, receiverTerm: number): boolean =>
   (message.type === 'InstallSnapshotReply' || message.type === 'PrepareReply') &&
   Number(fieldOf(message, 'term')) > receiverTerm;
 
-/** The gist as a noun, for a message that was lost or ignored: `rejection`, `B’s vote`. */
+/** Returns the label as a noun, for a message that was lost or ignored: `rejection`, `B’s vote`. */
 export function formatMessageAsNoun(message: Message): string {
   const { type, from } = message;
   if (isNo(message) && (isReplicationReply(message) || type === 'AcceptReply')) return 'rejection';

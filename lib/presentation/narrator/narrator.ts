@@ -1,4 +1,5 @@
-// Tells a step in plain sentences. The browser, the terminal, and the pages all get theirs from here.
+// Describes one step of a run in plain sentences: what happened to a node, and what came of it.
+// The browser, the terminal, and the generated pages share this narration.
 
 import type { StepSummary } from '../moment/step-summary.ts';
 import type { Moment } from '../moment/moment.ts';
@@ -10,37 +11,47 @@ import { findStepRefusal } from './refusals.ts';
 export interface NarratedStep {
   /** `B receives RequestVote from A.` */
   readonly what: string;
-  /** What has come of it, and why that matters: `B moves to term 1 and votes for A.` It may be empty. */
+  /** The result and why it matters: `B moves to term 1 and votes for A.` It may be empty. */
   readonly outcome: string;
   /** True if the outcome is empty, or only repeats the message or the reset of a timer. */
   readonly isRoutine: boolean;
 }
 
-export const describeDiskFault = ({ node, disk }: StepSummary): string =>
-  disk ? `${node}'s disk ${disk === 'stalls' ? disk : 'is gone for good'}.` : '';
+export function describeDiskFault({ node, disk }: StepSummary): string {
+  if (!disk) return '';
+  return disk === 'stalls' ? `${node}'s disk stalls.` : `${node}'s disk is gone for good.`;
+}
 
 export function narrateStep({
-  lastStep: happened,
+  lastStep,
   before,
   world,
   shows,
 }: Pick<Moment, 'lastStep' | 'before' | 'world' | 'shows'>): NarratedStep {
-  if (!happened) return { what: 'Nothing has happened yet.', outcome: '', isRoutine: true };
-  const { act, node = '' } = happened;
-  const what = describeAct({ act, node }).replace(/\.?$/, '.');
-  // What a log shows is a sentence already, and the rest of the world is known only in part.
+  if (!lastStep) return { what: 'Nothing has happened yet.', outcome: '', isRoutine: true };
+  const { act, node = '' } = lastStep;
+  const action = describeAct({ act, node });
+  const what = action.endsWith('.') ? action : `${action}.`;
+
+  // A step from a real system's log is a full description already, and the state of the cluster
+  // is known only in part.
   if (act.type === 'observed') return { what, outcome: '', isRoutine: true };
-  const was = before.states[node];
-  const is = world.states[node];
-  const tooFew = act.type === 'deliver' && was && is && describeTooFewCopies(was, is, shows);
-  const more = [
+
+  const oldState = before.states[node];
+  const newState = world.states[node];
+  const hasStates = oldState && newState;
+  const tooFewCopies =
+    act.type === 'deliver' && hasStates ? describeTooFewCopies(oldState, newState, shows) : '';
+  const remarks = [
     describeConsequence(before, world, node, shows),
-    describeDiskFault(happened),
+    describeDiskFault(lastStep),
   ].filter(Boolean);
-  const outcome = [tooFew || describeStepOutcome(happened, was, is), ...more]
-    .filter(Boolean)
-    .join(' ');
+  const result = tooFewCopies || describeStepOutcome(lastStep, oldState, newState);
+  const outcome = [result, ...remarks].filter(Boolean).join(' ');
+
   const hasActed =
-    was && is && (listStepPhrases(happened, was, is).length > 0 || findStepRefusal(happened, is));
-  return { what, outcome, isRoutine: !tooFew && !hasActed && more.length === 0 };
+    hasStates &&
+    (listStepPhrases(lastStep, oldState, newState).length > 0 ||
+      findStepRefusal(lastStep, newState));
+  return { what, outcome, isRoutine: !tooFewCopies && !hasActed && remarks.length === 0 };
 }

@@ -1,9 +1,11 @@
-// Says what has come of a step: what its node has changed, answered, or refused.
+// Describes what a node did in one step: what it changed, answered, or refused. For example:
+// "B moves to term 2 and votes for A." Most of it is first listed as verb phrases, such as
+// `['vote', 'for A']`, which changes.ts conjugates and joins.
 
 import { isNo } from '../../meaning/messages.ts';
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
 import { sameContent } from '../../node/canonical.ts';
-import type { ClientAnswer, NodeId, NodeState } from '../../node/contract.ts';
+import type { ClientAnswer, Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { crashesMidStep } from '../../trace/trace.ts';
@@ -15,133 +17,170 @@ import { listChangePhrases, formatVerbPhrases } from './changes.ts';
 import { listSentEntries } from './messages.ts';
 import { findStepRefusal } from './refusals.ts';
 
-/** `B moves to term 2 and votes for A.` Empty if there is nothing to tell. */
+/** Describes the difference between two states of a node. It is empty if nothing has changed. */
 export function describeNodeChanges(before?: NodeState, after?: NodeState): string {
-  const did = before && after ? listChangePhrases(before, after) : [];
-  return did.length > 0 ? `${after?.id} ${formatVerbPhrases(did)}.` : '';
+  if (!before || !after) return '';
+  const phrases = listChangePhrases(before, after);
+  return phrases.length > 0 ? `${after.id} ${formatVerbPhrases(phrases)}.` : '';
 }
 
-/** What the node of a step has changed, granted, and answered. */
+/** Lists what the node of a step has changed, granted, and answered. */
 export function listStepPhrases(
   step: StepSummary,
   before: NodeState,
   after: NodeState,
 ): VerbPhrase[] {
   const { act, event, effects = [] } = step;
-  if (act.type === 'restart') return restartOf(before, after, act.disk);
-  const grants = effects.flatMap((effect): VerbPhrase[] =>
-    effect.type === 'send' && effect.message.type === 'PreVoteReply' && !isNo(effect.message)
-      ? [['would', `vote for ${effect.message.to}`]]
-      : [],
-  );
-  const waits: VerbPhrase[] = hasFieldGrown('waitingReads', before, after)
-    ? [['wait', 'for a quorum to confirm that it still leads']]
-    : [];
-  const [had, has] = [before, after].map((state) => fieldOf(fieldOf(state, 'receiving'), 'data'));
-  const stores: VerbPhrase[] =
-    event?.type === 'InstallSnapshot' &&
-    Array.isArray(has) &&
-    has.length > 0 &&
-    !sameContent(had, has)
-      ? [['store', 'a chunk of the snapshot']]
-      : [];
+  if (act.type === 'restart') return listRestartPhrases(before, after, act.disk);
+
   // A node that crashes within the step is left as a follower, whatever it was about to become.
-  const changes = listChangePhrases(before, after, event).filter(
+  const phrases = listChangePhrases(before, after, event).filter(
     ([verb]) => verb !== 'become' || after.role !== 'follower' || !crashesMidStep(step),
   );
-  // A refusal of a request already says no.
+
+  if (event?.type === 'InstallSnapshot' && hasStoredChunk(before, after)) {
+    phrases.push(['store', 'a chunk of the snapshot']);
+  }
+  for (const effect of effects) {
+    if (effect.type === 'send' && effect.message.type === 'PreVoteReply' && !isNo(effect.message)) {
+      phrases.push(['would', `vote for ${effect.message.to}`]);
+    }
+  }
+  if (hasFieldGrown('waitingReads', before, after)) {
+    phrases.push(['wait', 'for a quorum to confirm that it still leads']);
+  }
+
+  // A refused request gets a sentence of its own, so the plain answer "no" is left out.
   const isRefused = event && !isMessage(event) && findStepRefusal(step, after);
   const answers = effects.filter(
     (each): each is ClientAnswer =>
       each.type === 'answer' && !(isRefused && each.leaderId === after.id),
   );
-  const all = [...changes, ...stores, ...grants, ...waits, ...listAnswerPhrases(answers, after)];
-  return all.length > 0 ? all : checkedQuorum(step, before, after);
+  phrases.push(...listAnswerPhrases(answers, after));
+
+  if (phrases.length === 0 && passesQuorumCheck(step, before, after)) {
+    return [['stay', 'leader, because it has heard from a quorum']];
+  }
+  return phrases;
 }
 
-/** To a leader with CheckQuorum, an election timeout means something else than to other nodes. */
-function checkedQuorum({ act }: StepSummary, before: NodeState, after: NodeState): VerbPhrase[] {
-  const heard = fieldOf(before, 'heardFrom');
-  const stays =
-    act.type === 'timeout' &&
-    act.timer === 'election' &&
-    before.role === 'leader' &&
-    after.role === 'leader';
-  return stays &&
-    Array.isArray(heard) &&
-    heard.length > 0 &&
-    isMajority(groupsOf(before), new Set([before.id, ...heard.map(String)]))
-    ? [['stay', 'leader, because it has heard from a quorum']]
-    : [];
+function hasStoredChunk(before: NodeState, after: NodeState): boolean {
+  const oldData = fieldOf(fieldOf(before, 'receiving'), 'data');
+  const newData = fieldOf(fieldOf(after, 'receiving'), 'data');
+  return Array.isArray(newData) && newData.length > 0 && !sameContent(oldData, newData);
 }
 
-function restartOf(before: NodeState, after: NodeState, disk?: 'lost' | 'forced'): VerbPhrase[] {
+/** At an election timeout, a leader with CheckQuorum checks that a quorum has replied to it. */
+function passesQuorumCheck({ act }: StepSummary, before: NodeState, after: NodeState): boolean {
+  if (act.type !== 'timeout' || act.timer !== 'election') return false;
+  if (before.role !== 'leader' || after.role !== 'leader') return false;
+
+  const heardFrom = fieldOf(before, 'heardFrom');
+  if (!Array.isArray(heardFrom) || heardFrom.length === 0) return false;
+  return isMajority(groupsOf(before), new Set([before.id, ...heardFrom.map(String)]));
+}
+
+function listRestartPhrases(
+  before: NodeState,
+  after: NodeState,
+  disk?: 'lost' | 'forced',
+): VerbPhrase[] {
   if (disk === 'lost') return [['have', 'forgotten everything that it had stored or promised']];
-  const { role, currentTerm, votedFor } = after;
-  const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
+
   const changes = listChangePhrases(before, after);
-  const candidate = before.votedFor === after.id ? 'itself' : before.votedFor;
-  const lost = [
-    ...(!disk && before.votedFor && !votedFor ? [`its vote for ${candidate}`] : []),
-    ...changes.flatMap(([verb, rest]) => (verb === 'delete' ? rest : [])),
-  ];
-  const phrases: VerbPhrase[] = [['come', `back as a ${role}${inTerm}`]];
+  const lost = changes.filter(([verb]) => verb === 'delete').map(([, entries]) => entries);
+  if (!disk && before.votedFor && !after.votedFor) {
+    const candidate = before.votedFor === after.id ? 'itself' : before.votedFor;
+    lost.unshift(`its vote for ${candidate}`);
+  }
+
+  const inTerm = after.currentTerm === undefined ? '' : ` in term ${after.currentTerm}`;
+  const phrases: VerbPhrase[] = [['come', `back as a ${after.role}${inTerm}`]];
   if (lost.length > 0) phrases.push(['have', `lost ${list(lost)}`]);
   return [...phrases, ...changes.filter(([verb]) => verb === 'append')];
 }
 
-/** `answer`, `Ann “x=1 is done” and “y=2 is done”`. */
+/** Returns at most one phrase, such as `['answer', 'Ann “x=1 is done” and “y=2 is done”']`. */
 export function listAnswerPhrases(
   answers: readonly ClientAnswer[],
   { id }: NodeState,
 ): VerbPhrase[] {
-  const told = new Map<string, string[]>();
-  for (const { command, applied, leaderId, result, ...answer } of answers) {
-    // Nobody has asked for a joint configuration, and the change is not done with it.
-    if (/^voters .* and /.test(command)) continue;
-    const isChange = /^(voters|leader) /.test(command);
-    const { client = isChange ? 'the administrator' : 'the client' } = answer;
-    const done = isChange ? 'done' : describeCommandResult(command, result);
-    const says = applied ? done : leaderId === id ? 'no' : `ask ${leaderId ?? 'another node'}`;
-    told.set(client, [...(told.get(client) ?? []), `“${says}”`]);
+  const quotesByClient = new Map<string, string[]>();
+  for (const answer of answers) {
+    // Nobody asks for a joint configuration (`voters A B and B C`), and it ends no change.
+    if (/^voters .* and /.test(answer.command)) continue;
+
+    const defaultClient = isAdminCommand(answer.command) ? 'the administrator' : 'the client';
+    const { client = defaultClient } = answer;
+    const quotes = quotesByClient.get(client) ?? [];
+    quotesByClient.set(client, [...quotes, `“${formatAnswer(answer, id)}”`]);
   }
-  const all = [...told].map(([client, words]) => `${client} ${list(words)}`);
-  return all.length > 0 ? [['answer', list(all)]] : [];
+
+  const parts = [...quotesByClient].map(([client, quotes]) => `${client} ${list(quotes)}`);
+  return parts.length > 0 ? [['answer', list(parts)]] : [];
 }
 
-/** What the node of a step has changed and answered, and why it has refused. */
+const isAdminCommand = (command: string): boolean => /^(voters|leader) /.test(command);
+
+function formatAnswer(
+  { command, applied, leaderId, result }: ClientAnswer,
+  sender: NodeId,
+): string {
+  if (applied) return isAdminCommand(command) ? 'done' : describeCommandResult(command, result);
+  return leaderId === sender ? 'no' : `ask ${leaderId ?? 'another node'}`;
+}
+
+/** Describes what the node of a step has heard, changed, and answered, and why it has refused. */
 export function describeStepOutcome(
   step: StepSummary,
   before?: NodeState,
   after?: NodeState,
 ): string {
   if (!before || !after) return '';
-  const { act, effects = [], fired = [] } = step;
-  const { id } = after;
-  const did = listStepPhrases(step, before, after);
+  const phrases = listStepPhrases(step, before, after);
   const refusal = findStepRefusal(step, after);
-  const heard = sayHeard(step, before, after);
-  const isReset = effects.some((each) => each.type === 'restartTimer' && each.timer === 'election');
-  if (did.length === 0 && !refusal && !heard.says && act.type === 'deliver' && isReset) {
-    did.push(
-      hasAllSentEntries(step, after)
-        ? ['have', 'these entries already, and keeps its log']
-        : ['reset', 'its election timer'],
-    );
+  const reply = describeReceivedReply(step, before, after);
+  const isUneventful = phrases.length === 0 && !refusal && !reply.says;
+  if (isUneventful) phrases.push(...listRoutinePhrases(step, after));
+
+  // A predicate is a sentence that still lacks its subject.
+  const predicates: string[] = [];
+  if (phrases.length > 0) {
+    const hasLostQuorum =
+      before.role !== after.role && step.fired?.some(({ rule }) => rule === 'step-down');
+    const because = hasLostQuorum ? ', because it has not heard from a quorum' : '';
+    predicates.push(`${formatVerbPhrases(phrases)}${because}.`);
   }
-  const isAlone = before.role !== after.role && fired.some(({ rule }) => rule === 'step-down');
-  const because = isAlone ? ', because it has not heard from a quorum' : '';
-  const done = did.length > 0 && `${formatVerbPhrases(did)}${because}.`;
-  const refused =
-    refusal && `${formatVerbPhrases([refusal.phrase])}${refusal.why && `: ${refusal.why}`}.`;
-  const own = (act.type === 'deliver' ? [done, refused] : [refused, done]).filter(Boolean);
-  const sentences = own.map(
-    (says, place) => `${place > 0 || heard.subject === id ? 'It' : id} ${says}`,
-  );
-  return [heard.says, ...sentences].filter(Boolean).join(' ');
+  if (refusal) {
+    const reason = refusal.why ? `: ${refusal.why}` : '';
+    const refused = `${formatVerbPhrases([refusal.phrase])}${reason}.`;
+    // A message may change a node's term before the node refuses it, so that refusal comes last.
+    if (step.act.type === 'deliver') predicates.push(refused);
+    else predicates.unshift(refused);
+  }
+
+  const sentences = predicates.map((predicate, position) => {
+    const isNamedAlready = position > 0 || reply.subject === after.id;
+    return `${isNamedAlready ? 'It' : after.id} ${predicate}`;
+  });
+  return [reply.says, ...sentences].filter(Boolean).join(' ');
 }
 
-/** What a follower's reply claims, which may be more than is true. Empty if the node has only got entries again, or claims nothing. */
+/** Returns a phrase for a message that did no more than reset the node's election timer. */
+function listRoutinePhrases(step: StepSummary, after: NodeState): VerbPhrase[] {
+  const { act, effects = [] } = step;
+  const isReset = effects.some((each) => each.type === 'restartTimer' && each.timer === 'election');
+  if (act.type !== 'deliver' || !isReset) return [];
+
+  return hasAllSentEntries(step, after)
+    ? [['have', 'these entries already, and keeps its log']]
+    : [['reset', 'its election timer']];
+}
+
+/**
+ * Describes what a follower's reply claims, which may be more than is true. It is empty if the
+ * reply claims nothing, or the message had entries and the follower's log has them all.
+ */
 export function describeAcknowledgment(step: StepSummary, after: NodeState): string {
   const reply = step.effects
     ?.flatMap((each) => (each.type === 'send' ? [each.message] : []))
@@ -159,18 +198,18 @@ export function hasAllSentEntries({ event }: StepSummary, state: NodeState): boo
   return (
     entries.length > 0 &&
     first > 0 &&
-    entries.every(({ term }, place) => logOf(state).termAt(first + place) === term)
+    entries.every(({ term }, offset) => logOf(state).termAt(first + offset) === term)
   );
 }
 
-/** The number of nodes, or of reads, in a field. */
-function countIn(state: NodeState, field: string): number {
+/** Counts the items in a field that holds an array or a record, such as votes or waiting reads. */
+function countItems(state: NodeState, field: string): number {
   const value = fieldOf(state, field);
   return typeof value === 'object' && value !== null ? Object.keys(value).length : 0;
 }
 
 export const hasFieldGrown = (field: string, before: NodeState, after: NodeState): boolean =>
-  countIn(after, field) > countIn(before, field);
+  countItems(after, field) > countItems(before, field);
 
 /** The fields in which a node collects a majority, and what it collects. */
 export const majorityFieldLabels = {
@@ -180,35 +219,47 @@ export const majorityFieldLabels = {
   acceptedBy: 'acceptances',
 };
 
-/** What a reply means to a node that keeps its role. The next sentence may refer to its `subject` with a pronoun. */
-function sayHeard(
+interface ReplyNarration {
+  readonly says: string;
+  /** The subject of the sentence, to which the next sentence may refer with a pronoun. */
+  readonly subject?: NodeId;
+}
+
+/** Describes what a reply means to its receiver, unless it changes the receiver's role. */
+function describeReceivedReply(
   { event }: StepSummary,
   before: NodeState,
   after: NodeState,
-): { readonly says: string; readonly subject?: NodeId } {
-  if (!event || !isMessage(event) || !isReply(event) || before.role !== after.role) {
-    return { says: '' };
-  }
-  const { type, from } = event;
-  const { id, nextIndex, matchIndex, commitIndex } = after;
-  const [next = 0, match = 0] = [nextIndex?.[from], matchIndex?.[from]];
-  if (isNo(event)) {
-    if (type === 'RequestVoteReply') return { says: `${from} has refused its vote.` };
-    if (type === 'PreVoteReply') return { says: `${from} would not vote for ${id}.` };
-    const goesBack = next > 0 && next < (before.nextIndex?.[from] ?? 0);
-    return {
-      says: `The reply is a rejection${goesBack ? `, so ${id} goes back to entry ${next} for ${from}` : ''}.`,
-    };
-  }
-  for (const [field, what] of Object.entries(majorityFieldLabels)) {
+): ReplyNarration {
+  if (!event || !isMessage(event) || !isReply(event)) return { says: '' };
+  if (before.role !== after.role) return { says: '' };
+  if (isNo(event)) return { says: describeRejection(event, before, after) };
+
+  const { id } = after;
+  for (const [field, label] of Object.entries(majorityFieldLabels)) {
     if (hasFieldGrown(field, before, after)) {
-      return { says: `${id} now has ${countIn(after, field)} ${what}.`, subject: id };
+      return { says: `${id} now has ${countItems(after, field)} ${label}.`, subject: id };
     }
   }
-  const isNews = match > (before.matchIndex?.[from] ?? 0) && commitIndex === before.commitIndex;
-  if (!isNews) return { says: '' };
+
+  // If the reply leads to a commit, the sentence about the commit is enough.
+  const { from } = event;
+  const matchIndex = after.matchIndex?.[from] ?? 0;
+  const hasAdvanced = matchIndex > (before.matchIndex?.[from] ?? 0);
+  if (!hasAdvanced || after.commitIndex !== before.commitIndex) return { says: '' };
   return {
-    says: `${id} notes that ${from}'s log matches its own up to entry ${match}.`,
+    says: `${id} notes that ${from}'s log matches its own up to entry ${matchIndex}.`,
     subject: id,
   };
+}
+
+function describeRejection({ type, from }: Message, before: NodeState, after: NodeState): string {
+  if (type === 'RequestVoteReply') return `${from} has refused its vote.`;
+  if (type === 'PreVoteReply') return `${from} would not vote for ${after.id}.`;
+
+  const nextIndex = after.nextIndex?.[from] ?? 0;
+  const goesBack = nextIndex > 0 && nextIndex < (before.nextIndex?.[from] ?? 0);
+  return goesBack
+    ? `The reply is a rejection, so ${after.id} goes back to entry ${nextIndex} for ${from}.`
+    : 'The reply is a rejection.';
 }

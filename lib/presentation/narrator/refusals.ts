@@ -1,4 +1,7 @@
-// Calls a rejection a rejection, and gives the reason for which the node's rules chose it.
+// Detects that a node has refused a message or a request, and explains why: "B refuses to vote for
+// A: it has already voted for C in term 2." Our nodes are lists of named rules with named
+// conditions. A step records which rules fired and which condition failed, and those names select
+// the explanation.
 
 import { isNo } from '../../meaning/messages.ts';
 import type { NodeEvent, NodeState, RuleOutcome } from '../../node/contract.ts';
@@ -7,37 +10,38 @@ import type { StepSummary } from '../moment/step-summary.ts';
 import { fieldOf } from '../moment/step-summary.ts';
 import type { VerbPhrase } from './changes.ts';
 
+/** Builds an explanation from the refusing node's state. `field` reads the refused event. */
 type Reason = (me: NodeState, field: (name: string) => string) => string;
 
-const stale: Reason = (me, field) =>
+const staleTermReason: Reason = (me, field) =>
   `${field('from')} is still in term ${field('term')}, and ${me.id} is in term ${me.currentTerm}`;
 
-const hearsLeader: Reason = (me) => {
+const leaderContactReason: Reason = (me) => {
   if (me.role === 'leader') return 'it is the leader itself';
-  // A node that restarts has heard from nobody, and waits in case it had before.
+  // A node that restarts has heard from nobody, but may have had a leader before it crashed.
   return fieldOf(me, 'leaderId') === null
     ? 'it waits out a timeout first, in case there is a leader'
     : 'it has recently heard from a leader';
 };
 
-const upToDate = "the candidate's log is at least as up to date";
+const upToDateCondition = "the candidate's log is at least as up to date";
 
 /** True if a node refuses a vote or a pre-vote in this step because of the candidate's log. */
 export const refusesForLog = (step: Pick<StepSummary, 'fired'> | undefined): boolean =>
-  step?.fired?.some(({ refused }) => refused === upToDate) ?? false;
+  step?.fired?.some(({ refused }) => refused === upToDateCondition) ?? false;
 
-/** By the name of a rule that refuses, or of the condition that has failed. */
+/** The keys are the names of rules that refuse, and of conditions whose failure is a refusal. */
 export const refusalReasons: Readonly<Record<string, Reason>> = {
-  'refuse-stale-leader': stale,
-  'refuse-stale-candidate': stale,
-  'refuse-stale-snapshot': stale,
+  'refuse-stale-leader': staleTermReason,
+  'refuse-stale-candidate': staleTermReason,
+  'refuse-stale-snapshot': staleTermReason,
   'check-consistency': (_, field) =>
     `it has no entry ${field('prevLogIndex')} of term ${field('prevLogTerm')}`,
   'refuse-conflict': () => 'they conflict with its log',
   'has not voted for another candidate this term': ({ id, votedFor, currentTerm }) =>
     `it has already voted for ${votedFor === id ? 'itself' : votedFor} in term ${currentTerm}`,
-  [upToDate]: (_, field) => `its own log is more up to date than ${field('from')}'s`,
-  'does not hear from a leader': hearsLeader,
+  [upToDateCondition]: (_, field) => `its own log is more up to date than ${field('from')}'s`,
+  'does not hear from a leader': leaderContactReason,
   "the candidate's next term is newer than mine": ({ currentTerm }) =>
     `it is already in term ${currentTerm}`,
   'no newer term was promised': ({ currentTerm }) => `it has promised term ${currentTerm}`,
@@ -49,7 +53,7 @@ export const refusalReasons: Readonly<Record<string, Reason>> = {
   'the next leader is another voter': () => 'only another voter can take over',
 };
 
-function phraseOf(event: NodeEvent): VerbPhrase {
+function buildRefusalPhrase(event: NodeEvent): VerbPhrase {
   if (!isMessage(event)) return ['refuse', 'the request'];
   const { type, from } = event;
   const entries: unknown = Reflect.get(event, 'entries');
@@ -70,22 +74,28 @@ export interface NarratedRefusal {
 }
 
 export function findStepRefusal(step: StepSummary, me: NodeState): NarratedRefusal | undefined {
-  const { event, fired = [], effects = [] } = step;
+  const { event, fired = [] } = step;
   if (!event) return undefined;
   const field = (name: string) => String(Reflect.get(event, name));
+
   const disregard = fired.find(({ rule }) => rule === 'disregard-candidate');
   if (disregard) {
-    const why = hearsLeader(me, field);
+    const why = leaderContactReason(me, field);
     return { phrase: ['ignore', field('from')], why, decider: disregard };
   }
+
   const decider = fired.find(({ rule, refused }) => refusalReasons[refused ?? rule] !== undefined);
   const reason = decider && refusalReasons[decider.refused ?? decider.rule];
-  const saysNo = effects.some((each) => each.type === 'send' && isNo(each.message));
-  const turnsAway = effects.some((each) => each.type === 'answer' && !each.applied);
   const isRefusal = isMessage(event)
-    ? saysNo || fired.some(({ rule }) => rule.startsWith('refuse-stale'))
-    : turnsAway && reason !== undefined;
-  return isRefusal
-    ? { phrase: phraseOf(event), why: reason?.(me, field) ?? '', decider }
-    : undefined;
+    ? rejectsMessage(step)
+    : reason !== undefined && turnsClientAway(step);
+  if (!isRefusal) return undefined;
+  return { phrase: buildRefusalPhrase(event), why: reason?.(me, field) ?? '', decider };
 }
+
+const rejectsMessage = ({ effects = [], fired = [] }: StepSummary): boolean =>
+  effects.some((each) => each.type === 'send' && isNo(each.message)) ||
+  fired.some(({ rule }) => rule.startsWith('refuse-stale'));
+
+const turnsClientAway = ({ effects = [] }: StepSummary): boolean =>
+  effects.some((each) => each.type === 'answer' && !each.applied);

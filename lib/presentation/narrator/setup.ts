@@ -1,4 +1,5 @@
-// Tells several steps that only lead up to something in a sentence or two.
+// Summarizes consecutive steps that only lead up to the interesting part of a run, so that a
+// walkthrough can replace them with a sentence or two.
 
 import type { TraceStep } from '../../trace/trace.ts';
 import { list, describeActBriefly } from '../../trace/format-values.ts';
@@ -8,55 +9,74 @@ import { describeTooFewCopies } from './consequence.ts';
 import { listNotableEventsAfter } from './events.ts';
 import { narrateStep } from './narrator.ts';
 
-/** The events among consecutive steps. If there are none, it falls back on what has changed, the author's note, what the nodes replied, and last the acts. */
+/** `moments` holds the state of the cluster after each step of the whole run, by step number. */
 export function describeSetupSteps(
   steps: readonly TraceStep[],
   moments: readonly Moment[],
 ): string {
-  const [first = 0, last = first] = [steps[0]?.step, steps.at(-1)?.step];
-  const own = moments.slice(first, last + 1);
-  const turns = listNotableEventsAfter(first - 1, moments.slice(0, last + 1));
-  // A commit stands for the requests before it.
-  const committedAt = turns.findLast(({ kind }) => kind === 'commit')?.moment.step ?? 0;
-  const events = own.flatMap((moment) => [
-    ...(moment.lastStep?.act.type === 'request' && moment.step > committedAt
-      ? [narrateStep(moment).what]
-      : []),
-    ...turns.filter((turn) => turn.moment === moment).map(({ title }) => `${title}.`),
-  ]);
-  const candidates = [
-    turns.length > 0 ? events : [],
-    [...sayChangesIn(own), ...sayCopiesIn(own)],
-    steps[0]?.prologue && steps[0].note ? [steps[0].note] : [],
-    [
-      ...new Set(
-        own.map(narrateStep).flatMap(({ outcome, isRoutine }) => (isRoutine ? [] : outcome)),
-      ),
-    ],
-    [...new Set(steps.map((step) => `${describeActBriefly(step)}.`))],
-  ];
-  return candidates.find(({ length }) => length > 0)?.join(' ') ?? '';
+  const [firstStep] = steps;
+  const first = firstStep?.step ?? 0;
+  const last = steps.at(-1)?.step ?? first;
+  const setupMoments = moments.slice(first, last + 1);
+
+  const events = describeEvents(first, moments.slice(0, last + 1));
+  const changes = [...describeStateChanges(setupMoments), ...describeCopyCounts(setupMoments)];
+  const authorNote = firstStep?.prologue && firstStep.note ? [firstStep.note] : [];
+  const outcomes = setupMoments
+    .map(narrateStep)
+    .filter(({ isRoutine }) => !isRoutine)
+    .map(({ outcome }) => outcome);
+  const acts = steps.map((step) => `${describeActBriefly(step)}.`);
+
+  // Use the most informative summary that is not empty.
+  const summaries = [events, changes, authorNote, [...new Set(outcomes)], [...new Set(acts)]];
+  return summaries.find(({ length }) => length > 0)?.join(' ') ?? '';
 }
 
-/** A leader that only counts copies keeps its role and its log, but its count is what the steps were for. */
-function sayCopiesIn(moments: readonly Moment[]): string[] {
-  const [first, last] = [moments[0], moments.at(-1)];
-  return Object.values(last?.world.states ?? {}).flatMap((is) => {
-    const was = first?.before.states[is.id];
-    return (
-      (was && !last?.world.down.has(is.id) && describeTooFewCopies(was, is, last?.shows)) || []
-    );
-  });
+/** Describes the notable events from `firstStep` on. If there are any, requests are added. */
+function describeEvents(firstStep: number, moments: readonly Moment[]): string[] {
+  const events = listNotableEventsAfter(firstStep - 1, moments);
+  if (events.length === 0) return [];
+
+  // A commit stands for the requests before it.
+  const lastCommitStep = events.findLast(({ kind }) => kind === 'commit')?.moment.step ?? 0;
+  const sentences: string[] = [];
+  for (const moment of moments.slice(firstStep)) {
+    if (moment.lastStep?.act.type === 'request' && moment.step > lastCommitStep) {
+      sentences.push(narrateStep(moment).what);
+    }
+    const event = events.find((each) => each.moment === moment);
+    if (event) sentences.push(`${event.title}.`);
+  }
+  return sentences;
+}
+
+/** A leader that only counts copies keeps its role and log, but the count is the steps' point. */
+function describeCopyCounts(moments: readonly Moment[]): string[] {
+  const first = moments[0];
+  const last = moments.at(-1);
+  if (!first || !last) return [];
+
+  const sentences: string[] = [];
+  for (const after of Object.values(last.world.states)) {
+    const before = first.before.states[after.id];
+    if (!before || last.world.down.has(after.id)) continue;
+    sentences.push(describeTooFewCopies(before, after, last.shows));
+  }
+  return sentences.filter(Boolean);
 }
 
 /** Nodes that have changed in the same way share a sentence: `C and D append the no-op.` */
-function sayChangesIn(moments: readonly Moment[]): string[] {
-  const [before, after] = [moments[0]?.before, moments.at(-1)?.world];
+function describeStateChanges(moments: readonly Moment[]): string[] {
+  const before = moments[0]?.before;
+  const after = moments.at(-1)?.world;
   const changes = (after?.nodes ?? []).flatMap((node) => {
-    const [was, is] = [before?.states[node], after?.states[node]];
-    const phrases = was && is ? listChangePhrases(was, is) : [];
+    const oldState = before?.states[node];
+    const newState = after?.states[node];
+    const phrases = oldState && newState ? listChangePhrases(oldState, newState) : [];
     return phrases.length > 0 ? { node, phrases, says: formatVerbPhrases(phrases) } : [];
   });
+
   const sentences = changes.map(({ phrases, says }) => {
     const nodes = changes.filter((other) => other.says === says).map(({ node }) => node);
     return `${list(nodes)} ${formatVerbPhrases(phrases, nodes.length > 1)}.`;

@@ -1,5 +1,10 @@
-// The moments of a run that matter: those that its author has named, or else those at which something important happens.
+// Chooses the turning points of a run: the few steps at which a walkthrough stops, each with a
+// title and a caption (`says`). The run's author may name them. Otherwise they are derived from its
+// findings (what a test reported about a step) and its notable events (such as elections).
+// A "prologue" is a stretch of steps that the author has marked as mere setup, a "note" is the
+// author's remark on a step, and a "moment" is the state of the cluster after a step.
 
+import type { Violation } from '../../checks/property.ts';
 import { describeViolationFacts } from '../../checks/property.ts';
 import type { Moment } from '../moment/moment.ts';
 import { markViolation } from '../moment/moment.ts';
@@ -14,116 +19,173 @@ import { notableEventKinds, listNotableEventsAfter } from './events.ts';
 import { describeDiskFault, narrateStep } from './narrator.ts';
 import { listStepPhrases } from './outcome.ts';
 
-/** More would not be a story. A change of the network only leads up to something, so it gets a point only in a run with few. */
-const mostPoints = { all: 5, withNetwork: 2 };
+/**
+ * Events get turning points until there are this many. A change of the network only leads up to
+ * something, so it gets a point only in a run with few others.
+ */
+const maxPoints = { all: 5, withNetwork: 2 };
 /** A run with up to this many faults is about them, so each gets an extra point. */
-const mostFaults = 10;
-/** More sentences would not be read. */
-const mostPassed = 6;
+const maxPlannedFaults = 10;
+/** The most sentences that a caption spends on earlier steps. More would not be read. */
+const maxLeadUpSentences = 6;
 
-/** Of the point at the last step, if nothing of note happens there. */
+/** The title of the turning point at the last step, if nothing notable happens there. */
 export const runEndTitle = 'The run ends';
 
-/** In their order. The first sets up the story. */
+/** Returns the turning points in the order of their steps. The first sets up the story. */
 export function listTurningPoints(trace: Trace, moments: readonly Moment[]): TurningPoint[] {
   const { turningPoints = [] } = trace.header;
-  const named = turningPoints.filter(
-    ({ step }, place) => step < moments.length && step > (turningPoints[place - 1]?.step ?? -1),
-  );
-  if (!isFromApi(trace)) return named.length > 0 ? named : deriveTurningPoints(trace, moments);
+  const authored = turningPoints.filter(({ step }, position) => {
+    const previousStep = turningPoints[position - 1]?.step ?? -1;
+    return step > previousStep && step < moments.length;
+  });
+  if (!isFromApi(trace)) {
+    return authored.length > 0 ? authored : deriveTurningPoints(trace, moments);
+  }
+
+  // The turning points of our own scripts repeat their notes. Those of a user's script may not.
   const numbered = { ...trace, steps: withNumberedNotes(trace.steps) };
-  return named.length > 0 ? withNotes(named, numbered) : deriveTurningPoints(numbered, moments);
+  return authored.length > 0
+    ? withNotes(authored, numbered)
+    : deriveTurningPoints(numbered, moments);
 }
 
-/** A note is told in the next scene, where it may no longer be true. So it names its step, unless a loop repeats it: then a scene tells it once. */
+/**
+ * A note is shown at the next turning point, where it may be out of date, so it gets the number of
+ * its step. A note that a loop repeats gets none, so that its copies are equal and are shown once.
+ */
 function withNumberedNotes(steps: readonly TraceStep[]): TraceStep[] {
   const counts = new Map<string | undefined, number>();
   for (const { note } of steps) counts.set(note, (counts.get(note) ?? 0) + 1);
+
   return steps.map((step) => {
     if (!step.note) return step;
-    const label = (counts.get(step.note) ?? 0) > mostPassed ? '' : `Step ${step.step}: `;
+    const label = (counts.get(step.note) ?? 0) > maxLeadUpSentences ? '' : `Step ${step.step}: `;
+    // Add a period after a final letter or digit.
     return { ...step, note: label + step.note.replace(/[\p{L}\d]$/u, '$&.') };
   });
 }
 
-/** The turning points of our own scripts retell their notes. Those of a user's script may not. */
+/** True for a run that a user's script has recorded through the API. */
 export const isFromApi = ({ header }: Trace): boolean => header.scenario === 'recorded';
 
-/** Each point begins with the notes since the one before it. Notes after the last point get one at the end of the run. */
+/** Begins each caption with the notes since the previous point. Later notes get a final point. */
 function withNotes(points: readonly TurningPoint[], { steps }: Trace): TurningPoint[] {
   const end = { step: steps.length, title: runEndTitle, says: '' };
-  return [...points, end].flatMap((point, place) => {
-    const since = steps.slice(points[place - 1]?.step ?? 0, point.step);
-    const says = [...new Set([...since.flatMap(({ note }) => note ?? []), point.says])];
-    return point === end && says.length === 1 ? [] : { ...point, says: says.join(' ').trim() };
-  });
+  const result: TurningPoint[] = [];
+  for (const [position, point] of [...points, end].entries()) {
+    const stepsSince = steps.slice(points[position - 1]?.step ?? 0, point.step);
+    const notes = stepsSince.flatMap(({ note }) => note ?? []);
+    const sentences = [...new Set([...notes, point.says])];
+
+    const isEmptyEnd = point === end && sentences.length === 1;
+    if (!isEmptyEnd) result.push({ ...point, says: sentences.join(' ').trim() });
+  }
+  return result;
 }
 
+/** The author's words on a step: its note, and the answer to its question. */
 const notesOn = ({ note, question }: TraceStep) => [note ?? [], question?.answer ?? []].flat();
 
+/** Steps are numbered from 1. */
+const notesAt = (steps: readonly TraceStep[], step: number) =>
+  steps.slice(step - 1, step).flatMap(notesOn);
+
 /**
- * The turning points of a run whose author has named none: what a test has found, and the most important events. Each also tells
- * what has led up to it: the notes on the steps, and the events that have no turning point of their own. With `from`, the story
- * opens at that step.
+ * Derives turning points for a run whose author has named none: an opening, the findings, and the
+ * most important events. Each caption also covers the steps since the previous point. With `from`,
+ * the story opens at that step.
  */
 export function deriveTurningPoints(
   trace: Trace,
-  plain: readonly Moment[],
+  unmarkedMoments: readonly Moment[],
   from?: number,
 ): TurningPoint[] {
   const { steps, header } = trace;
-  const moments = markViolation(plain, header.violation);
+  const moments = markViolation(unmarkedMoments, header.violation);
   const findings = listFindingPoints(trace, moments).filter(({ step }) => step > (from ?? -1));
-  const start =
-    from ?? openingOf(steps, Math.min(steps.length, ...findings.map(({ step }) => step)) - 1);
-  const atFirst = findings.find(({ step }) => step === 0)?.says;
-  const turns = listNotableEventsAfter(
-    start,
-    moments,
-    findings.map(({ step }) => step),
-  );
-  const hasNote = (step: number) => steps.slice(step - 1, step).flatMap(notesOn).length > 0;
-  const faults = turns.filter(({ kind }) => kind === 'fault' || kind === 'network');
-  // A test's run is about its findings, and nobody has planned the faults in a log.
-  const planned = header.findings || header.log || faults.length > mostFaults ? [] : faults;
-  const chosen = chosenFrom(turns, findings.length, hasNote, planned).map((turn, place, all) => {
-    const { kind, moment } = turn;
-    const since = steps.slice(all[place - 1]?.moment.step ?? start, moment.step);
-    const folded = since.slice(since.findLastIndex(({ prologue }) => !prologue) + 1);
-    // An author's note on the step says it better, and so does one on the prologue that ends in a commit or an election.
-    const isTold =
-      kind === 'commit' || kind === 'election'
-        ? [...folded, moment].some(({ step }) => hasNote(step))
-        : hasNote(moment.step);
-    if (!isTold || kind === 'violation') return buildTurningPoint(turn);
-    return { ...buildTurningPoint(turn), says: '' };
+  const findingSteps = findings.map(({ step }) => step);
+  const start = from ?? findOpeningStep(steps, Math.min(steps.length, ...findingSteps) - 1);
+
+  const events = listNotableEventsAfter(start, moments, findingSteps);
+  const plannedFaults = selectPlannedFaults(trace, events);
+  const hasNote = (step: number) => notesAt(steps, step).length > 0;
+  const chosen = chooseEvents(events, findings.length, hasNote, plannedFaults);
+  const eventPoints = chosen.map((event, position) => {
+    const point = buildTurningPoint(event);
+    const previousStep = chosen[position - 1]?.moment.step ?? start;
+    return isExplainedByNote(event, steps, previousStep) ? { ...point, says: '' } : point;
   });
-  const later = [...findings, ...chosen]
+  const points = [...findings, ...eventPoints]
     .filter(({ step }) => step > 0)
     .sort((one, other) => one.step - other.step);
-  const rest = moments.slice((later.at(-1)?.step ?? start) + 1, steps.length + 1);
-  const isNews = (moment: Moment) =>
-    planned.length === 0 || hasNote(moment.step) || !isUneventful(moment);
-  if (rest.some(isNews)) later.push({ step: steps.length, title: runEndTitle, says: '' });
+
+  // The remaining steps get a closing point, unless they are mere routine after planned faults.
+  const remaining = moments.slice((points.at(-1)?.step ?? start) + 1, steps.length + 1);
+  const isNoteworthy = (moment: Moment) =>
+    plannedFaults.length === 0 || hasNote(moment.step) || !isUneventful(moment);
+  if (remaining.some(isNoteworthy)) {
+    points.push({ step: steps.length, title: runEndTitle, says: '' });
+  }
+
+  const initialFinding = findings.find(({ step }) => step === 0);
+  const opening = {
+    step: start,
+    title: 'How things stand',
+    says: initialFinding?.says ?? describeLeadUp(steps.slice(0, start), []),
+  };
   return [
-    {
-      step: start,
-      title: 'How things stand',
-      says: atFirst ?? sayPassed(steps.slice(0, start), []),
-    },
-    ...later.map((point, place) => {
-      const since = steps.slice(later[place - 1]?.step ?? start, point.step - 1);
-      const own = steps.slice(point.step - 1, point.step).flatMap(notesOn);
-      const passed = sayPassed(since, turns);
-      const turn = turns.find(({ moment }) => moment.step === point.step);
-      const resumes = turn && passed !== '' && own.length === 0;
-      const says = [passed, ...own, resumes ? sayAfterOthers(turn, point.says) : point.says];
-      return { ...point, says: says.filter(Boolean).join(' ') };
-    }),
+    opening,
+    ...points.map((point, position) =>
+      withLeadUp(point, points[position - 1]?.step ?? start, steps, events),
+    ),
   ];
 }
 
-/** Routine, or a timeout after which a leader still leads, as when it checks its quorum. */
+/** Selects the faults that a run is about, each of which gets a turning point. */
+function selectPlannedFaults(
+  { header }: Trace,
+  events: readonly NotableEventAtMoment[],
+): NotableEventAtMoment[] {
+  // A test's run is about its findings, and nobody has planned the faults in a real system's log.
+  if (header.findings || header.log) return [];
+  const faults = events.filter(({ kind }) => kind === 'fault' || kind === 'network');
+  return faults.length > maxPlannedFaults ? [] : faults;
+}
+
+/** True if the author's words explain the event, which they do better than a derived caption. */
+function isExplainedByNote(
+  { kind, moment }: NotableEventAtMoment,
+  steps: readonly TraceStep[],
+  previousStep: number,
+): boolean {
+  if (kind === 'violation') return false;
+  if (notesAt(steps, moment.step).length > 0) return true;
+  if (kind !== 'commit' && kind !== 'election') return false;
+
+  // A note on a prologue also explains the commit or election in which the prologue ends.
+  const stepsSince = steps.slice(previousStep, moment.step);
+  const prologueSteps = stepsSince.slice(stepsSince.findLastIndex(({ prologue }) => !prologue) + 1);
+  return prologueSteps.some(({ step }) => notesAt(steps, step).length > 0);
+}
+
+/** Begins a point's caption with what happened since the previous point, and the step's notes. */
+function withLeadUp(
+  point: TurningPoint,
+  previousStep: number,
+  steps: readonly TraceStep[],
+  events: readonly NotableEventAtMoment[],
+): TurningPoint {
+  const leadUp = describeLeadUp(steps.slice(previousStep, point.step - 1), events);
+  const notes = notesAt(steps, point.step);
+  const event = events.find(({ moment }) => moment.step === point.step);
+
+  const needsTransition = event && leadUp !== '' && notes.length === 0;
+  const caption = needsTransition ? addTransition(event, point.says) : point.says;
+  return { ...point, says: [leadUp, ...notes, caption].filter(Boolean).join(' ') };
+}
+
+/** True for a routine step, or a timeout after which a leader still leads, as in a quorum check. */
 export function isUneventful(moment: Moment): boolean {
   const { act, node = '' } = moment.lastStep ?? {};
   const leads = [moment.before, moment.world].every(
@@ -132,115 +194,138 @@ export function isUneventful(moment: Moment): boolean {
   return (act?.type === 'timeout' && leads) || narrateStep(moment).isRoutine;
 }
 
-/** The title of a violation names no node, so an A at its start is an article. */
-const inSentence = ({ kind, title, moment }: NotableEventAtMoment): string =>
+/** The title of a violation names no node, so an "A" at its start is an article, not node A. */
+const formatTitleMidSentence = ({ kind, title, moment }: NotableEventAtMoment): string =>
   toMidSentenceCase(title, kind === 'violation' ? [] : moment.world.nodes);
 
-/** Leads back to an event from what came before it. Only the title tells of a fault, so that is said again. */
-function sayAfterOthers(turn: NotableEventAtMoment, says: string): string {
-  const { kind, moment } = turn;
-  const { lastStep: happened, world } = moment;
-  if (kind === 'fault' && happened && endsInCrash(happened)) {
-    return `Then ${happened.node} goes down. ${says}`.trim();
+/**
+ * Leads from the sentences about earlier steps back to the event itself, with "Then…". A fault is
+ * otherwise mentioned only in the title, so it is repeated here.
+ */
+function addTransition(event: NotableEventAtMoment, says: string): string {
+  const { kind, moment } = event;
+  const { lastStep, world } = moment;
+  if (kind === 'fault' && lastStep && endsInCrash(lastStep)) {
+    return `Then ${lastStep.node} goes down. ${says}`.trim();
   }
-  if (kind === 'fault' || kind === 'network') return `Then ${inSentence(turn)}. ${says}`.trim();
+  if (kind === 'fault' || kind === 'network') {
+    return `Then ${formatTitleMidSentence(event)}. ${says}`.trim();
+  }
   return kind === 'election' && says !== '' ? `Then ${toMidSentenceCase(says, world.nodes)}` : says;
 }
 
-/** A story opens after the prologue, and after the faults right before and after that. It opens at `latest` at the latest. */
-function openingOf(steps: readonly TraceStep[], latest: number): number {
+/** A story opens after the prologue and the faults on both sides of it, but not after `latest`. */
+function findOpeningStep(steps: readonly TraceStep[], latest: number): number {
   const isFault = ({ act }: TraceStep) => ['partition', 'cut', 'crash'].includes(act.type);
+  const isPrologue = ({ prologue }: TraceStep) => prologue;
+
   let start = 0;
-  for (const leadsUp of [isFault, ({ prologue }: TraceStep) => prologue, isFault]) {
-    for (let next = steps[start]; start < latest && next && leadsUp(next); next = steps[start]) {
+  for (const isSkipped of [isFault, isPrologue, isFault]) {
+    while (start < latest) {
+      const next = steps[start];
+      if (!next || !isSkipped(next)) break;
       start++;
     }
   }
   return start;
 }
 
-/** What a test has found, with one point for each step. */
+/** Lists the violation and the other findings of a test, merged into one point for each step. */
 export function listFindingPoints(
   { header, steps }: Trace,
   moments: readonly Moment[],
 ): TurningPoint[] {
   const { violation, findings = [] } = header;
-  const all = [...findings];
-  if (violation) {
-    const { step } = violation.later;
-    const [before, now] = [step - 1, step].map((each) => moments[each]?.contradiction);
-    // What a reader can see in the picture is plainer than the facts of a check.
-    const plainer = now && !now.isOutdated && now.title !== before?.title && now.says;
-    all.unshift({
-      step,
-      title: `This breaks “${violation.property}”`,
-      says: plainer || describeViolationFacts(violation),
-    });
-  }
+  const points = violation ? [buildViolationPoint(violation, moments), ...findings] : findings;
+
   const byStep = new Map<number, TurningPoint>();
-  for (const each of all.filter(({ step }) => step <= steps.length)) {
-    const first = byStep.get(each.step);
-    // A verdict may quote the violation.
-    const says =
-      !first || each.says.includes(first.says) ? each.says : `${first.says} ${each.says}`.trim();
-    byStep.set(each.step, { ...(first ?? each), says });
+  for (const point of points.filter(({ step }) => step <= steps.length)) {
+    const earlier = byStep.get(point.step);
+    // A grader's finding may quote the violation, which must not appear twice.
+    const isComplete = !earlier || point.says.includes(earlier.says);
+    const says = isComplete ? point.says : `${earlier.says} ${point.says}`.trim();
+    byStep.set(point.step, { ...(earlier ?? point), says });
   }
   return [...byStep.values()];
 }
 
-/** Of too many, the more important and the later ones stay. An event of which there is nothing more to say only leads up to the next. */
-function chosenFrom(
-  turns: readonly NotableEventAtMoment[],
-  taken: number,
-  hasNote: (step: number) => boolean,
-  planned: readonly NotableEventAtMoment[] = [],
-): NotableEventAtMoment[] {
-  const rank = ({ kind }: NotableEvent) => notableEventKinds.indexOf(kind);
-  const kept = new Set<NotableEventAtMoment>();
-  for (const turn of turns.toReversed().sort((one, other) => rank(one) - rank(other))) {
-    if (taken + kept.size >= (turn.kind === 'network' ? mostPoints.withNetwork : mostPoints.all)) {
-      break;
-    }
-    if (hasNote(turn.moment.step) || sayWhy(turn) !== '') kept.add(turn);
-  }
-  return turns.filter((turn) => kept.has(turn) || planned.includes(turn));
+function buildViolationPoint(violation: Violation, moments: readonly Moment[]): TurningPoint {
+  const { step } = violation.later;
+  const previous = moments[step - 1]?.contradiction;
+  const current = moments[step]?.contradiction;
+
+  // A contradiction that appears in the picture at this step is plainer than the check's facts.
+  const isNew = current && !current.isOutdated && current.title !== previous?.title;
+  const visibleFacts = isNew ? current.says : '';
+  return {
+    step,
+    title: `This breaks “${violation.property}”`,
+    says: visibleFacts || describeViolationFacts(violation),
+  };
 }
 
-export function buildTurningPoint(turn: NotableEventAtMoment): TurningPoint {
-  const { moment, title } = turn;
-  const says = sayWhy(turn);
+/** Chooses the events that get a turning point. It prefers important kinds, then later events. */
+function chooseEvents(
+  events: readonly NotableEventAtMoment[],
+  findingCount: number,
+  hasNote: (step: number) => boolean,
+  plannedFaults: readonly NotableEventAtMoment[] = [],
+): NotableEventAtMoment[] {
+  const rank = ({ kind }: NotableEvent) => notableEventKinds.indexOf(kind);
+  const byPriority = events.toReversed().sort((one, other) => rank(one) - rank(other));
+
+  const chosen = new Set<NotableEventAtMoment>();
+  for (const event of byPriority) {
+    const limit = event.kind === 'network' ? maxPoints.withNetwork : maxPoints.all;
+    if (findingCount + chosen.size >= limit) break;
+    // An event with nothing to add to its title only leads up to the next one.
+    if (hasNote(event.moment.step) || explainEvent(event) !== '') chosen.add(event);
+  }
+  return events.filter((event) => chosen.has(event) || plannedFaults.includes(event));
+}
+
+export function buildTurningPoint(event: NotableEventAtMoment): TurningPoint {
+  const { moment, title } = event;
+  const says = explainEvent(event);
   return { step: moment.step, title, says: says === `${title}.` ? '' : says };
 }
 
-/** What the title of an event leaves out. */
-function sayWhy({ kind, moment }: NotableEventAtMoment): string {
-  const { lastStep: happened, before, world, contradiction } = moment;
+/** Returns what the title of an event leaves out, which may be nothing. */
+function explainEvent({ kind, moment }: NotableEventAtMoment): string {
+  const { lastStep, before, world, contradiction } = moment;
   if (kind === 'violation' && contradiction) return contradiction.says;
-  if (!happened) return '';
-  const { node = '' } = happened;
-  const was = before.states[node];
-  const is = world.states[node];
-  const why = describeConsequence(before, world, undefined, moment.shows);
-  if (endsInCrash(happened)) {
-    const led = was?.role === 'leader' && `${node} was the leader.`;
-    return [led, why, describeDiskFault(happened)].filter(Boolean).join(' ');
+  if (!lastStep) return '';
+
+  const { node = '' } = lastStep;
+  const oldState = before.states[node];
+  const newState = world.states[node];
+  const wasLeader = oldState?.role === 'leader';
+  const consequence = describeConsequence(before, world, undefined, moment.shows);
+  if (endsInCrash(lastStep)) {
+    const role = wasLeader ? `${node} was the leader.` : '';
+    return [role, consequence, describeDiskFault(lastStep)].filter(Boolean).join(' ');
   }
-  const phrases = was && is ? listStepPhrases(happened, was, is) : [];
-  // That a node comes back as a follower is news only if it has led, or has lost something.
+
+  const phrases = oldState && newState ? listStepPhrases(lastStep, oldState, newState) : [];
   if (kind === 'fault') {
-    return was?.role === 'leader' || phrases.some(([verb]) => verb === 'have')
-      ? narrateStep(moment).outcome
-      : why;
+    // A restart is worth describing only if the node led, or "has lost" or "has forgotten" data.
+    const hasLostData = phrases.some(([verb]) => verb === 'have');
+    return wasLeader || hasLostData ? narrateStep(moment).outcome : consequence;
   }
-  if (kind === 'election' && happened.act.type === 'timeout' && why === '' && !countsVotes(world)) {
+
+  if (consequence !== '') {
+    const answers = phrases.filter(([verb]) => verb === 'answer');
+    return answers.length > 0
+      ? `${consequence} ${node} ${formatVerbPhrases(answers)}.`
+      : consequence;
+  }
+  if (kind === 'election' && lastStep.act.type === 'timeout' && !countsVotes(world)) {
     return `${node} times out, and takes the lead without asking anybody.`;
   }
-  if (why === '') return narrateStep(moment).outcome;
-  const answers = phrases.filter(([verb]) => verb === 'answer');
-  return answers.length > 0 ? `${why} ${node} ${formatVerbPhrases(answers)}.` : why;
+  return narrateStep(moment).outcome;
 }
 
-const counted: Record<NotableEvent['kind'], readonly [one: string, several: string]> = {
+const eventNouns: Record<NotableEvent['kind'], readonly [one: string, several: string]> = {
   violation: ['contradiction', 'contradictions'],
   election: ['new leader', 'new leaders'],
   deletion: ['deletion of entries', 'deletions of entries'],
@@ -249,43 +334,63 @@ const counted: Record<NotableEvent['kind'], readonly [one: string, several: stri
   network: ['change of the network', 'changes of the network'],
 };
 
-/** The notes on some steps, and the events among them that no note tells of. Too many events are only counted. */
-function sayPassed(steps: readonly TraceStep[], turns: readonly NotableEventAtMoment[]): string {
-  const turnAt = new Map(turns.map((turn) => [turn.moment.step, turn]));
-  let isTold = false;
-  const told: string[] = [];
-  const titles = new Set<string>();
-  for (const step of steps) {
-    const notes = notesOn(step);
-    // A note at the beginning of a prologue tells of all its steps.
-    isTold = step.prologue === true && (isTold || notes.length > 0);
-    const turn = turnAt.get(step.step);
-    told.push(...notes);
-    if (notes.length > 0 || isTold || !turn) continue;
-    const { title } = turn;
-    // The reader has just read the title of a later event.
-    if (told.length === 0) told.push(`First, ${inSentence(turn)}.`);
-    else told.push(titles.has(title) ? `Once more, ${inSentence(turn)}.` : `${title}.`);
-    titles.add(title);
+/** Describes the steps between two turning points. If there are many events, it counts them. */
+function describeLeadUp(
+  steps: readonly TraceStep[],
+  events: readonly NotableEventAtMoment[],
+): string {
+  const eventByStep = new Map(events.map((event) => [event.moment.step, event]));
+  const sentences = listLeadUpSentences(steps, eventByStep);
+  const notes = steps.flatMap(notesOn);
+  if (sentences.length <= Math.max(maxLeadUpSentences, notes.length)) {
+    return [...new Set(sentences)].join(' ');
   }
-  const allNotes = steps.flatMap(notesOn);
-  if (told.length <= Math.max(mostPassed, allNotes.length)) return [...new Set(told)].join(' ');
-  const kinds = steps.flatMap(({ step }) => turnAt.get(step)?.kind ?? []);
-  const counts = notableEventKinds.flatMap((kind) => {
-    const { length } = kinds.filter((each) => each === kind);
-    return length === 0 ? [] : `${length} ${counted[kind][length === 1 ? 0 : 1]}`;
-  });
-  const count = `${steps.length} steps lead up to this${counts.length > 0 ? `, with ${list(counts)}` : ''}.`;
-  return [count, ...new Set(allNotes)].join(' ');
+
+  const kinds = steps.flatMap(({ step }) => eventByStep.get(step)?.kind ?? []);
+  const counts: string[] = [];
+  for (const kind of notableEventKinds) {
+    const count = kinds.filter((each) => each === kind).length;
+    const [singular, plural] = eventNouns[kind];
+    if (count > 0) counts.push(`${count} ${count === 1 ? singular : plural}`);
+  }
+  const withCounts = counts.length > 0 ? `, with ${list(counts)}` : '';
+  return [`${steps.length} steps lead up to this${withCounts}.`, ...new Set(notes)].join(' ');
 }
 
-/** The turning points that follow from what happens after a step. */
+/** Lists the notes on the steps, and a sentence for each event that no note covers. */
+function listLeadUpSentences(
+  steps: readonly TraceStep[],
+  eventByStep: ReadonlyMap<number, NotableEventAtMoment>,
+): string[] {
+  const sentences: string[] = [];
+  const seenTitles = new Set<string>();
+  let isInNotedPrologue = false;
+  for (const step of steps) {
+    const notes = notesOn(step);
+    sentences.push(...notes);
+
+    // A note at the beginning of a prologue covers all its steps.
+    isInNotedPrologue = step.prologue === true && (isInNotedPrologue || notes.length > 0);
+    const event = eventByStep.get(step.step);
+    if (!event || notes.length > 0 || isInNotedPrologue) continue;
+
+    // "First" signals a jump back, because the reader has just read the title of a later event.
+    if (sentences.length === 0) sentences.push(`First, ${formatTitleMidSentence(event)}.`);
+    else if (seenTitles.has(event.title)) {
+      sentences.push(`Once more, ${formatTitleMidSentence(event)}.`);
+    } else sentences.push(`${event.title}.`);
+    seenTitles.add(event.title);
+  }
+  return sentences;
+}
+
+/** Derives turning points from the events after a step alone, without notes or findings. */
 export const deriveTurningPointsAfter = (
   start: number,
   moments: readonly Moment[],
 ): TurningPoint[] =>
-  chosenFrom(listNotableEventsAfter(start, moments), 0, () => false).map(buildTurningPoint);
+  chooseEvents(listNotableEventsAfter(start, moments), 0, () => false).map(buildTurningPoint);
 
-/** The one that shows the idea of a run best. */
+/** The turning point that shows the idea of a run best: the author's choice, or else the last. */
 export const mainPointOf = (points: readonly TurningPoint[]): TurningPoint | undefined =>
   points.find(({ main }) => main) ?? points.at(-1);
