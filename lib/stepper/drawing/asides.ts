@@ -1,4 +1,6 @@
-// Chooses the few words that stand to the right of a node: what it has just done, what the run is about, and the messages on their way to it.
+// Builds the text beside a node in the terminal's drawing of a cluster: its election timer, notes
+// on what it has just done, and the messages on their way to it. A `Scene` is the input of a
+// drawing: the cluster after a step (`moment`), and the `features` that the run is about.
 
 import type { NodeState } from '../../node/contract.ts';
 import { electionTimerFraction } from '../../presentation/moment/moment.ts';
@@ -14,62 +16,78 @@ import { findNewestLeader } from '../../trace/trace.ts';
 
 const timerCells = 6;
 
-/** How much of the election timeout is left. */
-export function drawTimerBar({ id, role }: NodeState, { features: topics, moment }: Scene): string {
+/** Draws how much of the election timeout is left, such as `━━━┈┈┈ 140 ms`. */
+export function drawTimerBar({ id, role }: NodeState, { features, moment }: Scene): string {
   const { world } = moment;
-  const due = world.due[id]?.election;
-  if (!topics.timers || due === undefined || role === 'leader' || world.down.has(id)) return '';
+  const dueMs = world.due[id]?.election;
+  if (!features.timers || dueMs === undefined) return '';
+  if (role === 'leader' || world.down.has(id)) return '';
   // Only a reader's moves can take the clock past a timer.
-  if (due < world.time) return applyStyle('quiet', 'timeout held');
-  const leftMs = Math.round(due - world.time);
-  const full = Math.min(timerCells, Math.ceil(timerCells * electionTimerFraction(moment, id)));
-  return `${'━'.repeat(full)}${applyStyle('quiet', '┈'.repeat(timerCells - full))} ${leftMs} ms`;
+  if (dueMs < world.time) return applyStyle('quiet', 'timeout held');
+
+  const leftMs = Math.round(dueMs - world.time);
+  const fullCells = Math.min(timerCells, Math.ceil(timerCells * electionTimerFraction(moment, id)));
+  const emptyPart = applyStyle('quiet', '┈'.repeat(timerCells - fullCells));
+  return `${'━'.repeat(fullCells)}${emptyPart} ${leftMs} ms`;
 }
 
+/** `row` is the node's log as it is drawn, or undefined if the run shows no logs. */
 export function listNotesBesideNode(
   state: NodeState,
   row: NodeLogRow | undefined,
   scene: Scene,
   tallies: readonly Tally[],
 ): string[] {
-  const { features: topics, moment, since = moment.before } = scene;
+  const { features, moment } = scene;
+  const isUp = !moment.world.down.has(state.id);
+  const notes = isUp ? listProgressNotes(state, scene, row !== undefined) : [];
+
+  if (row?.arriving) notes.push('has part of a snapshot');
+  if (features.nextIndex && row?.nextIndex) {
+    const leader = findNewestLeader(moment.world.states, moment.world.down);
+    notes.push(`${leader?.id}’s nextIndex ${formatNumberChange(row.lastNextIndex, row.nextIndex)}`);
+  }
+  notes.push(...listNodeNotes(state, scene, tallies).map(({ says }) => says));
+
+  const store = row && features.stores && isUp ? formatStoreContents(state) : undefined;
+  const disk = formatDiskContents(state.id, scene, row !== undefined);
+  return [...notes, store, disk].filter((note) => note !== undefined);
+}
+
+/** Notes a commit in the last step, and a snapshot that is new since the scene's earlier world. */
+function listProgressNotes(state: NodeState, scene: Scene, hasLog: boolean): string[] {
   const { id, commitIndex = 0 } = state;
-  const isUp = !moment.world.down.has(id);
-  const { nextIndex, lastNextIndex = nextIndex, arriving } = row ?? {};
-  const leader = findNewestLeader(moment.world.states, moment.world.down);
-  const commits = row && isUp && commitIndex > (moment.before.states[id]?.commitIndex ?? 0);
-  const snapshot = state.snapshot?.lastIncludedIndex ?? 0;
-  return [
-    commits && applyStyle('good', `commits up to ${commitIndex}`),
-    isUp && snapshot > (since.states[id]?.snapshot?.lastIncludedIndex ?? 0) && 'new snapshot',
-    arriving && 'has part of a snapshot',
-    topics.nextIndex &&
-      nextIndex &&
-      `${leader?.id}’s nextIndex ${formatNumberChange(lastNextIndex, nextIndex)}`,
-    ...listNodeNotes(state, scene, tallies).map(({ says }) => says),
-    row && topics.stores && isUp && formatStoreContents(state),
-    formatDiskContents(id, scene, row !== undefined),
-  ].filter((each) => typeof each === 'string');
+  const { before } = scene.moment;
+  const notes: string[] = [];
+  if (hasLog && commitIndex > (before.states[id]?.commitIndex ?? 0)) {
+    notes.push(applyStyle('good', `commits up to ${commitIndex}`));
+  }
+
+  const since = scene.since ?? before;
+  const oldSnapshotIndex = since.states[id]?.snapshot?.lastIncludedIndex ?? 0;
+  if ((state.snapshot?.lastIncludedIndex ?? 0) > oldSnapshotIndex) notes.push('new snapshot');
+  return notes;
 }
 
 /** What a node has safely on disk, if the run is about that. */
 export function formatDiskContents(
   id: string,
-  { features: topics, moment }: Scene,
+  { features, moment }: Scene,
   hasLog: boolean,
 ): string | undefined {
-  if (!topics.disks || moment.diskFaults[id]?.type === 'destroyed') return undefined;
-  return `disk⟨${formatSavedFields(durableStateOf(id, moment) ?? {}, hasLog).join(', ') || 'empty'}⟩`;
+  if (!features.disks || moment.diskFaults[id]?.type === 'destroyed') return undefined;
+  const fields = formatSavedFields(durableStateOf(id, moment) ?? {}, hasLog);
+  return `disk⟨${fields.join(', ') || 'empty'}⟩`;
 }
 
-/** `1→2`, or only `2`. */
-export const formatNumberChange = (was: number | undefined, is: number | undefined): string =>
-  was === undefined || was === is ? String(is ?? '') : `${was}→${is}`;
+/** Returns `1→2` for a number that has changed, and otherwise just `2`. */
+export const formatNumberChange = (before: number | undefined, after: number | undefined): string =>
+  before === undefined || before === after ? String(after ?? '') : `${before}→${after}`;
 
-/** The messages to a node that are in flight or were just lost. Those that say the same share an arrow. */
+/** Draws the messages to a node that are in flight or were just lost. Equal labels are merged. */
 export function drawIncomingMessages(
   id: string,
-  parcels: readonly MessageGroup[],
+  messageGroups: readonly MessageGroup[],
   { moment }: Scene,
 ): string[] {
   const arrows = new Map<string, { readonly drawn: string; readonly senders: Set<string> }>();
@@ -78,8 +96,9 @@ export function drawIncomingMessages(
     arrow.senders.add(from);
     arrows.set(stripStyles(drawn), arrow);
   };
-  for (const { shown, deliveryStatus: fate, label, longLabel } of parcels) {
-    if (shown.to !== id || fate === 'lost' || fate === 'ignored') continue;
+
+  for (const { shown, deliveryStatus, label, longLabel } of messageGroups) {
+    if (shown.to !== id || deliveryStatus === 'lost' || deliveryStatus === 'ignored') continue;
     const drawn = `◁╌ ${longLabel || label || formatShortLabel(shown)}`;
     // A message without a label is routine.
     add(label ? drawn : applyStyle('quiet', drawn), shown.from);
@@ -87,8 +106,9 @@ export function drawIncomingMessages(
   for (const each of moment.lost) {
     if (each.to === id) add(applyStyle('bad', `✗╌ lost: ${formatShortLabel(each)}`), each.from);
   }
-  return [...arrows.values()].map(
-    ({ drawn, senders }) =>
-      `${drawn} ${applyStyle('quiet', `(from${nonBreakingSpace}${[...senders].sort().join(nonBreakingSpace)})`)}`,
-  );
+
+  return [...arrows.values()].map(({ drawn, senders }) => {
+    const origin = ['from', ...[...senders].sort()].join(nonBreakingSpace);
+    return `${drawn} ${applyStyle('quiet', `(${origin})`)}`;
+  });
 }

@@ -1,4 +1,6 @@
-// Draws what is about several nodes, below their rows: cut links, groups of voters, tallies, clients, and a broken guarantee.
+// Draws the lines below the nodes in the terminal's drawing of a cluster. They show what concerns
+// several nodes: cut links, groups of voters, tallies (counts toward a majority), clients'
+// requests, and a broken guarantee.
 
 import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
@@ -14,74 +16,87 @@ import type { Scene } from '../../presentation/picture/scene.ts';
 import { buildTallyCounts } from '../../presentation/picture/tallies.ts';
 import { fitToWidth, packIntoLines, applyStyle, wrapToColumns } from '../../terminal/text.ts';
 
-const mostTallies = 3;
-const mostClients = 3;
+const maxTallies = 3;
+const maxClients = 3;
+/** The number of spaces between items on one line. */
+const itemGap = 3;
 
-export function captionLines(scene: Scene, tallies: readonly Tally[], width: number): string[] {
+export function drawCaptions(scene: Scene, tallies: readonly Tally[], width: number): string[] {
   const { world, contradiction } = scene.moment;
-  return [
-    ...packIntoLines(cutLinksIn(world), width, 3),
-    ...packIntoLines(groupsIn(scene), width, 3),
-    ...packIntoLines(
-      tallies.slice(0, mostTallies).flatMap((tally) => drawTally(tally, scene)),
-      width,
-      3,
-    ),
-    ...packIntoLines(clientsIn(scene, width), width, 3),
-    ...(contradiction ? wrapToColumns(applyStyle('bad', `! ${contradiction.title}`), width) : []),
+  const sections = [
+    drawCutLinks(world),
+    drawGroups(scene),
+    tallies.slice(0, maxTallies).flatMap((tally) => drawTally(tally, scene)),
+    drawClients(scene, width),
   ];
+
+  const lines = sections.flatMap((items) => packIntoLines(items, width, itemGap));
+  if (contradiction) {
+    lines.push(...wrapToColumns(applyStyle('bad', `! ${contradiction.title}`), width));
+  }
+  return lines;
 }
 
-/** The links across a split are drawn as one line between the nodes. */
-function cutLinksIn(world: World): string[] {
+/** Draws the cut links within each side of a split. cluster.ts draws the split itself as a line. */
+function drawCutLinks(world: World): string[] {
   const isCut = (from: string, to: string) => world.cut.has(linkKey(from, to));
-  const links = islandsOf(world).flatMap((side) =>
-    side.flatMap((from) =>
-      side
-        .filter((to) => isCut(from, to) && (from < to || !isCut(to, from)))
-        .map(
-          (to) =>
-            `${from} ${applyStyle('bad', `${isCut(to, from) ? '◀' : ''}─✗─▶`)} ${to}${isCut(to, from) ? '' : ` (${to} ─▶ ${from} works)`}`,
-        ),
-    ),
-  );
-  return links.map((each, place) => (place === 0 ? `cut: ${each}` : each));
+  const drawLink = (from: string, to: string) => {
+    if (!isCut(from, to)) return '';
+    if (!isCut(to, from)) {
+      return `${from} ${applyStyle('bad', '─✗─▶')} ${to} (${to} ─▶ ${from} works)`;
+    }
+    // A link that is cut in both directions is drawn once.
+    return from < to ? `${from} ${applyStyle('bad', '◀─✗─▶')} ${to}` : '';
+  };
+
+  const links = islandsOf(world)
+    .flatMap((side) => side.flatMap((from) => side.map((to) => drawLink(from, to))))
+    .filter(Boolean);
+  return links.map((link, position) => (position === 0 ? `cut: ${link}` : link));
 }
 
-/** The voters or the data centers. A picture has no room for them during a split. */
-function groupsIn(scene: Scene): string[] {
+/** Lists the groups of voters, or the data centers, with their nodes. */
+function drawGroups(scene: Scene): string[] {
+  // If the sides of a split have different voters, the line between the sides names them already.
+  if (computeNodeGrouping(scene).outlines.some(({ voters }) => voters)) return [];
+
+  // During a split, the grouping has the sides instead of these groups, so hide the split from it.
   const { moment } = scene;
   const world = { ...moment.world, cut: new Set<string>() };
-  // The line of a split names each side's voters if they differ.
-  if (computeNodeGrouping(scene).outlines.some(({ voters }) => voters)) return [];
-  return computeNodeGrouping({ ...scene, moment: { ...moment, world } })
-    .outlines.filter(({ nodes }) => nodes.length > 0)
-    .map(
-      ({ label, nodes, look }) =>
-        `${look === 'outside' ? 'non-voters' : label}: ${[...new Set(nodes)].join(' ')}`,
-    );
+  const { outlines } = computeNodeGrouping({ ...scene, moment: { ...moment, world } });
+  return outlines
+    .filter(({ nodes }) => nodes.length > 0)
+    .map(({ label, nodes, look }) => {
+      const name = look === 'outside' ? 'non-voters' : label;
+      return `${name}: ${[...new Set(nodes)].join(' ')}`;
+    });
 }
 
-const drawTally = (tally: Tally, scene: Scene): string[] =>
-  buildTallyCounts(tally, scene).map(({ title, age, voters, verdict, isEnough }) => {
-    const places = voters
+/** Draws a count for each group of voters, with `●A` for a counted voter and `○B` for the rest. */
+function drawTally(tally: Tally, scene: Scene): string[] {
+  return buildTallyCounts(tally, scene).map(({ title, age, voters, verdict, isEnough }) => {
+    const heading = age ? `${tally.state.id} counts ${title}` : title;
+    const dots = voters
       .toSorted()
       .map((id) => (tally.counted.has(id) ? `●${id}` : applyStyle('quiet', `○${id}`)));
-    return `${age ? `${tally.state.id} counts ` : ''}${title} ${places.join(' ')}  ${isEnough ? applyStyle('good', verdict) : verdict}`;
+    return `${heading} ${dots.join(' ')}  ${isEnough ? applyStyle('good', verdict) : verdict}`;
   });
+}
 
-const clientsIn = (scene: Scene, width: number): string[] =>
-  (scene.features.clients ? selectShownExchanges(scene) : [])
-    .slice(0, mostClients)
-    .sort((one, other) => one.askedAt - other.askedAt)
-    .map((each) => {
-      const { client = 'client', node, askedAt } = each;
-      const isWrong = scene.moment.contradiction?.answers?.includes(askedAt);
-      const told = isWrong
-        ? applyStyle('bad', `${formatClientAnswer(each)} !`)
-        : applyStyle('strong', formatClientAnswer(each));
-      return fitToWidth(
-        `${client} ─ ${fitToWidth(formatClientRequest(each), width >> 1)} ─▶ ${node}: ${told}`,
-        width,
-      );
-    });
+/** Draws each request with its answer, in the form `client ─ request ─▶ node: answer`. */
+function drawClients(scene: Scene, width: number): string[] {
+  if (!scene.features.clients) return [];
+  const exchanges = selectShownExchanges(scene)
+    .slice(0, maxClients)
+    .sort((one, other) => one.askedAt - other.askedAt);
+
+  return exchanges.map((exchange) => {
+    const { client = 'client', node, askedAt } = exchange;
+    const request = fitToWidth(formatClientRequest(exchange), Math.floor(width / 2));
+    const isWrong = scene.moment.contradiction?.answers?.includes(askedAt);
+    const answer = isWrong
+      ? applyStyle('bad', `${formatClientAnswer(exchange)} !`)
+      : applyStyle('strong', formatClientAnswer(exchange));
+    return fitToWidth(`${client} ─ ${request} ─▶ ${node}: ${answer}`, width);
+  });
+}

@@ -1,8 +1,12 @@
-// Draws a moment in characters: a row for each node, and an arrow from the sender of a message to its receiver. lib/presentation decides what to show.
+// Draws a cluster after one step as text for the terminal. Each node gets a row with its role,
+// term, timer, and log, followed by "asides": short notes and incoming messages. An arrow in the
+// left margin leads from the sender of the step's message to its receiver.
+// lib/presentation decides what to show, and passes that in as a `Scene`.
 
 import type { NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { computeNodeGrouping } from '../../presentation/picture/groups.ts';
+import type { NodeLogRow } from '../../presentation/picture/log-contents.ts';
 import { buildNodeLogRows } from '../../presentation/picture/log-contents.ts';
 import { listStillMessageGroups } from '../../presentation/picture/message-groups.ts';
 import type { Scene } from '../../presentation/picture/scene.ts';
@@ -21,16 +25,17 @@ import {
   formatNumberChange,
   drawTimerBar,
 } from './asides.ts';
-import { captionLines } from './captions.ts';
+import { drawCaptions } from './captions.ts';
+import type { TextLogsDrawing } from './logs.ts';
 import { drawLogsAsText } from './logs.ts';
 
 export interface TextClusterDrawing {
   readonly nodes: readonly string[];
   /** What is about several nodes: cut links, voters, tallies, and clients. */
   readonly captions: readonly string[];
-  /** What the marks mean that occur. */
+  /** Lines that explain the symbols in this drawing. */
   readonly legend: readonly string[];
-  /** The same, mark by mark. */
+  /** The items of the legend, one for each symbol, without styles or line breaks. */
   readonly marks: readonly string[];
 }
 
@@ -42,103 +47,146 @@ interface DrawnRow {
 
 const arrowWidth = 4;
 
-/** The logs leave this share of a line to the words beside them. */
+/** The logs leave this share of a line to the asides, if the line has `minWidthForShare`. */
 const asideShare = 0.25;
+const minWidthForShare = 60;
 
-/** Words that get less room than this go below their node. */
-const leastAsideWidth = 16;
+/** Asides that would get fewer columns than this go below their node. */
+const minAsideWidth = 16;
 
-/** `sinceStep` is the step with which the scene is compared, if not the last. */
+/** Changes are marked relative to the previous step, or to `sinceStep` if the scene has one. */
 export function drawClusterAsText(
   scene: Scene & { readonly sinceStep?: number },
   fullWidth: number,
 ): TextClusterDrawing {
-  const { moment, features: topics, since = moment.before } = scene;
-  const { world } = moment;
+  const { features } = scene;
+  const { world } = scene.moment;
   const width = fullWidth - arrowWidth;
   const states = world.nodes.flatMap((id) => world.states[id] ?? []);
-  const rows = topics.logs ? buildNodeLogRows(scene) : [];
+  const logRows = features.logs ? buildNodeLogRows(scene) : [];
   const tallies = selectShownTallies(scene);
-  const parcels = listStillMessageGroups(scene);
-  const termOf = ({ id, currentTerm }: NodeState) =>
-    colorByTerm(currentTerm, formatNumberChange(since.states[id]?.currentTerm, currentTerm));
-  const names = joinTextColumns([
-    [' '.repeat('A *candidate'.length), ...states.map((state) => formatNodeAndRole(state, scene))],
-    ['term', ...states.map(termOf)],
-    ['election timer ', ...states.map((state) => drawTimerBar(state, scene))],
-  ]);
-  const namesWidth = displayWidthOf(names[0] ?? '');
-  const logsWidth = width - namesWidth - (width < 60 ? 0 : Math.floor(asideShare * width));
-  const logs = rows.length > 0 ? drawLogsAsText(scene, rows, tallies, logsWidth) : undefined;
-  const head = `${names[0]}${logs?.indexes ?? ''} `;
-  const isBeside = width - displayWidthOf(head) >= leastAsideWidth;
-  const indent = isBeside ? displayWidthOf(head) : 3;
-  const linesOf = (state: NodeState): DrawnRow[] => {
+  const messageGroups = listStillMessageGroups(scene);
+
+  // Divide the width among the status columns, the logs, and the asides.
+  const [statusHeading, ...statusLines] = drawStatusColumns(states, scene);
+  const statusWidth = displayWidthOf(statusHeading ?? '');
+  const reservedWidth = width < minWidthForShare ? 0 : Math.floor(asideShare * width);
+  const logsWidth = width - statusWidth - reservedWidth;
+  const logs = logRows.length > 0 ? drawLogsAsText(scene, logRows, tallies, logsWidth) : undefined;
+  const heading = `${statusHeading}${logs?.indexes ?? ''} `;
+  const asidesFitBeside = width - displayWidthOf(heading) >= minAsideWidth;
+  const asideIndent = asidesFitBeside ? displayWidthOf(heading) : 3;
+
+  const drawNode = (state: NodeState): DrawnRow[] => {
     const { id } = state;
     const { log = '', deleted } = logs?.byNode.get(id) ?? {};
-    const own = [
-      names[states.indexOf(state) + 1] + log,
-      ...(deleted ? [padToWidth(applyStyle('bad', '   deleted'), namesWidth) + deleted] : []),
-    ];
-    const row = rows.find(({ node }) => node === id);
-    const words = [
-      ...listNotesBesideNode(state, row, scene, tallies),
-      ...drawIncomingMessages(id, parcels, scene),
-    ];
+    const nodeLines = [statusLines[states.indexOf(state)] + log];
+    if (deleted) nodeLines.push(padToWidth(applyStyle('bad', '   deleted'), statusWidth) + deleted);
+
+    const logRow = logRows.find(({ node }) => node === id);
     const asides = [
-      ...(isBeside ? [] : own.map(() => '')),
-      ...packIntoLines(words, width - indent),
+      ...listNotesBesideNode(state, logRow, scene, tallies),
+      ...drawIncomingMessages(id, messageGroups, scene),
     ];
-    return Array.from({ length: Math.max(own.length, asides.length) }, (_, place) => ({
-      text: padToWidth(own[place] ?? '', indent) + (asides[place] ?? ''),
-      ...(place === 0 && { node: id }),
-    }));
+    const skippedLines = asidesFitBeside ? [] : nodeLines.map(() => '');
+    const asideLines = [...skippedLines, ...packIntoLines(asides, width - asideIndent)];
+
+    return Array.from({ length: Math.max(nodeLines.length, asideLines.length) }, (_, line) => {
+      const text = padToWidth(nodeLines[line] ?? '', asideIndent) + (asideLines[line] ?? '');
+      return line === 0 ? { text, node: id } : { text };
+    });
   };
-  const { zones, outlines, isSplit } = computeNodeGrouping(scene);
-  const sideAt = (place: number, arrow: string) => {
-    const { label, voters } = outlines[place] ?? {};
-    return label ? ` ${arrow} ${label}${voters ? ` ${voters}` : ''} ╌╌` : '';
-  };
-  const lines = (isSplit ? zones : [world.nodes]).flatMap((zone, place) => {
-    const split = `╌╌ the network is split ╌╌${sideAt(place - 1, '↑')}${sideAt(place, '↓')}`;
-    return [
-      ...(place > 0 ? [{ text: applyStyle('bad', split.padEnd(width, '╌')) }] : []),
-      ...states.filter(({ id }) => zone.includes(id)).flatMap(linesOf),
-    ];
-  });
-  const changes = [
-    rows.some(({ entries }) => entries.some(({ appended }) => appended)) && '+added',
-    states.some((state) => hasNewRole(state, scene)) && '*new role',
-  ].filter(Boolean);
-  const when = scene.sinceStep === undefined ? '' : `changes since step ${scene.sinceStep}`;
-  const legend = [
-    ...(logs?.legend ?? []),
-    world.inFlight.length > 0 ? '◁╌ in flight' : '',
-    [when, changes.join(' ')].filter(Boolean).join(': '),
-  ];
+  const rows = drawSides(scene, states, width, drawNode);
+  if (heading.trim()) rows.unshift({ text: applyStyle('quiet', heading) });
+
+  const { symbols, changeMarks } = listLegendItems(scene, states, logRows, logs);
+  const sinceLabel = scene.sinceStep === undefined ? '' : `changes since step ${scene.sinceStep}`;
+  const changeLegend = [sinceLabel, changeMarks.join(' ')].filter(Boolean).join(': ');
   return {
-    nodes: withArrow(
-      [...(head.trim() ? [{ text: applyStyle('quiet', head) }] : []), ...lines],
-      scene,
+    nodes: withArrow(rows, scene),
+    captions: drawCaptions(scene, features.majorities ? tallies : [], fullWidth),
+    legend: packIntoLines([...symbols, changeLegend], fullWidth).map((line) =>
+      applyStyle('quiet', line),
     ),
-    captions: captionLines(scene, topics.majorities ? tallies : [], fullWidth),
-    legend: packIntoLines(legend, fullWidth).map((line) => applyStyle('quiet', line)),
-    marks: [...legend.slice(0, -1), ...changes.map(String)],
+    marks: [...symbols, ...changeMarks],
   };
 }
 
-/** Each column begins with its heading, and is left out if it has nothing else. */
-export function joinTextColumns(columns: readonly (readonly string[])[]): string[] {
-  const even = columns
-    .filter((cells) => cells.slice(1).some((each) => displayWidthOf(each) > 0))
-    .map((cells) =>
-      cells.map((each) => padToWidth(each, Math.max(...cells.map(displayWidthOf)) + 1)),
-    );
-  return even.reduce((lines, cells) => cells.map((cell, at) => (lines[at] ?? '') + cell), []);
+/** Returns a heading, and then a line for each node with its name, role, term, and timer. */
+function drawStatusColumns(states: readonly NodeState[], scene: Scene): string[] {
+  const since = scene.since ?? scene.moment.before;
+  const drawTerm = ({ id, currentTerm }: NodeState) =>
+    colorByTerm(currentTerm, formatNumberChange(since.states[id]?.currentTerm, currentTerm));
+
+  // A blank heading keeps the first column from changing its width along with the roles.
+  return joinTextColumns([
+    [' '.repeat('A *candidate'.length), ...states.map((state) => formatNodeAndRole(state, scene))],
+    ['term', ...states.map(drawTerm)],
+    ['election timer ', ...states.map((state) => drawTimerBar(state, scene))],
+  ]);
 }
 
-const hasNewRole = ({ id, role }: NodeState, { moment, since = moment.before }: Scene) =>
-  !moment.world.down.has(id) && (since.down.has(id) || since.states[id]?.role !== role);
+/** Draws all nodes. If the network is split, they are grouped by side, with a line in between. */
+function drawSides(
+  scene: Scene,
+  states: readonly NodeState[],
+  width: number,
+  drawNode: (state: NodeState) => DrawnRow[],
+): DrawnRow[] {
+  const { zones, outlines, isSplit } = computeNodeGrouping(scene);
+  const sides = isSplit ? zones : [scene.moment.world.nodes];
+  const formatSideLabel = (position: number, arrow: string) => {
+    const { label, voters } = outlines[position] ?? {};
+    if (!label) return '';
+    return voters ? ` ${arrow} ${label} ${voters} ╌╌` : ` ${arrow} ${label} ╌╌`;
+  };
+
+  const rows: DrawnRow[] = [];
+  for (const [position, side] of sides.entries()) {
+    if (position > 0) {
+      const labels = formatSideLabel(position - 1, '↑') + formatSideLabel(position, '↓');
+      const divider = `╌╌ the network is split ╌╌${labels}`.padEnd(width, '╌');
+      rows.push({ text: applyStyle('bad', divider) });
+    }
+    rows.push(...states.filter(({ id }) => side.includes(id)).flatMap(drawNode));
+  }
+  return rows;
+}
+
+function listLegendItems(
+  scene: Scene,
+  states: readonly NodeState[],
+  logRows: readonly NodeLogRow[],
+  logs: TextLogsDrawing | undefined,
+): { symbols: string[]; changeMarks: string[] } {
+  const inFlight = scene.moment.world.inFlight.length > 0 ? '◁╌ in flight' : '';
+  const symbols = [...(logs?.legend ?? []), inFlight];
+
+  const changeMarks: string[] = [];
+  const hasAppended = logRows.some(({ entries }) => entries.some(({ appended }) => appended));
+  if (hasAppended) changeMarks.push('+added');
+  if (states.some((state) => hasNewRole(state, scene))) changeMarks.push('*new role');
+  return { symbols, changeMarks };
+}
+
+/** Aligns columns side by side. Each begins with its heading, and is dropped if that is all. */
+export function joinTextColumns(columns: readonly (readonly string[])[]): string[] {
+  let lines: string[] = [];
+  for (const cells of columns) {
+    const hasContent = cells.slice(1).some((cell) => displayWidthOf(cell) > 0);
+    if (!hasContent) continue;
+    const columnWidth = Math.max(...cells.map(displayWidthOf)) + 1;
+    lines = cells.map((cell, row) => (lines[row] ?? '') + padToWidth(cell, columnWidth));
+  }
+  return lines;
+}
+
+/** True for a running node that has restarted or changed its role. */
+function hasNewRole({ id, role }: NodeState, scene: Scene): boolean {
+  if (scene.moment.world.down.has(id)) return false;
+  const since = scene.since ?? scene.moment.before;
+  return since.down.has(id) || since.states[id]?.role !== role;
+}
 
 export function formatNodeAndRole(state: NodeState, scene: Scene): string {
   const { id, role } = state;
@@ -148,22 +196,24 @@ export function formatNodeAndRole(state: NodeState, scene: Scene): string {
   return role === 'leader' ? applyStyle('strong', name) : name;
 }
 
-/** Points at the node that acts, from the sender of the message that it receives. */
-function withArrow(
-  lines: readonly DrawnRow[],
-  { moment: { lastStep: happened } }: Scene,
-): string[] {
-  const placeOf = (id?: string) => lines.findIndex(({ node }) => id !== undefined && node === id);
-  const { node, event } = happened ?? {};
-  const to = placeOf(node);
-  const sender = event && isMessage(event) ? placeOf(event.from) : -1;
-  const from = sender < 0 ? to : sender;
-  const [top, bottom] = [Math.min(from, to), Math.max(from, to)];
-  const arrowAt = (place: number) => {
-    if (place !== top && place !== bottom) return place > top && place < bottom ? '│' : '';
-    return `${top === bottom ? '  ' : place === top ? '┌─' : '└─'}${place === to ? '▶' : '─'}`;
+/** Adds a margin with an arrow to the node that acts, from the sender if it receives a message. */
+function withArrow(rows: readonly DrawnRow[], scene: Scene): string[] {
+  const findRow = (id?: string) => rows.findIndex(({ node }) => id !== undefined && node === id);
+  const { node, event } = scene.moment.lastStep ?? {};
+  const toRow = findRow(node);
+  const senderRow = event && isMessage(event) ? findRow(event.from) : -1;
+  const fromRow = senderRow < 0 ? toRow : senderRow;
+  const top = Math.min(fromRow, toRow);
+  const bottom = Math.max(fromRow, toRow);
+
+  const drawArrowAt = (row: number) => {
+    if (row < top || row > bottom) return '';
+    if (top === bottom) return '  ▶';
+    const tip = row === toRow ? '▶' : '─';
+    if (row === top) return `┌─${tip}`;
+    return row === bottom ? `└─${tip}` : '│';
   };
-  return lines.map(
-    ({ text }, place) => applyStyle('accent', arrowAt(place).padEnd(arrowWidth)) + text,
+  return rows.map(
+    ({ text }, row) => applyStyle('accent', drawArrowAt(row).padEnd(arrowWidth)) + text,
   );
 }

@@ -1,27 +1,38 @@
-// Draws the latest messages that have arrived, in order, with a lane for each node.
+// Draws the latest delivered messages as a small sequence diagram for the terminal. Each node has a
+// vertical lane, and each message is a line with an arrow between two lanes:
+//
+//    step  A    B    C    latest messages
+//       2  ├─────────▶    RequestVote: vote for me
 
 import { isMessage } from '../../node/contract.ts';
 import type { Moment } from '../../presentation/moment/moment.ts';
 import { formatShortLabel } from '../../presentation/narrator/messages.ts';
 import { padToWidth, applyStyle, displayWidthOf } from '../../terminal/text.ts';
 
-/** `past` ends with the moment in view. The result has at most `rows` lines. */
-export function drawLatestMessages(past: readonly Moment[], rows: number): string[] {
-  const nodes = past[0]?.world.nodes ?? [];
-  const lane = Math.max(5, ...nodes.map((id) => displayWidthOf(id) + 1));
-  const arrived = past.flatMap(({ step, lastStep: happened }) =>
-    happened?.event && isMessage(happened.event) ? { step, message: happened.event } : [],
+/** `history` ends with the step in view. The result, with its heading, has at most `maxRows`. */
+export function drawLatestMessages(history: readonly Moment[], maxRows: number): string[] {
+  const nodes = history[0]?.world.nodes ?? [];
+  const laneWidth = Math.max(5, ...nodes.map((id) => displayWidthOf(id) + 1));
+  const deliveries = history.flatMap(({ step, lastStep }) =>
+    lastStep?.event && isMessage(lastStep.event) ? { step, message: lastStep.event } : [],
   );
-  if (rows < 3 || arrived.length === 0) return [];
-  const lines = arrived.slice(1 - rows).map(({ step, message }) => {
-    const [from, to] = [lane * nodes.indexOf(message.from), lane * nodes.indexOf(message.to)];
-    const lanes = Array.from({ length: lane * nodes.length }, (_, x) => {
-      if (x === to) return from < to ? '▶' : '◀';
-      if (x === from) return from < to ? '├' : '┤';
-      return (x - from) * (x - to) < 0 ? '─' : x % lane === 0 ? '│' : ' ';
+  if (maxRows < 3 || deliveries.length === 0) return [];
+
+  const lines = deliveries.slice(-(maxRows - 1)).map(({ step, message }) => {
+    const fromColumn = laneWidth * nodes.indexOf(message.from);
+    const toColumn = laneWidth * nodes.indexOf(message.to);
+    const pointsRight = fromColumn < toColumn;
+    const cells = Array.from({ length: laneWidth * nodes.length }, (_, column) => {
+      if (column === toColumn) return pointsRight ? '▶' : '◀';
+      if (column === fromColumn) return pointsRight ? '├' : '┤';
+      const isBetween =
+        column > Math.min(fromColumn, toColumn) && column < Math.max(fromColumn, toColumn);
+      if (isBetween) return '─';
+      return column % laneWidth === 0 ? '│' : ' ';
     });
-    return `${String(step).padStart(5)}  ${lanes.join('')}${message.type}: ${formatShortLabel(message)}`;
+    return `${String(step).padStart(5)}  ${cells.join('')}${message.type}: ${formatShortLabel(message)}`;
   });
-  const head = ` step  ${nodes.map((id) => padToWidth(id, lane)).join('')}latest messages`;
-  return [applyStyle('quiet', head), ...lines];
+
+  const laneNames = nodes.map((id) => padToWidth(id, laneWidth)).join('');
+  return [applyStyle('quiet', ` step  ${laneNames}latest messages`), ...lines];
 }
