@@ -1,4 +1,6 @@
-// Finds the first step at which a run leaves the lesson's, and says how. Unlike a replay, it allows for harmless differences.
+// Compares a run of a reader's rules with the lesson's recorded run, and describes the "departure":
+// the first step at which a node's state or effects differ. Unlike a replay, the comparison allows
+// harmless differences, such as extra fields or another order of votes.
 
 import { isRecord } from '../../node/canonical.ts';
 import type { EffectRecord, Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
@@ -8,71 +10,98 @@ import { list, describeEffect, formatValue } from '../../trace/format-values.ts'
 const maxFieldsNamed = 3;
 
 /** A list of names, such as votesGranted, may have any order. */
-const inOrder = (items: readonly unknown[]) =>
+const sortIfNames = (items: readonly unknown[]) =>
   items.every((each) => typeof each === 'string') ? items.toSorted() : items;
 
-/** Whether a value has all that the lesson's has. It may have more fields. */
-function covers(own: unknown, lesson: unknown): boolean {
-  if (Array.isArray(own) && Array.isArray(lesson)) {
-    const items = inOrder(own);
+/** True if the reader's value has everything that the lesson's value has. It may have more. */
+function covers(actual: unknown, lesson: unknown): boolean {
+  if (Array.isArray(actual) && Array.isArray(lesson)) {
+    const items = sortIfNames(actual);
     return (
-      own.length === lesson.length && inOrder(lesson).every((each, at) => covers(items[at], each))
+      actual.length === lesson.length &&
+      sortIfNames(lesson).every((each, at) => covers(items[at], each))
     );
   }
-  if (!isRecord(own) || !isRecord(lesson)) return own === lesson;
-  // An empty table, such as a follower's nextIndex, is a value of its own.
-  const keys = Object.keys(Object.keys(lesson).length > 0 ? lesson : own);
-  return keys.every((key) => covers(own[key], lesson[key]));
+  if (!isRecord(actual) || !isRecord(lesson)) return actual === lesson;
+  // An empty table, such as a follower's nextIndex, is matched only by an empty table.
+  const keys = Object.keys(Object.keys(lesson).length > 0 ? lesson : actual);
+  return keys.every((key) => covers(actual[key], lesson[key]));
 }
 
-/** Only the last thing that a step does with a timer counts, and it doesn't matter when. */
-function effectsIn({ effects = [] }: Partial<TraceStep> = {}): EffectRecord[] {
-  const timers = new Map(effects.flatMap((each) => ('timer' in each ? [[each.timer, each]] : [])));
-  return [
-    ...effects.flatMap<EffectRecord>((each) =>
-      'timer' in each ? [] : each.type === 'send' ? { ...each, id: 0 } : each,
-    ),
-    ...[...timers.values()].sort((one, other) => one.timer.localeCompare(other.timer)),
-  ];
+/** Drops what may differ: the ids of messages, and the order of effects on timers. */
+function normalizeEffects(step: TraceStep | undefined): EffectRecord[] {
+  const effects = step?.effects ?? [];
+  const otherEffects = effects
+    .filter((effect) => !('timer' in effect))
+    .map((effect) => (effect.type === 'send' ? { ...effect, id: 0 } : effect));
+
+  // Only the last thing that a step does with a timer counts.
+  const timerEffects = effects.filter((effect) => 'timer' in effect);
+  const lastByTimer = new Map(timerEffects.map((effect) => [effect.timer, effect]));
+  const lastEffects = [...lastByTimer.values()].sort((one, other) =>
+    one.timer.localeCompare(other.timer),
+  );
+  return [...otherEffects, ...lastEffects];
 }
 
-function sayOtherFields(node: string, own: object = {}, lesson: object = {}): string | undefined {
+function describeFieldDifferences(
+  node: string,
+  actual: object = {},
+  lesson: object = {},
+): string | undefined {
   const fields = Object.entries(lesson).flatMap(([field, value]) => {
-    const found: unknown = Reflect.get(own, field);
+    const found: unknown = Reflect.get(actual, field);
     if (covers(found, value)) return [];
     return `${field} ${formatValue(found, true)} instead of ${formatValue(value, true)}`;
   });
   return fields.length > 0 ? `${node} has ${list(fields.slice(0, maxFieldsNamed))}.` : undefined;
 }
 
-function sayOtherEffects(node: string, own?: TraceStep, lesson?: TraceStep): string | undefined {
-  const [does, did] = [effectsIn(own), effectsIn(lesson)];
-  if (covers(does, did)) return undefined;
-  const added = does.find((each) => !did.some((other) => covers(each, other)));
-  const gone = did.find((each) => !does.some((other) => covers(other, each)));
-  if (added?.type === 'send' && gone?.type === 'send') {
+function describeEffectDifference(
+  node: string,
+  actual?: TraceStep,
+  lesson?: TraceStep,
+): string | undefined {
+  const actualEffects = normalizeEffects(actual);
+  const lessonEffects = normalizeEffects(lesson);
+  if (covers(actualEffects, lessonEffects)) return undefined;
+  const added = actualEffects.find((each) => !lessonEffects.some((other) => covers(each, other)));
+  const missing = lessonEffects.find((each) => !actualEffects.some((other) => covers(other, each)));
+
+  // If the node sends the same kind of message to the same receiver, name the fields that differ.
+  if (added?.type === 'send' && missing?.type === 'send') {
     const { type, to } = added.message;
-    if (type === gone.message.type && to === gone.message.to) {
-      return sayOtherFields(`${node}'s ${type} to ${to}`, added.message, gone.message);
+    if (type === missing.message.type && to === missing.message.to) {
+      return describeFieldDifferences(`${node}'s ${type} to ${to}`, added.message, missing.message);
     }
   }
+
   if (added) return `${node} now ${describeEffect(added, node)}.`;
-  if (gone) return `${node} no longer ${describeEffect(gone, node)}.`;
-  return `${node} does the same things, but ${does.length === did.length ? 'in another order' : 'another number of times'}.`;
+  if (missing) return `${node} no longer ${describeEffect(missing, node)}.`;
+  const isSameCount = actualEffects.length === lessonEffects.length;
+  return `${node} does the same things, but ${isSameCount ? 'in another order' : 'another number of times'}.`;
 }
 
-/** Both runs must have been given the same acts. */
-export function findDeparture(own: Trace, lesson: Trace): TurningPoint | undefined {
+/** Both runs must have been given the same acts (deliveries, timeouts, crashes, and so on). */
+export function findDeparture(actual: Trace, lesson: Trace): TurningPoint | undefined {
   const lessonStates = computeStatesByStep(lesson);
-  for (const [step, states] of computeStatesByStep(own).entries()) {
-    const [is, was] = [own.steps[step - 1], lesson.steps[step - 1]];
-    for (const node of is ? [is.node ?? []].flat() : own.header.nodes) {
-      const says = [
-        sayOtherFields(node, states[node], lessonStates[step]?.[node]),
-        sayOtherEffects(node, is, was),
+  for (const [step, states] of computeStatesByStep(actual).entries()) {
+    const actualStep = actual.steps[step - 1];
+    const lessonStep = lesson.steps[step - 1];
+
+    // Before the first step, all nodes are compared. After that, only the node that acts is.
+    const actingNodes = actualStep?.node === undefined ? [] : [actualStep.node];
+    for (const node of actualStep ? actingNodes : actual.header.nodes) {
+      const differences = [
+        describeFieldDifferences(node, states[node], lessonStates[step]?.[node]),
+        describeEffectDifference(node, actualStep, lessonStep),
       ].filter(Boolean);
-      if (says.length > 0) {
-        return { step, title: 'Here your rules first differ from ours', says: says.join(' ') };
+      if (differences.length > 0) {
+        return {
+          step,
+          title: 'Here your rules first differ from ours',
+          says: differences.join(' '),
+        };
       }
     }
   }

@@ -1,4 +1,6 @@
-// Gives the acts of a lesson's run to a reader's rules, edited or from an exercise, and tells what comes of them.
+// Replays the acts of a lesson's recorded run (its deliveries, timeouts, and crashes) with a
+// reader's rules, which are edited or come from an exercise. It reports where the new run first
+// differs from the lesson's (its "departure"), whether the code throws, and which checks fail.
 
 import { traceFile } from '../../chapter/files.ts';
 import { clusterOptionsOf } from '../../chapter/replay.ts';
@@ -20,10 +22,14 @@ import type { Trace, TraceHeader, TraceStep, TurningPoint } from '../../trace/tr
 import { list, formatNumberList } from '../../trace/format-values.ts';
 import { findDeparture } from './departure.ts';
 
-/** Undefined if it is damaged, or the scenario is new or only for tests. Our own files need no schema, which takes long to load. */
+/**
+ * Returns undefined if the trace is damaged or missing, as for a new or test-only scenario. These
+ * files are our own, so they are not validated against the schema, which takes long to load.
+ */
 export function readStoredTrace(chapter: Chapter, { name }: Scenario): Trace | undefined {
   const file = traceFile({ chapter: chapter.name, scenario: name });
   try {
+    // Each line is a JSON value, so commas turn the lines into the items of an array.
     const lines = readPackageFile(file).trim().replaceAll('\n', ',');
     const [header, ...steps] = JSON.parse(`[${lines}]`) as [TraceHeader?, ...TraceStep[]];
     const isConsecutive = steps.every(({ step }, at) => step === at + 1);
@@ -33,28 +39,34 @@ export function readStoredTrace(chapter: Chapter, { name }: Scenario): Trace | u
   }
 }
 
-/** The lesson's steps set the clock. */
+/** Messages take no time, because the lesson's steps set the clock. */
 const timing = () => ({ ...scriptedTiming, latency: () => 0 });
 
-/** Collects the first violation of each check. A run keeps only one, so a second vote would hide the second leader. */
-function checkAll(chapter: Chapter, run: Run, found: Violation[]): void {
+/**
+ * Adds the first violation of each check to `violations` as the run goes on. A run itself keeps
+ * only one violation, so a second vote would hide the second leader that it leads to.
+ */
+function collectViolations(chapter: Chapter, run: Run, violations: Violation[]): void {
   const report = (violation: Violation) => {
-    if (found.every(({ property }) => property !== violation.property)) found.push(violation);
+    if (violations.every(({ property }) => property !== violation.property)) {
+      violations.push(violation);
+    }
   };
   const check = createChecker(listFaultProperties(chapter), report);
   for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
   run.listen((step) => {
-    const now = step.error === undefined && nodeStepOf(run.steps, step, run.cluster);
-    if (now) check(now);
+    if (step.error !== undefined) return;
+    const nodeStep = nodeStepOf(run.steps, step, run.cluster);
+    if (nodeStep) check(nodeStep);
   });
 }
 
 export interface RerunResult {
-  /** Of the lesson's words, it has only the title, and `about` unless it departs. */
+  /** The new run. Of the lesson's text, it keeps the title, and `about` unless it departs. */
   readonly trace: Trace;
   /** The first step at which the rules do something else than in the lesson. */
   readonly departsAt: number | undefined;
-  /** Only for a run that departs: whether nothing throws in it, no check fails, and no nodes contradict each other. */
+  /** Set for a run that departs. True if nothing throws, and no check or guarantee is broken. */
   readonly passesChecks?: boolean;
 }
 
@@ -65,91 +77,111 @@ interface RerunOptions {
   readonly expected?: Trace;
 }
 
-/** An act is skipped if it is no longer possible, such as the delivery of a message that was never sent. */
 export function rerunLesson(
   chapter: Chapter,
   lesson: Trace,
   node: RaftNode,
   { start, expected = lesson }: RerunOptions = {},
 ): RerunResult {
-  const { story: _story, violation: _violation, ...about } = lesson.header;
-  const found: Violation[] = [];
-  let thrown: TurningPoint | undefined;
-  const options = { ...clusterOptionsOf(about), ...(about.given && start && { start }), timing };
-  const { trace, run } = recordRun(about, node, options, (run) => {
-    checkAll(chapter, run, found);
-    for (const { act, time } of lesson.steps) {
-      run.cluster.advanceTo(time);
-      const { error, node: id } = run.attempt(act) ?? {};
-      if (error === undefined) continue;
-      const says = `${error.replace(/\.$/, '')}. So ${id} does nothing in this step.`;
-      thrown ??= { step: run.steps, title: 'Your code throws', says };
-    }
-  });
-  // After the first failed check, most others are its echoes.
-  const broken = found.filter(
-    ({ property }, at) => at === 0 || chapter.properties.some(({ name }) => name === property),
+  const { trace, run, violations, thrown } = replayActs(chapter, lesson, node, start);
+
+  // Most failed checks after the first are its echoes, so keep only the chapter's own properties.
+  const broken = violations.filter(
+    ({ property }, position) =>
+      position === 0 || chapter.properties.some(({ name }) => name === property),
   );
-  const [departure, ...more] = byStep([thrown ?? [], findDeparture(trace, expected) ?? []].flat());
-  const violation = byStep(
-    [run.violation ?? [], broken].flat().map((each) => ({ step: each.later.step, each })),
-  )[0]?.each;
-  const says = [
+  const allViolations = run.violation ? [run.violation, ...broken] : broken;
+  const [violation] = allViolations.toSorted((one, other) => one.later.step - other.later.step);
+
+  // An exception is a departure, too.
+  const differences = sortByStep(
+    [thrown, findDeparture(trace, expected)].filter((point) => point !== undefined),
+  );
+  const [departure] = differences;
+
+  const { violates } = lesson.header.outcome;
+  const sentences = [
     `Your node took ${run.steps} of the ${lesson.steps.length} steps of this scenario.`,
-    departure &&
-      departure !== thrown &&
-      `It first differs from ours ${sayWhen(departure)}: ${departure.says}`,
-    thrown && `It throws at step ${thrown.step}: ${thrown.says}`,
-    sayBroken(broken, trace, departure !== undefined && !thrown),
-    about.outcome.violates && `The lesson's own run breaks “${about.outcome.violates}”.`,
   ];
-  const header = {
-    ...trace.header,
-    outcome: { says: says.filter(Boolean).join(' '), nodes: {} },
-    ...(violation && { violation }),
-  };
+  if (departure && departure !== thrown) {
+    sentences.push(`It first differs from ours ${formatWhen(departure)}: ${departure.says}`);
+  }
+  if (thrown) sentences.push(`It throws at step ${thrown.step}: ${thrown.says}`);
+  sentences.push(describeBrokenChecks(broken, trace, departure !== undefined && !thrown));
+  if (violates) sentences.push(`The lesson's own run breaks “${violates}”.`);
+
+  const outcome = { says: sentences.filter(Boolean).join(' '), nodes: {} };
+  const header = { ...trace.header, outcome, ...(violation && { violation }) };
   if (!departure) return { trace: { ...trace, header }, departsAt: undefined };
-  const findings = [departure, ...more, ...broken.map(pointOf)];
-  const told = normalizeTrace({ ...trace, header: { ...trace.header, findings } });
-  const moments = listTraceMoments(told);
-  const turningPoints = deriveTurningPoints(told, moments);
-  const opening = `With your rules, this run first differs ${sayWhen(departure)}.${thrown ? ` Your code throws at step ${thrown.step}.` : ''}`;
+
+  // The lesson's captions don't fit a run that departs, so derive new ones from what went wrong.
+  const findings = [...differences, ...broken.map(buildViolationPoint)];
+  const withFindings = normalizeTrace({ ...trace, header: { ...trace.header, findings } });
+  const moments = listTraceMoments(withFindings);
+  const turningPoints = deriveTurningPoints(withFindings, moments);
+  const throwRemark = thrown ? ` Your code throws at step ${thrown.step}.` : '';
+  const about = `With your rules, this run first differs ${formatWhen(departure)}.${throwRemark}`;
   return {
-    trace: { ...trace, header: { ...header, about: opening, turningPoints } },
+    trace: { ...trace, header: { ...header, about, turningPoints } },
     departsAt: departure.step,
     passesChecks: !thrown && !violation && !moments.some(({ contradiction }) => contradiction),
   };
 }
 
-const sayWhen = ({ step }: TurningPoint) =>
+/** An impossible act is skipped, such as the delivery of a message that was never sent. */
+function replayActs(chapter: Chapter, lesson: Trace, node: RaftNode, start: Start | undefined) {
+  const { story: _story, violation: _violation, ...header } = lesson.header;
+  const options = { ...clusterOptionsOf(header), ...(header.given && start && { start }), timing };
+  const violations: Violation[] = [];
+  const exceptions: TurningPoint[] = [];
+
+  const { trace, run } = recordRun(header, node, options, (run) => {
+    collectViolations(chapter, run, violations);
+    for (const { act, time } of lesson.steps) {
+      run.cluster.advanceTo(time);
+      const { error, node: id } = run.attempt(act) ?? {};
+      if (error === undefined) continue;
+      const says = `${error.replace(/\.$/, '')}. So ${id} does nothing in this step.`;
+      exceptions.push({ step: run.steps, title: 'Your code throws', says });
+    }
+  });
+  return { trace, run, violations, thrown: exceptions.at(0) };
+}
+
+const formatWhen = ({ step }: TurningPoint) =>
   step > 0 ? `at step ${step}` : 'before its first step';
 
-/** Sorted, with only the first of each step. */
-const byStep = <T extends { readonly step: number }>(all: readonly T[]): T[] =>
-  all
-    .filter((each) => each === all.find(({ step }) => step === each.step))
+/** Sorts the points by step, and keeps only the first point of each step. */
+const sortByStep = (points: readonly TurningPoint[]): TurningPoint[] =>
+  points
+    .filter((point) => point === points.find(({ step }) => step === point.step))
     .sort((one, other) => one.step - other.step);
 
-const pointOf = (violation: Violation): TurningPoint => ({
+const buildViolationPoint = (violation: Violation): TurningPoint => ({
   step: violation.later.step,
   title: `This breaks “${violation.property}”`,
   says: describeViolationFacts(violation),
 });
 
-function sayBroken(broken: readonly Violation[], trace: Trace, departs: boolean): string {
+function describeBrokenChecks(
+  broken: readonly Violation[],
+  trace: Trace,
+  departs: boolean,
+): string {
   const names = broken.map(
     ({ property, paper, later }) => `“${property}” (${paper}) at step ${later.step}`,
   );
   if (names.length > 0) return `It breaks ${list(names)}.`;
   if (!departs) return '';
-  // An early chapter has no check yet for what it still gets wrong.
+
+  // An early chapter has no check yet for what it still gets wrong, so look for a visible fault.
   const wrong = listTraceMoments(normalizeTrace(trace)).find(({ contradiction }) => contradiction);
   return wrong?.contradiction
     ? `At step ${wrong.step}: ${wrong.contradiction.says}`
     : "None of the chapter's checks fails in this run. The difference may be harmless, or do harm in another run.";
 }
 
-/** Most edits leave most runs as they are, so the reader must be told where to look. `reruns` are those of a whole chapter. */
+/** Names the chapter's runs that an edit changes. Most stay the same, so readers need the hint. */
 export function describeChangedRuns(reruns: readonly RerunResult[]): string {
   const runs = reruns.flatMap(({ departsAt }, at) => (departsAt === undefined ? [] : at + 1));
   if (runs.length === 0) return 'Your rules change no run of this chapter.';
