@@ -1,4 +1,6 @@
-// Draws the clients above the cluster: what each has asked, whom, and what it was told.
+// Draws the clients in a strip above the cluster. An exchange is one request with its answer, if
+// any. Each exchange is a speech bubble beside a person icon, with a line to the node that was
+// asked. At most three bubbles are drawn, so this file also chooses which exchanges matter most.
 
 import type { Exchange } from '../moment/clients.ts';
 import { administrator, isUnanswered } from '../moment/clients.ts';
@@ -34,86 +36,15 @@ import {
 
 export const clientStripHeightPx = 50;
 
-const askFont = { size: 12.5 };
-const toldFont = { size: 12.5, isBold: true };
+const requestFont = { size: 12.5 };
+const answerFont = { size: 12.5, isBold: true };
 const nameFont = { size: 11, fill: pictureColor('muted') };
-const personPx = 38;
+const personWidthPx = 38;
+const personGapPx = 4;
 const paddingPx = 8;
-const iconPx = 15;
+const iconWidthPx = 15;
 
-interface Shown extends Exchange {
-  /** True for a read that was answered before a write that is done by now. Side by side, it would look like a stale read. */
-  readonly isPast?: boolean;
-  readonly isNumbered: boolean;
-  /** The round that a read waits for. */
-  readonly round: number | undefined;
-}
-
-/** Once a quorum has replied to its round, a read waits for something else. */
-function roundAwaited({ node, client, command }: Exchange, { world }: Moment): number | undefined {
-  const leader = world.states[node];
-  const [, read] =
-    listFieldEntries(leader, 'waitingReads').findLast(
-      ([, each]) => fieldOf(each, 'client') === client && fieldOf(each, 'command') === command,
-    ) ?? [];
-  const round = roundOf(read);
-  return leader && round && !isMajority(groupsOf(leader), findRoundConfirmers(leader, round))
-    ? round
-    : undefined;
-}
-
-const isOvertaken = (read: Exchange, all: readonly Exchange[]): boolean =>
-  read.status === 'done' &&
-  isRead(read.command) &&
-  all.some(
-    ({ status, command, changedAt }) =>
-      status === 'done' &&
-      changedAt > read.changedAt &&
-      !isRead(command) &&
-      keyOf(command) === keyOf(read.command),
-  );
-
-export function formatClientRequest({
-  command,
-  sequence,
-  isRetry,
-  isPast,
-  isNumbered,
-}: Shown): string {
-  const [, target] = /^leader (.*)/.exec(command) ?? [];
-  if (target) return `let ${target} lead`;
-  if (isPast) return `read ${command.slice(0, -1)} earlier`;
-  if (isRead(command)) return `read ${command.slice(0, -1)}${isRetry ? ' again' : ''}`;
-  if (isNumbered) return `#${sequence}${isRetry ? ' again' : ''}: ${command}`;
-  if (isRetry) return `retry ${command}`;
-  return keyOf(command) && !command.includes(' ') ? `write ${command}` : abbreviateCommand(command);
-}
-
-export function formatClientAnswer({
-  status,
-  command,
-  result,
-  leaderId,
-  node,
-  isPast,
-  round,
-}: Shown): string {
-  if (status === 'waiting' && round) return `waits for round ${round}`;
-  if (status === 'waiting' || status === 'answered') return status;
-  if (status === 'planned') return 'not sent';
-  if (status === 'abandoned') return 'no answer';
-  if (status === 'refused') return leaderId && leaderId !== node ? `ask ${leaderId}` : 'refused';
-  if (!isRead(command)) {
-    return result !== undefined && hasInformativeResult(command)
-      ? `got ${formatValue(result)}`
-      : 'done';
-  }
-  if (!isPast) return describeCommandResult(command, result);
-  if (result === undefined) return `${command} was done`;
-  return `${command.slice(0, -1)} ${result === null ? 'had no value' : `was ${result}`}`;
-}
-
-const looks = {
+const statusStyles = {
   planned: { paint: pictureColor('muted'), icon: undefined },
   waiting: { paint: pictureColor('slow'), icon: hourglassIcon },
   abandoned: { paint: pictureColor('muted'), icon: undefined },
@@ -125,171 +56,272 @@ const looks = {
   },
 };
 
-const bubbleWidthOf = (exchange: Shown): number =>
-  2 * paddingPx +
-  Math.max(
-    estimatePictureTextWidth(formatClientRequest(exchange), askFont),
-    estimatePictureTextWidth(formatClientAnswer(exchange), toldFont) + iconPx,
+interface ShownExchange extends Exchange {
+  /**
+   * True for a read that was answered before a write of its key that has since finished. Next to
+   * that write it would look like a stale read, so it is put in the past tense.
+   */
+  readonly isPast?: boolean;
+  /** True if the request shows its sequence number. */
+  readonly isNumbered: boolean;
+  /** The round of heartbeats that a read waits for. */
+  readonly round: number | undefined;
+}
+
+/** The one or two exchanges that share a person icon, oldest first. */
+type Person = readonly ShownExchange[];
+
+/** Returns the exchanges worth showing: those in a contradiction first, and then the latest. */
+export function selectShownExchanges({ moment, features }: Scene): ShownExchange[] {
+  const { exchanges } = moment;
+  const latestFirst = exchanges.toSorted(
+    (a, b) => b.changedAt - a.changedAt || b.askedAt - a.askedAt,
   );
 
-/** Clients without names are told apart by their commands: whoever has had no luck with one is the one who sends it again. */
-const repeats = (later: Exchange, first: Exchange): boolean =>
-  (later.client ?? first.client) === undefined &&
-  later.command === first.command &&
-  later.askedAt > first.askedAt &&
-  (first.status === 'waiting'
-    ? later.node !== first.node
-    : first.status === 'abandoned' || first.status === 'refused');
+  const isWorthShowing = (exchange: Exchange) => {
+    if (exchanges.some((later) => isAnonymousRetry(later, exchange))) return false;
+    // A leader that has handed over its leadership has nobody to answer.
+    if (exchange.status === 'abandoned' && exchange.command.startsWith('leader ')) return false;
+    if (isContradicted(exchange, moment)) return true;
+    return exchange.changedAt === latestFirst[0]?.changedAt || !isOutdated(exchange, exchanges);
+  };
 
-/** The exchanges that are worth the room, the most important first: what contradicts, then the latest. */
-export function selectShownExchanges({ moment, features: topics }: Scene): Shown[] {
-  const { exchanges, contradiction } = moment;
-  const isMarked = ({ askedAt }: Exchange) =>
-    Number(contradiction?.answers?.includes(askedAt) ?? false);
-  const latest = exchanges.toSorted((a, b) => b.changedAt - a.changedAt || b.askedAt - a.askedAt);
-  const [newest] = latest;
-  return latest
-    .filter((each) => {
-      if (exchanges.some((later) => repeats(later, each))) return false;
-      // Of one client, and of those without a name, only the latest that is over.
-      const isOutdated = latest.some(
-        (other) =>
-          other.client === each.client &&
-          exchanges.indexOf(other) > exchanges.indexOf(each) &&
-          (!isUnanswered(each) || each.client !== undefined),
-      );
-      // A leader that has handed over has nobody to tell.
-      if (each.status === 'abandoned' && each.command.startsWith('leader ')) return false;
-      const isForgotten =
-        each.status === 'abandoned' && exchanges.indexOf(each) < exchanges.length - 2;
-      return isMarked(each) || !(isOutdated || isForgotten) || each.changedAt === newest?.changedAt;
-    })
-    .sort((a, b) => isMarked(b) - isMarked(a))
-    .map((each) => ({
-      ...each,
-      isRetry: each.isRetry === true || exchanges.some((first) => repeats(each, first)),
-      isPast: !isMarked(each) && isOvertaken(each, exchanges),
-      isNumbered: topics.retrier !== undefined && each.sequence !== undefined,
-      round: topics.rounds ? roundAwaited(each, moment) : undefined,
+  return latestFirst
+    .filter(isWorthShowing)
+    .sort((a, b) => Number(isContradicted(b, moment)) - Number(isContradicted(a, moment)))
+    .map((exchange) => ({
+      ...exchange,
+      isRetry:
+        exchange.isRetry === true || exchanges.some((first) => isAnonymousRetry(exchange, first)),
+      isPast: !isContradicted(exchange, moment) && isReadBeforeWrite(exchange, exchanges),
+      isNumbered: features.retrier !== undefined && exchange.sequence !== undefined,
+      round: features.rounds ? findAwaitedRound(exchange, moment) : undefined,
     }));
 }
 
-/** The exchanges of each person, in the order of time. A person has room for a bubble on either side. */
-function byPerson(shown: readonly Shown[], isSplit: boolean): Shown[][] {
-  // One figure stands for two nameless clients of a node, since a second one would be pushed across the crack.
-  const whoOf = (each: Shown) => {
-    const fellows = shown.filter(({ client, node }) => client === undefined && node === each.node);
-    return each.client ?? (isSplit && fellows.length === 2 ? fellows[0] : each);
+const isContradicted = ({ askedAt }: Exchange, { contradiction }: Moment): boolean =>
+  contradiction?.answers?.includes(askedAt) ?? false;
+
+/** Nameless clients differ only by command, so we take a repeat of a failed one as its retry. */
+function isAnonymousRetry(later: Exchange, first: Exchange): boolean {
+  if (later.client !== undefined || first.client !== undefined) return false;
+  if (later.command !== first.command || later.askedAt <= first.askedAt) return false;
+  if (first.status === 'waiting') return later.node !== first.node;
+  return first.status === 'abandoned' || first.status === 'refused';
+}
+
+function isOutdated(exchange: Exchange, all: readonly Exchange[]): boolean {
+  const later = all.slice(all.indexOf(exchange) + 1);
+  if (exchange.status === 'abandoned' && later.length >= 2) return true;
+
+  // A client's next request replaces its last, but several nameless clients may be waiting at once.
+  if (exchange.client === undefined && isUnanswered(exchange)) return false;
+  return later.some(({ client }) => client === exchange.client);
+}
+
+const isReadBeforeWrite = (read: Exchange, all: readonly Exchange[]): boolean =>
+  read.status === 'done' &&
+  isRead(read.command) &&
+  all.some(
+    ({ status, command, changedAt }) =>
+      status === 'done' &&
+      changedAt > read.changedAt &&
+      !isRead(command) &&
+      keyOf(command) === keyOf(read.command),
+  );
+
+function findAwaitedRound(
+  { node, client, command }: Exchange,
+  { world }: Moment,
+): number | undefined {
+  const leader = world.states[node];
+  const waitingRead = listFieldEntries(leader, 'waitingReads').findLast(
+    ([, read]) => fieldOf(read, 'client') === client && fieldOf(read, 'command') === command,
+  );
+  const round = roundOf(waitingRead?.[1]);
+  if (!leader || !round) return undefined;
+
+  // Once a quorum has replied to its round, the read is waiting for something else.
+  return isMajority(groupsOf(leader), findRoundConfirmers(leader, round)) ? undefined : round;
+}
+
+/** The command that reads `x` is `x?`. */
+const keyOfRead = (command: string) => command.slice(0, -1);
+
+export function formatClientRequest(exchange: ShownExchange): string {
+  const { command, sequence, isRetry, isPast, isNumbered } = exchange;
+  const transferTarget = /^leader (.*)/.exec(command)?.[1];
+  if (transferTarget) return `let ${transferTarget} lead`;
+
+  const again = isRetry ? ' again' : '';
+  if (isPast) return `read ${keyOfRead(command)} earlier`;
+  if (isRead(command)) return `read ${keyOfRead(command)}${again}`;
+  if (isNumbered) return `#${sequence}${again}: ${command}`;
+  if (isRetry) return `retry ${command}`;
+  return keyOf(command) && !command.includes(' ') ? `write ${command}` : abbreviateCommand(command);
+}
+
+export function formatClientAnswer(exchange: ShownExchange): string {
+  const { status, command, result, leaderId, node, isPast, round } = exchange;
+  if (status === 'waiting' && round) return `waits for round ${round}`;
+  if (status === 'waiting' || status === 'answered') return status;
+  if (status === 'planned') return 'not sent';
+  if (status === 'abandoned') return 'no answer';
+  if (status === 'refused') return leaderId && leaderId !== node ? `ask ${leaderId}` : 'refused';
+
+  if (!isRead(command)) {
+    const showsResult = result !== undefined && hasInformativeResult(command);
+    return showsResult ? `got ${formatValue(result)}` : 'done';
+  }
+
+  if (!isPast) return describeCommandResult(command, result);
+  if (result === undefined) return `${command} was done`;
+  if (result === null) return `${keyOfRead(command)} had no value`;
+  return `${keyOfRead(command)} was ${result}`;
+}
+
+/**
+ * Draws the clients in `strip`. Their lines to the nodes stay within `bounds` and avoid the
+ * `partitionLines` if they can, and are returned separately so that they can go under the nodes.
+ */
+export function drawClients(
+  scene: Scene,
+  nodes: readonly PlacedNode[],
+  strip: Box,
+  bounds: Box,
+  partitionLines: readonly Box[],
+) {
+  const { people, widthScale } = fitPeople(scene, strip, partitionLines.length > 0);
+  const nodeOf = (exchange?: ShownExchange) => nodes.find(({ id }) => id === exchange?.node);
+
+  // Each person would like to stand a little to the outside of the node that it asked last.
+  const slots = people.map((person) => {
+    const nodeX = nodeOf(person.at(-1))?.at.x ?? strip.x;
+    const outward = nodeX > strip.x + 1 ? 1 : -1;
+    const width = personWidthPx + personGapPx + widthScale * measureBubbles(person);
+    return { x: nodeX + outward * (width / 2 + 20), width };
+  });
+  const centers = arrangeInRow(slots, leftOf(strip), rightOf(strip));
+  const boxes = slots.map(({ width }, position) => ({
+    ...strip,
+    x: centers[position] ?? 0,
+    width: width - personGapPx,
+    height: 42,
+  }));
+
+  const drawn = people.map((person, position) => {
+    const box = boxes[position] ?? strip;
+    const otherPeople = boxes.filter((other) => other !== box);
+    const obstacles = [...nodes, { at: box, boxes: [...partitionLines, ...otherPeople] }];
+
+    // The icon stands between two bubbles, or else on the side of its bubble that faces the node.
+    const hasLeftBubble = person.length > 1 || (nodeOf(person[0])?.at.x ?? 0) >= box.x;
+    const leftBubbles = hasLeftBubble ? person.slice(0, 1) : [];
+    const iconX = widthScale * measureBubbles(leftBubbles) + (personWidthPx - box.width) / 2;
+    const lineStart = { at: { x: box.x + iconX, y: box.y }, boxes: [box] };
+
+    const lines = person.map((exchange) => {
+      const node = nodeOf(exchange);
+      const route = node && listRoutes(lineStart, node, obstacles, bounds, 0)[0];
+      const { paint } = chooseBubbleStyle(exchange, scene.moment);
+      const dashes = exchange.status === 'done' ? undefined : '1 5';
+      return route && path(formatBezierPath(route), stroke(paint, 1.5, dashes));
+    });
+
+    const bubbles = person.map((exchange) => {
+      const iconSide = leftBubbles.includes(exchange) ? 1 : -1;
+      const width = widthScale * measureBubble(exchange);
+      const x = iconX - (iconSide * (personWidthPx + width)) / 2;
+      return drawBubble(exchange, { x, y: 0, width, height: 38 }, iconSide, scene.moment);
+    });
+
+    const key = String(person[0]?.askedAt);
+    return { lines, client: keyedGroup('client', key, box, drawPerson(person, iconX), bubbles) };
+  });
+  return { lines: drawn.map(({ lines }) => lines), clients: drawn.map(({ client }) => client) };
+}
+
+/** Takes three exchanges if they fit. Otherwise it takes two, and narrows them if necessary. */
+function fitPeople(scene: Scene, strip: Box, isSplit: boolean) {
+  const widthLeftBy = (people: readonly Person[]) =>
+    strip.width - people.length * (personWidthPx + personGapPx);
+
+  const candidates = selectShownExchanges(scene).slice(0, 3);
+  const allFit = measureBubbles(candidates) <= widthLeftBy(groupByPerson(candidates, isSplit));
+  const people = groupByPerson(allFit ? candidates : candidates.slice(0, 2), isSplit);
+  return { people, widthScale: Math.min(1, widthLeftBy(people) / measureBubbles(people.flat())) };
+}
+
+function groupByPerson(exchanges: readonly ShownExchange[], isSplit: boolean): Person[] {
+  // A nameless client has no identity but its exchange. During a partition, two nameless clients of
+  // one node share an icon, because a second icon would be pushed across the partition line.
+  const identityOf = (exchange: ShownExchange) => {
+    if (exchange.client !== undefined) return exchange.client;
+    const nameless = exchanges.filter(
+      ({ client, node }) => client === undefined && node === exchange.node,
+    );
+    return isSplit && nameless.length === 2 ? nameless[0] : exchange;
   };
-  return [...new Set(shown.map(whoOf))].map((who) =>
-    shown
-      .filter((each) => whoOf(each) === who)
+
+  return [...new Set(exchanges.map(identityOf))].map((identity) =>
+    exchanges
+      .filter((exchange) => identityOf(exchange) === identity)
       .slice(0, 2)
       .sort((a, b) => a.askedAt - b.askedAt),
   );
 }
 
-/** `strip` is their room, and `room` what their lines may cross, around the `cracks`. */
-export function drawClients(
-  scene: Scene,
-  nodes: readonly PlacedNode[],
-  strip: Box,
-  room: Box,
-  cracks: readonly Box[],
-) {
-  const wanted = selectShownExchanges(scene).slice(0, 3);
-  const bubblesPxOf = (own: readonly Shown[]) => sum(own.map(bubbleWidthOf));
-  const sparePxOf = ({ length }: readonly Shown[][]) => strip.width - length * (personPx + 4);
-  const isSplit = cracks.length > 0;
-  // Two always get their place, if need be with fewer words.
-  const people = byPerson(
-    wanted.slice(0, bubblesPxOf(wanted) > sparePxOf(byPerson(wanted, isSplit)) ? 2 : 3),
-    isSplit,
+const measureBubble = (exchange: ShownExchange): number =>
+  2 * paddingPx +
+  Math.max(
+    estimatePictureTextWidth(formatClientRequest(exchange), requestFont),
+    estimatePictureTextWidth(formatClientAnswer(exchange), answerFont) + iconWidthPx,
   );
-  const squeeze = Math.min(1, sparePxOf(people) / bubblesPxOf(people.flat()));
-  const nodeOf = (exchange?: Shown) => nodes.find(({ id }) => id === exchange?.node);
-  const wishes = people.map((own) => {
-    const { x = strip.x } = nodeOf(own.at(-1))?.at ?? {};
-    const width = personPx + 4 + squeeze * bubblesPxOf(own);
-    return { x: x + (x > strip.x + 1 ? 1 : -1) * (width / 2 + 20), width };
-  });
-  const centers = arrangeInRow(wishes, leftOf(strip), rightOf(strip));
-  const boxes = wishes.map(({ width }, place) => ({
-    ...strip,
-    x: centers[place] ?? 0,
-    width: width - 4,
-    height: 42,
-  }));
-  const drawn = people.map((own, place) => {
-    const box = boxes[place] ?? strip;
-    const { width } = box;
-    const obstacles = { at: box, boxes: [...cracks, ...boxes.filter((each) => each !== box)] };
-    const { client = own.length > 1 ? 'clients' : 'client', askedAt } = own[0] ?? {};
-    // The person stands between two bubbles, or else on the side of the node.
-    const onLeft = own.slice(0, own.length > 1 || (nodeOf(own[0])?.at.x ?? 0) >= box.x ? 1 : 0);
-    const x = squeeze * bubblesPxOf(onLeft) + (personPx - width) / 2;
-    const from = { at: { x: box.x + x, y: box.y }, boxes: [box] };
-    const bubbles = own.map((exchange) => {
-      const isMarked = scene.moment.contradiction?.answers?.includes(exchange.askedAt) ?? false;
-      const usual = exchange.isPast ? pictureColor('muted') : looks[exchange.status].paint;
-      const paint = isMarked ? pictureColor('bad') : usual;
-      const side = onLeft.includes(exchange) ? 1 : -1;
-      const widthPx = squeeze * bubbleWidthOf(exchange);
-      const bubble = { x: x - (side * (personPx + widthPx)) / 2, y: 0, width: widthPx, height: 38 };
-      const node = nodeOf(exchange);
-      const [route] = node ? listRoutes(from, node, [...nodes, obstacles], room, 0) : [];
-      const dashes = exchange.status === 'done' ? undefined : '1 5';
-      return {
-        line: route && path(formatBezierPath(route), stroke(paint, 1.5, dashes)),
-        shapes: drawBubble(exchange, bubble, side, paint, isMarked),
-      };
-    });
-    return {
-      lines: bubbles.map(({ line }) => line),
-      client: keyedGroup(
-        'client',
-        String(askedAt),
-        box,
-        personIcon({ x, y: -6 }, pictureColor(client === administrator ? 'muted' : 'text')),
-        text(truncateToPixels(client, nameFont, personPx), { x, y: 14 }, nameFont),
-        bubbles.map(({ shapes }) => shapes),
-      ),
-    };
-  });
-  return { lines: drawn.map(({ lines }) => lines), clients: drawn.map(({ client }) => client) };
+
+const measureBubbles = (exchanges: readonly ShownExchange[]) => sum(exchanges.map(measureBubble));
+
+function drawPerson(person: Person, x: number): Shapes {
+  const name = person[0]?.client ?? (person.length > 1 ? 'clients' : 'client');
+  return [
+    personIcon({ x, y: -6 }, pictureColor(name === administrator ? 'muted' : 'text')),
+    text(truncateToPixels(name, nameFont, personWidthPx), { x, y: 14 }, nameFont),
+  ];
 }
 
-/** `side` is where its person stands: 1 for the right, and -1 for the left. */
+function chooseBubbleStyle(exchange: ShownExchange, moment: Moment) {
+  if (isContradicted(exchange, moment)) {
+    return { paint: pictureColor('bad'), icon: exclamationIcon };
+  }
+  if (exchange.isPast) return { paint: pictureColor('muted'), icon: undefined };
+  return statusStyles[exchange.status];
+}
+
+/** `iconSide` is 1 if the person icon is to the right of the bubble, and -1 if to the left. */
 function drawBubble(
-  exchange: Shown,
+  exchange: ShownExchange,
   bubble: Box,
-  side: number,
-  paint: string,
-  isMarked: boolean,
+  iconSide: number,
+  moment: Moment,
 ): Shapes {
-  const roomPx = bubble.width - 2 * paddingPx + 6;
-  const told = truncateToPixels(formatClientAnswer(exchange), toldFont, roomPx - iconPx);
-  const icon = isMarked
-    ? exclamationIcon
-    : exchange.isPast
-      ? undefined
-      : looks[exchange.status].icon;
-  const before = icon ? iconPx : 0;
-  const iconAt = {
-    ...bubble,
-    x: bubble.x - (estimatePictureTextWidth(told, toldFont) + before) / 2 + 4,
-    y: 8,
-  };
-  const edge = bubble.x + (side * bubble.width) / 2;
+  const { paint, icon } = chooseBubbleStyle(exchange, moment);
+  const borderPx = isContradicted(exchange, moment) ? 2.5 : 1.5;
+  const tailX = bubble.x + (iconSide * bubble.width) / 2;
+
+  const textWidthPx = bubble.width - 2 * paddingPx + 6;
+  const request = truncateToPixels(formatClientRequest(exchange), requestFont, textWidthPx);
+  const answer = truncateToPixels(
+    formatClientAnswer(exchange),
+    answerFont,
+    textWidthPx - iconWidthPx,
+  );
+  const indentPx = icon ? iconWidthPx : 0;
+  const answerLeft = bubble.x - (estimatePictureTextWidth(answer, answerFont) + indentPx) / 2;
+
   return [
-    rect(bubble, 9, { fill: pictureColor('paper'), ...stroke(paint, isMarked ? 2.5 : 1.5) }),
-    path(`M${edge} -13l${side * 6} 3l${-side * 6} 5Z`, { fill: paint }),
-    text(
-      truncateToPixels(formatClientRequest(exchange), askFont, roomPx),
-      { x: bubble.x, y: -8 },
-      askFont,
-    ),
-    icon?.(iconAt),
-    text(told, { x: bubble.x + before / 2, y: 8 }, { ...toldFont, fill: paint }),
+    rect(bubble, 9, { fill: pictureColor('paper'), ...stroke(paint, borderPx) }),
+    path(`M${tailX} -13l${iconSide * 6} 3l${-iconSide * 6} 5Z`, { fill: paint }),
+    text(request, { x: bubble.x, y: -8 }, requestFont),
+    icon?.({ ...bubble, x: answerLeft + 4, y: 8 }),
+    text(answer, { x: bubble.x + indentPx / 2, y: 8 }, { ...answerFont, fill: paint }),
   ];
 }

@@ -1,4 +1,6 @@
-// Draws the cluster: clients at the top, the nodes in their groups with the messages between them, and the counts below.
+// Draws the cluster in three bands: the clients at the top, the nodes with the messages between
+// them in the middle, and the tallies (counts toward a majority) at the bottom. Nodes stand in
+// zones, such as the sides of a partition. Each part is placed so that it avoids the earlier parts.
 
 import { islandsOf } from '../../cluster/world.ts';
 import type { Tally } from '../moment/tallies.ts';
@@ -16,13 +18,9 @@ import {
   outlineLabelHeightPx,
 } from './groups.ts';
 import { layOutZones, measureZonesHeight } from './layout.ts';
-import type { PlacedMessageGroup } from './messages.ts';
-import {
-  drawMessageGroup,
-  drawMessageLegend,
-  drawMessagePath,
-  placeMessageGroups,
-} from './messages.ts';
+import type { PlacedMessageGroup } from './message-placement.ts';
+import { placeMessageGroups } from './message-placement.ts';
+import { drawMessageGroup, drawMessageLegend, drawMessagePath } from './messages.ts';
 import type { PlacedNode } from './node.ts';
 import { measureNodeCell, placeNode } from './node.ts';
 import { drawLinks } from './routes.ts';
@@ -35,155 +33,171 @@ export interface DrawnCluster {
   readonly shapes: Shapes;
   readonly nodes: readonly PlacedNode[];
   readonly messageGroups: readonly PlacedMessageGroup[];
-  /** A free spot on the crack of a partition, or in a corner if single links are cut. */
+  /** A free spot by the network's damage: on the partition line, or in a corner for cut links. */
   readonly damage: Point | undefined;
 }
 
-/** The room above and below the zones, and between them. */
-function marginsOf(scene: Scene, grouping: NodeGrouping) {
-  const { zones, outlines, isSplit } = grouping;
-  const { clients, majorities } = scene.features;
-  const isSteady =
-    scene.sides !== undefined && zones.length > 1 && (isSplit || outlines.length === 0);
-  // The sides' labels keep their room while the network is whole.
-  const labels = Math.max(
-    measureOutlineLabels(grouping),
-    isSteady && majorities ? outlineLabelHeightPx : 0,
-  );
-  const isJoint = outlines.some(({ look }) => look === 'new');
-  const gap =
-    isSplit || isSteady
-      ? { width: 24, height: 22 + labels }
-      : { width: 14, height: 8 + labels * (isJoint ? 2 : 1) };
-  return {
-    above: (clients ? clientStripHeightPx + 6 : 2) + (isJoint ? labels + 3 : 0),
-    below: (majorities ? tallyStripHeightPx : 0) + labels + 4,
-    beside: isJoint ? 8 : 3,
-    spacing: {
-      cell: measureNodeCell(scene),
-      gap,
-      // Messages need room where the crack was.
-      widestGapPx: isSteady ? 190 : 3 * gap.width,
-      isCompact: scene.isCompact,
-    },
-  };
-}
-
-function placesOf(scene: Scene): NodeGrouping {
-  if (scene.isCalm) return { zones: [scene.moment.world.nodes], outlines: [] };
-  const grouping = computeNodeGrouping(scene);
-  const isFree = !grouping.isSplit && grouping.outlines.length === 0;
-  return isFree && scene.sides ? { zones: scene.sides, outlines: [] } : grouping;
-}
-
-/** In a calm picture, each node that is cut off from all others has a crack around it, in place of its broken links. */
-function drawDamage(scene: Scene, grouping: NodeGrouping, nodes: readonly PlacedNode[], sky: Box) {
-  const { world } = scene.moment;
-  const islands = scene.isCalm ? islandsOf(world) : [];
-  const alone = nodes.filter(({ id }) => islands.some((each) => each.join() === id));
-  const [first] = alone;
-  if (!first) return { ...drawLinks(world, grouping, nodes, sky), spot: undefined };
-  const spot = { x: first.at.x + (first.at.x > sky.x + 1 ? -62 : 62), y: first.at.y };
-  return {
-    shapes: alone.map(({ at }) => drawPartitionRing(at)),
-    boxes: [],
-    hasOneWay: false,
-    spot,
-  };
-}
-
 export function measureClusterHeight(scene: Scene, width: number): number {
-  const grouping = placesOf(scene);
-  const { above, below, beside, spacing } = marginsOf(scene, grouping);
+  const grouping = chooseGrouping(scene);
+  const { above, below, beside, spacing } = computeMargins(scene, grouping);
   return above + measureZonesHeight(grouping.zones, width - 2 * beside, spacing) + below;
 }
 
-export function drawCluster(scene: Scene, tallies: readonly Tally[], room: Box): DrawnCluster {
-  const { moment, features: topics, progressOf: wayOf } = scene;
-  const grouping = placesOf(scene);
-  const { zones, isSplit } = grouping;
-  const { above, below, beside, spacing } = marginsOf(scene, grouping);
-  const left = leftOf(room);
-  const top = topOf(room);
-  const middle = boxFrom(
-    left + beside,
-    top + above,
-    room.width - 2 * beside,
-    room.height - above - below,
-  );
-  const { areas, cells } = layOutZones(zones, middle, spacing);
-  const nodes = moment.world.nodes.map((id) => {
-    const area = areas[zones.findIndex((zone) => zone.includes(id))] ?? middle;
-    return placeNode(
-      id,
-      cells.get(id) ?? origin,
-      area.width > 2 * spacing.cell.width ? area.x : room.x,
-      scene,
-      tallies,
-    );
-  });
-  const sky = boxFrom(
-    left,
-    top + (topics.clients ? clientStripHeightPx : 0),
-    room.width,
-    room.height -
-      (topics.clients ? clientStripHeightPx : 0) -
-      (topics.majorities ? tallyStripHeightPx : 0),
-  );
+export function drawCluster(scene: Scene, tallies: readonly Tally[], bounds: Box): DrawnCluster {
+  const { features } = scene;
+  const grouping = chooseGrouping(scene);
+  const { nodes, areas } = placeNodes(scene, grouping, tallies, bounds);
+  const bands = divideIntoBands(scene, bounds);
+
   const outlines = drawGrouping(grouping, areas);
-  const links = drawDamage(scene, grouping, nodes, sky);
-  const cracks = isSplit ? computePartitionLines(areas, measureOutlineLabels(grouping)) : [];
-  const [[head, foot] = []] = cracks;
-  const damage =
-    foot && head
-      ? pointBetween(foot, head, 22 / Math.hypot(head.x - foot.x, head.y - foot.y))
-      : links.boxes.length > 0
-        ? { x: left + room.width - 28, y: topOf(sky) + 16 }
-        : links.spot;
-  const taken = [
+  const links = drawBrokenLinks(scene, grouping, nodes, bands.network);
+  const partitionLines = grouping.isSplit
+    ? computePartitionLines(areas, measureOutlineLabels(grouping))
+    : [];
+  const damage = findDamageSpot(partitionLines[0], links, bands.network, bounds);
+
+  const obstacles = [
     ...(damage && !scene.isQuiet ? [{ ...damage, width: 50, height: 28 }] : []),
     ...nodes.flatMap(({ boxes }) => boxes),
     ...outlines.boxes,
     ...links.boxes,
   ];
-  const parcels = placeMessageGroups(scene, nodes, taken, sky, cracks);
-  const { lines = [], clients = [] } = topics.clients
-    ? drawClients(
-        scene,
-        nodes,
-        boxFrom(left, top, room.width, clientStripHeightPx),
-        room,
-        cracks.map(partitionLineBox),
-      )
-    : {};
-  const strip = boxFrom(left, bottomOf(room) - tallyStripHeightPx, room.width, tallyStripHeightPx);
-  const counts = drawTallies(scene, topics.majorities ? tallies : [], nodes, strip);
-  const belowClients = boxFrom(left, topOf(sky), room.width, bottomOf(room) - topOf(sky));
-  const shapes = [
-    group(
-      {},
-      outlines.shapes,
-      links.shapes,
-      lines,
-      !wayOf && parcels.map((each) => drawMessagePath(each, scene)),
-    ),
-    group(
-      {},
-      nodes.map(({ shape }) => shape),
-    ),
-    group({}, parcels.map(drawMessageGroup)),
-    // A message that moves explains itself.
-    group(
-      {},
-      !wayOf &&
-        drawMessageLegend(
-          parcels,
-          [...taken, ...outlines.edges, ...counts.boxes],
-          belowClients,
-          links.hasOneWay,
-        ),
-    ),
+  const messageGroups = placeMessageGroups(scene, nodes, obstacles, bands.network, partitionLines);
+  const { lines: clientLines, clients } = features.clients
+    ? drawClients(scene, nodes, bands.clients, bounds, partitionLines.map(partitionLineBox))
+    : { lines: [], clients: [] };
+  const counts = drawTallies(scene, features.majorities ? tallies : [], nodes, bands.tallies);
+
+  // A moving message explains itself, so it needs neither a line nor a legend.
+  const isStill = !scene.progressOf;
+  const messageLines = isStill && messageGroups.map((message) => drawMessagePath(message, scene));
+  const legend =
+    isStill &&
+    drawMessageLegend(
+      messageGroups,
+      [...obstacles, ...outlines.edges, ...counts.boxes],
+      bands.belowClients,
+      links.hasOneWay,
+    );
+
+  const nodeShapes = nodes.map(({ shape }) => shape);
+  const layers = [
+    group({}, outlines.shapes, links.shapes, clientLines, messageLines),
+    group({}, nodeShapes),
+    group({}, messageGroups.map(drawMessageGroup)),
+    group({}, legend),
     group({}, clients, counts.shapes),
   ];
-  return { shapes, nodes, messageGroups: parcels, damage };
+  return { shapes: layers, nodes, messageGroups, damage };
+}
+
+function chooseGrouping(scene: Scene): NodeGrouping {
+  if (scene.isCalm) return { zones: [scene.moment.world.nodes], outlines: [] };
+
+  const grouping = computeNodeGrouping(scene);
+  const isUngrouped = !grouping.isSplit && grouping.outlines.length === 0;
+  return isUngrouped && scene.sides ? { zones: scene.sides, outlines: [] } : grouping;
+}
+
+/** Returns the margins around the zones, and the spacing between them. */
+function computeMargins(scene: Scene, grouping: NodeGrouping) {
+  const { zones, outlines, isSplit } = grouping;
+  const { clients, majorities } = scene.features;
+  const hasFixedSides =
+    scene.sides !== undefined && zones.length > 1 && (isSplit || outlines.length === 0);
+  const hasTwoVoterGroups = outlines.some(({ look }) => look === 'new');
+
+  // Fixed sides keep the space for their labels while the network is whole.
+  const reservedLabelPx = hasFixedSides && majorities ? outlineLabelHeightPx : 0;
+  const labelPx = Math.max(measureOutlineLabels(grouping), reservedLabelPx);
+  const labelsBetweenZones = hasTwoVoterGroups ? 2 : 1;
+  const gap =
+    isSplit || hasFixedSides
+      ? { width: 24, height: 22 + labelPx }
+      : { width: 14, height: 8 + labelPx * labelsBetweenZones };
+
+  return {
+    above: (clients ? clientStripHeightPx + 6 : 2) + (hasTwoVoterGroups ? labelPx + 3 : 0),
+    below: (majorities ? tallyStripHeightPx : 0) + labelPx + 4,
+    beside: hasTwoVoterGroups ? 8 : 3,
+    spacing: {
+      cell: measureNodeCell(scene),
+      gap,
+      // Once the partition heals, messages need space between the sides.
+      widestGapPx: hasFixedSides ? 190 : 3 * gap.width,
+      isCompact: scene.isCompact,
+    },
+  };
+}
+
+function placeNodes(scene: Scene, grouping: NodeGrouping, tallies: readonly Tally[], bounds: Box) {
+  const { above, below, beside, spacing } = computeMargins(scene, grouping);
+  const inner = boxFrom(
+    leftOf(bounds) + beside,
+    topOf(bounds) + above,
+    bounds.width - 2 * beside,
+    bounds.height - above - below,
+  );
+  const { areas, cells } = layOutZones(grouping.zones, inner, spacing);
+
+  const nodes = scene.moment.world.nodes.map((id) => {
+    const area = areas[grouping.zones.findIndex((zone) => zone.includes(id))] ?? inner;
+    const hasSeveralColumns = area.width > 2 * spacing.cell.width;
+    const middleX = hasSeveralColumns ? area.x : bounds.x;
+    return placeNode(id, cells.get(id) ?? origin, middleX, scene, tallies);
+  });
+  return { nodes, areas };
+}
+
+function divideIntoBands({ features }: Scene, bounds: Box) {
+  const { width, height } = bounds;
+  const left = leftOf(bounds);
+  const top = topOf(bounds);
+  const clientsPx = features.clients ? clientStripHeightPx : 0;
+  const talliesPx = features.majorities ? tallyStripHeightPx : 0;
+
+  const network = boxFrom(left, top + clientsPx, width, height - clientsPx - talliesPx);
+  return {
+    clients: boxFrom(left, top, width, clientStripHeightPx),
+    network,
+    tallies: boxFrom(left, bottomOf(bounds) - tallyStripHeightPx, width, tallyStripHeightPx),
+    belowClients: boxFrom(left, topOf(network), width, bottomOf(bounds) - topOf(network)),
+  };
+}
+
+/** In a calm picture, an isolated node gets a jagged ring, and no broken links are drawn. */
+function drawBrokenLinks(
+  scene: Scene,
+  grouping: NodeGrouping,
+  nodes: readonly PlacedNode[],
+  bounds: Box,
+) {
+  const { world } = scene.moment;
+  const sides = scene.isCalm ? islandsOf(world) : [];
+  const isolated = nodes.filter(({ id }) => sides.some((side) => side.join() === id));
+  const [first] = isolated;
+  if (!first) return { ...drawLinks(world, grouping, nodes, bounds), besideRing: undefined };
+
+  const inward = first.at.x > bounds.x + 1 ? -1 : 1;
+  return {
+    shapes: isolated.map(({ at }) => drawPartitionRing(at)),
+    boxes: [],
+    hasOneWay: false,
+    besideRing: { x: first.at.x + inward * 62, y: first.at.y },
+  };
+}
+
+function findDamageSpot(
+  partitionLine: readonly [Point, Point] | undefined,
+  links: ReturnType<typeof drawBrokenLinks>,
+  networkBand: Box,
+  bounds: Box,
+): Point | undefined {
+  if (partitionLine) {
+    // The spot is 22 pixels before the end of the line.
+    const [start, end] = partitionLine;
+    return pointBetween(end, start, 22 / Math.hypot(start.x - end.x, start.y - end.y));
+  }
+  if (links.boxes.length === 0) return links.besideRing;
+  return { x: leftOf(bounds) + bounds.width - 28, y: topOf(networkBand) + 16 };
 }

@@ -1,6 +1,7 @@
-// The colors of a picture. It is drawn in the light ones, so that it opens in any program, and a style sheet turns them dark.
+// The colors of pictures, each as a pair for light and dark mode. A picture is drawn in the light
+// colors, so that it opens in any program, and a style sheet replaces them in dark mode.
 
-const pairs = {
+const namedColors = {
   panel: ['#f3f5f8', '#1a212a'],
   paper: ['#ffffff', '#0f141b'],
   text: ['#1f2328', '#e6ebf1'],
@@ -14,8 +15,8 @@ const pairs = {
   old: ['#1f5fbf', '#8ab6ff'],
 } as const;
 
-/** None is red, which is kept for what is wrong. */
-const termPairs = [
+/** No term is red, because red is reserved for errors. */
+const termColors = [
   ['#2563c9', '#7fb0ff'],
   ['#a85f10', '#e8a95c'],
   ['#237a1c', '#7fd66f'],
@@ -26,20 +27,26 @@ const termPairs = [
   ['#3a3f47', '#dfe3e8'],
 ] as const;
 
-export const pictureColor = (name: keyof typeof pairs): string => pairs[name][0];
+export const pictureColor = (name: keyof typeof namedColors): string => namedColors[name][0];
 
-/** Terms share a few colors, and always have their number nearby. Nodes without terms have one color. */
-export const termColor = (term: unknown = 1): string =>
-  (typeof term === 'number' && termPairs[(term - 1) % termPairs.length]?.[0]) ||
-  pictureColor('muted');
+/**
+ * The colors repeat after a few terms, so a term's number must be shown nearby. Nodes without terms
+ * get the color of term 1, and an invalid term is gray.
+ */
+export function termColor(term: unknown = 1): string {
+  if (typeof term !== 'number') return pictureColor('muted');
+  return termColors[(term - 1) % termColors.length]?.[0] ?? pictureColor('muted');
+}
 
-/** The style sheet for dark mode; with `text`, only for the colors that occur in it. */
-export function buildDarkModeCss(text?: string): string {
-  const rules = [...Object.values(pairs), ...termPairs].flatMap(([light, dark]) =>
-    ['fill', 'stroke'].flatMap((paint) => {
-      const attribute = `${paint}="${light}"`;
-      return (text?.includes(attribute) ?? true) ? `.picture [${attribute}]{${paint}:${dark}}` : [];
-    }),
-  );
+/** Builds the style sheet for dark mode. Given an SVG's text, it covers only the colors in use. */
+export function buildDarkModeCss(svgText?: string): string {
+  const rules: string[] = [];
+  for (const [light, dark] of [...Object.values(namedColors), ...termColors]) {
+    for (const property of ['fill', 'stroke']) {
+      const attribute = `${property}="${light}"`;
+      const isNeeded = svgText?.includes(attribute) ?? true;
+      if (isNeeded) rules.push(`.picture [${attribute}]{${property}:${dark}}`);
+    }
+  }
   return `@media (prefers-color-scheme:dark){${rules.join('')}}`;
 }

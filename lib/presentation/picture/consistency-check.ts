@@ -1,4 +1,6 @@
-// Shows the consistency check: the entry that an AppendEntries names, and whether the follower has it.
+// Finds what a picture should show of Raft's consistency check (§5.3). An AppendEntries names the
+// index and term of the entry before its new entries, and the follower rejects the message unless
+// its own log has an entry with that index and term.
 
 import { isNo } from '../../meaning/messages.ts';
 import { fieldOf } from '../moment/step-summary.ts';
@@ -8,50 +10,60 @@ import { isMessage } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import type { Scene } from './scene.ts';
 
-function namedBy(message: Message) {
+/** A log position that the check compares. */
+export interface ComparedEntry {
+  readonly node: NodeId;
+  readonly index: number;
+  /** The result of the check, which is set only for the follower's log. */
+  readonly matches?: boolean;
+}
+
+/** Returns the entries compared by the message that has just arrived, or else by one in flight. */
+export function findComparedEntries({ features, moment }: Scene): ComparedEntry[] {
+  const { lastStep, before, world, contradiction } = moment;
+  if (!features.consistencyCheck || contradiction) return [];
+
+  const event = lastStep?.event;
+  const arrived = event && isMessage(event) && previousEntryOf(event) ? event : undefined;
+  const message = arrived ?? world.inFlight.find((sent) => previousEntryOf(sent.message))?.message;
+  const previous = message && previousEntryOf(message);
+  if (!previous) return [];
+
+  const { index, term } = previous;
+  const leaderEntry = { node: message.from, index };
+  if (!arrived) return [leaderEntry];
+
+  const matches = logOf(before.states[message.to] ?? {}).termAt(index) === term;
+  return [leaderEntry, { node: message.to, index, matches }];
+}
+
+/**
+ * Labels a request that names a previous entry, or a rejection caused by a different term there.
+ */
+export function formatConsistencyCheckLabel(
+  message: Message,
+  { features, moment }: Scene,
+): string | undefined {
+  if (!features.consistencyCheck) return undefined;
+
+  const previous = previousEntryOf(message);
+  if (previous) {
+    return `${formatShortLabel(message)} after index ${previous.index}, term ${previous.term}`;
+  }
+
+  const index = fieldOf(message, 'prevLogIndex');
+  if (typeof index !== 'number' || !isNo(message)) return undefined;
+
+  const followerTerm = logOf(moment.world.states[message.from] ?? {}).termAt(index);
+  const leaderTerm = logOf(moment.world.states[message.to] ?? {}).termAt(index);
+  if (!followerTerm || !leaderTerm || followerTerm === leaderTerm) return undefined;
+  return `no: index ${index} differs`;
+}
+
+function previousEntryOf(message: Message) {
   const index = fieldOf(message, 'prevLogIndex');
   const term = fieldOf(message, 'prevLogTerm');
   return typeof index === 'number' && typeof term === 'number' && index > 0
     ? { index, term }
     : undefined;
-}
-
-/** A place in a log that is compared. Only the follower's has a result. */
-export interface ComparedEntry {
-  readonly node: NodeId;
-  readonly index: number;
-  readonly matches?: boolean;
-}
-
-/** What the message that has just arrived compares, or else one that is on its way. */
-export function findComparedEntries({ features: topics, moment }: Scene): ComparedEntry[] {
-  const { lastStep: happened, before, world, contradiction } = moment;
-  if (!topics.consistencyCheck || contradiction) return [];
-  const event = happened?.event;
-  const arrived = event && isMessage(event) && namedBy(event) ? event : undefined;
-  const message = arrived ?? world.inFlight.find((each) => namedBy(each.message))?.message;
-  const named = message && namedBy(message);
-  if (!named) return [];
-  const { index, term } = named;
-  const matches = logOf(before.states[message.to] ?? {}).termAt(index) === term;
-  return [
-    { node: message.from, index },
-    ...(arrived ? [{ node: message.to, index, matches }] : []),
-  ];
-}
-
-/** The words on a message that names an entry, or on the reply of a follower that has another one there. */
-export function formatConsistencyCheckLabel(
-  message: Message,
-  { features: topics, moment }: Scene,
-): string | undefined {
-  if (!topics.consistencyCheck) return undefined;
-  const named = namedBy(message);
-  if (named) return `${formatShortLabel(message)} after index ${named.index}, term ${named.term}`;
-  const index = fieldOf(message, 'prevLogIndex');
-  if (typeof index !== 'number' || !isNo(message)) return undefined;
-  const [mine, theirs] = [message.from, message.to].map((id) =>
-    logOf(moment.world.states[id] ?? {}).termAt(index),
-  );
-  return mine && theirs && mine !== theirs ? `no: index ${index} differs` : undefined;
 }

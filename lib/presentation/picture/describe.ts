@@ -1,4 +1,5 @@
-// Says what a picture shows, for readers who cannot see it.
+// Describes a picture in sentences, for people who use a screen reader. A scene is the input of a
+// picture: one moment of a run, plus the features (logs, clients, and so on) that are shown.
 
 import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
@@ -13,84 +14,93 @@ import { listSessionNotes } from './notes.ts';
 import { selectShownOverlap, describeMajorityOverlap } from './overlap.ts';
 import type { Scene } from './scene.ts';
 
+/** Nobody would listen to a longer list of entries. */
+const maxEntries = 12;
+const maxStoreLetters = 40;
+
+/** Describes everything at once, for an SVG file, whose parts can't be visited one by one. */
+export function describePicture(scene: Scene): string {
+  const { world } = scene.moment;
+  const nodes = world.nodes.map((node) => `${describeNodeInPicture(world, node)}.`);
+  return [...nodes, describeSceneDetails(scene)].join(' ').trim();
+}
+
+/** Returns, for example, `B, follower in term 2, voted for A`. */
 export function describeNodeInPicture(world: World, node: NodeId): string {
   const state = world.states[node];
   if (!state || world.down.has(node)) return `${node}, crashed`;
+
   const { role, currentTerm, votedFor, configuration } = state;
+  const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
+  const phrases = [node, `${role}${inTerm}`];
+  if (votedFor) phrases.push(`voted for ${votedFor}`);
+  if (configuration) phrases.push(`voters ${formatValue(configuration)}`);
+
   const machine = fieldOf(state, 'machine');
-  return [
-    `${node}, ${role}${currentTerm === undefined ? '' : ` in term ${currentTerm}`}`,
-    ...(votedFor ? [`voted for ${votedFor}`] : []),
-    ...(configuration ? [`voters ${formatValue(configuration)}`] : []),
-    ...(machine && Object.keys(machine).length > 0
-      ? [`holds ${[...formatValue(machine)].slice(0, 40).join('')}`]
-      : []),
-  ].join(', ');
+  if (machine && Object.keys(machine).length > 0) {
+    const contents = [...formatValue(machine)].slice(0, maxStoreLetters).join('');
+    phrases.push(`holds ${contents}`);
+  }
+  return phrases.join(', ');
 }
 
-/** A longer log would not be listened to. */
-const mostEntries = 12;
+/** Describes all but the nodes and the messages, which a web page describes one by one. */
+export function describeSceneDetails(scene: Scene): string {
+  const { moment, features } = scene;
+  const sentences: string[] = [];
+  if (moment.contradiction) sentences.push(`${moment.contradiction.title}.`);
+  sentences.push(...describeNetwork(moment.world));
 
-function sayRow({ node, lastIncludedIndex, entries, deleted, state }: NodeLogRow): string {
-  const isSaved = (state.snapshot?.lastIncludedIndex ?? 0) >= lastIncludedIndex;
-  const parts = [
-    ...(lastIncludedIndex > 0
-      ? [
-          `${isSaved ? 'a snapshot' : 'neither a snapshot nor entries'} up to index ${lastIncludedIndex}`,
-        ]
-      : []),
-    ...entries
-      .slice(-mostEntries)
-      .map(
-        ({ command, term, committed }) =>
-          `${command} of term ${term}${committed ? ' (committed)' : ''}`,
-      ),
-    ...deleted.slice(0, mostEntries).map(({ command }) => `${command} is gone`),
-  ];
-  return `Log of ${node}: ${parts.join(', ') || 'empty'}.`;
+  for (const [node, { type }] of Object.entries(moment.diskFaults)) {
+    const fault = type === 'stalls' ? type : `was ${type}`;
+    sentences.push(`The disk of ${node} ${fault}.`);
+  }
+
+  if (features.clients) sentences.push(...describeClients(scene));
+  if (features.logs || scene.onlyLogs) sentences.push(...buildNodeLogRows(scene).map(describeLog));
+
+  for (const state of Object.values(moment.world.states)) {
+    const lines = listSessionNotes(state, scene).map(({ says }) => says);
+    if (lines.length > 0) sentences.push(`On ${state.id}, ${lines.join(' ')}.`);
+  }
+
+  const overlap = selectShownOverlap(scene);
+  if (overlap) sentences.push(describeMajorityOverlap(overlap));
+  return sentences.join(' ');
 }
 
-const sayOneWayLinks = ({ nodes, cut }: World): string[] =>
-  nodes.flatMap((from) =>
+function describeNetwork(world: World): string[] {
+  const { nodes, cut } = world;
+  const sides = islandsOf(world).map((side) => side.join(' '));
+  const partition = sides.length > 1 ? [`The network is split into ${list(sides)}.`] : [];
+  const oneWayLinks = nodes.flatMap((from) =>
     nodes
       .filter((to) => cut.has(linkKey(to, from)) && !cut.has(linkKey(from, to)))
       .map((to) => `Messages get from ${from} to ${to}, but not back.`),
   );
-
-/** All but the nodes and the messages, which a page describes one by one. */
-export function describeSceneDetails(scene: Scene): string {
-  const { moment, features: topics } = scene;
-  const overlap = selectShownOverlap(scene);
-  const islands = islandsOf(moment.world);
-  return [
-    ...(moment.contradiction ? [`${moment.contradiction.title}.`] : []),
-    ...(islands.length > 1
-      ? [`The network is split into ${list(islands.map((each) => each.join(' ')))}.`]
-      : []),
-    ...sayOneWayLinks(moment.world),
-    ...Object.entries(moment.diskFaults).map(
-      ([node, { type }]) => `The disk of ${node} ${type === 'stalls' ? type : `was ${type}`}.`,
-    ),
-    ...(topics.clients ? selectShownExchanges(scene).slice(0, 3) : []).map(
-      (each) =>
-        `${each.client ?? 'A client'} asked ${each.node}, “${formatClientRequest(each)}”: ${formatClientAnswer(each)}.`,
-    ),
-    ...(topics.logs || scene.onlyLogs ? buildNodeLogRows(scene).map(sayRow) : []),
-    ...Object.values(moment.world.states).flatMap((state) => {
-      const lines = listSessionNotes(state, scene).map(({ says }) => says);
-      return lines.length > 0 ? `On ${state.id}, ${lines.join(' ')}.` : [];
-    }),
-    ...(overlap ? [describeMajorityOverlap(overlap)] : []),
-  ].join(' ');
+  return [...partition, ...oneWayLinks];
 }
 
-/** A still picture has no parts to describe one by one. */
-export function describePicture(scene: Scene): string {
-  const { world } = scene.moment;
-  return [
-    ...world.nodes.map((node) => `${describeNodeInPicture(world, node)}.`),
-    describeSceneDetails(scene),
-  ]
-    .join(' ')
-    .trim();
+function describeClients(scene: Scene): string[] {
+  const exchanges = selectShownExchanges(scene).slice(0, 3);
+  return exchanges.map((exchange) => {
+    const client = exchange.client ?? 'A client';
+    const request = formatClientRequest(exchange);
+    return `${client} asked ${exchange.node}, “${request}”: ${formatClientAnswer(exchange)}.`;
+  });
+}
+
+function describeLog({ node, lastIncludedIndex, entries, deleted, state }: NodeLogRow): string {
+  const phrases: string[] = [];
+  if (lastIncludedIndex > 0) {
+    const hasSnapshot = (state.snapshot?.lastIncludedIndex ?? 0) >= lastIncludedIndex;
+    const prefix = hasSnapshot ? 'a snapshot' : 'neither a snapshot nor entries';
+    phrases.push(`${prefix} up to index ${lastIncludedIndex}`);
+  }
+  for (const { command, term, committed } of entries.slice(-maxEntries)) {
+    phrases.push(`${command} of term ${term}${committed ? ' (committed)' : ''}`);
+  }
+  for (const { command } of deleted.slice(0, maxEntries)) phrases.push(`${command} is gone`);
+
+  return `Log of ${node}: ${phrases.join(', ') || 'empty'}.`;
 }

@@ -1,4 +1,5 @@
-// Points, boxes, and curves, in the pixels of a picture.
+// Points, boxes, and curves, in the pixels of a picture. As in SVG, y grows downward. A `progress`
+// is a position along a line or a curve, from 0 at its start to 1 at its end.
 
 export interface Point {
   readonly x: number;
@@ -10,7 +11,7 @@ export interface PixelSize {
   readonly height: number;
 }
 
-/** A rectangle around its center. */
+/** A rectangle whose `x` and `y` are its center, not its corner. */
 export interface Box extends Point, PixelSize {}
 
 export const clamp = (value: number, low: number, high: number): number =>
@@ -45,16 +46,18 @@ export const boxesOverlap = (one: Box, other: Box): boolean =>
 export const boxContains = (box: Box, { x, y }: Point): boolean =>
   Math.abs(box.x - x) <= box.width / 2 && Math.abs(box.y - y) <= box.height / 2;
 
-/** The point at a share of the way from one point to another, and some pixels to the right of it. */
-export function pointBetween(from: Point, to: Point, way: number, asidePx = 0): Point {
-  const x = to.x - from.x;
-  const y = to.y - from.y;
-  // Each frame of the playground asks for thousands of points on a line.
-  if (asidePx === 0) return { x: from.x + x * way, y: from.y + y * way };
-  const length = Math.hypot(x, y) || 1;
+/** Returns a point on a line, moved `rightPx` to the right of the direction of travel. */
+export function pointBetween(from: Point, to: Point, progress: number, rightPx = 0): Point {
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
+  // This shortcut matters because each frame of the playground asks for thousands of points.
+  if (rightPx === 0) return { x: from.x + dx * progress, y: from.y + dy * progress };
+
+  // (-dy, dx) is the direction of travel, turned 90 degrees clockwise on the screen.
+  const length = Math.hypot(dx, dy) || 1;
   return {
-    x: from.x + x * way - (y / length) * asidePx,
-    y: from.y + y * way + (x / length) * asidePx,
+    x: from.x + dx * progress - (dy / length) * rightPx,
+    y: from.y + dy * progress + (dx / length) * rightPx,
   };
 }
 
@@ -68,19 +71,28 @@ export interface Curve {
   readonly to: Point;
 }
 
-/** The curve whose middle is that far to the right of the straight way. */
-export const buildBentCurve = (from: Point, to: Point, asidePx: number): Curve => ({
+/**
+ * Returns the curve whose middle is `rightPx` to the right of the straight line. A quadratic curve
+ * gets only halfway to its control point, so that point is twice as far out.
+ */
+export const buildBentCurve = (from: Point, to: Point, rightPx: number): Curve => ({
   from,
-  control: pointBetween(from, to, 0.5, 2 * asidePx),
+  control: pointBetween(from, to, 0.5, 2 * rightPx),
   to,
 });
 
-export const pointOnCurve = ({ from, control, to }: Curve, way: number): Point =>
-  pointBetween(pointBetween(from, control, way), pointBetween(control, to, way), way);
+/** Uses De Casteljau's algorithm: interpolate along both legs, and then between the two results. */
+export const pointOnCurve = ({ from, control, to }: Curve, progress: number): Point =>
+  pointBetween(
+    pointBetween(from, control, progress),
+    pointBetween(control, to, progress),
+    progress,
+  );
 
-export const degreesOnCurve = ({ from, control, to }: Curve, way: number): number =>
-  degreesBetween(pointBetween(from, control, way), pointBetween(control, to, way));
+export const degreesOnCurve = ({ from, control, to }: Curve, progress: number): number =>
+  degreesBetween(pointBetween(from, control, progress), pointBetween(control, to, progress));
 
+/** Returns the part of a curve between two values of progress. */
 export const sliceCurve = (curve: Curve, start: number, end: number): Curve => ({
   from: pointOnCurve(curve, start),
   control: pointBetween(
@@ -91,37 +103,55 @@ export const sliceCurve = (curve: Curve, start: number, end: number): Curve => (
   to: pointOnCurve(curve, end),
 });
 
-/** The centers of things in a row, each as near to where it wants to be as the others and the ends allow. */
-export function arrangeInRow(
-  wishes: readonly { readonly x: number; readonly width: number }[],
-  left: number,
-  right: number,
-): number[] {
-  const order = wishes.map((wish, place) => ({ ...wish, place })).sort((a, b) => a.x - b.x);
-  // Neighbors that would overlap stand together, around the middle of their wishes.
-  const blocks: { items: typeof order; left: number; width: number }[] = [];
-  for (const item of order) {
-    let items = [item];
-    for (;;) {
-      const width = sum(items.map((each) => each.width));
-      const middle = sum(items.map(({ x }) => x)) / items.length;
-      const start = clamp(middle - width / 2, left, right - width);
-      const last = blocks.at(-1);
-      if (!last || last.left + last.width <= start) {
-        blocks.push({ items, left: start, width });
-        break;
-      }
-      items = [...last.items, ...items];
+/** An item of a row, with the x at which it would like its center to be. */
+interface RowItem {
+  readonly x: number;
+  readonly width: number;
+}
+
+/** Items that touch each other. `position` is where an item was in the caller's list. */
+interface RowBlock {
+  readonly items: readonly (RowItem & { readonly position: number })[];
+  readonly left: number;
+  readonly width: number;
+}
+
+/**
+ * Returns a center for each item, as near to its preferred x as the other items and the row's ends
+ * allow. For example, two items of width 20 that both prefer 50 get 40 and 60.
+ */
+export function arrangeInRow(items: readonly RowItem[], left: number, right: number): number[] {
+  const leftToRight = items
+    .map((item, position) => ({ ...item, position }))
+    .sort((a, b) => a.x - b.x);
+
+  // Merging two overlapping blocks can make the result overlap the block before them, too.
+  const blocks: RowBlock[] = [];
+  for (const item of leftToRight) {
+    let block = placeBlock([item], left, right);
+    let previous = blocks.at(-1);
+    while (previous && previous.left + previous.width > block.left) {
+      block = placeBlock([...previous.items, ...block.items], left, right);
       blocks.pop();
+      previous = blocks.at(-1);
     }
+    blocks.push(block);
   }
+
   const centers: number[] = [];
   for (const block of blocks) {
     let x = block.left;
-    for (const { place, width } of block.items) {
-      centers[place] = x + width / 2;
+    for (const { position, width } of block.items) {
+      centers[position] = x + width / 2;
       x += width;
     }
   }
   return centers;
+}
+
+/** Centers a block on the average of its items' preferred positions, within the row's ends. */
+function placeBlock(items: RowBlock['items'], left: number, right: number): RowBlock {
+  const width = sum(items.map((item) => item.width));
+  const middle = sum(items.map(({ x }) => x)) / items.length;
+  return { items, left: clamp(middle - width / 2, left, right - width), width };
 }

@@ -1,4 +1,7 @@
-// Decides which nodes stand together, and what is drawn around them: the sides of a partition, groups of voters, or data centers.
+// Decides which nodes stand together, and draws what surrounds them. A zone is a set of nodes that
+// are laid out together, and an outline is a labeled frame around neighboring zones: a side of a
+// partition, a group of voters, or a data center. A jagged red line separates a partition's sides.
+// A configuration is a list of voter groups: one normally, and two during joint consensus (§6).
 
 import { groupsOf, isMajority, isSameConfiguration } from '../../checks/quorums.ts';
 import type { World } from '../../cluster/world.ts';
@@ -21,7 +24,7 @@ import {
   topOf,
 } from './geometry.ts';
 import type { Scene } from './scene.ts';
-import type { Shapes } from './shapes.ts';
+import type { Font, Shape, Shapes } from './shapes.ts';
 import {
   truncateToPixels,
   origin,
@@ -38,16 +41,23 @@ import {
 interface Outline {
   readonly nodes: readonly NodeId[];
   readonly label: string;
-  /** A second line: the voters by which these nodes count, if others count by different ones. */
+  /**
+   * A second line that names the voters these nodes count by, if other nodes use different ones.
+   */
   readonly voters?: string;
   readonly look: keyof typeof outlineStyles;
 }
 
 export interface NodeGrouping {
-  /** Nodes that stand together. An outline covers neighboring zones. */
   readonly zones: readonly (readonly NodeId[])[];
   readonly outlines: readonly Outline[];
+  /** True if the zones are the sides of a partition. */
   readonly isSplit?: boolean;
+}
+
+interface VoterGroup {
+  readonly nodes: readonly NodeId[];
+  readonly label: string;
 }
 
 export const outlineStyles = {
@@ -58,229 +68,290 @@ export const outlineStyles = {
   new: { paint: pictureColor('good'), dashes: '7 5', opacity: 0.07 },
 };
 
-/** Nodes disagree while the members change. These are the voters of the leader, or else of the node that is furthest ahead. */
+export const outlineLabelHeightPx = 20;
+const labelLineHeightPx = 15;
+
+export function computeNodeGrouping(scene: Scene): NodeGrouping {
+  const { world } = scene.moment;
+  const sides = islandsOf(world);
+  if (sides.length > 1) return groupByPartition(scene, sides);
+  if (scene.features.members) return groupByVoters(world, scene.hasSteadyFrames ?? false);
+  if (scene.sites) return groupBySite(world.nodes, scene.sites);
+  return { zones: [world.nodes], outlines: [] };
+}
+
+/**
+ * Nodes disagree about the configuration while it changes. This returns that of the newest leader
+ * among the given nodes, or else that of the most up-to-date log, preferring running nodes.
+ */
 export function findLeadingConfiguration(world: World, among = world.nodes): Configuration {
   const states = Object.values(world.states).filter(({ id }) => among.includes(id));
   const running = states.filter(({ id }) => !world.down.has(id));
-  const [ahead] = (running.length > 0 ? running : states).toSorted(
+  const [mostUpToDate] = (running.length > 0 ? running : states).toSorted(
     (a, b) => logOf(b).lastTerm - logOf(a).lastTerm || logOf(b).lastIndex - logOf(a).lastIndex,
   );
-  const state =
-    findNewestLeader(Object.fromEntries(states.map((each) => [each.id, each])), world.down) ??
-    ahead;
-  return state ? groupsOf(state) : [world.nodes];
+
+  const statesById = Object.fromEntries(states.map((state) => [state.id, state]));
+  const leading = findNewestLeader(statesById, world.down) ?? mostUpToDate;
+  return leading ? groupsOf(leading) : [world.nodes];
 }
 
-/** The groups of voters, with their names. Two leaders may each count by a list of their own, and then neither list is the true one. */
-function namedVotersIn(
-  world: World,
-  isSteady: boolean,
-): [nodes: readonly NodeId[], label: string][] {
-  const [old = [], next] = findLeadingConfiguration(world);
-  if (next) {
+const nonEmptyZones = (...zones: NodeGrouping['zones']) => zones.filter((zone) => zone.length > 0);
+
+function groupByPartition(scene: Scene, sides: NodeGrouping['zones']): NodeGrouping {
+  const { features, isAsking } = scene;
+  const { world } = scene.moment;
+
+  // Voter groups are in the order of the nodes' names. If the sides are too, few nodes cross over
+  // when the network heals.
+  const averagePosition = (side: readonly NodeId[]) =>
+    sum(side.map((id) => world.nodes.indexOf(id))) / side.length;
+  const zones = features.members
+    ? sides.toSorted((a, b) => averagePosition(a) - averagePosition(b))
+    : sides;
+
+  const outlines = features.majorities
+    ? zones.map((side) => outlineSide(world, side, isAsking))
+    : [];
+  return { zones, outlines, isSplit: true };
+}
+
+/** Each side counts by its own configuration. If those differ, two sides can both be a majority. */
+function outlineSide(world: World, nodes: readonly NodeId[], isAsking = false): Outline {
+  const groups = findLeadingConfiguration(world, nodes);
+  const allSidesAgree = islandsOf(world).every((side) =>
+    isSameConfiguration(findLeadingConfiguration(world, side), groups),
+  );
+
+  // While the reader is guessing, the outline must not reveal whether the side is a majority.
+  if (isAsking) {
+    if (allSidesAgree) return { nodes, label: '', look: 'outside' };
+    return { nodes, voters: formatGroups(groups), label: 'counts by', look: 'outside' };
+  }
+
+  const running = new Set(nodes.filter((id) => !world.down.has(id)));
+  const withoutMajority = groups.filter((group) => !isMajority([group], running));
+  const decisiveGroups = withoutMajority.length > 0 ? withoutMajority : groups;
+  const side = allSidesAgree ? { nodes } : { nodes, voters: `of ${formatGroups(decisiveGroups)}` };
+  return withoutMajority.length === 0
+    ? { ...side, label: 'a majority', look: 'majority' }
+    : { ...side, label: 'no majority', look: 'outside' };
+}
+
+/** Returns, for example, `ABC and CDE`. */
+const formatGroups = (groups: Configuration) => groups.map((group) => group.join('')).join(' and ');
+
+/** The zones form a Venn diagram: only in the old group, in both, only in the new, and in none. */
+function groupByVoters(world: World, hasSteadyFrames: boolean): NodeGrouping {
+  const { nodes } = world;
+  const groups = listVoterGroups(world, hasSteadyFrames);
+  const isOld = (id: NodeId) => groups[0]?.nodes.includes(id);
+  const isNew = (id: NodeId) => groups[1]?.nodes.includes(id);
+  const onlyOld = nodes.filter((id) => isOld(id) && !isNew(id));
+  const inBoth = nodes.filter((id) => isOld(id) && isNew(id));
+  const onlyNew = nodes.filter((id) => !isOld(id) && isNew(id));
+  const nonVoters = nodes.filter((id) => !isOld(id) && !isNew(id));
+
+  // The first node will stand on the left once it has no vote, so a game puts it there early.
+  const voterZones = nonEmptyZones(onlyOld, inBoth, onlyNew);
+  if (hasSteadyFrames && onlyNew[0] === nodes[0]) voterZones.reverse();
+
+  // New nodes have the last names. They come from the right, and removed nodes leave to the left,
+  // so that the two never swap sides.
+  const areJoining = nonVoters[0] !== nodes[0] && nonVoters.at(-1) === nodes.at(-1);
+  const zones = areJoining
+    ? nonEmptyZones(...voterZones, nonVoters)
+    : nonEmptyZones(nonVoters, ...voterZones);
+
+  const outlines = groups.map((group, position): Outline => ({
+    ...group,
+    look: position === 0 ? 'old' : 'new',
+  }));
+  return {
+    zones,
+    outlines: [...outlines, { nodes: nonVoters, label: 'no vote', look: 'outside' }],
+  };
+}
+
+function listVoterGroups(world: World, hasSteadyFrames: boolean): VoterGroup[] {
+  const [voters = [], newVoters] = findLeadingConfiguration(world);
+  if (newVoters) {
     return [
-      [old, 'old voters'],
-      [next, 'new voters'],
+      { nodes: voters, label: 'old voters' },
+      { nodes: newVoters, label: 'new voters' },
     ];
   }
-  const leaders = leadersIn(world);
-  const own = leaders.find((each) => isSameConfiguration(groupsOf(each), [old]));
-  const rival = leaders.find((each) => !isSameConfiguration(groupsOf(each), [old]));
-  if (!own || !rival) return [[old, 'voters']];
 
-  const named: [readonly NodeId[], string][] = [
-    [old, `${own.id}’s voters`],
-    [groupsOf(rival).flat(), `${rival.id}’s voters`],
+  // If two leaders count by different voters, neither list is the true one, so we show both.
+  const leaders = leadersIn(world);
+  const leader = leaders.find((state) => isSameConfiguration(groupsOf(state), [voters]));
+  const rival = leaders.find((state) => !isSameConfiguration(groupsOf(state), [voters]));
+  if (!leader || !rival) return [{ nodes: voters, label: 'voters' }];
+
+  const groups = [
+    { nodes: voters, label: `${leader.id}’s voters` },
+    { nodes: groupsOf(rival).flat(), label: `${rival.id}’s voters` },
   ];
   // The order decides the colors. An order by size stays the same when the rival gets ahead.
-  return isSteady ? named.toSorted(([one], [other]) => one.length - other.length) : named;
+  return hasSteadyFrames ? groups.toSorted((a, b) => a.nodes.length - b.nodes.length) : groups;
 }
 
-export function computeNodeGrouping(scene: Scene): NodeGrouping {
-  const { features: topics, sites, isAsking, hasSteadyFrames = false } = scene;
-  const { world } = scene.moment;
-  const { nodes } = world;
-  const islands = islandsOf(world);
-  if (islands.length > 1) {
-    // The groups of voters are in the order of the names. If the sides are, too, few nodes cross over when the network heals.
-    const middleOf = (side: readonly NodeId[]) =>
-      sum(side.map((id) => nodes.indexOf(id))) / side.length;
-    const zones = topics.members ? islands.toSorted((a, b) => middleOf(a) - middleOf(b)) : islands;
-    const outlines = topics.majorities ? zones.map((each) => sideOf(world, each, isAsking)) : [];
-    return { zones, outlines, isSplit: true };
-  }
-  const zonesOf = (...some: readonly (readonly NodeId[])[]) =>
-    some.filter((each) => each.length > 0);
-  if (topics.members) {
-    const named = namedVotersIn(world, hasSteadyFrames);
-    const [old = [], next] = named.map(([group]) => group);
-    const those = (isOld: boolean, isNew: boolean) =>
-      nodes.filter((id) => old.includes(id) === isOld && (next ?? []).includes(id) === isNew);
-    const others = those(false, false);
-    const voters = zonesOf(those(true, false), those(true, true), those(false, true));
-    // The first node stands on the left once it has no vote, so a game puts it there early.
-    if (hasSteadyFrames && those(false, true)[0] === nodes[0]) voters.reverse();
-    const outlines = named.map(([group, label], place): Outline => ({
-      nodes: group,
-      label,
-      look: place === 0 ? 'old' : 'new',
-    }));
-    return {
-      // New nodes have the last names. They come from the right, and removed ones leave to the left, so that the two never swap sides.
-      zones:
-        others[0] !== nodes[0] && others.at(-1) === nodes.at(-1)
-          ? zonesOf(...voters, others)
-          : zonesOf(others, ...voters),
-      outlines: [...outlines, { nodes: others, label: 'no vote', look: 'outside' }],
-    };
-  }
-  if (!sites) return { zones: [nodes], outlines: [] };
+function groupBySite(nodes: readonly NodeId[], sites: NodeGrouping['zones']): NodeGrouping {
   const siteOf = (id: NodeId) => sites.findIndex((site) => site.includes(id));
-  const at = (site: number) => nodes.filter((id) => siteOf(id) === site);
+  const nodesBySite = sites.map((_, site) => nodes.filter((id) => siteOf(id) === site));
+  const withoutSite = nodes.filter((id) => siteOf(id) === -1);
   return {
-    zones: zonesOf(...sites.map((_, site) => at(site)), at(-1)),
-    outlines: sites.map((_, site) => ({
-      nodes: at(site),
+    zones: nonEmptyZones(...nodesBySite, withoutSite),
+    outlines: nodesBySite.map((members, site) => ({
+      nodes: members,
       label: `data center ${site + 1}`,
       look: 'plain',
     })),
   };
 }
 
-/** Each side counts by its own voters. If those differ, two sides can both be a majority. */
-function sideOf(world: World, nodes: readonly NodeId[], isAsking = false): Outline {
-  const groups = findLeadingConfiguration(world, nodes);
-  const isAgreed = islandsOf(world).every((side) =>
-    isSameConfiguration(findLeadingConfiguration(world, side), groups),
-  );
-  const running = new Set(nodes.filter((id) => !world.down.has(id)));
-  const lacking = isAsking ? [] : groups.filter((group) => !isMajority([group], running));
-  const named = (lacking.length > 0 ? lacking : groups)
-    .map((group) => group.join(''))
-    .join(' and ');
-  const side = { nodes, ...(!isAgreed && { voters: isAsking ? named : `of ${named}` }) };
-  if (isAsking) return { ...side, label: isAgreed ? '' : 'counts by', look: 'outside' };
-  return lacking.length === 0
-    ? { ...side, label: 'a majority', look: 'majority' }
-    : { ...side, label: 'no majority', look: 'outside' };
+/** Returns the height that the outlines' labels need above or below a zone. */
+export function measureOutlineLabels({ outlines }: NodeGrouping): number {
+  if (outlines.length === 0) return 0;
+  const hasSecondLine = outlines.some(({ voters }) => voters);
+  return outlineLabelHeightPx + (hasSecondLine ? labelLineHeightPx : 0);
 }
 
-const linePx = 15;
-export const outlineLabelHeightPx = 20;
-
-/** The room above or below the zones for the labels of outlines. */
-export const measureOutlineLabels = ({ outlines }: NodeGrouping): number =>
-  outlines.length === 0
-    ? 0
-    : outlineLabelHeightPx + (outlines.some(({ voters }) => voters) ? linePx : 0);
-
-/** `areas` are those of the zones. The `boxes` of the result are what the labels cover, and its `edges` what the lines do. */
+/**
+ * Draws the outlines and partition lines, given the rectangle of each zone. It also returns the
+ * `boxes` that the labels cover and the `edges` that the lines cover, so that others can avoid
+ * them.
+ */
 export function drawGrouping(grouping: NodeGrouping, areas: readonly Box[]) {
   const { zones, outlines, isSplit } = grouping;
   const labelPx = measureOutlineLabels(grouping);
+  const hasTwoVoterGroups = outlines.some(({ look }) => look === 'new');
+
+  const shapes: Shapes[] = [];
   const boxes: Box[] = [];
   const edges: Box[] = [];
-  const isJoint = outlines.some(({ look }) => look === 'new');
-  const drawn = outlines.map(({ nodes, label, voters, look }) => {
-    const own = areas.filter((_, place) => zones[place]?.some((id) => nodes.includes(id)));
-    if (own.length === 0) return undefined;
-    const inner = boundingBox(own);
-    // A label is at the bottom, out of the way of the clients. But the outlines of two groups must not run along each other.
-    const isOld = isJoint && look === 'old';
-    const [above, below, beside] = isOld ? [labelPx + 3, 0, 7] : [2, labelPx, 2];
-    const box = boxFrom(
-      leftOf(inner) - beside,
-      topOf(inner) - above,
-      inner.width + 2 * beside,
-      inner.height + above + below,
+  for (const outline of outlines) {
+    const enclosed = areas.filter((_, zone) =>
+      zones[zone]?.some((id) => outline.nodes.includes(id)),
     );
-    edges.push(
-      ...[leftOf(box), rightOf(box)].map((x) => ({ ...box, x, width: 2 })),
-      ...[topOf(box), bottomOf(box)].map((y) => ({ ...box, y, height: 2 })),
-    );
-    const { paint, dashes, opacity } = outlineStyles[look];
-    const font = { size: 12.5, isBold: true, fill: paint };
-    const lines = [label, ...(voters ? [voters] : [])].map((line) =>
-      truncateToPixels(line, font, box.width - 8),
-    );
-    const side = isOld
-      ? { x: leftOf(box) + 14, anchor: 'start' as const }
-      : { x: rightOf(box) - 16, anchor: 'end' as const };
-    const { x, anchor } = isJoint && box.width > 100 ? side : { x: box.x, anchor: undefined };
-    const y = isOld ? topOf(box) + 11 : bottomOf(box) - labelPx + 8;
-    const width = Math.max(...lines.map((line) => estimatePictureTextWidth(line, font)));
-    const morePx = (lines.length - 1) * linePx;
-    boxes.push({
-      x: x + (anchor === 'start' ? width / 2 : anchor ? -width / 2 : 0),
-      y: y + morePx / 2,
-      width,
-      height: 16 + morePx,
-    });
+    if (enclosed.length === 0) continue;
+
+    // A label goes at the bottom, away from the clients. But two overlapping outlines must not run
+    // along each other, so the old group's is wider and has its label on top.
+    const isLabelOnTop = hasTwoVoterGroups && outline.look === 'old';
+    const frame = buildFrame(boundingBox(enclosed), labelPx, isLabelOnTop);
+    const label = drawOutlineLabel(outline, frame, { labelPx, isLabelOnTop, hasTwoVoterGroups });
+    shapes.push([drawFrame(frame, outline), label.shape]);
+    boxes.push(label.box);
+    edges.push(...listFrameEdges(frame));
+  }
+
+  const partitionLines = isSplit ? computePartitionLines(areas, labelPx) : [];
+  shapes.push(partitionLines.map(drawPartitionLine));
+  edges.push(...partitionLines.map(partitionLineBox));
+  return { shapes, boxes, edges };
+}
+
+function buildFrame(inner: Box, labelPx: number, isLabelOnTop: boolean): Box {
+  const { above, below, beside } = isLabelOnTop
+    ? { above: labelPx + 3, below: 0, beside: 7 }
+    : { above: 2, below: labelPx, beside: 2 };
+  return boxFrom(
+    leftOf(inner) - beside,
+    topOf(inner) - above,
+    inner.width + 2 * beside,
+    inner.height + above + below,
+  );
+}
+
+const listFrameEdges = (frame: Box): Box[] => [
+  ...[leftOf(frame), rightOf(frame)].map((x) => ({ ...frame, x, width: 2 })),
+  ...[topOf(frame), bottomOf(frame)].map((y) => ({ ...frame, y, height: 2 })),
+];
+
+function drawFrame(frame: Box, { look }: Outline): Shape {
+  const { paint, dashes, opacity } = outlineStyles[look];
+  const colors =
+    opacity > 0
+      ? { ...tint(paint, opacity), ...stroke(paint, 1.5, dashes) }
+      : stroke(pictureColor('line'), 1.5, dashes);
+  return rect(frame, 20, { class: 'outline', ...colors });
+}
+
+function drawOutlineLabel(
+  { nodes, label, voters, look }: Outline,
+  frame: Box,
+  layout: { labelPx: number; isLabelOnTop: boolean; hasTwoVoterGroups: boolean },
+) {
+  let font: Font = { size: 12.5, isBold: true, fill: outlineStyles[look].paint };
+  const lines = (voters ? [label, voters] : [label]).map((line) =>
+    truncateToPixels(line, font, frame.width - 8),
+  );
+  const width = Math.max(...lines.map((line) => estimatePictureTextWidth(line, font)));
+  const y = layout.isLabelOnTop ? topOf(frame) + 11 : bottomOf(frame) - layout.labelPx + 8;
+
+  // The labels of overlapping outlines go into opposite corners. Other labels are centered.
+  let x = frame.x;
+  let centerX = frame.x;
+  if (layout.hasTwoVoterGroups && frame.width > 100) {
+    font = { ...font, anchor: layout.isLabelOnTop ? 'start' : 'end' };
+    x = layout.isLabelOnTop ? leftOf(frame) + 14 : rightOf(frame) - 16;
+    centerX = layout.isLabelOnTop ? x + width / 2 : x - width / 2;
+  }
+
+  const texts = lines.map((line, row) => text(line, { x, y: y + row * labelLineHeightPx }, font));
+  const extraHeight = (lines.length - 1) * labelLineHeightPx;
+  return {
+    shape: keyedGroup('label', nodes.join() + look, origin, texts),
+    box: { x: centerX, y: y + extraHeight / 2, width, height: 16 + extraHeight },
+  };
+}
+
+/** Returns a line between each two neighboring zones: vertical if they are side by side. */
+export function computePartitionLines(
+  areas: readonly Box[],
+  labelPx = 0,
+): [from: Point, to: Point][] {
+  const all = boundingBox(areas);
+  return areas.slice(1).map((area, position) => {
+    const previous = areas[position] ?? area;
+    if (previous.y === area.y) {
+      const x = (rightOf(previous) + leftOf(area)) / 2;
+      return [
+        { x, y: topOf(all) },
+        { x, y: bottomOf(all) + labelPx },
+      ];
+    }
+
+    const y = (bottomOf(previous) + topOf(area) + labelPx) / 2;
     return [
-      rect(box, 20, {
-        class: 'outline',
-        ...(opacity > 0 && tint(paint, opacity)),
-        ...stroke(opacity > 0 ? paint : pictureColor('line'), 1.5, dashes),
-      }),
-      keyedGroup(
-        'label',
-        nodes.join() + look,
-        origin,
-        ...lines.map((line, place) =>
-          text(line, { x, y: y + place * linePx }, { ...font, ...(anchor && { anchor }) }),
-        ),
-      ),
+      { x: leftOf(all), y },
+      { x: rightOf(all), y },
     ];
   });
-  const cracks = isSplit ? computePartitionLines(areas, labelPx) : [];
-  const shapes: Shapes = [
-    drawn,
-    cracks.map(([from, to]) => {
-      const bends = Array.from({ length: 13 }, (_, bend) =>
-        pointBetween(from, to, bend / 12, bend % 2 ? 5 : -5),
-      );
-      return path(formatPolylinePath(...bends), {
-        class: 'crack',
-        ...stroke(pictureColor('bad'), 2.5),
-      });
-    }),
-  ];
-  edges.push(...cracks.map(partitionLineBox));
-  return { shapes, boxes, edges };
 }
 
 export const partitionLineBox = (ends: readonly Point[]): Box =>
   boundingBox(ends.map((at) => ({ ...at, width: 10, height: 10 })));
 
-/** It goes around the node's crown and its words, too. */
-export function drawPartitionRing({ x, y }: Point): Shapes {
-  const bends = Array.from({ length: 33 }, (_, bend) => {
-    const angle = (bend * Math.PI) / 16;
-    const outPx = bend % 2 ? 3 : -3;
-    return { x: x + (48 + outPx) * Math.cos(angle), y: y + (56 + outPx) * Math.sin(angle) };
-  });
-  return [
-    path(formatPolylinePath(...bends), { class: 'crack', ...stroke(pictureColor('bad'), 2.5) }),
-  ];
+function drawPartitionLine([from, to]: readonly [Point, Point]): Shape {
+  const segments = 12;
+  const corners = Array.from({ length: segments + 1 }, (_, corner) =>
+    pointBetween(from, to, corner / segments, corner % 2 ? 5 : -5),
+  );
+  return drawZigzag(corners);
 }
 
-export function computePartitionLines(
-  areas: readonly Box[],
-  labelsPx = 0,
-): [from: Point, to: Point][] {
-  const all = boundingBox(areas);
-  return areas.slice(1).map((area, place) => {
-    const last = areas[place] ?? area;
-    const x = (rightOf(last) + leftOf(area)) / 2;
-    const y = (bottomOf(last) + topOf(area) + labelsPx) / 2;
-    return last.y === area.y
-      ? [
-          { x, y: topOf(all) },
-          { x, y: bottomOf(all) + labelsPx },
-        ]
-      : [
-          { x: leftOf(all), y },
-          { x: rightOf(all), y },
-        ];
+/** Draws a jagged ellipse around an isolated node, tall enough for its crown and its notes. */
+export function drawPartitionRing({ x, y }: Point): Shapes {
+  const segments = 32;
+  const corners = Array.from({ length: segments + 1 }, (_, corner) => {
+    const angle = (corner * 2 * Math.PI) / segments;
+    const jagPx = corner % 2 ? 3 : -3;
+    return { x: x + (48 + jagPx) * Math.cos(angle), y: y + (56 + jagPx) * Math.sin(angle) };
   });
+  return [drawZigzag(corners)];
 }
+
+const drawZigzag = (corners: readonly Point[]): Shape =>
+  path(formatPolylinePath(...corners), { class: 'crack', ...stroke(pictureColor('bad'), 2.5) });

@@ -1,4 +1,5 @@
-// Small signs, each around a point. They are paths, because not every font has such characters.
+// Small icons, each centered on a point unless noted. They are drawn as paths, because not every
+// font has such characters.
 
 import { pictureColor } from './colors.ts';
 import type { Point } from './geometry.ts';
@@ -8,12 +9,12 @@ import { circle, translatedGroup, origin, path, stroke } from './shapes.ts';
 export const checkIcon = (at: Point, paint = pictureColor('good')): Shape =>
   translatedGroup(at, path('M-4.5 0L-1.5 3.5L4.5 -4', stroke(paint, 2)));
 
-export const crossIcon = (at: Point, reach = 4, paint = pictureColor('bad')): Shape =>
+export const crossIcon = (at: Point, halfSizePx = 4, paint = pictureColor('bad')): Shape =>
   translatedGroup(
     at,
     path(
-      `M${-reach} ${-reach}L${reach} ${reach}M${reach} ${-reach}L${-reach} ${reach}`,
-      stroke(paint, reach > 4 ? 2.5 : 2),
+      `M${-halfSizePx} ${-halfSizePx}L${halfSizePx} ${halfSizePx}M${halfSizePx} ${-halfSizePx}L${-halfSizePx} ${halfSizePx}`,
+      stroke(paint, halfSizePx > 4 ? 2.5 : 2),
     ),
   );
 
@@ -30,7 +31,9 @@ export const arrowheadIcon = (at: Point, degrees: number, paint: string, scale =
     }),
   );
 
-/** Stands on its point. One that is only promised is an outline. */
+/**
+ * `at` is the middle of the base. The target of a leadership transfer gets a "promised" outline.
+ */
 export const crownIcon = (at: Point, scale = 1, isPromised = false): Shape =>
   translatedGroup(
     at,
@@ -65,7 +68,7 @@ export const clockIcon = (at: Point, paint: string): Shape =>
     path('M0 -2.5V0L2 1.5', stroke(paint, 1.3)),
   );
 
-/** Between two things that contradict each other. */
+/** A "≠" sign, which goes between two things that contradict each other. */
 export const unequalIcon = (at: Point): Shape =>
   translatedGroup(
     at,
@@ -73,7 +76,7 @@ export const unequalIcon = (at: Point): Shape =>
     path('M-5.5 -2.5H5.5M-5.5 2.5H5.5M3 -6.5L-3 6.5', stroke(pictureColor('paper'), 1.8)),
   );
 
-/** On something that is wrong. */
+/** A "!" sign, which marks something that is wrong. */
 export const exclamationIcon = (
   at: Point,
   paint = pictureColor('bad'),

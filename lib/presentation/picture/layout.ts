@@ -1,4 +1,6 @@
-// Gives each node its place: zones side by side or one above the other, and the nodes of a zone in a ring if there is room for one.
+// Positions the nodes of a picture. A zone is a set of nodes that stand together, such as one side
+// of a partition, and a cell is the rectangle that one node needs with its labels. Zones go side by
+// side or one above the other. Within a zone, the nodes form a ring if it fits, or else a grid.
 
 import type { NodeId } from '../../node/contract.ts';
 import type { Box, Point, PixelSize } from './geometry.ts';
@@ -7,163 +9,183 @@ import { boxFrom, leftOf, sum, topOf } from './geometry.ts';
 type Zones = readonly (readonly NodeId[])[];
 
 export interface ZoneLayout {
-  /** Of each zone. */
+  /** The rectangle of each zone. */
   readonly areas: readonly Box[];
   /** The center of each node's cell. */
   readonly cells: ReadonlyMap<NodeId, Point>;
 }
 
-/** What a node needs with all that stands around it, and the room between zones. */
 export interface ZoneSpacing {
   readonly cell: PixelSize;
+  /** The space between zones: `width` if they are side by side, and `height` if stacked. */
   readonly gap: PixelSize;
-  /** How far spare width may part two zones. */
+  /** How far apart two zones may move when there is width to spare. */
   readonly widestGapPx: number;
-  /** True if two rows may take the place of a tall ring. */
+  /** True if two rows may replace a tall ring. */
   readonly isCompact?: boolean | undefined;
 }
 
-/** Places in a square from 0 to 1. */
+/** A point for each node of a zone, in a square whose coordinates go from 0 to 1. */
 type Pattern = readonly Point[];
 
-/** The first node is at the top, and the others follow clockwise. */
-function ring(count: number): Pattern {
-  if (count === 2) return [0, 1].map((x) => ({ x, y: 0.5 }));
-  // The third node stays on the left when a fourth joins it.
-  if (count === 4) return grid(4, 2);
-  // An even number needs less room with two nodes at the top.
-  const turn = count % 2 === 0 ? -0.5 : 0;
-  const angles = Array.from({ length: count }, (_, each) => (2 * Math.PI * (each + turn)) / count);
-  const scaled = (values: readonly number[]) => {
-    const low = Math.min(...values);
-    const high = Math.max(...values);
-    return values.map((each) =>
-      high - low < 0.01 ? 0.5 : Math.round((1000 * (each - low)) / (high - low)) / 1000,
-    );
-  };
-  const ys = scaled(angles.map((angle) => -Math.cos(angle)));
-  return scaled(angles.map(Math.sin)).map((x, place) => ({ x, y: ys[place] ?? 0 }));
-}
-
-function grid(count: number, columns: number): Pattern {
-  const rows = Math.ceil(count / columns);
-  return Array.from({ length: count }, (_, place) => ({
-    x: columns > 1 ? (place % columns) / (columns - 1) : 0.5,
-    y: rows > 1 ? Math.floor(place / columns) / (rows - 1) : 0.5,
-  }));
-}
-
-/** Between two nodes, so that a message fits there. */
-const messagePx = 116;
-const rowGapPx = 30;
-
-/** The least height of a zone of this width, in which no cells overlap; Infinity if some must. */
-function heightOf(pattern: Pattern, width: number, cell: PixelSize): number {
-  const across = width - cell.width;
-  const needs = pattern.flatMap((one, place) =>
-    pattern.slice(place + 1).map((other) => {
-      const x = Math.abs(one.x - other.x) * across;
-      const y = Math.abs(one.y - other.y);
-      const forMessage =
-        pattern.length > 5 || y === 0 ? 0 : Math.sqrt(Math.max(0, messagePx ** 2 - x ** 2)) / y;
-      return Math.max(forMessage, x >= cell.width ? 0 : cell.height / y);
-    }),
-  );
-  const hasRows = pattern.some(({ y }) => y !== pattern[0]?.y);
-  return across < 0
-    ? Infinity
-    : cell.height + Math.max(hasRows ? cell.height + rowGapPx : 0, ...needs);
-}
-
-interface Plan {
+interface ZonePlan extends PixelSize {
   readonly pattern: Pattern;
-  readonly width: number;
-  readonly height: number;
 }
 
-function planOf(count: number, width: number, spacing: ZoneSpacing, isUpright: boolean): Plan {
-  const { cell, isCompact } = spacing;
-  const twoRows = isCompact ? [grid(count, Math.ceil(count / 2))] : [];
-  const patterns =
-    count === 2 && isUpright
-      ? [grid(2, 1)]
-      : [ring(count), grid(count, 2), grid(count, 1), ...twoRows];
-  const plans = patterns.map((pattern) => ({
-    pattern,
-    width,
-    height: heightOf(pattern, width, cell),
-  }));
-  const least = Math.min(...plans.map(({ height }) => height));
-  // A ring is worth some room.
-  return (
-    plans.find(({ height }) => height <= 1.25 * least) ?? { pattern: [], width, height: least }
-  );
-}
+/** The distance between two nodes at which a labeled message fits between them. */
+const messageLengthPx = 116;
+const rowGapPx = 30;
+/** The nodes spread out into spare height, up to this much. */
+const maxStretchPx = 80;
 
-/** How many cells a zone wants side by side. */
-const columnsOf = (count: number) => (count <= 2 ? 1 : count <= 4 ? 2.3 : 3);
-
-/** A wider ring would be flat. */
-const widestOf = (count: number, { width }: PixelSize) =>
-  width + (count === 1 ? 50 : count <= 3 ? 290 : 350);
-
-function plansOf(zones: Zones, width: number, spacing: ZoneSpacing) {
+/** `bounds` must be at least as high as `measureZonesHeight` says. */
+export function layOutZones(zones: Zones, bounds: Box, spacing: ZoneSpacing): ZoneLayout {
   const { cell, gap } = spacing;
-  const stacked = zones.map(({ length }) =>
-    planOf(length, Math.min(width, widestOf(length, cell)), spacing, false),
-  );
-  const spare = width - gap.width * (zones.length - 1) - cell.width * zones.length;
-  const wishes = zones.map(({ length }) => columnsOf(length) - 0.9);
-  const beside = zones.map(({ length }, place) => {
-    const widest = widestOf(length <= 2 ? 1 : length, cell);
-    const share = cell.width + (spare * (wishes[place] ?? 0)) / sum(wishes);
-    return planOf(length, Math.min(widest, share), spacing, true);
-  });
-  const heights = {
-    stacked: sum(stacked.map(({ height }) => height + gap.height)) - gap.height,
-    beside: Math.max(...beside.map(({ height }) => height)),
-  };
-  return zones.length > 1 && heights.beside <= 1.15 * heights.stacked
-    ? { plans: beside, height: heights.beside, isBeside: true }
-    : { plans: stacked, height: heights.stacked, isBeside: false };
+  const { plans, height: minHeight, isSideBySide } = planZones(zones, bounds.width, spacing);
+  const height = Math.min(bounds.height, minHeight + maxStretchPx);
+  const spareWidth = bounds.width - sum(plans.map(({ width }) => width));
+  const gapWidth = Math.min(spareWidth / Math.max(1, plans.length - 1), spacing.widestGapPx);
+
+  const areas: Box[] = [];
+  let left = leftOf(bounds) + (spareWidth - gapWidth * (plans.length - 1)) / 2;
+  let top = bounds.y - height / 2;
+  for (const plan of plans) {
+    if (isSideBySide) {
+      areas.push(boxFrom(left, top, plan.width, height));
+      left += plan.width + gapWidth;
+    } else {
+      const stretchedHeight = plan.height + (height - minHeight) / plans.length;
+      areas.push(boxFrom(bounds.x - plan.width / 2, top, plan.width, stretchedHeight));
+      top += stretchedHeight + gap.height;
+    }
+  }
+
+  const cells = new Map<NodeId, Point>();
+  for (const [zone, area] of areas.entries()) {
+    for (const [position, { x, y }] of (plans[zone]?.pattern ?? []).entries()) {
+      cells.set(zones[zone]?.[position] ?? '', {
+        x: leftOf(area) + cell.width / 2 + x * (area.width - cell.width),
+        y: topOf(area) + cell.height / 2 + y * (area.height - cell.height),
+      });
+    }
+  }
+  return { areas, cells };
 }
 
 export const measureZonesHeight = (zones: Zones, width: number, spacing: ZoneSpacing): number =>
-  plansOf(zones, width, spacing).height;
+  planZones(zones, width, spacing).height;
 
-/** Spare height goes to the nodes, up to this much. */
-const mostStretchPx = 80;
-
-/** The room must be at least as high as `measureZonesHeight` says. */
-export function layOutZones(zones: Zones, room: Box, spacing: ZoneSpacing): ZoneLayout {
+/** Puts the zones side by side, unless that is over 15% taller than stacking them. */
+function planZones(zones: Zones, width: number, spacing: ZoneSpacing) {
   const { cell, gap } = spacing;
-  const { plans, height: least, isBeside } = plansOf(zones, room.width, spacing);
-  const height = Math.min(room.height, least + mostStretchPx);
-  const spare = room.width - sum(plans.map(({ width }) => width));
-  const between = Math.min(spare / Math.max(1, plans.length - 1), spacing.widestGapPx);
-  let left = leftOf(room) + (spare - between * (plans.length - 1)) / 2;
-  let top = room.y - height / 2;
-  const areas = plans.map((plan) => {
-    const area = isBeside
-      ? boxFrom(left, top, plan.width, height)
-      : boxFrom(
-          room.x - plan.width / 2,
-          top,
-          plan.width,
-          plan.height + (height - least) / plans.length,
-        );
-    if (isBeside) left += plan.width + between;
-    else top += area.height + gap.height;
-    return area;
-  });
-  const cells = areas.flatMap((area, zone) =>
-    (plans[zone]?.pattern ?? []).map(({ x, y }, place): [NodeId, Point] => [
-      zones[zone]?.[place] ?? '',
-      {
-        x: leftOf(area) + cell.width / 2 + x * (area.width - cell.width),
-        y: topOf(area) + cell.height / 2 + y * (area.height - cell.height),
-      },
-    ]),
+  const stacked = zones.map(({ length }) =>
+    planZone(length, Math.min(width, maxZoneWidth(length, cell)), spacing, false),
   );
-  return { areas, cells: new Map(cells) };
+  const stackedHeight = sum(stacked.map(({ height }) => height + gap.height)) - gap.height;
+
+  // Each zone gets the width of one cell, and a share of the rest by the further columns that it
+  // wants. Subtracting 0.9 rather than 1 keeps the sum of the weights above zero.
+  const spareWidth = width - gap.width * (zones.length - 1) - cell.width * zones.length;
+  const weights = zones.map(({ length }) => preferredColumns(length) - 0.9);
+  const sideBySide = zones.map(({ length }, zone) => {
+    const maxWidth = maxZoneWidth(length <= 2 ? 1 : length, cell);
+    const share = cell.width + (spareWidth * (weights[zone] ?? 0)) / sum(weights);
+    return planZone(length, Math.min(maxWidth, share), spacing, true);
+  });
+  const sideBySideHeight = Math.max(...sideBySide.map(({ height }) => height));
+
+  return zones.length > 1 && sideBySideHeight <= 1.15 * stackedHeight
+    ? { plans: sideBySide, height: sideBySideHeight, isSideBySide: true }
+    : { plans: stacked, height: stackedHeight, isSideBySide: false };
+}
+
+function preferredColumns(nodeCount: number): number {
+  if (nodeCount <= 2) return 1;
+  return nodeCount <= 4 ? 2.3 : 3;
+}
+
+/** A wider ring would look flat. */
+function maxZoneWidth(nodeCount: number, cell: PixelSize): number {
+  if (nodeCount === 1) return cell.width + 50;
+  return cell.width + (nodeCount <= 3 ? 290 : 350);
+}
+
+/** Takes the first pattern that is at most 25% taller than the shortest, which favors the ring. */
+function planZone(
+  count: number,
+  width: number,
+  spacing: ZoneSpacing,
+  isSideBySide: boolean,
+): ZonePlan {
+  const { cell, isCompact } = spacing;
+  const twoRows = isCompact ? [buildGrid(count, Math.ceil(count / 2))] : [];
+  const patterns =
+    count === 2 && isSideBySide
+      ? [buildGrid(2, 1)]
+      : [buildRing(count), buildGrid(count, 2), buildGrid(count, 1), ...twoRows];
+
+  const plans = patterns.map((pattern) => ({
+    pattern,
+    width,
+    height: measurePatternHeight(pattern, width, cell),
+  }));
+  const minHeight = Math.min(...plans.map(({ height }) => height));
+  const chosen = plans.find(({ height }) => height <= 1.25 * minHeight);
+  return chosen ?? { pattern: [], width, height: minHeight };
+}
+
+/** Returns the least height at which no cells overlap, or Infinity if no height is enough. */
+function measurePatternHeight(pattern: Pattern, width: number, cell: PixelSize): number {
+  // A span is the distance between the centers of the outermost cells.
+  const horizontalSpan = width - cell.width;
+  if (horizontalSpan < 0) return Infinity;
+
+  const hasRows = pattern.some(({ y }) => y !== pattern[0]?.y);
+  let verticalSpan = hasRows ? cell.height + rowGapPx : 0;
+  for (const [position, one] of pattern.entries()) {
+    for (const other of pattern.slice(position + 1)) {
+      // The two nodes will be `dxPx` apart horizontally, and `dy * verticalSpan` vertically.
+      const dxPx = Math.abs(one.x - other.x) * horizontalSpan;
+      const dy = Math.abs(one.y - other.y);
+      if (dxPx < cell.width) verticalSpan = Math.max(verticalSpan, cell.height / dy);
+
+      // In a small zone, a message must also fit on the diagonal between them (Pythagoras).
+      if (pattern.length <= 5 && dy !== 0) {
+        const neededDyPx = Math.sqrt(Math.max(0, messageLengthPx ** 2 - dxPx ** 2));
+        verticalSpan = Math.max(verticalSpan, neededDyPx / dy);
+      }
+    }
+  }
+  return cell.height + verticalSpan;
+}
+
+/** Puts the first node at the top, and the others clockwise from there. */
+function buildRing(count: number): Pattern {
+  if (count === 2) return [0, 1].map((x) => ({ x, y: 0.5 }));
+  // In a grid, the third node stays on the left when a fourth joins it.
+  if (count === 4) return buildGrid(4, 2);
+
+  // An even number of nodes needs less height if it is turned so that two are at the top.
+  const turn = count % 2 === 0 ? -0.5 : 0;
+  const angles = Array.from({ length: count }, (_, node) => (2 * Math.PI * (node + turn)) / count);
+  const xs = scaleToUnitRange(angles.map(Math.sin));
+  const ys = scaleToUnitRange(angles.map((angle) => -Math.cos(angle)));
+  return xs.map((x, node) => ({ x, y: ys[node] ?? 0 }));
+}
+
+/** Turns [-1, 0, 1] into [0, 0.5, 1]. Rounding gives the nodes of one row exactly the same y. */
+function scaleToUnitRange(values: readonly number[]): number[] {
+  const low = Math.min(...values);
+  const range = Math.max(...values) - low;
+  return values.map((value) =>
+    range < 0.01 ? 0.5 : Math.round((1000 * (value - low)) / range) / 1000,
+  );
+}
+
+function buildGrid(count: number, columns: number): Pattern {
+  const rows = Math.ceil(count / columns);
+  return Array.from({ length: count }, (_, node) => ({
+    x: columns > 1 ? (node % columns) / (columns - 1) : 0.5,
+    y: rows > 1 ? Math.floor(node / columns) / (rows - 1) : 0.5,
+  }));
 }

@@ -1,4 +1,6 @@
-// Works out what the row of each log shows: what a crash has left, what is not on disk, and what is gone.
+// Works out what each node's row in the table of logs shows, before any drawing. Besides the
+// entries, that is what a crash has left, what is not on disk yet, and what has been deleted since
+// the previous picture. A mark is a node or entry that the scene highlights as part of a problem.
 
 import type { World } from '../../cluster/world.ts';
 import { listFieldEntries } from '../moment/step-summary.ts';
@@ -13,91 +15,134 @@ import { listSceneMarks } from './scene.ts';
 
 export interface NodeLogRow extends LogRow {
   readonly state: NodeState;
+  /**
+   * The leader's nextIndex for this node in the previous picture, if the same term had a leader.
+   */
   readonly lastNextIndex: number | undefined;
   /** The entries from this index on are only in memory. */
   readonly unsafeFrom: number;
-  /** A snapshot of which only a share has arrived. */
+  /** A snapshot that is still arriving in chunks. `share` goes from 0 to 1. */
   readonly arriving?: { readonly lastIncludedIndex: number; readonly share: number } | undefined;
 }
 
 export function buildNodeLogRows(scene: Scene): NodeLogRow[] {
-  const { moment, features: topics, since = moment.before } = scene;
+  const { moment } = scene;
   const { states, down } = moment.world;
-  const safeLogOf = (id: string) => {
-    const safe = topics.disks || moment.diskFaults[id] ? durableStateOf(id, moment) : undefined;
-    return safe && (safe.log ?? Log.empty);
-  };
-  // Of a node that has crashed, only the disk is left.
-  const left = Object.entries(states).map(([id, state]): [string, NodeState] => {
-    const log = down.has(id) && state.log ? safeLogOf(id) : undefined;
-    return [id, log ? { ...state, log } : state];
-  });
-  const leftStates = Object.fromEntries(left);
-  const leaders = buildLogRows(states, states, down);
-  const leads = (world: World) => findNewestLeader(world.states, world.down)?.currentTerm;
-  const earlier =
-    leads(since) === leads(moment.world)
-      ? buildLogRows(since.states, since.states, since.down)
-      : [];
-  // What a node knew to be committed is gone with its memory, but a contradiction or the note below the node may be about just that.
-  const forgetful = [...down].filter(
-    (id) =>
-      listSceneMarks(scene).every(({ node }) => node !== id) &&
-      (topics.disks || !findUnannouncedCommit(moment.world, id)),
-  );
-  return buildLogRows(leftStates, since.states, new Set(forgetful)).flatMap((row, place) => {
-    const state = leftStates[row.node];
+  const since = scene.since ?? moment.before;
+
+  const survivingStates = computeSurvivingStates(scene);
+  const rows = buildLogRows(survivingStates, since.states, findNodesWithHiddenCommits(scene));
+
+  // `rows` may treat a crashed node as running, so roles and nextIndex come from the real world.
+  const actualRows = buildLogRows(states, states, down);
+  const hasSameLeader = leaderTermOf(since) === leaderTermOf(moment.world);
+  const earlierRows = hasSameLeader ? buildLogRows(since.states, since.states, since.down) : [];
+
+  return rows.flatMap((row, position) => {
+    const state = survivingStates[row.node];
     if (!state) return [];
-    const log = logOf(state);
-    // An entry that contradicts another stays in sight after it is gone.
-    const gone = listSceneMarks(scene).flatMap(({ node, index = 0, entry }) =>
-      node === row.node && entry && !log.mayHold(index, entry.term)
-        ? { ...entry, index, committed: true, appended: false }
-        : [],
-    );
-    const isDestroyed = moment.diskFaults[row.node]?.type === 'destroyed';
-    const [destroyed] = isDestroyed ? buildLogRows({ [row.node]: state }, states) : [];
-    const deleted = [
-      ...(destroyed ?? row).deleted.filter(({ index }) =>
-        gone.every((each) => each.index !== index),
-      ),
-      ...gone,
-    ];
-    // A faulty node keeps its commitIndex when it replaces an entry that it has applied. That says nothing about the new entry.
-    const entries = row.entries.map((entry) => {
-      const applied = moment.history.applied.findLast(
-        ({ node, index }) => node === row.node && index === entry.index,
-      );
-      return applied && applied.term !== entry.term ? { ...entry, committed: false } : entry;
-    });
-    const { role = row.role, nextIndex } = leaders[place] ?? {};
+
     return {
-      ...{ ...row, entries, role, nextIndex, state },
-      deleted: deleted
-        .filter(({ index }) => index > row.lastIncludedIndex)
-        // A faulty node can replace an entry and keep those after it.
-        .filter(
-          ({ index, term, command }) =>
-            !row.entries.some(
-              (kept) => kept.index === index && kept.term === term && kept.command === command,
-            ),
-        )
-        .sort((a, b) => a.index - b.index),
-      lastNextIndex: earlier[place]?.nextIndex,
-      unsafeFrom: safeLogOf(row.node)?.firstDifference(log) ?? Infinity,
-      arriving: down.has(row.node) ? undefined : arrivingAt(state, Object.values(states)),
+      ...row,
+      entries: uncommitReplacedEntries(row, scene),
+      role: actualRows[position]?.role ?? row.role,
+      nextIndex: actualRows[position]?.nextIndex,
+      state,
+      deleted: listDeletedEntries(row, state, scene),
+      lastNextIndex: earlierRows[position]?.nextIndex,
+      unsafeFrom: findDurableLog(row.node, scene)?.firstDifference(logOf(state)) ?? Infinity,
+      arriving: down.has(row.node) ? undefined : findArrivingSnapshot(state, Object.values(states)),
     };
   });
 }
 
-function arrivingAt(state: NodeState, all: readonly NodeState[]): NodeLogRow['arriving'] {
+const leaderTermOf = (world: World) => findNewestLeader(world.states, world.down)?.currentTerm;
+
+/** Returns the log on a node's disk, or undefined if the picture doesn't deal with that disk. */
+function findDurableLog(id: string, { features, moment }: Scene) {
+  if (!features.disks && !moment.diskFaults[id]) return undefined;
+  const saved = durableStateOf(id, moment);
+  return saved && (saved.log ?? Log.empty);
+}
+
+/** Replaces the log of each crashed node with the log on its disk. */
+function computeSurvivingStates(scene: Scene): Record<string, NodeState> {
+  const { states, down } = scene.moment.world;
+  const surviving = Object.entries(states).map(([id, state]): [string, NodeState] => {
+    const log = down.has(id) && state.log ? findDurableLog(id, scene) : undefined;
+    return [id, log ? { ...state, log } : state];
+  });
+  return Object.fromEntries(surviving);
+}
+
+/**
+ * A crashed node has forgotten what was committed. We still show it if the node is marked, or if
+ * the note below the node says that it committed an entry that no other node knows is committed.
+ */
+function findNodesWithHiddenCommits(scene: Scene): Set<string> {
+  const { world } = scene.moment;
+  const hidden = [...world.down].filter((id) => {
+    if (listSceneMarks(scene).some(({ node }) => node === id)) return false;
+    return scene.features.disks || !findUnannouncedCommit(world, id);
+  });
+  return new Set(hidden);
+}
+
+/**
+ * A faulty node keeps its commitIndex when it replaces an entry that it has applied. That doesn't
+ * make the new entry committed.
+ */
+function uncommitReplacedEntries(row: LogRow, { moment }: Scene): LogRow['entries'] {
+  return row.entries.map((entry) => {
+    const applied = moment.history.applied.findLast(
+      ({ node, index }) => node === row.node && index === entry.index,
+    );
+    return applied && applied.term !== entry.term ? { ...entry, committed: false } : entry;
+  });
+}
+
+function listDeletedEntries(row: LogRow, state: NodeState, scene: Scene): LogRow['deleted'] {
+  const { diskFaults, world } = scene.moment;
+
+  // A marked entry stays in sight, however long ago it was deleted.
+  const log = logOf(state);
+  const marked = listSceneMarks(scene).flatMap(({ node, index = 0, entry }) => {
+    if (node !== row.node || !entry || log.mayHold(index, entry.term)) return [];
+    return { ...entry, index, committed: true, appended: false };
+  });
+
+  // With a destroyed disk, everything that the node had when it crashed counts as deleted.
+  const isDestroyed = diskFaults[row.node]?.type === 'destroyed';
+  const destroyedRow = isDestroyed
+    ? buildLogRows({ [row.node]: state }, world.states)[0]
+    : undefined;
+  const unmarked = (destroyedRow ?? row).deleted.filter(({ index }) =>
+    marked.every((entry) => entry.index !== index),
+  );
+
+  // A faulty node can replace an entry and keep the entries after it.
+  const isStillInLog = ({ index, term, command }: LogRow['deleted'][number]) =>
+    row.entries.some(
+      (kept) => kept.index === index && kept.term === term && kept.command === command,
+    );
+
+  return [...unmarked, ...marked]
+    .filter((entry) => entry.index > row.lastIncludedIndex && !isStillInLog(entry))
+    .sort((a, b) => a.index - b.index);
+}
+
+function findArrivingSnapshot(
+  state: NodeState,
+  allStates: readonly NodeState[],
+): NodeLogRow['arriving'] {
   const { lastIncludedIndex, data } = Object.fromEntries(listFieldEntries(state, 'receiving'));
   if (typeof lastIncludedIndex !== 'number' || !Array.isArray(data)) return undefined;
-  const whole = all.find(
-    ({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex,
-  )?.snapshot;
+
+  // A snapshot is sent as one piece for each key and each session. The receiver doesn't know the
+  // total, so we look at a node that has the snapshot. The `+ 1` keeps the share below 1.
+  const owner = allStates.find(({ snapshot }) => snapshot?.lastIncludedIndex === lastIncludedIndex);
+  const complete = owner?.snapshot ?? {};
   const pieces =
-    listFieldEntries(whole ?? {}, 'machine').length +
-    listFieldEntries(whole ?? {}, 'sessions').length;
+    listFieldEntries(complete, 'machine').length + listFieldEntries(complete, 'sessions').length;
   return { lastIncludedIndex, share: data.length / Math.max(pieces, data.length + 1) };
 }

@@ -1,4 +1,6 @@
-// Draws the row of one log: the node's name, its snapshot, its entries, and the marks on them.
+// Draws one node's row in the table of logs: its badge, its snapshot, its entries, and the frames
+// that highlight entries. The row is centered on y = 0. A column is one log index or a gap that
+// stands for several, and a double column shows a replaced entry next to its replacement.
 
 import type { Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
@@ -28,189 +30,194 @@ import {
 
 export interface PlacedColumn extends LogColumn {
   readonly left: number;
-  /** Of an entry. */
+  /** The height of an entry. */
   readonly heightPx: number;
 }
 
-/** A node in small. In a flat row, its crown is beside it. */
+/** Draws a small version of the node. In a flat (one-line) row, its crown or cross is beside it. */
 export function drawRowNodeBadge(
   { node, role, currentTerm }: NodeLogRow,
-  at: Point,
+  { x }: Point,
   isFlat: boolean,
 ): Shapes {
-  const leads = role === 'leader';
+  const isLeader = role === 'leader';
   const isDown = role === 'down';
-  const paint = isDown ? pictureColor('muted') : termColor(currentTerm);
-  const font = {
-    size: node.length > 1 || isFlat ? smallestFontPx : 13,
-    isBold: true,
-    fill: pictureColor(leads ? 'paper' : isDown ? 'muted' : 'text'),
-  };
-  const middle = isFlat ? { x: at.x + 7, y: 0 } : { x: at.x, y: leads ? 3 : 0 };
+  const { border, fill, ink } = chooseBadgeColors(role, currentTerm);
+  const font = { size: node.length > 1 || isFlat ? smallestFontPx : 13, isBold: true, fill: ink };
+  const tallCenter = { x, y: isLeader ? 3 : 0 };
+  const center = isFlat ? { x: x + 7, y: 0 } : tallCenter;
+
   return [
-    circle(middle, isFlat ? 9 : 11.5, {
-      fill: leads ? paint : pictureColor(isDown ? 'faint' : 'paper'),
-      ...stroke(paint, 1.5, isDown ? '2 3' : undefined),
-    }),
-    text(truncateToPixels(node, font, 22), middle, font),
-    leads && crownIcon(isFlat ? { x: at.x - 10, y: 3 } : { x: at.x, y: -9 }, 0.5),
-    isDown && crossIcon(isFlat ? { x: at.x - 9, y: 0 } : { x: at.x + 9, y: -9 }, 3),
+    circle(center, isFlat ? 9 : 11.5, { fill, ...stroke(border, 1.5, isDown ? '2 3' : undefined) }),
+    text(truncateToPixels(node, font, 22), center, font),
+    isLeader && crownIcon(isFlat ? { x: x - 10, y: 3 } : { x, y: -9 }, 0.5),
+    isDown && crossIcon(isFlat ? { x: x - 9, y: 0 } : { x: x + 9, y: -9 }, 3),
   ];
 }
 
-/** The places of a column in a row: the whole, or that of a replaced entry and that of the present one. */
-function placesOf({ left, widthPx, heightPx, isDouble }: PlacedColumn): { old: Box; now: Box } {
-  const width = widthPx / (isDouble ? 2 : 1);
-  const at = (x: number) => boxFrom(x + 1.5, -heightPx / 2, width - 3, heightPx);
-  return { old: at(left), now: at(left + widthPx - width) };
+function chooseBadgeColors(role: NodeLogRow['role'], term: number | undefined) {
+  const gray = pictureColor('muted');
+  if (role === 'down') return { border: gray, fill: pictureColor('faint'), ink: gray };
+
+  const border = termColor(term);
+  if (role === 'leader') return { border, fill: border, ink: pictureColor('paper') };
+  return { border, fill: pictureColor('paper'), ink: pictureColor('text') };
 }
 
 export function drawLogRow(
   row: NodeLogRow,
   columns: readonly PlacedColumn[],
-  { features: topics }: Scene,
+  { features }: Scene,
 ): Shapes {
-  const { entries, deleted, lastIncludedIndex, arriving, state, unsafeFrom } = row;
-  const hasTerm = row.currentTerm !== undefined;
-  const spanOf = (from: number, to: number) =>
-    columns
-      .filter(({ first, last }) => first > from && last <= to)
-      .flatMap((each) => Object.values(placesOf(each)));
-  const discarded = spanOf(0, lastIncludedIndex);
-  const coming = spanOf(lastIndexOfRow(row), arriving?.lastIncludedIndex ?? 0);
-  const cells = columns.map((column) => {
-    const { first, last, isGap } = column;
-    const { old, now } = placesOf(column);
-    if (
-      last <= lastIncludedIndex ||
-      (coming.length > 0 &&
-        first > lastIndexOfRow(row) &&
-        last <= (arriving?.lastIncludedIndex ?? 0))
-    ) {
-      return undefined;
-    }
-    const entry =
-      first <= lastIndexOfRow(row)
-        ? entries[Math.min(last, lastIndexOfRow(row)) - lastIncludedIndex - 1]
-        : undefined;
-    const gone = deleted.find(({ index }) => index === first);
-    // An entry that nothing has replaced stands where the others with its fate do.
-    const box = entry && !gone && column.isDouble ? boundingBox([old, now]) : now;
-    return [
-      gone &&
-        (!entry || column.isDouble) &&
-        drawEntry(isGap ? undefined : gone, old, { isDeleted: true, hasTerm }),
-      entry
-        ? drawEntry(isGap ? undefined : entry, box, {
-            committed: entry.committed,
-            isUnsafe: first >= unsafeFrom,
-            says: sayWhose(entry, row, topics),
-            hasTerm,
-          })
-        : !gone && drawEmptySlot(boundingBox([old, now])),
-      gone &&
-        entry &&
-        !column.isDouble &&
-        drawReplacedMarker({ x: leftOf(box) + 1, y: topOf(box) + 1 }),
-    ];
-  });
+  const { lastIncludedIndex, arriving } = row;
+  const arrivingUpTo = arriving?.lastIncludedIndex ?? 0;
+  const discardedColumns = columns.filter(
+    ({ first, last }) => first > 0 && last <= lastIncludedIndex,
+  );
+  const arrivingColumns = columns.filter(
+    ({ first, last }) => first > lastIndexOfRow(row) && last <= arrivingUpTo,
+  );
+  const entryColumns = columns.filter(
+    (column) => column.last > lastIncludedIndex && !arrivingColumns.includes(column),
+  );
+
   return [
-    discarded.length > 0 &&
-      (state.snapshot === null
-        ? drawMissingEntries(boundingBox(discarded))
-        : drawSnapshot(
-            boundingBox(discarded),
-            `snapshot 1–${lastIncludedIndex}`,
-            saySnapshot(row, topics, boundingBox(discarded)),
-          )),
+    discardedColumns.length > 0 && drawDiscardedEntries(row, boxAround(discardedColumns), features),
     arriving &&
-      coming.length > 0 &&
+      arrivingColumns.length > 0 &&
       drawSnapshot(
-        boundingBox(coming),
-        `snapshot 1–${arriving.lastIncludedIndex}`,
+        boxAround(arrivingColumns),
+        `snapshot 1–${arrivingUpTo}`,
         'still arriving',
         arriving.share,
       ),
-    cells,
-    topics.nextIndex && drawNextIndex(row, columns),
+    entryColumns.map((column) => drawCell(row, column, features)),
+    features.nextIndex && drawNextIndex(row, columns),
   ];
 }
 
-/** Marks an entry that has replaced one for which there is no room. */
+/** Returns the boxes of a replaced entry and of the current one. They differ in a double column. */
+function slotsOf({ left, widthPx, heightPx, isDouble }: PlacedColumn) {
+  const width = widthPx / (isDouble ? 2 : 1);
+  const slotAt = (x: number) => boxFrom(x + 1.5, -heightPx / 2, width - 3, heightPx);
+  return { replaced: slotAt(left), current: slotAt(left + widthPx - width) };
+}
+
+const boxAround = (columns: readonly PlacedColumn[], marginPx = 0): Box =>
+  boundingBox(
+    columns.flatMap((column) => Object.values(slotsOf(column))),
+    marginPx,
+  );
+
+const findColumn = (columns: readonly PlacedColumn[], index: number | undefined) =>
+  columns.find(({ first, isGap }) => first === index && !isGap);
+
+function drawCell(row: NodeLogRow, column: PlacedColumn, features: Scene['features']): Shapes {
+  const { first, last, isGap, isDouble } = column;
+  const slots = slotsOf(column);
+  const hasTerm = row.currentTerm !== undefined;
+
+  // A gap takes the style of the last entry that it stands for.
+  const shownIndex = Math.min(last, lastIndexOfRow(row));
+  const entry =
+    first <= shownIndex ? row.entries[shownIndex - row.lastIncludedIndex - 1] : undefined;
+  const deleted = row.deleted.find(({ index }) => index === first);
+
+  // A deleted entry takes the left slot even if nothing replaced it, to line up with the other
+  // rows.
+  const struckOut =
+    deleted && drawEntry(isGap ? undefined : deleted, slots.replaced, { isDeleted: true, hasTerm });
+  if (!entry) return struckOut ?? [drawEmptySlot(boxAround([column]))];
+
+  const box = isDouble && !deleted ? boxAround([column]) : slots.current;
+  const current = drawEntry(isGap ? undefined : entry, box, {
+    committed: entry.committed,
+    isUnsafe: first >= row.unsafeFrom,
+    caption: formatClientCaption(entry, row, features),
+    hasTerm,
+  });
+  if (!deleted) return current;
+  if (isDouble) return [struckOut, current];
+  return [current, drawReplacedMarker({ x: leftOf(box) + 1, y: topOf(box) + 1 })];
+}
+
+/** Draws a dot on an entry that has replaced another, when there is no space to show both. */
 export const drawReplacedMarker = (at: Point) =>
   circle(at, 3.5, { fill: pictureColor('text'), ...stroke(pictureColor('paper'), 1.2) });
 
-/** What matters about a snapshot: its voters and what it holds, or else the term of its last entry. */
-function saySnapshot(
-  { state }: NodeLogRow,
-  { members, stores }: Scene['features'],
-  { width }: Box,
-): string {
-  const { snapshot } = state;
-  const term = `ends in term ${logOf(state).lastIncludedTerm}`;
-  const store = snapshot && formatStoreContents(snapshot);
-  const voters = members && snapshot?.configuration?.map((group) => group.join('')).join(' + ');
-  const about = voters ? `voters ${voters}` : term;
-  if (store && stores && !voters) return store;
-  const both = `${store}, ${about}`;
-  return store && estimatePictureTextWidth(both, { size: smallestFontPx }) <= width - 4
-    ? both
-    : about;
-}
-
-/** `Ann #1`, in a run about sessions, or for a command that is in a log twice. */
-function sayWhose(
+/**
+ * Returns a caption like `Ann #1` in a run about sessions, or for a request that is logged twice.
+ */
+function formatClientCaption(
   { client, sequence }: Entry,
   { entries }: NodeLogRow,
   { retrier }: Scene['features'],
 ): string | undefined {
-  const alike = entries.filter((each) => each.client === client && each.sequence === sequence);
-  return sequence !== undefined && (retrier || alike.length > 1)
-    ? `${client} #${sequence}`
-    : undefined;
+  if (sequence === undefined) return undefined;
+  const copies = entries.filter((entry) => entry.client === client && entry.sequence === sequence);
+  return retrier || copies.length > 1 ? `${client} #${sequence}` : undefined;
 }
 
-/** Where the leader will go on, and from where it has gone back. */
+function drawDiscardedEntries(row: NodeLogRow, box: Box, features: Scene['features']): Shapes {
+  if (row.state.snapshot === null) return drawMissingEntries(box);
+  const caption = formatSnapshotCaption(row, features, box.width);
+  return drawSnapshot(box, `snapshot 1–${row.lastIncludedIndex}`, caption);
+}
+
+/**
+ * Names the snapshot's voters or its last term, and its key-value store if that matters or fits.
+ */
+function formatSnapshotCaption(
+  { state }: NodeLogRow,
+  { members, stores }: Scene['features'],
+  widthPx: number,
+): string {
+  const { snapshot } = state;
+  const voters = members && snapshot?.configuration?.map((group) => group.join('')).join(' + ');
+  const metadata = voters ? `voters ${voters}` : `ends in term ${logOf(state).lastIncludedTerm}`;
+
+  const store = snapshot && formatStoreContents(snapshot);
+  if (!store) return metadata;
+  if (stores && !voters) return store;
+
+  const both = `${store}, ${metadata}`;
+  return estimatePictureTextWidth(both, { size: smallestFontPx }) <= widthPx - 4 ? both : metadata;
+}
+
+/** Points at the leader's nextIndex for this node, with a dashed trail if it has just decreased. */
 function drawNextIndex(
   { nextIndex = 0, lastNextIndex = 0 }: NodeLogRow,
   columns: readonly PlacedColumn[],
 ): Shapes {
-  const [now, last] = [nextIndex, lastNextIndex].map((index) => {
-    const column = columns.find(({ first, isGap }) => first === index && !isGap);
+  const [x, previousX] = [nextIndex, lastNextIndex].map((index) => {
+    const column = findColumn(columns, index);
     return column && column.left + column.widthPx / 2;
   });
+  if (x === undefined) return [];
+
   const y = (columns[0]?.heightPx ?? 0) / 2 + 5.5;
+  const hasDecreased = previousX !== undefined && previousX > x;
   return [
-    now !== undefined &&
-      last !== undefined &&
-      last > now &&
-      path(`M${last} ${y - 2}v4H${now + 7}`, stroke(pictureColor('text'), 1.2, '2 3')),
-    now !== undefined && drawNextIndexMarker({ x: now, y }),
+    hasDecreased &&
+      path(`M${previousX} ${y - 2}v4H${x + 7}`, stroke(pictureColor('text'), 1.2, '2 3')),
+    drawNextIndexMarker({ x, y }),
   ];
 }
 
 export const drawNextIndexMarker = ({ x, y }: Point) =>
   path(`M${x} ${y - 3.5}l5 7h-10Z`, { fill: pictureColor('text') });
 
-/** A mark is a thick frame with a sign, so that it does not depend on color. */
+/** Highlights the entries that the scene marks. A thick frame and a "!" work without color, too. */
 export function drawEntryMarks(
   row: NodeLogRow,
   columns: readonly PlacedColumn[],
   scene: Scene,
 ): Shapes {
   return listSceneMarks(scene).map(({ node, index, entry }) => {
-    const column = columns.find(({ first, isGap }) => first === index && !isGap);
+    const column = findColumn(columns, index);
     if (node !== row.node || !column) return undefined;
-    const { old, now } = placesOf(column);
-    const gone = row.deleted.find((each) => each.index === index);
-    const box = boundingBox(
-      !gone
-        ? [old, now]
-        : entry?.term === gone.term || column.first > lastIndexOfRow(row)
-          ? [old]
-          : [now],
-      1,
-    );
+
+    const box = boundingBox(findMarkedSlots(row, column, entry), 1);
     return [
       rect(box, 6, stroke(pictureColor('bad'), 2.5)),
       exclamationIcon({ x: rightOf(box), y: topOf(box) + 5 }),
@@ -218,26 +225,35 @@ export function drawEntryMarks(
   });
 }
 
-/** A frame around an entry that the consistency check compares, and on the follower's, the result. */
+function findMarkedSlots(row: NodeLogRow, column: PlacedColumn, marked: Entry | undefined): Box[] {
+  const { replaced, current } = slotsOf(column);
+  const deleted = row.deleted.find(({ index }) => index === column.first);
+  if (!deleted) return [replaced, current];
+
+  const meansDeletedEntry = marked?.term === deleted.term || column.first > lastIndexOfRow(row);
+  return meansDeletedEntry ? [replaced] : [current];
+}
+
+/** Frames an entry that the consistency check compares. The follower's also shows the result. */
 export function drawComparedEntries(
   row: NodeLogRow,
   columns: readonly PlacedColumn[],
   scene: Scene,
 ): Shapes {
   return findComparedEntries(scene).map(({ node, index, matches }) => {
-    const column = columns.find(({ first, isGap }) => first === index && !isGap);
+    const column = findColumn(columns, index);
     if (node !== row.node || !column) return undefined;
-    const box = boundingBox(Object.values(placesOf(column)), 1.5);
+
+    const box = boxAround([column], 1.5);
+    const frame = rect(box, 6, stroke(pictureColor('text'), 2.5));
+    if (matches === undefined) return frame;
+
     const corner = { x: rightOf(box), y: topOf(box) + 6 };
+    const resultColor = pictureColor(matches ? 'good' : 'bad');
     return [
-      rect(box, 6, stroke(pictureColor('text'), 2.5)),
-      matches !== undefined && [
-        circle(corner, 8.5, {
-          fill: pictureColor('paper'),
-          ...stroke(pictureColor(matches ? 'good' : 'bad'), 1.5),
-        }),
-        matches ? checkIcon(corner) : crossIcon(corner, 3.5),
-      ],
+      frame,
+      circle(corner, 8.5, { fill: pictureColor('paper'), ...stroke(resultColor, 1.5) }),
+      matches ? checkIcon(corner) : crossIcon(corner, 3.5),
     ];
   });
 }

@@ -1,4 +1,6 @@
-// Draws the logs aligned, as the paper does: a row for each node, under a row of indexes, and what each has applied at the right.
+// Draws all logs as a table, as the Raft paper does: a row for each node, under a row of indexes,
+// with a legend below. An optional last column shows each node's store (its key-value state
+// machine). Rows that contradict each other "clash", and are joined by a red bracket with a "≠".
 
 import type { Tally } from '../moment/tallies.ts';
 import { pictureColor } from './colors.ts';
@@ -9,6 +11,7 @@ import type { Box, Point } from './geometry.ts';
 import { boxFrom, clamp, leftOf, rightOf, sum } from './geometry.ts';
 import { unequalIcon } from './icons.ts';
 import type { NodeLogRow } from './log-contents.ts';
+import type { PlacedColumn } from './log-row.ts';
 import {
   drawComparedEntries,
   drawEntryMarks,
@@ -20,7 +23,7 @@ import {
 import { formatStoreContents } from './notes.ts';
 import type { Scene } from './scene.ts';
 import { listSceneMarks } from './scene.ts';
-import type { Shape, Shapes } from './shapes.ts';
+import type { Shape, ShapeAttributes, Shapes } from './shapes.ts';
 import {
   truncateToPixels,
   group,
@@ -36,261 +39,314 @@ import {
   estimatePictureTextWidth,
 } from './shapes.ts';
 
-const namePx = 34;
-const storePx = 72;
-const clashPx = 32;
-const headPx = 20;
-const keyPx = 22;
-const mostColumns = 14;
-const quiet = { size: 11, fill: pictureColor('muted') };
+const badgeWidthPx = 34;
+const storeWidthPx = 72;
+const clashWidthPx = 32;
+const headerHeightPx = 20;
+const legendHeightPx = 22;
+const maxColumns = 14;
+const mutedFont = { size: 11, fill: pictureColor('muted') };
 
-/** The sizes of a row. In a compact picture, short logs use the width of their empty cells to put each entry on one line. */
-function sizesOf(
-  { features: topics, isCompact }: Scene,
-  rows: readonly NodeLogRow[],
-  width: number,
-) {
-  const { lastIndex = 0, nextIndex, conflicts, members, stores, retrier } = topics;
-  const indexes = Math.max(1, lastIndex + (nextIndex ? 1 : 0));
-  const termPx = retrier ? 42 : 16;
-  const neededPx = (indexes + (conflicts ? 1 : 0)) * ((members ? 56 : 36) + termPx);
-  const isFlat =
-    isCompact === true &&
-    neededPx <= width - namePx - (stores ? storePx : 0) &&
-    rows.every((row) => row.lastIncludedIndex === 0 && !row.arriving);
-  const heightPx = isFlat ? entryHeightsPx.flat : entryHeightsPx.tall;
-  return {
-    isFlat,
-    heightPx,
-    rowPx: heightPx + (nextIndex ? 12 : isFlat ? 4 : 5),
-    besidePx: isFlat ? termPx : 0,
-  };
-}
-
-const clashingIn = (scene: Scene) => {
-  const marks = scene.moment.contradiction?.marks.filter(({ index }) => index !== undefined) ?? [];
-  return new Set(marks.map(({ node }) => node)).size > 1 ? marks : [];
-};
-
-/** Nodes that have applied different entries may still have equal stores, if a later write has replaced the value. */
-function isClashInStores(scene: Scene): boolean {
-  const marks = clashingIn(scene);
-  const stores = new Set(
-    marks.map(({ node }) => formatStoreContents(scene.moment.world.states[node] ?? {})),
-  );
-  return marks.every(({ entry }) => entry) && stores.size !== 1;
-}
-
-const besidePxOf = (scene: Scene) =>
-  namePx + (scene.features.stores ? storePx : 0) + (clashingIn(scene).length > 0 ? clashPx : 0);
-
-/** The width that the logs would like throughout their run. */
-export function measureLogsWidth({ features: topics }: Scene): number {
-  const { lastIndex = 0, stores, members, conflicts, nextIndex } = topics;
-  const columns = clamp(lastIndex + (nextIndex ? 1 : 0), 3, mostColumns) + (conflicts ? 1.5 : 0);
-  return (
-    namePx + 4 + (stores ? storePx : 0) + columns * preferredColumnWidthPx + (members ? 60 : 0)
-  );
+/** Returns the width that the logs would like. It stays the same throughout a run. */
+export function measureLogsWidth({ features }: Scene): number {
+  const { lastIndex = 0, stores, members, conflicts, nextIndex } = features;
+  const columns = clamp(lastIndex + (nextIndex ? 1 : 0), 3, maxColumns) + (conflicts ? 1.5 : 0);
+  const storePx = stores ? storeWidthPx : 0;
+  const configurationPx = members ? 60 : 0;
+  return badgeWidthPx + 4 + storePx + columns * preferredColumnWidthPx + configurationPx;
 }
 
 export const measureLogsHeight = (
   scene: Scene,
   rows: readonly NodeLogRow[],
   width: number,
-): number => headPx + rows.length * sizesOf(scene, rows, width).rowPx + keyPx;
+): number => headerHeightPx + rows.length * measureRows(scene, rows, width).rowPx + legendHeightPx;
 
 export function drawLogs(
   scene: Scene,
   rows: readonly NodeLogRow[],
   tallies: readonly Tally[],
-  room: Box,
+  bounds: Box,
 ): Shape {
-  const { features: topics } = scene;
-  const { isFlat, heightPx, rowPx, besidePx } = sizesOf(scene, rows, room.width);
-  const marked = listSceneMarks(scene).flatMap(({ index }) => index || []);
-  const counted = [...findComparedEntries(scene), ...tallies]
-    .flatMap(({ index }) => index ?? [])
-    .slice(0, 1);
-  const replaced = rows.flatMap((row) =>
-    row.deleted.flatMap(({ index }) => (index <= lastIndexOfRow(row) ? index : [])),
+  const { features } = scene;
+  const { isFlat, heightPx, rowPx } = measureRows(scene, rows, bounds.width);
+  const indexes = findNotableIndexes(scene, rows, tallies, bounds.width);
+  const { columns, left, right } = placeColumns(scene, rows, indexes, bounds);
+  const top = bounds.y - measureLogsHeight(scene, rows, bounds.width) / 2;
+  const rowY = (position: number) => top + headerHeightPx + position * rowPx + heightPx / 2 + 2;
+
+  // The bracket goes right after what clashes: after the stores, or between the logs and the
+  // stores.
+  const storesClash = isClashInStores(scene);
+  const storesLeft = storesClash ? right : right + clashWidthPx;
+  const bracketX = storesClash && features.stores ? right + storeWidthPx : right;
+  const clashingYs = rows.flatMap(({ node }, position) =>
+    isClashing(scene, node) ? rowY(position) : [],
   );
-  const doubled = [...new Set(replaced)]
-    .sort((a, b) => a - b)
-    .slice(0, room.width / (topics.lastIndex ?? 1) > 45 ? 2 : 1);
-  const focus = counted[0] ?? doubled[0];
-  const roomPx = room.width - besidePxOf(scene);
-  const next = topics.nextIndex ? rows.flatMap(({ nextIndex }) => nextIndex ?? []) : [];
-  const wanted = [...marked, ...counted, ...doubled, ...next];
-  const plain = chooseLogColumns(rows, wanted, {
-    roomPx,
-    most: clamp((topics.lastIndex ?? 0) + 1, 3, mostColumns),
-    doubled,
-    besidePx,
-  });
-  const widths = plain.map(({ widthPx }) => widthPx);
-  const left =
-    leftOf(room) + (scene.onlyLogs || scene.isCompact ? Math.max(0, roomPx - sum(widths)) / 2 : 0);
-  const columns = plain.map((column, place) => ({
-    ...column,
-    heightPx,
-    left: left + namePx + sum(widths.slice(0, place)),
-  }));
-  const top = room.y - measureLogsHeight(scene, rows, room.width) / 2;
-  const right = left + namePx + sum(widths);
-  // The sign stands beside what contradicts: what the nodes have applied, or only their logs.
-  const stores = right + (isClashInStores(scene) ? 0 : clashPx);
-  const yOf = (place: number) => top + headPx + place * rowPx + heightPx / 2 + 2;
-  const heads = columns.map(({ first, isGap, left: x, widthPx }) => {
-    const paint =
-      !isGap &&
-      (marked.includes(first) ? pictureColor('bad') : first === focus && pictureColor('text'));
-    const band = boxFrom(x - 1, top, widthPx + 2, headPx + rows.length * rowPx + 2);
-    return [
-      paint && rect(band, 7, tint(paint, paint === pictureColor('bad') ? 0.12 : 0.07)),
-      text(
-        isGap ? '…' : String(first),
-        { x: band.x, y: top + 10 },
-        paint ? { size: 11, isBold: true, fill: paint } : quiet,
-      ),
-    ].map((each) => each || undefined);
-  });
-  const clashing = rows.flatMap(({ node }, place) =>
-    clashingIn(scene).some((each) => each.node === node) ? yOf(place) : [],
+
+  const badgeX = left + 14;
+  const storeX = storesLeft + storeWidthPx / 2 + 3;
+  const storeBox = { x: storeX, y: 0, width: storeWidthPx - 10, height: Math.min(24, heightPx) };
+  const rowShapes = rows.map((row, position) =>
+    keyedGroup(
+      'row',
+      row.node,
+      { x: 0, y: rowY(position) },
+      drawRowNodeBadge(row, { x: badgeX, y: 0 }, isFlat),
+      group({ opacity: row.role === 'down' ? '0.55' : undefined }, drawLogRow(row, columns, scene)),
+      drawEntryMarks(row, columns, scene),
+      drawComparedEntries(row, columns, scene),
+      features.stores && drawStore(row, storeBox, scene),
+    ),
   );
+
+  const tableHeight = headerHeightPx + rows.length * rowPx + 2;
+  const legendArea = boxFrom(
+    leftOf(bounds),
+    rowY(rows.length) - heightPx / 2,
+    bounds.width,
+    legendHeightPx,
+  );
+  const hasReplacedMarker = columns.some(
+    ({ first, isDouble }) => !isDouble && indexes.replaced.includes(first),
+  );
+
   return group(
     { class: 'logs' },
-    heads,
-    text('index', { x: left + 14, y: top + 10 }, quiet),
-    topics.stores && text('applied', { x: stores + storePx / 2 + 3, y: top + 10 }, quiet),
-    rows.map((row, place) =>
-      keyedGroup(
-        'row',
-        row.node,
-        { x: 0, y: yOf(place) },
-        drawRowNodeBadge(row, { x: left + 14, y: 0 }, isFlat),
-        group(
-          { opacity: row.role === 'down' ? '0.55' : undefined },
-          drawLogRow(row, columns, scene),
-        ),
-        drawEntryMarks(row, columns, scene),
-        drawComparedEntries(row, columns, scene),
-        topics.stores &&
-          drawStore(
-            row,
-            {
-              x: stores + storePx / 2 + 3,
-              y: 0,
-              width: storePx - 10,
-              height: Math.min(24, heightPx),
-            },
-            scene,
-          ),
-      ),
-    ),
-    drawClash(clashing, stores === right && topics.stores ? right + storePx : right),
-    drawKey(
-      scene,
-      rows,
-      boxFrom(leftOf(room), yOf(rows.length) - heightPx / 2, room.width, keyPx),
-      left,
-      columns.some(({ first, isDouble }) => !isDouble && replaced.includes(first)),
-    ),
+    columns.map((column) => drawColumnHeader(column, indexes, top, tableHeight)),
+    text('index', { x: badgeX, y: top + 10 }, mutedFont),
+    features.stores && text('applied', { x: storeX, y: top + 10 }, mutedFont),
+    rowShapes,
+    drawClashBracket(clashingYs, bracketX),
+    drawLegend(listLegendItems(scene, rows, hasReplacedMarker), legendArea, left + badgeWidthPx),
   );
+}
+
+/**
+ * Returns the height of an entry, the height of a row, and the width of a term beside a command.
+ */
+function measureRows(scene: Scene, rows: readonly NodeLogRow[], width: number) {
+  const { nextIndex, retrier } = scene.features;
+  // With sessions, a caption such as `Ann #1` takes the place of a term such as `t2`.
+  const termPx = retrier ? 42 : 16;
+
+  // In a compact picture, short logs use their spare width to put each entry on one line.
+  const hasSnapshot = rows.some((row) => row.lastIncludedIndex !== 0 || row.arriving);
+  const isFlat = scene.isCompact === true && !hasSnapshot && fitsFlatEntries(scene, width, termPx);
+
+  const heightPx = isFlat ? entryHeightsPx.flat : entryHeightsPx.tall;
+  const plainGapPx = isFlat ? 4 : 5;
+  const gapPx = nextIndex ? 12 : plainGapPx;
+  return { isFlat, heightPx, rowPx: heightPx + gapPx, besidePx: isFlat ? termPx : 0 };
+}
+
+function fitsFlatEntries({ features }: Scene, width: number, termPx: number): boolean {
+  const { lastIndex = 0, nextIndex, conflicts, members, stores } = features;
+  const slots = Math.max(1, lastIndex + (nextIndex ? 1 : 0)) + (conflicts ? 1 : 0);
+  const commandPx = members ? 56 : 36;
+  return slots * (commandPx + termPx) <= width - badgeWidthPx - (stores ? storeWidthPx : 0);
+}
+
+interface NotableIndexes {
+  /** The indexes that the scene highlights as part of a problem. */
+  readonly marked: readonly number[];
+  /** The indexes at which some node has replaced an entry. */
+  readonly replaced: readonly number[];
+  /** The first one or two of `replaced`, which show the old entry next to the new one. */
+  readonly doubled: readonly number[];
+  /** The index that is being compared, counted, or replaced. It gets a gray band. */
+  readonly focus: number | undefined;
+}
+
+function findNotableIndexes(
+  scene: Scene,
+  rows: readonly NodeLogRow[],
+  tallies: readonly Tally[],
+  width: number,
+): NotableIndexes {
+  const marked = listSceneMarks(scene).flatMap(({ index }) => index || []);
+  const replaced = rows.flatMap((row) =>
+    row.deleted.map(({ index }) => index).filter((index) => index <= lastIndexOfRow(row)),
+  );
+
+  const widthPerIndex = width / (scene.features.lastIndex ?? 1);
+  const doubled = [...new Set(replaced)].sort((a, b) => a - b).slice(0, widthPerIndex > 45 ? 2 : 1);
+
+  const comparedOrCounted = [...findComparedEntries(scene), ...tallies].flatMap(
+    ({ index }) => index ?? [],
+  );
+  return { marked, replaced, doubled, focus: comparedOrCounted[0] ?? doubled[0] };
+}
+
+/** Returns the columns, the left edge of the badges, and the right edge of the last column. */
+function placeColumns(
+  scene: Scene,
+  rows: readonly NodeLogRow[],
+  { marked, doubled, focus }: NotableIndexes,
+  bounds: Box,
+) {
+  const { features } = scene;
+  const { heightPx, besidePx } = measureRows(scene, rows, bounds.width);
+  const storePx = features.stores ? storeWidthPx : 0;
+  const clashPx = listClashingMarks(scene).length > 0 ? clashWidthPx : 0;
+  const roomPx = bounds.width - (badgeWidthPx + storePx + clashPx);
+
+  const required = [...marked, ...doubled];
+  if (focus !== undefined) required.push(focus);
+  if (features.nextIndex) required.push(...rows.flatMap(({ nextIndex }) => nextIndex ?? []));
+  const most = clamp((features.lastIndex ?? 0) + 1, 3, maxColumns);
+  const chosen = chooseLogColumns(rows, required, { roomPx, most, doubled, besidePx });
+
+  const widths = chosen.map(({ widthPx }) => widthPx);
+  const isCentered = scene.onlyLogs || scene.isCompact;
+  const left = leftOf(bounds) + (isCentered ? Math.max(0, roomPx - sum(widths)) / 2 : 0);
+  const columns = chosen.map((column, position) => ({
+    ...column,
+    heightPx,
+    left: left + badgeWidthPx + sum(widths.slice(0, position)),
+  }));
+  return { columns, left, right: left + badgeWidthPx + sum(widths) };
+}
+
+/** Draws a column's index, and a tinted band behind the whole column if it is highlighted. */
+function drawColumnHeader(
+  { first, isGap, left, widthPx }: PlacedColumn,
+  { marked, focus }: NotableIndexes,
+  top: number,
+  height: number,
+): Shapes {
+  const band = boxFrom(left - 1, top, widthPx + 2, height);
+  const at = { x: band.x, y: top + 10 };
+  if (isGap) return [text('…', at, mutedFont)];
+
+  const isMarked = marked.includes(first);
+  if (!isMarked && first !== focus) return [text(String(first), at, mutedFont)];
+
+  const paint = pictureColor(isMarked ? 'bad' : 'text');
+  return [
+    rect(band, 7, tint(paint, isMarked ? 0.12 : 0.07)),
+    text(String(first), at, { size: 11, isBold: true, fill: paint }),
+  ];
+}
+
+/** Returns the marks of a contradiction between the entries of at least two nodes. */
+function listClashingMarks({ moment }: Scene) {
+  const marks = moment.contradiction?.marks.filter(({ index }) => index !== undefined) ?? [];
+  const nodes = new Set(marks.map(({ node }) => node));
+  return nodes.size > 1 ? marks : [];
+}
+
+const isClashing = (scene: Scene, id: string) =>
+  listClashingMarks(scene).some(({ node }) => node === id);
+
+/**
+ * Nodes that applied different entries may still have equal stores, if a later write replaced the
+ * value. Without any clash this is true, so that no space is left for a bracket before the stores.
+ */
+function isClashInStores(scene: Scene): boolean {
+  const marks = listClashingMarks(scene);
+  const stores = new Set(
+    marks.map(({ node }) => formatStoreContents(scene.moment.world.states[node] ?? {})),
+  );
+  return marks.every(({ entry }) => entry) && stores.size !== 1;
 }
 
 function drawStore({ node, role, state }: NodeLogRow, box: Box, scene: Scene): Shapes {
-  const isMarked = isClashInStores(scene) && clashingIn(scene).some((each) => each.node === node);
-  const says = role === 'down' && !isMarked ? undefined : formatStoreContents(state);
+  const isMarked = isClashInStores(scene) && isClashing(scene, node);
+  const contents = role === 'down' && !isMarked ? undefined : formatStoreContents(state);
+  const frame = rect(box, 12, {
+    fill: contents ? pictureColor('paper') : undefined,
+    ...stroke(pictureColor(isMarked ? 'bad' : 'line'), isMarked ? 2 : 1),
+  });
+  if (contents === undefined) return [frame, role !== 'down' && text('empty', box, mutedFont)];
+
+  const maxWidthPx = box.width - 4;
   const font = { size: 12, isBold: isMarked, fill: pictureColor(isMarked ? 'bad' : 'text') };
-  const sized =
-    says && estimatePictureTextWidth(says, font) > box.width - 4
-      ? { ...font, size: smallestFontPx }
-      : font;
-  return [
-    rect(box, 12, {
-      fill: says ? pictureColor('paper') : undefined,
-      ...stroke(pictureColor(isMarked ? 'bad' : 'line'), isMarked ? 2 : 1),
-    }),
-    says === undefined && role !== 'down' && text('empty', box, quiet),
-    says !== undefined && text(truncateToPixels(says, sized, box.width - 4), box, sized),
-  ];
+  if (estimatePictureTextWidth(contents, font) > maxWidthPx) font.size = smallestFontPx;
+  return [frame, text(truncateToPixels(contents, font, maxWidthPx), box, font)];
 }
 
-/** Joins the rows that contradict each other. */
-function drawClash(ys: readonly number[], x: number): Shapes {
-  const first = ys[0];
-  const last = ys.at(-1);
-  if (first === undefined || last === undefined) return [];
-  const far = x + 20;
+function drawClashBracket(rowYs: readonly number[], x: number): Shapes {
+  const top = rowYs[0];
+  const bottom = rowYs.at(-1);
+  if (top === undefined || bottom === undefined) return [];
+
+  const right = x + 20;
   const bracket = formatPolylinePath(
-    { x: x + 1, y: first },
-    { x: far, y: first },
-    { x: far, y: last },
-    { x: x + 1, y: last },
+    { x: x + 1, y: top },
+    { x: right, y: top },
+    { x: right, y: bottom },
+    { x: x + 1, y: bottom },
   );
   return [
     path(bracket, stroke(pictureColor('bad'), 2)),
-    keyedGroup('clash', 'logs', { x: far, y: (first + last) / 2 }, unequalIcon(origin)),
+    keyedGroup('clash', 'logs', { x: right, y: (top + bottom) / 2 }, unequalIcon(origin)),
   ];
 }
 
-/** What the looks mean that occur, in two lines if one is too short. */
-function drawKey(
+interface LegendItem {
+  readonly label: string;
+  readonly draw: (at: Point) => Shape;
+}
+
+/** The legend explains only the styles that occur in this picture. */
+function listLegendItems(
   scene: Scene,
   rows: readonly NodeLogRow[],
-  room: Box,
-  left: number,
-  hasReplaced: boolean,
-): Shapes {
-  const entries = rows.flatMap((row) => row.entries);
-  const swatch = (look: Parameters<typeof rect>[2]) => (at: Point) =>
-    rect({ ...at, width: 13, height: 10 }, 2.5, look);
-  const outline = (dashes?: string) =>
-    swatch({ fill: pictureColor('paper'), ...stroke(pictureColor('muted'), 1.2, dashes) });
-  const signs = [
+  hasReplacedMarker: boolean,
+): LegendItem[] {
+  const swatch = (style: ShapeAttributes) => (at: Point) =>
+    rect({ ...at, width: 13, height: 10 }, 2.5, style);
+  const paper = pictureColor('paper');
+  const items = [
     {
-      says: 'filled: known to be committed',
-      occurs: entries.some(({ committed }) => committed),
+      label: 'filled: known to be committed',
+      occurs: rows.some(({ entries }) => entries.some(({ committed }) => committed)),
       draw: swatch({ fill: pictureColor('muted') }),
     },
     {
-      says: 'compared',
+      label: 'compared',
       occurs: findComparedEntries(scene).length > 0,
-      draw: swatch({ fill: pictureColor('paper'), ...stroke(pictureColor('text'), 2.5) }),
+      draw: swatch({ fill: paper, ...stroke(pictureColor('text'), 2.5) }),
     },
     {
-      says: 'not on disk',
+      label: 'not on disk',
       occurs: rows.some((row) => row.unsafeFrom <= lastIndexOfRow(row)),
-      draw: outline('2 2'),
+      draw: swatch({ fill: paper, ...stroke(pictureColor('muted'), 1.2, '2 2') }),
     },
     {
-      says: scene.features.disks ? 'gone' : 'deleted',
+      label: scene.features.disks ? 'gone' : 'deleted',
       occurs: rows.some(({ deleted }) => deleted.length > 0),
       draw: ({ x, y }: Point) => path(`M${x - 6} ${y + 4}l12 -8`, stroke(pictureColor('bad'), 1.8)),
     },
-    { says: 'replaces another', occurs: hasReplaced, draw: drawReplacedMarker },
+    { label: 'replaces another', occurs: hasReplacedMarker, draw: drawReplacedMarker },
     {
-      says: 'nextIndex',
+      label: 'nextIndex',
       occurs: scene.features.nextIndex && rows.some(({ nextIndex }) => nextIndex),
       draw: drawNextIndexMarker,
     },
-  ].filter(({ occurs }) => occurs);
-  const widths = signs.map(({ says }) => estimatePictureTextWidth(says, quiet) + 27);
-  const wrapAt = widths.findIndex((_, place) => sum(widths.slice(0, place + 1)) > room.width + 10);
-  const start = Math.max(leftOf(room), Math.min(left + namePx, rightOf(room) - sum(widths)));
-  return signs.map(({ says, draw }, place) => {
-    const isBelow = wrapAt >= 0 && place >= wrapAt;
-    const x = start + sum(widths.slice(isBelow ? wrapAt : 0, place));
-    const y = room.y + (wrapAt < 0 ? 0 : isBelow ? 8 : -5);
-    return (
-      x + (widths[place] ?? 0) <= rightOf(room) + 10 &&
-      keyedGroup(
-        'key',
-        says,
-        origin,
-        draw({ x: x + 8, y }),
-        text(says, { x: x + 19, y }, { ...quiet, anchor: 'start' }),
-      )
-    );
+  ];
+  return items.filter(({ occurs }) => occurs);
+}
+
+/** Draws the items in one line, or in two if necessary. Items that still don't fit are left out. */
+function drawLegend(items: readonly LegendItem[], area: Box, preferredLeft: number): Shapes {
+  // An item's width includes some space after it, which may stick out of the area.
+  const overhangPx = 10;
+  const widths = items.map(({ label }) => estimatePictureTextWidth(label, mutedFont) + 27);
+  const wrapAt = widths.findIndex(
+    (_, position) => sum(widths.slice(0, position + 1)) > area.width + overhangPx,
+  );
+  const left = clamp(preferredLeft, leftOf(area), rightOf(area) - sum(widths));
+  const firstLineY = wrapAt < 0 ? area.y : area.y - 5;
+
+  return items.map(({ label, draw }, position) => {
+    const isOnSecondLine = wrapAt >= 0 && position >= wrapAt;
+    const x = left + sum(widths.slice(isOnSecondLine ? wrapAt : 0, position));
+    const y = isOnSecondLine ? area.y + 8 : firstLineY;
+    if (x + (widths[position] ?? 0) > rightOf(area) + overhangPx) return undefined;
+
+    const caption = text(label, { x: x + 19, y }, { ...mutedFont, anchor: 'start' });
+    return keyedGroup('key', label, origin, draw({ x: x + 8, y }), caption);
   });
 }

@@ -1,4 +1,9 @@
-// Decides which messages are worth words while time stands still, and which words. The others are only small arrows.
+// Decides which messages get a label in a still picture, and what the label says. Labeling all of
+// them would be unreadable, so the rest are small arrows. A link is one direction between two
+// nodes, and a routine message is a heartbeat or a successful replication reply. A turning point is
+// a step at which a run's story stops: `scene.titled` is set there, and `scene.subjects` has the
+// messages that its text is about. A round is a numbered set of heartbeats that confirms a leader
+// for reads.
 
 import { isNo } from '../../meaning/messages.ts';
 import { linkKey } from '../../cluster/network.ts';
@@ -15,303 +20,383 @@ import {
   formatMessageAsNoun,
   rejectsByTerm,
 } from '../narrator/messages.ts';
-import type { Message } from '../../node/contract.ts';
+import type { Message, NodeState } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
 import { logOf } from '../../node/log.ts';
 import { formatConsistencyCheckLabel } from './consistency-check.ts';
 import type { Scene } from './scene.ts';
 
-/** One or more messages of a link. */
+/** One or more messages on a link, drawn as one. */
 export interface MessageGroup {
-  /** `A>B` for the first of a link, or the id of a message that moves. */
+  /** Identifies the group: `A>B` for the first of a link, or the id of a moving message. */
   readonly key: string;
   /**
-   * All of its link, oldest first, except that those which the label tells of come before the rest.
-   * Empty for a message that is no longer in flight.
+   * All messages of the link, oldest first, except that those which the label describes come before
+   * the rest. It is empty for a message that is no longer in flight.
    */
   readonly messages: readonly InFlightMessage[];
-  /** The one that the label tells of. */
+  /** The message that the label describes, and its id if it is still in flight. */
   readonly shown: Message;
   readonly id: number | undefined;
+  /** A `held` message waits for its sender's stalled disk. An `ignored` one changed nothing. */
   readonly deliveryStatus: 'flying' | 'held' | 'lost' | 'ignored' | 'arrived';
-  /** True for a loss beside another message, which a bare cross would seem to mark. */
+  /** True if a bare icon would mislead, as a cross would next to another message. */
   readonly needsLabel?: boolean;
-  /** Empty for a mere arrow. */
+  /** An empty label leaves only an arrow or a cross. */
   readonly label: string;
-  /** Better words, if there is room for them. */
+  /** A more informative label, which is used if it fits. */
   readonly longLabel?: string | undefined;
 }
 
-const termOf = (message: Message): number | undefined => {
+const maxLabelsPerLink = 2;
+
+/** Returns the groups in order of importance, because earlier groups get the better positions. */
+export function listStillMessageGroups(scene: Scene): MessageGroup[] {
+  const inFlight = listInFlightGroups(scene);
+  const awaitedRank = ({ id = 0 }: MessageGroup) => (scene.awaited?.has(id) ? 1 : 0);
+  return [
+    ...listDeliveredGroups(scene),
+    ...inFlight.filter(({ label }) => label).sort((a, b) => awaitedRank(b) - awaitedRank(a)),
+    ...listLostGroups(scene, inFlight),
+    ...inFlight.filter(({ label }) => !label),
+  ];
+}
+
+function listInFlightGroups(scene: Scene): MessageGroup[] {
+  const messagesByLink = new Map<string, InFlightMessage[]>();
+  for (const sent of scene.moment.world.inFlight) {
+    const link = linkKey(sent.message.from, sent.message.to);
+    messagesByLink.set(link, [...(messagesByLink.get(link) ?? []), sent]);
+  }
+  return [...messagesByLink].flatMap(([link, messages]) => groupLink(link, messages, scene));
+}
+
+/** Returns a group for each label that the link gets, or else a single unlabeled group. */
+function groupLink(
+  link: string,
+  messages: readonly InFlightMessage[],
+  scene: Scene,
+): MessageGroup[] {
+  const isLike = (one: InFlightMessage) => (other: InFlightMessage) =>
+    wouldLookAlike(one.message, other.message, scene);
+  const importanceOf = ({ id, message }: InFlightMessage) =>
+    (scene.awaited?.has(id) ? 2 : 0) + (isRoutine(message) ? 0 : 1);
+
+  // The newest message of each kind stands for its kind. Among equally important kinds, newer wins.
+  const deserving = messages.filter((sent) => deservesLabel(sent, scene));
+  const labeled = deserving
+    .filter((sent) => deserving.findLast(isLike(sent)) === sent)
+    .toReversed()
+    .sort((a, b) => importanceOf(b) - importanceOf(a))
+    .slice(0, maxLabelsPerLink);
+  const representatives = labeled.length > 0 ? labeled : messages.slice(-1);
+  const omitted = messages.filter(
+    (sent) => mustShow(sent.message, scene) && !labeled.some(isLike(sent)),
+  );
+
+  return representatives.map((sent, position): MessageGroup => {
+    const alike = messages.filter(isLike(sent));
+    const group: MessageGroup = {
+      messages: [...alike, ...messages.filter((other) => !alike.includes(other))],
+      shown: sent.message,
+      id: sent.id,
+      deliveryStatus: isHeld(sent.id, scene.moment) ? 'held' : 'flying',
+      key: position === 0 ? link : `${link} ${sent.id}`,
+      ...formatInFlightLabels(sent, deserving.filter(isLike(sent)).length, scene),
+    };
+
+    // The last label of a link counts the messages that got none: `heartbeat and 2 more`.
+    if (omitted.length === 0 || position < labeled.length - 1) return group;
+    return { ...group, label: `${group.label} and ${omitted.length} more`, longLabel: undefined };
+  });
+}
+
+const wouldLookAlike = (one: Message, other: Message, { features }: Scene): boolean =>
+  formatShortLabel(one) === formatShortLabel(other) &&
+  termOf(one) === termOf(other) &&
+  (!features.rounds || roundOf(one) === roundOf(other));
+
+const isHeld = (id: number, { diskFaults }: Moment): boolean =>
+  Object.values(diskFaults).some((fault) => fault.type === 'stalls' && fault.held.includes(id));
+
+/** In a game, the player must see every message that can be delivered. */
+const mustShow = ({ from, to }: Message, { showsEveryMessage, moment: { world } }: Scene) =>
+  showsEveryMessage === true && !world.down.has(to) && !world.cut.has(linkKey(from, to));
+
+function deservesLabel(sent: InFlightMessage, scene: Scene): boolean {
+  const { id, message } = sent;
+  const { moment, features, subjects, awaited } = scene;
+  if (mustShow(message, scene) || subjects?.inFlight.includes(id)) return true;
+  if (isRepeatedLeftover(id, scene)) return false;
+  // Without the logs, a no-op would need explaining.
+  if (!features.logs && carriesOnly(message, noOp)) return false;
+  if (awaited?.has(id)) return true;
+  // Nothing else may distract from a broken guarantee.
+  if (moment.contradiction) return false;
+  return isHeld(id, moment) || isNoteworthy(sent, scene);
+}
+
+/** A quiet picture drops a message that never arrives once an earlier picture has had it. */
+function isRepeatedLeftover(id: number, { isQuiet, leftover, since, moment }: Scene): boolean {
+  if (!isQuiet || !leftover?.has(id) || isHeld(id, moment)) return false;
+  return since?.inFlight.some((sent) => sent.id === id) ?? false;
+}
+
+function isNoteworthy({ id, message }: InFlightMessage, scene: Scene): boolean {
+  const { moment, titled } = scene;
+  const isFresh =
+    (moment.lastStep !== undefined && wasSentAt(moment, id)) ||
+    (titled !== undefined && wasSentAt(titled, id));
+  if (titled && isFresh && isNo(message)) return true;
+  if (moment.world.down.has(message.to)) return false;
+  if (isFresh) return true;
+  if (isAboutFinishedElection(message, moment.world)) return false;
+  return !isRoutine(message) || hasSpaceForRoutine(id, scene);
+}
+
+const wasSentAt = ({ before, world }: Moment, id: number): boolean =>
+  world.inFlight.some((sent) => sent.id === id) && before.inFlight.every((sent) => sent.id !== id);
+
+function isAboutFinishedElection(message: Message, { states, down }: World): boolean {
+  if (!/^(PreVote|RequestVote)/.test(message.type)) return false;
+  const candidate = isReply(message) ? message.to : message.from;
+  const campaigningRole = message.type.startsWith('PreVote') ? 'pre-candidate' : 'candidate';
+  return states[candidate]?.role !== campaigningRole || down.has(candidate);
+}
+
+/** A turning point with few messages labels the routine ones, too. */
+function hasSpaceForRoutine(id: number, { titled, since, leftover, moment }: Scene): boolean {
+  const { inFlight, down } = moment.world;
+  const deliverable = inFlight.filter(({ message }) => !down.has(message.to));
+  if (!titled || deliverable.length > 3) return false;
+
+  // The opening picture, which has no `since`, leaves out what the run's setup has left behind.
+  return since !== undefined || !leftover?.has(id);
+}
+
+/** `copies` counts the messages like this one that deserve a label. With none, it gets no label. */
+function formatInFlightLabels(
+  { id, message }: InFlightMessage,
+  copies: number,
+  scene: Scene,
+): Pick<MessageGroup, 'label' | 'longLabel'> {
+  const { moment } = scene;
+  if (isHeld(id, moment)) {
+    return { label: `${formatShortLabel(message)} waits`, longLabel: undefined };
+  }
+
+  const label = copies === 0 ? '' : formatLabel(message, moment.world, copies);
+  if (!label) return { label, longLabel: '' };
+
+  const longLabel =
+    formatConsistencyCheckLabel(message, scene) ??
+    explainRefusedVote(message, moment.world) ??
+    formatLabelWithRound(label, message, scene) ??
+    formatLabelWithNumber(label, message, scene);
+  return { label, longLabel };
+}
+
+/** Returns, for example, `heartbeat, twice, term 2`. */
+function formatLabel(message: Message, { states }: World, copies: number): string {
+  const receiverTerm = states[message.to]?.currentTerm ?? 0;
+  const showsTerm = hasSurprisingTerm(message, receiverTerm);
+  const isRejection = showsTerm && rejectsByTerm(message, receiverTerm);
+
+  const parts = [isRejection ? 'rejected' : formatShortLabel(message)];
+  if (copies > 1) parts.push(copies === 2 ? 'twice' : `${copies} times`);
+  if (showsTerm) parts.push(`term ${termOf(message)}`);
+  return parts.join(', ');
+}
+
+function hasSurprisingTerm(message: Message, receiverTerm: number): boolean {
+  const term = termOf(message) ?? 0;
+  if (term <= 0 || term === receiverTerm) return false;
+  // The label of a Paxos promise names its term anyway.
+  if (term < receiverTerm) return message.type !== 'PrepareReply';
+  if (isNo(message)) return true;
+
+  // A newer term is normal in a campaign, and for a receiver that has not seen any term yet.
+  const isCampaigning = /^(RequestVote|PreVote|PreVoteReply|Prepare)$/.test(message.type);
+  return receiverTerm > 0 && !isCampaigning;
+}
+
+function termOf(message: Message): number | undefined {
   const term = fieldOf(message, 'term');
   return typeof term === 'number' ? term : undefined;
-};
-
-/** The term is worth a word if the receiver doesn't expect it. */
-function labelOf(message: Message, { states }: World, copies: number): string {
-  const [term = 0, theirs = 0] = [termOf(message), states[message.to]?.currentTerm];
-  const isAsking = /^(RequestVote|PreVote|PreVoteReply|Prepare)$/.test(message.type);
-  const isNewer = term > theirs && (isNo(message) || (theirs > 0 && !isAsking));
-  // A promise names its term anyway.
-  const isOlder = term < theirs && message.type !== 'PrepareReply';
-  const isOdd = term > 0 && (isOlder || isNewer);
-  const gist = isOdd && rejectsByTerm(message, theirs) ? 'rejected' : formatShortLabel(message);
-  const times = copies === 2 ? 'twice' : `${copies} times`;
-  return `${gist}${copies > 1 ? `, ${times}` : ''}${isOdd ? `, term ${term}` : ''}`;
 }
 
-/** In a run about rounds, a message tells which one it belongs to. */
-const withRound = (
-  label: string,
-  message: Message,
-  { features: topics }: Scene,
-): string | undefined =>
-  topics.rounds && roundOf(message) ? `${label}, round ${roundOf(message)}` : undefined;
-
-/** At a turning point with few messages, each names the number that its receiver will go by. */
-function withNumber(
-  label: string,
-  message: Message,
-  { titled, features: topics, moment }: Scene,
-): string | undefined {
-  if (!titled || moment.world.inFlight.length > 4 || label !== formatShortLabel(message)) {
-    return undefined;
-  }
-  const say = (field: string, words: (value: number) => string) => {
-    const value = fieldOf(message, field);
-    return typeof value === 'number' && value > 0 ? words(value) : undefined;
-  };
-  if (message.type === 'PreVote') return say('nextTerm', (term) => `pre-vote, term ${term}?`);
-  if (!topics.logs || message.type !== 'AppendEntriesReply') return undefined;
-  return isNo(message)
-    ? say('conflictTerm', (term) => `no: mine is of term ${term}`)
-    : say('lastIndex', (index) => `ok, up to ${index}`);
-}
-
-/** Why a vote was refused, as far as the states still show it. */
-function reasonOf(reply: Message, { states }: World): string | undefined {
+/** A reply carries no reason, so we infer it from the current states, if they still show it. */
+function explainRefusedVote(reply: Message, { states }: World): string | undefined {
   const voter = states[reply.from];
-  const asker = states[reply.to];
-  if (!voter || !asker || !isNo(reply) || !/VoteReply$/.test(reply.type)) return undefined;
-  if ((voter.currentTerm ?? 0) > (asker.currentTerm ?? 0)) return undefined;
-  const mine = logOf(voter);
-  const theirs = logOf(asker);
-  const { role, votedFor, hearsLeader } = voter;
-  const isBehind = (mine.lastTerm - theirs.lastTerm || mine.lastIndex - theirs.lastIndex) > 0;
-  // Several reasons may hold. A node that has a leader doesn't look at the log.
-  const isLed = reply.type === 'PreVoteReply' && (role === 'leader' || hearsLeader);
-  if (isBehind && !isLed) return 'no: your log is behind';
-  if (reply.type !== 'PreVoteReply') {
-    return votedFor && votedFor !== asker.id ? 'no: already voted' : undefined;
+  const candidate = states[reply.to];
+  if (!voter || !candidate || !isNo(reply) || !reply.type.endsWith('VoteReply')) return undefined;
+  if ((voter.currentTerm ?? 0) > (candidate.currentTerm ?? 0)) return undefined;
+
+  // Several reasons may hold. A node that has a leader refuses a pre-vote without comparing logs.
+  const isPreVote = reply.type === 'PreVoteReply';
+  if (isPreVote && voter.role === 'leader') return 'no: I lead';
+  if (isPreVote && voter.hearsLeader) {
+    return fieldOf(voter, 'leaderId') ? 'no: I have a leader' : 'no: too soon';
   }
-  if (role === 'leader') return 'no: I lead';
-  return hearsLeader
-    ? `no: ${fieldOf(voter, 'leaderId') ? 'I have a leader' : 'too soon'}`
-    : undefined;
+  if (hasNewerLog(voter, candidate)) return 'no: your log is behind';
+
+  const hasVotedForOther = voter.votedFor && voter.votedFor !== candidate.id;
+  return !isPreVote && hasVotedForOther ? 'no: already voted' : undefined;
 }
 
-/** True for a message about an election that is over. */
-function isMoot(message: Message, { states, down }: World): boolean {
-  const id = isReply(message) ? message.to : message.from;
-  const role = message.type.startsWith('PreVote') ? 'pre-candidate' : 'candidate';
-  return /^(PreVote|RequestVote)/.test(message.type) && (states[id]?.role !== role || down.has(id));
+/** Compares two logs by their last terms, and then by their lengths (§5.4.1). */
+function hasNewerLog(one: NodeState, other: NodeState): boolean {
+  const log = logOf(one);
+  const otherLog = logOf(other);
+  if (log.lastTerm !== otherLog.lastTerm) return log.lastTerm > otherLog.lastTerm;
+  return log.lastIndex > otherLog.lastIndex;
 }
 
-const isSentIn = ({ before, world }: Moment, id: number): boolean =>
-  world.inFlight.some((each) => each.id === id) && before.inFlight.every((each) => each.id !== id);
+const formatLabelWithRound = (label: string, message: Message, { features }: Scene) =>
+  features.rounds && roundOf(message) ? `${label}, round ${roundOf(message)}` : undefined;
 
-function flyingParcels(scene: Scene): MessageGroup[] {
-  const { moment, awaited, features: topics, isQuiet, leftover, since, titled, subjects } = scene;
-  const { world, diskFaults, lastStep: happened } = moment;
-  const links = new Map<string, InFlightMessage[]>();
-  for (const each of world.inFlight) {
-    const key = linkKey(each.message.from, each.message.to);
-    links.set(key, [...(links.get(key) ?? []), each]);
+/** At a turning point with few messages, a label names the number that the receiver will act on. */
+function formatLabelWithNumber(
+  label: string,
+  message: Message,
+  { titled, features, moment }: Scene,
+): string | undefined {
+  if (!titled || moment.world.inFlight.length > 4) return undefined;
+  // The label is long enough if it already has a term or a count.
+  if (label !== formatShortLabel(message)) return undefined;
+
+  const formatField = (field: string, format: (value: number) => string) => {
+    const value = fieldOf(message, field);
+    return typeof value === 'number' && value > 0 ? format(value) : undefined;
+  };
+  if (message.type === 'PreVote') {
+    return formatField('nextTerm', (term) => `pre-vote, term ${term}?`);
   }
-  const held = Object.values(diskFaults).flatMap((fault) =>
-    fault.type === 'stalls' ? fault.held : [],
+  if (!features.logs || message.type !== 'AppendEntriesReply') return undefined;
+  return isNo(message)
+    ? formatField('conflictTerm', (term) => `no: mine is of term ${term}`)
+    : formatField('lastIndex', (index) => `ok, up to ${index}`);
+}
+
+/** A turning point shows the deliveries that it is about. Other steps show only an ignored one. */
+function listDeliveredGroups(scene: Scene): MessageGroup[] {
+  const { moment, subjects, features } = scene;
+  const arrivals = subjects?.arrivals ?? [moment];
+
+  return arrivals.flatMap((arrival, position): MessageGroup | [] => {
+    const message = deliveredMessageOf(arrival);
+    if (!message) return [];
+    if (features.rounds && isTooOldForReads(arrival, message)) {
+      const label = `round ${roundOf(message)}: too old`;
+      return { ...buildFinishedGroup(message, 'ignored', false, scene), label };
+    }
+
+    // One arrow stands for all copies that arrived in a row, and the first may have had an effect.
+    const repeatedArrivals = isRoutine(message) ? undefined : subjects?.copies[position];
+    const copies = repeatedArrivals ?? [arrival];
+    const isAwaited = subjects !== undefined || deliversAwaitedMessage(arrival, scene);
+    if (copies.every((copy) => wasIgnored(copy, message, isAwaited))) {
+      return buildFinishedGroup(message, 'ignored', true, scene);
+    }
+
+    if (!subjects) return [];
+    // If the link has been cut since, the message would seem to have crossed the cut.
+    if (moment.world.cut.has(linkKey(message.from, message.to))) return [];
+
+    const group = { ...buildFinishedGroup(message, 'arrived', true, scene), needsLabel: true };
+    // "arrived: no vote" would read as if nothing had arrived.
+    if (isRefusedVote(message)) return { ...group, label: 'arrived: refusal' };
+    return {
+      ...group,
+      longLabel: `arrived: ${formatLabel(message, arrival.before, copies.length)}`,
+    };
+  });
+}
+
+const isRefusedVote = (message: Message) => isNo(message) && message.type.includes('Vote');
+
+const deliversAwaitedMessage = ({ before, world }: Moment, { awaited }: Scene): boolean =>
+  before.inFlight.some(
+    ({ id }) => awaited?.has(id) && world.inFlight.every((sent) => sent.id !== id),
   );
-  const deliverable = world.inFlight.filter(({ message }) => !world.down.has(message.to));
-  // The opening scene leaves out what the setup has left behind.
-  const hasRoomFor = (id: number) =>
-    titled && deliverable.length <= 3 && (since !== undefined || !leftover?.has(id));
-  const mustShow = ({ from, to }: Message) =>
-    scene.showsEveryMessage === true && !world.down.has(to) && !world.cut.has(linkKey(from, to));
-  const isTold = ({ id, message }: InFlightMessage) => {
-    if (mustShow(message)) return true;
-    if (subjects?.inFlight.includes(id)) return true;
-    const isOld = since?.inFlight.some((each) => each.id === id);
-    if (isQuiet && isOld && leftover?.has(id) && !held.includes(id)) return false;
-    // Without the logs, a no-op would need explaining.
-    if (!topics.logs && carriesOnly(message, noOp)) return false;
-    // Nothing may distract from a broken guarantee.
-    if (moment.contradiction) return awaited?.has(id);
-    const isFresh =
-      (happened !== undefined && isSentIn(moment, id)) ||
-      (titled !== undefined && isSentIn(titled, id));
-    const isStale = (isRoutine(message) && !hasRoomFor(id)) || isMoot(message, world);
-    return (
-      held.includes(id) ||
-      awaited?.has(id) ||
-      (titled && isFresh && isNo(message)) ||
-      (!world.down.has(message.to) && (isFresh || !isStale))
-    );
-  };
-  return [...links].flatMap(([key, messages]) => {
-    const told = messages.filter(isTold);
-    const isAlike =
-      ({ message: one }: InFlightMessage) =>
-      ({ message: other }: InFlightMessage) =>
-        formatShortLabel(one) === formatShortLabel(other) &&
-        termOf(one) === termOf(other) &&
-        (!topics.rounds || roundOf(one) === roundOf(other));
-    const kinds = told.filter((each) => told.findLast(isAlike(each)) === each);
-    const weightOf = ({ id, message }: InFlightMessage) =>
-      (awaited?.has(id) ? 2 : 0) + (isRoutine(message) ? 0 : 1);
-    // Two labels are as many as a link can carry.
-    const shown = kinds
-      .toReversed()
-      .sort((a, b) => weightOf(b) - weightOf(a))
-      .slice(0, 2);
-    const unlabeled = messages.filter(
-      (each) => mustShow(each.message) && !shown.some(isAlike(each)),
-    );
-    return (shown.length > 0 ? shown : messages.slice(-1)).map((each, place): MessageGroup => {
-      const { id, message } = each;
-      const fate = held.includes(id) ? 'held' : 'flying';
-      const label =
-        shown.length === 0 ? '' : labelOf(message, world, told.filter(isAlike(each)).length);
-      const alikeFirst = [
-        ...messages.filter(isAlike(each)),
-        ...messages.filter((other) => !isAlike(each)(other)),
-      ];
-      const parcel: MessageGroup = {
-        ...{ messages: alikeFirst, shown: message, id, deliveryStatus: fate },
-        key: place === 0 ? key : `${key} ${id}`,
-        label: fate === 'held' ? `${formatShortLabel(message)} waits` : label,
-        longLabel:
-          fate === 'held'
-            ? undefined
-            : label &&
-              (formatConsistencyCheckLabel(message, scene) ??
-                reasonOf(message, world) ??
-                withRound(label, message, scene) ??
-                withNumber(label, message, scene)),
-      };
 
-      // The last label of a link counts the messages that got none: `heartbeat and 2 more`.
-      if (unlabeled.length === 0 || place < shown.length - 1) return parcel;
-      return {
-        ...parcel,
-        label: `${parcel.label} and ${unlabeled.length} more`,
-        longLabel: undefined,
-      };
-    });
-  });
-}
-
-const hasChanged = ({ before, world }: Pick<Moment, 'before' | 'world'>, node: string): boolean =>
-  JSON.stringify(before.states[node]) !== JSON.stringify(world.states[node]);
-
-/** True if the message that has just arrived changed nothing. That is normal for a reply, unless the story has waited for it. */
-function isIgnored(moment: Moment, message: Message, isAwaited: boolean): boolean {
-  const { lastStep: happened, world } = moment;
-  const { to } = message;
-  if (happened?.effects?.length || world.down.has(to) || hasChanged(moment, to)) return false;
-  const isExpected =
-    isReply(message) &&
-    (!isAwaited ||
-      (isRoutine(message) && termOf(message) === world.states[to]?.currentTerm) ||
-      (isNo(message) && /Vote/.test(message.type)));
-  return !isExpected;
-}
-
-/** True for a reply whose round began before every read that was waiting. */
-function isTooOld({ before, world }: Moment, reply: Message): boolean {
-  const [[, oldest] = []] = listFieldEntries(before.states[reply.to], 'waitingReads');
+/** Returns true for a reply whose round began before every read that was waiting. */
+function isTooOldForReads({ before, world }: Moment, reply: Message): boolean {
+  const oldestRead = listFieldEntries(before.states[reply.to], 'waitingReads')[0]?.[1];
   const stillWaits = listFieldEntries(world.states[reply.to], 'waitingReads').length > 0;
-  return isReply(reply) && stillWaits && (roundOf(reply) ?? Infinity) < (roundOf(oldest) ?? 0);
+  return isReply(reply) && stillWaits && (roundOf(reply) ?? Infinity) < (roundOf(oldestRead) ?? 0);
 }
 
-/** A message that is no longer in flight. */
-function gone(
-  shown: Message,
-  fate: MessageGroup['deliveryStatus'],
-  isTold: boolean,
-  { features: topics }: Scene,
-): MessageGroup {
-  return {
-    ...{ shown, deliveryStatus: fate, messages: [], id: undefined },
-    key: `${fate} ${linkKey(shown.from, shown.to)}`,
-    label: isTold ? `${fate}: ${formatMessageAsNoun(shown)}` : '',
-    longLabel:
-      isTold && topics.rounds && isHeartbeat(shown) && roundOf(shown)
-        ? `${fate}: round ${roundOf(shown)}`
-        : undefined,
-  };
+/** Returns true if the message that has just arrived changed nothing, and that is worth showing. */
+function wasIgnored(
+  { lastStep, before, world }: Moment,
+  message: Message,
+  isAwaited: boolean,
+): boolean {
+  const { to } = message;
+  if (lastStep?.effects?.length || world.down.has(to)) return false;
+  if (JSON.stringify(before.states[to]) !== JSON.stringify(world.states[to])) return false;
+  if (!isReply(message)) return true;
+
+  // Replies often change nothing, so that is notable only if the story has waited for this one.
+  if (!isAwaited || isRefusedVote(message)) return false;
+  const isCurrentAcknowledgment =
+    isRoutine(message) && termOf(message) === world.states[to]?.currentTerm;
+  return !isCurrentAcknowledgment;
 }
 
-/** A turning point shows the deliveries that it is about. Any other step shows its own only if that had no effect. */
-function deliveredParcels(scene: Scene): MessageGroup[] {
-  const { moment, subjects, awaited, features: topics } = scene;
-  return (subjects?.arrivals ?? [moment]).flatMap((arrival, place): MessageGroup | [] => {
-    const shown = deliveredMessageOf(arrival);
-    if (!shown) return [];
-    if (topics.rounds && isTooOld(arrival, shown)) {
-      return { ...gone(shown, 'ignored', false, scene), label: `round ${roundOf(shown)}: too old` };
+function listLostGroups(scene: Scene, inFlight: readonly MessageGroup[]): MessageGroup[] {
+  const { moment, subjects } = scene;
+  const titled = scene.titled ?? moment;
+  const isPartitioned = islandsOf(moment.world).length > 1;
+
+  // A single cut link is drawn as broken, which says enough about the messages lost on it.
+  const hasDrop = [moment, titled].some(({ lastStep }) => lastStep?.act.type === 'drop');
+  const recentlyLost = hasDrop || isPartitioned ? [...titled.lost, ...moment.lost] : [];
+  const lost = subjects?.lost ?? recentlyLost;
+  const lastLostByLink = new Map(
+    lost.map((message) => [linkKey(message.from, message.to), message]),
+  );
+
+  return [...lastLostByLink.values()].map((message) => {
+    const isNotable = subjects?.lost !== undefined || !(isReply(message) && isRoutine(message));
+    const group = buildFinishedGroup(message, 'lost', lastLostByLink.size <= 2 && isNotable, scene);
+    if (inFlight.some(({ shown }) => connectSameNodes(shown, message))) {
+      return {
+        ...group,
+        label: 'lost',
+        longLabel: group.longLabel ?? group.label,
+        needsLabel: true,
+      };
     }
-    const isAwaited =
-      subjects !== undefined ||
-      arrival.before.inFlight.some(
-        ({ id }) => awaited?.has(id) && arrival.world.inFlight.every((each) => each.id !== id),
-      );
-    const copies = (!isRoutine(shown) && subjects?.copies[place]) || [arrival];
-    // One arrow stands for all copies, and the first may have counted.
-    if (copies.every((each) => isIgnored(each, shown, isAwaited))) {
-      return gone(shown, 'ignored', true, scene);
-    }
-    // Over a link that has been cut since, a message would seem to have crossed the cut.
-    if (!subjects || moment.world.cut.has(linkKey(shown.from, shown.to))) return [];
-    const parcel = { ...gone(shown, 'arrived', true, scene), needsLabel: true };
-    // “Arrived: no vote” would say that nothing has arrived.
-    return isNo(shown) && /Vote/.test(shown.type)
-      ? { ...parcel, label: 'arrived: refusal' }
-      : { ...parcel, longLabel: `arrived: ${labelOf(shown, arrival.before, copies.length)}` };
+
+    // At a partition, a message stops so far from its receiver that it could seem meant for
+    // another.
+    const withReceiver =
+      group.label && isPartitioned ? `${group.label} to ${message.to}` : undefined;
+    return { ...group, longLabel: group.longLabel ?? withReceiver };
   });
 }
 
-/** True for messages between the same two nodes, in either direction. */
-const areOnOneWay = (one: Message, other: Message) =>
+const connectSameNodes = (one: Message, other: Message) =>
   [one.from, one.to].every((id) => id === other.from || id === other.to);
 
-/** Those that most deserve a good place first. */
-export function listStillMessageGroups(scene: Scene): MessageGroup[] {
-  const { moment, awaited, subjects, titled = moment } = scene;
-  const flying = flyingParcels(scene);
-  // A link that is drawn as broken says enough.
-  const isPlain =
-    [moment, titled].every(({ lastStep: happened }) => happened?.act.type !== 'drop') &&
-    islandsOf(moment.world).length === 1;
-  const lost = subjects?.lost ?? (isPlain ? [] : [...titled.lost, ...moment.lost]);
-  const losses = [...new Map(lost.map((each) => [linkKey(each.from, each.to), each])).values()];
-  const isAwaited = ({ id = 0 }: MessageGroup) => Number(awaited?.has(id) ?? false);
-  return [
-    ...deliveredParcels(scene),
-    ...flying.filter(({ label }) => label).sort((a, b) => isAwaited(b) - isAwaited(a)),
-    ...losses.map((each) => {
-      const isNews = subjects?.lost !== undefined || !(isReply(each) && isRoutine(each));
-      const loss = gone(each, 'lost', losses.length <= 2 && isNews, scene);
-      // At a partition, a message stops so far from its receiver that it could seem meant for a neighbor.
-      const addressed =
-        loss.label && islandsOf(moment.world).length > 1
-          ? `${loss.label} to ${each.to}`
-          : undefined;
-      if (!flying.some(({ shown }) => areOnOneWay(shown, each))) {
-        return { ...loss, longLabel: loss.longLabel ?? addressed };
-      }
-      return { ...loss, label: 'lost', longLabel: loss.longLabel ?? loss.label, needsLabel: true };
-    }),
-    ...flying.filter(({ label }) => !label),
-  ];
+/** Builds the group for a message that is no longer in flight. */
+function buildFinishedGroup(
+  shown: Message,
+  deliveryStatus: MessageGroup['deliveryStatus'],
+  hasLabel: boolean,
+  { features }: Scene,
+): MessageGroup {
+  const showsRound = hasLabel && features.rounds && isHeartbeat(shown) && roundOf(shown);
+  return {
+    shown,
+    deliveryStatus,
+    messages: [],
+    id: undefined,
+    key: `${deliveryStatus} ${linkKey(shown.from, shown.to)}`,
+    label: hasLabel ? `${deliveryStatus}: ${formatMessageAsNoun(shown)}` : '',
+    longLabel: showsRound ? `${deliveryStatus}: round ${roundOf(shown)}` : undefined,
+  };
 }

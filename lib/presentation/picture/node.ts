@@ -1,4 +1,6 @@
-// Draws a node: its name and term, its role above it, a few words below it, and its disk beside it.
+// Draws one node: a circle with its name and term, its role above it, short notes below it, and its
+// disk beside it. Rings around the circle show its election timer and its lease. A node's cell is
+// the rectangle that all of this needs. The parts are positioned relative to the circle's center.
 
 import { fieldOf, listFieldEntries } from '../moment/step-summary.ts';
 import { electionTimerFraction } from '../moment/moment.ts';
@@ -33,170 +35,208 @@ export interface PlacedNode {
   readonly id: NodeId;
   readonly at: Point;
   readonly radius: number;
-  /** What it covers, with all that stands around it. */
+  /**
+   * The areas that the node covers with its role, notes, and disk, in the picture's coordinates.
+   */
   readonly boxes: readonly Box[];
   readonly shape: Shape;
 }
 
 const radius = 25;
-/** Around the circle, for the timer. */
-const rim = radius + 6;
-const abovePx = 19;
-const notePx = 14;
-const noteFont = { size: 11.5, isBold: true };
-const roleFont = { size: 11.5, isBold: true };
-const iconPx = 14;
+const ringRadius = radius + 4.5;
+/** The radius including the rings. */
+const outerRadius = radius + 6;
+const roleHeightPx = 19;
+const noteHeightPx = 14;
+const noteIconWidthPx = 14;
+const labelFont = { size: 11.5, isBold: true };
 
-/** Most runs have one thing to say about a node. */
-function noteLinesOf({ features: topics, moment, clockRates }: Scene): number {
-  const hasValues = Object.values(moment.world.states).some(
-    (state) => fieldOf(state, 'chosen') !== undefined,
-  );
-  const { members, leases, contact, rounds, retrier } = topics;
-  const usual = members || leases || contact || rounds || hasValues || clockRates ? 2 : 1;
-  return retrier ? usual + 2 : usual;
+export function measureNodeCell(scene: Scene): PixelSize {
+  const noteLines = countNoteLines(scene);
+  const widthWithoutDisk = noteLines > 1 ? 98 : 84;
+  return {
+    width: scene.features.disks ? 2 * outerRadius + diskSize.width + 6 : widthWithoutDisk,
+    height: roleHeightPx + 2 * outerRadius + noteHeightPx * noteLines + 4,
+  };
 }
 
-/** The room for a node. */
-export const measureNodeCell = (scene: Scene): PixelSize => ({
-  width: scene.features.disks ? 2 * rim + diskSize.width + 6 : noteLinesOf(scene) > 1 ? 98 : 84,
-  height: abovePx + 2 * rim + notePx * noteLinesOf(scene) + 4,
-});
+/** Most runs need one line of notes. Some features need a second, and a session takes two more. */
+function countNoteLines({ features, moment, clockRates }: Scene): number {
+  const { members, leases, contact, rounds, retrier } = features;
+  const isPaxos = Object.values(moment.world.states).some(
+    (state) => fieldOf(state, 'chosen') !== undefined,
+  );
+  const lines = members || leases || contact || rounds || isPaxos || clockRates ? 2 : 1;
+  return retrier ? lines + 2 : lines;
+}
 
-/** `middleX` is that of its zone: the disk is on the outside, where no messages pass. */
+/** The disk goes on the side that faces away from `middleX`, where no messages pass. */
 export function placeNode(
   id: NodeId,
-  cell: Point,
+  cellCenter: Point,
   middleX: number,
   scene: Scene,
   tallies: readonly Tally[],
 ): PlacedNode {
-  const { world } = scene.moment;
-  const state = world.states[id];
-  const size = measureNodeCell(scene);
-  const side = cell.x < middleX - 1 ? -1 : 1;
-  const shiftPx = scene.features.disks ? (side * (diskSize.width + 2)) / 2 : 0;
-  const at = { x: cell.x - shiftPx, y: cell.y - size.height / 2 + 2 + abovePx + rim };
-  const disk = { x: side * (rim + 2 + diskSize.width / 2), y: 0, ...diskSize };
+  const hasDisk = scene.features.disks;
+  const cell = measureNodeCell(scene);
+  const outward = cellCenter.x < middleX - 1 ? -1 : 1;
+
+  // The circle moves inward to make space for the disk, but the notes stay centered in the cell.
+  const shiftPx = hasDisk ? (outward * (diskSize.width + 2)) / 2 : 0;
+  const at = {
+    x: cellCenter.x - shiftPx,
+    y: cellCenter.y - cell.height / 2 + 2 + roleHeightPx + outerRadius,
+  };
+  const diskBox = { x: outward * (outerRadius + 2 + diskSize.width / 2), y: 0, ...diskSize };
+
+  const state = scene.moment.world.states[id];
   const notes = (state ? listNodeNotes(state, scene, tallies) : [])
-    .slice(0, noteLinesOf(scene))
+    .slice(0, countNoteLines(scene))
     .map((note, line) =>
-      placeNote(note, { x: shiftPx, y: rim + notePx * (line + 0.5) }, size.width + 6),
+      placeNote(note, { x: shiftPx, y: outerRadius + noteHeightPx * (line + 0.5) }, cell.width + 6),
     );
-  const above = aboveOf(id, scene);
-  const boxes = [
-    { ...origin, width: 2 * rim, height: 2 * rim },
-    ...(above ? [{ x: 0, y: -rim - abovePx / 2, width: above.width, height: abovePx }] : []),
-    ...(scene.features.disks ? [disk] : []),
-    ...notes.map(({ box }) => box),
-  ];
+  const role = drawRole(id, scene);
+
+  const boxes: Box[] = [{ ...origin, width: 2 * outerRadius, height: 2 * outerRadius }];
+  if (role) {
+    boxes.push({
+      x: 0,
+      y: -outerRadius - roleHeightPx / 2,
+      width: role.width,
+      height: roleHeightPx,
+    });
+  }
+  if (hasDisk) boxes.push(diskBox);
+  boxes.push(...notes.map(({ box }) => box));
+
   const shape = keyedGroup(
     'node',
     id,
     at,
     drawRings(id, scene),
     drawFace(id, scene),
-    above?.shape,
-    scene.features.disks && translatedGroup(disk, drawDisk(id, scene)),
+    role?.shape,
+    hasDisk && translatedGroup(diskBox, drawDisk(id, scene)),
     notes.map(({ shapes }) => shapes),
-    isNodeMarked(scene, id) && exclamationIcon({ x: -side * 22, y: -22 }),
+    isNodeMarked(scene, id) && exclamationIcon({ x: -outward * 22, y: -22 }),
   );
-  return {
-    id,
-    at,
-    radius,
-    shape,
-    boxes: boxes.map((box) => ({ ...box, x: box.x + at.x, y: box.y + at.y })),
-  };
+  const absoluteBoxes = boxes.map((box) => ({ ...box, x: box.x + at.x, y: box.y + at.y }));
+  return { id, at, radius, shape, boxes: absoluteBoxes };
 }
 
-function placeNote({ says, paint, icon }: NodeNote, at: Point, roomPx: number) {
-  const before = icon ? iconPx : 0;
-  const font = { ...noteFont, fill: paint, isBold: paint !== pictureColor('muted') };
-  const shown = truncateToPixels(says, font, roomPx - before);
-  const width = estimatePictureTextWidth(shown, font) + before;
+function placeNote({ says, paint, icon }: NodeNote, at: Point, maxWidthPx: number) {
+  const indentPx = icon ? noteIconWidthPx : 0;
+  const font = { ...labelFont, fill: paint, isBold: paint !== pictureColor('muted') };
+  const label = truncateToPixels(says, font, maxWidthPx - indentPx);
+  const width = estimatePictureTextWidth(label, font) + indentPx;
   const shapes = [
     icon?.({ x: at.x - width / 2 + 5, y: at.y }, paint),
-    text(shown, { x: at.x + before / 2, y: at.y }, font),
+    text(label, { x: at.x + indentPx / 2, y: at.y }, font),
   ];
-  return { box: { ...at, width, height: notePx }, shapes };
+  return { box: { ...at, width, height: noteHeightPx }, shapes };
 }
 
-/** A crown, or a role that is neither leader nor follower. */
-function aboveOf(id: NodeId, { moment: { world } }: Scene) {
-  const { role = 'follower', currentTerm } = world.states[id] ?? {};
+/** A leader gets a crown, and the target of a transfer its outline. Other followers get nothing. */
+function drawRole(id: NodeId, { moment: { world } }: Scene) {
   if (world.down.has(id)) return undefined;
-  const isNext = leadersIn(world).some((leader) =>
-    listFieldEntries(leader, 'transfer').some(([, to]) => to === id),
+
+  const { role = 'follower', currentTerm } = world.states[id] ?? {};
+  const isTransferTarget = leadersIn(world).some((leader) =>
+    listFieldEntries(leader, 'transfer').some(([, target]) => target === id),
   );
-  if (role === 'leader' || (role === 'follower' && isNext)) {
-    return { width: 30, shape: crownIcon({ x: 0, y: -rim + 1 }, 1, role !== 'leader') };
+  if (role === 'leader' || (role === 'follower' && isTransferTarget)) {
+    return { width: 30, shape: crownIcon({ x: 0, y: -outerRadius + 1 }, 1, role !== 'leader') };
   }
   if (role === 'follower') return undefined;
-  const font = { ...roleFont, fill: termColor(currentTerm) };
-  const says = truncateToPixels(role, font, 90);
+
+  const font = { ...labelFont, fill: termColor(currentTerm) };
+  const label = truncateToPixels(role, font, 90);
   return {
-    width: estimatePictureTextWidth(says, font),
-    shape: text(says, { x: 0, y: -rim - 8 }, font),
+    width: estimatePictureTextWidth(label, font),
+    shape: text(label, { x: 0, y: -outerRadius - 8 }, font),
   };
 }
 
+/** Draws the circle with the node's name and term. A leader's circle is filled. */
 function drawFace(id: NodeId, { moment: { world } }: Scene): Shapes {
+  if (world.down.has(id)) {
+    const gray = pictureColor('muted');
+    return [
+      circle(origin, radius, { fill: pictureColor('faint'), ...stroke(gray, 1.5, '3 4') }),
+      drawFaceText(id, gray, 'crashed', gray),
+      crossIcon({ x: 19, y: -19 }, 6),
+    ];
+  }
+
   const state = world.states[id];
-  const isDown = world.down.has(id);
-  const paint = isDown || !state ? pictureColor('muted') : termColor(state.currentTerm);
-  const leads = !isDown && state?.role === 'leader';
-  const below = isDown
-    ? 'crashed'
-    : state?.currentTerm === undefined
-      ? undefined
-      : `${state.currentTerm < 100 ? 'term ' : 't'}${state.currentTerm}`;
-  const ink = leads ? pictureColor('paper') : paint;
-  const name = {
-    size: id.length > 2 ? 12 : 19,
-    isBold: true,
-    fill: leads || isDown ? ink : pictureColor('text'),
-  };
-  const small = { size: smallestFontPx, fill: ink };
+  const paint = state ? termColor(state.currentTerm) : pictureColor('muted');
+  const paper = pictureColor('paper');
+  const isLeader = state?.role === 'leader';
+  const term = formatTerm(state?.currentTerm);
   return [
-    circle(origin, radius, {
-      fill: isDown ? pictureColor('faint') : leads ? paint : pictureColor('paper'),
-      ...(isDown ? stroke(paint, 1.5, '3 4') : stroke(paint, 2.5)),
-    }),
-    text(truncateToPixels(id, name, 44), { x: 0, y: below ? -7 : 0 }, name),
-    below !== undefined && text(below, { x: 0, y: 9 }, small),
-    isDown && crossIcon({ x: 19, y: -19 }, 6),
+    circle(origin, radius, { fill: isLeader ? paint : paper, ...stroke(paint, 2.5) }),
+    isLeader
+      ? drawFaceText(id, paper, term, paper)
+      : drawFaceText(id, pictureColor('text'), term, paint),
   ];
 }
 
-/** What lies around the circle: that the node has just acted, its lease, its election timer, and that it is marked. */
-function drawRings(id: NodeId, scene: Scene): Shapes {
-  const { world, lastStep: happened } = scene.moment;
-  const state = world.states[id];
-  const due = world.due[id]?.election;
-  const isTimed =
-    scene.features.timers && due !== undefined && state?.role !== 'leader' && !world.down.has(id);
-  const left = clamp(electionTimerFraction(scene.moment, id), 0.04, 0.99);
-  const reach = radius + 4.5;
-  const angle = 2 * Math.PI * left;
-  const end = [reach * Math.sin(angle), -reach * Math.cos(angle)].map((each) => each.toFixed(1));
-  const acts = happened?.node === id && !scene.progressOf && !world.down.has(id);
-  if (isNodeMarked(scene, id)) {
-    return [
-      circle(origin, reach, {
-        ...tint(pictureColor('bad'), 0.15),
-        ...stroke(pictureColor('bad'), 3),
-      }),
-    ];
-  }
+function formatTerm(term: number | undefined): string | undefined {
+  if (term === undefined) return undefined;
+  return term < 100 ? `term ${term}` : `t${term}`;
+}
+
+function drawFaceText(
+  id: NodeId,
+  idColor: string,
+  caption: string | undefined,
+  captionColor: string,
+): Shapes {
+  const font = { size: id.length > 2 ? 12 : 19, isBold: true, fill: idColor };
   return [
-    acts && circle(origin, rim, { class: 'acts', ...tint(termColor(state?.currentTerm), 0.16) }),
-    state && showsLease(state, scene) && circle(origin, reach, stroke(pictureColor('good'), 3)),
-    isTimed && circle(origin, reach, stroke(pictureColor('faint'), 3)),
-    isTimed &&
-      path(`M0 ${-reach}A${reach} ${reach} 0 ${left > 0.5 ? 1 : 0} 1 ${end.join(' ')}`, {
-        class: 'timer',
-        ...stroke(pictureColor(left < 0.12 ? 'bad' : 'muted'), 3),
-      }),
+    text(truncateToPixels(id, font, 44), { x: 0, y: caption ? -7 : 0 }, font),
+    caption !== undefined &&
+      text(caption, { x: 0, y: 9 }, { size: smallestFontPx, fill: captionColor }),
+  ];
+}
+
+/**
+ * Draws a red ring if the node is marked. Otherwise: a glow if it just acted, its lease and timer.
+ */
+function drawRings(id: NodeId, scene: Scene): Shapes {
+  const { world, lastStep } = scene.moment;
+  if (isNodeMarked(scene, id)) {
+    const red = pictureColor('bad');
+    return [circle(origin, ringRadius, { ...tint(red, 0.15), ...stroke(red, 3) })];
+  }
+  if (world.down.has(id)) return [];
+
+  const state = world.states[id];
+  const hasJustActed = lastStep?.node === id && !scene.progressOf;
+  const hasTimer = world.due[id]?.election !== undefined && state?.role !== 'leader';
+  return [
+    hasJustActed &&
+      circle(origin, outerRadius, { class: 'acts', ...tint(termColor(state?.currentTerm), 0.16) }),
+    state &&
+      showsLease(state, scene) &&
+      circle(origin, ringRadius, stroke(pictureColor('good'), 3)),
+    scene.features.timers && hasTimer && drawTimer(electionTimerFraction(scene.moment, id)),
+  ];
+}
+
+/** Draws the time left as an arc that runs clockwise from the top, and turns red near the end. */
+function drawTimer(fractionLeft: number): Shapes {
+  // An SVG arc whose ends coincide is not drawn, so the arc is never quite empty or full.
+  const fraction = clamp(fractionLeft, 0.04, 0.99);
+  const angle = 2 * Math.PI * fraction;
+  const endX = (ringRadius * Math.sin(angle)).toFixed(1);
+  const endY = (-ringRadius * Math.cos(angle)).toFixed(1);
+  const largeArcFlag = fraction > 0.5 ? 1 : 0;
+  const arc = `M0 ${-ringRadius}A${ringRadius} ${ringRadius} 0 ${largeArcFlag} 1 ${endX} ${endY}`;
+
+  return [
+    circle(origin, ringRadius, stroke(pictureColor('faint'), 3)),
+    path(arc, { class: 'timer', ...stroke(pictureColor(fraction < 0.12 ? 'bad' : 'muted'), 3) }),
   ];
 }

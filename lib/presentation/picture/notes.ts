@@ -1,4 +1,6 @@
-// Chooses the few words that stand below a node.
+// Chooses the short notes below a node, such as "voted for A" or "slow clock". Each kind of note
+// has a finder, which returns the note if it applies. `listNodeNotes` ranks the finders, because
+// only the first few notes fit. The scene's `features` say which topics the run is about.
 
 import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import { electionTimeoutRangeMs } from '../../cluster/random.ts';
@@ -25,228 +27,224 @@ export interface NodeNote {
   readonly icon?: (at: Point, paint: string) => Shape;
 }
 
-type Finder = (
+type NoteFinder = (
   state: NodeState,
   scene: Scene,
   tallies: readonly Tally[],
-) => NodeNote | false | undefined;
+) => NodeNote | undefined;
 
-const quiet = (says: string): NodeNote => ({ says, paint: pictureColor('muted') });
-
-export const showsLease = (state: NodeState, { features: topics, node, moment }: Scene): boolean =>
-  topics.leases === true &&
-  node !== undefined &&
-  !moment.world.down.has(state.id) &&
-  holdsLease(node, state);
-
-/** `x is 1`, or undefined for an empty store. */
-export function formatStoreContents(state: object): string | undefined {
-  const values = Object.entries(keyValuesOf(state));
-  const [[key, value] = []] = values;
-  if (values.length === 0) return undefined;
-  return values.length === 1
-    ? `${key} is ${value}`
-    : values.map((each) => each.join('=')).join(' ');
-}
-
-const diskFault: Finder = ({ id }, { moment: { diskFaults, world } }) => {
-  const fault = diskFaults[id];
-  if (fault?.type === 'stalls') {
-    const ms = world.time - fault.sinceMs;
-    return {
-      says: ms > 0 ? `writing for ${ms} ms` : 'slow write',
-      paint: pictureColor('slow'),
-      icon: hourglassIcon,
-    };
-  }
-  const words = { destroyed: 'disk destroyed', lost: 'lost its old disk', forced: 'voters forced' };
-  return fault && { says: words[fault.type], paint: pictureColor('bad') };
-};
-
-/** What a node of Paxos has accepted, or else what it would like to. */
-const accepted: Finder = (state) => {
-  const entry = fieldOf(state, 'accepted');
-  const wanted = fieldOf(state, 'wanted');
-  if (!isEntry(entry)) return typeof wanted === 'string' && quiet(`wants ${wanted}`);
-  return { says: `accepted ${entry.command}`, paint: termColor(entry.term) };
-};
-
-const acceptedIn: Finder = (state) => {
-  const entry = fieldOf(state, 'accepted');
-  return isEntry(entry) && { says: `in term ${entry.term}`, paint: termColor(entry.term) };
-};
-
-const demoted: Finder = (state, { moment: { world, demotions } }) => {
-  const { by, atMs = -Infinity } = demotions[state.id] ?? {};
-  if (world.time - atMs > electionTimeoutRangeMs.high) return undefined;
-  if (by === 'restart') return { says: 'has restarted', paint: pictureColor('slow') };
-  // A leader of Paxos steps down when its work is done.
-  return (
-    state.role === 'follower' &&
-    !fieldOf(state, 'chosen') && { says: 'stepped down', paint: pictureColor('slow') }
-  );
-};
-
-const forgotten: Finder = (_, { features: topics }) => topics.disks && quiet('memory is gone');
-
-const hadCommitted: Finder = ({ id }, { moment }) => {
-  const command = findUnannouncedCommit(moment.world, id);
-  return (
-    command !== undefined && {
-      says: `committed ${abbreviateCommand(command)}`,
-      paint: pictureColor('good'),
-    }
-  );
-};
-
-const chosen: Finder = (state) => {
-  const value = fieldOf(state, 'chosen');
-  return (
-    typeof value === 'string' && {
-      says: `${value} is chosen`,
-      paint: pictureColor('good'),
-      icon: checkIcon,
-    }
-  );
-};
-
-const lease: Finder = (state, scene) =>
-  scene.features.leases &&
-  scene.node &&
-  state.role === 'leader' &&
-  (showsLease(state, scene)
-    ? { says: 'holds a lease', paint: pictureColor('good'), icon: shieldIcon }
-    : quiet('no usable lease'));
-
-const wrongClock: Finder = ({ id }, { clockRates }) => {
-  const rate = clockRates?.[id] ?? 1;
-  return (
-    rate !== 1 && {
-      says: rate < 1 ? 'slow clock' : 'fast clock',
-      paint: pictureColor('slow'),
-      icon: clockIcon,
-    }
-  );
-};
-
-const transfer: Finder = (state) => {
-  const { target } = Object.fromEntries(listFieldEntries(state, 'transfer'));
-  return (
-    state.role === 'leader' &&
-    typeof target === 'string' && { says: `hands over to ${target}`, paint: pictureColor('slow') }
-  );
-};
-
-const catchingUp: Finder = ({ id }, { moment: { world } }) =>
-  leadersIn(world).some((leader) => {
-    const { voters } = Object.fromEntries(listFieldEntries(leader, 'change'));
-    const isAdded = Array.isArray(voters) && voters.includes(id);
-    return isAdded && !groupsOf(leader).flat().includes(id);
-  }) && { says: 'catching up', paint: pictureColor('slow') };
-
-/** Without a partition, an outline shows who has no vote. */
-const nonVoter: Finder = ({ id }, { features: topics, moment: { world } }) => {
-  const sides = topics.members ? islandsOf(world) : [];
-  const side = sides.find((each) => each.includes(id));
-  return (
-    sides.length > 1 &&
-    !findLeadingConfiguration(world, side).flat().includes(id) &&
-    quiet('no vote')
-  );
-};
-
-const ownVoters: Finder = ({ configuration, id }, { features: topics, moment: { world } }) => {
-  if (!topics.members || !configuration) return undefined;
-  // The outline of each side of a partition names its voters.
-  const side = topics.majorities ? islandsOf(world).find((each) => each.includes(id)) : undefined;
-  const shown = findLeadingConfiguration(world, side);
-  const isInvolved = [...configuration, ...shown].flat().includes(id);
-  const voters = configuration.map((group) => group.join('')).join('+');
-  return (
-    isInvolved &&
-    !isSameConfiguration(configuration, shown) &&
-    quiet(configuration.length > 1 ? 'its voters: joint' : `its voters: ${voters}`)
-  );
-};
-
-const vote: Finder = ({ id, votedFor, currentTerm, log }, { features: topics }, tallies) => {
-  const isOpen = tallies.some(
-    ({ of, state }) => of === 'votes' && state.currentTerm === currentTerm,
-  );
-  const isShown = !topics.disks && (isOpen || log === undefined);
-  return (
-    isShown &&
-    !!votedFor &&
-    votedFor !== id && { says: `voted for ${votedFor}`, paint: termColor(currentTerm) }
-  );
-};
-
-const contact: Finder = (state, { features: topics }) => {
-  const { role, hearsLeader } = state;
-  const leader = fieldOf(state, 'leaderId');
-  if (!topics.contact || role === 'leader' || hearsLeader === undefined) return undefined;
-  if (!hearsLeader) return quiet('hears no leader');
-  const says = typeof leader === 'string' ? `heard from ${leader}` : 'won’t vote yet';
-  return { says, paint: pictureColor('good'), icon: shieldIcon };
-};
-
-const store: Finder = (state, { features: topics }) => {
-  const says = topics.stores && !topics.logs && formatStoreContents(state);
-  return !!says && { says, paint: pictureColor('text') };
-};
-
-const round: Finder = (state, { features: topics }) =>
-  topics.rounds &&
-  listFieldEntries(state, 'waitingReads').length > 0 && {
-    says: `sent round ${roundOf(state)}`,
-    paint: termColor(state.currentTerm),
-  };
-
-/** In two lines, the session of the client that has repeated a command, or else of the one that will. */
-export function listSessionNotes(
-  state: NodeState,
-  { features: topics, moment }: Scene,
-): NodeNote[] {
-  if (!topics.retrier || moment.world.down.has(state.id)) return [];
-  const client = findRetryingClient(moment) ?? topics.retrier;
-  if (!moment.exchanges.some((each) => each.client === client)) return [];
-  const session = fieldOf(fieldOf(state, 'sessions'), client);
-  const sequence = fieldOf(session, 'sequence');
-  const result = fieldOf(session, 'result');
-  const saved = typeof result === 'string' ? `result ${result}` : 'no result';
-  return [
-    quiet(`${client}’s session:`),
-    typeof sequence === 'number'
-      ? { says: `#${sequence}, ${saved}`, paint: pictureColor('text') }
-      : quiet('empty'),
-  ];
-}
-
-/** The most important first. */
+/** Returns the notes of a node, the most important first. */
 export function listNodeNotes(
   state: NodeState,
   scene: Scene,
   tallies: readonly Tally[],
 ): NodeNote[] {
-  const { world } = scene.moment;
-  // Of each kind, only the first that applies is told.
-  const kinds = world.down.has(state.id)
-    ? [[diskFault, accepted, forgotten, hadCommitted]]
+  // Each inner list fills at most one line, with its first note that applies.
+  const findersByLine: NoteFinder[][] = scene.moment.world.down.has(state.id)
+    ? [[findDiskFault, findPaxosValue, findLostMemory, findCommitBeforeCrash]]
     : [
-        [diskFault, demoted],
-        [accepted],
-        [chosen, acceptedIn],
-        [lease],
-        [wrongClock],
-        [transfer],
-        [catchingUp, nonVoter],
-        [ownVoters],
-        [vote, contact],
-        [round],
-        [store],
+        [findDiskFault, findDemotion],
+        [findPaxosValue],
+        [findPaxosChoice, findPaxosTerm],
+        [findLease],
+        [findClockDrift],
+        [findTransfer],
+        [findCatchingUp, findNonVoter],
+        [findDifferentVoters],
+        [findVote, findLeaderContact],
+        [findReadRound],
+        [findStore],
       ];
-  const notes = kinds.flatMap(
-    (finders) => finders.map((find) => find(state, scene, tallies)).find(Boolean) || [],
-  );
-  return [...listSessionNotes(state, scene), ...notes];
+
+  const notes = listSessionNotes(state, scene);
+  for (const finders of findersByLine) {
+    const note = finders.map((find) => find(state, scene, tallies)).find(Boolean);
+    if (note) notes.push(note);
+  }
+  return notes;
 }
+
+/** Returns two lines on the session of the client that has retried a command, or that will. */
+export function listSessionNotes(state: NodeState, { features, moment }: Scene): NodeNote[] {
+  if (!features.retrier || moment.world.down.has(state.id)) return [];
+  const client = findRetryingClient(moment) ?? features.retrier;
+  if (!moment.exchanges.some((exchange) => exchange.client === client)) return [];
+
+  const heading = mutedNote(`${client}’s session:`);
+  const session = fieldOf(fieldOf(state, 'sessions'), client);
+  const sequence = fieldOf(session, 'sequence');
+  if (typeof sequence !== 'number') return [heading, mutedNote('empty')];
+
+  const result = fieldOf(session, 'result');
+  const resultText = typeof result === 'string' ? `result ${result}` : 'no result';
+  return [heading, { says: `#${sequence}, ${resultText}`, paint: pictureColor('text') }];
+}
+
+export const showsLease = (state: NodeState, { features, node, moment }: Scene): boolean =>
+  features.leases === true &&
+  node !== undefined &&
+  !moment.world.down.has(state.id) &&
+  holdsLease(node, state);
+
+/** Formats a key-value store as `x is 1` or `x=1 y=2`. An empty store gives undefined. */
+export function formatStoreContents(state: object): string | undefined {
+  const pairs = Object.entries(keyValuesOf(state));
+  if (pairs.length === 0) return undefined;
+  const separator = pairs.length === 1 ? ' is ' : '=';
+  return pairs.map((pair) => pair.join(separator)).join(' ');
+}
+
+const mutedNote = (says: string): NodeNote => ({ says, paint: pictureColor('muted') });
+const warningNote = (says: string): NodeNote => ({ says, paint: pictureColor('slow') });
+const goodNote = (says: string): NodeNote => ({ says, paint: pictureColor('good') });
+
+const findDiskFault: NoteFinder = ({ id }, { moment: { diskFaults, world } }) => {
+  const fault = diskFaults[id];
+  if (!fault) return undefined;
+
+  if (fault.type === 'stalls') {
+    const stalledMs = world.time - fault.sinceMs;
+    const says = stalledMs > 0 ? `writing for ${stalledMs} ms` : 'slow write';
+    return { ...warningNote(says), icon: hourglassIcon };
+  }
+  const labels = {
+    destroyed: 'disk destroyed',
+    lost: 'lost its old disk',
+    forced: 'voters forced',
+  };
+  return { says: labels[fault.type], paint: pictureColor('bad') };
+};
+
+const findPaxosValue: NoteFinder = (state) => {
+  const accepted = fieldOf(state, 'accepted');
+  if (isEntry(accepted)) {
+    return { says: `accepted ${accepted.command}`, paint: termColor(accepted.term) };
+  }
+
+  const wanted = fieldOf(state, 'wanted');
+  return typeof wanted === 'string' ? mutedNote(`wants ${wanted}`) : undefined;
+};
+
+const findPaxosTerm: NoteFinder = (state) => {
+  const accepted = fieldOf(state, 'accepted');
+  if (!isEntry(accepted)) return undefined;
+  return { says: `in term ${accepted.term}`, paint: termColor(accepted.term) };
+};
+
+const findPaxosChoice: NoteFinder = (state) => {
+  const value = fieldOf(state, 'chosen');
+  if (typeof value !== 'string') return undefined;
+  return { ...goodNote(`${value} is chosen`), icon: checkIcon };
+};
+
+/** A restart or a step down is mentioned for as long as the longest election timeout. */
+const findDemotion: NoteFinder = (state, { moment: { world, demotions } }) => {
+  const demotion = demotions[state.id];
+  if (!demotion || world.time - demotion.atMs > electionTimeoutRangeMs.high) return undefined;
+  if (demotion.by === 'restart') return warningNote('has restarted');
+
+  // A Paxos leader steps down when its work is done, which is not worth a warning.
+  if (fieldOf(state, 'chosen')) return undefined;
+  return state.role === 'follower' ? warningNote('stepped down') : undefined;
+};
+
+const findLostMemory: NoteFinder = (_, { features }) =>
+  features.disks ? mutedNote('memory is gone') : undefined;
+
+const findCommitBeforeCrash: NoteFinder = ({ id }, { moment }) => {
+  const command = findUnannouncedCommit(moment.world, id);
+  return command === undefined ? undefined : goodNote(`committed ${abbreviateCommand(command)}`);
+};
+
+const findLease: NoteFinder = (state, scene) => {
+  if (!scene.features.leases || !scene.node || state.role !== 'leader') return undefined;
+  if (!showsLease(state, scene)) return mutedNote('no usable lease');
+  return { ...goodNote('holds a lease'), icon: shieldIcon };
+};
+
+const findClockDrift: NoteFinder = ({ id }, { clockRates }) => {
+  const rate = clockRates?.[id] ?? 1;
+  if (rate === 1) return undefined;
+  return { ...warningNote(rate < 1 ? 'slow clock' : 'fast clock'), icon: clockIcon };
+};
+
+const findTransfer: NoteFinder = (state) => {
+  const target = fieldOf(fieldOf(state, 'transfer'), 'target');
+  if (state.role !== 'leader' || typeof target !== 'string') return undefined;
+  return warningNote(`hands over to ${target}`);
+};
+
+/** A node is catching up while a leader wants it as a voter, but doesn't count it yet. */
+const findCatchingUp: NoteFinder = ({ id }, { moment: { world } }) => {
+  const isCatchingUp = leadersIn(world).some((leader) => {
+    const wantedVoters = fieldOf(fieldOf(leader, 'change'), 'voters');
+    const isWanted = Array.isArray(wantedVoters) && wantedVoters.includes(id);
+    return isWanted && !groupsOf(leader).flat().includes(id);
+  });
+  return isCatchingUp ? warningNote('catching up') : undefined;
+};
+
+const findNonVoter: NoteFinder = ({ id }, { features, moment: { world } }) => {
+  if (!features.members) return undefined;
+  // Without a partition, an outline already shows who has no vote.
+  const sides = islandsOf(world);
+  if (sides.length <= 1) return undefined;
+
+  const side = sides.find((members) => members.includes(id));
+  const isVoter = findLeadingConfiguration(world, side).flat().includes(id);
+  return isVoter ? undefined : mutedNote('no vote');
+};
+
+/** Names a node's configuration if it differs from the one that the outlines show. */
+const findDifferentVoters: NoteFinder = (
+  { configuration, id },
+  { features, moment: { world } },
+) => {
+  if (!features.members || !configuration) return undefined;
+
+  // During a partition, the outline of each side names the voters of that side.
+  const side = features.majorities
+    ? islandsOf(world).find((members) => members.includes(id))
+    : undefined;
+  const outlined = findLeadingConfiguration(world, side);
+  const isInvolved = [...configuration, ...outlined].flat().includes(id);
+  if (!isInvolved || isSameConfiguration(configuration, outlined)) return undefined;
+
+  const voters = configuration.length > 1 ? 'joint' : configuration.flat().join('');
+  return mutedNote(`its voters: ${voters}`);
+};
+
+const findVote: NoteFinder = ({ id, votedFor, currentTerm, log }, { features }, tallies) => {
+  if (!votedFor || votedFor === id) return undefined;
+  // If the disk is drawn, the vote is shown there.
+  if (features.disks) return undefined;
+
+  // Once nodes have logs, a vote is shown only while the votes of its term are being counted.
+  const isBeingCounted = tallies.some(
+    ({ of, state }) => of === 'votes' && state.currentTerm === currentTerm,
+  );
+  if (log !== undefined && !isBeingCounted) return undefined;
+  return { says: `voted for ${votedFor}`, paint: termColor(currentTerm) };
+};
+
+const findLeaderContact: NoteFinder = (state, { features }) => {
+  const { role, hearsLeader } = state;
+  if (!features.contact || role === 'leader' || hearsLeader === undefined) return undefined;
+  if (!hearsLeader) return mutedNote('hears no leader');
+
+  const leader = fieldOf(state, 'leaderId');
+  const says = typeof leader === 'string' ? `heard from ${leader}` : 'won’t vote yet';
+  return { ...goodNote(says), icon: shieldIcon };
+};
+
+const findReadRound: NoteFinder = (state, { features }) => {
+  if (!features.rounds || listFieldEntries(state, 'waitingReads').length === 0) return undefined;
+  return { says: `sent round ${roundOf(state)}`, paint: termColor(state.currentTerm) };
+};
+
+/** If the logs are drawn, the store is shown beside them instead. */
+const findStore: NoteFinder = (state, { features }) => {
+  if (!features.stores || features.logs) return undefined;
+  const says = formatStoreContents(state);
+  return says ? { says, paint: pictureColor('text') } : undefined;
+};

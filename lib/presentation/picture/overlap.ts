@@ -1,4 +1,6 @@
-// Draws two majorities, one above the other, with a frame around a node that is in both.
+// Draws the panel that shows whether two majorities must share a node, which is what makes a change
+// of membership safe (dissertation §4.1). Each majority is a row of voters, and a node that is in
+// both rows gets a frame.
 
 import { findMajorityOverlap } from '../moment/overlap.ts';
 import { pictureColor } from './colors.ts';
@@ -19,70 +21,84 @@ import { drawVoter } from './tallies.ts';
 
 export const overlapPanelHeightPx = 90;
 
-const placePx = 25;
+const voterWidthPx = 25;
 const font = { size: 12 };
 
-/** Unless the scene names two, they are of two configurations. They give nothing away: neither the answer to a question, nor that something is about to go wrong. */
+/** Returns the scene's own majorities, or else those of two configurations that are both in use. */
 export function selectShownOverlap(scene: Scene): TwoMajorities | undefined {
-  const { features: topics, moment, isAsking, onlyLogs, twoMajorities } = scene;
-  if (twoMajorities || !topics.overlap || !topics.logs || isAsking || onlyLogs) {
-    return twoMajorities;
-  }
+  const { features, moment, isAsking, onlyLogs, twoMajorities } = scene;
+  if (twoMajorities) return twoMajorities;
+  if (!features.overlap || !features.logs || onlyLogs) return undefined;
+  // The panel could give away the answer to the reader's question.
+  if (isAsking) return undefined;
+
   const overlap = findMajorityOverlap(moment);
-  if (!overlap || (overlap.shared.length === 0 && !moment.contradiction)) return undefined;
+  if (!overlap) return undefined;
+
+  // Disjoint majorities would give away that something is about to go wrong.
   const { majorities, nodes, shared } = overlap;
-  const both = majorities.map(({ chosen }) => chosen.length).join(' + ');
+  if (shared.length === 0 && !moment.contradiction) return undefined;
+
+  const sizes = majorities.map(({ chosen }) => chosen.length).join(' + ');
   return {
-    ...{ nodes, shared },
+    nodes,
+    shared,
     question: 'Can two majorities avoid each other?',
-    majorities: majorities.map((each) => ({
-      ...each,
-      label: `${each.chosen.length} of ${each.voters.join('')}`,
+    majorities: majorities.map((majority) => ({
+      ...majority,
+      label: `${majority.chosen.length} of ${majority.voters.join('')}`,
     })),
     answer:
       shared.length > 0
-        ? `No: ${both} > ${nodes.length} nodes, so one is in both`
-        : `Yes: ${both} fit into ${nodes.length} nodes`,
+        ? `No: ${sizes} > ${nodes.length} nodes, so one is in both`
+        : `Yes: ${sizes} fit into ${nodes.length} nodes`,
   };
 }
 
 export const describeMajorityOverlap = ({ question, majorities, answer }: TwoMajorities): string =>
   `${question} Take ${majorities.map(({ label }) => label).join(' and ')}. ${answer}.`;
 
-export function drawOverlap(overlap: TwoMajorities, room: Box): Shape {
+export function drawOverlap(overlap: TwoMajorities, area: Box): Shape {
   const { question, majorities, nodes, shared, answer } = overlap;
-  const width = Math.min(room.width, 290);
-  const placesPx = nodes.length * placePx;
+  const width = Math.min(area.width, 290);
+  const votersPx = nodes.length * voterWidthPx;
   const labelPx = Math.min(
-    width - placesPx - 12,
+    width - votersPx - 12,
     Math.max(...majorities.map((each) => estimatePictureTextWidth(each.label, font))),
   );
-  const left = (labelPx - placesPx) / 2;
-  const xOf = (id: string) => left + 4 + (nodes.indexOf(id) + 0.5) * placePx;
-  const fill = pictureColor(shared.length > 0 ? 'text' : 'bad');
+
+  // The labels and the voters are centered together. The labels end where the voters begin.
+  const votersLeft = (labelPx - votersPx) / 2;
+  const xOf = (id: string) => votersLeft + 4 + (nodes.indexOf(id) + 0.5) * voterWidthPx;
+  const sharedFrames = shared.map((id) =>
+    rect(
+      { x: xOf(id), y: 0, width: voterWidthPx, height: 46 },
+      12,
+      stroke(pictureColor('text'), 2),
+    ),
+  );
+  const rows = majorities.map(({ label, voters, chosen }, row) => {
+    const y = (row - 0.5) * 21;
+    const { paint } = row === 0 ? outlineStyles.old : outlineStyles.new;
+    const shownLabel = truncateToPixels(label, font, labelPx);
+    return [
+      text(shownLabel, { x: votersLeft - 4, y }, { ...font, fill: paint, anchor: 'end' }),
+      voters.map((id) => drawVoter(id, { x: xOf(id), y }, chosen.includes(id), paint)),
+    ];
+  });
+
+  const answerColor = pictureColor(shared.length > 0 ? 'text' : 'bad');
   return keyedGroup(
     'overlap',
     '',
-    room,
+    area,
     rect({ ...origin, width, height: overlapPanelHeightPx - 2 }, 9, {
       fill: pictureColor('paper'),
       ...stroke(pictureColor('line'), 1),
     }),
     text(question, { x: 0, y: -33 }, font),
-    shared.map((id) =>
-      rect({ x: xOf(id), y: 0, width: placePx, height: 46 }, 12, stroke(pictureColor('text'), 2)),
-    ),
-    majorities.map((majority, row) => {
-      const y = (row - 0.5) * 21;
-      const { paint } = row === 0 ? outlineStyles.old : outlineStyles.new;
-      const label = truncateToPixels(majority.label, font, labelPx);
-      return [
-        text(label, { x: left - 4, y }, { ...font, fill: paint, anchor: 'end' }),
-        majority.voters.map((id) =>
-          drawVoter(id, { x: xOf(id), y }, majority.chosen.includes(id), paint),
-        ),
-      ];
-    }),
-    text(answer, { x: 0, y: 34 }, { ...font, isBold: true, fill }),
+    sharedFrames,
+    rows,
+    text(answer, { x: 0, y: 34 }, { ...font, isBold: true, fill: answerColor }),
   );
 }

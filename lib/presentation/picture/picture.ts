@@ -1,4 +1,6 @@
-// The picture of a moment: the cluster, and beside or below it the logs. It is a pure function, for the browser and for files alike.
+// Draws the whole picture of a scene (one moment of a run, plus display options): the cluster, the
+// logs beside or below it, and a red alarm if a guarantee is broken. The result is plain data, so
+// the same code serves the browser and SVG files.
 
 import type { DrawnCluster } from './cluster.ts';
 import { measureClusterHeight, drawCluster } from './cluster.ts';
@@ -29,70 +31,38 @@ export interface Picture extends PixelSize, Omit<DrawnCluster, 'shapes'> {
   readonly shape: Shape;
 }
 
-/** In a narrower picture, the logs are below the cluster. */
-const besidePx = 640;
-/** What the cluster keeps beside the logs. */
-const clusterPxOf = ({ features: { clients, members, disks } }: Scene) =>
-  clients || members || disks ? 372 : 310;
-const widestClusterPx = 560;
-/** What the key below the logs needs. */
-const keyPx = 264;
+/** In a narrower picture, the logs go below the cluster. */
+const minSideBySideWidthPx = 640;
+const maxClusterWidthPx = 560;
+/** The width that the legend below the logs needs. */
+const logLegendWidthPx = 264;
 const marginPx = 8;
-const alarmPx = 28;
+const alarmHeightPx = 28;
 
-/** How the room is shared. */
-function partsOf(scene: Scene, width: number) {
-  const rows = scene.features.logs || scene.onlyLogs ? buildNodeLogRows(scene) : [];
-  const inner = width - 2 * marginPx;
-  const isBeside = rows.length > 0 && width >= besidePx && !scene.onlyLogs && !scene.isCompact;
-  const overlap = selectShownOverlap(scene);
-  // The room is kept, so that the logs stay where they are.
-  const keepsRoom = (isBeside || scene.isCompact) && scene.features.overlap;
-  const belowPx = overlap || keepsRoom ? overlapPanelHeightPx : 0;
-  const logs = {
-    width: isBeside
-      ? Math.min(
-          measureLogsWidth(scene),
-          inner - Math.max(clusterPxOf(scene), 0.43 * inner) - marginPx,
-        )
-      : scene.isCompact
-        ? inner
-        : Math.min(inner, Math.max(keyPx, measureLogsWidth(scene))),
-    height: rows.length > 0 ? measureLogsHeight(scene, rows, inner) + belowPx : 0,
-    belowPx,
-  };
-  const clusterWidth = Math.min(widestClusterPx, isBeside ? inner - logs.width - marginPx : inner);
-  const left = (width - clusterWidth - (isBeside ? marginPx + logs.width : 0)) / 2;
-  const cluster = {
-    width: clusterWidth,
-    height: scene.onlyLogs ? 0 : measureClusterHeight(scene, clusterWidth),
-  };
-  const edgePx = scene.isCompact ? 3 : marginPx;
-  const top = edgePx + (scene.moment.contradiction ? alarmPx : 0);
-  const content = isBeside ? Math.max(cluster.height, logs.height) : cluster.height + logs.height;
-  const height = Math.ceil(top + content + edgePx);
-  return { rows, overlap, isBeside, logs, cluster, left, top, edgePx, height };
-}
-
-/** The height that a picture of this width needs. */
-export const measurePictureHeight = (scene: Scene, width: number): number =>
-  partsOf(scene, width).height;
-
-/** It is as wide as `width`, and at least `leastHeight` high. */
-export function drawScenePicture(scene: Scene, width: number, leastHeight = 0): Picture {
-  const { features: topics } = scene;
-  const parts = partsOf(scene, width);
-  const { rows, overlap, isBeside, logs, cluster, left, top } = parts;
-  const height = Math.max(parts.height, leastHeight);
-  const inner = height - top - parts.edgePx;
+/** Returns a picture that is exactly `width` wide, and at least `minHeight` high. */
+export function drawScenePicture(scene: Scene, width: number, minHeight = 0): Picture {
+  const layout = layOutPicture(scene, width);
+  const { rows, overlap, isSideBySide, logs, clusterWidth, left, top } = layout;
+  const height = Math.max(layout.height, minHeight);
+  const innerHeight = height - top - layout.verticalMarginPx;
   const tallies = selectShownTallies(scene);
-  const above = isBeside ? inner : inner - logs.height;
-  const { shapes, ...drawn }: DrawnCluster = scene.onlyLogs
+
+  const clusterHeight = isSideBySide ? innerHeight : innerHeight - logs.height;
+  const { shapes: clusterShapes, ...clusterPositions }: DrawnCluster = scene.onlyLogs
     ? { shapes: [], nodes: [], messageGroups: [], damage: undefined }
-    : drawCluster(scene, tallies, boxFrom(left, top, cluster.width, above));
-  const logsRoom = isBeside
-    ? boxFrom(left + cluster.width + marginPx, top, logs.width, inner - logs.belowPx)
-    : boxFrom((width - logs.width) / 2, top + above, logs.width, logs.height - logs.belowPx);
+    : drawCluster(scene, tallies, boxFrom(left, top, clusterWidth, clusterHeight));
+
+  const logsArea = isSideBySide
+    ? boxFrom(left + clusterWidth + marginPx, top, logs.width, innerHeight - logs.panelPx)
+    : boxFrom(
+        (width - logs.width) / 2,
+        top + clusterHeight,
+        logs.width,
+        logs.height - logs.panelPx,
+      );
+  const visibleTallies = scene.onlyLogs || !scene.features.majorities ? [] : tallies;
+  const panelArea = { ...logsArea, y: logsArea.y + logs.height / 2, height: overlapPanelHeightPx };
+
   const shape = group(
     {
       fill: 'none',
@@ -102,37 +72,76 @@ export function drawScenePicture(scene: Scene, width: number, leastHeight = 0): 
       'stroke-linejoin': 'round',
     },
     group({}, drawAlarm(scene, { width, height })),
-    shapes,
-    rows.length > 0 &&
-      drawLogs(scene, rows, scene.onlyLogs || !topics.majorities ? [] : tallies, logsRoom),
-    overlap &&
-      drawOverlap(overlap, {
-        ...logsRoom,
-        y: logsRoom.y + logs.height / 2,
-        height: overlapPanelHeightPx,
-      }),
+    clusterShapes,
+    rows.length > 0 && drawLogs(scene, rows, visibleTallies, logsArea),
+    overlap && drawOverlap(overlap, panelArea),
   );
-  return { width, height, shape, ...drawn };
+  return { width, height, shape, ...clusterPositions };
 }
 
-/** A red frame, and a sign that names what is broken. */
+export const measurePictureHeight = (scene: Scene, width: number): number =>
+  layOutPicture(scene, width).height;
+
+/** Divides the width between the cluster and the logs, and works out the height that they need. */
+function layOutPicture(scene: Scene, width: number) {
+  const { features, onlyLogs, isCompact } = scene;
+  const rows = features.logs || onlyLogs ? buildNodeLogRows(scene) : [];
+  const innerWidth = width - 2 * marginPx;
+  const isSideBySide = rows.length > 0 && width >= minSideBySideWidthPx && !onlyLogs && !isCompact;
+
+  const overlap = selectShownOverlap(scene);
+  const panelPx = overlap || reservesPanelSpace(scene, isSideBySide) ? overlapPanelHeightPx : 0;
+  const logs = {
+    width: chooseLogsWidth(scene, innerWidth, isSideBySide),
+    height: rows.length > 0 ? measureLogsHeight(scene, rows, innerWidth) + panelPx : 0,
+    panelPx,
+  };
+
+  const availableWidth = isSideBySide ? innerWidth - logs.width - marginPx : innerWidth;
+  const clusterWidth = Math.min(maxClusterWidthPx, availableWidth);
+  const clusterHeight = onlyLogs ? 0 : measureClusterHeight(scene, clusterWidth);
+  const left = (width - clusterWidth - (isSideBySide ? marginPx + logs.width : 0)) / 2;
+
+  const verticalMarginPx = isCompact ? 3 : marginPx;
+  const top = verticalMarginPx + (scene.moment.contradiction ? alarmHeightPx : 0);
+  const contentHeight = isSideBySide
+    ? Math.max(clusterHeight, logs.height)
+    : clusterHeight + logs.height;
+  const height = Math.ceil(top + contentHeight + verticalMarginPx);
+  return { rows, overlap, isSideBySide, logs, clusterWidth, left, top, verticalMarginPx, height };
+}
+
+/** Reserving space keeps the logs from moving when the panel with two majorities appears. */
+const reservesPanelSpace = ({ isCompact, features }: Scene, isSideBySide: boolean) =>
+  (isSideBySide || isCompact) && features.overlap;
+
+function chooseLogsWidth(scene: Scene, innerWidth: number, isSideBySide: boolean): number {
+  if (isSideBySide) {
+    const { clients, members, disks } = scene.features;
+    const minClusterWidth = Math.max(clients || members || disks ? 372 : 310, 0.43 * innerWidth);
+    return Math.min(measureLogsWidth(scene), innerWidth - minClusterWidth - marginPx);
+  }
+  if (scene.isCompact) return innerWidth;
+  return Math.min(innerWidth, Math.max(logLegendWidthPx, measureLogsWidth(scene)));
+}
+
+/** Draws a red frame around the picture, with a banner that names what is broken. */
 function drawAlarm({ moment: { contradiction } }: Scene, { width, height }: PixelSize): Shapes {
   if (!contradiction) return [];
+
+  const red = pictureColor('bad');
   const font = { size: 13.5, isBold: true, fill: pictureColor('paper') };
-  const says = truncateToPixels(contradiction.title, font, width - 70);
-  const sign = { ...origin, width: estimatePictureTextWidth(says, font) + 44, height: 26 };
+  const title = truncateToPixels(contradiction.title, font, width - 70);
+  const banner = { ...origin, width: estimatePictureTextWidth(title, font) + 44, height: 26 };
   return [
-    rect(boxFrom(2, 2, width - 4, height - 4), 10, {
-      ...tint(pictureColor('bad'), 0.04),
-      ...stroke(pictureColor('bad'), 3),
-    }),
+    rect(boxFrom(2, 2, width - 4, height - 4), 10, { ...tint(red, 0.04), ...stroke(red, 3) }),
     keyedGroup(
       'alarm',
       '',
       { x: width / 2, y: 16 },
-      rect(sign, 8, { fill: pictureColor('bad') }),
-      exclamationIcon({ x: 16 - sign.width / 2, y: 0 }, pictureColor('paper'), pictureColor('bad')),
-      text(says, { x: 10, y: 0 }, font),
+      rect(banner, 8, { fill: red }),
+      exclamationIcon({ x: 16 - banner.width / 2, y: 0 }, pictureColor('paper'), red),
+      text(title, { x: 10, y: 0 }, font),
     ),
   ];
 }

@@ -1,9 +1,9 @@
 // Prepares a recorded run for drawing. The walkthroughs and the website get their scenes here; the
 // terminal's stepper gets only the setting.
 //
-// A `Moment` is the cluster after one step. A `Setting` is what all pictures of a run share, and a
-// `Scene` is a setting plus one moment: everything that goes into one picture. The turning points
-// are the few steps that the story of a run stops at, each with a title and a text.
+// A `Moment` is the cluster after one step. A `PictureSetting` is what all pictures of a run share,
+// and a `Scene` is a setting plus one moment: everything that goes into one picture. The turning
+// points are the few steps that the story of a run stops at, each with a title and a text.
 
 import { islandsOf } from '../../cluster/world.ts';
 import { sameContent } from '../../node/canonical.ts';

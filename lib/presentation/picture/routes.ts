@@ -1,4 +1,6 @@
-// Finds the way from one node to another, around the nodes between them, and draws the links that are broken.
+// Finds routes, and draws broken links. A route is a curve from one node to another that bends
+// around the nodes between them, and a progress is a position on it, from 0 to 1. A link is the
+// network's connection in one direction, so two nodes can be cut off one way or both ways.
 
 import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
@@ -19,135 +21,182 @@ import type { PlacedNode } from './node.ts';
 import type { Shape, Shapes } from './shapes.ts';
 import { circle, formatBezierPath, group, keyedGroup, origin, path, stroke } from './shapes.ts';
 
+/** The start or end of a route, or an obstacle: a center, and the areas that the object covers. */
 export interface RouteEnd {
   readonly at: Point;
   readonly boxes: readonly Box[];
 }
 
-const samples = Array.from({ length: 33 }, (_, place) => place / 32);
-
-/** A way with this bend, without the parts that its ends cover. */
-export function buildRoute(from: RouteEnd, to: RouteEnd, asidePx: number): Curve {
-  const curve = buildBentCurve(from.at, to.at, asidePx);
-  const isIn =
-    ({ boxes }: RouteEnd) =>
-    (way: number) =>
-      boxes.some((box) => boxContains(box, pointOnCurve(curve, way)));
-  const start = (samples.findLast(isIn(from)) ?? 0) + 1 / 32;
-  const end = (samples.find(isIn(to)) ?? 1) - 1 / 32;
-  return start < end ? sliceCurve(curve, start, end) : sliceCurve(curve, 0.45, 0.55);
+interface NodePair {
+  readonly one: PlacedNode;
+  readonly other: PlacedNode;
+  /** Whether the link from `one` to `other` is cut, and whether the opposite link is. */
+  readonly isForwardCut: boolean;
+  readonly isBackwardCut: boolean;
 }
 
-/** The ways between two ends: first the straightest that pass no other node. Opposite directions keep to their own side. */
+/** Collisions are found by testing points along a route, at these values of progress. */
+const sampleStep = 1 / 32;
+const samples = Array.from({ length: 33 }, (_, sample) => sample * sampleStep);
+const coarseSamples = samples.filter((_, sample) => sample % 2 === 0);
+
+/** How far the detours bend to the right of the straight line. Negative values bend to the left. */
+const detourBendsPx = [26, -24, 46, -44, 66, -64, 88, -86];
+/** The broken direction of a one-way link bends this far, to lie beside the working direction. */
+const brokenLaneBendPx = 16;
+
+/**
+ * Returns the possible routes: first those that stay in bounds and avoid the other nodes, each part
+ * from straightest to most bent. The slight default bend keeps opposite directions apart.
+ */
 export function listRoutes(
   from: RouteEnd,
   to: RouteEnd,
   nodes: readonly RouteEnd[],
-  room: Box,
+  bounds: Box,
   keepRightPx = 8,
 ): Curve[] {
-  const others = nodes.filter((node) => node !== from && node !== to).flatMap(({ boxes }) => boxes);
-  const routes = [keepRightPx, 26, -24, 46, -44, 66, -64, 88, -86].map((asidePx) =>
-    buildRoute(from, to, asidePx),
-  );
+  const obstacles = nodes
+    .filter((node) => node !== from && node !== to)
+    .flatMap(({ boxes }) => boxes);
   const isClear = (route: Curve) =>
-    samples.every((way, place) => {
-      const point = place % 2 === 0 && pointOnCurve(route, way);
-      return !point || (boxContains(room, point) && !others.some((box) => boxContains(box, point)));
+    coarseSamples.every((progress) => {
+      const point = pointOnCurve(route, progress);
+      return boxContains(bounds, point) && !obstacles.some((box) => boxContains(box, point));
     });
+
+  const routes = [keepRightPx, ...detourBendsPx].map((bendPx) => buildRoute(from, to, bendPx));
   const clear = routes.filter(isClear);
   return [...clear, ...routes.filter((route) => !clear.includes(route))];
 }
 
-/** How far a message gets on a link that is cut: to `gapPx` before the first crack, or else before the cross on the link. */
+/** Builds a curve between two centers, and trims the parts that lie under its ends. */
+function buildRoute(from: RouteEnd, to: RouteEnd, bendPx: number): Curve {
+  const curve = buildBentCurve(from.at, to.at, bendPx);
+  const isUnder = ({ boxes }: RouteEnd, progress: number) =>
+    boxes.some((box) => boxContains(box, pointOnCurve(curve, progress)));
+  const start = (samples.findLast((progress) => isUnder(from, progress)) ?? 0) + sampleStep;
+  const end = (samples.find((progress) => isUnder(to, progress)) ?? 1) - sampleStep;
+
+  // If the two ends touch, a stub in the middle is all that can be drawn.
+  return start < end ? sliceCurve(curve, start, end) : sliceCurve(curve, 0.45, 0.55);
+}
+
+/**
+ * Returns how far a message gets on a cut link. It stops `gapPx` before the first partition line,
+ * or else at about 0.4, before the cross in the middle of the link.
+ */
 export function findBlockedProgress(
   route: Curve,
-  cracks: readonly (readonly [Point, Point])[],
+  partitionLines: readonly (readonly [Point, Point])[],
   gapPx: number,
 ): number {
-  const isBeyond = (way: number) =>
-    cracks.some(([head, foot]) => {
-      const axis = head.x === foot.x ? 'x' : 'y';
-      const toward = Math.sign(head[axis] - route.from[axis]);
-      return toward * (head[axis] - pointOnCurve(route, way)[axis]) < gapPx;
+  const isTooFar = (progress: number) =>
+    partitionLines.some(([start, end]) => {
+      // A partition line is vertical or horizontal, so one coordinate gives the distance to it.
+      const axis = start.x === end.x ? 'x' : 'y';
+      const direction = Math.sign(start[axis] - route.from[axis]);
+      const remainingPx = direction * (start[axis] - pointOnCurve(route, progress)[axis]);
+      return remainingPx < gapPx;
     });
-  return Math.max(0, (samples.find(isBeyond) ?? 0.4) - 1 / 32);
+  return Math.max(0, (samples.find(isTooFar) ?? 0.4) - sampleStep);
 }
 
-/** Its tip is the end of the route, so that it touches no words there. */
+/** Puts the arrowhead's tip, not its center, at the end of the route, so that it covers no text. */
 export function drawRouteArrowhead({ control, to }: Curve, paint: string, scale = 1): Shape {
-  const back = (5 * scale - 1) / (Math.hypot(to.x - control.x, to.y - control.y) || 1);
-  return arrowheadIcon(pointBetween(to, control, back), degreesBetween(control, to), paint, scale);
+  const setbackPx = 5 * scale - 1;
+  const lastLegPx = Math.hypot(to.x - control.x, to.y - control.y) || 1;
+  const center = pointBetween(to, control, setbackPx / lastLegPx);
+  return arrowheadIcon(center, degreesBetween(control, to), paint, scale);
 }
 
-/** The broken direction of a link keeps this far to its right, beside the direction that works. */
-const lanePx = 16;
-
-/** If single links are cut, every link of their zone is drawn, so that the broken ones stand out. `boxes` are those of the breaks. */
+/** Draws the cut links that no partition line explains. The returned `boxes` cover the crosses. */
 export function drawLinks(
   { cut }: World,
   { zones, isSplit }: NodeGrouping,
   nodes: readonly PlacedNode[],
-  room: Box,
+  bounds: Box,
 ) {
-  const sides = (isSplit ? zones : [zones.flat()]).map((ids) =>
-    nodes.filter(({ id }) => ids.includes(id)),
-  );
+  const sides = isSplit ? zones : [zones.flat()];
   const pairs = sides.flatMap((side) => {
-    const all = side.flatMap((one, place) =>
-      side.slice(place + 1).map((other) => ({
-        one,
-        other,
-        there: cut.has(linkKey(one.id, other.id)),
-        back: cut.has(linkKey(other.id, one.id)),
-      })),
-    );
-    const broken = all.filter(({ there, back }) => there || back);
-    // Among more nodes, the sound links would be a tangle.
-    return broken.length > 0 && side.length <= 4 ? all : broken;
+    const members = nodes.filter(({ id }) => side.includes(id));
+    return listPairsToDraw(members, cut);
   });
-  const boxes: Box[] = [];
-  const shapes: Shapes = pairs.map(({ one, other, there, back }) => {
-    const [from, to] = there ? [one, other] : [other, one];
-    const isOneWay = there !== back;
-    const routes = listRoutes(from, to, nodes, room, isOneWay ? lanePx : 0);
-    const [straightest = buildRoute(from, to, 0)] = routes;
-    if (!there && !back) {
-      return path(formatBezierPath(straightest), stroke(pictureColor('line'), 2));
+
+  const shapes: Shape[] = [];
+  const crossBoxes: Box[] = [];
+  for (const pair of pairs) {
+    // `from` and `to` follow the direction that is cut, if there is one.
+    const [from, to] = pair.isForwardCut ? [pair.one, pair.other] : [pair.other, pair.one];
+    const routes = listRoutes(from, to, nodes, bounds, isOneWay(pair) ? brokenLaneBendPx : 0);
+    const bestRoute = routes[0] ?? buildRoute(from, to, 0);
+    if (!isBroken(pair)) {
+      shapes.push(path(formatBezierPath(bestRoute), stroke(pictureColor('line'), 2)));
+      continue;
     }
-    const breakOn = (route: Curve, way: number) => ({
-      route,
-      at: { ...pointOnCurve(route, way), width: 20, height: 20 },
-    });
-    const taken = [...boxes, ...nodes.flatMap((node) => node.boxes)];
-    const { route, at } =
-      routes
-        .flatMap((each) => [0.5, 0.3, 0.7].map((way) => breakOn(each, way)))
-        .find((each) => taken.every((box) => !boxesOverlap(box, each.at))) ??
-      breakOn(straightest, 0.5);
-    boxes.push(at);
-    const ways = isOneWay ? listRoutes(to, from, nodes, room) : [];
-    const open =
-      ways.find((each) => samples.every((way) => !boxContains(at, pointOnCurve(each, way)))) ??
-      ways[0];
-    return group(
-      { class: 'cut' },
-      open && [
-        // A message takes the same way, and would hide a thin line.
-        path(formatBezierPath(open), { ...stroke(pictureColor('good'), 8), opacity: 0.3 }),
-        path(formatBezierPath(open), { class: 'works', ...stroke(pictureColor('good'), 2) }),
-        drawRouteArrowhead(open, pictureColor('good'), 1.2),
-      ],
-      path(formatBezierPath(route), stroke(pictureColor('bad'), 2, '5 6')),
-      isOneWay && drawRouteArrowhead(route, pictureColor('bad'), 1.2),
-      keyedGroup(
-        'break',
-        linkKey(from.id, to.id),
-        at,
-        circle(origin, 9.5, { fill: pictureColor('panel') }),
-        crossIcon(origin, 6),
+
+    const obstacles = [...crossBoxes, ...nodes.flatMap((node) => node.boxes)];
+    const { route, box } = findFreeCross(routes, obstacles) ?? placeCross(bestRoute, 0.5);
+    crossBoxes.push(box);
+    shapes.push(
+      group(
+        { class: 'cut' },
+        isOneWay(pair) && drawWorkingDirection(listRoutes(to, from, nodes, bounds), box),
+        path(formatBezierPath(route), stroke(pictureColor('bad'), 2, '5 6')),
+        isOneWay(pair) && drawRouteArrowhead(route, pictureColor('bad'), 1.2),
+        keyedGroup(
+          'break',
+          linkKey(from.id, to.id),
+          box,
+          circle(origin, 9.5, { fill: pictureColor('panel') }),
+          crossIcon(origin, 6),
+        ),
       ),
     );
-  });
-  return { shapes, boxes, hasOneWay: pairs.some(({ there, back }) => there !== back) };
+  }
+  return { shapes, boxes: crossBoxes, hasOneWay: pairs.some(isOneWay) };
+}
+
+const isBroken = (pair: NodePair) => pair.isForwardCut || pair.isBackwardCut;
+const isOneWay = (pair: NodePair) => pair.isForwardCut !== pair.isBackwardCut;
+
+function listPairsToDraw(nodes: readonly PlacedNode[], cut: World['cut']): NodePair[] {
+  const pairs = nodes.flatMap((one, position) =>
+    nodes.slice(position + 1).map((other) => ({
+      one,
+      other,
+      isForwardCut: cut.has(linkKey(one.id, other.id)),
+      isBackwardCut: cut.has(linkKey(other.id, one.id)),
+    })),
+  );
+
+  // Working links make the broken ones stand out, but among more nodes they would be a tangle.
+  const broken = pairs.filter(isBroken);
+  return broken.length > 0 && nodes.length <= 4 ? pairs : broken;
+}
+
+const placeCross = (route: Curve, progress: number) => ({
+  route,
+  box: { ...pointOnCurve(route, progress), width: 20, height: 20 },
+});
+
+const findFreeCross = (routes: readonly Curve[], obstacles: readonly Box[]) =>
+  routes
+    .flatMap((route) => [0.5, 0.3, 0.7].map((progress) => placeCross(route, progress)))
+    .find(({ box }) => obstacles.every((obstacle) => !boxesOverlap(obstacle, box)));
+
+/** Draws a green arrow, on a route that avoids the cross of the broken direction if possible. */
+function drawWorkingDirection(routes: readonly Curve[], crossBox: Box): Shapes {
+  const avoidsCross = (route: Curve) =>
+    samples.every((progress) => !boxContains(crossBox, pointOnCurve(route, progress)));
+  const route = routes.find(avoidsCross) ?? routes[0];
+  if (!route) return [];
+
+  const green = pictureColor('good');
+  return [
+    // A message takes the same route and would hide a thin line, so the line has a wide halo.
+    path(formatBezierPath(route), { ...stroke(green, 8), opacity: 0.3 }),
+    path(formatBezierPath(route), { class: 'works', ...stroke(green, 2) }),
+    drawRouteArrowhead(route, green, 1.2),
+  ];
 }

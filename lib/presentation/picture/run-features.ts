@@ -1,4 +1,6 @@
-// Decides what a run is about, so that its pictures draw that, and leave out the rest.
+// Detects the features of a run: the topics that it involves, such as logs, disks, or clients. Its
+// pictures draw those and leave out the rest. A feature of any one moment (the cluster after a
+// step) counts for the whole run, so that the layout stays the same from picture to picture.
 
 import { isNo } from '../../meaning/messages.ts';
 import { fieldOf, listFieldEntries } from '../moment/step-summary.ts';
@@ -18,89 +20,112 @@ export type RunFeatures = Shows & {
   readonly conflicts?: boolean;
   /** The client that repeats a command, if the nodes have sessions to recognize it by. */
   readonly retrier?: string | undefined;
-  /** True if a read waits for a round. */
+  /** True if a read waits for a round of heartbeats. */
   readonly rounds?: boolean;
   /** True if a change is committed while a node still uses the configuration before it. */
   readonly overlap?: boolean;
 };
 
-/** The last client that has repeated a write. */
+/** Returns the last client that has retried a write. */
 export const findRetryingClient = ({ exchanges }: Moment): string | undefined =>
   exchanges.findLast(({ isRetry, command }) => isRetry && !isRead(command))?.client;
 
-/** What a moment is about. `hasDisks` is true if the nodes write to theirs. */
+/** `hasDisks` is true if the nodes write to disk. The author's `overrides` win over detection. */
+export function detectRunFeatures(
+  moments: readonly Moment[],
+  hasDisks: boolean,
+  overrides?: Shows,
+): RunFeatures {
+  const detected = moments
+    .map((moment) => detectMomentFeatures(moment, hasDisks))
+    .reduce(mergeRunFeatures, {});
+
+  // In a run about who hears from the leader, a change of membership is only background.
+  if (detected.contact) return { ...detected, overlap: false, ...overrides };
+  return { ...detected, ...overrides };
+}
+
+/** Returns the features that either argument has. */
+export function mergeRunFeatures(one: RunFeatures, other: RunFeatures): RunFeatures {
+  const presentInOther = Object.entries(other).filter(([, value]) => value);
+  const lastIndex = Math.max(one.lastIndex ?? 0, other.lastIndex ?? 0);
+  return { ...one, ...Object.fromEntries(presentInOther), lastIndex };
+}
+
 export function detectMomentFeatures(moment: Moment, hasDisks: boolean): RunFeatures {
-  const { world, before, lastStep: happened, exchanges, contradiction, diskFaults } = moment;
+  const { world, lastStep, exchanges, contradiction, diskFaults } = moment;
   const states = Object.values(world.states);
-  const { act, event, node = '', effects = [] } = happened ?? {};
-  const was = before.states[node];
   const logs = states.map(logOf);
-  const hasCommand = logs.some(
-    (log) =>
-      log.lastIncludedIndex > 0 || log.entriesFrom(1, 4).some(({ command }) => command !== noOp),
-  );
-  const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
-  const refuses = effects.some((each) => each.type === 'send' && isNo(each.message));
-  const isRestart = act?.type === 'restart';
-  const asksForVotes =
-    event !== undefined && isMessage(event) && /^(PreVote|RequestVote)$/.test(event.type);
-  const stalls = Object.values(diskFaults).some(({ type }) => type === 'stalls');
-  const leases = act?.type === 'request' && act.read === 'lease';
+  const isPaxos = states.some((state) => fieldOf(state, 'chosen') !== undefined);
+  const hasSessions = states.some((state) => fieldOf(state, 'sessions'));
+  const hasStalledDisk = Object.values(diskFaults).some(({ type }) => type === 'stalls');
+  const isLeaseRead = lastStep?.act.type === 'request' && lastStep.act.read === 'lease';
+
   return {
-    // A node of Paxos answers nobody.
-    clients:
-      exchanges.length > 0 && states.every((state) => fieldOf(state, 'chosen') === undefined),
+    // A Paxos node answers no clients.
+    clients: exchanges.length > 0 && !isPaxos,
     majorities: countsVotes(world) || states.some((state) => fieldOf(state, 'promises')),
-    logs: hasCommand,
-    // A state machine outside of the node can't be seen, and would be drawn as empty.
-    stores:
-      states.some((state) => fieldOf(state, 'machine') !== undefined) &&
-      (exchanges.some(
-        ({ command }) => keyOf(command) !== undefined && /\?$|\+=| if /.test(command),
-      ) ||
-        contradiction?.marks.every(({ entry }) => entry && keyOf(entry.command)) === true),
-    disks:
-      Object.keys(diskFaults).length > 0 ||
-      (hasDisks &&
-        happened !== undefined &&
-        (isRestart || (endsInCrash(happened) && act?.type !== 'crash'))),
-    timers: stalls || states.every(({ log }) => log === undefined),
-    contact:
-      leases ||
-      stalls ||
-      (asksForVotes && was?.hearsLeader === true && (refuses || effects.length === 0)),
-    leases,
-    members: states.some(
-      ({ configuration }) => configuration && !isSame(configuration, [world.nodes.toSorted()]),
-    ),
-    retrier: states.some((state) => fieldOf(state, 'sessions'))
-      ? findRetryingClient(moment)
-      : undefined,
+    logs: logs.some(hasMoreThanNoOps),
+    stores: involvesStores(moment),
+    disks: Object.keys(diskFaults).length > 0 || (hasDisks && testsDurability(moment)),
+    timers: hasStalledDisk || states.every(({ log }) => log === undefined),
+    contact: isLeaseRead || hasStalledDisk || withholdsVoteForLeader(moment),
+    leases: isLeaseRead,
+    members: hasOtherVotersThanAllNodes(moment),
+    retrier: hasSessions ? findRetryingClient(moment) : undefined,
     rounds: states.some((state) => listFieldEntries(state, 'waitingReads').length > 0),
     overlap: findMajorityOverlap(moment)?.isCommitted === true,
-    conflicts:
-      contradiction?.marks.some(({ index }) => index) ||
-      (was !== undefined &&
-        logOf(was).firstDifference(logOf(world.states[node] ?? {})) <= logOf(was).lastIndex),
+    conflicts: contradiction?.marks.some(({ index }) => index) || removesEntry(moment),
     lastIndex: Math.max(0, ...logs.map(({ lastIndex }) => lastIndex)),
   };
 }
 
-/** What either is about. */
-export function mergeRunFeatures(one: RunFeatures, other: RunFeatures): RunFeatures {
-  const lastIndex = Math.max(one.lastIndex ?? 0, other.lastIndex ?? 0);
-  return { ...one, ...Object.fromEntries(Object.entries(other).filter(([, is]) => is)), lastIndex };
+/** Only the first few entries are examined. */
+const hasMoreThanNoOps = (log: ReturnType<typeof logOf>): boolean =>
+  log.lastIncludedIndex > 0 || log.entriesFrom(1, 4).some(({ command }) => command !== noOp);
+
+function involvesStores({ world, exchanges, contradiction }: Moment): boolean {
+  // A state machine outside of the node can't be seen, and would be drawn as empty.
+  const states = Object.values(world.states);
+  if (states.every((state) => fieldOf(state, 'machine') === undefined)) return false;
+
+  // A read (`x?`), a `+=`, and a write with an `if` all depend on what the store holds.
+  const dependsOnStore = (command: string) =>
+    keyOf(command) !== undefined && /\?$|\+=| if /.test(command);
+  if (exchanges.some(({ command }) => dependsOnStore(command))) return true;
+  return contradiction?.marks.every(({ entry }) => entry && keyOf(entry.command)) === true;
 }
 
-/** What a run is about. Its author may know better. */
-export function detectRunFeatures(
-  moments: readonly Moment[],
-  hasDisks: boolean,
-  shows?: Shows,
-): RunFeatures {
-  const all = moments
-    .map((moment) => detectMomentFeatures(moment, hasDisks))
-    .reduce(mergeRunFeatures, {});
-  // In a run about who hears from the leader, a change only sets the scene.
-  return { ...all, ...(all.contact && { overlap: false }), ...shows };
+/** Returns true for a restart, and for a crash in the middle of handling an event. */
+function testsDurability({ lastStep }: Moment): boolean {
+  if (!lastStep) return false;
+  const { type } = lastStep.act;
+  return type === 'restart' || (endsInCrash(lastStep) && type !== 'crash');
+}
+
+/** Returns true if a node that hears from a leader has just refused or ignored a vote request. */
+function withholdsVoteForLeader({ lastStep, before }: Moment): boolean {
+  const { event, node = '', effects = [] } = lastStep ?? {};
+  if (!event || !isMessage(event) || !/^(PreVote|RequestVote)$/.test(event.type)) return false;
+  if (before.states[node]?.hearsLeader !== true) return false;
+  return (
+    effects.length === 0 || effects.some((effect) => effect.type === 'send' && isNo(effect.message))
+  );
+}
+
+function hasOtherVotersThanAllNodes({ world }: Moment): boolean {
+  return Object.values(world.states).some(
+    ({ configuration }) =>
+      configuration && JSON.stringify(configuration) !== JSON.stringify([world.nodes.toSorted()]),
+  );
+}
+
+/** Returns true if the last step replaced or deleted an entry of the node that acted. */
+function removesEntry({ lastStep, before, world }: Moment): boolean {
+  const node = lastStep?.node ?? '';
+  const stateBefore = before.states[node];
+  if (!stateBefore) return false;
+
+  const logBefore = logOf(stateBefore);
+  return logBefore.firstDifference(logOf(world.states[node] ?? {})) <= logBefore.lastIndex;
 }

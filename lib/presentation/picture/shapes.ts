@@ -1,4 +1,5 @@
-// The elements of a picture as plain data, which becomes either the text of an SVG file or elements in a page.
+// Builds SVG elements as plain data, which later becomes either the text of an SVG file or elements
+// in a web page. It also estimates the width of text, because drawing has no browser to measure it.
 
 import { toPrintableLine } from '../diagram/markup.ts';
 import { pictureColor } from './colors.ts';
@@ -11,25 +12,33 @@ export interface Shape {
   readonly tag: string;
   readonly attributes: ShapeAttributes;
   readonly children?: readonly Shape[] | string;
-  /** Where the origin of a group is. In a page, it glides to a new place. */
+  /** The position of a group's origin. In a page, the group glides when the position changes. */
   readonly at?: Point;
-  /** Tells a page which element of the last picture this is. */
+  /** Lets a page match this shape with the same element of the previous picture. */
   readonly key?: string;
 }
 
-/** Shapes, of which some may be left out. */
+/** A nested list in which `false` and `undefined` are skipped, as in `[isDown && cross]`. */
 export type Shapes = readonly (Shape | false | undefined | Shapes)[];
 
-const flat = (shapes: Shapes): Shape[] =>
-  shapes.flatMap((each) => (!each ? [] : 'tag' in each ? each : flat(each)));
+function flattenShapes(shapes: Shapes): Shape[] {
+  return shapes.flatMap((item) => {
+    if (!item) return [];
+    return 'tag' in item ? item : flattenShapes(item);
+  });
+}
 
 export const group = (attributes: ShapeAttributes, ...shapes: Shapes): Shape => ({
   tag: 'g',
   attributes,
-  children: flat(shapes),
+  children: flattenShapes(shapes),
 });
 
-/** Something that stands by itself, and must cover no other part. */
+/**
+ * Groups the shapes of one object, such as a node or a message, which must not cover another such
+ * object. `kind` lists CSS classes. Only the first goes into the key, so a `message held` keeps its
+ * identity when it becomes a `message flying`.
+ */
 export const keyedGroup = (kind: string, key: string, at: Point, ...shapes: Shapes): Shape => ({
   ...group({ class: `part ${kind}` }, shapes),
   key: `${kind.split(' ')[0]} ${key}`,
@@ -43,19 +52,19 @@ export const translatedGroup = (at: Point, ...shapes: Shapes): Shape => ({
   at,
 });
 
-export const rect = (box: Box, rx: number, look: ShapeAttributes): Shape => ({
+export const rect = (box: Box, rx: number, style: ShapeAttributes): Shape => ({
   tag: 'rect',
-  attributes: { x: leftOf(box), y: topOf(box), width: box.width, height: box.height, rx, ...look },
+  attributes: { x: leftOf(box), y: topOf(box), width: box.width, height: box.height, rx, ...style },
 });
 
-export const circle = ({ x, y }: Point, r: number, look: ShapeAttributes): Shape => ({
+export const circle = ({ x, y }: Point, r: number, style: ShapeAttributes): Shape => ({
   tag: 'circle',
-  attributes: { cx: x || undefined, cy: y || undefined, r, ...look },
+  attributes: { cx: x || undefined, cy: y || undefined, r, ...style },
 });
 
-export const path = (d: string, look: ShapeAttributes): Shape => ({
+export const path = (d: string, style: ShapeAttributes): Shape => ({
   tag: 'path',
-  attributes: { d, ...look },
+  attributes: { d, ...style },
 });
 
 export const stroke = (paint: string, width = 1.5, dashes?: string): ShapeAttributes => ({
@@ -69,15 +78,15 @@ export const tint = (paint: string, opacity = 0.08): ShapeAttributes => ({
   'fill-opacity': String(opacity),
 });
 
-const at = ({ x, y }: Point) => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;
+const formatPoint = ({ x, y }: Point) => `${Math.round(x * 10) / 10} ${Math.round(y * 10) / 10}`;
 
 export const formatPolylinePath = (...points: readonly Point[]): string =>
-  `M${points.map(at).join('L')}`;
+  `M${points.map(formatPoint).join('L')}`;
 
 export const formatBezierPath = ({ from, control, to }: Curve): string =>
-  `M${at(from)}Q${at(control)} ${at(to)}`;
+  `M${formatPoint(from)}Q${formatPoint(control)} ${formatPoint(to)}`;
 
-/** The smallest type in a picture. A phone shows it at nine tenths of that, or more. */
+/** The smallest font size in a picture. A phone shows it at 90% of this size, or more. */
 export const smallestFontPx = 11;
 
 export interface Font {
@@ -87,8 +96,8 @@ export interface Font {
   readonly anchor?: 'start' | 'end';
 }
 
-/** A line of text whose middle is at this height. */
-export const text = (says: string, { x, y }: Point, font: Font): Shape => ({
+/** Draws a line of text, vertically centered on `y`. SVG positions the baseline, 0.35 em lower. */
+export const text = (content: string, { x, y }: Point, font: Font): Shape => ({
   tag: 'text',
   attributes: {
     x: x || undefined,
@@ -98,29 +107,34 @@ export const text = (says: string, { x, y }: Point, font: Font): Shape => ({
     'text-anchor': font.anchor,
     fill: font.fill ?? pictureColor('text'),
   },
-  children: says,
+  children: content,
 });
 
-/** Fonts with the same widths, of which every system has one. */
+/** These fonts have the same letter widths, and every system has one of them. */
 export const fontFamily = "Helvetica,Arial,'Liberation Sans',sans-serif";
 
-function emsOf(letter: string): number {
-  if (" ijlft.,:;'!I/".includes(letter)) return 0.29;
+const narrowestLetterEms = 0.29;
+
+function estimateLetterEms(letter: string): number {
+  if (" ijlft.,:;'!I/".includes(letter)) return narrowestLetterEms;
   if ('r-()'.includes(letter)) return 0.35;
+  // The wide East Asian scripts begin at U+2E80, and most emoji come after them.
   if ('mwMW…'.includes(letter) || letter > '\u2e7f') return 0.92;
   return letter >= 'A' && letter <= 'Z' ? 0.71 : 0.57;
 }
 
-/** A pure function can't measure text, so this is an estimate. */
-export const estimatePictureTextWidth = (says: string, { size, isBold }: Font): number =>
-  Math.ceil(sum([...toPrintableLine(says)].map(emsOf)) * size * (isBold ? 1.06 : 1));
+export function estimatePictureTextWidth(content: string, { size, isBold }: Font): number {
+  const ems = sum([...toPrintableLine(content)].map(estimateLetterEms));
+  return Math.ceil(ems * size * (isBold ? 1.06 : 1));
+}
 
-/** The text, or as much of it as fits. */
-export function truncateToPixels(says: string, font: Font, roomPx: number): string {
-  if (estimatePictureTextWidth(says, font) <= roomPx) return says;
-  let letters = [...says].slice(0, Math.ceil(roomPx / (0.29 * font.size)));
-  while (letters.length > 1 && estimatePictureTextWidth(`${letters.join('')}…`, font) > roomPx) {
-    letters = letters.slice(0, -1);
-  }
+/** Returns the text if it fits, and otherwise as much of it as fits before an ellipsis. */
+export function truncateToPixels(content: string, font: Font, maxWidthPx: number): string {
+  const isTooWide = (candidate: string) => estimatePictureTextWidth(candidate, font) > maxWidthPx;
+  if (estimatePictureTextWidth(content, font) <= maxWidthPx) return content;
+
+  const maxLetters = Math.ceil(maxWidthPx / (narrowestLetterEms * font.size));
+  const letters = [...content].slice(0, maxLetters);
+  while (letters.length > 1 && isTooWide(`${letters.join('')}…`)) letters.pop();
   return `${letters.join('')}…`;
 }

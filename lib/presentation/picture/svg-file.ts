@@ -1,4 +1,5 @@
-// Writes a picture as the text of an SVG file. The same scene gives the same text.
+// Renders the picture of a scene (one moment of a run, plus display options) as the text of an SVG
+// file. The same scene always gives the same text, so the text also serves to compare pictures.
 
 import { element, short, textElement } from '../diagram/svg.ts';
 import { computeTallies } from '../moment/tallies.ts';
@@ -11,71 +12,39 @@ import type { Scene } from './scene.ts';
 import type { Shape } from './shapes.ts';
 import { rect } from './shapes.ts';
 
-/** As wide as the text of a lesson. GitHub has a little more. */
-const pagePx = 736;
-const clusterPx = 576;
+/** This is the width of a lesson's text. GitHub's column is a little wider. */
+const pageWidthPx = 736;
+const widthWithoutLogsPx = 576;
 
-function textOf({ tag, attributes, children = [], at }: Shape): string {
-  const all = {
-    ...attributes,
-    class: undefined,
-    ...(at && { transform: `translate(${short(at.x)} ${short(at.y)})` }),
-  };
-  if (typeof children === 'string') return textElement(tag, all, children);
-  return tag === 'g' && children.length === 0
-    ? ''
-    : element(tag, all, children.map(textOf).join(''));
+interface SvgFileOptions extends PixelSize {
+  readonly title: string;
+  /** The description for screen readers. */
+  readonly says: string;
+  /** CSS to add to the style sheet. */
+  readonly style?: string;
 }
-
-/** A file shows one moment, so it keeps no room for what others have. */
-function trimmed(scene: Scene): Scene {
-  const { moment, features: topics, since = moment.before } = scene;
-  const counts = computeTallies(moment, since).length > 0 || moment.world.cut.size > 0;
-  const clients = topics.clients === true && moment.exchanges.length > 0;
-  return {
-    ...scene,
-    isQuiet: true,
-    features: { ...topics, clients, majorities: topics.majorities === true && counts },
-  };
-}
-
-/** What a file would draw, for comparing. The glow around the node that has acted is too faint to set two pictures apart. */
-export function fingerprintPicture(scene: Scene): string {
-  const { shape } = drawScenePicture(trimmed(scene), pagePx);
-  return textOf(without('acts', shape));
-}
-
-const without = (name: string, { children = [], ...shape }: Shape): Shape => ({
-  ...shape,
-  children:
-    typeof children === 'string'
-      ? children
-      : children.flatMap((each) => (each.attributes.class === name ? [] : without(name, each))),
-});
 
 export function renderSceneSvg(
   scene: Scene,
   title: string,
-  width = scene.features.logs ? pagePx : clusterPx,
+  width = scene.features.logs ? pageWidthPx : widthWithoutLogsPx,
 ): string {
-  const { height, shape } = drawScenePicture(trimmed(scene), width);
+  const { height, shape } = drawScenePicture(trimForFile(scene), width);
   return renderShapesSvg({ title, says: describePicture(scene), width, height }, [shape]);
 }
 
-/** A whole file: a panel with these shapes on it. `says` describes them, and `style` adds to the style sheet. */
-export function renderShapesSvg(
-  {
-    title,
-    says,
-    width,
-    height,
-    style = '',
-  }: PixelSize & { title: string; says: string; style?: string },
-  shapes: readonly Shape[],
-): string {
-  const panel = rect(boxFrom(0, 0, width, height), 12, { fill: pictureColor('panel') });
-  const drawn = [panel, ...shapes].map(textOf);
-  const about = {
+/** Renders a complete file, with the shapes on a rounded background. */
+export function renderShapesSvg(options: SvgFileOptions, shapes: readonly Shape[]): string {
+  const { title, says, width, height, style = '' } = options;
+  const background = rect(boxFrom(0, 0, width, height), 12, { fill: pictureColor('panel') });
+  const body = [background, ...shapes].map(renderShape);
+  const head = [
+    textElement('title', {}, title),
+    textElement('desc', {}, says.trim()),
+    element('style', {}, buildDarkModeCss(body.join('')) + style),
+  ];
+
+  const attributes = {
     xmlns: 'http://www.w3.org/2000/svg',
     viewBox: `0 0 ${width} ${height}`,
     width,
@@ -83,10 +52,42 @@ export function renderShapesSvg(
     class: 'picture',
     role: 'img',
   };
-  const head = [
-    textElement('title', {}, title),
-    textElement('desc', {}, says.trim()),
-    element('style', {}, buildDarkModeCss(drawn.join('')) + style),
-  ];
-  return `${element('svg', about, ...head, ...drawn)}\n`;
+  return `${element('svg', attributes, ...head, ...body)}\n`;
+}
+
+/** Returns a string that is equal for two scenes whose files would look the same. */
+export function fingerprintPicture(scene: Scene): string {
+  const { shape } = drawScenePicture(trimForFile(scene), pageWidthPx);
+  // The glow around the node that has just acted is too faint to set two pictures apart.
+  return renderShape(removeShapesOfClass('acts', shape));
+}
+
+/** A file shows a single moment, so it reserves no space for clients or tallies that come later. */
+function trimForFile(scene: Scene): Scene {
+  const { moment, features } = scene;
+  const tallies = computeTallies(moment, scene.since ?? moment.before);
+  const showsCounts = tallies.length > 0 || moment.world.cut.size > 0;
+  const clients = features.clients === true && moment.exchanges.length > 0;
+  const majorities = features.majorities === true && showsCounts;
+  return { ...scene, isQuiet: true, features: { ...features, clients, majorities } };
+}
+
+function renderShape({ tag, attributes, children = [], at }: Shape): string {
+  const fileAttributes: Record<string, string | number | undefined> = {
+    ...attributes,
+    class: undefined,
+  };
+  if (at) fileAttributes.transform = `translate(${short(at.x)} ${short(at.y)})`;
+
+  if (typeof children === 'string') return textElement(tag, fileAttributes, children);
+  if (tag === 'g' && children.length === 0) return '';
+  return element(tag, fileAttributes, children.map(renderShape).join(''));
+}
+
+function removeShapesOfClass(className: string, shape: Shape): Shape {
+  const { children = [] } = shape;
+  if (typeof children === 'string') return shape;
+
+  const kept = children.filter((child) => child.attributes.class !== className);
+  return { ...shape, children: kept.map((child) => removeShapesOfClass(className, child)) };
 }

@@ -1,4 +1,6 @@
-// Draws the counts below the cluster: a place for each voter, filled if it is counted, and whether that is a majority.
+// Draws the tallies below the cluster. A tally is one node's progress toward a majority, such as a
+// candidate's votes or the copies of a leader's entry. It is drawn as one count for each group of
+// voters (two during joint consensus): a title, a circle for each voter, and a verdict.
 
 import type { Tally } from '../moment/tallies.ts';
 import { findYesesInFlight, isTallyConcluded, computeTallies } from '../moment/tallies.ts';
@@ -30,120 +32,130 @@ export const tallyStripHeightPx = 58;
 
 const titleFont = { size: 12 };
 const verdictFont = { size: 12, isBold: true };
-const placePx = 21;
+const voterWidthPx = 21;
+const checkIconWidthPx = 14;
 
-/** One group of voters in a tally. */
+/** The part of a tally that concerns one group of voters. */
 interface Count {
   readonly tally: Tally;
   readonly voters: readonly NodeId[];
+  /** Which group of a joint configuration this is. */
   readonly age: 'old' | 'new' | undefined;
   readonly title: string;
+  /** For example, `1 of 3, needs 2`. */
   readonly verdict: string;
-  /** The voters whose yes is on its way. */
+  /** The voters whose yes is still in flight. */
   readonly coming: readonly NodeId[];
-  /** True if every group has a majority, and the node has acted on that. Only then is the count green. */
+  /** True if every group has a majority and the node has acted on it. The verdict is then green. */
   readonly isEnough: boolean;
 }
 
-function sayWhat(
-  { state, counted, of, index = 0, round }: Tally,
-  { features: topics, moment }: Scene,
-): string {
-  const { id } = state;
-  // If the leader has just replaced the entry with a snapshot, it had it before, or a follower still has it.
-  const { states } = moment.before;
-  const entry =
-    logOf(state).entryAt(index) ??
-    logOf(states[id] ?? {}).entryAt(index) ??
-    Object.values(states)
-      .map((each) => logOf(each).entryAt(index))
-      .find((each) => each !== undefined && each.term === logOf(state).termAt(index));
-  const what = !entry
-    ? `entry ${index}`
-    : entry.configuration
-      ? 'the change'
-      : [...abbreviateCommand(entry.command)].slice(0, 12).join('');
-  // A leader doesn't count the copies of an entry from an old term (§5.4.2), and a copy that it knows of may be gone.
-  const isGone =
-    entry !== undefined &&
-    [...counted].some((each) => !logOf(moment.world.states[each] ?? {}).mayHold(index, entry.term));
-  const isMereRecord =
-    entry !== undefined &&
-    (state.commitIndex ?? 0) < index &&
-    (entry.term < (state.currentTerm ?? 0) || isGone);
-  return {
+/** Leaves out the copies of a no-op if the logs are hidden, because it would need explaining. */
+export function selectShownTallies({ moment, since, features }: Scene): Tally[] {
+  const isAboutNoOp = ({ state, index }: Tally) =>
+    index !== undefined && logOf(state).entryAt(index)?.command === noOp;
+  return computeTallies(moment, since ?? moment.before).filter(
+    (tally) => features.logs || !isAboutNoOp(tally),
+  );
+}
+
+export function buildTallyCounts(tally: Tally, scene: Scene): Count[] {
+  const { groups, counted } = tally;
+  const { isAsking } = scene;
+  const yesesInFlight = findYesesInFlight(tally, scene.moment.world);
+  const isEnough = isMajority(groups, counted) && isTallyConcluded(tally) && !isAsking;
+
+  return groups.map((voters, position) => {
+    const jointAge = position === 0 ? 'old' : 'new';
+    const age = groups.length === 1 ? undefined : jointAge;
+    const title = age ? formatJointTitle(tally, age, scene) : formatTitle(tally, scene);
+
+    // While the reader is guessing what comes next, the bare count must not give it away.
+    const count = voters.filter((id) => counted.has(id)).length;
+    const coming = isAsking ? [] : voters.filter((id) => yesesInFlight.has(id));
+    const remark = isAsking ? undefined : explainCount(tally, voters.length, count, coming.length);
+    const score = `${count} of ${voters.length}`;
+    const verdict = remark ? `${score}, ${remark}` : score;
+    return { tally, voters, age, title, verdict, coming, isEnough };
+  });
+}
+
+function explainCount(
+  tally: Tally,
+  voterCount: number,
+  count: number,
+  comingCount: number,
+): string | undefined {
+  const { state, groups, counted, of, index = 0 } = tally;
+  const needed = Math.floor(voterCount / 2) + 1;
+  const isConcluded = isTallyConcluded(tally);
+  // No number of copies is enough to commit an entry from an old term (§5.4.2).
+  const isOldEntry =
+    of === 'copies' && !isConcluded && logOf(state).termAt(index) !== state.currentTerm;
+
+  if (count < needed) {
+    if (!isConcluded && count + comingCount >= needed) return `${comingCount} on the way`;
+    return isOldEntry ? undefined : `needs ${needed}`;
+  }
+  if (isOldEntry) return 'but an old term';
+  if (!isConcluded && isMajority(groups, counted)) return 'but still waits';
+  return of === 'copies' && isConcluded ? 'committed' : 'a majority';
+}
+
+function formatJointTitle(tally: Tally, age: 'old' | 'new', scene: Scene): string {
+  if (tally.of === 'votes' || tally.of === 'pre-votes') return `${tally.of} of ${age} voters`;
+  if (tally.of === 'copies') return `copies on ${age} voters`;
+  return `${formatTitle(tally, scene)} on ${age} voters`;
+}
+
+function formatTitle(tally: Tally, { features, moment }: Scene): string {
+  if (tally.of === 'copies') return formatCopiesTitle(tally, moment);
+
+  const { id } = tally.state;
+  const titles = {
     votes: `votes for ${id}`,
     'pre-votes': `pre-votes for ${id}`,
-    copies: isMereRecord
-      ? `${id} ${isGone ? 'thinks' : 'knows'} ${what} is on`
-      : `${id} counts copies of ${what}`,
-    read: topics.rounds ? `confirm ${id} in round ${round}` : `confirm that ${id} leads`,
+    read: features.rounds ? `confirm ${id} in round ${tally.round}` : `confirm that ${id} leads`,
     replies: `in touch with ${id}`,
     reach: `${id} can reach`,
     promises: `promises to ${id}`,
     acceptances: `accepted ${id}’s value`,
-  }[of];
+  };
+  return titles[tally.of];
 }
 
-/** Without the logs, a no-op would need explaining. */
-export const selectShownTallies = ({
-  moment,
-  since = moment.before,
-  features: topics,
-}: Scene): Tally[] =>
-  computeTallies(moment, since).filter(
-    ({ state, index }) =>
-      topics.logs || index === undefined || logOf(state).entryAt(index)?.command !== noOp,
-  );
+function formatCopiesTitle(tally: Tally, moment: Scene['moment']): string {
+  const { state, counted, index = 0 } = tally;
+  const entry = findCountedEntry(tally, moment);
+  if (!entry) return `${state.id} counts copies of entry ${index}`;
 
-export function buildTallyCounts(tally: Tally, scene: Scene): Count[] {
-  const { isAsking } = scene;
-  const { state, groups, counted, of, index = 0 } = tally;
-  const isDone = isTallyConcluded(tally);
-  const isOld = of === 'copies' && !isDone && logOf(state).termAt(index) !== state.currentTerm;
-  const hasQuorum = isMajority(groups, counted);
-  const yeses = findYesesInFlight(tally, scene.moment.world);
-  return groups.map((voters, place) => {
-    const count = voters.filter((id) => counted.has(id)).length;
-    const needed = (voters.length >> 1) + 1;
-    const age = groups.length === 1 ? undefined : place === 0 ? 'old' : 'new';
-    const coming = isAsking ? [] : voters.filter((id) => yeses.has(id));
-    const judge = () => {
-      if (!isDone && count < needed && count + coming.length >= needed) {
-        return `, ${coming.length} on the way`;
-      }
-      // No number of copies is enough to commit an entry from an old term.
-      if (count < needed) return isOld ? '' : `, needs ${needed}`;
-      if (isOld) return ', but an old term';
-      if (hasQuorum && !isDone) return ', but still waits';
-      return of === 'copies' && isDone ? ', committed' : ', a majority';
-    };
-    const verdict = `${count} of ${voters.length}${isAsking ? '' : judge()}`;
-    const what = sayWhat(tally, scene);
-    const inGroup =
-      of === 'votes' || of === 'pre-votes' ? `${of} of` : `${of === 'copies' ? of : what} on`;
-    const title = age ? `${inGroup} ${age} voters` : what;
-    return {
-      tally,
-      voters,
-      age,
-      title,
-      verdict,
-      coming,
-      isEnough: hasQuorum && isDone && !isAsking,
-    };
-  });
+  const shortCommand = [...abbreviateCommand(entry.command)].slice(0, 12).join('');
+  const subject = entry.configuration ? 'the change' : shortCommand;
+
+  // A copy that the leader knows of may be gone, and a leader doesn't count the copies of an entry
+  // from an old term (§5.4.2). In both cases, the title only reports the leader's records.
+  if ((state.commitIndex ?? 0) < index) {
+    const isCopyGone = [...counted].some(
+      (id) => !logOf(moment.world.states[id] ?? {}).mayHold(index, entry.term),
+    );
+    if (isCopyGone) return `${state.id} thinks ${subject} is on`;
+    if (entry.term < (state.currentTerm ?? 0)) return `${state.id} knows ${subject} is on`;
+  }
+  return `${state.id} counts copies of ${subject}`;
 }
 
-const widthOfCount = ({ voters, title, verdict, isEnough }: Count): number =>
-  8 +
-  Math.max(
-    voters.length * placePx,
-    estimatePictureTextWidth(title, titleFont),
-    estimatePictureTextWidth(verdict, verdictFont) + (isEnough ? 14 : 0),
-  );
+/** If a snapshot has just replaced the entry, the leader had it a step ago, or a follower did. */
+function findCountedEntry({ state, index = 0 }: Tally, { before }: Scene['moment']) {
+  const log = logOf(state);
+  const leaderEntry = log.entryAt(index) ?? logOf(before.states[state.id] ?? {}).entryAt(index);
+  if (leaderEntry) return leaderEntry;
 
-/** As many as fit, each near the nodes that it is about. */
+  return Object.values(before.states)
+    .map((other) => logOf(other).entryAt(index))
+    .find((entry) => entry !== undefined && entry.term === log.termAt(index));
+}
+
+/** Draws the first tally and any others that fit, each near the nodes that it is about. */
 export function drawTallies(
   scene: Scene,
   tallies: readonly Tally[],
@@ -151,31 +163,75 @@ export function drawTallies(
   strip: Box,
 ): { shapes: Shape[]; boxes: Box[] } {
   const counts: Count[] = [];
-  for (const more of tallies.map((tally) => buildTallyCounts(tally, scene))) {
-    if (counts.length === 0 || sum([...counts, ...more].map(widthOfCount)) <= strip.width) {
-      counts.push(...more);
-    }
+  for (const tally of tallies) {
+    const added = buildTallyCounts(tally, scene);
+    const fits = sum([...counts, ...added].map(measureCount)) <= strip.width;
+    if (counts.length === 0 || fits) counts.push(...added);
   }
-  const xOf = (ids: readonly NodeId[]) => {
-    const xs = nodes.flatMap(({ id, at }) => (ids.includes(id) ? at.x : []));
+
+  const averageX = (ids: readonly NodeId[]) => {
+    const xs = nodes.filter(({ id }) => ids.includes(id)).map(({ at }) => at.x);
     return xs.length > 0 ? sum(xs) / xs.length : strip.x;
   };
-  const isAlone = counts.length === 1 && scene.moment.world.cut.size === 0;
-  const wishes = counts.map((count) => ({
-    x: xOf(count.age || isAlone ? count.voters : [count.tally.state.id]),
-    width: widthOfCount(count),
+  // A count goes below its voters, unless it must be clear which node is counting.
+  const isUnambiguous = counts.length === 1 && scene.moment.world.cut.size === 0;
+  const slots = counts.map((count) => ({
+    x: averageX(count.age || isUnambiguous ? count.voters : [count.tally.state.id]),
+    width: measureCount(count),
   }));
-  const centers = arrangeInRow(wishes, leftOf(strip), rightOf(strip));
-  const shapes = counts.map((count, place) =>
-    keyedGroup(
-      'tally',
-      `${count.tally.state.id} ${count.age ?? ''}`,
-      { x: centers[place] ?? 0, y: strip.y },
-      drawCount(count, scene),
-    ),
-  );
-  const boxes = wishes.map(({ width }, place) => ({ ...strip, x: centers[place] ?? 0, width }));
+  const centers = arrangeInRow(slots, leftOf(strip), rightOf(strip));
+
+  const shapes = counts.map((count, position) => {
+    const key = `${count.tally.state.id} ${count.age ?? ''}`;
+    const at = { x: centers[position] ?? 0, y: strip.y };
+    return keyedGroup('tally', key, at, drawCount(count, scene));
+  });
+  const boxes = slots.map(({ width }, position) => ({
+    ...strip,
+    x: centers[position] ?? 0,
+    width,
+  }));
   return { shapes, boxes };
+}
+
+const measureCount = ({ voters, title, verdict, isEnough }: Count): number =>
+  8 +
+  Math.max(
+    voters.length * voterWidthPx,
+    estimatePictureTextWidth(title, titleFont),
+    estimatePictureTextWidth(verdict, verdictFont) + (isEnough ? checkIconWidthPx : 0),
+  );
+
+function drawCount(count: Count, { moment, isAsking }: Scene): Shapes {
+  const { tally, voters, age, title, verdict, coming, isEnough } = count;
+  const paint = chooseVoterColor(tally);
+  const voterShapes = voters.toSorted().map((id, position) => {
+    const at = { x: (position - (voters.length - 1) / 2) * voterWidthPx, y: 0 };
+    const isCounted = tally.counted.has(id);
+    const isStruckOut = !isCounted && moment.world.down.has(id);
+    return [
+      drawVoter(id, at, isCounted, paint),
+      coming.includes(id) && circle(at, 9.5, stroke(paint, 1.8, '2 4')),
+      isStruckOut && path(`M${at.x - 7} 7l14 -14`, stroke(pictureColor('bad'), 1.5)),
+    ];
+  });
+
+  const titleColor = age ? outlineStyles[age].paint : pictureColor('text');
+  const pendingColor = isAsking ? 'muted' : 'slow';
+  const verdictColor = pictureColor(isEnough ? 'good' : pendingColor);
+  const verdictX = isEnough ? checkIconWidthPx / 2 : 0;
+  return [
+    text(title, { x: 0, y: -19 }, { ...titleFont, fill: titleColor }),
+    voterShapes,
+    isEnough && checkIcon({ x: -estimatePictureTextWidth(verdict, verdictFont) / 2 - 2, y: 19 }),
+    text(verdict, { x: verdictX, y: 19 }, { ...verdictFont, fill: verdictColor }),
+  ];
+}
+
+/** Copies have the color of their entry's term, and everything else that of the current term. */
+function chooseVoterColor({ state, of, index = 0 }: Tally): string {
+  if (of !== 'copies' || state.currentTerm === undefined) return termColor(state.currentTerm);
+  return termColor(logOf(state).termAt(index) ?? state.currentTerm);
 }
 
 export function drawVoter(id: NodeId, at: Point, isCounted: boolean, paint: string): Shapes {
@@ -184,43 +240,9 @@ export function drawVoter(id: NodeId, at: Point, isCounted: boolean, paint: stri
     isBold: isCounted,
     fill: pictureColor(isCounted ? 'paper' : 'muted'),
   };
-  const empty = { fill: pictureColor('paper'), ...stroke(pictureColor('line'), 1.2) };
+  const emptyStyle = { fill: pictureColor('paper'), ...stroke(pictureColor('line'), 1.2) };
   return [
-    circle(at, 9.5, isCounted ? { fill: paint } : empty),
+    circle(at, 9.5, isCounted ? { fill: paint } : emptyStyle),
     text(truncateToPixels(id, font, 20), at, font),
-  ];
-}
-
-function drawCount(
-  { tally, voters, age, title, verdict, coming, isEnough }: Count,
-  { moment, isAsking }: Scene,
-): Shapes {
-  const { state, counted, of, index = 0 } = tally;
-  const paint = termColor(
-    of === 'copies' && state.currentTerm !== undefined
-      ? (logOf(state).termAt(index) ?? state.currentTerm)
-      : state.currentTerm,
-  );
-  const ink = isEnough ? pictureColor('good') : pictureColor(isAsking ? 'muted' : 'slow');
-  const shiftPx = isEnough ? 7 : 0;
-  return [
-    text(
-      title,
-      { x: 0, y: -19 },
-      { ...titleFont, fill: age ? outlineStyles[age].paint : pictureColor('text') },
-    ),
-    voters.toSorted().map((id, place) => {
-      const at = { x: (place - (voters.length - 1) / 2) * placePx, y: 0 };
-      const isCounted = counted.has(id);
-      return [
-        drawVoter(id, at, isCounted, paint),
-        coming.includes(id) && circle(at, 9.5, stroke(paint, 1.8, '2 4')),
-        !isCounted &&
-          moment.world.down.has(id) &&
-          path(`M${at.x - 7} 7l14 -14`, stroke(pictureColor('bad'), 1.5)),
-      ];
-    }),
-    isEnough && checkIcon({ x: -estimatePictureTextWidth(verdict, verdictFont) / 2 - 2, y: 19 }),
-    text(verdict, { x: shiftPx, y: 19 }, { ...verdictFont, fill: ink }),
   ];
 }
