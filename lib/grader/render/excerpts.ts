@@ -1,143 +1,207 @@
-// Lays out the code of a problem for a terminal. If rows are short, they go to the lines that run and that the student wrote, in whichever function.
+// Lays out excerpts of a student's code for a terminal, with headings and line numbers. There are
+// often fewer rows than the code needs, so each source line gets a rank, and the lines with the
+// worst ranks are left out. Lines that the student wrote are kept first, whichever function they
+// are in. A "line" is a line of source, which may wrap into several "rows" on the screen.
 
 import { stripStyles, applyStyle, wrapToColumns } from '../../terminal/text.ts';
 import type { ShownCode } from '../../exercise/problem.ts';
 
 interface Excerpts {
-  /** The rows that the code that decides takes, with its headings. */
+  /** The rows needed for the headings, and for all lines except supplied helpers and filler. */
   readonly neededRows: number;
-  /** All of the code, in at most so many rows. */
+  /** Returns as much of the code as fits in this many rows. */
   readonly show: (rows: number) => string[];
 }
 
-/** The order in which lines get room. */
-const ranks = { marked: 0, own: 1, supplied: 2, suppliedHelper: 3, filler: 4 };
+/** Lines with a lower rank get space first. */
+const ranks = {
+  /** The line that is known to be at fault. */
+  marked: 0,
+  student: 1,
+  /** A line that came with the exercise. */
+  supplied: 2,
+  /** A line of an excerpt, other than the first, that came entirely with the exercise. */
+  suppliedHelper: 3,
+  /** A line on which nothing runs, such as a comment or a signature. */
+  filler: 4,
+};
 
 interface Line {
   readonly rows: readonly string[];
   readonly rank: number;
-  /** The excerpts take their turns in order, but the first two share one: either may have the fault. */
-  readonly turn: number;
-  /** How many lines of the same rank lie from this one to the marked line, or to the start. */
+  /**
+   * Breaks ties in rank in favor of earlier excerpts. The first two excerpts have the same value,
+   * because the fault may be in either.
+   */
+  readonly excerptOrder: number;
+  /** Breaks further ties: how many lines of this rank away the marked (or else first) line is. */
   readonly distance: number;
 }
 
+/** An excerpt with its formatted lines. */
 interface Listing {
   readonly code: ShownCode;
   readonly lines: readonly Line[];
 }
 
+/** Consecutive excerpts under one heading. */
+interface Section {
+  readonly first: Listing;
+  readonly others: Listing[];
+}
+
 export const cleanTerminalText = (text: string) => stripStyles(text.replaceAll('\t', '  '));
 
 export function layOutExcerpts(code: readonly ShownCode[], columns: number): Excerpts {
-  const listings = code.map((each, place) => listingOf(each, place, columns));
-  const inOrder = listings
+  const listings = code.map((excerpt, position) => buildListing(excerpt, position, columns));
+  const bestFirst = listings
     .flatMap(({ lines }) => lines)
-    .toSorted((a, b) => a.rank - b.rank || a.turn - b.turn || a.distance - b.distance);
-  const countUpTo = (rank: number) => inOrder.filter((line) => line.rank <= rank).length;
-  const withFirst = (count: number, isTight = false) =>
-    fold(listings, new Set(inOrder.slice(0, count)), columns, isTight);
+    .toSorted(
+      (a, b) => a.rank - b.rank || a.excerptOrder - b.excerptOrder || a.distance - b.distance,
+    );
+  const countUpToRank = (rank: number) => bestFirst.filter((line) => line.rank <= rank).length;
+
+  const renderBestLines = (count: number, sharesHeadings = false) => {
+    const kept = new Set(bestFirst.slice(0, count));
+    const sections = groupIntoSections(listings, kept, sharesHeadings);
+    return sections.flatMap((section) => renderSection(section, kept, columns));
+  };
+
   const show = (rows: number) => {
-    for (let count = Math.min(inOrder.length, rows); count > 0; count--) {
-      // Half of a signature is of no use.
-      const [last, next] = inOrder.slice(count - 1);
-      if (last?.rank === ranks.filler && last.turn === next?.turn) continue;
-      // Headings give way if all of the student's lines fit then.
-      for (const isTight of count === countUpTo(ranks.own) ? [false, true] : [false]) {
-        const shown = withFirst(count, isTight);
-        if (shown.length <= rows) return shown;
+    for (let count = Math.min(bestFirst.length, rows); count > 0; count--) {
+      // An excerpt gets all of its filler or none, because half of a signature is useless.
+      const [lastKept, firstOmitted] = bestFirst.slice(count - 1);
+      if (lastKept?.rank === ranks.filler && lastKept.excerptOrder === firstOmitted?.excerptOrder) {
+        continue;
+      }
+
+      const shown = renderBestLines(count);
+      if (shown.length <= rows) return shown;
+
+      // Before dropping one of the student's lines, try with fewer headings.
+      if (count === countUpToRank(ranks.student)) {
+        const compact = renderBestLines(count, true);
+        if (compact.length <= rows) return compact;
       }
     }
-    return withFirst(0).slice(0, rows);
+    return renderBestLines(0).slice(0, rows);
   };
-  return { neededRows: withFirst(countUpTo(ranks.supplied)).length, show };
+
+  return { neededRows: renderBestLines(countUpToRank(ranks.supplied)).length, show };
 }
 
-const digitsOf = ({ line, lines }: ShownCode) =>
+function buildListing(code: ShownCode, position: number, columns: number): Listing {
+  const { line: firstLine, lines, markedLine, suppliedLines, fillerLines } = code;
+  const isSuppliedHelper = position > 0 && suppliedLines?.length === lines.length;
+  const rankOf = (lineNumber: number, text: string) => {
+    if (lineNumber === markedLine) return ranks.marked;
+    if (text.trim() === '' || fillerLines?.includes(lineNumber)) return ranks.filler;
+    if (isSuppliedHelper) return ranks.suppliedHelper;
+    return suppliedLines?.includes(lineNumber) ? ranks.supplied : ranks.student;
+  };
+  const lineRanks = lines.map((text, offset) => rankOf(firstLine + offset, text));
+  const focusOffset = (markedLine ?? firstLine) - firstLine;
+
+  const formatted = lines.map(cleanTerminalText).map((text, offset) => {
+    const rows = formatLine(text, firstLine + offset, code, columns);
+    const rank = rankOf(firstLine + offset, text);
+    const ranksBetween = lineRanks.slice(
+      Math.min(offset, focusOffset),
+      Math.max(offset, focusOffset),
+    );
+    const distance = ranksBetween.filter((other) => other === rank).length;
+    return { rows, rank, excerptOrder: Math.max(1, position), distance };
+  });
+  return { code, lines: formatted };
+}
+
+/** Formats a line like `> 12 │ return true;`. Its continuation rows are indented by 2 more. */
+function formatLine(text: string, lineNumber: number, code: ShownCode, columns: number): string[] {
+  const indent = ' '.repeat(Math.min(text.search(/\S|$/), columns / 4));
+  const mark = lineNumber === code.markedLine ? applyStyle('bad', '>') : ' ';
+  const content = text.trim();
+  // The mark and ` │ ` take 4 columns.
+  const width = columns - lineNumberWidth(code) - indent.length - 4;
+
+  const rows = wrapToColumns(content, content.length > width ? width - 2 : width);
+  return rows.map((row, position) =>
+    position === 0
+      ? `${mark}${formatGutter(String(lineNumber), code)}${indent}${row}`
+      : ` ${formatGutter('', code)}${indent}  ${row}`,
+  );
+}
+
+const lineNumberWidth = ({ line, lines }: ShownCode) =>
   Math.max(3, String(line + lines.length - 1).length);
 
-const gutter = (text: string, code: ShownCode) =>
-  applyStyle('quiet', `${text.padStart(digitsOf(code))} │ `);
+const formatGutter = (text: string, code: ShownCode) =>
+  applyStyle('quiet', `${text.padStart(lineNumberWidth(code))} │ `);
 
-/** The place of an error has its heading even without code. */
-const isPlace = ({ lines, markedLine }: ShownCode) =>
-  lines.length === 0 || markedLine !== undefined;
-
-function listingOf(code: ShownCode, place: number, columns: number): Listing {
-  const { line, lines, markedLine, suppliedLines, fillerLines } = code;
-  const focus = markedLine ?? line;
-  const isSuppliedHelper = place > 0 && suppliedLines?.length === lines.length;
-  const rankOf = (number: number, text: string) => {
-    if (number === markedLine) return ranks.marked;
-    if (text.trim() === '' || fillerLines?.includes(number)) return ranks.filler;
-    if (isSuppliedHelper) return ranks.suppliedHelper;
-    return suppliedLines?.includes(number) ? ranks.supplied : ranks.own;
-  };
-  const rankOfLine = lines.map((text, index) => rankOf(line + index, text));
-  const all = lines.map(cleanTerminalText).map((text, index) => {
-    const number = line + index;
-    const indent = ' '.repeat(Math.min(text.search(/\S|$/), columns / 4));
-    const mark = number === markedLine ? applyStyle('bad', '>') : ' ';
-    const width = columns - digitsOf(code) - indent.length - 4;
-    const rows = wrapToColumns(text.trim(), text.trim().length > width ? width - 2 : width).map(
-      (row, at) =>
-        at === 0
-          ? `${mark}${gutter(String(number), code)}${indent}${row}`
-          : ` ${gutter('', code)}${indent}  ${row}`,
-    );
-    const rank = rankOf(number, text);
-    const between = rankOfLine.slice(...[index, focus - line].toSorted((a, b) => a - b));
-    const distance = between.filter((other) => other === rank).length;
-    return { rows, rank, turn: Math.max(1, place), distance };
-  });
-  return { code, lines: all };
-}
-
-/** A last row below each heading counts the student's lines that are missing from there to the next. If `isTight`, the excerpts of a file share a heading. */
-function fold(
+/**
+ * Decides which excerpts get a heading. The location of an error gets one even if none of its code
+ * is shown. With `sharesHeadings`, other consecutive excerpts from the same file share a heading.
+ */
+function groupIntoSections(
   listings: readonly Listing[],
   kept: ReadonlySet<Line>,
-  columns: number,
-  isTight: boolean,
-): string[] {
-  const isKept = (line: Line) => kept.has(line);
-  const groups: Listing[][] = [];
-  for (const each of listings) {
-    const last = groups.at(-1);
-    const sharesHeading = isTight && last?.[0]?.code.file === each.code.file;
-    if (isPlace(each.code) || (each.lines.some(isKept) && !sharesHeading)) groups.push([each]);
-    else last?.push(each);
+  sharesHeadings: boolean,
+): Section[] {
+  const sections: Section[] = [];
+  for (const listing of listings) {
+    const { code, lines } = listing;
+    const previous = sections.at(-1);
+    const isErrorLocation = code.lines.length === 0 || code.markedLine !== undefined;
+    const isVisible = lines.some((line) => kept.has(line));
+    const canShare = sharesHeadings && previous?.first.code.file === code.file;
+
+    if (isErrorLocation || (isVisible && !canShare)) sections.push({ first: listing, others: [] });
+    else previous?.others.push(listing);
   }
-  return groups.flatMap(([first, ...others]) => {
-    if (!first) return [];
-    const { file, line, markedLine = line } = first.code;
-    const shown = [first, ...others.filter(({ lines }) => lines.some(isKept))];
-    const labels = shown.flatMap(({ code }) => code.label ?? []).join(', ');
-    const heading = wrapToColumns(
-      cleanTerminalText(`${file}:${markedLine} ${labels}`.trimEnd()),
-      columns,
-    );
-    const rows = shown.flatMap(({ lines }, at) => keptRows(lines, kept, at > 0));
-    const all = [first, ...others].flatMap(({ lines }) => lines);
-    const missing = all
-      .slice(all.findLastIndex(isKept) + 1)
-      .filter(({ rank }) => rank === ranks.own).length;
-    const count = ` ${gutter('…', first.code)}${missing} more ${missing === 1 ? 'line' : 'lines'}`;
-    return [
-      ...heading.map((row) => applyStyle('strong', row)),
-      ...rows,
-      ...(rows.length > 0 && missing > 0 ? [count] : []),
-    ];
-  });
+  return sections;
 }
 
-/** ⋮ marks the line after a fold, or after another excerpt. */
-const keptRows = (lines: readonly Line[], kept: ReadonlySet<Line>, followsOther: boolean) =>
-  lines.flatMap((line, at) => {
+/** Renders a heading, the kept lines, and a count of the student's lines omitted after them. */
+function renderSection(
+  { first, others }: Section,
+  kept: ReadonlySet<Line>,
+  columns: number,
+): string[] {
+  const isKept = (line: Line) => kept.has(line);
+  const visible = [first, ...others.filter(({ lines }) => lines.some(isKept))];
+
+  const { file, line, markedLine } = first.code;
+  const labels = visible.flatMap(({ code }) => code.label ?? []).join(', ');
+  const heading = cleanTerminalText(`${file}:${markedLine ?? line} ${labels}`.trimEnd());
+  const headingRows = wrapToColumns(heading, columns).map((row) => applyStyle('strong', row));
+
+  const rows = visible.flatMap(({ lines }, position) => renderKeptLines(lines, kept, position > 0));
+
+  const allLines = [first, ...others].flatMap(({ lines }) => lines);
+  const afterLastKept = allLines.slice(allLines.findLastIndex(isKept) + 1);
+  const omitted = afterLastKept.filter(({ rank }) => rank === ranks.student).length;
+  if (rows.length > 0 && omitted > 0) {
+    const noun = omitted === 1 ? 'line' : 'lines';
+    rows.push(` ${formatGutter('…', first.code)}${omitted} more ${noun}`);
+  }
+  return [...headingRows, ...rows];
+}
+
+/** Puts `⋮` in the margin of a line that comes after omitted lines, or after another excerpt. */
+function renderKeptLines(
+  lines: readonly Line[],
+  kept: ReadonlySet<Line>,
+  followsExcerpt: boolean,
+): string[] {
+  const followsGap = (position: number) => {
+    const lastKept = lines.slice(0, position).findLastIndex((line) => kept.has(line));
+    if (lastKept >= 0) return lastKept < position - 1;
+    // Omitted filler at the top of an excerpt does not count as a gap.
+    return followsExcerpt || lines.slice(0, position).some(({ rank }) => rank < ranks.filler);
+  };
+
+  return lines.flatMap((line, position) => {
     if (!kept.has(line)) return [];
-    const above = lines.slice(0, at);
-    const skips = above.some((other) => kept.has(other))
-      ? above.slice(-1).some((other) => !kept.has(other))
-      : followsOther || above.some(({ rank }) => rank < ranks.filler);
-    return line.rows.map((row, part) => (skips && part === 0 ? row.replace(/^ /, '⋮') : row));
+    if (!followsGap(position)) return line.rows;
+    return line.rows.map((row, rowNumber) => (rowNumber === 0 ? row.replace(/^ /, '⋮') : row));
   });
+}

@@ -1,17 +1,19 @@
-// Lays out a diagnostic as the full text of a result. `grade`, the result formats, and TAP show it.
+// Lays out a diagnostic (the description of one failure) as the text that `grade`, the result
+// formats, and TAP show. A diagnostic has a headline, notes with priorities, and steps from the
+// failing run. This file picks the notes that fit on a screen, and puts the steps among them.
 
 import type { Diagnostic, DiagnosticNote, NoteKind } from '../describe/diagnostic.ts';
 import { notePriorities } from '../describe/diagnostic.ts';
 import { formatFact } from '../describe/sentences.ts';
 import { countMarkedRows, layOutSteps, wrapWords } from './steps.ts';
 
-/** What is left of 80×24 beside the name of the test, the commands that show the run, and the score. */
+/** What an 80×24 terminal has left after the test's name, suggested commands, and the score. */
 const screen = { columns: 76, rows: 15 };
 
-/** The told steps have rows of their own, because nobody has to read them who understands the notes. */
-const rowsOfSteps = { withoutRule: 15, withRule: 8 };
+/** Steps get rows in addition to the screen's, since a reader may need nothing but the notes. */
+const maxStepRows = { withoutRule: 15, withRule: 8 };
 
-/** The notes that the steps lead up to. */
+/** The steps are placed before the first note of one of these kinds. */
 const kindsAfterSteps: readonly NoteKind[] = [
   'evidence',
   'doubt',
@@ -26,48 +28,68 @@ const maxCharactersOfHeadline = 290;
 
 const indentedKinds: readonly NoteKind[] = ['evidence', 'event', 'value'];
 
-/** A note that does not fit is left out whole, because half a value misleads. */
-export function renderFullText(
-  { headline, notes, steps = [] }: Diagnostic,
-  omittedKind?: NoteKind,
-) {
-  const shown = new Set<DiagnosticNote>();
-  let rows = countRows(headline);
-  for (const priority of notePriorities) {
-    for (const note of notes) {
-      if (note.priority !== priority || note.kind === omittedKind) continue;
-      if (note.kind === 'event' && steps.some(({ step }) => step === note.step)) continue;
-      const needed = countRows(formatNote(note));
-      if (priority !== 'required' && rows + needed > screen.rows) continue;
-      shown.add(note);
-      rows += needed;
-    }
-  }
-  const kept = notes.filter((note) => shown.has(note) && note.kind !== 'no cause');
-  const room = rowsOfSteps[kept.some(({ kind }) => kind === 'rule') ? 'withRule' : 'withoutRule'];
-  const told = [
-    ...notes.flatMap(({ kind, text }) => (kind === 'no cause' ? text : [])),
-    ...(steps.length > 0 ? [''] : []),
-    ...layOutSteps(steps, screen.columns, Math.max(room, countMarkedRows(steps, screen.columns))),
-  ];
-  const place = kept.findIndex(({ kind }) => kindsAfterSteps.includes(kind));
-  const details = kept
-    .map((note, position) => formatNote(note, position + told.length))
-    .toSpliced(place < 0 ? kept.length : place, 0, ...told)
+export function renderFullText(diagnostic: Diagnostic, omittedKind?: NoteKind) {
+  const { headline } = diagnostic;
+  const notes = chooseNotes(diagnostic, omittedKind);
+  const blamesRule = notes.some(({ kind }) => kind === 'rule');
+  const stepLines = renderSteps(diagnostic, blamesRule);
+
+  const firstAfterSteps = notes.findIndex(({ kind }) => kindsAfterSteps.includes(kind));
+  const details = notes
+    .map((note, position) => formatNote(note, position === 0 && stepLines.length === 0))
+    .toSpliced(firstAfterSteps < 0 ? notes.length : firstAfterSteps, 0, ...stepLines)
     .join('\n');
   if (headline.length <= maxCharactersOfHeadline) return { verdict: headline, details };
+
+  // Break a long headline between words, and continue it in the details.
   const start = headline.slice(0, maxCharactersOfHeadline).replace(/ \S*$/, '');
   return { verdict: `${start} …`, details: `…${headline.slice(start.length)}\n${details}` };
 }
 
-/** The harm begins a new paragraph, unless it is the first note. */
-function formatNote({ kind, text, step }: DiagnosticNote, position?: number): string {
-  if (kind === 'harm' && position !== 0) return `\n${text}`;
-  if (!indentedKinds.includes(kind)) return text;
-  return `  ${step === undefined ? text : formatFact({ step, says: text })}`;
+/**
+ * Fills the screen with notes by priority, and returns them in reading order. A note that does not
+ * fit is left out entirely, because half of a value would mislead.
+ */
+function chooseNotes(
+  { headline, notes, steps = [] }: Diagnostic,
+  omittedKind?: NoteKind,
+): DiagnosticNote[] {
+  const chosen = new Set<DiagnosticNote>();
+  let usedRows = countRows(headline);
+  for (const priority of notePriorities) {
+    for (const note of notes) {
+      if (note.priority !== priority || note.kind === omittedKind) continue;
+      const repeatsStep = note.kind === 'event' && steps.some(({ step }) => step === note.step);
+      if (repeatsStep) continue;
+
+      const neededRows = countRows(formatNote(note));
+      if (priority !== 'required' && usedRows + neededRows > screen.rows) continue;
+      chosen.add(note);
+      usedRows += neededRows;
+    }
+  }
+
+  // A 'no cause' note is about the marked step, so `renderSteps` prints it.
+  return notes.filter((note) => chosen.has(note) && note.kind !== 'no cause');
 }
 
-/** A terminal breaks lines between words, and an indented one goes on with a deeper indent. */
+function renderSteps({ notes, steps = [] }: Diagnostic, blamesRule: boolean): string[] {
+  const lines = notes.filter(({ kind }) => kind === 'no cause').map(({ text }) => text);
+  if (steps.length > 0) lines.push('');
+
+  const budget = blamesRule ? maxStepRows.withRule : maxStepRows.withoutRule;
+  const rows = Math.max(budget, countMarkedRows(steps, screen.columns));
+  return [...lines, ...layOutSteps(steps, screen.columns, rows)];
+}
+
+function formatNote({ kind, text, step }: DiagnosticNote, isFirstLine = false): string {
+  if (kind === 'harm' && !isFirstLine) return `\n${text}`;
+  if (!indentedKinds.includes(kind)) return text;
+  const fact = step === undefined ? text : formatFact({ step, says: text });
+  return `  ${fact}`;
+}
+
+/** Counts rows after word wrapping. An indented line continues with a deeper indent, of 4. */
 const countRows = (text: string): number =>
   text
     .split('\n')

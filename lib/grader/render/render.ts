@@ -1,4 +1,6 @@
-// Renders a diagnostic: as full text, as the problem of a live screen, or as a trace's findings. Renderers only pick notes and lay them out.
+// A diagnostic describes one failure, as a headline and a list of notes. It can be rendered in
+// three forms: as the full text of a result, as the findings in a trace, or (in this file) as a
+// `Problem` for a live screen. Renderers pick notes and lay them out; ../describe/ writes them.
 
 import type { Problem } from '../../exercise/problem.ts';
 import type { Diagnostic, NoteKind } from '../describe/diagnostic.ts';
@@ -7,22 +9,31 @@ import { selectNotes } from '../describe/diagnostic.ts';
 export { renderFullText } from './full-text.ts';
 export { renderFindings } from './trace-findings.ts';
 
-/** The short form for `watch` and the workshop. Its spoilers go into the answer, which only a hint shows. */
+/**
+ * Builds the short form that `watch` and the workshop show. Summaries that give the fix away go
+ * into `answer`, which the student sees only by asking for a hint.
+ */
 export function renderProblem(diagnostic: Diagnostic): Problem {
   const { headline, liveHeadline, code, rules, hints, requirement } = diagnostic;
-  // The facts tell what a blamed rule does with its event, and its code needs the room.
+
+  // If a rule is blamed, the facts already say what it does, and its code needs the space. So a
+  // suspect step keeps just its first row.
   const blamesRule = selectNotes(diagnostic, 'rule').length > 0;
   const steps = diagnostic.steps?.map((step) =>
     blamesRule && step.isSuspect ? { ...step, rows: step.rows.slice(0, 1) } : step,
   );
-  const pick = (kind: NoteKind, { spoils = false } = {}) =>
-    selectNotes(diagnostic, kind).flatMap((note) => (note.spoils === spoils ? note.text : []));
-  const answer = pick('summary', { spoils: true });
-  const background = pick('stake');
-  const story = pick('story');
+
+  const textsOf = (kind: NoteKind, { spoils = false } = {}) =>
+    selectNotes(diagnostic, kind)
+      .filter((note) => note.spoils === spoils)
+      .map((note) => note.text);
+  const answer = textsOf('summary', { spoils: true });
+  const background = textsOf('stake');
+  const story = textsOf('story');
+
   return {
     says: liveHeadline ?? headline,
-    facts: pick('summary'),
+    facts: textsOf('summary'),
     code,
     ...(requirement && { requirement }),
     ...(rules && { rules }),

@@ -1,133 +1,195 @@
-// Lays out a problem for a terminal, as a compiler does an error. If rows are short, prose gives way to code.
+// Lays out a problem in a student's code for a terminal, much as a compiler shows an error. The
+// screen is divided into sections (headline, code, facts, and so on), which receive rows in order
+// of importance until none are left, so that prose gives way to code. A problem with a `story`
+// comes from a lost attack (a scripted test of one rule), and has different priorities.
 
 import { fitToWidth, wrapToColumns } from '../../terminal/text.ts';
 import type { Problem } from '../../exercise/problem.ts';
 import { cleanTerminalText, layOutExcerpts } from './excerpts.ts';
 import { countMarkedRows, layOutSteps } from './steps.ts';
 
-interface Room {
+interface Viewport {
   readonly columns: number;
   /** May be Infinity. */
   readonly rows: number;
 }
 
-/** The rows that each part gets before any part gets more. Those of code include its heading. */
-const firstRows = {
-  says: 4,
+/** The rows that each section gets before any gets more. The rows for code include its heading. */
+const initialRows = {
+  headline: 4,
   code: 4,
-  codeOfStory: 9,
+  codeWithStory: 9,
   facts: 7,
-  factsOfStory: 4,
+  factsWithStory: 4,
   steps: 11,
   printed: 3,
   background: 1,
 };
 
-/** What a screen of 24 rows leaves for a problem, below two rows of news. */
+/** A heading and one line of what the student's code printed. */
+const minPrintedRows = 2;
+
+/** What a screen of 24 rows leaves for a problem, below two rows of notices, with no hint open. */
 const rowsWithoutHint = 20;
 
-/** A part of the screen, in at most so many rows. */
-type Part = (rows: number) => string[];
+/** Renders a section in at most this many rows. */
+type ScreenSection = (maxRows: number) => string[];
 
-/** At most `rows` lines of at most `columns` each, after a mark such as ✗. Nothing in the problem can control the terminal. */
+type Sections = ReturnType<typeof buildSections>;
+
+/**
+ * Returns lines that fit the viewport. They begin with `mark`, such as ✗, and include `cluster`,
+ * a drawing of the nodes, if it fits. Nothing in the problem can control the terminal.
+ */
 export function layOutProblem(
   mark: string,
   problem: Problem,
-  { columns, rows }: Room,
+  viewport: Viewport,
   cluster: readonly string[] = [],
 ): string[] {
-  const opening = hanging(`${mark} `, problem.says, columns);
-  const says: Part = (room) => cut(opening, room);
-  const requirement = sentences(problem.requirement ? [problem.requirement] : [], columns);
-  const told = problem.story ? hanging('  ', problem.story.join(' '), columns) : [];
-  const story: Part = (room) => cut(told, room);
-  const drawing: Part = (room) => (cluster.length > room ? [] : cluster.map((row) => `  ${row}`));
-  // The last fact of a story tells what the code has done, so it outlasts the others.
-  const outcomeAt = problem.story ? -1 : Infinity;
-  const facts = sentences(problem.facts.slice(0, outcomeAt), columns);
-  const outcome = sentences(problem.facts.slice(outcomeAt), columns);
-  const { show: code, neededRows } = layOutExcerpts(problem.code, columns);
-  const steps: Part = (room) => layOutSteps(problem.steps ?? [], columns, room);
-  const printed = prints(problem.printed ?? [], columns);
-  const background = sentences(problem.background ?? [], columns);
-  const shown = new Map<Part, string[]>();
-  const rowsOf = (part: Part) => shown.get(part) ?? [];
-  const free = () => rows - [...shown.values()].flat().length;
-  const grow = (parts: readonly Part[], upTo = Infinity) => {
-    for (const part of parts) shown.set(part, part(Math.min(upTo, rowsOf(part).length + free())));
-  };
-  grow([says], firstRows.says);
-  grow([requirement, story]);
-  grow([code], Math.min(neededRows, firstRows.code));
-  grow([outcome]);
-  grow([steps], countMarkedRows(problem.steps ?? [], columns));
-  // An open hint takes its rows from the drawing and the values, because it speaks of the code.
-  if (problem.story && problem.code[0] && rows >= rowsWithoutHint) {
-    grow([printed], 2);
-    grow([drawing]);
-    grow([code], neededRows);
-    grow([facts], firstRows.factsOfStory);
-  }
-  grow([code], problem.story ? Math.min(neededRows, firstRows.codeOfStory) : firstRows.code);
-  grow([facts], problem.story ? firstRows.factsOfStory : firstRows.facts);
-  // Two rows hold a heading and one printed line.
-  grow([printed], 2);
-  if (problem.story) grow([code], neededRows);
-  else {
-    grow([background], firstRows.background);
-    grow([code], neededRows);
-    grow([steps], firstRows.steps);
-  }
-  grow([drawing]);
-  grow([printed], firstRows.printed);
-  grow([background], firstRows.background);
-  grow([code], neededRows);
-  if (problem.story) grow([facts, printed]);
-  grow([code]);
-  grow([says, facts, printed, background]);
-  // Two empty rows set the steps apart, and help more than two more steps would.
-  grow([steps], rowsOf(steps).length + Math.max(0, free() - 2));
-  const main = problem.story
-    ? [[says, story], [drawing], [code, facts, outcome]]
-    : [
-        ...(problem.steps
-          ? [
-              [says, requirement],
-              [steps, facts],
-            ]
-          : [[says, requirement, facts]]),
-        [code],
-        [drawing],
-      ];
-  const blocks = [...main, [printed], [background]]
-    .map((parts) => parts.flatMap(rowsOf))
-    .filter((block) => block.length > 0);
-  return blocks
-    .flatMap((block, index) => (index > 0 && index <= free() ? ['', ...block] : block))
-    .map((line) => fitToWidth(line, columns));
+  const sections = buildSections(mark, problem, viewport.columns, cluster);
+  const rendered = allocateRows(sections, problem, viewport);
+  const paragraphs = arrangeParagraphs(sections, problem)
+    .map((paragraph) => paragraph.flatMap((section) => rendered.get(section) ?? []))
+    .filter((lines) => lines.length > 0);
+
+  // Any rows that are left become blank lines between the paragraphs, starting at the top.
+  const freeRows = viewport.rows - [...rendered.values()].flat().length;
+  return paragraphs
+    .flatMap((lines, position) => (position > 0 && position <= freeRows ? ['', ...lines] : lines))
+    .map((line) => fitToWidth(line, viewport.columns));
 }
 
-/** The text after a lead. Its further rows have the same indentation, or `indent`. */
-const hanging = (lead: string, text: string, columns: number, indent = '  ') =>
+function buildSections(
+  mark: string,
+  problem: Problem,
+  columns: number,
+  cluster: readonly string[],
+) {
+  const headlineRows = wrapWithPrefix(`${mark} `, problem.says, columns);
+  const storyRows = problem.story ? wrapWithPrefix('  ', problem.story.join(' '), columns) : [];
+  // The last fact of a story says what the code did. As a separate section, it is dropped last.
+  const outcomeStart = problem.story ? -1 : Infinity;
+  const excerpts = layOutExcerpts(problem.code, columns);
+
+  return {
+    headline: (maxRows: number) => truncateRows(headlineRows, maxRows),
+    requirement: buildSentenceSection(problem.requirement ? [problem.requirement] : [], columns),
+    story: (maxRows: number) => truncateRows(storyRows, maxRows),
+    drawing: (maxRows: number) =>
+      cluster.length > maxRows ? [] : cluster.map((row) => `  ${row}`),
+    facts: buildSentenceSection(problem.facts.slice(0, outcomeStart), columns),
+    outcome: buildSentenceSection(problem.facts.slice(outcomeStart), columns),
+    code: excerpts.show,
+    neededCodeRows: excerpts.neededRows,
+    steps: (maxRows: number) => layOutSteps(problem.steps ?? [], columns, maxRows),
+    printed: buildPrintedSection(problem.printed ?? [], columns),
+    background: buildSentenceSection(problem.background ?? [], columns),
+  };
+}
+
+/** Renders the sections in the available rows. The calls of `grow` are in order of priority. */
+function allocateRows(
+  sections: Sections,
+  problem: Problem,
+  { columns, rows }: Viewport,
+): Map<ScreenSection, string[]> {
+  const { headline, requirement, story, drawing, facts, outcome } = sections;
+  const { code, neededCodeRows, steps, printed, background } = sections;
+
+  const rendered = new Map<ScreenSection, string[]>();
+  const usedRows = (section: ScreenSection) => rendered.get(section)?.length ?? 0;
+  const freeRows = () => rows - [...rendered.values()].flat().length;
+  /** Renders each section again, in its current rows plus the free rows, up to `maxRows`. */
+  const grow = (growing: readonly ScreenSection[], maxRows = Infinity) => {
+    for (const section of growing) {
+      rendered.set(section, section(Math.min(maxRows, usedRows(section) + freeRows())));
+    }
+  };
+
+  // The essentials come first.
+  grow([headline], initialRows.headline);
+  grow([requirement, story]);
+  grow([code], Math.min(neededCodeRows, initialRows.code));
+  grow([outcome]);
+  grow([steps], countMarkedRows(problem.steps ?? [], columns));
+
+  if (problem.story) {
+    // An open hint is about the code, so it takes its rows from the drawing and the facts.
+    if (problem.code[0] && rows >= rowsWithoutHint) {
+      grow([printed], minPrintedRows);
+      grow([drawing]);
+      grow([code], neededCodeRows);
+      grow([facts], initialRows.factsWithStory);
+    }
+    grow([code], Math.min(neededCodeRows, initialRows.codeWithStory));
+    grow([facts], initialRows.factsWithStory);
+    grow([printed], minPrintedRows);
+    grow([code], neededCodeRows);
+  } else {
+    grow([code], initialRows.code);
+    grow([facts], initialRows.facts);
+    grow([printed], minPrintedRows);
+    grow([background], initialRows.background);
+    grow([code], neededCodeRows);
+    grow([steps], initialRows.steps);
+  }
+
+  grow([drawing]);
+  grow([printed], initialRows.printed);
+  grow([background], initialRows.background);
+  grow([code], neededCodeRows);
+
+  // Whatever is left completes the sections.
+  if (problem.story) grow([facts, printed]);
+  grow([code]);
+  grow([headline, facts, printed, background]);
+  // Two blank rows set the steps apart, and help more than two more steps would.
+  grow([steps], usedRows(steps) + Math.max(0, freeRows() - 2));
+  return rendered;
+}
+
+/** Returns the sections in reading order, grouped into paragraphs. */
+function arrangeParagraphs(sections: Sections, problem: Problem): ScreenSection[][] {
+  const { headline, requirement, story, drawing, facts, outcome, code, steps } = sections;
+  const closing = [[sections.printed], [sections.background]];
+  if (problem.story) return [[headline, story], [drawing], [code, facts, outcome], ...closing];
+  if (problem.steps) {
+    return [[headline, requirement], [steps, facts], [code], [drawing], ...closing];
+  }
+  return [[headline, requirement, facts], [code], [drawing], ...closing];
+}
+
+/** Wraps a text. The first row begins with `prefix`, and the others with `indent`. */
+const wrapWithPrefix = (prefix: string, text: string, columns: number, indent = '  ') =>
   text
     .split('\n')
     .flatMap((line) => wrapToColumns(cleanTerminalText(line), columns - indent.length))
-    .map((row, index) => `${index === 0 ? lead : indent}${row}`);
+    .map((row, position) => (position === 0 ? prefix : indent) + row);
 
-const cut = (lines: readonly string[], rows: number) =>
-  lines
-    .slice(0, rows)
-    .map((line, index) => (index === rows - 1 && rows < lines.length ? `${line} …` : line));
-
-/** A sentence that does not fit is left out whole, because half a value misleads. */
-function sentences(texts: readonly string[], columns: number): Part {
-  const all = texts.map((text) => hanging('  ', text, columns, '    '));
-  return (rows) =>
-    all.reduce((kept, each) => (kept.length + each.length > rows ? kept : [...kept, ...each]), []);
+function truncateRows(rows: readonly string[], maxRows: number): string[] {
+  const isTruncated = rows.length > maxRows;
+  return rows
+    .slice(0, maxRows)
+    .map((row, position) => (isTruncated && position === maxRows - 1 ? `${row} …` : row));
 }
 
-function prints(lines: readonly string[], columns: number): Part {
-  const all = lines.flatMap((line) => hanging('  │ ', line, columns, '  │ '));
-  return (rows) =>
-    all.length > 0 && rows > 1 ? ['Your code printed:', ...cut(all, rows - 1)] : [];
+/** A sentence that does not fit is left out entirely, because half of a value would mislead. */
+function buildSentenceSection(sentences: readonly string[], columns: number): ScreenSection {
+  const wrapped = sentences.map((sentence) => wrapWithPrefix('  ', sentence, columns, '    '));
+  return (maxRows) => {
+    const rows: string[] = [];
+    for (const sentenceRows of wrapped) {
+      if (rows.length + sentenceRows.length <= maxRows) rows.push(...sentenceRows);
+    }
+    return rows;
+  };
+}
+
+function buildPrintedSection(lines: readonly string[], columns: number): ScreenSection {
+  const rows = lines.flatMap((line) => wrapWithPrefix('  │ ', line, columns, '  │ '));
+  return (maxRows) => {
+    if (rows.length === 0 || maxRows <= 1) return [];
+    return ['Your code printed:', ...truncateRows(rows, maxRows - 1)];
+  };
 }

@@ -1,93 +1,117 @@
-// Lays out the steps that tell a failure as aligned rows: as many of the most telling ones as fit, in the order of the run.
+// Lays out steps of a failing run as aligned text. Each step has a number, a node, and rows that
+// consist of a label and a list of parts (fields with their values, or effects):
+//
+//   ▶ 12  B  RequestVote from A  term 2, lastLogIndex 0, …
+//
+// `▶` marks a suspect step. Parts that are "evidence" are kept when others have to be left out.
 
 import type { StepPart, StepRow, ToldStep } from '../../exercise/problem.ts';
 
 /** As wide as `AppendEntriesReply from A`. A longer event pushes only its own row to the right. */
 const maxColumnsOfLabel = 25;
 
-/** With less room beside a label, the text goes below it. */
+/** If fewer columns than this remain beside a label, the text goes below it. */
 const minColumnsOfText = 24;
 
-/** A step that does not fit is left out whole, because half a value misleads. */
+/**
+ * Takes steps with the most important first, and shows those that fit, in the order of the run.
+ * A step that does not fit is left out entirely, because half of a value would mislead.
+ */
 export function layOutSteps(
   steps: readonly ToldStep[],
   columns: number,
   rows = Infinity,
 ): string[] {
-  const isTight = align(selectMarked(steps), columns, false).length > rows;
-  let kept: ToldStep[] = [];
+  const isTight = alignSteps(selectMarked(steps), columns, false).length > rows;
+  const kept: ToldStep[] = [];
   for (const step of steps) {
-    const more = [...kept, step];
-    if (align(more, columns, isTight).length <= rows) kept = more;
+    if (alignSteps([...kept, step], columns, isTight).length <= rows) kept.push(step);
   }
-  return align(kept, columns, isTight);
+  return alignSteps(kept, columns, isTight);
 }
 
 /** The fewest rows in which the marked steps can be shown. */
 export const countMarkedRows = (steps: readonly ToldStep[], columns: number): number =>
-  align(selectMarked(steps), columns, true).length;
+  alignSteps(selectMarked(steps), columns, true).length;
 
 const selectMarked = (steps: readonly ToldStep[]) => steps.filter(({ isSuspect }) => isSuspect);
 
 export const sortInRunOrder = (steps: readonly ToldStep[]): ToldStep[] =>
   steps.toSorted((one, other) => one.step - other.step);
 
-/** If `isTight`, even a step that is told in full keeps only its evidence. */
-function align(steps: readonly ToldStep[], columns: number, isTight: boolean): string[] {
-  const widest = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
-  const digits = widest(steps.map(({ step }) => String(step)));
-  const nodeColumns = widest(steps.map(({ node }) => node));
+/** A step that `isInFull` shows all of its parts, unless space `isTight`. */
+function alignSteps(steps: readonly ToldStep[], columns: number, isTight: boolean): string[] {
+  const numberColumns = maxLength(steps.map(({ step }) => String(step)));
+  const nodeColumns = maxLength(steps.map(({ node }) => node));
+
   return sortInRunOrder(steps).flatMap(({ step, node, rows, isInFull, isSuspect }) => {
-    const labels = steps
-      .flatMap((other) => (other.isInFull === isInFull ? other.rows : []))
-      .flatMap(({ label, parts }) =>
-        parts.length > 0 && label.length <= maxColumnsOfLabel ? label : [],
-      );
-    const lead = `${isSuspect ? '▶' : ' '} ${String(step).padStart(digits)}  ${node.padEnd(nodeColumns)}  `;
-    const lines = rows.flatMap(({ label, parts }) =>
-      layOutRow(
-        { label: label.padEnd(widest(labels)), parts },
-        columns - lead.length,
-        isInFull && !isTight,
-      ),
-    );
-    return hang(lead, lines);
+    const mark = isSuspect ? '▶' : ' ';
+    const prefix = `${mark} ${String(step).padStart(numberColumns)}  ${node.padEnd(nodeColumns)}  `;
+    // Full steps have verbs as labels, and brief steps have events, so each kind aligns separately.
+    const labelColumns = measureLabels(steps.filter((other) => other.isInFull === isInFull));
+    const showsAllParts = isInFull && !isTight;
+
+    const lines = rows.flatMap(({ label, parts }) => {
+      const padded = { label: label.padEnd(labelColumns), parts };
+      return layOutRow(padded, columns - prefix.length, showsAllParts);
+    });
+    return hangAfter(prefix, lines);
   });
 }
 
-function layOutRow({ label, parts }: StepRow, columns: number, isWhole: boolean): string[] {
-  const linesIn = (room: number) =>
-    pack(punctuateStepParts(isWhole ? parts : selectStepParts(parts, room)), room);
-  const beside = columns - label.length - 2;
-  return parts.length > 0 && beside >= minColumnsOfText
-    ? hang(`${label}  `, linesIn(beside))
-    : [...wrapWords(label.trimEnd(), columns), ...hang('  ', linesIn(columns - 2))];
+function measureLabels(steps: readonly ToldStep[]): number {
+  const alignedRows = steps
+    .flatMap(({ rows }) => rows)
+    .filter(({ label, parts }) => parts.length > 0 && label.length <= maxColumnsOfLabel);
+  return maxLength(alignedRows.map(({ label }) => label));
 }
 
-/** The evidence, and of the other parts those that take no further line. `…` stands for the rest. */
+const maxLength = (texts: readonly string[]) => Math.max(0, ...texts.map(({ length }) => length));
+
+function layOutRow({ label, parts }: StepRow, columns: number, showsAllParts: boolean): string[] {
+  const wrapParts = (width: number) => {
+    const shown = showsAllParts ? parts : selectStepParts(parts, width);
+    return wrapItems(punctuateStepParts(shown), width);
+  };
+
+  const columnsBesideLabel = columns - label.length - 2;
+  if (parts.length > 0 && columnsBesideLabel >= minColumnsOfText) {
+    return hangAfter(`${label}  `, wrapParts(columnsBesideLabel));
+  }
+  return [...wrapWords(label.trimEnd(), columns), ...hangAfter('  ', wrapParts(columns - 2))];
+}
+
+/**
+ * Keeps the evidence (or else the first part), and any other parts that fit without another line.
+ * A final `…` stands for the parts that are left out.
+ */
 export function selectStepParts(parts: readonly StepPart[], columns: number): StepPart[] {
-  const shown = (kept: readonly StepPart[]) => [
-    ...parts.filter((part) => kept.includes(part)),
-    ...(kept.length < parts.length ? [{ text: '…', isEvidence: true }] : []),
-  ];
+  const withEllipsis = (kept: readonly StepPart[]) => {
+    const inOrder = parts.filter((part) => kept.includes(part));
+    return kept.length < parts.length ? [...inOrder, { text: '…', isEvidence: true }] : inOrder;
+  };
   const countLines = (kept: readonly StepPart[]) =>
-    pack(punctuateStepParts(shown(kept)), columns).length;
+    wrapItems(punctuateStepParts(withEllipsis(kept)), columns).length;
+
   const evidence = parts.filter(({ isEvidence }) => isEvidence);
   const kept = evidence.length > 0 ? evidence : parts.slice(0, 1);
-  const lines = countLines(kept);
-  if (countLines(parts) <= lines) return [...parts];
+  const maxLines = countLines(kept);
+  if (countLines(parts) <= maxLines) return [...parts];
+
   for (const part of parts) {
-    if (!kept.includes(part) && countLines([...kept, part]) <= lines) kept.push(part);
+    if (!kept.includes(part) && countLines([...kept, part]) <= maxLines) kept.push(part);
   }
-  return shown(kept);
+  return withEllipsis(kept);
 }
 
-/** The parts as the items of a list. One that ends with a colon introduces the others. */
+/** Adds a comma to each part, except the last and any that ends with a colon. */
 export const punctuateStepParts = (parts: readonly StepPart[]): string[] =>
-  parts.map(({ text }, at) => (at === parts.length - 1 || text.endsWith(':') ? text : `${text},`));
+  parts.map(({ text }, position) =>
+    position === parts.length - 1 || text.endsWith(':') ? text : `${text},`,
+  );
 
-/** A line breaks between items if it can, so that a field stays beside its value. */
-function pack(items: readonly string[], columns: number): string[] {
+/** Breaks lines between items if possible, so that a field stays beside its value. */
+function wrapItems(items: readonly string[], columns: number): string[] {
   const lines: string[] = [];
   for (const item of items) {
     const joined = `${lines.at(-1)} ${item}`;
@@ -97,11 +121,13 @@ function pack(items: readonly string[], columns: number): string[] {
   return lines;
 }
 
-/** The workshop needs this file, too, so it can't use the terminal's `wrap`. */
+/** Wraps at spaces. The workshop runs this file in a browser, so it can't use lib/terminal. */
 export function wrapWords(text: string, columns: number): string[] {
   const width = Math.max(1, Math.min(columns, text.length));
+  // Match the longest text that fits and ends a word, or else a full line of an overlong word.
   return text.match(new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S{${width}}`, 'gu')) ?? [text];
 }
 
-const hang = (lead: string, lines: readonly string[]) =>
-  lines.map((line, at) => (at === 0 ? lead : ' '.repeat(lead.length)) + line);
+/** Puts `prefix` before the first line, and indents the other lines to match. */
+const hangAfter = (prefix: string, lines: readonly string[]) =>
+  lines.map((line, position) => (position === 0 ? prefix : ' '.repeat(prefix.length)) + line);

@@ -1,4 +1,6 @@
-// Lays out a diagnostic for the walkthrough of a trace: what is at stake, and what the grader has found at which step.
+// Turns a diagnostic (the description of one failure) into fields for the header of the failing
+// run's trace, so that a walkthrough of the run can explain it. `story` says what is at stake, and
+// each "finding" is a remark by the grader about one step.
 
 import type { TraceHeader } from '../../trace/trace.ts';
 import type { Diagnostic, NoteKind } from '../describe/diagnostic.ts';
@@ -11,32 +13,42 @@ export function renderFindings(
 ): Pick<TraceHeader, 'story' | 'shows' | 'violation' | 'findings'> {
   if (!diagnostic.ending) return {};
   const { harm, lesson, title, violation, isAboutDisks } = diagnostic.ending;
-  const stake = `${harm.replace(/\.?$/, '.')} The grader has found this run, in which every node runs the code that was graded.`;
+  const harmSentence = harm.replace(/\.?$/, '.');
+  const stake = `${harmSentence} The grader has found this run, in which every node runs the code that was graded.`;
+
+  // An ending with a title is not a check's violation, so a finding has to describe it.
   const symptoms = selectNotes(diagnostic, 'symptom', 'stall');
   const says = symptoms.map(({ text }) => text).join(' ');
-  const atEnd = title === undefined ? [] : [{ step: symptoms[0]?.step ?? lastStep, title, says }];
+  const step = symptoms[0]?.step ?? lastStep;
+  const symptomFindings = title === undefined ? [] : [{ step, title, says }];
+
   return {
     story: { stake, teaches: lesson },
     ...(isAboutDisks && { shows: { disks: true } }),
     ...(violation && { violation }),
-    findings: [...atEnd, ...renderCause(diagnostic)],
+    findings: [...symptomFindings, ...renderCause(diagnostic)],
   };
 }
 
 /** A longer note would bury the others in a paragraph. */
 const maxCharactersOfDetail = 200;
 
+const maxDetails = 4;
+
+/** Returns the finding for the step that is to blame, or no finding if that step is unknown. */
 function renderCause(diagnostic: Diagnostic) {
   const [event] = selectNotes(diagnostic, 'event');
   if (event?.step === undefined) return [];
-  const pick = (...kinds: NoteKind[]) =>
+
+  const textsOf = (...kinds: NoteKind[]) =>
     selectNotes(diagnostic, ...kinds).map(({ step, text }) =>
       step === undefined ? text : formatFacts([{ step, says: text }]),
     );
-  const details = [`here, ${event.text}`, ...pick('value')]
+
+  const details = [`here, ${event.text}`, ...textsOf('value')]
     .filter(({ length }) => length <= maxCharactersOfDetail)
-    .slice(0, 4)
+    .slice(0, maxDetails)
     .map(clauseToSentence);
-  const parts = [pick('mistake', 'doubt'), pick('rule'), details, pick('alternative')];
+  const parts = [textsOf('mistake', 'doubt'), textsOf('rule'), details, textsOf('alternative')];
   return [{ step: event.step, title: 'This step shows the cause', says: parts.flat().join(' ') }];
 }

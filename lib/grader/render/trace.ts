@@ -1,4 +1,5 @@
-// Records the run of a failure as a trace for the stepper.
+// The grader stores a failure as a list of acts, such as "deliver this message" or "crash B". This
+// file replays those acts and records a trace, which a student can then open in the stepper.
 
 import type { Cause } from '../diagnose/evidence.ts';
 import { sameContent } from '../../node/canonical.ts';
@@ -7,6 +8,7 @@ import type { Assignment } from '../../chapter/assignment.ts';
 import { chapterOf } from '../../chapter/assignment.ts';
 import { recordRun } from '../../chapter/scenario.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
+import type { Run } from '../../cluster/run.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { renderFindings } from './render.ts';
@@ -15,10 +17,13 @@ import { paperTest, safetyTest } from '../score/score.ts';
 import { buildDiagnostic } from '../describe/describe.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
 
-/** Replays a failure into a trace. Undefined if there is no run, because the node cannot even start, no longer answers, or returns what JSON cannot hold. */
-export function recordFailureTrace(...given: Parameters<typeof recordOrThrow>): Trace | undefined {
+/**
+ * Returns undefined if there is no run to show, for example because the node cannot start, has
+ * stopped answering, or returns a value that JSON cannot hold.
+ */
+export function recordFailureTrace(...args: Parameters<typeof recordOrThrow>): Trace | undefined {
   try {
-    return recordOrThrow(...given);
+    return recordOrThrow(...args);
   } catch {
     return undefined;
   }
@@ -29,71 +34,84 @@ function recordOrThrow(
   node: RaftNode,
   failure: Failure,
   cause?: Cause,
-  /** Hears the number of each step once it is taken, and 0 once the nodes have started. */
+  /** Is called with 0 once the nodes have started, and then with the number of each step taken. */
   onStep?: (step: number) => void,
 ): Trace | undefined {
-  const { nodes, start, acts, violation, check, plan } = failure;
-  const miss = failure.kind === 'miss' ? failure : undefined;
+  const { nodes, start, acts, violation, plan } = failure;
   const diagnostic = buildDiagnostic(assignment, { shortest: failure, ...(cause && { cause }) });
   const { ending } = diagnostic;
   if (!ending || acts.length === 0) return undefined;
+
   const chapter = chapterOf(assignment);
-  const { name, title } = check
-    ? isAboutSafety(check)
-      ? safetyTest
-      : paperTest
-    : (plan.goal ?? paperTest);
-  const { script, seed } = plan;
-  const keeper = new ValidatingNode(node, assignment);
-  const { trace } = recordRun(
-    {
-      chapter: chapter.name,
-      scenario: name,
-      title: `Failed: ${title}`,
-      about: ending.harm,
-      outcome: { says: ending.summary, nodes: {} },
-    },
-    withStartOnDisk(start, dropFiredRulesIfDifferent(keeper, chapter.node)),
-    {
-      nodes,
-      // An empty `start` makes the trace say that the nodes do not start fresh.
-      ...(start && { start: {} }),
-      // A missed deadline only makes sense with the clock of the original run.
-      ...(!violation && { seed, ...(script.timing && { timing: script.timing }) }),
-    },
-    (run) => {
-      onStep?.(0);
-      run.listen(() => onStep?.(run.steps));
-      for (const [place, act] of acts.entries()) {
-        if (place === miss?.expectation?.after && place < acts.length - 1) {
-          run.note('From here on, the test waits.');
-        }
-        if (place === acts.length - 1 && miss?.isCut) {
-          run.note('The rest of the wait only repeats itself, and is left out.');
-        }
-        run.attempt(act);
-      }
-    },
-  );
-  if (keeper.broken !== undefined || keeper.limit?.isFinal) return undefined;
-  const { steps } = trace;
-  return {
-    header: { ...trace.header, ...renderFindings(diagnostic, steps.length) },
-    steps,
+  const { name, title } = findFailedTest(failure);
+  const header = {
+    chapter: chapter.name,
+    scenario: name,
+    title: `Failed: ${title}`,
+    about: ending.harm,
+    outcome: { says: ending.summary, nodes: {} },
   };
+  const { script, seed } = plan;
+  const timing = script.timing ? { timing: script.timing } : {};
+  const setup = {
+    nodes,
+    // An empty `start` makes the trace say that the nodes do not start fresh.
+    ...(start && { start: {} }),
+    // A missed deadline only makes sense with the clock of the original run.
+    ...(!violation && { seed, ...timing }),
+  };
+
+  const validated = new ValidatingNode(node, assignment);
+  const recorded = withStartOnDisk(start, dropFiredRulesIfDifferent(validated, chapter.node));
+  const { trace } = recordRun(header, recorded, setup, (run) => {
+    onStep?.(0);
+    run.listen(() => onStep?.(run.steps));
+    replayActs(run, failure);
+  });
+  if (validated.broken !== undefined || validated.limit?.isFinal) return undefined;
+
+  const { steps } = trace;
+  return { header: { ...trace.header, ...renderFindings(diagnostic, steps.length) }, steps };
 }
 
-/** The stepper explains a step that names its rules by our conditions. That is true only if our node does the same. */
-export const dropFiredRulesIfDifferent = (node: RaftNode, ours: RaftNode): RaftNode => ({
-  init: (...given) => node.init(...given),
+function findFailedTest({ check, plan }: Failure) {
+  if (!check) return plan.goal ?? paperTest;
+  return isAboutSafety(check) ? safetyTest : paperTest;
+}
+
+/** Plays the acts. If the failure is a missed deadline, notes explain the wait. */
+function replayActs(run: Run, failure: Failure): void {
+  const miss = failure.kind === 'miss' ? failure : undefined;
+  for (const [position, act] of failure.acts.entries()) {
+    const isLast = position === failure.acts.length - 1;
+    if (!isLast && position === miss?.expectation?.after) run.note('From here on, the test waits.');
+    if (isLast && miss?.isCut) {
+      run.note('The rest of the wait only repeats itself, and is left out.');
+    }
+    run.attempt(act);
+  }
+}
+
+/** A larger jump of `commitIndex` is not compared, as the reference might apply every entry. */
+const maxCommitJump = 10_000;
+
+/**
+ * Wraps a node so that a step reports which rules `fired` only if the reference node takes exactly
+ * the same step. The stepper explains fired rules with the reference's conditions, and for any
+ * other step, that explanation could be false.
+ */
+export const dropFiredRulesIfDifferent = (node: RaftNode, reference: RaftNode): RaftNode => ({
+  init: (...args) => node.init(...args),
   step(before, event) {
     const result = node.step(before, event);
     const { state, effects, fired } = result;
-    if (!fired || (state.commitIndex ?? 0) > (before.commitIndex ?? 0) + 10_000) {
+    if (!fired) return { state, effects };
+    if ((state.commitIndex ?? 0) > (before.commitIndex ?? 0) + maxCommitJump) {
       return { state, effects };
     }
+
     try {
-      return sameContent(result, ours.step(before, event)) ? result : { state, effects };
+      return sameContent(result, reference.step(before, event)) ? result : { state, effects };
     } catch {
       return { state, effects };
     }
