@@ -1,4 +1,7 @@
-// Draws each message from the step that sent it to the step that received it, or to where it was lost.
+// Lays out and draws the messages of a space-time diagram, in which each node is a vertical
+// lifeline and time runs downward. An arrow leads from the step that sent a message to the step
+// that received it. A lost message ends in a cross, and an undelivered message is dashed. Arrows
+// try to avoid "marks", the dots on a lifeline that stand for steps. All lengths are in pixels.
 
 import { isNo } from '../../meaning/messages.ts';
 import { linkKey } from '../../cluster/network.ts';
@@ -23,144 +26,201 @@ export interface MessageArrow {
   readonly sent: SentMessage;
   readonly curve: Curve;
   readonly color: string;
+  /** The text of the arrow's label. */
   readonly says: string;
-  /** It decides nothing, or never arrives. */
+  /** A quiet arrow is drawn faintly, because its message decides nothing or never arrives. */
   readonly isQuiet: boolean;
 }
 
-/** How far the middle of a line may move up or down, as a part of its height. With more, it would go back in time. */
+/**
+ * How far a curve's control point may move up or down, as a fraction of the arrow's height. Beyond
+ * 0.5, part of the arrow would point backward in time.
+ */
 const bows = [-0.15, 0.15, -0.3, 0.3, -0.5, 0.5];
 
-/** Each is as straight as it can be without running through the mark of another step. */
 export function layOutArrows(
   messages: readonly SentMessage[],
   worlds: readonly World[],
   layout: DiagramLayout,
   marks: readonly Box[],
 ): MessageArrow[] {
-  const kindOf = (step = 0) => layout.rowOf(step)?.kind;
-  // The setup and the folds have no arrows within them.
-  const drawn = messages.filter(({ sentAt, endsAt }) =>
-    [sentAt, endsAt].some((step) => (kindOf(step) ?? 'fold') !== 'fold'),
-  );
+  // A message needs a visible step at one end. Steps of the setup have no row, and a fold is a row
+  // that hides its steps.
+  const isVisible = (step = 0) => (layout.rowOf(step)?.kind ?? 'fold') !== 'fold';
+  const drawn = messages.filter(({ sentAt, endsAt }) => isVisible(sentAt) || isVisible(endsAt));
+
   const arrows = drawn.map((sent) => {
-    const { message, sentAt, endsAt = sentAt, isLost } = sent;
+    const { message, sentAt } = sent;
     const from = { x: layout.x(message.from), y: layout.y(sentAt) };
-    // A lost message ends before the first node on its way that its sender cannot reach.
-    const side = Math.sign(layout.x(message.to) - from.x);
-    const walls = layout.nodes
-      .filter((node) => isLost && worlds[endsAt]?.cut.has(linkKey(message.from, node)))
-      .map((node) => side * (layout.x(node) - from.x))
-      .filter((length) => length > 0);
-    const length = Math.min(side * (layout.x(message.to) - from.x), ...walls);
-    const arrives = !isLost && sent.endsAt !== undefined;
-    const to = {
-      x: from.x + side * (arrives ? length : length - layout.column / (isLost ? 2 : 3)),
-      y:
-        layout.y(endsAt) + (endsAt === sentAt ? 8 + Math.min(18, (6 * length) / layout.column) : 0),
-    };
-    const others = marks
-      .filter((mark) => mark.y >= from.y && mark.y <= to.y)
-      .filter((mark) => !overlapsBoxOrPoint(mark, from) && !overlapsBoxOrPoint(mark, to))
-      .map((mark) => ({ ...mark, width: mark.width + 10, height: mark.height + 10 }));
-    const curveOf = (bow: number) => {
-      const control = { x: (from.x + to.x) / 2, y: from.y + (0.5 + bow) * (to.y - from.y) };
-      return { from, control, to };
-    };
-    const bow = pickCheapest(0, bows, (each) => {
-      const points = sampleCurve(curveOf(each));
-      return others.filter((mark) => points.some((point) => overlapsBoxOrPoint(mark, point)))
-        .length;
-    });
-    const curve = curveOf(bow);
-    const gap = (marks.find((mark) => overlapsBoxOrPoint(mark, to))?.height ?? 0) / 2 + 1;
-    const says = formatArrowLabel(sent, worlds);
+    const to = findEndPoint(sent, from, worlds, layout);
     // A pre-vote doesn't carry its sender's term.
-    const color = termColor(message.term ?? worlds[sentAt]?.states[message.from]?.currentTerm);
-    const isTold =
-      (endsAt > sentAt && kindOf(endsAt) !== 'quiet') ||
-      (arrives && isNo(message) && kindOf(sentAt) === 'told');
+    const term = message.term ?? worlds[sentAt]?.states[message.from]?.currentTerm;
     return {
       sent,
-      says,
-      color,
-      isQuiet: !isTold,
-      curve: { ...curve, to: pointToward(to, curve.control, gap) },
+      says: formatArrowLabel(sent, worlds),
+      color: termColor(term),
+      isQuiet: !isProminent(sent, layout),
+      curve: routeAroundMarks(from, to, marks),
     };
   });
-  return withClearEnds(arrows, layout, marks);
+  return spreadLooseEnds(dropDuplicateLosses(arrows), layout, marks);
 }
 
-/** No other arrow comes this near to the middle of a cross. */
+const isDelivered = ({ isLost, endsAt }: SentMessage) => !isLost && endsAt !== undefined;
+
+/** True if the message ends in a row that isn't quiet, or is a refusal that a caption describes. */
+function isProminent(sent: SentMessage, layout: DiagramLayout): boolean {
+  const endsAt = sent.endsAt ?? sent.sentAt;
+  if (endsAt > sent.sentAt && layout.rowOf(endsAt)?.kind !== 'quiet') return true;
+  return isDelivered(sent) && isNo(sent.message) && layout.rowOf(sent.sentAt)?.kind === 'told';
+}
+
+function findEndPoint(
+  sent: SentMessage,
+  from: Point,
+  worlds: readonly World[],
+  layout: DiagramLayout,
+): Point {
+  const { message, sentAt, isLost } = sent;
+  const endsAt = sent.endsAt ?? sentAt;
+  const direction = Math.sign(layout.x(message.to) - from.x);
+  const distanceAhead = (node: string) => direction * (layout.x(node) - from.x);
+
+  // A lost message ends before the first node in its path that its sender cannot reach.
+  const distancesToUnreachable = layout.nodes
+    .filter((node) => isLost && worlds[endsAt]?.cut.has(linkKey(message.from, node)))
+    .map(distanceAhead)
+    .filter((length) => length > 0);
+  const length = Math.min(distanceAhead(message.to), ...distancesToUnreachable);
+  const shortfall = isDelivered(sent) ? 0 : layout.column / (isLost ? 2 : 3);
+
+  // An arrow that ends in the step that sent it still slopes down, by 8 plus 6 for each column.
+  const drop = endsAt === sentAt ? 8 + Math.min(18, (6 * length) / layout.column) : 0;
+  return { x: from.x + direction * (length - shortfall), y: layout.y(endsAt) + drop };
+}
+
+/** Returns the straightest of the curves that run through the fewest marks of other steps. */
+function routeAroundMarks(from: Point, to: Point, marks: readonly Box[]): Curve {
+  const obstacles = marks
+    .filter((mark) => mark.y >= from.y && mark.y <= to.y)
+    .filter((mark) => !overlapsBoxOrPoint(mark, from) && !overlapsBoxOrPoint(mark, to))
+    .map((mark) => ({ ...mark, width: mark.width + 10, height: mark.height + 10 }));
+  const buildCurve = (bow: number) => {
+    const control = { x: (from.x + to.x) / 2, y: from.y + (0.5 + bow) * (to.y - from.y) };
+    return { from, control, to };
+  };
+  const countCollisions = (bow: number) => {
+    const points = sampleCurve(buildCurve(bow));
+    return obstacles.filter((mark) => points.some((point) => overlapsBoxOrPoint(mark, point)))
+      .length;
+  };
+  const curve = buildCurve(pickCheapest(0, bows, countCollisions));
+
+  // The tip stops just outside the mark that it points to.
+  const targetMark = marks.find((mark) => overlapsBoxOrPoint(mark, to));
+  const gap = (targetMark?.height ?? 0) / 2 + 1;
+  return { ...curve, to: pointToward(to, curve.control, gap) };
+}
+
+/** The messages of a broadcast that are lost at the same point share one arrow. */
+function dropDuplicateLosses(arrows: readonly MessageArrow[]): MessageArrow[] {
+  const keys = arrows.map(({ sent, says, curve }) =>
+    [sent.sentAt, says, formatSvgPoint(curve.to)].join(),
+  );
+  return arrows.filter(
+    ({ sent }, position) => !sent.isLost || keys.indexOf(keys[position] ?? '') === position,
+  );
+}
+
+/** The distance that other arrows should keep from the middle of a lost message's cross. */
 export const crossClearancePx = 8;
 
-/** Where else a loose end may go: back toward its sender, and down or up. */
-const shifts = [0, 12, 24, -12, 36, -24, 48, -36, 60, 72].flatMap((back) =>
+/** The offsets to try for a loose end: back toward the sender, and down. */
+const looseEndShifts = [0, 12, 24, -12, 36, -24, 48, -36, 60, 72].flatMap((back) =>
   [0, -4, 4, 8, -7, -11, 12, 16, -16, -22, 24, 32].map((down) => ({ back, down })),
 );
 
-/** Moves the end of each message that never arrives away from other arrows, within its row if there is room. The same message that is lost at the same wall is drawn once. */
-function withClearEnds(
-  all: readonly MessageArrow[],
+/**
+ * Moves each loose end (the end of a message that never arrives) away from the other arrows. They
+ * move one after another, so that each takes the earlier moves into account.
+ */
+function spreadLooseEnds(
+  original: readonly MessageArrow[],
   layout: DiagramLayout,
   marks: readonly Box[],
 ): MessageArrow[] {
-  const keys = all.map(({ sent, says, curve }) =>
-    [sent.sentAt, says, formatSvgPoint(curve.to)].join(),
-  );
-  const arrows = all.filter(
-    ({ sent }, place) => !sent.isLost || keys.indexOf(keys[place] ?? '') === place,
-  );
-  for (const [place, arrow] of arrows.entries()) {
-    const { isLost, sentAt, endsAt, message } = arrow.sent;
-    if (!isLost && endsAt !== undefined) continue;
-    const { from, to } = arrow.curve;
-    const others = arrows
-      .filter((each) => each !== arrow)
-      .filter(({ curve }) => curve.to.y > from.y - 20 && curve.from.y < to.y + 50);
-    const points = others
-      .flatMap(({ curve }) => sampleCurve(curve))
-      .filter((point) => distance(point, to) < 90);
-    const crosses = others.flatMap(({ sent, curve }) =>
-      sent.isLost || !sent.endsAt ? curve.to : [],
-    );
-    const rowY = layout.y(endsAt ?? sentAt);
-    const nextY = layout.rows.find(({ y }) => y > rowY)?.y ?? Infinity;
-    const [lowest, highest] = [(rowY + nextY) / 2, Math.max(from.y + 1, rowY - 8)];
-    // A stub shows whom it is for by where it ends, and a message over a cut link ends near the wall.
-    const mostBack = Math.min(Math.abs(to.x - from.x) - 18, isLost ? Infinity : layout.column / 2);
-    const mostAhead = endsAt === sentAt ? 12 : Math.abs(layout.x(message.to) - to.x) - 12;
-    const curves = shifts
-      .filter(({ back, down }) => back <= mostBack && -back <= mostAhead && to.y + down > highest)
-      .filter(({ down }) => to.y + down < layout.bottom)
-      .map(({ back, down }) => {
-        const end = { x: to.x - Math.sign(to.x - from.x) * back, y: to.y + down };
-        return { from, control: pointToward(from, end, distance(from, end) / 2), to: end };
-      });
-    const crowding = (point: Point, near: readonly Point[]) =>
-      Math.max(0, crossClearancePx + 2 - distanceToNearest(point, near));
-    const curve = pickCheapest(arrow.curve, curves, (each) => {
-      const line = sampleCurve(each);
-      const isOnMark = marks.some((mark) =>
-        overlapsBoxOrPoint(mark, { ...each.to, width: 10, height: 10 }),
-      );
-      const isOnLifeline = layout.nodes.some((node) => Math.abs(layout.x(node) - each.to.x) < 9);
-      return crosses.reduce(
-        (cost, cross) => cost + crowding(cross, line),
-        crowding(each.to, points) +
-          (isOnMark ? 10 : 0) +
-          (isOnLifeline ? 1 : 0) +
-          (each.to.y > lowest ? (isLost ? 1 : 0) + (each.to.y - lowest) / 40 : 0),
-      );
-    });
-    arrows[place] = { ...arrow, curve };
+  const arrows = [...original];
+  for (const [position, arrow] of arrows.entries()) {
+    if (isDelivered(arrow.sent)) continue;
+    const costOf = createLooseEndCost(arrow, arrows, layout, marks);
+    const curve = pickCheapest(arrow.curve, listShiftedCurves(arrow, layout), costOf);
+    arrows[position] = { ...arrow, curve };
   }
   return arrows;
 }
 
+/** Lists straight lines to the other points at which a loose end may lie. */
+function listShiftedCurves({ sent, curve }: MessageArrow, layout: DiagramLayout): Curve[] {
+  const { isLost, sentAt, endsAt, message } = sent;
+  const { from, to } = curve;
+  // An undelivered message must end near its receiver, or nobody could tell whom it is for.
+  const maxBack = Math.min(Math.abs(to.x - from.x) - 18, isLost ? Infinity : layout.column / 2);
+  // A message that is sent over a cut link must end near the line that shows the partition.
+  const maxAhead = endsAt === sentAt ? 12 : Math.abs(layout.x(message.to) - to.x) - 12;
+  const minY = Math.max(from.y + 1, layout.y(endsAt ?? sentAt) - 8);
+
+  return looseEndShifts
+    .filter(({ back }) => back <= maxBack && -back <= maxAhead)
+    .filter(({ down }) => to.y + down > minY && to.y + down < layout.bottom)
+    .map(({ back, down }) => {
+      const end = { x: to.x - Math.sign(to.x - from.x) * back, y: to.y + down };
+      return { from, control: pointToward(from, end, distance(from, end) / 2), to: end };
+    });
+}
+
+/** Rates candidate curves for a loose end. Each pixel of missing clearance costs 1. */
+function createLooseEndCost(
+  arrow: MessageArrow,
+  arrows: readonly MessageArrow[],
+  layout: DiagramLayout,
+  marks: readonly Box[],
+): (candidate: Curve) => number {
+  const { isLost, sentAt, endsAt } = arrow.sent;
+  const { from, to } = arrow.curve;
+  const neighbors = arrows
+    .filter((other) => other !== arrow)
+    .filter(({ curve }) => curve.to.y > from.y - 20 && curve.from.y < to.y + 50);
+  const neighborPoints = neighbors
+    .flatMap(({ curve }) => sampleCurve(curve))
+    .filter((point) => distance(point, to) < 90);
+  const otherLooseEnds = neighbors
+    .filter(({ sent }) => !isDelivered(sent))
+    .map(({ curve }) => curve.to);
+
+  const rowY = layout.y(endsAt ?? sentAt);
+  const nextRowY = layout.rows.find(({ y }) => y > rowY)?.y ?? Infinity;
+  const rowBottom = (rowY + nextRowY) / 2;
+  const missingClearance = (point: Point, others: readonly Point[]) =>
+    Math.max(0, crossClearancePx + 2 - distanceToNearest(point, others));
+
+  return (candidate) => {
+    const end = candidate.to;
+    const endBox = { ...end, width: 10, height: 10 };
+    let cost = missingClearance(end, neighborPoints);
+    if (marks.some((mark) => overlapsBoxOrPoint(mark, endBox))) cost += 10;
+    if (layout.nodes.some((node) => Math.abs(layout.x(node) - end.x) < 9)) cost += 1;
+    if (end.y > rowBottom) cost += (isLost ? 1 : 0) + (end.y - rowBottom) / 40;
+
+    const points = sampleCurve(candidate);
+    for (const looseEnd of otherLooseEnds) cost += missingClearance(looseEnd, points);
+    return cost;
+  };
+}
+
 export function drawArrow({ sent, curve, color, isQuiet }: MessageArrow): string {
-  const look = sent.endsAt === undefined ? 'delayed' : isQuiet ? 'thin' : 'message';
-  const line = element('path', { class: look, stroke: color, d: formatCurvePath(curve) });
+  const solidClass = isQuiet ? 'thin' : 'message';
+  const cssClass = sent.endsAt === undefined ? 'delayed' : solidClass;
+  const line = element('path', { class: cssClass, stroke: color, d: formatCurvePath(curve) });
   if (sent.isLost) return line + drawLossCross(curve.to);
   return (
     line +
@@ -168,7 +228,7 @@ export function drawArrow({ sent, curve, color, isQuiet }: MessageArrow): string
   );
 }
 
-/** The head of a reply is open. */
+/** Draws a triangle that points from `from` to `tip`. Replies get an open, or hollow, head. */
 export function drawDiagramArrowhead(
   from: Point,
   tip: Point,
@@ -177,6 +237,8 @@ export function drawDiagramArrowhead(
   lengthPx = 9,
 ): string {
   const base = pointToward(tip, from, lengthPx);
+  // Swapping x and y, and negating one, turns the axis by 90°. So each corner lies 0.42 lengths
+  // to one side of the base.
   const corner = (side: number) => ({
     x: base.x + side * 0.42 * (tip.y - base.y),
     y: base.y - side * 0.42 * (tip.x - base.x),

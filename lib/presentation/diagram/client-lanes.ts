@@ -1,4 +1,5 @@
-// Draws the clients to the left of the nodes: a lifeline for each, and an arrow for each request and answer.
+// Draws the clients in a space-time diagram, where time runs downward in rows. Each client has a
+// vertical lifeline to the left of the nodes, and an arrow for each request and answer.
 
 import { pictureColor } from '../picture/colors.ts';
 import type { Box, Curve } from '../picture/geometry.ts';
@@ -16,36 +17,44 @@ export interface ClientArrow extends ClientMessage {
   readonly label: Box;
 }
 
-/** A request comes in from above its row, and an answer leaves below it. Their labels are at the client's end, where no other arrows run. */
+/**
+ * A request comes in from above its row, and an answer leaves below it. The labels are at the
+ * client's end, where no other arrows run. `marks` are the dots on the nodes' lifelines.
+ */
 export const layOutClientArrows = (layout: DiagramLayout, marks: readonly Box[]): ClientArrow[] =>
   layout.rows.flatMap(({ clientMessages, y }) =>
     clientMessages.map((message) => {
       const { client, node, isAnswer, says } = message;
-      const place = clientMessages.filter((each) => each.isAnswer === isAnswer).indexOf(message);
-      const side = isAnswer ? 1 : -1;
-      const outer = { x: layout.clientX(client), y: y + side * (8 + place * clientLinePx) };
+      // Arrows in the same direction are stacked outward from the middle of the row.
+      const stack = clientMessages.filter((other) => other.isAnswer === isAnswer);
+      const level = stack.indexOf(message);
+      const ySign = isAnswer ? 1 : -1;
+      const clientEnd = { x: layout.clientX(client), y: y + ySign * (8 + level * clientLinePx) };
+
+      // The first arrow is straight. Each later arrow bends around the label of the one before.
       const center = { x: layout.x(node), y };
-      const { width: markPx = 0 } = marks.find((mark) => mark.x === center.x && mark.y === y) ?? {};
-      // A further arrow bends around the label of the one before it.
-      const control = place > 0 ? { x: center.x - 8, y: outer.y } : pointToward(outer, center, 20);
-      const inner = pointToward(center, control, markPx / 2 + 1);
-      const [from, to] = isAnswer ? [inner, outer] : [outer, inner];
+      const control =
+        level > 0 ? { x: center.x - 8, y: clientEnd.y } : pointToward(clientEnd, center, 20);
+      const markWidth = marks.find((mark) => mark.x === center.x && mark.y === y)?.width ?? 0;
+      const nodeEnd = pointToward(center, control, markWidth / 2 + 1);
+      const [from, to] = isAnswer ? [nodeEnd, clientEnd] : [clientEnd, nodeEnd];
+
       const [{ width, height }] = listLabelShapes(says);
-      const label = { x: outer.x + 5 + width / 2, y: outer.y + side * 9, width, height };
+      const label = { x: clientEnd.x + 5 + width / 2, y: clientEnd.y + ySign * 9, width, height };
       return { ...message, curve: { from, control, to }, label };
     }),
   );
 
 export function drawClientArrow({ curve, isAnswer, says, label }: ClientArrow) {
-  const paint = pictureColor('text');
+  const color = pictureColor('text');
   return (
     element('path', { class: 'client', d: formatCurvePath(curve) }) +
-    drawDiagramArrowhead(curve.control, curve.to, paint, isAnswer) +
-    drawLabel({ ...label, lines: [says], color: paint })
+    drawDiagramArrowhead(curve.control, curve.to, color, isAnswer) +
+    drawLabel({ ...label, lines: [says], color: color })
   );
 }
 
-/** With the names at both ends. */
+/** Draws each client's lifeline, with its name in a box at both ends. */
 export const drawClientLifelines = (layout: DiagramLayout): string[] =>
   layout.clients.flatMap((client) => {
     const { top, bottom } = layout;

@@ -1,4 +1,6 @@
-// Lists what clients ask and what they are told in a run, with a label for each request and answer.
+// Lists the requests that clients make in a run and the answers that they get, each with a short
+// label for its arrow in the diagram. Membership changes and leadership transfers count as
+// requests from a client called the administrator. An `Exchange` is a request and its status.
 
 import type { ClientAnswer, NodeId } from '../../node/contract.ts';
 import { isRead } from '../../node/key-value.ts';
@@ -14,7 +16,7 @@ import type { Moment } from '../moment/moment.ts';
 import { listTraceMoments } from '../moment/moment.ts';
 import { abbreviateCommand } from '../narrator/messages.ts';
 
-/** A request or an answer. It has no step of its own: it is part of the step that handles or sends it. */
+/** A request or an answer. It belongs to the step in which a node handles or sends it. */
 export interface ClientMessage {
   readonly step: number;
   readonly client: string;
@@ -23,62 +25,74 @@ export interface ClientMessage {
   readonly says: string;
 }
 
-/** Clients without names can't be told apart, so they share this one. */
-const unnamed = 'client';
+/** Clients without names can't be distinguished, so they share this name. */
+const unnamedClient = 'client';
 
-/** Those after the step `start`, in order. */
-export const listClientMessages = (trace: Trace, start: number): ClientMessage[] =>
-  listTraceMoments(trace)
-    .slice(start)
-    .flatMap((moment, place, all) => {
-      const last = all[place - 1];
-      const { step, lastStep: { node = '', effects = [] } = {} } = moment;
-      if (!last) return [];
-      const answers = effects.flatMap((each) => (each.type === 'answer' ? told(each, node) : []));
-      return [...asked(moment, last.exchanges), ...answers].map((each) => ({
-        ...each,
-        step,
-        node,
-      }));
-    });
+/** Lists the requests and answers after the step `start`, in order. */
+export function listClientMessages(trace: Trace, start: number): ClientMessage[] {
+  const moments = listTraceMoments(trace).slice(start);
+  const messages: ClientMessage[] = [];
+  for (const [position, moment] of moments.entries()) {
+    const previous = moments[position - 1];
+    if (!previous) continue;
 
-type Words = Pick<ClientMessage, 'client' | 'isAnswer' | 'says'>;
+    const { step, lastStep } = moment;
+    const node = lastStep?.node ?? '';
+    const request = labelRequest(moment, previous.exchanges);
+    if (request) messages.push({ ...request, isAnswer: false, step, node });
 
-function asked({ lastStep: happened }: Moment, earlier: readonly Exchange[]): Words[] {
-  const { act, node } = happened ?? {};
-  const request = (client: string, says: string) => [{ client, says, isAnswer: false }];
-  if (act?.type === 'transfer') return request(administrator, `let ${act.target} lead`);
-  if (act?.type === 'change') {
-    return request(administrator, abbreviateCommand(`voters ${act.voters.join(' ')}`));
+    for (const effect of lastStep?.effects ?? []) {
+      const answer = effect.type === 'answer' ? labelAnswer(effect, node) : undefined;
+      if (answer) messages.push({ ...answer, isAnswer: true, step, node });
+    }
   }
-  if (act?.type !== 'request') return [];
+  return messages;
+}
+
+type ClientLabel = Pick<ClientMessage, 'client' | 'says'>;
+
+function labelRequest({ lastStep }: Moment, earlier: readonly Exchange[]): ClientLabel | undefined {
+  if (!lastStep) return undefined;
+  const { act, node } = lastStep;
+  if (act.type === 'transfer') return { client: administrator, says: `let ${act.target} lead` };
+  if (act.type === 'change') {
+    return { client: administrator, says: abbreviateCommand(`voters ${act.voters.join(' ')}`) };
+  }
+  if (act.type !== 'request') return undefined;
+
+  // Without a sequence number, a repeated command is a retry only if an earlier attempt failed, or
+  // is still waiting at another node.
   const { client, sequence, command } = act;
-  // Without a number, a command is a retry only if its client has had no luck with it.
-  const hasFailed = (each: Exchange) =>
-    each.status === 'waiting' ? each.node !== node : each.status !== 'done';
-  const isRetry = earlier
-    .filter((each) => each.client === client && each.command === command)
-    .some((each) => each.sequence === sequence && (sequence !== undefined || hasFailed(each)));
-  const says = isRead(command) ? `read ${command.slice(0, -1)}` : command;
-  return request(client ?? unnamed, isRetry ? `retry ${says}` : says);
+  const hasFailed = (attempt: Exchange) =>
+    attempt.status === 'waiting' ? attempt.node !== node : attempt.status !== 'done';
+  const attempts = earlier.filter(
+    (other) => other.client === client && other.command === command && other.sequence === sequence,
+  );
+  const isRetry = sequence === undefined ? attempts.some(hasFailed) : attempts.length > 0;
+
+  // The command `x?` is labeled `read x`.
+  const label = isRead(command) ? `read ${command.slice(0, -1)}` : command;
+  return { client: client ?? unnamedClient, says: isRetry ? `retry ${label}` : label };
 }
 
-function told({ client, command, applied, result, leaderId }: ClientAnswer, node: NodeId): Words[] {
-  // Nobody has asked for a joint configuration, and the change is not done with it.
-  if (/^voters .* and /.test(command)) return [];
-  const isChange = /^(voters|leader) /.test(command);
-  const hasNews = result !== undefined && hasInformativeResult(command);
-  const done = isChange
-    ? 'done'
-    : hasNews
-      ? `got ${formatValue(result)}`
-      : describeCommandResult(command, result);
-  const refused = leaderId === node ? 'no' : `ask ${leaderId ?? 'another node'}`;
-  const asker = client ?? (isChange ? administrator : unnamed);
-  return [{ client: asker, says: applied ? done : refused, isAnswer: true }];
+function labelAnswer(answer: ClientAnswer, node: NodeId): ClientLabel | undefined {
+  const { command, applied, result, leaderId } = answer;
+  // A joint configuration (`voters A B and B C`) is only the first half of the requested change.
+  if (/^voters .* and /.test(command)) return undefined;
+
+  const isAdministrative = /^(voters|leader) /.test(command);
+  const client = answer.client ?? (isAdministrative ? administrator : unnamedClient);
+  if (!applied) {
+    return { client, says: leaderId === node ? 'no' : `ask ${leaderId ?? 'another node'}` };
+  }
+  if (isAdministrative) return { client, says: 'done' };
+  if (result !== undefined && hasInformativeResult(command)) {
+    return { client, says: `got ${formatValue(result)}` };
+  }
+  return { client, says: describeCommandResult(command, result) };
 }
 
-/** A sentence for each of the last few requests that a node is still working on. */
+/** Returns a sentence for each of the last three requests that are still unanswered. */
 export const describeWaitingClients = (exchanges: readonly Exchange[]): string[] =>
   exchanges
     .filter(({ status }) => status === 'waiting')

@@ -1,4 +1,8 @@
-// Draws the space-time diagram of a run as an SVG file that follows the reader's light or dark setting.
+// Draws a recorded run as a space-time diagram, in an SVG file with light and dark colors. Each
+// node is a vertical lifeline, time runs downward in rows of steps, and messages are arrows.
+// From left to right, a row has its step numbers, its time, the lifelines, and a caption. A "fold"
+// is a row that hides many steps, and "quiet" arrows are routine messages, which are drawn faintly.
+// If `header.log` is set, the trace comes from a real system's log, and its times are line numbers.
 
 import type { World } from '../../cluster/world.ts';
 import { listTraceWorlds } from '../moment/worlds.ts';
@@ -8,9 +12,7 @@ import { normalizeTrace } from '../../trace/readable.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { list } from '../../trace/format-values.ts';
-import type { MessageArrow } from './arrows.ts';
 import { layOutArrows, drawArrow, drawLossCross, drawDiagramArrowhead } from './arrows.ts';
-import type { ClientArrow } from './client-lanes.ts';
 import { layOutClientArrows, drawClientArrow, drawClientLifelines } from './client-lanes.ts';
 import { sampleCurve } from './geometry.ts';
 import type { LegendItem } from './legend.ts';
@@ -18,7 +20,6 @@ import { drawDiagramLegend } from './legend.ts';
 import { refineLabelPositions, drawLabel, placeArrowLabels } from './labels.ts';
 import type { DiagramLayout, PlacedRow } from './layout.ts';
 import { computeDiagramLayout, diagramLineHeightPx, formatTimeRange } from './layout.ts';
-import type { LifelineMark } from './lifelines.ts';
 import {
   listBarAndWallBoxes,
   drawCuts,
@@ -35,37 +36,12 @@ import { buildDiagramRows } from './rows.ts';
 import { diagramColors, selectUsedCss } from './style.ts';
 import { element, renderPanelSvg, textElement } from './svg.ts';
 
-/** What a diagram shows, and where. */
-export function layOutDiagram(trace: Trace, facts: readonly FactRecord[] = [], screenPx?: number) {
-  const outline = buildDiagramOutline(trace, facts);
-  const layout = computeDiagramLayout(
-    trace,
-    outline,
-    buildDiagramRows(trace, outline, facts),
-    screenPx,
-  );
-  const marks = placeLifelineMarks(listTraceWorlds(trace), layout, outline.features.disks === true);
-  const messages = [...collectSentMessages(trace).values()].filter(
-    ({ endsAt = 0 }) => !trace.header.log || layout.rowOf(endsAt),
-  );
-  const arrows = layOutArrows(messages, listTraceWorlds(trace), layout, marks);
-  const clientArrows = layOutClientArrows(layout, marks);
-  const bars = [
-    ...listBarAndWallBoxes(listTraceWorlds(trace), layout),
-    ...clientArrows
-      .flatMap(({ curve }) => sampleCurve(curve))
-      .map((point) => ({ ...point, width: 0, height: 0 })),
-  ];
-  const taken = [...marks, ...clientArrows.map(({ label }) => label)];
-  const placed = placeArrowLabels(arrows, layout, taken);
-  // The diagram of a log has only a few arrows.
-  const labels = trace.header.log
-    ? placed
-    : refineLabelPositions(placed, arrows, layout, taken, bars);
-  return { layout, marks, bars, arrows, clientArrows, labels };
-}
+type Diagram = ReturnType<typeof layOutDiagram>;
 
-/** Draws a trace. The same trace gives the same text. The step of a fact is never folded, and is labeled with the fact. */
+/**
+ * The same trace always gives the same text. Each of the `facts` is a remark on a step, which is
+ * added to its caption and keeps it from being folded. `screenPx` is the width of a phone's screen.
+ */
 export function renderDiagramSvg(
   recorded: Trace,
   facts: readonly FactRecord[] = [],
@@ -74,26 +50,31 @@ export function renderDiagramSvg(
   const trace = normalizeTrace(recorded);
   const { header } = trace;
   const worlds = listTraceWorlds(trace);
-  const parts = layOutDiagram(trace, facts, screenPx);
-  const { layout, marks, arrows, clientArrows, labels } = parts;
-  const height = layout.bottom + 68;
+  const diagram = layOutDiagram(trace, facts, screenPx);
+  const { layout, marks, arrows, clientArrows, labels } = diagram;
   const { bands, walls } = drawCuts(worlds, layout);
-  const signs = signsOf(
-    worlds,
-    layout,
-    marks,
-    arrows,
-    clientArrows,
-    walls.length > 0 && !header.log,
+
+  const legendTop = layout.bottom + 68;
+  const legendItems = [
+    ...listLifelineLegendItems(worlds, diagram),
+    ...listArrowLegendItems(diagram),
+    ...listBackgroundLegendItems(worlds, layout, walls.length > 0 && !header.log),
+  ];
+  const legend = drawDiagramLegend(
+    legendItems,
+    layout.viewPx,
+    legendTop,
+    header.log ? [noteForLogs] : [],
   );
-  const key = drawDiagramLegend(signs, layout.viewPx, height, header.log ? [onlyVotes] : []);
-  const quiet = arrows.filter(({ isQuiet }) => isQuiet).map(drawArrow);
-  const drawn = element(
+
+  // Later elements are painted over earlier ones.
+  const quietArrows = arrows.filter(({ isQuiet }) => isQuiet).map(drawArrow);
+  const picture = element(
     'g',
     { class: 'picture' },
     ...bands,
     ...walls,
-    ...drawLines(layout.setup, 12, 22),
+    ...drawCaption(layout.setup, 12, 22),
     ...drawRows(trace, layout),
     ...layout.rows.flatMap((row) => drawSilence(row, layout)),
     ...drawClientLifelines(layout),
@@ -101,41 +82,69 @@ export function renderDiagramSvg(
     ...layout.rows
       .filter(({ kind }) => kind === 'fold')
       .map(({ y }) => drawFold(layout.left, y, layout.right - layout.left - 8)),
-    ...(quiet.length > 0 ? [element('g', { class: 'quiet' }, ...quiet)] : []),
+    ...(quietArrows.length > 0 ? [element('g', { class: 'quiet' }, ...quietArrows)] : []),
     ...arrows.filter(({ isQuiet }) => !isQuiet).map(drawArrow),
     ...clientArrows.map(drawClientArrow),
     ...marks.map(drawLifelineMark),
     ...labels.map(drawLabel),
-    ...key.parts,
+    ...legend.parts,
   );
-  const about = {
+
+  const panel = {
     title: header.title,
-    says: `${header.about} ${header.outcome.says} ${sayParts(parts)}`,
+    says: `${header.about} ${header.outcome.says} ${describeForScreenReaders(diagram)}`,
     width: layout.width,
-    height: height + key.height,
-    style: `${selectUsedCss(drawn)}\n${buildDarkModeCss(drawn)}`,
+    height: legendTop + legend.height,
+    style: `${selectUsedCss(picture)}\n${buildDarkModeCss(picture)}`,
     colors: diagramColors,
   };
-  return renderPanelSvg(about, [drawn]);
+  return renderPanelSvg(panel, [picture]);
 }
 
-/** What is drawn, for readers who cannot see it. */
-function sayParts({
-  layout: { clients, nodes, rows },
-  marks,
-}: ReturnType<typeof layOutDiagram>): string {
-  const longestMs = rows.reduce((most, { silenceMs }) => Math.max(most, silenceMs), 0);
-  return [
-    `Time runs down the lifelines of ${list(nodes)}, and each arrow is a message.`,
-    clients.length > 0 && 'Clients have lifelines at the left, with their requests and answers.',
-    marks.some(({ write }) => write) && 'Writes to disk are marked.',
-    longestMs > 0 && `The longest silence lasts ${longestMs} ms.`,
-  ]
-    .filter(Boolean)
-    .join(' ');
+/** Decides what the diagram shows and where, without drawing anything. */
+export function layOutDiagram(trace: Trace, facts: readonly FactRecord[] = [], screenPx?: number) {
+  const worlds = listTraceWorlds(trace);
+  const outline = buildDiagramOutline(trace, facts);
+  const rows = buildDiagramRows(trace, outline, facts);
+  const layout = computeDiagramLayout(trace, outline, rows, screenPx);
+  const marks = placeLifelineMarks(worlds, layout, outline.features.disks === true);
+
+  // The diagram of a log omits the steps without a caption, and the messages that end in them.
+  const messages = [...collectSentMessages(trace).values()].filter(
+    ({ endsAt = 0 }) => !trace.header.log || layout.rowOf(endsAt),
+  );
+  const arrows = layOutArrows(messages, worlds, layout, marks);
+  const clientArrows = layOutClientArrows(layout, marks);
+
+  // Labels try hardest to avoid `occupied`, and then `bars`.
+  const occupied = [...marks, ...clientArrows.map(({ label }) => label)];
+  const clientArrowPoints = clientArrows
+    .flatMap(({ curve }) => sampleCurve(curve))
+    .map((point) => ({ ...point, width: 0, height: 0 }));
+  const bars = [...listBarAndWallBoxes(worlds, layout), ...clientArrowPoints];
+  const roughLabels = placeArrowLabels(arrows, layout, occupied);
+  // The diagram of a log has so few arrows that the first pass is enough.
+  const labels = trace.header.log
+    ? roughLabels
+    : refineLabelPositions(roughLabels, arrows, layout, occupied, bars);
+  return { layout, marks, bars, arrows, clientArrows, labels };
 }
 
-/** The words are out of view on a phone, so the margin has the time, too. */
+function describeForScreenReaders({ layout, marks }: Diagram): string {
+  const sentences = [
+    `Time runs down the lifelines of ${list(layout.nodes)}, and each arrow is a message.`,
+  ];
+  if (layout.clients.length > 0) {
+    sentences.push('Clients have lifelines at the left, with their requests and answers.');
+  }
+  if (marks.some(({ write }) => write)) sentences.push('Writes to disk are marked.');
+
+  const longestMs = layout.rows.reduce((longest, { silenceMs }) => Math.max(longest, silenceMs), 0);
+  if (longestMs > 0) sentences.push(`The longest silence lasts ${longestMs} ms.`);
+  return sentences.join(' ');
+}
+
+/** Labels a long pause before a row on both sides, because captions are out of view on a phone. */
 const drawSilence = ({ silenceMs, silenceY }: PlacedRow, { right }: DiagramLayout): string[] =>
   silenceMs > 0
     ? [
@@ -144,137 +153,165 @@ const drawSilence = ({ silenceMs, silenceY }: PlacedRow, { right }: DiagramLayou
       ]
     : [];
 
-const onlyVotes =
+const noteForLogs =
   'Of the messages, only requests that got a vote and the deciding votes are drawn.';
 
 const drawFold = (x: number, y: number, width: number) =>
   element('rect', { class: 'fold', x, y: y - 8, width, height: 16 });
 
-const drawLines = (
+const drawCaption = (
   { titleLines, lines }: Pick<PlacedRow, 'titleLines' | 'lines'>,
   x: number,
   y: number,
 ) =>
-  [...titleLines, ...lines].map((line, place) => {
-    const look = place < titleLines.length ? 'point' : undefined;
-    return textElement('text', { class: look, x, y: y + place * diagramLineHeightPx }, line);
+  [...titleLines, ...lines].map((line, position) => {
+    const cssClass = position < titleLines.length ? 'point' : undefined;
+    return textElement('text', { class: cssClass, x, y: y + position * diagramLineHeightPx }, line);
   });
 
-/** The step numbers and times at the left, the sentences at the right, and a faint line between them. */
+/** Draws each row's step numbers, times, and caption, and a faint line between them. */
 function drawRows({ header }: Trace, layout: DiagramLayout): string[] {
-  const { rows, stepsEnd, left, right, top, width, viewPx } = layout;
-  const gutter = (y: number, steps: string, ...times: string[]) => [
-    textElement('text', { class: 'time end', x: stepsEnd, y }, steps),
-    ...(viewPx < width ? [] : times).map((time, place) =>
-      textElement(
-        'text',
-        {
-          class: 'time end',
-          x: left - 4,
-          y: y + (place - (times.length - 1) / 2) * diagramLineHeightPx,
-        },
-        time,
-      ),
-    ),
-  ];
-  return [
-    element('path', {
-      class: 'guide',
-      d: rows.map(({ y }) => `M${left},${y}H${right - 8}`).join(''),
-    }),
-    ...gutter(top - 9, 'step', header.log ? 'line' : 'ms'),
-    ...rows.map(({ steps, titleLines, lines, y }) => {
-      const first = steps[0];
-      const last = steps.at(-1);
-      const numbers = first === last ? `${first?.step}` : `${first?.step}–${last?.step}`;
-      // A log's line numbers can be long, so a range of them takes two lines.
-      const times = header.log ? formatTimeRange(steps).split(/(?<=–)/) : [formatTimeRange(steps)];
-      const firstLine = y + 4 - (diagramLineHeightPx * (titleLines.length + lines.length - 1)) / 2;
-      return element(
-        'g',
-        { 'data-step': first?.step },
-        ...gutter(y + 4, numbers, ...times),
-        ...drawLines({ titleLines, lines }, right, firstLine),
-      );
-    }),
-  ];
+  const { rows, left, right, top } = layout;
+  const guides = rows.map(({ y }) => `M${left},${y}H${right - 8}`).join('');
+  const columnHeadings = drawGutter(layout, top - 9, 'step', [header.log ? 'line' : 'ms']);
+
+  const drawnRows = rows.map(({ steps, titleLines, lines, y }) => {
+    const first = steps[0];
+    const last = steps.at(-1);
+    const numbers = first === last ? `${first?.step}` : `${first?.step}–${last?.step}`;
+    // A log's line numbers can be long, so a range of them is broken after the dash.
+    const times = header.log ? formatTimeRange(steps).split(/(?<=–)/) : [formatTimeRange(steps)];
+    // A baseline 4 pixels below `y` centers one line of text on it.
+    const captionY = y + 4 - (diagramLineHeightPx * (titleLines.length + lines.length - 1)) / 2;
+    return element(
+      'g',
+      { 'data-step': first?.step },
+      ...drawGutter(layout, y + 4, numbers, times),
+      ...drawCaption({ titleLines, lines }, right, captionY),
+    );
+  });
+  return [element('path', { class: 'guide', d: guides }), ...columnHeadings, ...drawnRows];
 }
 
-/** The signs that occur in a diagram. */
-function signsOf(
+function drawGutter(
+  layout: DiagramLayout,
+  y: number,
+  stepNumbers: string,
+  timeLines: readonly string[],
+): string[] {
+  const numbers = textElement('text', { class: 'time end', x: layout.stepsEnd, y }, stepNumbers);
+  // A phone has no space for the times.
+  if (layout.viewPx < layout.width) return [numbers];
+
+  const times = timeLines.map((time, position) => {
+    const offset = (position - (timeLines.length - 1) / 2) * diagramLineHeightPx;
+    return textElement('text', { class: 'time end', x: layout.left - 4, y: y + offset }, time);
+  });
+  return [numbers, ...times];
+}
+
+// The legend explains just those symbols that occur in the diagram.
+
+const legendItem = (says: string, width: number, draw: LegendItem['draw']): LegendItem => ({
+  says,
+  width,
+  draw,
+});
+
+const listShownWorlds = (worlds: readonly World[], { start, rows }: DiagramLayout) =>
+  [start, ...rows.map(({ after }) => after)].map((step) => worlds[step]);
+
+function listLifelineLegendItems(
   worlds: readonly World[],
-  { nodes, rows, start }: DiagramLayout,
-  marks: readonly LifelineMark[],
-  arrows: readonly MessageArrow[],
-  clientArrows: readonly ClientArrow[],
-  hasWall: boolean,
+  { layout, marks }: Diagram,
 ): LegendItem[] {
-  const plain = pictureColor('muted');
-  const shown = [start, ...rows.map(({ after }) => after)].map((step) => worlds[step]);
-  const arrived = arrows.flatMap(({ sent }) => (sent.isLost ? [] : isReply(sent.message)));
+  const usedStyles = listShownWorlds(worlds, layout).flatMap((world) =>
+    layout.nodes.map((node) => lifelineStyleOf(world, node)),
+  );
+  const items = lifelineStyles
+    .filter((style) => usedStyles.includes(style))
+    .map((style) =>
+      legendItem(style, 10, (x, y) =>
+        drawLifelineSegment(style, pictureColor('muted'), x + 5, y - 8, y + 8),
+      ),
+    );
+
   const newTerm = marks.find(({ isNewTerm }) => isNewTerm);
-  const sign = (says: string, width: number, draw: LegendItem['draw']) => ({ says, width, draw });
-  const arrow = (says: string, isOpen: boolean, paint: string, look: string) =>
-    sign(
-      says,
-      26,
-      (x, y) =>
-        element('path', { class: look, stroke: paint, d: `M${x},${y} h20` }) +
-        drawDiagramArrowhead({ x, y }, { x: x + 26, y }, paint, isOpen),
+  if (newTerm) {
+    const sample = { ...newTerm, height: 18, write: undefined };
+    items.push(
+      legendItem('new term', sample.width, (x, y) =>
+        drawLifelineMark({ ...sample, x: x + sample.width / 2, y }),
+      ),
     );
-  const faint = (says: string, look: string) =>
-    sign(says, 22, (x, y) =>
-      element('path', { class: `${look} quiet`, stroke: plain, d: `M${x},${y} h22` }),
-    );
-  return [
-    ...lifelineStyles
-      .filter((look) =>
-        shown.some((world) => nodes.some((node) => lifelineStyleOf(world, node) === look)),
-      )
-      .map((look) =>
-        sign(look, 10, (x, y) => drawLifelineSegment(look, plain, x + 5, y - 8, y + 8)),
-      ),
-    newTerm &&
-      sign('new term', newTerm.width, (x, y) =>
-        drawLifelineMark({ ...newTerm, x: x + newTerm.width / 2, y, height: 18, write: undefined }),
-      ),
-    ...(['done', 'begun'] as const).map((write) => {
-      const mark = marks.find((each) => each.write === write);
-      const disk = { width: 16, height: 16, isNewTerm: false };
-      return (
-        mark &&
-        sign(write === 'done' ? 'write to disk' : 'write that is not done yet', 16, (x, y) =>
-          drawLifelineMark({ ...mark, ...disk, x: x + 8, y }),
-        )
-      );
-    }),
-    ...[false, true].map(
-      (isOpen) =>
-        arrived.includes(isOpen) && arrow(isOpen ? 'reply' : 'request', isOpen, plain, 'message'),
-    ),
-    ...[false, true].map(
-      (isOpen) =>
-        clientArrows.some(({ isAnswer }) => isAnswer === isOpen) &&
-        arrow(
-          isOpen ? 'answer to a client' : "client's request",
-          isOpen,
-          pictureColor('text'),
-          'client',
-        ),
-    ),
-    arrows.some(({ isQuiet, sent }) => isQuiet && sent.endsAt && !sent.isLost) &&
-      faint('routine message', 'thin'),
-    arrows.some(({ sent }) => !sent.endsAt) && faint('not delivered in this run', 'delayed'),
-    arrived.length < arrows.length && sign('lost', 10, (x, y) => drawLossCross({ x: x + 5, y })),
-    shown.some((world) => world?.cut.size) &&
-      sign('links are cut', 16, (x, y) =>
-        element('rect', { class: 'band', x, y: y - 8, width: 16, height: 16 }),
-      ),
-    hasWall &&
-      sign('partition', 6, (x, y) =>
-        element('path', { class: 'wall', d: `M${x + 3},${y - 9} v18` }),
-      ),
-    rows.some(({ kind }) => kind === 'fold') &&
-      sign('folded steps', 22, (x, y) => drawFold(x, y, 22)),
-  ].flatMap((each) => each || []);
+  }
+
+  for (const write of ['done', 'begun'] as const) {
+    const mark = marks.find((each) => each.write === write);
+    if (!mark) continue;
+    const sample = { ...mark, width: 16, height: 16, isNewTerm: false };
+    const meaning = write === 'done' ? 'write to disk' : 'write that is not done yet';
+    items.push(legendItem(meaning, 16, (x, y) => drawLifelineMark({ ...sample, x: x + 8, y })));
+  }
+  return items;
+}
+
+function listArrowLegendItems({ arrows, clientArrows }: Diagram): LegendItem[] {
+  const muted = pictureColor('muted');
+  const textColor = pictureColor('text');
+  const items: LegendItem[] = [];
+  const addArrow = (meaning: string, cssClass: string, color: string, head: 'open' | 'filled') => {
+    const draw = (x: number, y: number) =>
+      element('path', { class: cssClass, stroke: color, d: `M${x},${y} h20` }) +
+      drawDiagramArrowhead({ x, y }, { x: x + 26, y }, color, head === 'open');
+    items.push(legendItem(meaning, 26, draw));
+  };
+  const addFaintLine = (meaning: string, cssClass: string) => {
+    const draw = (x: number, y: number) =>
+      element('path', { class: `${cssClass} quiet`, stroke: muted, d: `M${x},${y} h22` });
+    items.push(legendItem(meaning, 22, draw));
+  };
+
+  const notLost = arrows.filter(({ sent }) => !sent.isLost);
+  if (notLost.some(({ sent }) => !isReply(sent.message))) {
+    addArrow('request', 'message', muted, 'filled');
+  }
+  if (notLost.some(({ sent }) => isReply(sent.message))) {
+    addArrow('reply', 'message', muted, 'open');
+  }
+  if (clientArrows.some(({ isAnswer }) => !isAnswer)) {
+    addArrow("client's request", 'client', textColor, 'filled');
+  }
+  if (clientArrows.some(({ isAnswer }) => isAnswer)) {
+    addArrow('answer to a client', 'client', textColor, 'open');
+  }
+  if (notLost.some(({ isQuiet, sent }) => isQuiet && sent.endsAt)) {
+    addFaintLine('routine message', 'thin');
+  }
+  if (arrows.some(({ sent }) => !sent.endsAt)) addFaintLine('not delivered in this run', 'delayed');
+  if (notLost.length < arrows.length) {
+    items.push(legendItem('lost', 10, (x, y) => drawLossCross({ x: x + 5, y })));
+  }
+  return items;
+}
+
+function listBackgroundLegendItems(
+  worlds: readonly World[],
+  layout: DiagramLayout,
+  hasPartition: boolean,
+): LegendItem[] {
+  const drawBand = (x: number, y: number) =>
+    element('rect', { class: 'band', x, y: y - 8, width: 16, height: 16 });
+  const drawWall = (x: number, y: number) =>
+    element('path', { class: 'wall', d: `M${x + 3},${y - 9} v18` });
+
+  const items: LegendItem[] = [];
+  if (listShownWorlds(worlds, layout).some((world) => world?.cut.size)) {
+    items.push(legendItem('links are cut', 16, drawBand));
+  }
+  if (hasPartition) items.push(legendItem('partition', 6, drawWall));
+  if (layout.rows.some(({ kind }) => kind === 'fold')) {
+    items.push(legendItem('folded steps', 22, (x, y) => drawFold(x, y, 22)));
+  }
+  return items;
 }

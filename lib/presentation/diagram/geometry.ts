@@ -1,11 +1,12 @@
-// What only diagrams compute with points, boxes, and curves.
+// Geometry for placing arrows and labels in a space-time diagram so that they don't collide. The
+// basic types are in ../picture/geometry.ts. Note that the x and y of a `Box` are its center.
 
 import type { Box, Curve, Point } from '../picture/geometry.ts';
 import { pointOnCurve } from '../picture/geometry.ts';
 
 export const distance = (one: Point, other: Point) => Math.hypot(one.x - other.x, one.y - other.y);
 
-/** The distance to the nearest of the others. */
+/** Returns Infinity if there are no other points. */
 export const distanceToNearest = (point: Point, others: readonly Point[]): number =>
   Math.sqrt(
     others.reduce(
@@ -14,24 +15,24 @@ export const distanceToNearest = (point: Point, others: readonly Point[]): numbe
     ),
   );
 
-/** A point is a box without a size. */
+/** A point is treated as a box of size zero. Edges that merely touch do not overlap. */
 export const overlapsBoxOrPoint = (one: Box, other: Point & Partial<Box>): boolean =>
   2 * Math.abs(one.x - other.x) < one.width + (other.width ?? 0) &&
   2 * Math.abs(one.y - other.y) < one.height + (other.height ?? 0);
 
-/** The point that is this far from `from`, on the way to `to`. */
+/** Returns the point at a distance of `length` from `from`, in the direction of `to`. */
 export function pointToward(from: Point, to: Point, length: number): Point {
-  const part = length / Math.max(distance(from, to), 1);
-  return { x: from.x + part * (to.x - from.x), y: from.y + part * (to.y - from.y) };
+  const fraction = length / Math.max(distance(from, to), 1);
+  return { x: from.x + fraction * (to.x - from.x), y: from.y + fraction * (to.y - from.y) };
 }
 
-/** Points along a curve, close enough to stand for it. */
+/** Returns points about 5 pixels apart, which stand in for the curve in collision tests. */
 export function sampleCurve(curve: Curve): Point[] {
   const count = Math.ceil(distance(curve.from, curve.to) / 5) + 1;
-  return Array.from({ length: count + 1 }, (_, place) => pointOnCurve(curve, place / count));
+  return Array.from({ length: count + 1 }, (_, position) => pointOnCurve(curve, position / count));
 }
 
-/** The first of the cheapest. */
+/** Returns the cheapest choice, and the earliest if there is a tie. Costs must not be negative. */
 export function pickCheapest<T>(first: T, others: readonly T[], costOf: (each: T) => number): T {
   let best = { choice: first, cost: costOf(first) };
   for (const choice of others) {

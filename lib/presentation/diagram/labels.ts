@@ -1,14 +1,19 @@
-// Puts a label on each message, where it hides the least.
+// Places the labels of the message arrows in a space-time diagram so that they hide as little as
+// possible. There are two greedy passes: `placeArrowLabels` gives each label a rough position, and
+// `refineLabelPositions` improves it once all labels are known. Both rate candidate positions with
+// penalties, which matter only relative to each other. "Quiet" arrows are the faint ones, and
+// "marks" are boxes that labels should not cover, such as the dots on the nodes' lifelines.
 
 import { isNo } from '../../meaning/messages.ts';
 import { isReply } from '../../node/contract.ts';
 import { isRoutine } from '../narrator/messages.ts';
-import { pictureColor as colorNamed } from '../picture/colors.ts';
+import { pictureColor } from '../picture/colors.ts';
 import type { Box, Point } from '../picture/geometry.ts';
 import { pointOnCurve } from '../picture/geometry.ts';
 import type { MessageArrow } from './arrows.ts';
 import {
   pickCheapest,
+  distance,
   distanceToNearest,
   overlapsBoxOrPoint,
   sampleCurve,
@@ -22,100 +27,125 @@ export interface ArrowLabel extends Box {
   readonly says: string;
   readonly lines: readonly string[];
   readonly color: string;
-  /** The arrows that it stands for. */
+  /** The arrows that share this label. */
   readonly group: readonly MessageArrow[];
 }
 
-const parts = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85];
+type LabelShape = Pick<ArrowLabel, 'lines' | 'width' | 'height'>;
 
-/** Messages that say the same and leave or arrive together share a label. It lies on one of them, where it hides the least. */
+/** An arrow with points along its curve, for collision tests. */
+interface SampledArrow {
+  readonly arrow: MessageArrow;
+  readonly points: readonly Point[];
+}
+
+const lineHeightPx = 11;
+
+/** Where along an arrow the first pass tries a label, from the middle outward. */
+const roughFractions = [0.5, 0.4, 0.6, 0.3, 0.7, 0.22, 0.78, 0.15, 0.85];
+
+/** The same for the second pass: 18/36, 17/36, 19/36, 16/36, and so on, up to 34/36. */
+const fineFractions = Array.from(
+  { length: 33 },
+  (_, position) => 0.5 + ((-1) ** position * Math.ceil(position / 2)) / 36,
+);
+
+/** How far a label may move right and down, in halves of its size, and still touch its arrow. */
+const sideShifts = [0, -0.9, 0.9].flatMap((right) =>
+  [0, -0.5, 0.5, -1, 1].map((down) => [right, down] as const),
+);
+
+/** The second pass's penalty for covering a quiet arrow that has a different label. */
+const quietArrowPenalty = 14;
+
 export function placeArrowLabels(
   arrows: readonly MessageArrow[],
   layout: DiagramLayout,
   marks: readonly Box[],
 ): ArrowLabel[] {
-  const lines = arrows.map((arrow) => ({ arrow, points: sampleCurve(arrow.curve) }));
+  const sampled = sampleArrows(arrows);
   const tips = arrows.map(({ curve }) => ({ ...curve.to, width: 18, height: 10 }));
+  // Prominent arrows go first, so that they get the best positions.
+  const unlabeled = new Set([
+    ...arrows.filter(({ isQuiet }) => !isQuiet),
+    ...arrows.filter((arrow) => arrow.isQuiet && needsLabelWhenQuiet(arrow)),
+  ]);
+
   const labels: ArrowLabel[] = [];
-  // The open head says enough about a quiet reply, unless it refuses or the run still waits for it.
-  const quiet = arrows.filter(
-    ({ isQuiet, sent: { message, endsAt, isLost } }) =>
-      isQuiet &&
-      (!isReply(message) || isNo(message) || ((isLost || !endsAt) && !isRoutine(message))),
-  );
-  const left = new Set([...arrows.filter(({ isQuiet }) => !isQuiet), ...quiet]);
-  for (const first of left) {
-    const { says } = first;
-    const alike = [...left].filter((each) => each.says === says);
-    const leaving = alike.filter(({ sent }) => sent.sentAt === first.sent.sentAt);
-    const endOf = ({ sent }: MessageArrow) => [sent.message.to, layout.y(sent.endsAt ?? 0)].join();
-    const group =
-      leaving.length > 1 ? leaving : alike.filter((each) => endOf(each) === endOf(first));
-    for (const arrow of group) left.delete(arrow);
-    const top = Math.min(...group.map(({ curve }) => curve.from.y)) - 45;
-    const bottom = Math.max(...group.map(({ curve }) => curve.to.y)) + 45;
-    const taken = [...marks, ...tips, ...labels].filter(({ y }) => y > top && y < bottom);
-    const others = lines.filter(
-      ({ arrow }) =>
-        !group.includes(arrow) && arrow.curve.to.y > top && arrow.curve.from.y < bottom,
-    );
-    const size = { width: 2 * Math.ceil(estimateDiagramTextWidth(says, 11) / 2) + 6, height: 14 };
-    // The first of equally good places wins, and a reader follows the strong arrows that arrive.
-    const strongest = group.filter(({ isQuiet }) => isQuiet === first.isQuiet);
-    const places = [
-      strongest.filter(({ sent }) => !sent.isLost),
-      strongest.filter(({ sent }) => sent.isLost),
-    ]
-      .flatMap((some) =>
-        parts.flatMap((part) => some.map(({ curve }) => pointOnCurve(curve, part))),
-      )
-      .map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y), ...size }));
-    const beside = [-11, 11, -18, 18, -26, 26].flatMap((by) =>
-      places.map((box) => ({ ...box, y: box.y + by })),
-    );
-    const { x, y } = pickCheapest(
-      { ...first.curve.control, ...size },
-      [...places, ...beside],
-      (box) =>
-        100 * taken.filter((other) => overlapsBoxOrPoint(box, other)).length +
-        (box.x - size.width / 2 < layout.left || box.x + size.width / 2 > layout.right ? 50 : 0) +
-        others
-          .filter(({ points }) => points.some((point) => overlapsBoxOrPoint(box, point)))
-          .reduce((cost, { arrow }) => cost + (arrow.isQuiet ? 3 : 10), 0) +
-        3 *
-          layout.nodes.filter((node) => overlapsBoxOrPoint(box, { x: layout.x(node), y: box.y }))
-            .length +
-        (places.includes(box) ? 0 : 15),
-    );
-    const color = first.isQuiet ? colorNamed('muted') : first.color;
-    const label = { x, y, ...size, says, lines: [says], color, group };
-    if (!first.isQuiet || !taken.some((other) => overlapsBoxOrPoint(label, other))) {
-      labels.push(label);
-    }
+  for (const first of unlabeled) {
+    const group = findLabelGroup(first, [...unlabeled], layout);
+    for (const arrow of group) unlabeled.delete(arrow);
+
+    const { top, bottom, otherArrows } = findNeighborhood(group, sampled);
+    const occupied = [...marks, ...tips, ...labels].filter(({ y }) => y > top && y < bottom);
+    const box = chooseRoughBox(first, group, occupied, otherArrows, layout);
+    if (first.isQuiet && countOverlaps(box, occupied) > 0) continue;
+
+    const color = first.isQuiet ? pictureColor('muted') : first.color;
+    labels.push({ ...box, says: first.says, lines: [first.says], color, group });
   }
   return labels;
 }
 
-const linePx = 11;
-
-type Shape = Pick<ArrowLabel, 'lines' | 'width' | 'height'>;
-
-/** A close fit in Helvetica, on one line, and on two if the text has a space. */
-export function listLabelShapes(says: string): [Shape, ...Shape[]] {
-  const fitted = (line: string) =>
-    estimateDiagramTextWidth(line, 12) -
-    3 * (line.match(/[ fijlrt(),-]/g)?.length ?? 0) +
-    2 * (line.match(/[mwA-Z]/g)?.length ?? 0);
-  const halves = /^(.+) (\(.+)$/.exec(says) ?? /^(.+?) ((?:up to |for |snapshot )?\S+)$/.exec(says);
-  const shapeOf = (lines: readonly string[]) => ({
-    lines,
-    width: 2 * Math.ceil(Math.max(...lines.map(fitted)) / 2) + 2,
-    height: linePx * lines.length + 1,
-  });
-  return halves ? [shapeOf([says]), shapeOf(halves.slice(1))] : [shapeOf([says])];
+/** A reply's open arrowhead says enough, unless it refuses, or the run is still waiting for it. */
+function needsLabelWhenQuiet({ sent: { message, endsAt, isLost } }: MessageArrow): boolean {
+  if (!isReply(message) || isNo(message)) return true;
+  const neverArrives = isLost || !endsAt;
+  return neverArrives && !isRoutine(message);
 }
 
-/** Once all labels have a place, each slides along its arrows, off the other arrows and off `bars`: role bars, partition lines, and the arrows of clients. */
+/** Arrows with the same text share a label if they leave together, or else arrive together. */
+function findLabelGroup(
+  first: MessageArrow,
+  arrows: readonly MessageArrow[],
+  layout: DiagramLayout,
+): MessageArrow[] {
+  const withSameText = arrows.filter(({ says }) => says === first.says);
+  const leavingTogether = withSameText.filter(({ sent }) => sent.sentAt === first.sent.sentAt);
+  if (leavingTogether.length > 1) return leavingTogether;
+
+  const arrivalKey = ({ sent }: MessageArrow) =>
+    [sent.message.to, layout.y(sent.endsAt ?? 0)].join();
+  return withSameText.filter((arrow) => arrivalKey(arrow) === arrivalKey(first));
+}
+
+function chooseRoughBox(
+  first: MessageArrow,
+  group: readonly MessageArrow[],
+  occupied: readonly Box[],
+  otherArrows: readonly SampledArrow[],
+  layout: DiagramLayout,
+): Box {
+  const size = {
+    width: 2 * Math.ceil(estimateDiagramTextWidth(first.says, 11) / 2) + 6,
+    height: 14,
+  };
+  const listPointsOn = (arrows: readonly MessageArrow[]) =>
+    roughFractions.flatMap((fraction) => arrows.map(({ curve }) => pointOnCurve(curve, fraction)));
+
+  // Earlier candidates win ties, and a reader follows the prominent arrows that arrive.
+  const strongest = group.filter(({ isQuiet }) => isQuiet === first.isQuiet);
+  const onArrow = [
+    ...listPointsOn(strongest.filter(({ sent }) => !sent.isLost)),
+    ...listPointsOn(strongest.filter(({ sent }) => sent.isLost)),
+  ].map(({ x, y }) => ({ x: Math.round(x), y: Math.round(y), ...size }));
+  const besideArrow = [-11, 11, -18, 18, -26, 26].flatMap((down) =>
+    onArrow.map((box) => ({ ...box, y: box.y + down })),
+  );
+
+  return pickCheapest({ ...first.curve.control, ...size }, [...onArrow, ...besideArrow], (box) => {
+    let cost = 100 * countOverlaps(box, occupied) + 3 * listCoveredLifelines(box, layout).length;
+    if (sticksOut(box, layout)) cost += 50;
+    if (!onArrow.includes(box)) cost += 15;
+    for (const { arrow } of listCoveredArrows(box, otherArrows)) cost += arrow.isQuiet ? 3 : 10;
+    return cost;
+  });
+}
+
+/**
+ * Slides each label along its arrows, away from other arrows and from `bars`: the wide parts of
+ * lifelines, the partition lines, and the arrows of clients.
+ */
 export function refineLabelPositions(
   placed: readonly ArrowLabel[],
   arrows: readonly MessageArrow[],
@@ -123,93 +153,158 @@ export function refineLabelPositions(
   marks: readonly Box[],
   bars: readonly Box[],
 ): ArrowLabel[] {
-  const lines = arrows.map((arrow) => ({ arrow, points: sampleCurve(arrow.curve) }));
+  const sampled = sampleArrows(arrows);
   const heads = arrows.map(({ sent, curve }) => ({
     ...pointToward(curve.to, curve.control, sent.isLost ? 0 : 4),
     width: 12,
     height: 10,
   }));
+
   const labels = new Set(placed);
   for (const label of placed) {
     labels.delete(label);
-    const { group, says } = label;
-    const top = Math.min(...group.map(({ curve }) => curve.from.y)) - 45;
-    const bottom = Math.max(...group.map(({ curve }) => curve.to.y)) + 45;
-    const isNear = ({ y }: { y: number }) => y > top && y < bottom;
-    const taken = [...marks, ...labels].filter(isNear);
-    const tips = heads.filter(isNear);
-    const near = bars.filter(({ y, height }) => y + height / 2 > top && y - height / 2 < bottom);
-    const others = lines.filter(
-      ({ arrow }) =>
-        !group.includes(arrow) && arrow.curve.to.y > top && arrow.curve.from.y < bottom,
-    );
-    const ends = group.flatMap(({ sent: { message } }) => [message.from, message.to]);
-    const costOf = (box: Box) => {
-      const count = (all: readonly Box[]) =>
-        all.filter((other) => overlapsBoxOrPoint(box, other)).length;
-      const around = { x: box.x, y: box.y, width: box.width + 2, height: box.height + 2 };
-      return others
-        .filter(({ points }) => points.some((point) => overlapsBoxOrPoint(around, point)))
-        .reduce(
-          (cost, { arrow }) => cost + (arrow.says === says ? 6 : arrow.isQuiet ? 14 : 30),
-          500 * count(taken) +
-            60 * count(tips) +
-            35 * count(near) +
-            (box.x - box.width / 2 < layout.left || box.x + box.width / 2 > layout.right
-              ? 100
-              : 0) +
-            // On the lifeline of a node that its arrow only passes, a label seems to be that node's.
-            layout.nodes
-              .filter((node) => overlapsBoxOrPoint(around, { x: layout.x(node), y: box.y }))
-              .reduce((cost, node) => cost + (ends.includes(node) ? 4 : 18), 0),
-        );
-    };
-    const own = lines.flatMap(({ arrow, points }) => (group.includes(arrow) ? points : []));
-    const foreign = others.flatMap(({ arrow, points }) => (arrow.says === says ? [] : points));
-    // A reader takes a label to be about the arrow that is nearest to its middle.
-    const confusionOf = (middle: Point) =>
-      distanceToNearest(middle, foreign) < distanceToNearest(middle, own) + 4 ? 40 : 0;
-    let best = { label, cost: costOf(label) + confusionOf(label) + 40 };
-    for (const shape of listLabelShapes(says)) {
-      for (const { curve, sent, isQuiet } of group) {
-        const { from, to } = curve;
-        const { width, height } = shape;
-        const isShort = Math.hypot(to.x - from.x, to.y - from.y) < width + 24;
-        const weakness = 9 * (shape.lines.length - 1) + (sent.isLost ? 5 : 0) + (isQuiet ? 8 : 0);
-        for (const [right, down] of sides) {
-          for (const part of fineParts) {
-            // A label would hide most of a short arrow, so there it is better off at the side.
-            const aside = Math.abs(right) + Math.abs(down);
-            const least =
-              weakness + 6 * Math.abs(part - 0.5) + 5 * aside + (isShort && aside < 1 ? 8 : 0);
-            if (least >= best.cost) break;
-            const on = pointOnCurve(curve, part);
-            const x = Math.round(on.x + (right * width) / 2);
-            const y = Math.round(on.y + down * (height / 2 + 2));
-            const hiding = least + costOf({ x, y, width, height });
-            const cost = hiding < best.cost ? hiding + confusionOf({ x, y }) : hiding;
-            if (cost < best.cost) best = { label: { ...label, ...shape, x, y }, cost };
-          }
-        }
-      }
-    }
-    // The key explains a faint heartbeat, so its label is not worth hiding anything.
-    const isNeedless = group.every(({ isQuiet, sent }) => isQuiet && isRoutine(sent.message));
-    if (!isNeedless || costOf(best.label) < 14) labels.add(best.label);
+    const obstacles = { occupied: [...marks, ...labels], heads, bars };
+    const costs = createLabelCosts(label, sampled, obstacles, layout);
+    const best = findBestPosition(label, costs);
+
+    // The legend explains faint routine messages, so their labels are not worth hiding an arrow.
+    const isOptional = label.group.every(({ isQuiet, sent }) => isQuiet && isRoutine(sent.message));
+    if (!isOptional || costs.ofHiding(best) < quietArrowPenalty) labels.add(best);
   }
   return [...labels];
 }
 
-/** From the middle of an arrow outward. */
-const fineParts = Array.from(
-  { length: 33 },
-  (_, place) => 0.5 + ((-1) ** place * Math.ceil(place / 2)) / 36,
-);
+interface LabelCosts {
+  /** The penalty for everything that the label would cover. */
+  readonly ofHiding: (box: Box) => number;
+  /** The penalty if a reader could take the label to belong to another arrow. */
+  readonly ofConfusion: (center: Point) => number;
+}
 
-/** How far a label is moved to the right and down, in halves of its size. It still touches its arrow. */
-const sides = [0, -0.9, 0.9].flatMap((right) =>
-  [0, -0.5, 0.5, -1, 1].map((down) => [right, down] as const),
-);
+function createLabelCosts(
+  { group, says }: ArrowLabel,
+  sampled: readonly SampledArrow[],
+  obstacles: Record<'occupied' | 'heads' | 'bars', readonly Box[]>,
+  layout: DiagramLayout,
+): LabelCosts {
+  const { top, bottom, otherArrows } = findNeighborhood(group, sampled);
+  const isNear = ({ y }: Point) => y > top && y < bottom;
+  const occupied = obstacles.occupied.filter(isNear);
+  const heads = obstacles.heads.filter(isNear);
+  const bars = obstacles.bars.filter(
+    ({ y, height }) => y + height / 2 > top && y - height / 2 < bottom,
+  );
+  const endNodes = group.flatMap(({ sent: { message } }) => [message.from, message.to]);
+
+  const ofHiding = (box: Box) => {
+    let cost =
+      500 * countOverlaps(box, occupied) +
+      60 * countOverlaps(box, heads) +
+      35 * countOverlaps(box, bars);
+    if (sticksOut(box, layout)) cost += 100;
+
+    const padded = { x: box.x, y: box.y, width: box.width + 2, height: box.height + 2 };
+    // On the lifeline of a node that its arrow merely passes, a label seems to be that node's.
+    for (const node of listCoveredLifelines(padded, layout)) {
+      cost += endNodes.includes(node) ? 4 : 18;
+    }
+    for (const { arrow } of listCoveredArrows(padded, otherArrows)) {
+      if (arrow.says === says) cost += 6;
+      else cost += arrow.isQuiet ? quietArrowPenalty : 30;
+    }
+    return cost;
+  };
+
+  // A reader assumes that a label belongs to the arrow that is nearest to its center.
+  const groupPoints = sampled
+    .filter(({ arrow }) => group.includes(arrow))
+    .flatMap(({ points }) => points);
+  const foreignPoints = otherArrows
+    .filter(({ arrow }) => arrow.says !== says)
+    .flatMap(({ points }) => points);
+  const ofConfusion = (center: Point) =>
+    distanceToNearest(center, foreignPoints) < distanceToNearest(center, groupPoints) + 4 ? 40 : 0;
+
+  return { ofHiding, ofConfusion };
+}
+
+function findBestPosition(label: ArrowLabel, costs: LabelCosts): ArrowLabel {
+  // The rough position gets a handicap, so that a good position from this pass replaces it.
+  let best = { label, cost: costs.ofHiding(label) + costs.ofConfusion(label) + 40 };
+
+  const tryAlongArrow = (shape: LabelShape, { curve, sent, isQuiet }: MessageArrow) => {
+    const { width, height } = shape;
+    const isShort = distance(curve.to, curve.from) < width + 24;
+    const baseCost = 9 * (shape.lines.length - 1) + (sent.isLost ? 5 : 0) + (isQuiet ? 8 : 0);
+
+    for (const [right, down] of sideShifts) {
+      const shift = Math.abs(right) + Math.abs(down);
+      // A label would hide most of a short arrow, so it is better off at the side.
+      const coverPenalty = isShort && shift < 1 ? 8 : 0;
+      for (const fraction of fineFractions) {
+        const minCost = baseCost + 6 * Math.abs(fraction - 0.5) + 5 * shift + coverPenalty;
+        // The remaining fractions are no closer to the middle, so none of them can win either.
+        if (minCost >= best.cost) break;
+
+        const anchor = pointOnCurve(curve, fraction);
+        const x = Math.round(anchor.x + (right * width) / 2);
+        const y = Math.round(anchor.y + down * (height / 2 + 2));
+        let cost = minCost + costs.ofHiding({ x, y, width, height });
+        if (cost < best.cost) cost += costs.ofConfusion({ x, y });
+        if (cost < best.cost) best = { label: { ...label, ...shape, x, y }, cost };
+      }
+    }
+  };
+
+  for (const shape of listLabelShapes(label.says)) {
+    for (const arrow of label.group) tryAlongArrow(shape, arrow);
+  }
+  return best.label;
+}
+
+/** Returns a tight box for the text on one line, and another for two lines if it can be split. */
+export function listLabelShapes(text: string): [LabelShape, ...LabelShape[]] {
+  const buildShape = (lines: readonly string[]) => ({
+    lines,
+    width: 2 * Math.ceil(Math.max(...lines.map(estimateHelveticaWidth)) / 2) + 2,
+    height: lineHeightPx * lines.length + 1,
+  });
+  // Split before a parenthesis ("ok" / "(term 2)"), or else before the last word, along with any
+  // words that belong to it ("ok" / "up to 3").
+  const halves = /^(.+) (\(.+)$/.exec(text) ?? /^(.+?) ((?:up to |for |snapshot )?\S+)$/.exec(text);
+  return halves ? [buildShape([text]), buildShape(halves.slice(1))] : [buildShape([text])];
+}
+
+function estimateHelveticaWidth(line: string): number {
+  const narrowCharacters = line.match(/[ fijlrt(),-]/g)?.length ?? 0;
+  const wideCharacters = line.match(/[mwA-Z]/g)?.length ?? 0;
+  return estimateDiagramTextWidth(line, 12) - 3 * narrowCharacters + 2 * wideCharacters;
+}
+
+const sampleArrows = (arrows: readonly MessageArrow[]): SampledArrow[] =>
+  arrows.map((arrow) => ({ arrow, points: sampleCurve(arrow.curve) }));
+
+/** Returns the vertical range in which a group's label can collide, and the other arrows in it. */
+function findNeighborhood(group: readonly MessageArrow[], sampled: readonly SampledArrow[]) {
+  const top = Math.min(...group.map(({ curve }) => curve.from.y)) - 45;
+  const bottom = Math.max(...group.map(({ curve }) => curve.to.y)) + 45;
+  const otherArrows = sampled.filter(
+    ({ arrow }) => !group.includes(arrow) && arrow.curve.to.y > top && arrow.curve.from.y < bottom,
+  );
+  return { top, bottom, otherArrows };
+}
+
+const countOverlaps = (box: Box, others: readonly Box[]) =>
+  others.filter((other) => overlapsBoxOrPoint(box, other)).length;
+
+const listCoveredArrows = (box: Box, arrows: readonly SampledArrow[]) =>
+  arrows.filter(({ points }) => points.some((point) => overlapsBoxOrPoint(box, point)));
+
+const listCoveredLifelines = (box: Box, layout: DiagramLayout) =>
+  layout.nodes.filter((node) => overlapsBoxOrPoint(box, { x: layout.x(node), y: box.y }));
+
+const sticksOut = ({ x, width }: Box, { left, right }: DiagramLayout) =>
+  x - width / 2 < left || x + width / 2 > right;
 
 export const drawLabel = ({
   x,
@@ -221,8 +316,8 @@ export const drawLabel = ({
 }: Omit<ArrowLabel, 'says' | 'group'>): string =>
   element('rect', { class: 'open', x: x - width / 2, y: y - height / 2, width, height, rx: 7 }) +
   lines
-    .map((line, place) => {
-      const down = 4 + linePx * (place - (lines.length - 1) / 2);
+    .map((line, position) => {
+      const down = 4 + lineHeightPx * (position - (lines.length - 1) / 2);
       return textElement('text', { class: 'middle gist', fill: color, x, y: y + down }, line);
     })
     .join('');

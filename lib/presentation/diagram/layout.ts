@@ -1,4 +1,6 @@
-// Gives each node and each client its column in a diagram, and each row its height.
+// Computes the coordinates of a space-time diagram, in pixels. From left to right, it has step
+// numbers, times, the clients' lifelines, the nodes' lifelines, and captions. From top to bottom,
+// it has a description of the setup (the steps before the diagram begins), and then rows of steps.
 
 import type { Trace } from '../../trace/trace.ts';
 import { listTraceMoments } from '../moment/moment.ts';
@@ -15,14 +17,16 @@ import {
 import { wrapToWidth, truncateToLength, estimateDiagramTextWidth } from './text-layout.ts';
 
 export interface PlacedRow extends DiagramRow {
+  /** The middle of the row. */
   readonly y: number;
+  /** The title and the caption, wrapped to the width of the captions' column. */
   readonly titleLines: readonly string[];
   readonly lines: readonly string[];
-  /** The step after which the world is as this row leaves it. */
+  /** The last step of the row. The lifelines below the row show the state after this step. */
   readonly after: number;
   /** The middle of the empty space that stands for the silence before the row. */
   readonly silenceY: number;
-  /** One for each arrow. */
+  /** The requests and answers in this row, merged so that each is one arrow. */
   readonly clientMessages: readonly ClientMessage[];
 }
 
@@ -33,159 +37,273 @@ export interface DiagramLayout {
   readonly rows: readonly PlacedRow[];
   /** The step after which the diagram begins. */
   readonly start: number;
-  /** The lines above the lifelines: the title of the turning point that the setup ends with, and what the setup leaves behind. */
+  /** The text above the lifelines: the setup's last title, and the state that it leaves behind. */
   readonly setup: Pick<PlacedRow, 'titleLines' | 'lines'>;
   readonly width: number;
-  /** How much of the width is in view. On a phone, that is less, and the times give way to the lifelines. */
+  /** How much of the width is visible without scrolling. On a phone, it is less than `width`. */
   readonly viewPx: number;
   /** Where the lifelines begin and end. */
   readonly top: number;
   readonly bottom: number;
-  /** The step numbers end at `stepsEnd` and the times at `left`. The sentences begin at `right`. */
+  /** The step numbers end at `stepsEnd`, and the times at `left`. Captions begin at `right`. */
   readonly stepsEnd: number;
   readonly left: number;
   readonly right: number;
+  /** The distance between the lifelines of neighboring nodes. */
   readonly column: number;
-  /** Where the room for the clients ends, and that for the nodes begins. */
+  /** Where the clients' area ends, and the nodes' area begins. */
   readonly nodesLeft: number;
   clientX(client: string): number;
   rowOf(step: number): PlacedRow | undefined;
   x(node: string): number;
-  /** What has happened before the start is at the top. */
+  /** Returns the middle of a step's row, or `top` for a step without a row, as in the setup. */
   y(step: number): number;
 }
 
 export const diagramLineHeightPx = 14;
 const rowHeight = 36;
 const quietRowHeight = 22;
-const textWidth = 244;
+const captionWidth = 244;
 /** The height of an arrow to or from a client, with its label. */
 export const clientLinePx = 24;
-const sharedLane = 'clients';
-/** Bold letters are wider. */
-const boldPart = 0.92;
+const sharedLaneName = 'clients';
+/** Bold letters are wider, so titles are wrapped to this fraction of the width. */
+const boldWidthFactor = 0.92;
 
-/** For the margins of the page. */
-const besideViewPx = 24;
+/** The part of a phone's screen that the margins of the page take. */
+const pageMarginsPx = 24;
 
-/** `150`, or `150–160`. */
+/** Formats the times of a row's first and last steps, like `150` or `150–160`. */
 export const formatTimeRange = (steps: DiagramRow['steps']): string =>
   [...new Set([steps[0], steps.at(-1)].map((each) => Math.round(each?.time ?? 0)))].join('–');
 
-/** On a screen of `screenPx`, the lifelines move together, so that all messages are in view. */
+/** Given a phone's `screenPx`, moves the lifelines together so that all messages are in view. */
 export function computeDiagramLayout(
   trace: Trace,
-  { start, points, features: topics }: DiagramOutline,
+  outline: DiagramOutline,
   rows: readonly DiagramRow[],
   screenPx = Infinity,
 ): DiagramLayout {
-  const { nodes, log } = trace.header;
-  const nameWidth = Math.ceil(
-    Math.max(...nodes.map((node) => estimateDiagramTextWidth(node, 18) + 18)),
-  );
-  const isPhone = screenPx < Infinity;
-  const { step = 0, time = 0 } = trace.steps.at(-1) ?? {};
-  const stepsEnd = Math.ceil(10 + estimateDiagramTextWidth(`${step}–${step}`.padStart(4)));
-  const times = [
-    String(Math.round(time)).padStart(3),
-    ...(log ? [] : rows.map(({ steps }) => formatTimeRange(steps))),
-  ];
-  const timesPx = isPhone
-    ? 4
-    : 14 + Math.max(...times.map((each) => estimateDiagramTextWidth(each)));
-  const left = Math.ceil(stepsEnd + timesPx);
-  const margin = Math.max(isPhone ? 26 : 36, nameWidth / 2);
-  // GitHub would shrink a wider diagram until its text is too small.
-  const spanPx = Math.min(
-    408,
-    log ? Infinity : 504 - left,
-    screenPx - besideViewPx - left - 2 * margin,
-  );
-  const isDrawn = new Set(
-    rows.flatMap(({ kind, steps }) => (kind === 'fold' ? [] : steps.map((each) => each.step))),
-  );
-  const messages = topics.clients
-    ? listClientMessages(trace, start).filter((each) => isDrawn.has(each.step))
-    : [];
-  const names = [...new Set(messages.map(({ client }) => client))];
-  const lanePx = Math.ceil(
-    Math.max(0, ...names.map((name) => estimateDiagramTextWidth(truncateToLength(name, 10)))) + 18,
-  );
-  // The labels of the clients' arrows lie between the last client and the first node.
-  const clientsPx = (count: number) => count && (count - 1) * lanePx + (isPhone ? 76 : 92);
-  const shareOf = (count: number) => (spanPx - clientsPx(count)) / Math.max(1, nodes.length - 1);
-  // If a lifeline for each client would crowd the nodes, the clients share one.
-  const isShared = names.length > 1 && shareOf(names.length) < (isPhone ? 56 : 66);
-  const clients = isShared ? [sharedLane] : names;
-  const sharePx = Math.min(isPhone ? 104 : 170, Math.floor(shareOf(clients.length)));
-  const column = Math.max(isPhone ? 38 : 66, nameWidth, sharePx);
-  const nodesLeft = left + clientsPx(clients.length);
-  const right = nodesLeft + 2 * margin + column * (nodes.length - 1);
-  const width = right + textWidth + 10;
-  const wrapped = (text = '', px = textWidth) =>
-    text ? wrapToWidth(truncateToLength(text, 500), px) : [];
-  const { world, exchanges = [] } = listTraceMoments(trace)[start] ?? {};
-  const viewPx = Math.min(width, screenPx - besideViewPx);
-  const setupPx = viewPx - 24;
-  const state = world
-    ? [describeInitialVoters, describeNodeHoldings, describeCutLinks].flatMap((say) => say(world))
-    : [];
-  const waiting = clients.length > 0 ? describeWaitingClients(exchanges) : [];
-  const setup = {
-    titleLines: wrapped(points.findLast(({ step }) => step <= start)?.title, boldPart * setupPx),
-    lines: [...state, ...waiting, ...describeClockRates(trace.header)].flatMap((says) =>
-      wrapped(says, setupPx),
-    ),
-  };
-  const above = setup.titleLines.length + setup.lines.length;
-  const top = 74 + (above && 10 + above * diagramLineHeightPx);
-  let bottom = top + 6;
-  const placed = rows.map((row) => {
-    const lines = wrapped(row.says);
-    const titleLines = wrapped(row.title, boldPart * textWidth);
-    const clientMessages = merged(
-      messages.filter((each) => row.steps.some(({ step }) => step === each.step)),
-      isShared,
-    );
-    const answers = clientMessages.filter(({ isAnswer }) => isAnswer).length;
-    const stacked = Math.max(answers, clientMessages.length - answers);
-    const height = Math.max(
-      stacked && 2 * stacked * clientLinePx + 2,
-      row.kind === 'quiet' ? quietRowHeight : rowHeight,
-      (titleLines.length + lines.length) * diagramLineHeightPx + 12,
-    );
-    // Only up to a point does the space grow with the time, which may be hours.
-    const silencePx = Math.min(110, Math.round(0.55 * row.silenceMs));
-    const silenceY = bottom + silencePx / 2;
-    bottom += silencePx + height;
-    const after = Math.max(start, ...row.steps.map(({ step }) => step));
-    return { ...row, titleLines, lines, after, silenceY, clientMessages, y: bottom - height / 2 };
-  });
-  const byStep = new Map(placed.flatMap((row) => row.steps.map(({ step }) => [step, row])));
+  const { nodes } = trace.header;
+  const { start } = outline;
+  const messages = outline.features.clients ? listVisibleClientMessages(trace, start, rows) : [];
+
+  const { stepsEnd, left } = measureGutter(trace, rows, screenPx < Infinity);
+  const columns = layOutColumns(trace, messages, left, screenPx);
+  const { clients, column, nodesLeft, right, margin, lanePx } = columns;
+  const width = right + captionWidth + 10;
+  const viewPx = Math.min(width, screenPx - pageMarginsPx);
+
+  const setup = describeSetup(trace, outline, clients.length > 0, viewPx - 24);
+  const setupLines = setup.titleLines.length + setup.lines.length;
+  const setupHeight = setupLines > 0 ? 10 + setupLines * diagramLineHeightPx : 0;
+  // The nodes' names, roles, and terms go between the setup and the lifelines.
+  const top = 74 + setupHeight;
+
+  const { placedRows, bottom } = placeRows(rows, messages, columns.isLaneShared, start, top + 6);
+  const rowsByStep = new Map(placedRows.flatMap((row) => row.steps.map(({ step }) => [step, row])));
   return {
-    ...{ nodes, rows: placed, start, setup, width, viewPx, top, stepsEnd, left, right, column },
-    ...{ clients, nodesLeft, bottom: bottom + 14 },
+    nodes,
+    rows: placedRows,
+    start,
+    setup,
+    width,
+    viewPx,
+    top,
+    stepsEnd,
+    left,
+    right,
+    column,
+    clients,
+    nodesLeft,
+    bottom: bottom + 14,
     clientX: (client) =>
       left + Math.min(margin, 30) + lanePx * Math.max(0, clients.indexOf(client)),
     x: (node) => nodesLeft + margin + column * nodes.indexOf(node),
-    rowOf: (step) => byStep.get(step),
-    y: (step) => byStep.get(step)?.y ?? top,
+    rowOf: (step) => rowsByStep.get(step),
+    y: (step) => rowsByStep.get(step)?.y ?? top,
   };
 }
 
-/** The answers that one node gives to one lifeline in a row share an arrow. On a shared lifeline, a label names its client. */
-function merged(messages: readonly ClientMessage[], isShared: boolean): ClientMessage[] {
-  return messages.flatMap((message) => {
-    const { client, node, isAnswer, says } = message;
-    const alike = messages.filter(
-      (each) =>
-        each.node === node && each.isAnswer === isAnswer && (isShared || each.client === client),
+function listVisibleClientMessages(
+  trace: Trace,
+  start: number,
+  rows: readonly DiagramRow[],
+): ClientMessage[] {
+  const unfoldedRows = rows.filter(({ kind }) => kind !== 'fold');
+  const visibleSteps = new Set(unfoldedRows.flatMap(({ steps }) => steps.map(({ step }) => step)));
+  return listClientMessages(trace, start).filter(({ step }) => visibleSteps.has(step));
+}
+
+/** Makes space for the widest step numbers, and for the widest time unless this is a phone. */
+function measureGutter(trace: Trace, rows: readonly DiagramRow[], isPhone: boolean) {
+  const last = trace.steps.at(-1);
+  const lastStep = last?.step ?? 0;
+  const stepsEnd = Math.ceil(10 + estimateDiagramTextWidth(`${lastStep}–${lastStep}`.padStart(4)));
+
+  // In the diagram of a log, a range takes two lines, so it is no wider than a single number.
+  const ranges = trace.header.log ? [] : rows.map(({ steps }) => formatTimeRange(steps));
+  const times = [String(Math.round(last?.time ?? 0)).padStart(3), ...ranges];
+  const timesPx = isPhone
+    ? 4
+    : 14 + Math.max(...times.map((time) => estimateDiagramTextWidth(time)));
+  return { stepsEnd, left: Math.ceil(stepsEnd + timesPx) };
+}
+
+/**
+ * `margin` is the least space beside the outer nodes, and `clientLabels` lies between the last
+ * client and the nodes. Clients share a lifeline if columns would be narrower than `crowdedColumn`.
+ */
+const desktopSpacingPx = {
+  margin: 36,
+  clientLabels: 92,
+  minColumn: 66,
+  crowdedColumn: 66,
+  maxColumn: 170,
+};
+const phoneSpacingPx = {
+  margin: 26,
+  clientLabels: 76,
+  minColumn: 38,
+  crowdedColumn: 56,
+  maxColumn: 104,
+};
+
+/** Divides the width to the right of `left` among the lifelines of clients and nodes. */
+function layOutColumns(
+  trace: Trace,
+  messages: readonly ClientMessage[],
+  left: number,
+  screenPx: number,
+) {
+  const { nodes, log } = trace.header;
+  const spacing = screenPx < Infinity ? phoneSpacingPx : desktopSpacingPx;
+  const nameWidth = Math.ceil(
+    Math.max(...nodes.map((node) => estimateDiagramTextWidth(node, 18) + 18)),
+  );
+  const margin = Math.max(spacing.margin, nameWidth / 2);
+  // GitHub would shrink a wider diagram until its text is too small.
+  const maxSpanPx = log ? 408 : Math.min(408, 504 - left);
+  const spanPx = Math.min(maxSpanPx, screenPx - pageMarginsPx - left - 2 * margin);
+
+  const clientNames = [...new Set(messages.map(({ client }) => client))];
+  const clientNameWidths = clientNames.map((name) =>
+    estimateDiagramTextWidth(truncateToLength(name, 10)),
+  );
+  const lanePx = Math.ceil(Math.max(0, ...clientNameWidths) + 18);
+  const clientAreaPx = (lanes: number) =>
+    lanes === 0 ? 0 : (lanes - 1) * lanePx + spacing.clientLabels;
+  const columnPxWith = (lanes: number) =>
+    (spanPx - clientAreaPx(lanes)) / Math.max(1, nodes.length - 1);
+  const isLaneShared =
+    clientNames.length > 1 && columnPxWith(clientNames.length) < spacing.crowdedColumn;
+  const clients = isLaneShared ? [sharedLaneName] : clientNames;
+
+  const preferredColumn = Math.min(spacing.maxColumn, Math.floor(columnPxWith(clients.length)));
+  const column = Math.max(spacing.minColumn, nameWidth, preferredColumn);
+  const nodesLeft = left + clientAreaPx(clients.length);
+  const right = nodesLeft + 2 * margin + column * (nodes.length - 1);
+  return { clients, isLaneShared, lanePx, margin, column, nodesLeft, right };
+}
+
+function describeSetup(
+  trace: Trace,
+  { start, points }: DiagramOutline,
+  showsClients: boolean,
+  widthPx: number,
+): DiagramLayout['setup'] {
+  const moment = listTraceMoments(trace)[start];
+  const sentences: string[] = [];
+  if (moment) {
+    const { world, exchanges } = moment;
+    sentences.push(
+      ...describeInitialVoters(world),
+      ...describeNodeHoldings(world),
+      ...describeCutLinks(world),
     );
-    if (alike[0] !== message) return [];
-    const own = isShared ? `${client}: ${says}` : says;
-    return {
+    if (showsClients) sentences.push(...describeWaitingClients(exchanges));
+  }
+  sentences.push(...describeClockRates(trace.header));
+
+  const title = points.findLast(({ step }) => step <= start)?.title;
+  return {
+    titleLines: wrapCaption(title, boldWidthFactor * widthPx),
+    lines: sentences.flatMap((sentence) => wrapCaption(sentence, widthPx)),
+  };
+}
+
+const wrapCaption = (text: string | undefined, widthPx: number) =>
+  text ? wrapToWidth(truncateToLength(text, 500), widthPx) : [];
+
+/** Stacks the rows from `top` down, each tall enough for its caption and its clients' arrows. */
+function placeRows(
+  rows: readonly DiagramRow[],
+  messages: readonly ClientMessage[],
+  isLaneShared: boolean,
+  start: number,
+  top: number,
+) {
+  const placedRows: PlacedRow[] = [];
+  let bottom = top;
+  for (const row of rows) {
+    const lines = wrapCaption(row.says, captionWidth);
+    const titleLines = wrapCaption(row.title, boldWidthFactor * captionWidth);
+    const captionHeight = (titleLines.length + lines.length) * diagramLineHeightPx + 12;
+
+    // Requests are stacked above the middle of the row, and answers below it.
+    const messagesInRow = messages.filter((message) =>
+      row.steps.some(({ step }) => step === message.step),
+    );
+    const clientMessages = mergeClientMessages(messagesInRow, isLaneShared);
+    const answers = clientMessages.filter(({ isAnswer }) => isAnswer).length;
+    const tallestStack = Math.max(answers, clientMessages.length - answers);
+    const arrowsHeight = 2 * tallestStack * clientLinePx + 2;
+    const height = Math.max(
+      arrowsHeight,
+      row.kind === 'quiet' ? quietRowHeight : rowHeight,
+      captionHeight,
+    );
+
+    // The space for a silence is capped, because a silence may last for hours.
+    const silencePx = Math.min(110, Math.round(0.55 * row.silenceMs));
+    const silenceY = bottom + silencePx / 2;
+    bottom += silencePx + height;
+
+    const after = Math.max(start, ...row.steps.map(({ step }) => step));
+    placedRows.push({
+      ...row,
+      titleLines,
+      lines,
+      after,
+      silenceY,
+      clientMessages,
+      y: bottom - height / 2,
+    });
+  }
+  return { placedRows, bottom };
+}
+
+/**
+ * Merges the answers that one node sends to one lifeline in a row into a single arrow. On a shared
+ * lifeline, the label of an unmerged arrow names its client.
+ */
+function mergeClientMessages(
+  messages: readonly ClientMessage[],
+  isLaneShared: boolean,
+): ClientMessage[] {
+  const merged: ClientMessage[] = [];
+  for (const message of messages) {
+    const { client, node, isAnswer, says } = message;
+    const onSameArrow = messages
+      .filter((other) => other.node === node && other.isAnswer === isAnswer)
+      .filter((other) => isLaneShared || other.client === client);
+    if (onSameArrow[0] !== message) continue;
+
+    const label = truncateToLength(isLaneShared ? `${client}: ${says}` : says, 22);
+    merged.push({
       ...message,
-      says: alike.length > 1 ? `${alike.length} answers` : truncateToLength(own, 22),
-    };
-  });
+      says: onSameArrow.length > 1 ? `${onSameArrow.length} answers` : label,
+    });
+  }
+  return merged;
 }

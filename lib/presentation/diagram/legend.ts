@@ -1,67 +1,70 @@
-// Draws the key below a picture, which explains the lines and marks that occur in it.
+// Draws the legend below a diagram: centered rows of symbols with their meanings, and then notes.
+// All lengths are in pixels.
 
 import { element, textElement } from './svg.ts';
 import { wrapToWidth, estimateDiagramTextWidth } from './text-layout.ts';
 
-/** One sign and what it means. */
+/** A symbol and its meaning. */
 export interface LegendItem {
   readonly says: string;
+  /** The width of the symbol, without its text. */
   readonly width: number;
+  /** Draws the symbol with its left edge at `x`, and its middle at `y`. */
   draw(x: number, y: number): string;
 }
 
-interface Drawn {
+interface Legend {
+  /** SVG elements. */
   readonly parts: readonly string[];
   readonly height: number;
 }
 
 const margin = 12;
-const gap = 16;
+const itemGap = 16;
+const textGap = 6;
 const rowHeight = 22;
+const noteLineHeight = 15;
 
-/** Draws a key of this width below a height: as many rows of signs as it takes, and then the notes. */
 export function drawDiagramLegend(
-  signs: readonly LegendItem[],
+  items: readonly LegendItem[],
   width: number,
   top: number,
   notes: readonly string[],
-): Drawn {
-  const rows = rowsWithin(width - 2 * margin, signs);
-  const drawn = rows.flatMap((row, index) => {
+): Legend {
+  const parts = [element('path', { class: 'guide', d: `M1,${top} H${width - 1}` })];
+
+  const rows = wrapIntoRows(items, width - 2 * margin);
+  for (const [rowNumber, row] of rows.entries()) {
     let x = (width - widthOfRow(row)) / 2;
-    const y = top + 6 + rowHeight * (index + 0.5);
-    return row.flatMap((sign) => {
-      const place = x;
-      x += widthOfSign(sign) + gap;
-      const text = { class: 'time', x: place + sign.width + 6, y: y + 4 };
-      return [sign.draw(place, y), textElement('text', text, sign.says)];
-    });
-  });
-  const height = rows.length * rowHeight + 12;
-  const texts = notes
-    .flatMap((note) => wrapToWidth(note, width))
-    .map((says, index) =>
-      textElement(
-        'text',
-        { class: 'time middle', x: width / 2, y: top + height + 8 + 15 * index },
-        says,
-      ),
-    );
-  const line = element('path', { class: 'guide', d: `M1,${top} H${width - 1}` });
-  return { parts: [line, ...drawn, ...texts], height: height + texts.length * 15 + 4 };
+    const y = top + 6 + rowHeight * (rowNumber + 0.5);
+    for (const item of row) {
+      const attributes = { class: 'time', x: x + item.width + textGap, y: y + 4 };
+      parts.push(item.draw(x, y), textElement('text', attributes, item.says));
+      x += widthOfItem(item) + itemGap;
+    }
+  }
+  const rowsHeight = rows.length * rowHeight + 12;
+
+  const noteLines = notes.flatMap((note) => wrapToWidth(note, width));
+  for (const [lineNumber, line] of noteLines.entries()) {
+    const y = top + rowsHeight + 8 + noteLineHeight * lineNumber;
+    parts.push(textElement('text', { class: 'time middle', x: width / 2, y }, line));
+  }
+  return { parts, height: rowsHeight + noteLines.length * noteLineHeight + 4 };
 }
 
-function rowsWithin(width: number, signs: readonly LegendItem[]): LegendItem[][] {
+function wrapIntoRows(items: readonly LegendItem[], width: number): LegendItem[][] {
   const rows: LegendItem[][] = [];
-  for (const sign of signs) {
+  for (const item of items) {
     const row = rows.at(-1);
-    if (row && widthOfRow([...row, sign]) <= width) row.push(sign);
-    else rows.push([sign]);
+    if (row && widthOfRow([...row, item]) <= width) row.push(item);
+    else rows.push([item]);
   }
   return rows;
 }
 
-const widthOfSign = ({ says, width }: LegendItem) => width + 6 + estimateDiagramTextWidth(says, 11);
+const widthOfItem = ({ says, width }: LegendItem) =>
+  width + textGap + estimateDiagramTextWidth(says, 11);
 
 const widthOfRow = (row: readonly LegendItem[]) =>
-  row.reduce((sum, sign) => sum + widthOfSign(sign) + gap, -gap);
+  row.reduce((sum, item) => sum + widthOfItem(item) + itemGap, -itemGap);

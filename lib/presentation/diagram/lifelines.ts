@@ -1,4 +1,7 @@
-// Draws the lifelines, in the color of each node's term: thin for a follower, hollow for a candidate, solid for a leader, dotted while down.
+// Draws each node's lifeline, the vertical line along which its time runs in a space-time diagram.
+// It has the color of the node's term, and is thin for a follower, a hollow bar for a candidate, a
+// solid bar for a leader, and dotted while the node is down. This file also draws the marks on the
+// lifelines, and the partitions between them. `worlds[n]` is the cluster's state after step n.
 
 import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
@@ -16,14 +19,15 @@ export type LifelineStyle = (typeof lifelineStyles)[number];
 export const lifelineStyleOf = (world: World | undefined, node: string): LifelineStyle =>
   world?.down.has(node) ? 'down' : (world?.states[node]?.role ?? 'follower');
 
+/** A vertical range of the diagram in which a value stays the same. */
 interface Stretch<T> {
   readonly value: T;
   readonly top: number;
   bottom: number;
 }
 
-/** Where something stays the same from row to row. */
-function stretchesOf<T>(layout: DiagramLayout, valueAfter: (step: number) => T): Stretch<T>[] {
+/** Splits the diagram's height at each row that changes a value, as compared by its JSON. */
+function listStretches<T>(layout: DiagramLayout, valueAfter: (step: number) => T): Stretch<T>[] {
   const { start, top, bottom, rows } = layout;
   const stretches: Stretch<T>[] = [];
   for (const { after, y } of [{ after: start, y: top }, ...rows]) {
@@ -36,33 +40,38 @@ function stretchesOf<T>(layout: DiagramLayout, valueAfter: (step: number) => T):
   return stretches;
 }
 
-/** With the names at both ends. */
+const listStretchesWhere = (layout: DiagramLayout, holdsAfter: (step: number) => boolean) =>
+  listStretches(layout, holdsAfter).filter(({ value }) => value);
+
+/** Draws each node's lifeline, with its name, role, and term at both ends. */
 export const drawLifelines = (worlds: readonly World[], layout: DiagramLayout): string[] =>
   layout.nodes.flatMap((node) => [
-    ...stretchesOf(layout, (step) => ({
-      look: lifelineStyleOf(worlds[step], node),
+    ...listStretches(layout, (step) => ({
+      style: lifelineStyleOf(worlds[step], node),
       color: termColor(worlds[step]?.states[node]?.currentTerm),
-    })).map(({ value: { look, color }, top, bottom }) =>
-      drawLifelineSegment(look, color, layout.x(node), top, bottom),
+    })).map(({ value: { style, color }, top, bottom }) =>
+      drawLifelineSegment(style, color, layout.x(node), top, bottom),
     ),
     ...drawName(worlds[layout.start], node, layout, layout.top - 64),
     ...drawName(worlds.at(-1), node, layout, layout.bottom),
   ]);
 
 export function drawLifelineSegment(
-  look: LifelineStyle,
+  style: LifelineStyle,
   color: string,
   x: number,
   top: number,
   bottom: number,
 ) {
-  if (look === 'follower' || look === 'down') {
-    return element('path', { class: look, stroke: color, d: `M${x},${top} V${bottom}` });
+  if (isThin(style)) {
+    return element('path', { class: style, stroke: color, d: `M${x},${top} V${bottom}` });
   }
-  const place = { x: x - 4, y: top, width: 8, height: bottom - top };
-  const fill = look === 'leader' ? color : undefined;
-  return element('rect', { class: look, stroke: color, fill, ...place });
+  const bounds = { x: x - 4, y: top, width: 8, height: bottom - top };
+  const fill = style === 'leader' ? color : undefined;
+  return element('rect', { class: style, stroke: color, fill, ...bounds });
 }
+
+const isThin = (style: LifelineStyle) => style === 'follower' || style === 'down';
 
 function drawName(
   world: World | undefined,
@@ -72,36 +81,41 @@ function drawName(
 ): string[] {
   const x = layout.x(node);
   const role = lifelineStyleOf(world, node);
-  // On a phone, only the lifeline may have room to show the role.
-  const fits =
+  // On a phone, the name of the role may not fit. The lifeline's style still shows it.
+  const roleFits =
     layout.viewPx === layout.width || estimateDiagramTextWidth(role, 11) <= layout.column;
   const term = world?.states[node]?.currentTerm;
   const width = Math.max(32, estimateDiagramTextWidth(node, 18) + 12);
-  const text = (look: string, below: number, says: string) =>
-    textElement('text', { class: `middle ${look}`, x, y: y + below }, says);
+  const text = (cssClass: string, offsetY: number, content: string) =>
+    textElement('text', { class: `middle ${cssClass}`, x, y: y + offsetY }, content);
+
   return [
     element('rect', { class: 'box', x: x - width / 2, y, width, height: 26, rx: 6 }),
     text('name', 18.5, node),
-    ...(fits ? [text('time', 41, role)] : []),
+    ...(roleFits ? [text('time', 41, role)] : []),
     ...(term === undefined ? [] : [text('time', 55, `term ${term}`)]),
   ];
 }
 
-/** Where something happens to a node. If that brings a new term, the mark has its number. A write is drawn as a disk. */
+/**
+ * A dot on a lifeline, in a row in which something happens to the node. It shows the term's number
+ * if the term is new, and has the shape of a disk if the node writes.
+ */
 export interface LifelineMark extends Box {
   readonly term: NodeState['currentTerm'];
   readonly isNewTerm: boolean;
   readonly write: Write | undefined;
 }
 
-/** A write has only `begun` if the node doesn't wait for it, or if its disk stalls. */
+/** A write is `begun` instead of `done` if the node doesn't wait for it, or if its disk stalls. */
 type Write = 'done' | 'begun';
 
-function writeIn(steps: readonly TraceStep[]): Write | undefined {
-  const last = steps
+function findLastWrite(steps: readonly TraceStep[]): Write | undefined {
+  const persist = steps
     .flatMap(({ effects = [] }) => effects)
-    .findLast((each) => each.type === 'persist');
-  return last && (last.lazily || steps.some(({ disk }) => disk === 'stalls') ? 'begun' : 'done');
+    .findLast((effect) => effect.type === 'persist');
+  if (!persist) return undefined;
+  return persist.lazily || steps.some(({ disk }) => disk === 'stalls') ? 'begun' : 'done';
 }
 
 export function placeLifelineMarks(
@@ -109,96 +123,111 @@ export function placeLifelineMarks(
   layout: DiagramLayout,
   showsWrites: boolean,
 ): LifelineMark[] {
-  return layout.rows.flatMap(({ steps, kind, after, y }, place) =>
-    layout.nodes.flatMap((node) => {
-      const before = layout.rows[place - 1]?.after ?? layout.start;
-      const [old, term] = [before, after].map((step) => worlds[step]?.states[node]?.currentTerm);
-      const isNewTerm = term !== undefined && term !== old;
-      const own = steps.filter((step) => step.node === node);
-      if (!isNewTerm && own.length === 0) return [];
-      const write = showsWrites && kind !== 'fold' ? writeIn(own) : undefined;
-      const size = isNewTerm || write ? 18 : kind === 'told' ? 10 : 7;
-      const width = isNewTerm ? Math.max(size, estimateDiagramTextWidth(String(term)) + 8) : size;
-      const height = write && isNewTerm ? 24 : size;
-      return { x: layout.x(node), y, width, height, term, isNewTerm, write };
-    }),
-  );
+  const marks: LifelineMark[] = [];
+  let before = layout.start;
+  for (const { steps, kind, after, y } of layout.rows) {
+    for (const node of layout.nodes) {
+      const term = worlds[after]?.states[node]?.currentTerm;
+      const isNewTerm = term !== undefined && term !== worlds[before]?.states[node]?.currentTerm;
+      const nodeSteps = steps.filter((step) => step.node === node);
+      if (!isNewTerm && nodeSteps.length === 0) continue;
+
+      const write = showsWrites && kind !== 'fold' ? findLastWrite(nodeSteps) : undefined;
+      const size = measureMark({ term, isNewTerm, write }, kind === 'told');
+      marks.push({ x: layout.x(node), y, ...size, term, isNewTerm, write });
+    }
+    before = after;
+  }
+  return marks;
 }
 
-/** A cylinder, which is hollow until the write is done. */
+function measureMark(
+  { term, isNewTerm, write }: Omit<LifelineMark, keyof Box>,
+  hasCaption: boolean,
+) {
+  if (isNewTerm) {
+    const width = Math.max(18, estimateDiagramTextWidth(String(term)) + 8);
+    return { width, height: write ? 24 : 18 };
+  }
+  if (write) return { width: 18, height: 18 };
+  const diameter = hasCaption ? 10 : 7;
+  return { width: diameter, height: diameter };
+}
+
+/** Draws a cylinder, which is hollow until the write is done. */
 function drawDisk({ x, y, width, height, term, isNewTerm, write }: LifelineMark): string {
-  const paint = termColor(term);
-  const across = Math.round(width);
-  const arc = (side: number, sweep: number) => `a${across / 2},3 0 0 ${sweep} ${side * across},0`;
+  // Each arc is half of an ellipse with a vertical radius of 3, drawn to the right (1) or left.
+  const diameter = Math.round(width);
+  const arc = (direction: number, sweep: number) =>
+    `a${diameter / 2},3 0 0 ${sweep} ${direction * diameter},0`;
+  const topLeft = formatSvgPoint({ x: x - diameter / 2, y: y - height / 2 + 3 });
   const outline = `${arc(1, 1)}v${height - 6}${arc(-1, 1)}z`;
-  const d = `M${formatSvgPoint({ x: x - across / 2, y: y - height / 2 + 3 })}${outline}${arc(1, 0)}${arc(-1, 1)}`;
+  const frontRim = arc(1, 0) + arc(-1, 1);
+
+  const color = termColor(term);
   const isDone = write === 'done';
-  const look = isDone ? { class: 'mark', fill: paint } : { class: 'open', stroke: paint };
-  const number = { class: isDone ? 'middle on-mark' : 'middle', x, y: y + 7 };
-  return (
-    element('path', { ...look, d }) + (isNewTerm ? textElement('text', number, String(term)) : '')
-  );
+  const style = isDone ? { class: 'mark', fill: color } : { class: 'open', stroke: color };
+  const cylinder = element('path', { ...style, d: `M${topLeft}${outline}${frontRim}` });
+  if (!isNewTerm) return cylinder;
+
+  const textClass = isDone ? 'middle on-mark' : 'middle';
+  return cylinder + textElement('text', { class: textClass, x, y: y + 7 }, String(term));
 }
 
-export function drawLifelineMark(drawn: LifelineMark): string {
-  if (drawn.write) return drawDisk(drawn);
-  const { x, y, width, height, term, isNewTerm } = drawn;
-  const look = { class: 'mark', fill: termColor(term) };
-  const place = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 };
-  const mark =
+export function drawLifelineMark(mark: LifelineMark): string {
+  if (mark.write) return drawDisk(mark);
+
+  const { x, y, width, height, term, isNewTerm } = mark;
+  const style = { class: 'mark', fill: termColor(term) };
+  const bounds = { x: x - width / 2, y: y - height / 2, width, height, rx: height / 2 };
+  const dot =
     width === height
-      ? element('circle', { ...look, cx: x, cy: y, r: width / 2 })
-      : element('rect', { ...look, ...place });
-  const number = { class: 'middle on-mark', x, y: y + 4 };
-  return isNewTerm ? mark + textElement('text', number, String(term)) : mark;
+      ? element('circle', { ...style, cx: x, cy: y, r: width / 2 })
+      : element('rect', { ...style, ...bounds });
+  if (!isNewTerm) return dot;
+  return dot + textElement('text', { class: 'middle on-mark', x, y: y + 4 }, String(term));
 }
 
-/** A shade while links are cut, and a wall between neighbors that cannot talk at all. */
+/** Draws a shaded band while any link is cut, and a dashed wall for each partition. */
 export function drawCuts(worlds: readonly World[], layout: DiagramLayout) {
-  const { nodes, nodesLeft: left, right, column } = layout;
-  const where = (holds: (cut: World['cut']) => boolean) =>
-    stretchesOf(layout, (step) => holds(worlds[step]?.cut ?? new Set())).filter(
-      ({ value }) => value,
-    );
-  const bands = where((cut) => cut.size > 0).map(({ top, bottom }) => {
-    const place = { x: left, y: top, width: right - left - 8, height: bottom - top };
-    return element('rect', { class: 'band', ...place });
+  const { nodesLeft, right } = layout;
+  const whileCut = listStretchesWhere(layout, (step) => (worlds[step]?.cut.size ?? 0) > 0);
+  const bands = whileCut.map(({ top, bottom }) => {
+    const bounds = { x: nodesLeft, y: top, width: right - nodesLeft - 8, height: bottom - top };
+    return element('rect', { class: 'band', ...bounds });
   });
-  // A wall stands only where no message can pass.
-  const places = nodes.slice(1).flatMap((node, place) => {
-    const [west, east] = [nodes.slice(0, place + 1), nodes.slice(place + 1)];
-    const links = west.flatMap((one) =>
-      east.flatMap((other) => [linkKey(one, other), linkKey(other, one)]),
-    );
-    return where((cut) => links.every((each) => cut.has(each))).map((stretch) => ({
-      ...stretch,
-      x: layout.x(node) - column / 2,
-    }));
-  });
-  return {
-    bands,
-    places,
-    walls: places.map(({ x, top, bottom }) =>
-      element('path', { class: 'wall', d: `M${x},${top} V${bottom}` }),
-    ),
-  };
+  const walls = placeWalls(worlds, layout).map(({ x, top, bottom }) =>
+    element('path', { class: 'wall', d: `M${x},${top} V${bottom}` }),
+  );
+  return { bands, walls };
 }
 
-/** The room that the wide stretches of lifelines and the walls take. */
+/** A wall stands between two neighbors while every link across it is cut, in both directions. */
+function placeWalls(worlds: readonly World[], layout: DiagramLayout) {
+  const { nodes, column } = layout;
+  return nodes.slice(1).flatMap((rightNeighbor, position) => {
+    const leftNodes = nodes.slice(0, position + 1);
+    const rightNodes = nodes.slice(position + 1);
+    const links = leftNodes.flatMap((one) =>
+      rightNodes.flatMap((other) => [linkKey(one, other), linkKey(other, one)]),
+    );
+    const isPartitioned = (step: number) => links.every((link) => worlds[step]?.cut.has(link));
+    const x = layout.x(rightNeighbor) - column / 2;
+    return listStretchesWhere(layout, isPartitioned).map((stretch) => ({ ...stretch, x }));
+  });
+}
+
+/** Returns boxes around the walls and the wide parts of lifelines, for labels to avoid. */
 export function listBarAndWallBoxes(worlds: readonly World[], layout: DiagramLayout): Box[] {
-  const boxOf = ({ top, bottom }: Stretch<boolean>, x: number, width: number) => ({
+  const toBox = ({ top, bottom }: Stretch<boolean>, x: number, width: number) => ({
     x,
     y: (top + bottom) / 2,
     width,
     height: bottom - top,
   });
-  const roles = layout.nodes.flatMap((node) =>
-    stretchesOf(
-      layout,
-      (step) => !['follower', 'down'].includes(lifelineStyleOf(worlds[step], node)),
-    )
-      .filter(({ value }) => value)
-      .map((stretch) => boxOf(stretch, layout.x(node), 10)),
-  );
-  return [...roles, ...drawCuts(worlds, layout).places.map((wall) => boxOf(wall, wall.x, 2))];
+  const bars = layout.nodes.flatMap((node) => {
+    const isBar = (step: number) => !isThin(lifelineStyleOf(worlds[step], node));
+    return listStretchesWhere(layout, isBar).map((bar) => toBox(bar, layout.x(node), 10));
+  });
+  return [...bars, ...placeWalls(worlds, layout).map((wall) => toBox(wall, wall.x, 2))];
 }

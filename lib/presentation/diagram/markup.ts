@@ -1,17 +1,20 @@
 // Puts plain text into HTML and XML so that it reads as it was written.
 
-/** Plain text as the content or an attribute of an HTML or XML element, on one line. */
+/** Escapes plain text for the content or an attribute of an element, and puts it on one line. */
 export function escapeMarkup(text: string): string {
-  return toPrintableLine(text).replace(/[&<>"]/g, (found) => entities[found] ?? found);
+  return toPrintableLine(text).replace(/[&<>"]/g, (character) => entities[character] ?? character);
 }
 
-/** The text on one line, with an escape such as `\u0007` for each character that XML forbids or nobody would see. */
+/**
+ * Collapses whitespace, and spells out each character that XML forbids or that is invisible, like
+ * `\u0007`. These are control characters (Cc), lone surrogates (Cs), U+FFFE, and U+FFFF.
+ */
 export const toPrintableLine = (text: string): string =>
   text
     .replace(/\s+/g, ' ')
     .replace(
       /[\p{Cc}\p{Cs}\ufffe\uffff]/gu,
-      (found) => `\\u${found.charCodeAt(0).toString(16).padStart(4, '0')}`,
+      (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
     );
 
 const entities: Readonly<Record<string, string>> = {

@@ -6,22 +6,28 @@ import { memoizePerTrace } from '../../trace/trace.ts';
 export interface SentMessage {
   readonly id: number;
   readonly message: MessageRecord;
-  /** The step that sent it, or of which it is a copy. */
+  /** The step that sent the message. For a copy, this is the step that sent the original. */
   readonly sentAt: number;
+  /** Whether the network made this message by duplicating another. */
   readonly isCopy: boolean;
-  /** The step at which it arrived or was lost; over a cut link, that is `sentAt`. Undefined while it is in flight. */
+  /**
+   * The step at which the message arrived or was lost, or undefined if it is still in flight when
+   * the run ends. A message that is sent over a cut link is lost at once, at `sentAt`.
+   */
   readonly endsAt?: number;
   readonly isLost: boolean;
 }
 
-/** By their ids. */
+/** Returns all messages of a trace by their IDs. */
 export const collectSentMessages = memoizePerTrace(
   ({ steps }): ReadonlyMap<number, SentMessage> => {
     const messages = new Map<number, SentMessage>();
     for (const { step, act, message: id = 0, copy, effects = [] } of steps) {
-      const moved = messages.get(id);
-      if (moved && copy !== undefined) messages.set(copy, { ...moved, id: copy, isCopy: true });
-      else if (moved) messages.set(id, { ...moved, endsAt: step, isLost: act.type === 'drop' });
+      // A step that refers to a message either duplicates, delivers, or drops it.
+      const handled = messages.get(id);
+      if (handled && copy !== undefined) messages.set(copy, { ...handled, id: copy, isCopy: true });
+      else if (handled) messages.set(id, { ...handled, endsAt: step, isLost: act.type === 'drop' });
+
       for (const effect of effects) {
         if (effect.type !== 'send') continue;
         const { id, message, lost = false } = effect;

@@ -1,4 +1,8 @@
-// The outline of a diagram: where its setup ends, which step gets each title, which steps are quiet, and what a long run folds.
+// Decides how much attention each step of a run gets in its space-time diagram. The first steps are
+// the "setup", which is summarized instead of drawn. Each "turning point" (a moment with a title)
+// labels a row. Other steps get a caption if they matter, and are "quiet" if they don't. In a long
+// run, steps far from any label may be "folded" into a single row.
+// If `header.log` is set, the trace comes from a real system's log instead of a simulation.
 
 import { isNo } from '../../meaning/messages.ts';
 import { fieldOf, listFieldEntries } from '../moment/step-summary.ts';
@@ -7,7 +11,7 @@ import { isHeartbeat } from '../narrator/messages.ts';
 import { majorityFieldLabels, hasFieldGrown, listStepPhrases } from '../narrator/outcome.ts';
 import { findStepRefusal } from '../narrator/refusals.ts';
 import { runEndTitle, listTurningPoints } from '../narrator/turning-points.ts';
-import type { NodeState } from '../../node/contract.ts';
+import type { Message, NodeState } from '../../node/contract.ts';
 import { isReply } from '../../node/contract.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
@@ -35,87 +39,126 @@ export interface DiagramOutline {
 
 const maxUnfoldedSteps = 50;
 
-export function buildDiagramOutline(trace: Trace, facts: readonly FactRecord[]): DiagramOutline {
-  const named = listTurningPoints(trace, listTraceMoments(trace)).filter(
-    ({ title }) => title !== runEndTitle,
-  );
-  const start = startOf(trace, [...named.slice(1), ...facts]);
-  const steps = trace.steps.slice(start);
-  const events = steps.filter((each) => isEvent(trace, each));
-  // An author names a turning point once the messages have settled, which may be some steps after its event.
-  const points = named.map((point, place) => {
-    const since = named[place - 1]?.step ?? 0;
-    if (point.stepsAgo !== undefined && point.step - point.stepsAgo > since) {
-      return { ...point, step: point.step - point.stepsAgo };
-    }
-    const event = events.findLast(({ step }) => step > since && step <= point.step);
-    return event && trace.header.turningPoints?.length ? { ...point, step: event.step } : point;
-  });
-  const noted = steps.filter(isCommented);
-  const hasLease = steps.some(({ event }) => fieldOf(event, 'read') === 'lease');
-  const contacts = steps.filter((each) => changesContact(trace, each, hasLease));
-  const sentIn = (step: number) =>
-    collectSentMessages(trace).get(trace.steps[step - 1]?.message ?? 0);
-  // A title on one heartbeat is about its whole round.
-  const rounds = points.map(({ step }) => sentIn(step)?.sentAt);
-  const beats = steps.filter(({ step }) => {
-    const sent = sentIn(step);
-    return sent && !sent.isLost && isHeartbeat(sent.message) && rounds.includes(sent.sentAt);
-  });
-  // Of like refusals in a row, the first shows why an election fails. The others have only their labels.
-  const refusals = steps
-    .filter((each) => !trace.header.log && isRefusalStep(trace, each))
-    .map(({ step, event }) => ({ step, kind: [event?.type, fieldOf(event, 'term')].join() }))
-    .filter(({ kind }, place, all) => kind !== all[place - 1]?.kind);
-  const told = new Set<number>();
-  // A step with a caption needs its cause, so the steps that sent the messages leading to it get one, too.
-  for (let { step } of [
-    ...events,
-    ...refusals,
-    ...contacts,
-    ...beats,
-    ...noted,
-    ...points,
-    ...facts,
-  ]) {
-    while (step > start && !told.has(step)) {
-      told.add(step);
-      step = sentIn(step)?.sentAt ?? 0;
-    }
-  }
-  const unfolded = unfoldedOf(trace, steps, [...points, ...facts, ...noted.slice(-1)]);
-  const moments = listTraceMoments(trace).slice(countPrologueSteps(trace));
-  const topics = detectRunFeatures(moments, hasDisks(trace), trace.header.shows);
-  return { start, points, captioned: told, unfolded, features: topics };
-}
-
+/** Steps that are labeled, by a turning point or by a fact, for example. */
 type Labeled = readonly { readonly step: number }[];
 
-/** The labeled steps, the end of the run, and as many of the steps right before them as fit. The end gets twice as many. */
-function unfoldedOf(trace: Trace, steps: readonly TraceStep[], labeled: Labeled): Set<number> {
-  const all = steps.map(({ step }) => step);
-  // The steps of a log are a summary already.
-  if (trace.header.log) return new Set(all);
-  const kept = labeled.map(({ step }) => step).sort((one, other) => one - other);
-  const leadOf = (step: number) =>
-    Math.min(
-      (trace.steps.length - step) / 2,
-      (kept.find((each) => each >= step) ?? Infinity) - step,
-    );
-  all.sort((one, other) => leadOf(one) - leadOf(other));
-  return new Set([...kept, ...all.slice(0, maxUnfoldedSteps)]);
+/** Each of the `facts` is a remark on a step, which therefore must be visible. */
+export function buildDiagramOutline(trace: Trace, facts: readonly FactRecord[]): DiagramOutline {
+  const moments = listTraceMoments(trace);
+  const titled = listTurningPoints(trace, moments).filter(({ title }) => title !== runEndTitle);
+  const start = findSetupEnd(trace, [...titled.slice(1), ...facts]);
+  const steps = trace.steps.slice(start);
+
+  const notable = steps.filter((step) => isNotable(trace, step));
+  const points = moveTitlesToEvents(trace, titled, notable);
+  const commented = steps.filter(isCommented);
+  const hasLease = steps.some(({ event }) => fieldOf(event, 'read') === 'lease');
+  const captioned = collectWithCauses(trace, start, [
+    ...notable,
+    ...listFirstRefusals(trace, steps),
+    ...steps.filter((step) => changesContact(trace, step, hasLease)),
+    ...listTitledHeartbeats(trace, steps, points),
+    ...commented,
+    ...points,
+    ...facts,
+  ]);
+  const unfolded = chooseUnfolded(trace, steps, [...points, ...facts, ...commented.slice(-1)]);
+
+  const afterPrologue = moments.slice(countPrologueSteps(trace));
+  const features = detectRunFeatures(afterPrologue, hasDisks(trace), trace.header.shows);
+  return { start, points, captioned, unfolded, features };
 }
 
-/** The setup is the prologue and the cuts around it. A step outside the first prologue keeps its row if it has a label. */
-function startOf(trace: Trace, labeled: Labeled): number {
-  const prologue = countPrologueSteps(trace);
-  const first = Math.min(...labeled.map(({ step }) => step).filter((step) => step > prologue));
-  const leadsUp = (each: TraceStep) =>
-    ['cut', 'partition'].includes(each.act.type) || (prologue === 0 && each.prologue);
-  const more = trace.steps
-    .slice(prologue)
-    .findIndex((each) => each.step >= first || !leadsUp(each));
-  return prologue + Math.max(0, more);
+/**
+ * The setup consists of the prologue (the steps that the run's author marked as leading up to the
+ * story), and the cuts of links around it. After the first prologue, a labeled step ends the setup.
+ */
+function findSetupEnd(trace: Trace, labeled: Labeled): number {
+  const prologueEnd = countPrologueSteps(trace);
+  const firstLabeled = Math.min(
+    ...labeled.map(({ step }) => step).filter((step) => step > prologueEnd),
+  );
+  const isPreparation = ({ act, prologue }: TraceStep) =>
+    act.type === 'cut' || act.type === 'partition' || (prologueEnd === 0 && prologue);
+
+  const extraSteps = trace.steps
+    .slice(prologueEnd)
+    .findIndex((record) => record.step >= firstLabeled || !isPreparation(record));
+  return prologueEnd + Math.max(0, extraSteps);
+}
+
+/**
+ * An author names a turning point once the messages have settled, which may be some steps after
+ * the event in its title. This moves it back by `stepsAgo`, or else to the last notable step.
+ */
+function moveTitlesToEvents(
+  trace: Trace,
+  points: readonly TurningPoint[],
+  notable: Labeled,
+): TurningPoint[] {
+  return points.map((point, position) => {
+    const previousStep = points[position - 1]?.step ?? 0;
+    if (point.stepsAgo !== undefined && point.step - point.stepsAgo > previousStep) {
+      return { ...point, step: point.step - point.stepsAgo };
+    }
+    const isByAuthor = Boolean(trace.header.turningPoints?.length);
+    const event = notable.findLast(({ step }) => step > previousStep && step <= point.step);
+    return isByAuthor && event ? { ...point, step: event.step } : point;
+  });
+}
+
+/** Returns the message that a step delivers, drops, or duplicates. */
+const findHandledMessage = (trace: Trace, step: number) =>
+  collectSentMessages(trace).get(trace.steps[step - 1]?.message ?? 0);
+
+/** A title on one heartbeat is about all the heartbeats that were sent with it. */
+function listTitledHeartbeats(trace: Trace, steps: readonly TraceStep[], points: Labeled): Labeled {
+  const sendingSteps = points.map(({ step }) => findHandledMessage(trace, step)?.sentAt);
+  return steps.filter(({ step }) => {
+    const sent = findHandledMessage(trace, step);
+    return sent && !sent.isLost && isHeartbeat(sent.message) && sendingSteps.includes(sent.sentAt);
+  });
+}
+
+/**
+ * In a series of refusals of the same type of message in the same term, the first is enough to
+ * show why an election fails, for example. The others have the labels on their arrows.
+ */
+function listFirstRefusals(trace: Trace, steps: readonly TraceStep[]): Labeled {
+  if (trace.header.log) return [];
+  const refusals = steps
+    .filter((step) => isRefusalStep(trace, step))
+    .map(({ step, event }) => ({ step, kind: [event?.type, fieldOf(event, 'term')].join() }));
+  return refusals.filter(({ kind }, position) => kind !== refusals[position - 1]?.kind);
+}
+
+/** A caption needs its cause, so this follows each step's chain of messages back to the setup. */
+function collectWithCauses(trace: Trace, start: number, labeled: Labeled): Set<number> {
+  const collected = new Set<number>();
+  for (const { step } of labeled) {
+    let cause = step;
+    while (cause > start && !collected.has(cause)) {
+      collected.add(cause);
+      cause = findHandledMessage(trace, cause)?.sentAt ?? 0;
+    }
+  }
+  return collected;
+}
+
+/** Keeps the labeled steps, and the steps that come most closely before a label or the end. */
+function chooseUnfolded(trace: Trace, steps: readonly TraceStep[], labeled: Labeled): Set<number> {
+  const stepNumbers = steps.map(({ step }) => step);
+  // The steps of a log are a summary already.
+  if (trace.header.log) return new Set(stepNumbers);
+
+  const labeledSteps = labeled.map(({ step }) => step).sort((one, other) => one - other);
+  const distanceAhead = (step: number) => {
+    const nextLabeled = labeledSteps.find((other) => other >= step) ?? Infinity;
+    // Halving the distance to the end of the run keeps twice as many steps there.
+    return Math.min((trace.steps.length - step) / 2, nextLabeled - step);
+  };
+  stepNumbers.sort((one, other) => distanceAhead(one) - distanceAhead(other));
+  return new Set([...labeledSteps, ...stepNumbers.slice(0, maxUnfoldedSteps)]);
 }
 
 export function isRefusalStep(trace: Trace, record: TraceStep): boolean {
@@ -123,47 +166,71 @@ export function isRefusalStep(trace: Trace, record: TraceStep): boolean {
   return Boolean(after && findStepRefusal(record, after));
 }
 
-/** A note on steps that only lead up to something is about all of them. */
+/** A note in a prologue does not count, because it is about the whole prologue. */
 const isCommented = ({ note, question, prologue }: TraceStep): boolean =>
   !prologue && (note ?? question) !== undefined;
 
+/** Returns the state of the step's node before and after the step. */
 const statesAround = (trace: Trace, { step, node = '' }: TraceStep): (NodeState | undefined)[] =>
   [step - 1, step].map((each) => computeStatesByStep(trace)[each]?.[node]);
 
-/** True for a fault or a request, and if a node changes, answers, refuses, or gets closer to a majority for which it waits. */
-function isEvent(trace: Trace, record: TraceStep): boolean {
-  const { act, disk, others, changed = {}, message: id = 0 } = record;
-  if (disk || others || crashesMidStep(record)) return true;
+/**
+ * True for a client's request, for a fault other than a lost message, and if a node changes,
+ * answers, refuses, or gets closer to a majority that it is waiting for.
+ */
+function isNotable(trace: Trace, record: TraceStep): boolean {
+  const { act, disk, others } = record;
+  if (disk || crashesMidStep(record)) return true;
+  // In a log, one step can stand for many events on other nodes.
+  if (others) return true;
   if (act.type !== 'timeout' && isCommented(record)) return true;
   if (act.type !== 'deliver' && act.type !== 'timeout') return act.type !== 'drop';
+
   const [before, after] = statesAround(trace, record);
   if (!before || !after) return false;
   if (listStepPhrases(record, before, after).length > 0) return true;
   if (act.type === 'timeout') return act.timer === 'election';
-  const { message } = collectSentMessages(trace).get(id) ?? {};
+
+  const message = collectSentMessages(trace).get(record.message ?? 0)?.message;
   if (!message) return false;
-  const { type, from, term } = message;
-  const isCurrent = term === before.currentTerm;
-  // That a node has no vote left is plain from the vote that it gave.
-  if (!isReply(message)) {
-    return (
-      isRefusalStep(trace, record) && !(type === 'RequestVote' && isCurrent && before.votedFor)
-    );
-  }
-  if (isNo(message)) return 'nextIndex' in changed;
-  // A user's node may keep its count to itself.
-  if (isCurrent && before.role === 'candidate') return true;
-  const match = after.matchIndex?.[from] ?? Number(fieldOf(message, 'lastIndex'));
-  const known = Math.max(before.matchIndex?.[from] ?? 0, before.commitIndex ?? 0);
-  return (
-    (after.role === 'leader' && match > known) ||
-    ('roundAnswered' in changed && listFieldEntries(before, 'waitingReads').length > 0) ||
-    (!fieldOf(before, 'chosen') &&
-      Object.keys(majorityFieldLabels).some((field) => hasFieldGrown(field, before, after)))
-  );
+  if (isReply(message)) return isNotableReply(message, record, before, after);
+  return isRefusalStep(trace, record) && !hasAlreadyVoted(message, before);
 }
 
-/** True if a leader counts a reply for CheckQuorum or for its lease, or if a follower finds or loses its leader. */
+/** This refusal needs no caption, because the diagram shows the earlier vote. */
+const hasAlreadyVoted = (request: Message, voter: NodeState) =>
+  request.type === 'RequestVote' &&
+  fieldOf(request, 'term') === voter.currentTerm &&
+  Boolean(voter.votedFor);
+
+function isNotableReply(
+  reply: Message,
+  { changed = {} }: TraceStep,
+  before: NodeState,
+  after: NodeState,
+): boolean {
+  if (isNo(reply)) return 'nextIndex' in changed;
+  // A user's node may count its votes in a field that we don't know.
+  if (fieldOf(reply, 'term') === before.currentTerm && before.role === 'candidate') return true;
+  if (after.role === 'leader' && acknowledgesUncommitted(reply, before, after)) return true;
+
+  const hasWaitingReads = listFieldEntries(before, 'waitingReads').length > 0;
+  if ('roundAnswered' in changed && hasWaitingReads) return true;
+  // Once Paxos has chosen a value, further replies decide nothing.
+  if (fieldOf(before, 'chosen')) return false;
+  return Object.keys(majorityFieldLabels).some((field) => hasFieldGrown(field, before, after));
+}
+
+/** True if a reply newly acknowledges an entry that the leader had not yet committed. */
+function acknowledgesUncommitted(reply: Message, before: NodeState, after: NodeState): boolean {
+  const matchIndex = after.matchIndex?.[reply.from] ?? Number(fieldOf(reply, 'lastIndex'));
+  return matchIndex > Math.max(before.matchIndex?.[reply.from] ?? 0, before.commitIndex ?? 0);
+}
+
+/**
+ * True if a leader counts a reply for CheckQuorum or for its lease, or if a follower finds or
+ * loses its leader.
+ */
 function changesContact(trace: Trace, record: TraceStep, hasLease: boolean): boolean {
   const [before, after] = statesAround(trace, record);
   if (!before || !after) return false;

@@ -1,4 +1,6 @@
-// Words for the values that decide a step: on an arrow's label, and in a row where the narrator's sentence leaves them out.
+// Writes the labels of a diagram's arrows, and sentences for its captions. The general narration
+// of a step (../narrator/) leaves out some of the values that decide it, such as a stale term or
+// the end of a candidate's log, and these texts add them. Each is '' if there is nothing to add.
 
 import { isNo } from '../../meaning/messages.ts';
 import type { World } from '../../cluster/world.ts';
@@ -13,49 +15,74 @@ import { hasAllSentEntries } from '../narrator/outcome.ts';
 import type { SentMessage } from './messages.ts';
 import { truncateToLength } from './text-layout.ts';
 
-/** A pre-vote counts whatever the voter's term is. */
+/** True if a message's term is older than its receiver's. A pre-vote counts whatever its term. */
 const isStale = (message: Message, receiver?: NodeState): boolean =>
   message.type !== 'PreVoteReply' &&
   Number(fieldOf(message, 'term') ?? Infinity) < (receiver?.currentTerm ?? 0);
 
-/** The gist, with the indexes that it is about, its term if that is over when it arrives, and its round if a read waits. */
+/** Returns a label such as `entries 3–5`, with notes in parentheses, such as `(term 2, copy)`. */
 export function formatArrowLabel(sent: SentMessage, worlds: readonly World[]): string {
+  const { message } = sent;
+  const receiverTerm = worlds[sent.sentAt]?.states[message.to]?.currentTerm ?? Infinity;
+  if (rejectsByTerm(message, receiverTerm)) return 'rejected';
+
+  const label = truncateToLength(formatLabelWithIndexes(message), 22);
+  const notes = listLabelNotes(sent, worlds);
+  return notes.length > 0 ? `${label} (${notes.join(', ')})` : label;
+}
+
+function formatLabelWithIndexes(message: Message): string {
+  const prevLogIndex = fieldOf(message, 'prevLogIndex');
+  const entryCount = listSentEntries(message).length;
+  if (entryCount > 1 && typeof prevLogIndex === 'number') {
+    return `entries ${prevLogIndex + 1}–${prevLogIndex + entryCount}`;
+  }
+
+  const label = formatShortLabel(message);
+  const lastIndex = fieldOf(message, 'lastIndex');
+  const isAck = message.type === 'AppendEntriesReply' && !isNo(message);
+  return isAck && typeof lastIndex === 'number' && lastIndex > 0
+    ? `${label} up to ${lastIndex}`
+    : label;
+}
+
+/** Notes the term if it is stale on arrival, and the round if the leader has a read waiting. */
+function listLabelNotes(sent: SentMessage, worlds: readonly World[]): string[] {
   const { message, isCopy, isLost, endsAt = 0 } = sent;
-  const { type, from, to } = message;
-  const states = isLost ? undefined : worlds[endsAt - 1]?.states;
-  const [prev, upTo] = ['prevLogIndex', 'lastIndex'].map((name) => fieldOf(message, name));
-  const leaderTerm = worlds[sent.sentAt]?.states[to]?.currentTerm ?? Infinity;
-  if (rejectsByTerm(message, leaderTerm)) return 'rejected';
-  const { length } = listSentEntries(message);
-  const isAck = type === 'AppendEntriesReply' && !isNo(message) && typeof upTo === 'number';
-  const gist =
-    length > 1 && typeof prev === 'number'
-      ? `entries ${prev + 1}–${prev + length}`
-      : `${formatShortLabel(message)}${isAck && upTo > 0 ? ` up to ${upTo}` : ''}`;
+  const statesOnArrival = isLost ? undefined : worlds[endsAt - 1]?.states;
+  const notes: string[] = [];
+  if (message.type !== 'PrepareReply' && isStale(message, statesOnArrival?.[message.to])) {
+    notes.push(`term ${message.term}`);
+  }
+
+  const leader = statesOnArrival?.[isReply(message) ? message.to : message.from];
   const round = roundOf(message);
-  const isRead =
-    listFieldEntries(states?.[isReply(message) ? to : from], 'waitingReads').length > 0;
-  const notes = [
-    type !== 'PrepareReply' && isStale(message, states?.[to]) && `term ${message.term}`,
-    isRead && round && `round ${round}`,
-    isCopy && 'copy',
-  ].filter(Boolean);
-  return truncateToLength(gist, 22) + (notes.length > 0 ? ` (${notes.join(', ')})` : '');
+  if (round && listFieldEntries(leader, 'waitingReads').length > 0) notes.push(`round ${round}`);
+  if (isCopy) notes.push('copy');
+  return notes;
 }
 
-/** For a request for a vote, unless the two logs end alike. */
+/** For a step that handles a vote request, says where the two logs end, if they differ. */
 export function describeCandidateAndVoterLogs({ event }: TraceStep, voter: NodeState): string {
-  const [index, term] = ['lastLogIndex', 'lastLogTerm'].map((name) => fieldOf(event, name));
-  if (typeof index !== 'number' || typeof term !== 'number' || !voter.log) return '';
+  const candidateIndex = fieldOf(event, 'lastLogIndex');
+  const candidateTerm = fieldOf(event, 'lastLogTerm');
+  if (typeof candidateIndex !== 'number' || typeof candidateTerm !== 'number') return '';
+  if (!voter.log) return '';
+
   const log = logOf(voter);
-  const ownTerm = log.termAt(log.lastIndex);
-  if (index === log.lastIndex && term === ownTerm) return '';
-  const end = (last: number, of?: number) =>
-    last > 0 ? `ends at entry ${last} of term ${of}` : 'is empty';
-  return `${String(fieldOf(event, 'from'))}'s log ${end(index, term)}, and ${voter.id}'s ${end(log.lastIndex, ownTerm)}.`;
+  const voterTerm = log.termAt(log.lastIndex);
+  if (candidateIndex === log.lastIndex && candidateTerm === voterTerm) return '';
+
+  const candidate = String(fieldOf(event, 'from'));
+  const candidateEnd = describeLogEnd(candidateIndex, candidateTerm);
+  const voterEnd = describeLogEnd(log.lastIndex, voterTerm);
+  return `${candidate}'s log ${candidateEnd}, and ${voter.id}'s ${voterEnd}.`;
 }
 
-/** For a leader whose new nodes get more entries to catch up on (thesis §4.2.1). */
+const describeLogEnd = (index: number, term?: number) =>
+  index > 0 ? `ends at entry ${index} of term ${term}` : 'is empty';
+
+/** Says that a leader has given new nodes more entries to catch up on (thesis §4.2.1). */
 export function describeNextCatchUpRound(before: NodeState, after: NodeState): string {
   const upTo = (state: NodeState) => Number(fieldOf(fieldOf(state, 'change'), 'upTo'));
   return upTo(after) > upTo(before)
@@ -63,25 +90,32 @@ export function describeNextCatchUpRound(before: NodeState, after: NodeState): s
     : '';
 }
 
-/** For a crash in the middle of a step. What has reached the disk decides what the node knows after its restart. */
+/** Says what a node did before it crashed, since its writes decide what it knows on restart. */
 export function describeMidStepCrash({ node, effects = [] }: TraceStep): string {
-  const applied = effects.findLast(({ type }) => type === 'apply');
-  const done = effects.filter((each) => each.type === 'persist' || each === applied);
-  // A trace doesn't tell whether the rest of the step would have written anything.
+  const lastApply = effects.findLast(({ type }) => type === 'apply');
+  const done = effects.filter((effect) => effect.type === 'persist' || effect === lastApply);
+  // A trace doesn't record whether the rest of the step would have written anything.
   return done.length > 0
     ? `${node} ${done.map((each) => describeEffect(each)).join('; ')}. Then it crashes, in the middle of this step.`
     : `${node} crashes in the middle of this step. Nothing from this step is on its disk.`;
 }
 
-/** What a step means that leaves the role, the term, and the log as they are. Empty if there is nothing to add to the narrator's words. */
+/** Explains a step that leaves the node's role, term, and log unchanged. */
 export function describeIdleStep(step: TraceStep, before: NodeState, after: NodeState): string {
-  const { act, event, changed = {}, effects = [] } = step;
-  const { id, role, currentTerm = 0 } = after;
+  const { act } = step;
+  const { id, role } = after;
   if (before.hearsLeader && !after.hearsLeader) return `${id} no longer hears from a leader.`;
   if (act.type === 'timeout') {
     return act.timer === 'election' && role === 'leader' ? `${id} stays leader.` : '';
   }
+  return describeIdleDelivery(step, after);
+}
+
+function describeIdleDelivery(step: TraceStep, after: NodeState): string {
+  const { event, changed = {}, effects = [] } = step;
+  const { id, currentTerm = 0 } = after;
   if (!event || !isMessage(event)) return '';
+
   const term = String(fieldOf(event, 'term'));
   if (isStale(event, after) && Object.keys(changed).length === 0) {
     return `This is from term ${term}, and ${id} is in term ${currentTerm}. Nothing changes.`;
@@ -89,11 +123,13 @@ export function describeIdleStep(step: TraceStep, before: NodeState, after: Node
   if (event.type === 'InstallSnapshot' && !('receiving' in changed)) {
     return `${id} does not use this chunk.`;
   }
+
   const isResent =
     listSentEntries(event).length > 0 && hasAllSentEntries(step, after) && !('log' in changed);
   if (isResent && effects.some((each) => each.type === 'restartTimer')) {
     return `${id} has these entries already. It keeps its log, and resets its election timer.`;
   }
+
   const isGranted = effects.some((each) => each.type === 'send' && !isNo(each.message));
   return event.type === 'RequestVote' && isGranted ? `${id} votes for ${event.from} again.` : '';
 }

@@ -1,4 +1,7 @@
-// Puts the steps of a diagram into rows, each with the narrator's words for what happens in it.
+// Groups the steps of a run into the rows of its space-time diagram, and writes each row's caption.
+// Consecutive steps share a row if their order makes no difference, as when two followers receive
+// the same broadcast. The outline (outline.ts) has already chosen which steps deserve a caption,
+// and which may be folded away. Most of the wording comes from ../narrator/.
 
 import { isNo } from '../../meaning/messages.ts';
 import { heartbeatInterval } from '../../cluster/random.ts';
@@ -17,6 +20,7 @@ import {
   describeStepOutcome,
 } from '../narrator/outcome.ts';
 import { findStepRefusal } from '../narrator/refusals.ts';
+import type { NodeState } from '../../node/contract.ts';
 import type { FactRecord } from '../../trace/trace.gen.ts';
 import type { Trace, TraceStep } from '../../trace/trace.ts';
 import { crashesMidStep, computeStatesByStep } from '../../trace/trace.ts';
@@ -35,230 +39,382 @@ import { describeRecoveredState } from './setup.ts';
 
 export interface DiagramRow {
   readonly steps: readonly TraceStep[];
+  /** A `told` row has a caption, a `quiet` row is routine, and a `fold` summarizes many steps. */
   readonly kind: 'told' | 'quiet' | 'fold';
+  /** The caption, which may be empty. */
   readonly says: string;
-  /** Of the turning point that the row ends with. */
+  /** The title of the turning point at the row's last step. */
   readonly title: string | undefined;
   /** How long nothing has happened before the row. Zero unless that is a long time. */
   readonly silenceMs: number;
 }
 
-/** While a leader sends heartbeats, no pause between two steps is longer than their interval. */
-function silenceBefore({ header, steps }: Trace, { step, time }: TraceStep): number {
-  const ms = Math.round(time - (steps[step - 2]?.time ?? time));
-  // A log has line numbers in place of times.
-  return ms > heartbeatInterval && !header.log ? ms : 0;
-}
+/** A shorter series of steps is not worth folding. */
+const minFoldedSteps = 5;
 
-/** Fewer steps are drawn one by one. */
-const fewestFolded = 5;
-
-/** Steps that follow each other share a row if their order makes no difference. */
+/** Each of the `facts` is a remark on a step, and is added to the caption of that step's row. */
 export function buildDiagramRows(
   trace: Trace,
-  { start, points, captioned: told, unfolded }: DiagramOutline,
+  outline: DiagramOutline,
   facts: readonly FactRecord[],
 ): DiagramRow[] {
-  const states = computeStatesByStep(trace);
-  const { log, violation } = trace.header;
-  const isTold = ({ step }: TraceStep) => told.has(step);
-  const steps = trace.steps.slice(start).filter((each) => !log || isTold(each));
-  const senders = new Set(Array.from(collectSentMessages(trace).values(), ({ sentAt }) => sentAt));
-  const sentIn = ({ message = 0 }: TraceStep) => collectSentMessages(trace).get(message);
-  const isSilent = (record: TraceStep) => {
-    const { step, node = '' } = record;
-    const before = states[step - 1]?.[node];
-    const after = states[step]?.[node];
-    return (
-      !senders.has(step) && before && after && listStepPhrases(record, before, after).length === 0
-    );
-  };
-  const pointAt = (step?: TraceStep) => points.find((point) => point.step === step?.step);
-  const joins = (row: readonly TraceStep[], next: TraceStep) =>
-    row.every((step) => {
-      const one = sentIn(step);
-      const other = sentIn(next);
-      if (!one || !other || step.act.type !== next.act.type) return false;
-      if (step.act.type === 'duplicate' || silenceBefore(trace, next) > 0) return false;
-      if (![...row, next].some(isTold)) {
-        return other.sentAt !== step.step && (step.node !== next.node || !senders.has(step.step));
-      }
-      // A title is about the end of its row, and a refusal needs a row of its own for the reason.
-      if (pointAt(step) || isRefusalStep(trace, step) !== isRefusalStep(trace, next)) return false;
-      if (crashesMidStep(step) || crashesMidStep(next) || one.isCopy || other.isCopy) return false;
-      return isBroadcast(one, other) || (areAlike(one, other) && isSilent(step));
-    });
-  const folded = new Set(
-    grouped(steps, ([first], next) => !unfolded.has(first?.step ?? 0) && !unfolded.has(next.step))
-      .filter(({ length }) => length >= fewestFolded)
-      .flat(),
-  );
+  const { start, captioned, unfolded } = outline;
+  const isCaptioned = ({ step }: TraceStep) => captioned.has(step);
+  // A trace of a real system's log shows just the steps that have a caption.
+  const steps = trace.steps.slice(start).filter((step) => !trace.header.log || isCaptioned(step));
+
+  const folded = findFoldedSteps(steps, unfolded);
   const isFold = ([first]: readonly TraceStep[]) => first !== undefined && folded.has(first);
-  const rows = grouped(steps, (row, next) =>
-    isFold(row) || folded.has(next) ? isFold(row) === folded.has(next) : joins(row, next),
+  const canJoin = createRowJoinTest(trace, outline);
+  const groups = groupConsecutive(steps, (row, next) => {
+    if (isFold(row)) return folded.has(next);
+    return !folded.has(next) && canJoin(row, next);
+  });
+
+  const kindOf = (row: readonly TraceStep[]): DiagramRow['kind'] => {
+    if (isFold(row)) return 'fold';
+    return row.some(isCaptioned) ? 'told' : 'quiet';
+  };
+  const writeCaption = createCaptionWriter(trace, outline, facts);
+  return groups.map((row, position) => {
+    const kind = kindOf(row);
+    const title = findPointAt(outline, row.at(-1))?.title;
+    const silenceMs = position > 0 && row[0] ? measureSilenceMs(trace, row[0]) : 0;
+    return { steps: row, kind, says: writeCaption(row, kind), title, silenceMs };
+  });
+}
+
+const findPointAt = ({ points }: DiagramOutline, record?: TraceStep) =>
+  points.find((point) => point.step === record?.step);
+
+/** Returns the pause before a step, if it is longer than a leader's heartbeats would allow. */
+function measureSilenceMs({ header, steps }: Trace, { step, time }: TraceStep): number {
+  // A log has line numbers in place of times.
+  if (header.log) return 0;
+  // Steps are numbered from 1, so the previous step is at position `step - 2`.
+  const pauseMs = Math.round(time - (steps[step - 2]?.time ?? time));
+  return pauseMs > heartbeatInterval ? pauseMs : 0;
+}
+
+function findFoldedSteps(
+  steps: readonly TraceStep[],
+  unfolded: ReadonlySet<number>,
+): Set<TraceStep> {
+  const series = groupConsecutive(
+    steps,
+    ([first], next) => !unfolded.has(first?.step ?? 0) && !unfolded.has(next.step),
   );
-  const moments = listTraceMoments(trace);
-  const broken = moments.find(({ contradiction }) => contradiction);
-  return rows.map((row, place) => {
-    const has = (step?: number) => row.some((each) => each.step === step);
-    const found = facts
-      .filter(({ step }) => has(step))
-      .map(({ step, says }) => `Step ${step}: ${says}.`);
-    const { title, stepsAgo, says: story } = pointAt(row.at(-1)) ?? {};
-    // A mistake may be something that a node fails to do, which only the note on its step can tell.
-    const note = row.at(-1)?.note;
-    const mistake =
-      (broken ?? violation) && !log && stepsAgo === 0 && note && story?.includes(note) && note;
-    const kind = isFold(row) ? 'fold' : row.some(isTold) ? 'told' : 'quiet';
-    const caption = kind === 'told' ? sayRow(trace, row, told, title !== undefined) : '';
-    const says = [
-      kind === 'fold' && sayFolded(trace, row),
-      mistake || (title && !log ? withoutEcho(caption, title) : caption),
-      facts.length === 0 && has(broken?.step) && broken?.contradiction?.says,
-      ...found,
-    ];
-    const silenceMs = place > 0 && row[0] ? silenceBefore(trace, row[0]) : 0;
-    return { steps: row, kind, says: says.filter(Boolean).join(' '), title, silenceMs };
-  });
+  return new Set(series.filter(({ length }) => length >= minFoldedSteps).flat());
 }
 
-/** What a caption adds to the title above it. */
-function withoutEcho(caption: string, title: string): string {
-  const wordsOf = (text: string) =>
-    text
-      .toLowerCase()
-      .split(/[ ,.:]+/)
-      .filter(Boolean);
-  const said = new Set(wordsOf(title));
-  const sentences = caption.split(/(?<=\.) /).flatMap((sentence) => {
-    if (wordsOf(sentence).every((word) => said.has(word))) return [];
-    const [, clause = '', joint = '', rest = ''] =
-      /^(\S+ \S+ .+?)(: |, because |,? and (?=[a-z]+s ))(.+)/.exec(sentence) ?? [];
-    if (!clause || !title.includes(clause)) return sentence;
-    if (joint.includes('and')) return `${clause.split(' ')[0]} ${rest}`;
-    return rest.replace(/^[a-z](?=[a-z]+ )/, (first) => first.toUpperCase());
-  });
-  return sentences.join(' ');
-}
-
-function grouped<T>(all: readonly T[], joins: (group: readonly T[], next: T) => boolean): T[][] {
+function groupConsecutive<T>(
+  items: readonly T[],
+  canJoin: (group: readonly T[], next: T) => boolean,
+): T[][] {
   const groups: T[][] = [];
-  for (const each of all) {
+  for (const item of items) {
     const group = groups.at(-1);
-    if (group && joins(group, each)) group.push(each);
-    else groups.push([each]);
+    if (group && canJoin(group, item)) group.push(item);
+    else groups.push([item]);
   }
   return groups;
 }
 
-/** What comes of many steps, without how. */
-function sayFolded(trace: Trace, steps: readonly TraceStep[]): string {
-  const worlds = listTraceWorlds(trace);
-  const [before, after] = [(steps[0]?.step ?? 1) - 1, steps.at(-1)?.step ?? 0];
-  const done = trace.header.nodes.flatMap((node) => {
-    const [was, is] = [before, after].map((step) => worlds[step]?.states[node]);
-    if (!was || !is) return [];
-    const answers = steps
-      .flatMap((step) => (step.node === node && step.effects) || [])
-      .filter((effect) => effect.type === 'answer');
-    const phrases = [...listChangePhrases(was, is), ...listAnswerPhrases(answers, is)];
-    return phrases.length > 0 ? `${node} ${formatVerbPhrases(phrases)}.` : [];
-  });
-  const { length } = steps.filter(({ effects = [] }) =>
-    effects.some((effect) => effect.type === 'send' && isNo(effect.message)),
-  );
-  const refusals = length > 0 ? `, with ${length} ${length > 1 ? 'rejections' : 'rejection'}` : '';
-  return [`${after - before} steps are folded${refusals}.`, ...done].join(' ');
+/** Returns a function that tests whether the next step can share a row with the steps in it. */
+function createRowJoinTest(trace: Trace, outline: DiagramOutline) {
+  const states = computeStatesByStep(trace);
+  const messages = collectSentMessages(trace);
+  const sendingSteps = new Set(Array.from(messages.values(), ({ sentAt }) => sentAt));
+
+  const hasNoVisibleEffect = (record: TraceStep) => {
+    const { step, node = '' } = record;
+    const before = states[step - 1]?.[node];
+    const after = states[step]?.[node];
+    if (sendingSteps.has(step) || !before || !after) return false;
+    return listStepPhrases(record, before, after).length === 0;
+  };
+
+  const canShareCaption = (earlier: TraceStep, next: TraceStep) => {
+    // A title is about the last step of its row.
+    if (findPointAt(outline, earlier)) return false;
+    // Refusals need a separate row, which gives their reason.
+    if (isRefusalStep(trace, earlier) !== isRefusalStep(trace, next)) return false;
+    return !crashesMidStep(earlier) && !crashesMidStep(next);
+  };
+
+  return (row: readonly TraceStep[], next: TraceStep): boolean => {
+    const nextMessage = messages.get(next.message ?? 0);
+    if (!nextMessage || next.act.type === 'duplicate') return false;
+    if (measureSilenceMs(trace, next) > 0) return false;
+    const hasCaption = [...row, next].some(({ step }) => outline.captioned.has(step));
+
+    return row.every((earlier) => {
+      const earlierMessage = messages.get(earlier.message ?? 0);
+      if (!earlierMessage || earlier.act.type !== next.act.type) return false;
+      if (!hasCaption) {
+        const causesNext = nextMessage.sentAt === earlier.step;
+        const sendsBeforeNext = earlier.node === next.node && sendingSteps.has(earlier.step);
+        return !causesNext && !sendsBeforeNext;
+      }
+
+      if (!canShareCaption(earlier, next)) return false;
+      if (earlierMessage.isCopy || nextMessage.isCopy) return false;
+      if (isSameBroadcast(earlierMessage, nextMessage)) return true;
+      return areAlike(earlierMessage, nextMessage) && hasNoVisibleEffect(earlier);
+    });
+  };
 }
 
-const isBroadcast = (one: SentMessage, other: SentMessage): boolean =>
+const isSameBroadcast = (one: SentMessage, other: SentMessage): boolean =>
   one.sentAt === other.sentAt && one.message.to !== other.message.to;
 
-/** True for the same word to one node from two others, such as their votes. */
+/** True if two nodes tell a third the same thing, as when both vote for it. */
 const areAlike = ({ message: one }: SentMessage, { message: other }: SentMessage): boolean =>
   one.to === other.to &&
   one.from !== other.from &&
   one.term === other.term &&
   formatShortLabel(one) === formatShortLabel(other);
 
-/** The arrows show who receives what, so only what comes of it is said: `B and C vote for A.` */
-function sayRow(
+/** Returns a function that says what happens in a row, and what is found to be wrong there. */
+function createCaptionWriter(trace: Trace, outline: DiagramOutline, facts: readonly FactRecord[]) {
+  const { log, violation } = trace.header;
+  const firstBroken = listTraceMoments(trace).find(({ contradiction }) => contradiction);
+  const goesWrong = Boolean(firstBroken ?? violation);
+
+  // A mistake may be something that a node fails to do, which only the note on its step can say.
+  // Such a note is quoted by a turning point that is about this very step.
+  const findMistakeNote = (record?: TraceStep) => {
+    const note = record?.note;
+    if (!goesWrong || log || !note) return undefined;
+    const point = findPointAt(outline, record);
+    return point?.stepsAgo === 0 && point.says?.includes(note) ? note : undefined;
+  };
+
+  return (row: readonly TraceStep[], kind: DiagramRow['kind']): string => {
+    const title = findPointAt(outline, row.at(-1))?.title;
+    const narration =
+      kind === 'told' ? describeRow(trace, row, outline.captioned, title !== undefined) : '';
+    const caption = title && !log ? removeEchoOfTitle(narration, title) : narration;
+
+    const sentences = kind === 'fold' ? [describeFold(trace, row)] : [];
+    sentences.push(findMistakeNote(row.at(-1)) ?? caption);
+
+    const isInRow = (step?: number) => row.some((record) => record.step === step);
+    if (facts.length === 0 && isInRow(firstBroken?.step)) {
+      sentences.push(firstBroken?.contradiction?.says ?? '');
+    }
+    for (const { step, says } of facts) {
+      if (isInRow(step)) sentences.push(`Step ${step}: ${says}.`);
+    }
+    return sentences.filter(Boolean).join(' ');
+  };
+}
+
+/** Drops the sentences and opening clauses of a caption that repeat the title above it. */
+function removeEchoOfTitle(caption: string, title: string): string {
+  const splitWords = (text: string) =>
+    text
+      .toLowerCase()
+      .split(/[ ,.:]+/)
+      .filter(Boolean);
+  const titleWords = new Set(splitWords(title));
+  return caption
+    .split(/(?<=\.) /)
+    .filter((sentence) => splitWords(sentence).some((word) => !titleWords.has(word)))
+    .map((sentence) => removeEchoedClause(sentence, title))
+    .join(' ');
+}
+
+/**
+ * Under the title "A becomes leader", "A becomes leader and appends x." turns into "A appends x.",
+ * and "A becomes leader: it has 2 votes." turns into "It has 2 votes."
+ */
+function removeEchoedClause(sentence: string, title: string): string {
+  // The clause has at least three words. An "and" counts only before a verb, which ends in "s".
+  const match = /^(\S+ \S+ .+?)(: |, because |,? and (?=[a-z]+s ))(.+)/.exec(sentence);
+  const [, clause = '', conjunction = '', rest = ''] = match ?? [];
+  if (!clause || !title.includes(clause)) return sentence;
+
+  const [subject] = clause.split(' ');
+  if (conjunction.includes('and')) return `${subject} ${rest}`;
+  // Capitalize an ordinary word, but not a name such as `commitIndex` or `x=1`.
+  return rest.replace(/^[a-z](?=[a-z]+ )/, (letter) => letter.toUpperCase());
+}
+
+/** Summarizes the net effect of folded steps on each node. */
+function describeFold(trace: Trace, steps: readonly TraceStep[]): string {
+  const worlds = listTraceWorlds(trace);
+  const stepBefore = (steps[0]?.step ?? 1) - 1;
+  const lastStep = steps.at(-1)?.step ?? 0;
+
+  const rejections = steps.filter(({ effects = [] }) =>
+    effects.some((effect) => effect.type === 'send' && isNo(effect.message)),
+  ).length;
+  const noun = rejections > 1 ? 'rejections' : 'rejection';
+  const withRejections = rejections > 0 ? `, with ${rejections} ${noun}` : '';
+  const sentences = [`${lastStep - stepBefore} steps are folded${withRejections}.`];
+
+  for (const node of trace.header.nodes) {
+    const before = worlds[stepBefore]?.states[node];
+    const after = worlds[lastStep]?.states[node];
+    if (!before || !after) continue;
+    const answers = steps
+      .filter((step) => step.node === node)
+      .flatMap((step) => step.effects ?? [])
+      .filter((effect) => effect.type === 'answer');
+    const phrases = [...listChangePhrases(before, after), ...listAnswerPhrases(answers, after)];
+    if (phrases.length > 0) sentences.push(`${node} ${formatVerbPhrases(phrases)}.`);
+  }
+  return sentences.join(' ');
+}
+
+/** The parts of a caption, while the steps of its row are being read. */
+interface CaptionDraft {
+  /** The nodes that do the same thing, by the text of that action. They share a sentence. */
+  readonly sharedActions: Map<string, { readonly phrases: VerbPhrase[]; readonly nodes: string[] }>;
+  readonly sentences: string[];
+  /** The nodes that do nothing but reset their election timers. */
+  readonly timerResets: string[];
+}
+
+/** One node's last step in a row. */
+interface NodeStep {
+  readonly record: TraceStep;
+  readonly before: NodeState;
+  readonly after: NodeState;
+  /** Whether no other node takes a step in the row. */
+  readonly isAlone: boolean;
+  /** If several nodes refuse, the reason of the last stands for all. */
+  readonly isLastRefusal: boolean;
+}
+
+/** The arrows show who receives what, so a caption gives the result: `B and C vote for A.` */
+function describeRow(
   trace: Trace,
   steps: readonly TraceStep[],
-  told: DiagramOutline['captioned'],
-  isPoint: boolean,
+  captioned: ReadonlySet<number>,
+  hasTitle: boolean,
 ): string {
   const worlds = listTraceWorlds(trace);
-  const sentences: string[] = [];
-  const doers = new Map<string, { readonly phrases: VerbPhrase[]; readonly nodes: string[] }>();
-  const waiting: string[] = [];
-  // Of the replies that a node counts, the last has the result.
-  const latest = new Map(steps.map((step) => [step.node, step]));
-  const lastRefusal = [...latest.values()].findLast((each) => isRefusalStep(trace, each));
-  for (const happened of latest.values()) {
-    const { step, act, node = '' } = happened;
-    const before = worlds[step - 1];
+  // If a node counts several replies in one row, its last step has the result.
+  const lastSteps = [...new Map(steps.map((step) => [step.node, step])).values()];
+  const lastRefusal = lastSteps.findLast((step) => isRefusalStep(trace, step));
+  const isAlone = lastSteps.length === 1;
+
+  const draft: CaptionDraft = { sharedActions: new Map(), sentences: [], timerResets: [] };
+  for (const record of lastSteps) {
+    const { step, act, node = '' } = record;
+    const worldBefore = worlds[step - 1];
     const world = worlds[step];
-    if (!before || !world) continue;
-    const was = before.states[node];
-    const is = world.states[node];
-    const { what } = narrateStep({ lastStep: happened, before, world });
+    if (!worldBefore || !world) continue;
+
+    const { what } = narrateStep({ lastStep: record, before: worldBefore, world });
     if (act.type === 'drop') return steps.length > 1 ? 'These messages are lost.' : what;
-    if (act.type !== 'deliver') sentences.push(what);
-    if (!was || !is || act.type === 'observed') continue;
-    const refusal = findStepRefusal(happened, is);
-    const reply = happened.effects?.find((effect) => effect.type === 'send');
-    const replyStep = collectSentMessages(trace).get(reply?.id ?? 0)?.endsAt ?? 0;
-    // The lifeline shows a new term.
-    const phrases = [
-      ...listStepPhrases(happened, was, is),
-      ...(refusal ? [refusal.phrase] : []),
-    ].filter(([verb], _, all) => verb !== 'move' || all.length === 1);
-    const key = formatVerbPhrases(phrases);
-    // If several nodes refuse, one reason stands for all.
-    const isLast = happened === lastRefusal;
-    if (act.type === 'timeout' && phrases.length > 0) {
-      sentences.push(describeStepOutcome(happened, was, is));
-    } else if (act.type !== 'deliver' && phrases.length > 0) {
-      sentences.push(`${node} ${key}${refusal?.why ? `: ${refusal.why}` : ''}.`);
-    } else if (refusal?.why && isLast) sentences.push(`${node} ${key}: ${refusal.why}.`);
-    else if (phrases.length > 0) {
-      doers.set(key, { phrases, nodes: [...(doers.get(key)?.nodes ?? []), node] });
-    } else if (latest.size === 1) {
-      sentences.push(
-        (isPoint && act.type === 'deliver' && describeTooFewCopies(was, is)) ||
-          describeIdleStep(happened, was, is) ||
-          (told.has(replyStep) && describeAcknowledgment(happened, is)) ||
-          describeStepOutcome(happened, was, is),
-      );
-    } else if (happened.effects?.some(({ type }) => type === 'restartTimer')) waiting.push(node);
-    if (refusal ? isLast : latest.size === 1 && happened.event?.type === 'RequestVote') {
-      sentences.push(describeCandidateAndVoterLogs(happened, was));
+    if (act.type !== 'deliver') draft.sentences.push(what);
+
+    const before = worldBefore.states[node];
+    const after = world.states[node];
+    if (!before || !after || act.type === 'observed') continue;
+
+    const nodeStep = { record, before, after, isAlone, isLastRefusal: record === lastRefusal };
+    const phrases = listActionPhrases(nodeStep);
+    if (phrases.length > 0) addAction(draft, nodeStep, phrases);
+    else if (isAlone) draft.sentences.push(describeInaction(trace, nodeStep, captioned, hasTitle));
+    else if (record.effects?.some(({ type }) => type === 'restartTimer')) {
+      draft.timerResets.push(node);
     }
-    if (act.type === 'deliver' && crashesMidStep(happened)) {
-      sentences.push(describeMidStepCrash(happened));
-    }
-    sentences.push(describeNextCatchUpRound(was, is));
-    if (act.type === 'restart') sentences.push(describeRecoveredState(is));
-    if (happened.disk) sentences.push(describeDiskFault(happened));
+    draft.sentences.push(...listDetails(nodeStep));
   }
-  const done = [...doers.values()].map(
+  return formatDraft(draft) || describeMessagesOnly(steps);
+}
+
+function listActionPhrases({ record, before, after }: NodeStep): VerbPhrase[] {
+  const phrases = [...listStepPhrases(record, before, after)];
+  const refusal = findStepRefusal(record, after);
+  if (refusal) phrases.push(refusal.phrase);
+  // The lifeline shows the move to a new term, so it is mentioned only if nothing else happens.
+  return phrases.length === 1 ? phrases : phrases.filter(([verb]) => verb !== 'move');
+}
+
+function addAction(draft: CaptionDraft, nodeStep: NodeStep, phrases: VerbPhrase[]): void {
+  const { record, before, after, isLastRefusal } = nodeStep;
+  const { act, node = '' } = record;
+  if (act.type === 'timeout') {
+    draft.sentences.push(describeStepOutcome(record, before, after));
+    return;
+  }
+
+  const action = formatVerbPhrases(phrases);
+  const reason = findStepRefusal(record, after)?.why;
+  if (act.type !== 'deliver' || (reason && isLastRefusal)) {
+    draft.sentences.push(reason ? `${node} ${action}: ${reason}.` : `${node} ${action}.`);
+    return;
+  }
+
+  const earlierNodes = draft.sharedActions.get(action)?.nodes ?? [];
+  draft.sharedActions.set(action, { phrases, nodes: [...earlierNodes, node] });
+}
+
+/** Finds the most specific sentence for a step in which the node does nothing notable. */
+function describeInaction(
+  trace: Trace,
+  { record, before, after }: NodeStep,
+  captioned: ReadonlySet<number>,
+  hasTitle: boolean,
+): string {
+  if (hasTitle && record.act.type === 'deliver') {
+    const tooFewCopies = describeTooFewCopies(before, after);
+    if (tooFewCopies) return tooFewCopies;
+  }
+
+  const explanation = describeIdleStep(record, before, after);
+  if (explanation) return explanation;
+
+  // An acknowledgment is worth mentioning if its arrival has a caption, too.
+  const reply = record.effects?.find((effect) => effect.type === 'send');
+  const replyEndsAt = collectSentMessages(trace).get(reply?.id ?? 0)?.endsAt ?? 0;
+  const acknowledgment = captioned.has(replyEndsAt) ? describeAcknowledgment(record, after) : '';
+  return acknowledgment || describeStepOutcome(record, before, after);
+}
+
+/** Returns the sentences that follow a node's action. Some of them may be empty. */
+function listDetails({ record, before, after, isAlone, isLastRefusal }: NodeStep): string[] {
+  const { act, event, disk } = record;
+  const isLoneVote = isAlone && event?.type === 'RequestVote';
+  const comparesLogs = findStepRefusal(record, after) ? isLastRefusal : isLoneVote;
+
+  const details: string[] = [];
+  if (comparesLogs) details.push(describeCandidateAndVoterLogs(record, before));
+  if (act.type === 'deliver' && crashesMidStep(record)) details.push(describeMidStepCrash(record));
+  details.push(describeNextCatchUpRound(before, after));
+  if (act.type === 'restart') details.push(describeRecoveredState(after));
+  if (disk) details.push(describeDiskFault(record));
+  return details;
+}
+
+function formatDraft({ sharedActions, sentences, timerResets }: CaptionDraft): string {
+  const actions = [...sharedActions.values()].map(
     ({ phrases, nodes }) =>
       `${list(nodes.toSorted())} ${formatVerbPhrases(phrases, nodes.length > 1)}.`,
   );
-  const timers = waiting.length > 1 ? 'reset their election timers' : 'resets its election timer';
-  if (waiting.length > 0) sentences.push(`${list(waiting.toSorted())} ${timers}.`);
-  return [...done, ...sentences].filter(Boolean).join(' ') || sayOnlyArrows(steps);
+  const all = [...actions, ...sentences];
+  if (timerResets.length > 0) {
+    const reset =
+      timerResets.length > 1 ? 'reset their election timers' : 'resets its election timer';
+    all.push(`${list(timerResets.toSorted())} ${reset}.`);
+  }
+  return all.filter(Boolean).join(' ');
 }
 
-/** For steps of which the narrator has nothing to say. */
-function sayOnlyArrows(steps: readonly TraceStep[]): string {
+/** Writes a fallback caption, for a row about which there is nothing else to say. */
+function describeMessagesOnly(steps: readonly TraceStep[]): string {
   const { node, event, effects = [] } = steps.at(-1) ?? {};
-  const [sent] = effects.filter((effect) => effect.type === 'send');
+  const sent = effects.find((effect) => effect.type === 'send');
   if (sent) return `${node} sends “${formatShortLabel(sent.message)}”.`;
-  return steps.some(({ changed = {} }) => Object.keys(changed).length > 0) &&
-    event &&
-    'from' in event
-    ? `${node} hears from ${list([...new Set(steps.map((each) => String(fieldOf(each.event, 'from'))))])}.`
-    : 'Nothing changes.';
+
+  const hasChanges = steps.some(({ changed = {} }) => Object.keys(changed).length > 0);
+  const isDelivery = event && 'from' in event;
+  if (!hasChanges || !isDelivery) return 'Nothing changes.';
+  const senders = new Set(steps.map((step) => String(fieldOf(step.event, 'from'))));
+  return `${node} hears from ${list([...senders])}.`;
 }

@@ -1,4 +1,6 @@
-// Says what a diagram's lifelines can't show: the logs, the voters, the clocks, and the direction of cut links.
+// Writes sentences about what the lifelines of a space-time diagram can't show: the nodes' logs,
+// the voters, the clocks, and the direction of cut links. Most of them go above the diagram, to
+// describe the state in which it begins. A `World` is the state of the whole cluster.
 
 import { linkKey } from '../../cluster/network.ts';
 import type { World } from '../../cluster/world.ts';
@@ -10,71 +12,98 @@ import { fieldOf } from '../moment/step-summary.ts';
 import { abbreviateCommand } from '../narrator/messages.ts';
 import { truncateToLength } from './text-layout.ts';
 
-const mostEntries = 6;
+/** A longer log is shortened to its last entries. */
+const maxEntriesShown = 6;
 
-/** A sentence for each group of nodes that hold the same. None if all hold nothing. */
+/** Returns a sentence for each group of nodes with the same data, or none if no node has any. */
 export function describeNodeHoldings({ nodes, states }: World): string[] {
-  const held = nodes.map((node) => sayHeld(states[node]));
-  if (!held.some(Boolean)) return [];
-  return [...new Set(held)].map((says) => {
-    const holders = nodes.filter((_, place) => held[place] === says);
-    return `${list(holders)} ${holders.length > 1 ? 'have' : 'has'} ${says || 'no entries'}.`;
+  const holdings = nodes.map((node) => formatHoldings(states[node]));
+  if (holdings.every((holding) => holding === '')) return [];
+
+  return [...new Set(holdings)].map((holding) => {
+    const holders = nodes.filter((_, position) => holdings[position] === holding);
+    return `${list(holders)} ${holders.length > 1 ? 'have' : 'has'} ${holding || 'no entries'}.`;
   });
 }
 
-/** What a node holds after a restart. Empty for a node that stores no commands. */
+/** Says what a node holds after a restart. Returns '' for a node that stores no commands. */
 export function describeRecoveredState(state: NodeState): string {
   if (!state.log && !('accepted' in state)) return '';
-  const held = sayHeld({ ...state, commitIndex: 0 });
+
+  // The commitIndex is worth mentioning here even if it is 0, so it gets a separate clause.
+  const holdings = formatHoldings({ ...state, commitIndex: 0 });
+  const commitClause =
+    state.commitIndex === undefined ? '' : `, with commitIndex ${state.commitIndex}`;
   const nothing = state.log ? 'no entries' : 'no accepted value';
-  const { commitIndex } = state;
-  return `It has ${held || nothing}${commitIndex === undefined ? '' : `, with commitIndex ${commitIndex}`}.`;
+  return `It has ${holdings || nothing}${commitClause}.`;
 }
 
-function sayHeld(state?: NodeState): string {
+/** Lists a node's snapshot, entries, and commitIndex, or the value that it accepted in Paxos. */
+function formatHoldings(state?: NodeState): string {
   if (!state) return '';
   const accepted = fieldOf(state, 'accepted');
   if (isEntry(accepted)) return `accepted ${accepted.command} in term ${accepted.term}`;
+
+  const { lastIncludedIndex } = logOf(state);
+  // After a crash between two writes, the snapshot may end before or after the start of the log.
+  const snapshotEnd =
+    state.snapshot === undefined ? lastIncludedIndex : (state.snapshot?.lastIncludedIndex ?? 0);
+  const entries = formatEntries(state);
+
+  const parts: string[] = [];
+  if (snapshotEnd > 0) parts.push(`a snapshot up to entry ${snapshotEnd}`);
+  if (snapshotEnd < lastIncludedIndex) {
+    parts.push(`a gap up to entry ${lastIncludedIndex} that no snapshot covers`);
+  }
+  if (entries) parts.push(entries);
+  if (state.commitIndex) parts.push(`commitIndex ${state.commitIndex}`);
+  return list(parts);
+}
+
+/** Returns text such as `entries 1–3 (term 1: x=1, x=2; term 2: x=3)`, or '' for an empty log. */
+function formatEntries(state: NodeState): string {
   const log = logOf(state);
   const { lastIncludedIndex, lastIndex } = log;
-  const first = Math.max(lastIncludedIndex, lastIndex - mostEntries) + 1;
-  const entries = log.entriesFrom(first).map(({ term, command }, place, all) => {
-    const lead = all[place - 1]?.term === term ? ', ' : `${place > 0 ? '; ' : ''}term ${term}: `;
-    return lead + truncateToLength(abbreviateCommand(command), 22);
+  const firstShown = Math.max(lastIncludedIndex, lastIndex - maxEntriesShown) + 1;
+  const entries = log.entriesFrom(firstShown);
+  if (entries.length === 0) return '';
+
+  const commands = entries.map(({ term, command }, position) => {
+    const text = truncateToLength(abbreviateCommand(command), 22);
+    if (entries[position - 1]?.term === term) return `, ${text}`;
+    return `${position > 0 ? '; ' : ''}term ${term}: ${text}`;
   });
-  const oldest = lastIncludedIndex + 1;
-  const range = oldest === lastIndex ? `entry ${oldest}` : `entries ${oldest}–${lastIndex}`;
-  // After a crash between two writes, the snapshot may end before or after the start of the log.
-  const covered =
-    state.snapshot === undefined ? lastIncludedIndex : (state.snapshot?.lastIncludedIndex ?? 0);
-  const parts = [
-    covered > 0 && `a snapshot up to entry ${covered}`,
-    covered < lastIncludedIndex && `a gap up to entry ${lastIncludedIndex} that no snapshot covers`,
-    entries.length > 0 && `${range} (${first > oldest ? '…; ' : ''}${entries.join('')})`,
-    state.commitIndex && `commitIndex ${state.commitIndex}`,
-  ];
-  return list(parts.flatMap((part) => part || []));
+  const firstIndex = lastIncludedIndex + 1;
+  const range =
+    firstIndex === lastIndex ? `entry ${firstIndex}` : `entries ${firstIndex}–${lastIndex}`;
+  const ellipsis = firstShown > firstIndex ? '…; ' : '';
+  return `${range} (${ellipsis}${commands.join('')})`;
 }
 
-/** Who votes, unless all do. */
+/** Returns a sentence that names the voters, unless every node is a voter. */
 export function describeInitialVoters({ nodes, states }: World): string[] {
-  const all = nodes.map((node) => states[node]?.configuration?.flat() ?? []);
-  const voters = all.find(({ length }) => length > 0) ?? nodes;
-  const only = `its only ${voters.length > 1 ? 'voters' : 'voter'}`;
-  return voters.length < nodes.length ? [`The cluster began with ${list(voters)} as ${only}.`] : [];
+  const votersByNode = nodes.map((node) => states[node]?.configuration?.flat() ?? []);
+  const voters = votersByNode.find(({ length }) => length > 0) ?? nodes;
+  if (voters.length >= nodes.length) return [];
+  const noun = voters.length > 1 ? 'voters' : 'voter';
+  return [`The cluster began with ${list(voters)} as its only ${noun}.`];
 }
 
-/** A sentence for each clock that runs too fast or too slow. */
+/** Returns a sentence for each clock that runs too fast or too slow. */
 export const describeClockRates = ({ clockRates = {} }: TraceHeader): string[] =>
-  Object.entries(clockRates).flatMap(([node, rate]) =>
-    rate === 1 ? [] : `${node}'s clock runs at ${Math.round(100 * rate)}% of the right speed.`,
-  );
+  Object.entries(clockRates)
+    .filter(([, rate]) => rate !== 1)
+    .map(
+      ([node, rate]) => `${node}'s clock runs at ${Math.round(100 * rate)}% of the right speed.`,
+    );
 
-/** `Nothing gets from A to C, or from B and C to A.` */
+/** Returns at most one sentence, such as `Nothing gets from A to C, or from B and C to A.` */
 export function describeCutLinks({ nodes, cut }: World): string[] {
-  const unreached = nodes.map((from) => list(nodes.filter((to) => cut.has(linkKey(from, to)))));
-  const ways = [...new Set(unreached)]
-    .filter(Boolean)
-    .map((to) => `from ${list(nodes.filter((_, place) => unreached[place] === to))} to ${to}`);
-  return ways.length > 0 ? [`Nothing gets ${ways.join(', or ')}.`] : [];
+  // Senders that can't reach the same receivers are named together.
+  const unreachable = nodes.map((from) => list(nodes.filter((to) => cut.has(linkKey(from, to)))));
+  const directions = [...new Set(unreachable)].filter(Boolean).map((receivers) => {
+    const senders = nodes.filter((_, position) => unreachable[position] === receivers);
+    return `from ${list(senders)} to ${receivers}`;
+  });
+  return directions.length > 0 ? [`Nothing gets ${directions.join(', or ')}.`] : [];
 }

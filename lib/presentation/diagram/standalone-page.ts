@@ -3,12 +3,12 @@
 import { formatFileMark } from '../../trace/file-mark.ts';
 import { escapeMarkup } from './markup.ts';
 
-/** A page around its content, which is HTML. */
+/** `title` is plain text, and is escaped. The other arguments are inserted as they are. */
 export function renderStandalonePage(
   title: string,
   css: string,
   content: string,
-  look?: string,
+  bodyClass?: string,
 ): string {
   return `<!doctype html>
 <html lang="en">
@@ -18,7 +18,7 @@ export function renderStandalonePage(
 <title>${escapeMarkup(title)}</title>
 <style>${css}</style>
 </head>
-<body${look ? ` class="${look}"` : ''}>
+<body${bodyClass ? ` class="${bodyClass}"` : ''}>
 ${content}
 </body>
 </html>

@@ -1,4 +1,5 @@
-// Defines the look of a diagram in light and dark mode. Shapes and words carry the meaning; color only helps.
+// Defines the colors and CSS of a diagram, for light and dark mode. Shapes and words carry the
+// meaning, and color only helps.
 
 import type { ColorPairs } from './svg.ts';
 
@@ -13,7 +14,10 @@ export const diagramColors: ColorPairs = {
   lost: ['#c02222', '#ff8a80'],
 };
 
-/** What has the color of a term gets it as an attribute, so no rule here may set that. */
+/**
+ * Each rule must stay on one line, because rules are filtered by line. An element in the color of
+ * a Raft term gets that color as an attribute, which CSS would override, so no rule may set it.
+ */
 export const diagramCss = `
 svg{font:12px Helvetica,Arial,'Liberation Sans',sans-serif}
 text:not([fill]){fill:var(--text)}
@@ -45,15 +49,16 @@ text.on-mark{fill:var(--panel);font-weight:bold}
 .wall{stroke:var(--wall);stroke-width:1.5;stroke-dasharray:7 4}
 `.trim();
 
-/** Without the rules for classes that neither these elements nor the panel behind them have. */
+/** Returns `diagramCss` without the rules for classes that this SVG text does not use. */
 export function selectUsedCss(elements: string): string {
-  const lists = Array.from(elements.matchAll(/ class="([^"]*)"/g), ([, names = '']) => names);
-  const used = new Set(['panel', ...lists.flatMap((names) => names.split(' '))]);
-  const isNeeded = (rule: string) =>
-    !rule.startsWith('.') ||
-    rule
-      .slice(0, rule.indexOf('{'))
-      .split(',')
-      .some((selector) => used.has(selector.slice(1)));
+  const classLists = Array.from(elements.matchAll(/ class="([^"]*)"/g), ([, names = '']) => names);
+  // The panel is added behind the elements later.
+  const usedClasses = new Set(['panel', ...classLists.flatMap((names) => names.split(' '))]);
+
+  const isNeeded = (rule: string) => {
+    if (!rule.startsWith('.')) return true;
+    const selectors = rule.slice(0, rule.indexOf('{')).split(',');
+    return selectors.some((selector) => usedClasses.has(selector.slice(1)));
+  };
   return diagramCss.split('\n').filter(isNeeded).join('\n');
 }

@@ -1,19 +1,20 @@
-// Writes SVG elements as text: one element a line, numbers short, so that a diff stays readable.
+// Writes SVG as text. Generated pictures are committed, so elements go on separate lines and
+// numbers are rounded, which keeps diffs readable.
 
 import { escapeMarkup } from './markup.ts';
 import type { Curve, Point } from '../picture/geometry.ts';
 
 type Attributes = Readonly<Record<string, string | number | undefined>>;
 
-/** An element; the children are elements already. */
+/** Writes an element, without its undefined attributes. The children must be markup already. */
 export function element(name: string, attributes: Attributes, ...children: string[]): string {
-  const written = Object.entries(attributes)
-    .filter(([, value]) => value !== undefined)
-    .map(
-      ([key, value]) =>
-        ` ${key}="${typeof value === 'number' ? short(value) : escapeMarkup(value ?? '')}"`,
-    );
-  const start = `<${name}${written.join('')}`;
+  let start = `<${name}`;
+  for (const [key, value] of Object.entries(attributes)) {
+    if (value === undefined) continue;
+    const text = typeof value === 'number' ? short(value) : escapeMarkup(value ?? '');
+    start += ` ${key}="${text}"`;
+  }
+
   if (children.length === 0) return `${start}/>`;
   if (children.length === 1 && !children[0]?.includes('\n')) {
     return `${start}>${children[0]}</${name}>`;
@@ -28,12 +29,17 @@ export const textElement = (name: string, attributes: Attributes, text: string) 
 /** Each color by its name, for light and for dark mode. */
 export type ColorPairs = Readonly<Record<string, readonly [light: string, dark: string]>>;
 
-/** Writes out each `var(--name)`, because librsvg, for one, paints it black. Browsers also get those rules in the dark colors. */
-function withColors(style: string, colors: ColorPairs): string {
-  const inMode = (rules: string, mode: 0 | 1) =>
-    rules.replace(/var\(--(\w+)\)/g, (found, name: string) => colors[name]?.[mode] ?? found);
-  const colored = style.split('\n').filter((rule) => rule.includes('var('));
-  return `${inMode(style, 0)}\n@media (prefers-color-scheme:dark){${inMode(colored.join(''), 1)}}`;
+/**
+ * Replaces each `var(--name)` with its light color, because some renderers, such as librsvg, paint
+ * CSS variables black. A media query then repeats the affected rules with the dark colors.
+ */
+function inlineColors(style: string, colors: ColorPairs): string {
+  const substitute = (rules: string, mode: 0 | 1) =>
+    rules.replace(/var\(--(\w+)\)/g, (variable, name: string) => colors[name]?.[mode] ?? variable);
+  const coloredRules = style.split('\n').filter((rule) => rule.includes('var('));
+  const light = substitute(style, 0);
+  const dark = substitute(coloredRules.join(''), 1);
+  return `${light}\n@media (prefers-color-scheme:dark){${dark}}`;
 }
 
 interface Picture {
@@ -42,17 +48,17 @@ interface Picture {
   readonly says: string;
   readonly width: number;
   readonly height: number;
-  /** One rule a line. */
+  /** CSS, with one rule on each line. */
   readonly style: string;
   readonly colors: ColorPairs;
 }
 
-/** A whole file: a panel with these elements on it. */
+/** Writes a complete SVG file, with the elements in `parts` on a rounded background panel. */
 export function renderPanelSvg(
   { title, says, width, height, style, colors }: Picture,
   parts: readonly string[],
 ): string {
-  const about = {
+  const rootAttributes = {
     xmlns: 'http://www.w3.org/2000/svg',
     viewBox: `0 0 ${width} ${height}`,
     width,
@@ -63,17 +69,17 @@ export function renderPanelSvg(
   const panel = { x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 8 };
   const svg = element(
     'svg',
-    about,
+    rootAttributes,
     textElement('title', { id: 'title' }, title),
     textElement('desc', { id: 'desc' }, says),
-    element('style', {}, withColors(style, colors)),
+    element('style', {}, inlineColors(style, colors)),
     element('rect', { class: 'panel', ...panel }),
     ...parts,
   );
   return `${svg}\n`;
 }
 
-/** A number with one decimal at most. */
+/** Formats a number with at most one decimal. */
 export const short = (value: number) => String(Math.round(value * 10) / 10 + 0);
 
 export const formatCurvePath = ({ from, control, to }: Curve) =>
