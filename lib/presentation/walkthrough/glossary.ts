@@ -1,8 +1,9 @@
-// Links the first use of each of Raft's terms in a page to the glossary, and the first citation of each source to that source.
+// Adds links to a Markdown page. The first use of each Raft term links to its glossary entry, and
+// the first citations of the Raft paper and of Ongaro's dissertation link to those sources.
 
 export const glossaryFile = 'docs/glossary.md';
 
-/** By the anchor of the entry. No two match the same word. */
+/** The words that link to each entry, by the entry's anchor. No two may match the same word. */
 export const glossaryTermPatterns: Readonly<Record<string, RegExp>> = {
   'joint-consensus': /\bjoint (consensus|configuration)\b/i,
   'replicated-state-machine': /\bstate machines?\b(?! Safety)/i,
@@ -26,57 +27,71 @@ export const glossaryTermPatterns: Readonly<Record<string, RegExp>> = {
 
 const sources: readonly (readonly [address: string, cited: RegExp])[] = [
   ['https://github.com/ongardie/dissertation', /\b(thesis|dissertation)\b/i],
-  // A section or a figure that comes after a mention of another source may belong to that.
+  // "§5.2", "Figure 8", or "Fig. 8" means the paper, unless the line names another source first.
   [
     'https://raft.github.io/raft.pdf',
     /(?<!(thesis|dissertation|Paxos).*)(§\d+(\.\d+)*|\bFig(ure|\.) \d+)/i,
   ],
 ];
 
-/** What can't have a link in it: a link, code, a tag, or a quoted name. */
-const closed = /(?<!\\)(\[.*?\]\(.*?\)|`[^`]*`|<.*?>|“.*?”)/g;
+/** Matches text that must not get a link inside it: a link, code, a tag, or a quoted name. */
+const unlinkable = /(?<!\\)(\[.*?\]\(.*?\)|`[^`]*`|<.*?>|“.*?”)/g;
 
-/** Only prose in plain view gets links, because a reader may never open a fold. `glossary` is its address, as seen from the page. */
-export function linkGlossaryTerms(lines: readonly string[], glossary: string): string[] {
-  const unused = new Map([
-    ...Object.entries(glossaryTermPatterns).map(
-      ([anchor, word]) => [`${glossary}#${anchor}`, word] as const,
-    ),
-    ...sources,
-  ]);
-  let folds = 0;
-  let isCode = false;
+/**
+ * Links terms in ordinary prose. `<details>` blocks are skipped, because a reader may never open
+ * them. `glossaryUrl` is relative to the page.
+ */
+export function linkGlossaryTerms(lines: readonly string[], glossaryUrl: string): string[] {
+  const termLinks = Object.entries(glossaryTermPatterns).map(
+    ([anchor, pattern]) => [`${glossaryUrl}#${anchor}`, pattern] as const,
+  );
+  const unusedLinks = new Map([...termLinks, ...sources]);
+
+  let detailsDepth = 0;
+  let isInCodeBlock = false;
   return lines.map((line) => {
-    if (line === '<details>') folds++;
-    if (line === '</details>') folds--;
-    if (line.startsWith('```')) isCode = !isCode;
-    if (folds > 0 || isCode || /^(#|!\[)/.test(line)) return line;
-    const open = line.replace(closed, ({ length }) => ' '.repeat(length));
-    const links = [...unused].flatMap(([address, word]) => {
-      const found = word.exec(open);
-      if (found) unused.delete(address);
-      return found ? { address, text: found[0], index: found.index } : [];
-    });
-    // From the end of the line, so that the other indexes stay valid.
-    return links
-      .sort((one, other) => other.index - one.index)
-      .reduce(
-        (linked, { address, text, index }) =>
-          `${linked.slice(0, index)}[${text}](${address})${linked.slice(index + text.length)}`,
-        line,
-      );
+    if (line === '<details>') detailsDepth++;
+    if (line === '</details>') detailsDepth--;
+    if (line.startsWith('```')) isInCodeBlock = !isInCodeBlock;
+    const isHeadingOrImage = /^(#|!\[)/.test(line);
+    if (detailsDepth > 0 || isInCodeBlock || isHeadingOrImage) return line;
+    return insertLinks(line, unusedLinks);
   });
 }
 
-/** For a page that may be read on another computer: it ends with the definitions of its terms, from the text of the glossary. */
-export function embedGlossary(lines: readonly string[], glossary: string): string[] {
+/** Links the first match of each pattern, and removes the links that it uses from the map. */
+function insertLinks(line: string, unusedLinks: Map<string, RegExp>): string {
+  // Blanking keeps the offsets of the remaining text.
+  const linkable = line.replace(unlinkable, ({ length }) => ' '.repeat(length));
+  const links: { address: string; text: string; offset: number }[] = [];
+  for (const [address, pattern] of unusedLinks) {
+    const match = pattern.exec(linkable);
+    if (!match) continue;
+    unusedLinks.delete(address);
+    links.push({ address, text: match[0], offset: match.index });
+  }
+
+  // Work from the end of the line, so that the other offsets stay valid.
+  links.sort((one, other) => other.offset - one.offset);
+  let linked = line;
+  for (const { address, text, offset } of links) {
+    linked = `${linked.slice(0, offset)}[${text}](${address})${linked.slice(offset + text.length)}`;
+  }
+  return linked;
+}
+
+/** Appends the definitions of the terms that a page uses, so that it can be read anywhere. */
+export function embedGlossary(lines: readonly string[], glossaryText: string): string[] {
   const linked = linkGlossaryTerms(lines, '');
-  const entries = [...glossary.matchAll(/^## (.*)\r?\n\s*((?:.+\r?\n)+)/gm)].flatMap(
-    ([, term = '', definition = '']) => {
-      const link = `](#${term.toLowerCase().replaceAll(' ', '-')})`;
-      if (!linked.some((line) => line.includes(link))) return [];
-      return ['', `### ${term}`, '', definition.replace(/\[(.*?)\]\(.*?\)/g, '$1').trim()];
-    },
-  );
-  return entries.length === 0 ? linked : [...linked, '', '## Glossary', ...entries];
+
+  // An entry is a heading such as `## Split vote`, and its definition is the next paragraph.
+  const entries = glossaryText.matchAll(/^## (.*)\r?\n\s*((?:.+\r?\n)+)/gm);
+  const definitions: string[] = [];
+  for (const [, term = '', definition = ''] of entries) {
+    const anchor = term.toLowerCase().replaceAll(' ', '-');
+    if (!linked.some((line) => line.includes(`](#${anchor})`))) continue;
+    const withoutLinks = definition.replace(/\[(.*?)\]\(.*?\)/g, '$1').trim();
+    definitions.push('', `### ${term}`, '', withoutLinks);
+  }
+  return definitions.length === 0 ? linked : [...linked, '', '## Glossary', ...definitions];
 }

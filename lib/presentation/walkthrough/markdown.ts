@@ -2,7 +2,10 @@
 
 import { escapeMarkup, toPrintableLine } from '../diagram/markup.ts';
 
-/** Plain text as Markdown on one line: nothing in it is taken for markup. */
+/**
+ * Puts plain text on one line, and escapes whatever could be taken for markup: inline symbols
+ * anywhere, and the start of a heading or a list item, such as `#`, `-`, or `1.`.
+ */
 export function escapeMarkdown(text: string): string {
   return toPrintableLine(text)
     .replace(/[\\`*_[\]<>|~$&]/g, '\\$&')
@@ -10,17 +13,17 @@ export function escapeMarkdown(text: string): string {
     .replace(/^(\d+)([.)])/, '$1\\$2');
 }
 
-/** A relative path as the address of a link. */
+/** Encodes a relative path for a link. Parentheses are encoded too, since `)` ends the link. */
 export const encodeLinkPath = (path: string): string =>
   encodeURIComponent(path).replaceAll('%2F', '/').replaceAll('(', '%28').replaceAll(')', '%29');
 
-/** A name in code type. */
+/** Formats a name as inline code. A backtick would end the code, so it becomes an apostrophe. */
 export const markdownCode = (name: string) => `\`${toPrintableLine(name).replaceAll('`', "'")}\``;
 
-/** What a rule listens to: the name of an event, or words such as "any message". */
+/** Formats what triggers a rule: an event's name as code, or "any message" and such as prose. */
 export const formatRuleTrigger = (on: string) => (on.startsWith('any ') ? on : markdownCode(on));
 
-/** A table with a head; cells are Markdown already. */
+/** The cells must be Markdown already. */
 export function markdownTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],
@@ -29,7 +32,7 @@ export function markdownTable(
   return [line(head), line(head.map(() => '---')), ...rows.map(line)];
 }
 
-/** Text that opens on a click; the summary is plain text, the lines are Markdown. */
+/** Builds a block that opens on a click. The summary is plain text, and the lines are Markdown. */
 export function markdownDetails(summary: string, lines: readonly string[]): readonly string[] {
   return [
     '<details>',

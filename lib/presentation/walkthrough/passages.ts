@@ -1,4 +1,6 @@
-// Decides how much a page says of each step: the setup is told without its rules, and so is what happens again.
+// A walkthrough is a page that explains a recorded run step by step. Explaining every step in full
+// would be tedious, so this file groups the steps into passages that get more or less detail.
+// Steps that only set the scene, or that repeat an earlier step, are shown without their rules.
 
 import { isNo } from '../../meaning/messages.ts';
 import { listTraceMoments } from '../moment/moment.ts';
@@ -9,31 +11,31 @@ import type { Trace, TraceStep, TurningPoint } from '../../trace/trace.ts';
 import { endsInCrash } from '../../trace/trace.ts';
 import { describeActBriefly } from '../../trace/format-values.ts';
 
-/** Consecutive steps that are told together. Only `setup` and `again` have more than one. */
+/** Consecutive steps that are described together. */
 export interface StepPassage {
-  /** `point`: a question, a note, a turning point, or a check is about this very step. */
+  /**
+   * - `setup`: steps that set the scene.
+   * - `again`: steps in which the same nodes do the same as in earlier steps.
+   * - `point`: one step that a question, a note, a turning point, or a check refers to.
+   * - `plain`: any other single step.
+   */
   readonly kind: 'setup' | 'again' | 'point' | 'plain';
   readonly steps: readonly TraceStep[];
   /** The earlier steps in which the same rules did the same, perhaps with other values. */
   readonly like: readonly number[];
 }
 
-/** What a node does in a step, without names and values. */
-const workIn = ({ event, fired, changed = {}, effects = [] }: TraceStep): string =>
-  JSON.stringify([
-    event && [event.type, isNo(event)],
-    fired,
-    Object.keys(changed),
-    effects.map((each) =>
-      each.type === 'send' ? [each.message.type, isNo(each.message), each.lost] : each.type,
-    ),
-  ]);
+/** A step that later steps may turn out to repeat. */
+interface SeenStep {
+  readonly step: number;
+  readonly behavior: string;
+  readonly actors: string;
+}
 
-/** Each request has a command of its own, but is the same kind of step. */
-const actorsIn = (step: TraceStep): string | undefined =>
-  step.act.type === 'request' ? step.node : describeActBriefly(step);
-
-/** Gives the passages of the steps after `from`, and up to `to`. Ask for them in the order of the page. */
+/**
+ * Returns a function that splits the steps after `from`, and up to `to`, into passages. It
+ * remembers the steps that it has seen, so call it in the order of the page.
+ */
 export function createPassageSplitter(
   trace: Trace,
   points: readonly TurningPoint[],
@@ -44,45 +46,79 @@ export function createPassageSplitter(
     ...(violation ? listViolationFacts(violation) : []),
     ...(header.findings ?? []),
   ];
-  // The first turning point says how things stand. In `points`, it may have been merged into a later one.
-  const opening = Math.min(
+  // The setup ends at the first turning point or question. In `points`, the first turning point
+  // may have been merged into a later one, so the original list is consulted as well.
+  const openingStep = Math.min(
     listTurningPoints(trace, listTraceMoments(trace))[0]?.step ?? 0,
     points[0]?.step ?? 0,
     steps.find((each) => each.question)?.step ?? Infinity,
   );
-  const isPoint = ({ step, note, question, prologue }: TraceStep) =>
-    question !== undefined ||
-    evidence.some((each) => each.step === step) ||
-    (!prologue && points.some((each) => each.step === step)) ||
-    (!prologue && step >= opening && note !== undefined);
-  const told: { readonly step: number; readonly work: string; readonly actors?: string }[] = [];
-  const passageOf = (step: TraceStep): StepPassage => {
-    const alone = { steps: [step], like: [] };
-    if (!isPoint(step) && (step.prologue || step.step < opening)) {
-      return { ...alone, kind: 'setup' };
-    }
-    // A fault is news every time.
-    const canRecur = (step.event !== undefined || step.act.type === 'drop') && !endsInCrash(step);
-    const [work, actors = ''] = [workIn(step), actorsIn(step)];
-    const similar = canRecur && !isPoint(step) ? told.filter((each) => each.work === work) : [];
-    const same = similar.find((each) => each.actors === actors);
-    if (same) return { ...alone, kind: 'again', like: [same.step] };
-    if (canRecur) told.push({ step: step.step, work, actors });
-    const like = step.event && similar[0] ? [similar[0].step] : [];
-    return { ...alone, kind: isPoint(step) ? 'point' : 'plain', like };
+
+  const isPoint = ({ step, note, question, prologue }: TraceStep) => {
+    if (question !== undefined) return true;
+    if (evidence.some((fact) => fact.step === step)) return true;
+    if (prologue) return false;
+    if (points.some((point) => point.step === step)) return true;
+    return step >= openingStep && note !== undefined;
   };
-  return (from: number, to: number): StepPassage[] => {
-    const passages: StepPassage[] = [];
-    for (const next of steps.slice(from, to).map(passageOf)) {
-      const last = passages.at(-1);
-      if (last?.kind === next.kind && (next.kind === 'setup' || next.kind === 'again')) {
-        passages.splice(-1, 1, {
-          kind: next.kind,
-          steps: [...last.steps, ...next.steps],
-          like: [...new Set([...last.like, ...next.like])].sort((one, other) => one - other),
-        });
-      } else passages.push(next);
-    }
-    return passages;
+
+  const seen: SeenStep[] = [];
+  const classify = (record: TraceStep): StepPassage => {
+    const kind = isPoint(record) ? 'point' : 'plain';
+    const isEarly = record.prologue || record.step < openingStep;
+    if (kind === 'plain' && isEarly) return { kind: 'setup', steps: [record], like: [] };
+
+    // Apart from a lost message, a fault is worth describing every time.
+    const canRecur =
+      (record.event !== undefined || record.act.type === 'drop') && !endsInCrash(record);
+    if (!canRecur) return { kind, steps: [record], like: [] };
+
+    const behavior = behaviorKeyOf(record);
+    const actors = actorsKeyOf(record) ?? '';
+    const similar = kind === 'plain' ? seen.filter((other) => other.behavior === behavior) : [];
+    const same = similar.find((other) => other.actors === actors);
+    if (same) return { kind: 'again', steps: [record], like: [same.step] };
+
+    seen.push({ step: record.step, behavior, actors });
+    return { kind, steps: [record], like: record.event && similar[0] ? [similar[0].step] : [] };
   };
+
+  return (from: number, to: number): StepPassage[] =>
+    mergeNeighbors(steps.slice(from, to).map(classify));
 }
+
+/** Joins consecutive `setup` passages, and consecutive `again` passages. */
+function mergeNeighbors(passages: readonly StepPassage[]): StepPassage[] {
+  const merged: StepPassage[] = [];
+  for (const next of passages) {
+    const last = merged.at(-1);
+    const isMergeable = next.kind === 'setup' || next.kind === 'again';
+    if (isMergeable && last?.kind === next.kind) {
+      merged[merged.length - 1] = {
+        kind: next.kind,
+        steps: [...last.steps, ...next.steps],
+        like: [...new Set([...last.like, ...next.like])].sort((one, other) => one - other),
+      };
+    } else {
+      merged.push(next);
+    }
+  }
+  return merged;
+}
+
+/** Returns a key for what a node does in a step, which ignores node names and values. */
+const behaviorKeyOf = ({ event, fired, changed = {}, effects = [] }: TraceStep): string =>
+  JSON.stringify([
+    event && [event.type, isNo(event)],
+    fired,
+    Object.keys(changed),
+    effects.map((effect) =>
+      effect.type === 'send'
+        ? [effect.message.type, isNo(effect.message), effect.lost]
+        : effect.type,
+    ),
+  ]);
+
+/** Returns a key for who takes part in a step. Requests to a node match whatever their commands. */
+const actorsKeyOf = (step: TraceStep): string | undefined =>
+  step.act.type === 'request' ? step.node : describeActBriefly(step);

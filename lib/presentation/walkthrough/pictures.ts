@@ -1,4 +1,6 @@
-// Draws the pictures of a walkthrough: the scene at each turning point, and the diagram of the messages.
+// Draws the pictures of a walkthrough, a page that explains a recorded run. Each turning point (a
+// moment with a title) gets a "scene", a picture of the cluster at that moment, and the whole run
+// gets a space-time diagram of its messages.
 
 import type { Violation } from '../../checks/property.ts';
 import type { RuleNode } from '../../rules/node.ts';
@@ -15,13 +17,14 @@ import {
 } from '../picture/recorded.ts';
 
 export interface WalkthroughPictureOptions {
-  /** The rules that explain the steps. A step that they would not have taken is told without them. */
+  /** The rules that explain the steps. A step that doesn't follow them is shown without rules. */
   readonly node: RuleNode;
-  /** What the names of the pictures begin with. They lie beside the page. */
+  /** The prefix of the pictures' file names. The files go in the same folder as the page. */
   readonly name: string;
-  /** What a check has found. If it `isGuarantee`, the pictures are alarmed from then on. */
+  /** A violation that a check found. If it `isGuarantee`, the scenes highlight it from then on. */
   readonly broken?: {
     readonly violation: Violation;
+    /** What the violated property demands. */
     readonly says?: string;
     readonly isGuarantee: boolean;
   };
@@ -29,31 +32,33 @@ export interface WalkthroughPictureOptions {
 
 export const pictureFileName = (name: string, step: number): string => `${name}.step-${step}.svg`;
 
-/** The turning points of a run, each with its scene. */
+/** Returns the turning points of a run, each with its scene. */
 export function buildTurningPointScenes(trace: Trace, { node, broken }: WalkthroughPictureOptions) {
   const violation = broken?.isGuarantee ? broken.violation : trace.header.violation;
   const moments = markViolation(listTraceMoments(trace), violation);
   const setting = buildPictureSetting(trace, moments, node);
-  const all = listTurningPoints(trace, moments);
+
+  // If the run's author chose the turning points, each is kept even if its picture repeats.
+  const allPoints = listTurningPoints(trace, moments);
   const points = trace.header.turningPoints?.length
-    ? all
-    : mergeRepeatedPictures(setting, moments, all);
+    ? allPoints
+    : mergeRepeatedPictures(setting, moments, allPoints);
   return points.map((point) => ({
     ...point,
     scene: buildSceneAtStep(setting, moments, points, point.step),
   }));
 }
 
-/** The text of each picture, by the name of its file. Without a width, they are as wide as a page on a computer. */
+/** Returns the SVG text of each picture, by file name. The default width suits a desktop. */
 export function renderWalkthroughPictures(
   recorded: Trace,
-  drawing: WalkthroughPictureOptions,
+  options: WalkthroughPictureOptions,
   widthPx?: number,
 ) {
   const trace = normalizeTrace(recorded);
   const pictures = new Map<string, string>();
-  for (const { step, title, scene } of buildTurningPointScenes(trace, drawing)) {
-    pictures.set(pictureFileName(drawing.name, step), renderSceneSvg(scene, title, widthPx));
+  for (const { step, title, scene } of buildTurningPointScenes(trace, options)) {
+    pictures.set(pictureFileName(options.name, step), renderSceneSvg(scene, title, widthPx));
   }
-  return pictures.set(`${drawing.name}.svg`, renderDiagramSvg(trace, [], widthPx));
+  return pictures.set(`${options.name}.svg`, renderDiagramSvg(trace, [], widthPx));
 }

@@ -1,5 +1,7 @@
-// Tells the steps of a run in folds: the messages, which rules fired, and what each of them changed.
-// An author's notes are left out, because the scenes tell the same story.
+// Writes the step-by-step part of a walkthrough, a Markdown page that explains a recorded run. The
+// steps between two turning points go into a "fold" (a `<details>` block), which shows messages,
+// the rules that fired, and what each rule changed. passages.ts decides how much detail a step
+// gets. The author's notes are left out, because the turning points tell the same story.
 
 import { isNo } from '../../meaning/messages.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
@@ -30,203 +32,251 @@ import {
 import { markdownCode, markdownDetails, escapeMarkdown } from './markdown.ts';
 import type { StepPassage } from './passages.ts';
 
-/** The name of a rule in Markdown. */
-type Link = (rule: RuleInfo) => string;
+/** Formats the name of a rule as Markdown. */
+type RuleFormatter = (rule: RuleInfo) => string;
+
+interface FoldContext {
+  readonly trace: Trace;
+  /** The rules that explain the steps. */
+  readonly node: RuleNode;
+  readonly formatRule: RuleFormatter;
+  readonly showsDisks: boolean;
+}
 
 export const stepAnchor = (step: number) => `step-${step}`;
 
-const stepsAfter = (from: number, to: number) =>
-  Array.from({ length: to - from }, (_, place) => from + 1 + place);
+/** Lists the steps after `from`, up to and including `to`. All ranges here work that way. */
+const listStepNumbers = (from: number, to: number) =>
+  Array.from({ length: to - from }, (_, position) => from + 1 + position);
 
 /** A page with every step of a longer run would be too large to show. */
 export const isLongRun = ({ steps }: Trace): boolean => steps.length > 200;
 
 const stepsInLongFold = 25;
 
-/** In a long run, a fold tells only the steps after this one, which lead up to its end. */
-const toldAfter = (trace: Trace, from: number, to: number): number =>
+/** Returns where the shown part of a range begins. In a long run, a fold shows its last steps. */
+const findShownStart = (trace: Trace, from: number, to: number): number =>
   isLongRun(trace) ? Math.max(from, to - stepsInLongFold) : from;
 
-/** Where links to the steps after `from`, and up to `to`, lead. */
+/** Writes a link target for each step that the fold of this range shows. */
 export const formatStepAnchors = (trace: Trace, from: number, to: number): string =>
-  stepsAfter(toldAfter(trace, from, to), to)
+  listStepNumbers(findShownStart(trace, from, to), to)
     .map((step) => `<a id="${stepAnchor(step)}"></a>`)
     .join('');
 
-/** Gives the fold of the steps after `from`, and up to `to`. The first one that names a rule also says where the paper has it. */
+/**
+ * Returns a function that renders the fold for a range of steps. Call it in the order of the page,
+ * because the first mention of a rule also cites the rule's place in the paper.
+ */
 export function createStepFoldRenderer(
   trace: Trace,
-  passagesIn: (from: number, to: number) => readonly StepPassage[],
+  splitIntoPassages: (from: number, to: number) => readonly StepPassage[],
   node: RuleNode,
-  linkTo: Link = ({ name }) => markdownCode(name),
+  linkTo: RuleFormatter = ({ name }) => markdownCode(name),
 ) {
-  const states = computeStatesByStep(trace);
-  const moments = listTraceMoments(trace);
-  const writes = hasDisks(trace);
-  const named = new Set<RuleInfo>();
-  const link: Link = (rule) => {
-    const paper = named.has(rule) ? '' : ` (${escapeMarkdown(rule.paper)})`;
-    named.add(rule);
-    return linkTo(rule) + paper;
+  const mentionedRules = new Set<RuleInfo>();
+  const formatRule: RuleFormatter = (rule) => {
+    const citation = mentionedRules.has(rule) ? '' : ` (${escapeMarkdown(rule.paper)})`;
+    mentionedRules.add(rule);
+    return linkTo(rule) + citation;
   };
-  const timeAndMessage = (step: TraceStep) =>
-    `*${[formatStepTime(trace.header, step.time), ...messageWords(step)].join(' · ')}*`;
-  const describe = (step: TraceStep) =>
-    describeStep(step, states[step.step - 1]?.[step.node ?? ''], node);
-  /** What a routine step has changed. The narrator has words for a reply that counts, such as a vote; other changes go by their fields. */
-  const sayRoutine = (step: TraceStep, outcome: string): string => {
-    const { event, changed = {} } = step;
-    if (!event || Object.keys(changed).length === 0) return '';
-    if (outcome !== '' && isMessage(event) && isReply(event)) return escapeMarkdown(outcome);
-    const { rules, other } = describe(step);
-    const changes = [...rules, other].flatMap((work) => work.changes);
-    return changes.length > 0 ? `${changes.map(sayChange).join(', ')}.` : '';
-  };
-  /** A step on one line, without its rules. The steps in `like` show those. */
-  const lineOf = (step: TraceStep, like: readonly number[] = []): string => {
-    const moment = moments[step.step];
-    if (!moment) return '';
-    const { what, outcome, isRoutine } = narrateStep(moment);
-    const sends = summarizeEffects(step.effects?.filter(({ type }) => type === 'send') ?? []);
-    const hasSameRules = like.length > 0 && step.fired?.some(({ refused }) => !refused);
-    const says = [
-      isRoutine ? sayRoutine(step, outcome) : escapeMarkdown(outcome),
-      sends.length > 0 && escapeMarkdown(`${step.node} ${sends.join('; ')}.`),
-      hasSameRules && `The same rules fire as in step ${formatNumberList(like)}.`,
-    ];
-    const rest = says.filter(Boolean).join(' ');
-    return `**${step.step}.** ${escapeMarkdown(what)} ${timeAndMessage(step)}${rest && `. ${rest}`}`;
-  };
-  const linesOf = ({ kind, steps, like }: StepPassage): string[] => {
-    const [step] = steps;
-    const moment = step && moments[step.step];
-    if (!step || !moment) return [];
-    const numbers = formatNumberList(steps.map((each) => each.step));
-    if (steps.length > 1) {
-      const summary =
-        kind === 'setup'
-          ? `**${numbers}.** ${escapeMarkdown(describeSetupSteps(steps, moments))}`
-          : `**${numbers}. More steps like ${formatNumberList(like)}.**`;
-      return [summary, '', ...steps.map((each) => `- ${lineOf(each)}`)];
-    }
-    if (kind === 'setup' || like.length > 0) return [lineOf(step, like)];
-    const { what, outcome, isRoutine } = narrateStep(moment);
-    const { node: id = '' } = step;
-    const disk = writes && endsInCrash(step) && !step.disk ? moment.world.disks?.[id] : undefined;
-    return joinLineBlocks(
-      [`**${numbers}. ${escapeMarkdown(what)}** ${timeAndMessage(step)}`],
-      isRoutine || outcome === '' ? [] : [escapeMarkdown(outcome)],
-      workLines(step, describe(step), link, kind === 'point'),
-      disk ? [`On ${escapeMarkdown(id)}'s disk: ${escapeMarkdown(formatFields(disk, true))}.`] : [],
-    );
-  };
+  const context = { trace, node, formatRule, showsDisks: hasDisks(trace) };
+
   return (from: number, to: number): readonly string[] => {
     if (from === to) return [];
-    const after = toldAfter(trace, from, to);
+    const shownFrom = findShownStart(trace, from, to);
+    const noun = to - from > 1 ? 'Steps' : 'Step';
     return markdownDetails(
-      `${to - from > 1 ? 'Steps' : 'Step'} ${formatNumberList(stepsAfter(from, to))}`,
+      `${noun} ${formatNumberList(listStepNumbers(from, to))}`,
       joinLineBlocks(
-        from === 0 ? notationLines(states) : [],
-        after > from ? [`*These are the last ${to - after} of them. The stepper shows all.*`] : [],
-        ...passagesIn(after, to).map(linesOf),
-        undeliveredLines(trace, after, to),
+        from === 0 ? [explainNotation(trace)] : [],
+        shownFrom > from
+          ? [`*These are the last ${to - shownFrom} of them. The stepper shows all.*`]
+          : [],
+        ...splitIntoPassages(shownFrom, to).map((passage) => renderPassage(context, passage)),
+        renderUndelivered(trace, shownFrom, to),
       ),
     );
   };
 }
 
-/** A long message shows its fields when it arrives. This shows those that some steps send, and that never do. */
-function undeliveredLines({ steps }: Trace, after: number, to: number): string[] {
-  const delivered = new Set(steps.map(({ event, message }) => event && message));
-  const idsByContent = new Map<string, string[]>();
-  for (const each of steps.slice(after, to).flatMap(({ effects = [] }) => effects)) {
-    if (each.type !== 'send' || delivered.has(each.id) || !isLongMessage(each.message)) continue;
-    const content = formatMessage(each.message);
-    idsByContent.set(content, [...(idsByContent.get(content) ?? []), formatMessageId(each.id)]);
+function renderPassage(context: FoldContext, { kind, steps, like }: StepPassage): string[] {
+  const moments = listTraceMoments(context.trace);
+  const [step] = steps;
+  const moment = step && moments[step.step];
+  if (!step || !moment) return [];
+  const numbers = formatNumberList(steps.map((each) => each.step));
+
+  if (steps.length > 1) {
+    const summary =
+      kind === 'setup'
+        ? `**${numbers}.** ${escapeMarkdown(describeSetupSteps(steps, moments))}`
+        : `**${numbers}. More steps like ${formatNumberList(like)}.**`;
+    return [summary, '', ...steps.map((each) => `- ${renderBriefStep(context, each)}`)];
   }
+  if (kind === 'setup' || like.length > 0) return [renderBriefStep(context, step, like)];
+
+  const { what, outcome, isRoutine } = narrateStep(moment);
+  const nodeId = step.node ?? '';
+  const showsDisk = context.showsDisks && endsInCrash(step) && !step.disk;
+  const disk = showsDisk ? moment.world.disks?.[nodeId] : undefined;
+  return joinLineBlocks(
+    [`**${numbers}. ${escapeMarkdown(what)}** ${formatTimeAndMessage(context.trace, step)}`],
+    isRoutine || outcome === '' ? [] : [escapeMarkdown(outcome)],
+    renderRules(context, step, kind === 'point'),
+    disk
+      ? [`On ${escapeMarkdown(nodeId)}'s disk: ${escapeMarkdown(formatFields(disk, true))}.`]
+      : [],
+  );
+}
+
+/** Renders a step on one line. For its rules, the reader is referred to the `similarSteps`. */
+function renderBriefStep(
+  context: FoldContext,
+  step: TraceStep,
+  similarSteps: readonly number[] = [],
+): string {
+  const moment = listTraceMoments(context.trace)[step.step];
+  if (!moment) return '';
+  const { what, outcome, isRoutine } = narrateStep(moment);
+
+  const sentences = [
+    isRoutine ? describeRoutineChanges(context, step, outcome) : escapeMarkdown(outcome),
+  ];
+  const sends = summarizeEffects(step.effects?.filter(({ type }) => type === 'send') ?? []);
+  if (sends.length > 0) sentences.push(escapeMarkdown(`${step.node} ${sends.join('; ')}.`));
+  if (similarSteps.length > 0 && step.fired?.some(({ refused }) => !refused)) {
+    sentences.push(`The same rules fire as in step ${formatNumberList(similarSteps)}.`);
+  }
+
+  const opening = `**${step.step}.** ${escapeMarkdown(what)} ${formatTimeAndMessage(context.trace, step)}`;
+  const details = sentences.filter(Boolean).join(' ');
+  return details ? `${opening}. ${details}` : opening;
+}
+
+/** Uses the narrated `outcome` for a reply, such as a vote, and otherwise lists changed fields. */
+function describeRoutineChanges(context: FoldContext, step: TraceStep, outcome: string): string {
+  const { event, changed = {} } = step;
+  if (!event || Object.keys(changed).length === 0) return '';
+  if (outcome !== '' && isMessage(event) && isReply(event)) return escapeMarkdown(outcome);
+
+  const { rules, other } = attributeToRules(context, step);
+  const changes = [...rules, other].flatMap((part) => part.changes);
+  return changes.length > 0 ? `${changes.map(formatFieldChange).join(', ')}.` : '';
+}
+
+/** Splits a step's changes and effects by the rule that made them. The rest are in `other`. */
+function attributeToRules({ trace, node }: FoldContext, step: TraceStep): StepDescription {
+  const before = computeStatesByStep(trace)[step.step - 1]?.[step.node ?? ''];
+  return describeStep(step, before, node);
+}
+
+/** A long message's fields are shown when it arrives, so this lists those that never arrive. */
+function renderUndelivered({ steps }: Trace, from: number, to: number): string[] {
+  const deliveredIds = new Set(steps.filter(({ event }) => event).map(({ message }) => message));
+  const idsByContent = new Map<string, string[]>();
+  for (const effect of steps.slice(from, to).flatMap(({ effects = [] }) => effects)) {
+    if (effect.type !== 'send') continue;
+    if (deliveredIds.has(effect.id) || !isLongMessage(effect.message)) continue;
+    const content = formatMessage(effect.message);
+    idsByContent.set(content, [...(idsByContent.get(content) ?? []), formatMessageId(effect.id)]);
+  }
+
   const lines = [...idsByContent].map(
-    ([says, ids]) => `- ${ids.join(', ')}: ${escapeMarkdown(says)}`,
+    ([content, ids]) => `- ${ids.join(', ')}: ${escapeMarkdown(content)}`,
   );
   return lines.length > 0 ? ['Sent here, but not delivered in this run:', '', ...lines] : [];
 }
 
-/** The key to the abbreviations in the steps. */
-function notationLines(states: ReturnType<typeof computeStatesByStep>): string[] {
-  const records = states.flatMap((nodes) => Object.values(nodes));
-  const hasEntries = records.some(
-    (each) => each && ('log' in each || Object.values(each).some(isEntry)),
+function explainNotation(trace: Trace): string {
+  const states = computeStatesByStep(trace).flatMap((byNode) => Object.values(byNode));
+  const hasEntries = states.some(
+    (state) => state && ('log' in state || Object.values(state).some(isEntry)),
   );
-  const entries = hasEntries ? ' Before a command, t2 means that it is from term 2.' : '';
-  return [
-    `*Messages are numbered as they are sent, so ${formatMessageId(1)} is the first.${entries}*`,
-  ];
+  const aboutEntries = hasEntries ? ' Before a command, t2 means that it is from term 2.' : '';
+  return `*Messages are numbered as they are sent, so ${formatMessageId(1)} is the first.${aboutEntries}*`;
 }
 
-/** Which message a step is about, and what the message says. */
-function messageWords({ message, copy, event }: TraceStep): string[] {
-  if (message === undefined) return [];
-  if (copy !== undefined) {
-    return [`${formatMessageId(message)}, the copy is ${formatMessageId(copy)}`];
-  }
-  if (!event || !('from' in event)) return [formatMessageId(message)];
+function formatTimeAndMessage({ header }: Trace, step: TraceStep): string {
+  const time = formatStepTime(header, step.time);
+  const message = formatStepMessage(step);
+  return message === undefined ? `*${time}*` : `*${time} · ${message}*`;
+}
+
+/** Names the message that a step handles, with its fields if the step delivers it. */
+function formatStepMessage({ message, copy, event }: TraceStep): string | undefined {
+  if (message === undefined) return undefined;
+  const id = formatMessageId(message);
+  if (copy !== undefined) return `${id}, the copy is ${formatMessageId(copy)}`;
+  if (!event || !('from' in event)) return id;
+
   // Only a rejection has a conflict to describe.
   const fields = Object.entries(messageContentOf(event)).filter(
     ([field]) => isNo(event) || !field.startsWith('conflict'),
   );
-  const says = formatFields(Object.fromEntries(fields));
-  return [
-    says === '' ? formatMessageId(message) : `${formatMessageId(message)}: ${escapeMarkdown(says)}`,
-  ];
+  const content = formatFields(Object.fromEntries(fields));
+  return content === '' ? id : `${id}: ${escapeMarkdown(content)}`;
+}
+
+/** Lists what each rule did in a step, any other changes, and the effects that a crash stopped. */
+function renderRules(context: FoldContext, step: TraceStep, explainsRefusals: boolean): string[] {
+  const { rules, other, prevented } = attributeToRules(context, step);
+  if (step.event && step.fired && rules.length === 0) return ['No rule handles this event.'];
+
+  const lines = rules
+    .map((report) => renderRule(context, step, report, explainsRefusals))
+    .filter((line) => line !== undefined);
+  const otherChanges = formatChanges(other);
+  if (otherChanges !== '') lines.push(formatNodeItem(step, otherChanges));
+  if (lines.length === 0 && step.event && !endsInCrash(step)) return ['Nothing changes.'];
+
+  if (prevented.length > 0) lines.push('- The crash prevents this:');
+  return [...lines, ...prevented.map((effect) => `  - ${escapeMarkdown(effect)}`)];
 }
 
 /**
- * A line for each rule that did something. Most rules do not apply to most events, so the one that came closest
- * gets a line only if the step is a point of the run.
+ * Most rules do not apply to most events. So the rule that came closest to firing, whose outcome is
+ * `refused`, is named only if the step is important enough that the caller `explainsRefusals`.
  */
-function workLines(
+function renderRule(
+  { formatRule }: FoldContext,
   step: TraceStep,
-  { rules, other, prevented }: StepDescription,
-  link: Link,
-  isPoint: boolean,
-): string[] {
-  if (step.event && step.fired && rules.length === 0) return ['No rule handles this event.'];
-  const actor = escapeMarkdown(step.node ?? '');
-  const lines = rules.flatMap((each) => {
-    const { outcome, name, rule } = each;
-    const work = sayWork(each);
-    // A rule that ends the event may do nothing else.
-    const ignores = work === '' && rule?.last && !crashesMidStep(step);
-    if (outcome !== 'refused' && (outcome !== 'fired' || (work === '' && !ignores))) return [];
-    if (outcome === 'refused' && !isPoint) return work === '' ? [] : [`- ${actor}: ${work}.`];
-    const says = rule ? link(rule) : markdownCode(name);
-    if (outcome === 'fired') return [`- ${says}: ${ignores ? 'ignores it' : work}.`];
-    const reason = `- ${says} does not fire: ${escapeMarkdown(describeWhyNotFired(each) ?? '')}.`;
-    return [work === '' ? reason : `${reason} Instead, it ${work}.`];
-  });
-  const rest = sayWork(other);
-  if (step.event && !endsInCrash(step) && lines.length === 0 && rest === '') {
-    return ['Nothing changes.'];
+  report: StepDescription['rules'][number],
+  explainsRefusals: boolean,
+): string | undefined {
+  const { outcome, name, rule } = report;
+  const changes = formatChanges(report);
+  // This is lazy, because formatting a rule counts as its first mention.
+  const formatName = () => (rule ? formatRule(rule) : markdownCode(name));
+
+  if (outcome === 'fired') {
+    if (changes !== '') return `- ${formatName()}: ${changes}.`;
+    // A `last` rule ends the handling of the event, so if it does nothing, the event is ignored.
+    return rule?.last && !crashesMidStep(step) ? `- ${formatName()}: ignores it.` : undefined;
   }
-  return [
-    ...lines,
-    ...(rest === '' ? [] : [`- ${actor}: ${rest}.`]),
-    ...(prevented.length === 0 ? [] : ['- The crash prevents this:']),
-    ...prevented.map((effect) => `  - ${escapeMarkdown(effect)}`),
-  ];
+
+  if (outcome !== 'refused') return undefined;
+  if (!explainsRefusals) return changes === '' ? undefined : formatNodeItem(step, changes);
+  const reason = `- ${formatName()} does not fire: ${escapeMarkdown(describeWhyNotFired(report) ?? '')}.`;
+  return changes === '' ? reason : `${reason} Instead, it ${changes}.`;
 }
 
-const sayWork = ({ changes, effects }: StepChanges): string =>
-  [
-    ...(changes.length > 0 ? [changes.map(sayChange).join(', ')] : []),
-    ...effects.map(escapeMarkdown),
-  ].join('; ');
+const formatNodeItem = ({ node }: TraceStep, changes: string) =>
+  `- ${escapeMarkdown(node ?? '')}: ${changes}.`;
 
-/** `votedFor` none → **A** */
-function sayChange({ field, before, after }: FieldChange): string {
-  const old = escapeMarkdown(before ?? '');
-  const now = escapeMarkdown(after ?? '');
-  if (after === undefined) return `${markdownCode(field)} ~~${old}~~`;
-  // An earlier step shows a long value.
-  const isShown = before !== undefined && old.length <= 60;
-  return `${markdownCode(field)} ${isShown ? `${old} →` : '='} **${now}**`;
+function formatChanges({ changes, effects }: StepChanges): string {
+  const fields = changes.length > 0 ? [changes.map(formatFieldChange).join(', ')] : [];
+  return [...fields, ...effects.map(escapeMarkdown)].join('; ');
+}
+
+/** Formats a change like "`votedFor` none → **A**". A removed value is struck through. */
+function formatFieldChange({ field, before, after }: FieldChange): string {
+  const name = markdownCode(field);
+  const oldValue = escapeMarkdown(before ?? '');
+  if (after === undefined) return `${name} ~~${oldValue}~~`;
+
+  const newValue = escapeMarkdown(after ?? '');
+  // A long old value is not repeated, because an earlier step shows it.
+  const showsOldValue = before !== undefined && oldValue.length <= 60;
+  return showsOldValue ? `${name} ${oldValue} → **${newValue}**` : `${name} = **${newValue}**`;
 }

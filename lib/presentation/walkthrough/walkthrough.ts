@@ -1,5 +1,7 @@
-// Tells a recorded run as an illustrated story in Markdown: each turning point with its picture, then the diagram of the messages.
-// GitHub strips scripts and styles, so it uses only headings, images, and folds.
+// Builds a walkthrough, which explains a recorded run in Markdown. Each turning point (a moment
+// with a title) gets a section with a picture, and with the steps that led to it in a "fold" (a
+// `<details>` block). A diagram of all messages follows. GitHub strips scripts and styles, so the
+// page uses only headings, images, and folds.
 
 import { lostAnchors } from '../../../compat/lost-anchors.ts';
 import { formerSceneAnchor } from '../../../compat/numbered-scenes.ts';
@@ -18,95 +20,105 @@ import { pictureFileName, renderWalkthroughPictures, buildTurningPointScenes } f
 import { formatStepAnchors, stepAnchor, createStepFoldRenderer } from './steps.ts';
 
 export interface WalkthroughOptions extends WalkthroughPictureOptions {
-  /** The name of a rule in Markdown, if it has a link. */
+  /** Formats a rule's name as a Markdown link. By default, the name is shown as code. */
   readonly linkTo?: (rule: RuleInfo) => string;
 }
 
 type Lines = readonly string[];
 
 export interface Walkthrough {
-  /** From how things stand to the last turning point, and then the diagram of the messages. */
+  /** The sections for the turning points, and then the diagram of the messages. */
   readonly story: Lines;
   /** The steps that contradict each other, if a check has found some. */
   readonly violation: Lines;
-  /** These go after all that the page tells, because any later scene or the diagram could give an answer away. */
+  /** Put these at the end of the page, because a later picture could give an answer away. */
   readonly questions: Lines;
-  /** The text of each picture, by the name of its file. */
+  /** The SVG text of each picture, by file name. */
   readonly pictures: ReadonlyMap<string, string>;
 }
 
-export const markdownImage = (says: string, file: string) =>
-  `![${escapeMarkdown(says)}](${encodeLinkPath(file)})`;
+export const markdownImage = (altText: string, file: string) =>
+  `![${escapeMarkdown(altText)}](${encodeLinkPath(file)})`;
 
-/** How a page that shows harm opens, unless its author has written an opening. */
+/** Returns the default opening for a page about a run that goes wrong. */
 export const stakeLines = (harm: string | undefined): Lines =>
   harm === undefined ? [] : [`**What is at stake:** ${escapeMarkdown(harm)}`];
 
-export function buildWalkthrough(recorded: Trace, telling: WalkthroughOptions): Walkthrough {
+export function buildWalkthrough(recorded: Trace, options: WalkthroughOptions): Walkthrough {
   const trace = normalizeTrace(recorded);
-  const { node, name, broken } = telling;
-  const points = buildTurningPointScenes(trace, telling);
-  const fold = createStepFoldRenderer(
-    trace,
-    createPassageSplitter(trace, points, broken?.violation),
-    node,
-    telling.linkTo,
-  );
-  const parts = points.map((point, place) => {
+  const { node, name, broken } = options;
+  const points = buildTurningPointScenes(trace, options);
+  const splitIntoPassages = createPassageSplitter(trace, points, broken?.violation);
+  const renderFold = createStepFoldRenderer(trace, splitIntoPassages, node, options.linkTo);
+
+  const sections = points.map((point, position) => {
     const { step, title, scene } = point;
+    const previousStep = points[position - 1]?.step ?? 0;
     const { what, outcome } = narrateStep(scene.moment);
-    const says = point.says || (title === runEndTitle ? `${what} ${outcome}`.trim() : '');
-    const from = points[place - 1]?.step ?? 0;
-    // GitHub does not open a fold for a link, so the anchors of its steps are outside, on a line of their own before the heading.
-    const former = formerSceneAnchor(place, title) + lostAnchors(trace.header, place);
-    const anchors = former + formatStepAnchors(trace, from, step);
+    const defaultText = title === runEndTitle ? `${what} ${outcome}`.trim() : '';
+    const text = point.says || defaultText;
+
+    // Legacy anchors keep links to earlier releases of the page working. GitHub does not open a
+    // fold for a link, so the anchors of its steps also go on a line before the heading.
+    const legacyAnchors = formerSceneAnchor(position, title) + lostAnchors(trace.header, position);
+    const anchors = legacyAnchors + formatStepAnchors(trace, previousStep, step);
     return joinLineBlocks(
       anchors ? [anchors] : [],
       [`## ${escapeMarkdown(title)}`],
-      says ? [escapeMarkdown(says)] : [],
+      text ? [escapeMarkdown(text)] : [],
       [markdownImage(describePicture(scene), pictureFileName(name, step))],
-      fold(from, step),
+      renderFold(previousStep, step),
     );
   });
-  const last = points.at(-1)?.step ?? 0;
-  const end = trace.steps.length;
-  const rest = last < end ? [formatStepAnchors(trace, last, end)] : [];
-  const messages = joinLineBlocks(
+
+  // Any steps after the last turning point get a fold without a section.
+  const lastPointStep = points.at(-1)?.step ?? 0;
+  const lastStep = trace.steps.length;
+  const finalAnchors =
+    lastPointStep < lastStep ? [formatStepAnchors(trace, lastPointStep, lastStep)] : [];
+  const finalFold = renderFold(lastPointStep, lastStep);
+
+  const diagram = joinLineBlocks(
     ['## The messages'],
     [markdownImage(`Space-time diagram of "${trace.header.title}"`, `${name}.svg`)],
   );
-  const questions = joinLineBlocks(...trace.steps.map((step) => questionLines(step, points)));
+  const questions = joinLineBlocks(...trace.steps.map((step) => renderQuestion(step, points)));
   return {
-    story: joinLineBlocks(...parts, rest, fold(last, end), messages),
+    story: joinLineBlocks(...sections, finalAnchors, finalFold, diagram),
     questions: questions.length > 0 ? joinLineBlocks(['## Check yourself'], questions) : [],
-    violation: broken ? violationLines(broken) : [],
-    pictures: renderWalkthroughPictures(trace, telling),
+    violation: broken ? renderViolation(broken) : [],
+    pictures: renderWalkthroughPictures(trace, options),
   };
 }
 
-/** The question about a step, with its answer in a fold. The title of the scene before it could answer the previous question, so the link omits it. */
-function questionLines(
+/**
+ * Renders a step's question, with its answer in a fold. The link to the preceding turning point
+ * omits that point's title, which could answer the previous question.
+ */
+function renderQuestion(
   { step, note = '', question }: TraceStep,
   points: readonly TurningPoint[],
 ): Lines {
   if (!question) return [];
-  const before = points.findLast((point) => point.step < step)?.step ?? 0;
-  const when = before > 0 ? `After [this scene](#${stepAnchor(before)})` : 'Early in the run';
+
+  const sceneStep = points.findLast((point) => point.step < step)?.step ?? 0;
+  const when = sceneStep > 0 ? `After [this scene](#${stepAnchor(sceneStep)})` : 'Early in the run';
+  const prompt = `${note} ${question.asks}`.trim();
   return joinLineBlocks(
-    [`> **${when}:** ${escapeMarkdown(`${note} ${question.asks}`.trim())}`],
+    [`> **${when}:** ${escapeMarkdown(prompt)}`],
     markdownDetails('Answer', [escapeMarkdown(question.answer)]),
   );
 }
 
-function violationLines({ violation, says }: NonNullable<WalkthroughOptions['broken']>): Lines {
+function renderViolation({ violation, says }: NonNullable<WalkthroughOptions['broken']>): Lines {
   const { property, paper } = violation;
   const facts = listViolationFacts(violation).map(({ step, says: fact }) => {
     const where = step === 0 ? 'At the start' : `[Step ${step}](#${stepAnchor(step)})`;
     return `> - ${where}: ${escapeMarkdown(fact)}.`;
   });
-  const promise = says === undefined ? '.' : `, which says: ${escapeMarkdown(says)} But:`;
+  const definition = says === undefined ? '.' : `, which says: ${escapeMarkdown(says)} But:`;
   return [
-    `> **This run breaks “${escapeMarkdown(property)}”** (${escapeMarkdown(paper)})${promise}`,
+    `> **This run breaks “${escapeMarkdown(property)}”** (${escapeMarkdown(paper)})${definition}`,
     '>',
     ...facts,
   ];

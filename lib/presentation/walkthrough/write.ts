@@ -1,4 +1,5 @@
-// Writes the walkthrough of anybody's run as a page of its own, with its pictures beside it. It needs no other file, so it can be handed in.
+// Writes the walkthrough of a run (an illustrated explanation in Markdown) to disk, with its
+// pictures beside it. The page refers to no other local file, so a student can hand it in.
 
 import { mkdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -6,13 +7,16 @@ import { readPackageFile } from '../../root.ts';
 import type { RuleNode } from '../../rules/node.ts';
 import { writeAtomically } from '../../trace/files.ts';
 import { formatFileMark } from '../../trace/file-mark.ts';
-import type { Trace } from '../../trace/trace.ts';
+import type { Trace, TraceHeader } from '../../trace/trace.ts';
 import { joinLineBlocks } from '../../trace/format-values.ts';
 import { glossaryFile, embedGlossary } from './glossary.ts';
 import { escapeMarkdown } from './markdown.ts';
 import { stakeLines, buildWalkthrough } from './walkthrough.ts';
 
-/** Returns the paths of the page and its pictures. `harmOf` says what is at stake if a property is violated. */
+/**
+ * Returns the paths of the page and its pictures. `harmOf` says what is at stake if a property is
+ * violated, and `checkPicture` may throw to prevent a picture's path from being written.
+ */
 export function writeWalkthroughPage(
   trace: Trace,
   node: RuleNode,
@@ -20,37 +24,59 @@ export function writeWalkthroughPage(
   harmOf?: (property: string) => string | undefined,
   checkPicture?: (path: string) => void,
 ): string[] {
-  const { title, about, story: reasons, outcome, violation, findings } = trace.header;
+  const { header } = trace;
   const name = basename(file).replace(/\.md$/i, '');
   const { story, questions, pictures } = buildWalkthrough(trace, { node, name });
-  const opening = reasons?.stake ?? about;
-  const violated = violation?.property ?? outcome.violates;
-  const harm = violated && (harmOf?.(violated) ?? `The nodes must keep “${violated}”.`);
-  const hasFailed = (violation ?? findings) !== undefined;
-  const breach =
-    violation &&
-    `Step ${violation.later.step} breaks “${violation.property}” (${violation.paper}).`;
-  // The lesson of a saved challenge begins with its outcome.
-  const result = reasons?.teaches.startsWith(outcome.says) ? '' : outcome.says;
-  // A turning point has told what a test has found.
-  const ending = [hasFailed ? breach : result, reasons?.teaches].filter(Boolean).join(' ');
+
   const lines = joinLineBlocks(
-    [`# ${escapeMarkdown(title)}`],
-    reasons && trace.header.myth === undefined ? [] : stakeLines(harm),
-    opening && opening !== title ? [escapeMarkdown(opening)] : [],
+    renderOpening(header, harmOf),
     story,
-    ending === ''
-      ? []
-      : [hasFailed ? '## What went wrong' : '## How it ends', '', escapeMarkdown(ending)],
+    renderConclusion(header),
     questions,
   );
-  const page = joinLineBlocks(embedGlossary(lines, readPackageFile(glossaryFile)), [
-    formatFileMark('story'),
-  ]);
+  const withGlossary = embedGlossary(lines, readPackageFile(glossaryFile));
+  const page = joinLineBlocks(withGlossary, [formatFileMark('story')]);
   return writeWithPictures(file, page, pictures, checkPicture);
 }
 
-/** Returns the paths. The page is written last, so that it never lacks a picture. If `checkPicture` throws, nothing is written. */
+function renderOpening(
+  { title, about, story, outcome, violation, myth }: TraceHeader,
+  harmOf?: (property: string) => string | undefined,
+): string[] {
+  const violated = violation?.property ?? outcome.violates;
+  const harm = violated && (harmOf?.(violated) ?? `The nodes must keep “${violated}”.`);
+  // A run's `story` says what is at stake. The run of a myth (a false claim) gets the harm, too.
+  const showsHarm = !story || myth !== undefined;
+  const introduction = story?.stake ?? about;
+
+  return joinLineBlocks(
+    [`# ${escapeMarkdown(title)}`],
+    showsHarm ? stakeLines(harm) : [],
+    introduction && introduction !== title ? [escapeMarkdown(introduction)] : [],
+  );
+}
+
+function renderConclusion(header: TraceHeader): string[] {
+  const text = [describeResult(header), header.story?.teaches].filter(Boolean).join(' ');
+  if (text === '') return [];
+  const hasFailed = (header.violation ?? header.findings) !== undefined;
+  return [hasFailed ? '## What went wrong' : '## How it ends', '', escapeMarkdown(text)];
+}
+
+function describeResult({ story, outcome, violation, findings }: TraceHeader): string {
+  if (violation) {
+    return `Step ${violation.later.step} breaks “${violation.property}” (${violation.paper}).`;
+  }
+  // The turning points have already described the grader's findings.
+  if (findings !== undefined) return '';
+  // The lesson of a saved challenge already begins with its outcome.
+  return story?.teaches.startsWith(outcome.says) ? '' : outcome.says;
+}
+
+/**
+ * Writes a page and its pictures, and returns their paths. The page is written last, so that it
+ * never lacks a picture. If `checkPicture` throws, nothing is written.
+ */
 export function writeWithPictures(
   file: string,
   lines: readonly string[],
@@ -60,6 +86,7 @@ export function writeWithPictures(
   const folder = dirname(file);
   const paths = [...pictures.keys()].map((picture) => join(folder, picture));
   for (const path of paths) checkPicture?.(path);
+
   mkdirSync(folder, { recursive: true });
   for (const [picture, svg] of pictures) writeAtomically(join(folder, picture), svg);
   writeAtomically(file, `${lines.join('\n')}\n`);
