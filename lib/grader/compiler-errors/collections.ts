@@ -1,9 +1,36 @@
-// Fixes code that treats a list or a record of the state as a Set, a Map, or a counter, or changes one that is read-only.
+// Suggests fixes for code that misuses the collections in a node's state. These are lists (arrays,
+// such as `me.votesGranted`) and records (plain objects keyed by name, such as `me.nextIndex`).
+// Students treat them as a Set, a Map, or a counter, or change a read-only collection in place.
+// For `me.votesGranted.push(id)`, we suggest `me.votesGranted = [...me.votesGranted, id]`.
+// fix.ts explains fixers and `print`.
 
 import ts from 'typescript';
 import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
-import { matchAssignment, matchMutation, hasNumberType, isUsedAsStatement } from './fix.ts';
-import { formatNullishTypes, matchMethodCall, listEnclosingParameters } from './fix.ts';
+import {
+  formatNullishTypes,
+  hasNumberType,
+  isUsedAsStatement,
+  listEnclosingParameters,
+  matchAssignment,
+  matchMethodCall,
+  matchMutation,
+} from './fix.ts';
+
+const listIsNoSet = 'This is a list, because the state can hold no `Set`.';
+const listIsNoNumber = 'This is a list of names, and not a number.';
+
+export const collectionFixers: readonly Fixer[] = [
+  fixListMethod,
+  fixListSize,
+  fixComparedList,
+  fixFlagInList,
+  fixListAssignment,
+  fixRecordMethod,
+  fixRecordSpread,
+  fixRecordAssignment,
+  fixReadOnlyMutation,
+  fixNullishInRecordWrite,
+];
 
 export const isListField = (node: ts.Node, code: CheckedFile): boolean =>
   ts.isPropertyAccessExpression(node) && code.checker.isArrayType(code.typeOf(node));
@@ -11,271 +38,263 @@ export const isListField = (node: ts.Node, code: CheckedFile): boolean =>
 export const isRecordField = (node: ts.Node, code: CheckedFile): boolean =>
   ts.isPropertyAccessExpression(node) && code.typeOf(node).getStringIndexType() !== undefined;
 
-const isReadOnlyField = (node: ts.Node, { checker }: CheckedFile): boolean =>
-  (checker.getSymbolAtLocation(node)?.declarations ?? []).some(
-    (each) => ts.getCombinedModifierFlags(each) & ts.ModifierFlags.Readonly,
-  );
-
-/** Whether it is a field that nothing can be assigned to: one of a message, of the state in a condition, or `me.peers`. */
-function isFixed(node: ts.Node, code: CheckedFile): boolean {
-  if (!ts.isPropertyAccessExpression(node) || !ts.isIdentifier(node.expression)) return false;
-  const owner = code.typeOf(node.expression);
-  const isMessage = owner.getProperty('from') && owner.getProperty('type');
-  return (
-    Boolean(isMessage) || owner.aliasSymbol?.name === 'Readonly' || isReadOnlyField(node, code)
-  );
-}
-
-function isReadOnly(node: ts.Node, code: CheckedFile): boolean {
-  const { checker, typeOf } = code;
-  if (ts.isElementAccessExpression(node)) {
-    return checker.getIndexInfosOfType(typeOf(node.expression)).some((each) => each.isReadonly);
-  }
-  // `me.id` is read-only, too, but no copy helps there.
-  if (!ts.isPropertyAccessExpression(node) || ts.isIdentifier(node.expression)) return false;
-  return isReadOnlyField(node, code);
-}
-
-/** An assignment that copies whatever is read-only around its target. */
-function assigned(target: ts.Node, value: string, show: PrintFixed, code: CheckedFile): string {
-  if (ts.isNonNullExpression(target)) return assigned(target.expression, value, show, code);
-  const isPart = ts.isElementAccessExpression(target) || ts.isPropertyAccessExpression(target);
-  if (!isPart || !isReadOnly(target, code)) return `${show(target)} = ${value}`;
-  const key = 'name' in target ? target.name.text : `[${show(target.argumentExpression)}]`;
-  const copy = `{ ...${show(target.expression)}, ${key}: ${value} }`;
-  return assigned(target.expression, copy, show, code);
-}
-
-const readOnly = (node: ts.Node) =>
-  `\`${(ts.isNonNullExpression(node) ? node.expression : node).getText()}\` is read-only, so replace it with a copy.`;
-
-const replaced = (target: ts.Node, why: string, code: CheckedFile, value: Fix['write']): Fix => ({
-  why,
-  write: (show) => assigned(target, value(show), show, code),
-});
-
-const listMethods: Fixer = (node, code) => {
-  const call = matchMethodCall(node);
-  if (!call || !isListField(call.owner, code)) return undefined;
-  const { owner: list, name, given } = call;
-  if (code.typeOf(list).getProperty(name)) return undefined;
-  const items = (show: PrintFixed) => given.map(show).join(', ');
-  const noSet = 'This is a list, because the state can hold no `Set`.';
-  if (name === 'has' || name === 'contains') {
-    return { why: noSet, write: (show) => `${show(list)}.includes(${items(show)})` };
-  }
-  if (name === 'sort' && !isUsedAsStatement(node)) {
-    return { why: readOnly(list), write: (show) => `${show(list)}.toSorted(${items(show)})` };
-  }
-  const value = new Map<string, Fix['write']>([
-    ['push', (show) => `[...${show(list)}, ${items(show)}]`],
-    ['unshift', (show) => `[${items(show)}, ...${show(list)}]`],
-    ['shift', (show) => `${show(list)}.slice(1)`],
-    ['pop', (show) => `${show(list)}.slice(0, -1)`],
-    ['splice', (show) => `${show(list)}.toSpliced(${items(show)})`],
-    ['sort', (show) => `${show(list)}.toSorted(${items(show)})`],
-    ['add', (show) => `[...new Set([...${show(list)}, ${items(show)}])]`],
-    ['delete', (show) => `${show(list)}.filter((each) => each !== ${items(show)})`],
-    ['clear', () => '[]'],
-  ]).get(name);
-  if (!value || !isUsedAsStatement(node) || isFixed(list, code)) return undefined;
-  return replaced(list, name in Set.prototype ? noSet : readOnly(list), code, value);
-};
-
-/** A list of names as a Set or as a counter. */
-const listValues: Fixer = (node, code) => {
-  const { parent } = node;
-  const noCount = 'This is a list of names, and not a number.';
-  if (ts.isPropertyAccessExpression(node) && node.name.text === 'size') {
-    const list = node.expression;
-    if (isListField(list, code)) {
-      return { why: 'A list has a `length`.', write: (show) => `${show(list)}.length` };
-    }
-  }
-  if (ts.isBinaryExpression(parent) && /^[<>]=?$/.test(parent.operatorToken.getText())) {
-    const name = ts.isPropertyAccessExpression(node) && isListField(node, code) && node.name;
-    if (name) {
-      return { why: noCount, write: (show) => `${show(node.expression)}.${show(name)}.length` };
-    }
-  }
-  const { target: list } = matchMutation(node) ?? {};
-  if (
-    list &&
-    ts.isElementAccessExpression(list) &&
-    matchAssignment(node)?.right.getText() === 'true'
-  ) {
-    const { expression: names, argumentExpression: name } = list;
-    const value = (show: PrintFixed) => `[...new Set([...${show(names)}, ${show(name)}])]`;
-    if (isListField(names, code)) return replaced(names, 'This is a list of names.', code, value);
-  }
-  if (!list || !ts.isPropertyAccessExpression(list) || !isListField(list, code)) return undefined;
-  const { right } = matchAssignment(node) ?? {};
-  if (!right) {
-    const message = listEnclosingParameters(node).find((each) =>
-      code.typeOf(each).getProperty('from'),
-    );
-    const name = `${(message ? message.name : list.expression).getText()}.${message ? 'from' : 'id'}`;
-    return replaced(list, noCount, code, (show) => `[...${show(list)}, ${name}]`);
-  }
-  if (/^[01]$/.test(right.getText())) {
-    const names = right.getText() === '1' ? `${list.expression.getText()}.id` : '';
-    return replaced(list, noCount, code, () => `[${names}]`);
-  }
-  if (!ts.isNewExpression(right) || right.expression.getText() !== 'Set') return undefined;
-  const [items] = right.arguments ?? [];
-  const isShort =
-    items && ts.isArrayLiteralExpression(items) && /^\[[^,]*\]$/.test(items.getText());
-  return replaced(list, 'This is a list, because the state can hold no `Set`.', code, (show) =>
-    !items ? '[]' : isShort ? show(items) : `[...${show(right)}]`,
-  );
-};
-
 export const explainRecordKeys = (record: ts.Node): string =>
   `\`${record.getText()}\` is a plain object with names as keys, and no array or \`Map\`.`;
 
-/** A record with a value for each peer, or for each of the names that the student maps. */
-function filled(
+/** Fixes a call of a method that the list lacks, such as `add`, or `push` if it is read-only. */
+function fixListMethod(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const call = matchMethodCall(node);
+  if (!call || !isListField(call.owner, code)) return undefined;
+  const { owner: list, name, args } = call;
+  if (code.typeOf(list).getProperty(name)) return undefined;
+
+  const items = (print: PrintFixed) => args.map(print).join(', ');
+  const writeSorted = (print: PrintFixed) => `${print(list)}.toSorted(${items(print)})`;
+  if (name === 'has' || name === 'contains') {
+    return { why: listIsNoSet, write: (print) => `${print(list)}.includes(${items(print)})` };
+  }
+  if (name === 'sort' && !isUsedAsStatement(node)) {
+    return { why: explainReadOnly(list), write: writeSorted };
+  }
+
+  const newListByMethod = new Map<string, Fix['write']>([
+    ['push', (print) => `[...${print(list)}, ${items(print)}]`],
+    ['unshift', (print) => `[${items(print)}, ...${print(list)}]`],
+    ['shift', (print) => `${print(list)}.slice(1)`],
+    ['pop', (print) => `${print(list)}.slice(0, -1)`],
+    ['splice', (print) => `${print(list)}.toSpliced(${items(print)})`],
+    ['sort', writeSorted],
+    ['add', (print) => `[...new Set([...${print(list)}, ${items(print)}])]`],
+    ['delete', (print) => `${print(list)}.filter((each) => each !== ${items(print)})`],
+    ['clear', () => '[]'],
+  ]);
+  const writeNewList = newListByMethod.get(name);
+  if (!writeNewList || !isUsedAsStatement(node) || isUnassignable(list, code)) return undefined;
+
+  const why = name in Set.prototype ? listIsNoSet : explainReadOnly(list);
+  return suggestAssignment(list, why, code, writeNewList);
+}
+
+/** Fixes `me.votesGranted.size`. */
+function fixListSize(node: ts.Node, code: CheckedFile): Fix | undefined {
+  if (!ts.isPropertyAccessExpression(node) || node.name.text !== 'size') return undefined;
+  if (!isListField(node.expression, code)) return undefined;
+  return { why: 'A list has a `length`.', write: (print) => `${print(node.expression)}.length` };
+}
+
+/** Fixes the list in `me.votesGranted >= 3`. */
+function fixComparedList(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const { parent } = node;
+  const isCompared =
+    ts.isBinaryExpression(parent) && /^[<>]=?$/.test(parent.operatorToken.getText());
+  if (!isCompared) return undefined;
+  if (!ts.isPropertyAccessExpression(node) || !isListField(node, code)) return undefined;
+
+  // `print(node)` would apply this fix again, so the parts are printed separately.
+  return {
+    why: listIsNoNumber,
+    write: (print) => `${print(node.expression)}.${print(node.name)}.length`,
+  };
+}
+
+/** Fixes `me.votesGranted[id] = true`. */
+function fixFlagInList(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const assignment = matchAssignment(node);
+  if (!assignment || !ts.isElementAccessExpression(assignment.left)) return undefined;
+  const { expression: list, argumentExpression: name } = assignment.left;
+  if (assignment.right.getText() !== 'true' || !isListField(list, code)) return undefined;
+
+  const writeList = (print: PrintFixed) => `[...new Set([...${print(list)}, ${print(name)}])]`;
+  return suggestAssignment(list, 'This is a list of names.', code, writeList);
+}
+
+/** Fixes `list++`, `list = 0`, `list = 1`, and `list = new Set(…)`, for a list of node names. */
+function fixListAssignment(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const list = matchMutation(node)?.target;
+  if (!list || !ts.isPropertyAccessExpression(list) || !isListField(list, code)) return undefined;
+  const localId = `${list.expression.getText()}.id`;
+
+  const value = matchAssignment(node)?.right;
+  if (!value) {
+    // `me.votesGranted++` counts the sender of the rule's message, or else the node itself.
+    const message = listEnclosingParameters(node).find((parameter) =>
+      code.typeOf(parameter).getProperty('from'),
+    );
+    const name = message ? `${message.name.getText()}.from` : localId;
+    return suggestAssignment(list, listIsNoNumber, code, (print) => `[...${print(list)}, ${name}]`);
+  }
+
+  // A count that starts at 1 includes the node itself, like a candidate's vote for itself.
+  if (value.getText() === '1') {
+    return suggestAssignment(list, listIsNoNumber, code, () => `[${localId}]`);
+  }
+  if (value.getText() === '0') return suggestAssignment(list, listIsNoNumber, code, () => '[]');
+
+  if (!ts.isNewExpression(value) || value.expression.getText() !== 'Set') return undefined;
+  return suggestAssignment(list, listIsNoSet, code, (print) => formatSetAsList(value, print));
+}
+
+function formatSetAsList(newSet: ts.NewExpression, print: PrintFixed): string {
+  const items = newSet.arguments?.[0];
+  if (!items) return '[]';
+
+  // A literal without a comma, such as `[me.id]`, needs no Set to remove duplicates.
+  const isShortLiteral = ts.isArrayLiteralExpression(items) && !items.getText().includes(',');
+  return isShortLiteral ? print(items) : `[...${print(newSet)}]`;
+}
+
+/** Fixes a call of a method of Map or Array on a record, such as `me.nextIndex.get(peer)`. */
+function fixRecordMethod(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const call = matchMethodCall(node);
+  if (!call || !isRecordField(call.owner, code) || call.name in Object.prototype) return undefined;
+  const { owner: record, name, args } = call;
+  const why = explainRecordKeys(record);
+
+  if (name === 'clear') return suggestAssignment(record, why, code, () => '{}');
+  if (['keys', 'values', 'entries'].includes(name)) {
+    return { why, write: (print) => `Object.${name}(${print(record)})` };
+  }
+  if (['filter', 'map', 'some', 'every', 'reduce', 'sort', 'toSorted'].includes(name)) {
+    // Without a comparator, numbers would be sorted as text.
+    const needsComparator = /sort/i.test(name) && args.length === 0;
+    const writeArgs = (print: PrintFixed) =>
+      needsComparator ? '(a, b) => a - b' : args.map(print).join(', ');
+    return {
+      why,
+      write: (print) => `Object.values(${print(record)}).${name}(${writeArgs(print)})`,
+    };
+  }
+
+  const [first, second] = args;
+  if (!first) return undefined;
+  switch (name) {
+    case 'fill':
+      return suggestValueForEachPeer(record, first, code);
+    case 'delete':
+      return suggestCopyWithoutKey(record, first, why, code);
+    case 'get':
+      return { why, write: (print) => `${print(record)}[${print(first)}]` };
+    case 'has':
+      return { why, write: (print) => `Object.hasOwn(${print(record)}, ${print(first)})` };
+    case 'set':
+      return second && suggestRecordWrite(record, first, second, code);
+    default:
+      return undefined;
+  }
+}
+
+function suggestRecordWrite(record: ts.Node, key: ts.Node, value: ts.Node, code: CheckedFile): Fix {
+  const why = explainRecordKeys(record);
+  const [indexSignature] = code.checker.getIndexInfosOfType(code.typeOf(record));
+  if (!indexSignature?.isReadonly) {
+    return { why, write: (print) => `${print(record)}[${print(key)}] = ${print(value)}` };
+  }
+
+  const writeCopy = (print: PrintFixed) =>
+    `{ ...${print(record)}, [${print(key)}]: ${print(value)} }`;
+  return suggestAssignment(record, why, code, writeCopy);
+}
+
+/** Fixes the spread in `Math.max(...me.matchIndex)`. */
+function fixRecordSpread(node: ts.Node, code: CheckedFile): Fix | undefined {
+  if (!ts.isSpreadElement(node) || !isRecordField(node.expression, code)) return undefined;
+  return {
+    why: explainRecordKeys(node.expression),
+    write: (print) => `...Object.values(${print(node.expression)})`,
+  };
+}
+
+/** Fixes the assignment of `[]`, `new Map()`, a number, `….fill(…)`, or `….map(…)` to a record. */
+function fixRecordAssignment(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const assignment = matchAssignment(node);
+  if (!assignment || !isRecordField(assignment.left, code)) return undefined;
+  const { left: record, right: value } = assignment;
+
+  const isEmptyCollection = /^(\[\]|new Map(<.*>)?\(\))$/.test(value.getText());
+  if (isEmptyCollection) {
+    return suggestAssignment(record, explainRecordKeys(record), code, () => '{}');
+  }
+  if (hasNumberType(value, code)) return suggestValueForEachPeer(record, value, code);
+
+  const call = matchMethodCall(value);
+  const argument = call?.args[0];
+  if (!call || !argument) return undefined;
+  if (call.name === 'fill') return suggestValueForEachPeer(record, argument, code);
+  if (call.name !== 'map') return undefined;
+  if (!ts.isArrowFunction(argument) || ts.isBlock(argument.body)) return undefined;
+
+  const mapsNames = code.typeOf(call.owner).getNumberIndexType() === code.checker.getStringType();
+  const parameters = argument.parameters.map(({ name }) => name.getText());
+  const names = mapsNames ? call.owner : undefined;
+  return suggestValueForEachPeer(record, argument.body, code, parameters, names);
+}
+
+/**
+ * Suggests `Object.fromEntries(me.peers.map((peer) => [peer, value]))` for `nextIndex` or
+ * `matchIndex`. If the student has called `map`, we keep their callback's `parameters`, and their
+ * list of `names` replaces `me.peers`.
+ */
+function suggestValueForEachPeer(
   record: ts.Node,
   value: ts.Node,
   code: CheckedFile,
-  [peer = 'peer', ...more]: readonly string[] = [],
+  parameters: readonly string[] = [],
   names?: ts.Node,
 ): Fix | undefined {
-  if (!ts.isPropertyAccessExpression(record) || !/Index$/.test(record.name.text)) return undefined;
-  const peers = `${record.expression.getText()}.peers`;
-  return replaced(
-    record,
-    explainRecordKeys(record),
-    code,
-    (show) =>
-      `Object.fromEntries(${names ? show(names) : peers}.map((${[peer, ...more].join(', ')}) => [${peer}, ${show(value)}]))`,
-  );
+  if (!ts.isPropertyAccessExpression(record)) return undefined;
+  if (!record.name.text.endsWith('Index')) return undefined;
+
+  const key = parameters[0] ?? 'peer';
+  const parameterList = [key, ...parameters.slice(1)].join(', ');
+  return suggestAssignment(record, explainRecordKeys(record), code, (print) => {
+    const keys = names ? print(names) : `${record.expression.getText()}.peers`;
+    return `Object.fromEntries(${keys}.map((${parameterList}) => [${key}, ${print(value)}]))`;
+  });
 }
 
-function without(record: ts.Node, key: ts.Node, why: string, code: CheckedFile): Fix {
-  const name = key.getText() === 'key' ? 'each' : 'key';
-  return replaced(
-    record,
-    why,
-    code,
-    (show) =>
-      `Object.fromEntries(Object.entries(${show(record)}).filter(([${name}]) => ${name} !== ${show(key)}))`,
-  );
+function suggestCopyWithoutKey(record: ts.Node, key: ts.Node, why: string, code: CheckedFile): Fix {
+  // The callback's parameter must not shadow the student's variable.
+  const parameter = key.getText() === 'key' ? 'each' : 'key';
+  return suggestAssignment(record, why, code, (print) => {
+    const entries = `Object.entries(${print(record)})`;
+    return `Object.fromEntries(${entries}.filter(([${parameter}]) => ${parameter} !== ${print(key)}))`;
+  });
 }
 
-const recordMethods: Fixer = (node, code) => {
-  const call = matchMethodCall(node);
-  if (!call || !isRecordField(call.owner, code) || call.name in Object.prototype) return undefined;
-  const { owner: record, name, given } = call;
-  const [key, value] = given;
-  const why = explainRecordKeys(record);
-  const [index] = code.checker.getIndexInfosOfType(code.typeOf(record));
-  if (name === 'clear') return replaced(record, why, code, () => '{}');
-  if (/^(keys|values|entries)$/.test(name)) {
-    return { why, write: (show) => `Object.${name}(${show(record)})` };
-  }
-  if (key && name === 'fill') return filled(record, key, code);
-  if (key && name === 'delete') return without(record, key, why, code);
-  if (key && name === 'get') return { why, write: (show) => `${show(record)}[${show(key)}]` };
-  if (key && name === 'has') {
-    return { why, write: (show) => `Object.hasOwn(${show(record)}, ${show(key)})` };
-  }
-  if (key && value && name === 'set') {
-    return index?.isReadonly
-      ? replaced(
-          record,
-          why,
-          code,
-          (show) => `{ ...${show(record)}, [${show(key)}]: ${show(value)} }`,
-        )
-      : { why, write: (show) => `${show(record)}[${show(key)}] = ${show(value)}` };
-  }
-  if (!/^(filter|map|some|every|reduce|sort|toSorted)$/.test(name)) return undefined;
-  const rest = (show: PrintFixed) =>
-    /sort/i.test(name) && !key ? '(a, b) => a - b' : given.map(show).join(', ');
-  return { why, write: (show) => `Object.values(${show(record)}).${name}(${rest(show)})` };
-};
-
-const recordValues: Fixer = (node, code) => {
-  if (ts.isSpreadElement(node) && isRecordField(node.expression, code)) {
-    return {
-      why: explainRecordKeys(node.expression),
-      write: (show) => `...Object.values(${show(node.expression)})`,
-    };
-  }
-  const { left: record, right } = matchAssignment(node) ?? {};
-  if (!record || !right || !isRecordField(record, code)) return undefined;
-  if (/^(\[\]|new Map(<.*>)?\(\))$/.test(right.getText())) {
-    return replaced(record, explainRecordKeys(record), code, () => '{}');
-  }
-  if (hasNumberType(right, code)) return filled(record, right, code);
-  const { owner, name, given: [first] = [] } = matchMethodCall(right) ?? {};
-  if (first && name === 'fill') return filled(record, first, code);
-  if (!first || name !== 'map' || !ts.isArrowFunction(first) || ts.isBlock(first.body)) {
-    return undefined;
-  }
-  const isNames = owner && code.typeOf(owner).getNumberIndexType() === code.checker.getStringType();
-  const parameters = first.parameters.map((each) => each.name.getText());
-  return filled(record, first.body, code, parameters, isNames ? owner : undefined);
-};
-
-const inPlace: Fixer = (node, code) => {
+/** Fixes `delete record[key]`, `record[key] += 1`, and similar changes to read-only objects. */
+function fixReadOnlyMutation(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (ts.isDeleteExpression(node) && ts.isElementAccessExpression(node.expression)) {
+    if (!needsCopyOfOwner(node.expression, code)) return undefined;
     const { expression: record, argumentExpression: key } = node.expression;
-    if (isReadOnly(node.expression, code)) return without(record, key, readOnly(record), code);
+    return suggestCopyWithoutKey(record, key, explainReadOnly(record), code);
   }
-  const { target, value } = matchMutation(node) ?? {};
-  if (!target || !value || !isUsedAsStatement(node) || !isReadOnly(target, code)) return undefined;
-  const owner = target.getChildAt(0);
-  // The numbers of a log follow from its entries, and a list has no copy with keys.
-  const type = code.typeOf(owner);
-  if (type.isClass() || code.checker.isArrayType(type)) return undefined;
-  return replaced(target, readOnly(owner), code, value);
-};
+
+  const mutation = matchMutation(node);
+  if (!mutation || !isUsedAsStatement(node)) return undefined;
+  if (!needsCopyOfOwner(mutation.target, code)) return undefined;
+
+  // `{ ...owner, key: value }` can't replace a list, or a log, whose numbers such as `lastIndex`
+  // follow from its entries.
+  const owner = mutation.target.getChildAt(0);
+  const ownerType = code.typeOf(owner);
+  if (ownerType.isClass() || code.checker.isArrayType(ownerType)) return undefined;
+  return suggestAssignment(mutation.target, explainReadOnly(owner), code, mutation.writeValue);
+}
 
 /**
- * The type that a part of a write to a read-only record must have. In `record[key] = { field }`
- * and `record.set(key, { field })`, the parts are the key, the value, and the value's fields.
+ * Adds `!` to a key or value that is written to a read-only record and may be null or undefined.
+ * Without it, the copy that we suggest for the record would not compile.
  */
-function typeNeededInRecord(node: ts.Node, code: CheckedFile): ts.Type | undefined {
-  const { checker, typeOf } = code;
-  const { parent } = node;
-
-  const isValueOfField = ts.isPropertyAssignment(parent) && parent.initializer === node;
-  if (isValueOfField || ts.isShorthandPropertyAssignment(parent)) {
-    const field = typeNeededInRecord(parent.parent, code)?.getProperty(parent.name.getText());
-    return field && checker.getTypeOfSymbol(field);
-  }
-
-  const write = matchRecordWrite(ts.isElementAccessExpression(parent) ? parent.parent : parent);
-  if (!write) return undefined;
-  const [index] = checker.getIndexInfosOfType(typeOf(write.record));
-  if (!index?.isReadonly) return undefined;
-
-  if (node === write.key) return index.keyType;
-  return node === write.value ? index.type : undefined;
-}
-
-/** `record[key] = value` or `record.set(key, value)` in its parts. */
-function matchRecordWrite(node: ts.Node) {
-  const call = matchMethodCall(node);
-  if (call?.name === 'set') return { record: call.owner, key: call.given[0], value: call.given[1] };
-
-  const { left, right } = matchAssignment(node) ?? {};
-  if (!left || !ts.isElementAccessExpression(left)) return undefined;
-  return { record: left.expression, key: left.argumentExpression, value: right };
-}
-
-/** The copy that we suggest for a read-only record would be refused if a part may be undefined. */
-const missingInRecord: Fixer = (node, code) => {
+function fixNullishInRecordWrite(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (!ts.isLeftHandSideExpression(node)) return undefined;
-  const needed = typeNeededInRecord(node, code);
-  if (!needed) return undefined;
+  const expected = findTypeExpectedByRecord(node, code);
+  if (!expected) return undefined;
 
   const type = code.typeOf(node);
-  const present = type.getNonNullableType();
-  const fits = (each: ts.Type) => code.checker.isTypeAssignableTo(each, needed);
-  if (fits(type) || !fits(present) || present.flags & ts.TypeFlags.Never) return undefined;
+  const nonNullType = type.getNonNullableType();
+  if (code.checker.isTypeAssignableTo(type, expected)) return undefined;
+  if (!code.checker.isTypeAssignableTo(nonNullType, expected)) return undefined;
+  if (nonNullType.flags & ts.TypeFlags.Never) return undefined;
 
   const text = node.getText();
   const key = ts.isShorthandPropertyAssignment(node.parent) ? `${text}: ` : '';
@@ -283,13 +302,102 @@ const missingInRecord: Fixer = (node, code) => {
     why: `\`${text}\` may be ${formatNullishTypes(type, code)}. Check for that first, and keep the \`!\` only if it can't happen here.`,
     write: () => `${key}${text}!`,
   };
-};
+}
 
-export const collectionFixers: readonly Fixer[] = [
-  listMethods,
-  listValues,
-  recordMethods,
-  recordValues,
-  inPlace,
-  missingInRecord,
-];
+/**
+ * Finds the type that a part of a write to a read-only record must have. In
+ * `record[key] = { field }`, the parts are the key, the value, and the value's fields.
+ */
+function findTypeExpectedByRecord(node: ts.Node, code: CheckedFile): ts.Type | undefined {
+  const { checker, typeOf } = code;
+  const { parent } = node;
+
+  const isValueOfField = ts.isPropertyAssignment(parent) && parent.initializer === node;
+  if (isValueOfField || ts.isShorthandPropertyAssignment(parent)) {
+    const field = findTypeExpectedByRecord(parent.parent, code)?.getProperty(parent.name.getText());
+    return field && checker.getTypeOfSymbol(field);
+  }
+
+  const write = matchRecordWrite(ts.isElementAccessExpression(parent) ? parent.parent : parent);
+  if (!write) return undefined;
+  const [indexSignature] = checker.getIndexInfosOfType(typeOf(write.record));
+  if (!indexSignature?.isReadonly) return undefined;
+
+  if (node === write.key) return indexSignature.keyType;
+  return node === write.value ? indexSignature.type : undefined;
+}
+
+/** Splits `record[key] = value` or `record.set(key, value)` into its parts. */
+function matchRecordWrite(node: ts.Node) {
+  const call = matchMethodCall(node);
+  if (call?.name === 'set') return { record: call.owner, key: call.args[0], value: call.args[1] };
+
+  const assignment = matchAssignment(node);
+  if (!assignment || !ts.isElementAccessExpression(assignment.left)) return undefined;
+  const { left, right } = assignment;
+  return { record: left.expression, key: left.argumentExpression, value: right };
+}
+
+function suggestAssignment(
+  target: ts.Node,
+  why: string,
+  code: CheckedFile,
+  writeValue: Fix['write'],
+): Fix {
+  return { why, write: (print) => formatAssignment(target, writeValue(print), print, code) };
+}
+
+/**
+ * Writes `target = value`, and copies each read-only object around the target. For the target
+ * `me.transfer.told`, the result is `me.transfer = { ...me.transfer, told: value }`.
+ */
+function formatAssignment(
+  target: ts.Node,
+  value: string,
+  print: PrintFixed,
+  code: CheckedFile,
+): string {
+  if (ts.isNonNullExpression(target)) {
+    return formatAssignment(target.expression, value, print, code);
+  }
+  const isMember = ts.isElementAccessExpression(target) || ts.isPropertyAccessExpression(target);
+  if (!isMember || !needsCopyOfOwner(target, code)) return `${print(target)} = ${value}`;
+
+  const key = 'name' in target ? target.name.text : `[${print(target.argumentExpression)}]`;
+  const copy = `{ ...${print(target.expression)}, ${key}: ${value} }`;
+  return formatAssignment(target.expression, copy, print, code);
+}
+
+/** Whether `owner.field` or `owner[key]` is read-only, so that the owner has to be replaced. */
+function needsCopyOfOwner(node: ts.Node, code: CheckedFile): boolean {
+  const { checker, typeOf } = code;
+  if (ts.isElementAccessExpression(node)) {
+    return checker.getIndexInfosOfType(typeOf(node.expression)).some((each) => each.isReadonly);
+  }
+
+  // `me.id` is read-only, too, but assigning a copy to the variable `me` would not help.
+  if (!ts.isPropertyAccessExpression(node) || ts.isIdentifier(node.expression)) return false;
+  return isDeclaredReadOnly(node, code);
+}
+
+/**
+ * Whether assigning to `variable.field` is no remedy: the variable is a message, or the read-only
+ * state that a rule's condition gets, or the field itself is read-only.
+ */
+function isUnassignable(node: ts.Node, code: CheckedFile): boolean {
+  if (!ts.isPropertyAccessExpression(node) || !ts.isIdentifier(node.expression)) return false;
+
+  const ownerType = code.typeOf(node.expression);
+  const isMessage = ['from', 'type'].every((field) => ownerType.getProperty(field) !== undefined);
+  return isMessage || ownerType.aliasSymbol?.name === 'Readonly' || isDeclaredReadOnly(node, code);
+}
+
+function isDeclaredReadOnly(field: ts.Node, { checker }: CheckedFile): boolean {
+  const declarations = checker.getSymbolAtLocation(field)?.declarations ?? [];
+  return declarations.some((each) => ts.getCombinedModifierFlags(each) & ts.ModifierFlags.Readonly);
+}
+
+function explainReadOnly(node: ts.Node): string {
+  const subject = ts.isNonNullExpression(node) ? node.expression : node;
+  return `\`${subject.getText()}\` is read-only, so replace it with a copy.`;
+}

@@ -1,42 +1,57 @@
-// Fixes conditions that assign instead of comparing, or that return nothing.
+// Suggests fixes for tests that assign instead of comparing, and for conditions that return
+// nothing. A condition is a function that decides whether a rule applies, such as
+// `when: { 'is the leader': (me) => me.role === 'leader' }`.
 
 import ts from 'typescript';
-import type { Fixer } from './fix.ts';
+import type { CheckedFile, Fix, Fixer } from './fix.ts';
 import { matchAssignment } from './fix.ts';
 
-const isTested = (node: ts.Node): boolean =>
-  ts.isIfStatement(node.parent) ||
-  (ts.isParenthesizedExpression(node.parent) && isTested(node.parent));
+export const conditionFixers: readonly Fixer[] = [fixAssignmentInCondition, fixMissingReturn];
 
-export const fixAssignmentInCondition: Fixer = (node, { errorAt }) => {
-  const { left, right } = matchAssignment(node) ?? {};
-  if (!left || !right || !ts.isPropertyAccessExpression(left)) return undefined;
-  // A condition gets a read-only state, so the compiler objects to the field.
-  const isRefused = !ts.isExpressionStatement(node.parent) && errorAt(left.name) !== undefined;
-  if (!isTested(node) && !(isRefused && ts.findAncestor(node, isCondition))) return undefined;
+/** Fixes `me.role = 'leader'` as the test of an `if`, or as a value in a rule's condition. */
+export function fixAssignmentInCondition(node: ts.Node, { errorAt }: CheckedFile): Fix | undefined {
+  const assignment = matchAssignment(node);
+  if (!assignment) return undefined;
+  const { left, right } = assignment;
+  if (!ts.isPropertyAccessExpression(left)) return undefined;
+
+  // A condition gets a read-only state, so the compiler reports an error at the field.
+  const isRejectedValue =
+    !ts.isExpressionStatement(node.parent) && errorAt(left.name) !== undefined;
+  const isValueInCondition = isRejectedValue && ts.findAncestor(node, isCondition) !== undefined;
+  if (!isTestOfIf(node) && !isValueInCondition) return undefined;
+
   return {
     why: '`=` assigns, and `===` compares.',
-    write: (show) => `${show(left)} === ${show(right)}`,
+    write: (print) => `${print(left)} === ${print(right)}`,
   };
-};
+}
 
-/** Several rules may share their conditions, so these need not stand in a `when`. Their names are phrases in quotes. */
-const isCondition = (node: ts.Node): boolean =>
-  ts.isPropertyAssignment(node) &&
-  (ts.isStringLiteral(node.name) || node.name.getText() === 'when');
+/** Fixes a condition such as `(me) => { me.role === 'leader'; }`. */
+function fixMissingReturn(node: ts.Node, { typeOf }: CheckedFile): Fix | undefined {
+  if (!ts.isArrowFunction(node) || !ts.isBlock(node.body)) return undefined;
+  if (!isCondition(node.parent) || node.body.statements.length > 1) return undefined;
 
-const withoutReturn: Fixer = (node, { typeOf }) => {
-  if (!ts.isArrowFunction(node) || !ts.isBlock(node.body) || !isCondition(node.parent)) {
-    return undefined;
-  }
-  const [only, second] = node.body.statements;
-  if (!only || second || !ts.isExpressionStatement(only)) return undefined;
-  if (!(typeOf(only.expression).flags & ts.TypeFlags.BooleanLike)) return undefined;
-  const head = node.getText().slice(0, node.body.getStart() - node.getStart());
+  const [statement] = node.body.statements;
+  if (!statement || !ts.isExpressionStatement(statement)) return undefined;
+  if (!(typeOf(statement.expression).flags & ts.TypeFlags.BooleanLike)) return undefined;
+
+  const textBeforeBody = node.getText().slice(0, node.body.getStart() - node.getStart());
   return {
     why: 'A function with braces needs `return`.',
-    write: (show) => `${head}{ return ${show(only.expression)}; }`,
+    write: (print) => `${textBeforeBody}{ return ${print(statement.expression)}; }`,
   };
-};
+}
 
-export const conditionFixers: readonly Fixer[] = [fixAssignmentInCondition, withoutReturn];
+function isTestOfIf({ parent }: ts.Node): boolean {
+  return ts.isParenthesizedExpression(parent) ? isTestOfIf(parent) : ts.isIfStatement(parent);
+}
+
+/**
+ * Conditions that several rules share are defined outside of any `when`. We recognize them by
+ * their names, which are phrases in quotes.
+ */
+function isCondition(node: ts.Node): boolean {
+  if (!ts.isPropertyAssignment(node)) return false;
+  return ts.isStringLiteral(node.name) || node.name.getText() === 'when';
+}

@@ -1,4 +1,7 @@
-// Puts a complaint of the compiler into plain words, without the names of our types. Code in them stands between backticks.
+// Puts a compiler error into plain words for a student, with code between backticks. TypeScript's
+// messages name our internal types, so we say "the state of a node" or "a list" instead. Most
+// details come from parsing the English text of the error.
+// Students write rules: conditions under `when`, and an action that gets `(me, event, act)`.
 
 import ts from 'typescript';
 import { errorCode } from './error-codes.ts';
@@ -6,185 +9,17 @@ import type { CheckedFile } from './fix.ts';
 import { isProvidedSourceFile, formatFieldNames } from './fix.ts';
 import { findWrongField } from './wrong-field.ts';
 
-export function describeCompilerDiagnostic(diagnostic: ts.Diagnostic, code: CheckedFile): string {
-  const words = describeComplaint(diagnostic, code);
-  const field = findWrongField(ts.flattenDiagnosticMessageText(diagnostic.messageText, '\n'));
-  if (!field || words.includes(quoted(field.path))) return words;
+const maxListedFields = 8;
 
-  const [actual, expected] = [field.actual, field.expected].map(
-    (type) => type && describeType(type, code),
-  );
-  if (actual === expected) return `${words} The mistake is in the field ${quoted(field.path)}.`;
-  return `${words} The field ${quoted(field.path)} is ${actual}, but it must be ${expected}.`;
-}
-
-const describeType = (type: string, code: CheckedFile) =>
-  kinds.get(type) ?? described(type, code) ?? quoted(type);
-
-function describeComplaint(diagnostic: ts.Diagnostic, code: CheckedFile): string {
-  const { start = 0, length = 0, messageText } = diagnostic;
-  const { file } = code;
-  const raw = ts.flattenDiagnosticMessageText(messageText, '\n');
-  const kindOf = (type: string) => describeType(type, code);
-  const node = findAstNodeAt(file, start);
-  const name = node.getText();
-  const access = ts.findAncestor(node, ts.isPropertyAccessExpression);
-  const owner = access?.expression.getText() ?? '';
-  const [, first = '', second = ''] = /'(.+?)'(?:[^']+'(.+?)'(?=[ .]|$))?/.exec(raw) ?? [];
-  const meant = /Did you mean (?:to write )?'(.+)'\?/.exec(raw)?.[1];
-  const guess = meant === undefined ? '' : ` Did you mean ${quoted(meant)}?`;
-  const isCondition = ts.findAncestor(
-    node,
-    (each) => ts.isPropertyAssignment(each) && each.name.getText() === 'when',
-  );
-
-  const missing =
-    /Property '(\w+)' is missing/.exec(raw)?.[1] ??
-    /is missing the following properties from .*: (.+)/.exec(raw)?.[1];
-  if (/^Type '.*' is missing .* from type 'Log'/.test(raw)) {
-    return 'This must be a log, such as `Log.empty` or `Log.of(entries)`.';
-  }
-  if (/Type 'Log' is not assignable to type 'LogWrite'|types of '?(log\.)?upTo/i.test(raw)) {
-    return 'Of the log, write only what changes: `log: { upTo, from, entries }` deletes all after `upTo`, and writes `entries` at `from`.';
-  }
-  if (missing?.startsWith('length, ')) return 'This must be a list.';
-  if (missing !== undefined) {
-    return `Something is missing here: ${missing.replace(/\b(?!and|more|\d)\w+/g, '`$&`').replace(/\.$/, '')}.`;
-  }
-  switch (diagnostic.code) {
-    case errorCode.identifierExpected:
-      return 'A name is missing here.';
-    case errorCode.tokenExpected:
-      return describeMissingToken(first, start, file);
-    case errorCode.expressionExpected:
-      return 'A value is missing here.';
-    case errorCode.unknownName:
-    case errorCode.misspelledName:
-      return (
-        unknownName(node, isCondition !== undefined) ??
-        `Nothing here is called \`${name}\`.${guess}`
-      );
-    case errorCode.unknownProperty:
-    case errorCode.misspelledProperty:
-      if (owner === 'act' && name === 'reply') {
-        return 'This rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
-      }
-      if (
-        access &&
-        name in Array.prototype &&
-        code.checker.isArrayType(code.typeOf(access.expression))
-      ) {
-        return `\`${owner}\` is read-only. Make a copy first, \`const copy = [...${owner}];\`, and use that.`;
-      }
-      return `\`${owner}\` has no \`${name}\`.${guess || describeAvailableFields(access && code.typeOf(access.expression))}`;
-    case errorCode.readOnlyProperty:
-      return isCondition
-        ? 'A condition cannot change anything. To compare, write `===`.'
-        : `\`${owner}.${name}\` is read-only.`;
-    case errorCode.readOnlyIndex: {
-      const record = ts.findAncestor(node, ts.isElementAccessExpression)?.expression.getText();
-      return `\`${record}\` is read-only. Replace it with a copy that has the change.`;
-    }
-    case errorCode.excessProperty:
-    case errorCode.misspelledExcessProperty:
-      return `There is no field \`${name}\` here.${guess}`;
-    case errorCode.noOverlap:
-      return `These can never be equal: one is ${kindOf(first)}, and the other is ${kindOf(second)}.`;
-    case errorCode.notAssignable:
-    case errorCode.argumentNotAssignable:
-    case errorCode.misspelledValue:
-      if (/Type '(void|undefined)' is not assignable to type 'boolean'/.test(raw) && isCondition) {
-        return 'A condition must return `true` or `false`. A function with braces needs `return` for that.';
-      }
-      if (isCondition && /type 'boolean'/.test(raw)) {
-        return 'A condition must return `true` or `false`.';
-      }
-      if (kindOf(first) === kindOf(second)) {
-        return `This is ${kindOf(first)}, but not of the kind that is needed here.`;
-      }
-      return `This is ${kindOf(first)}, but it must be ${kindOf(second)}.${guess || itsFields(node, start + length, code)}`;
-    case errorCode.wrongArgumentCount:
-      return raw.replace(
-        /Expected (\S+) arguments, but got (\d+)/,
-        (_, wanted: string, got: string) =>
-          `This function takes ${wanted} argument${wanted === '1' ? '' : 's'}, not ${got}`,
-      );
-    case errorCode.notCallable:
-      return 'This is no function, so it cannot be called.';
-    default:
-      // The lines after the first one follow the mistake into our types.
-      return (raw.split('\n')[0] ?? '')
-        .replace(
-          /(?:\b(type|constraint|signature) )?(?<!\w)'(.+?)'(?=[ .,?]|$)/gi,
-          (_, word: string | undefined, text: string) =>
-            described(text, code) ?? `${word === undefined ? '' : `${word} `}${quoted(text)}`,
-        )
-        .replace(/^[a-z]/, (letter) => letter.toUpperCase());
-  }
-}
-
-/** The compiler names the token that would let it read on. That is often not the one to write. */
-function describeMissingToken(token: string, at: number, file: ts.SourceFile): string {
-  // In `isLeader && me.role = 'leader'`, the expression seems to end before the `=`.
-  const endsExpression = [',', ';', ')'].includes(token);
-  if (endsExpression && /^=[^=>]/.test(file.text.slice(at, at + 2))) {
-    return '`=` assigns, which is not possible here. To compare, write `===`.';
-  }
-
-  // After `holdsLease(me,`, the next condition seems to be another argument.
-  const around = ts.findAncestor(
-    findAstNodeAt(file, at),
-    (each) => ts.isCallExpression(each) || ts.isObjectLiteralExpression(each) || ts.isBlock(each),
-  );
-  const isUnclosed = around && ts.isCallExpression(around) && around.arguments.end === around.end;
-  if (token === ',' && isUnclosed) {
-    const line = file.getLineAndCharacterOfPosition(around.arguments.pos).line + 1;
-    return `A \`)\` is missing. The \`(\` after \`${around.expression.getText()}\` on line ${line} is never closed.`;
-  }
-
-  return `A ${quoted(token)} is missing here, or there is a mistake just before.`;
-}
-
-export function findAstNodeAt(node: ts.Node, at: number): ts.Node {
-  const inner = ts.forEachChild(node, (each) =>
-    each.pos <= at && at < each.end ? each : undefined,
-  );
-  return inner ? findAstNodeAt(inner, at) : node;
-}
-
-/** The compiler writes strings in double quotes, and the exercises in single ones. */
-const quoted = (code: string) => `\`${code.replaceAll('"', "'")}\``;
-
-const kinds = new Map([
+const simpleTypeDescriptions = new Map([
   ['string', 'a string'],
   ['number', 'a number'],
   ['boolean', '`true` or `false`'],
   ['Role', "a role, such as `'follower'`"],
 ]);
 
-/** Words for a type that is ours, or too long to read. Undefined for any other text. */
-function described(type: string, code: CheckedFile): string | undefined {
-  const [, some, nothing] = /^(.+) \| (null|undefined)$/.exec(type) ?? [];
-  if (some) return `${kinds.get(some) ?? described(some, code) ?? quoted(some)} or \`${nothing}\``;
-  const ours = code.program
-    .getSourceFiles()
-    .filter((file) => isProvidedSourceFile(file, code))
-    .flatMap(({ statements }) => [...statements])
-    .filter(
-      (each) =>
-        ts.isInterfaceDeclaration(each) ||
-        ts.isTypeAliasDeclaration(each) ||
-        ts.isClassDeclaration(each),
-    )
-    .map(({ name }) => name?.text);
-  const words = type.replace(/"[^"]*"/g, '').split(/\W+/);
-  if (!/[<{]|=>|\[\]$|\wState$/.test(type) && !words.some((word) => ours.includes(word))) {
-    return undefined;
-  }
-  return shapes.find(([looks]) => looks.test(type))?.[1] ?? kinds.get(type) ?? 'an object';
-}
-
-const shapes: readonly (readonly [RegExp, string])[] = [
+/** The first pattern that matches a type's text decides. */
+const complexTypeDescriptions: readonly (readonly [pattern: RegExp, description: string])[] = [
   [/^\(.*\) =>|^(Test|Action)</, 'a function'],
   [/\[\]$|^Configuration$/, 'a list'],
   [/^Set</, 'a `Set`'],
@@ -196,27 +31,289 @@ const shapes: readonly (readonly [RegExp, string])[] = [
   [/^BodyOf<|^Readonly<\{ type: /, 'a message: an object with a `type`'],
 ];
 
+interface ParsedError {
+  /** The compiler's message, with all of its lines. */
+  readonly text: string;
+  /** The offsets of the underlined code, and the innermost node at its start. */
+  readonly start: number;
+  readonly end: number;
+  readonly node: ts.Node;
+  /** `A` and `B` in "Type 'A' is not assignable to type 'B'". Each is empty if it is absent. */
+  readonly firstQuoted: string;
+  readonly secondQuoted: string;
+  /** The compiler's " Did you mean …?", with its leading space, or else empty. */
+  readonly suggestion: string;
+  readonly isInCondition: boolean;
+}
+
+export function describeCompilerDiagnostic(diagnostic: ts.Diagnostic, code: CheckedFile): string {
+  const error = parseError(diagnostic, code.file);
+  const description =
+    describeWrongShape(error.text) ?? describeByCode(diagnostic.code, error, code);
+
+  // If an object doesn't fit because of one field, point to that field.
+  const field = findWrongField(error.text);
+  if (!field) return description;
+  const path = formatCode(field.path);
+  if (description.includes(path)) return description;
+
+  const actual = field.actual && describeType(field.actual, code);
+  const expected = field.expected && describeType(field.expected, code);
+  if (actual === expected) return `${description} The mistake is in the field ${path}.`;
+  return `${description} The field ${path} is ${actual}, but it must be ${expected}.`;
+}
+
+function parseError(diagnostic: ts.Diagnostic, file: ts.SourceFile): ParsedError {
+  const text = ts.flattenDiagnosticMessageText(diagnostic.messageText, '\n');
+  const start = diagnostic.start ?? 0;
+  const node = findAstNodeAt(file, start);
+
+  const quotations = /'(.+?)'(?:[^']+'(.+?)'(?=[ .]|$))?/.exec(text);
+  const suggestedName = /Did you mean (?:to write )?'(.+)'\?/.exec(text)?.[1];
+  const conditions = ts.findAncestor(
+    node,
+    (ancestor) => ts.isPropertyAssignment(ancestor) && ancestor.name.getText() === 'when',
+  );
+  return {
+    text,
+    start,
+    end: start + (diagnostic.length ?? 0),
+    node,
+    firstQuoted: quotations?.[1] ?? '',
+    secondQuoted: quotations?.[2] ?? '',
+    suggestion: suggestedName === undefined ? '' : ` Did you mean ${formatCode(suggestedName)}?`,
+    isInCondition: conditions !== undefined,
+  };
+}
+
+/** Finds the innermost node at an offset. */
+export function findAstNodeAt(node: ts.Node, offset: number): ts.Node {
+  const inner = ts.forEachChild(node, (child) =>
+    child.pos <= offset && offset < child.end ? child : undefined,
+  );
+  return inner ? findAstNodeAt(inner, offset) : node;
+}
+
+/** Describes a wrong log or missing fields, which the compiler reports under various codes. */
+function describeWrongShape(text: string): string | undefined {
+  if (/^Type '.*' is missing .* from type 'Log'/.test(text)) {
+    return 'This must be a log, such as `Log.empty` or `Log.of(entries)`.';
+  }
+  if (/Type 'Log' is not assignable to type 'LogWrite'|types of '?(log\.)?upTo/i.test(text)) {
+    return 'Of the log, write only what changes: `log: { upTo, from, entries }` deletes all after `upTo`, and writes `entries` at `from`.';
+  }
+
+  const missingFields =
+    /Property '(\w+)' is missing/.exec(text)?.[1] ??
+    /is missing the following properties from .*: (.+)/.exec(text)?.[1];
+  if (missingFields === undefined) return undefined;
+  if (missingFields.startsWith('length, ')) return 'This must be a list.';
+
+  // "term, success, and 2 more." becomes "`term`, `success`, and 2 more".
+  const list = missingFields.replace(/\b(?!and|more|\d)\w+/g, '`$&`').replace(/\.$/, '');
+  return `Something is missing here: ${list}.`;
+}
+
+// oxlint-disable-next-line complexity -- a flat list of error codes
+function describeByCode(errorNumber: number, error: ParsedError, code: CheckedFile): string {
+  const { node } = error;
+  switch (errorNumber) {
+    case errorCode.identifierExpected:
+      return 'A name is missing here.';
+    case errorCode.tokenExpected:
+      return describeMissingToken(error, code.file);
+    case errorCode.expressionExpected:
+      return 'A value is missing here.';
+    case errorCode.unknownName:
+    case errorCode.misspelledName:
+      return describeUnknownName(error);
+    case errorCode.unknownProperty:
+    case errorCode.misspelledProperty:
+      return describeUnknownField(error, code);
+    case errorCode.readOnlyProperty: {
+      if (error.isInCondition) {
+        return 'A condition cannot change anything. To compare, write `===`.';
+      }
+      const owner = findOwner(node)?.getText() ?? '';
+      return `\`${owner}.${node.getText()}\` is read-only.`;
+    }
+    case errorCode.readOnlyIndex: {
+      const record = ts.findAncestor(node, ts.isElementAccessExpression)?.expression.getText();
+      return `\`${record}\` is read-only. Replace it with a copy that has the change.`;
+    }
+    case errorCode.excessProperty:
+    case errorCode.misspelledExcessProperty:
+      return `There is no field \`${node.getText()}\` here.${error.suggestion}`;
+    case errorCode.noOverlap: {
+      const left = describeType(error.firstQuoted, code);
+      const right = describeType(error.secondQuoted, code);
+      return `These can never be equal: one is ${left}, and the other is ${right}.`;
+    }
+    case errorCode.notAssignable:
+    case errorCode.argumentNotAssignable:
+    case errorCode.misspelledValue:
+      return describeWrongType(error, code);
+    case errorCode.wrongArgumentCount:
+      return describeArgumentCount(error.text);
+    case errorCode.notCallable:
+      return 'This is no function, so it cannot be called.';
+    default:
+      return simplifyCompilerText(error.text, code);
+  }
+}
+
+/** The compiler names the token that would let it read on, which is often not the one to write. */
+function describeMissingToken(error: ParsedError, file: ts.SourceFile): string {
+  const { firstQuoted: token, start, node } = error;
+
+  // In `isLeader && me.role = 'leader'`, the expression seems to end before the `=`.
+  const endsExpression = [',', ';', ')'].includes(token);
+  const isAtAssignment = /^=[^=>]/.test(file.text.slice(start, start + 2));
+  if (endsExpression && isAtAssignment) {
+    return '`=` assigns, which is not possible here. To compare, write `===`.';
+  }
+
+  // After `holdsLease(me,`, the next condition seems to be another argument. A call that lacks its
+  // `)` ends where its arguments end.
+  const enclosing = ts.findAncestor(
+    node,
+    (each) => ts.isCallExpression(each) || ts.isObjectLiteralExpression(each) || ts.isBlock(each),
+  );
+  const isUnclosedCall =
+    enclosing && ts.isCallExpression(enclosing) && enclosing.arguments.end === enclosing.end;
+  if (token === ',' && isUnclosedCall) {
+    const line = file.getLineAndCharacterOfPosition(enclosing.arguments.pos).line + 1;
+    return `A \`)\` is missing. The \`(\` after \`${enclosing.expression.getText()}\` on line ${line} is never closed.`;
+  }
+
+  return `A ${formatCode(token)} is missing here, or there is a mistake just before.`;
+}
+
+function describeUnknownName({ node, suggestion, isInCondition }: ParsedError): string {
+  const name = node.getText();
+  if (name !== 'act') return `Nothing here is called \`${name}\`.${suggestion}`;
+  if (isInCondition) return 'A condition cannot use `act`. Only an action can.';
+
+  const action = ts.findAncestor(node, ts.isMethodDeclaration);
+  const actionName = action?.name.getText() ?? '';
+  const state = action?.parameters[0]?.getText() ?? 'me';
+  const event = action?.parameters[1]?.getText() ?? 'event';
+  return `Add \`act\` as the third parameter: \`${actionName}(${state}, ${event}, act)\`.`;
+}
+
+function describeUnknownField({ node, suggestion }: ParsedError, code: CheckedFile): string {
+  const name = node.getText();
+  const owner = findOwner(node);
+  const ownerText = owner?.getText() ?? '';
+  if (ownerText === 'act' && name === 'reply') {
+    return 'This rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
+  }
+
+  // An array that lacks a method such as `reverse` is a read-only array.
+  const ownerType = owner && code.typeOf(owner);
+  if (ownerType && name in Array.prototype && code.checker.isArrayType(ownerType)) {
+    return `\`${ownerText}\` is read-only. Make a copy first, \`const copy = [...${ownerText}];\`, and use that.`;
+  }
+
+  const hint = suggestion || describeAvailableFields(ownerType);
+  return `\`${ownerText}\` has no \`${name}\`.${hint}`;
+}
+
+/** Finds `me.log` from the `length` in `me.log.length`. */
+const findOwner = (fieldName: ts.Node) =>
+  ts.findAncestor(fieldName, ts.isPropertyAccessExpression)?.expression;
+
+function describeWrongType(error: ParsedError, code: CheckedFile): string {
+  if (error.isInCondition && error.text.includes("type 'boolean'")) {
+    const returnsNothing = /Type '(void|undefined)' is not assignable to type 'boolean'/;
+    return returnsNothing.test(error.text)
+      ? 'A condition must return `true` or `false`. A function with braces needs `return` for that.'
+      : 'A condition must return `true` or `false`.';
+  }
+
+  const actual = describeType(error.firstQuoted, code);
+  const expected = describeType(error.secondQuoted, code);
+  if (actual === expected) return `This is ${actual}, but not of the kind that is needed here.`;
+
+  const hint = error.suggestion || describeExpectedFields(error, code);
+  return `This is ${actual}, but it must be ${expected}.${hint}`;
+}
+
+/** If the error is about an argument that has to be an object, lists the fields of that object. */
+function describeExpectedFields({ node, end }: ParsedError, { checker }: CheckedFile): string {
+  const argument = ts.findAncestor(node, (ancestor) => ancestor.end >= end);
+  if (!argument || !ts.isExpression(argument) || !ts.isCallExpression(argument.parent)) return '';
+
+  const expected = checker.getContextualType(argument)?.getNonNullableType();
+  if (!expected || !(expected.flags & ts.TypeFlags.Object)) return '';
+
+  const fields = expected.getProperties();
+  return isWorthListing(fields) ? ` That object has ${formatFieldNames(fields)}.` : '';
+}
+
+/** Returns a sentence to append, with its leading space, or nothing if the list would be long. */
 export function describeAvailableFields(type: ts.Type | undefined): string {
   const fields = type?.getProperties() ?? [];
-  return fields.length === 0 || fields.length > 8 ? '' : ` It has ${formatFieldNames(fields)}.`;
+  return isWorthListing(fields) ? ` It has ${formatFieldNames(fields)}.` : '';
 }
 
-/** The fields of the object that an argument has to be. The argument begins with this node, and has this end. */
-function itsFields(node: ts.Node, end: number, { checker }: CheckedFile): string {
-  const argument = ts.findAncestor(node, (each) => each.end >= end);
-  if (!argument || !ts.isExpression(argument) || !ts.isCallExpression(argument.parent)) return '';
-  const wanted = checker.getContextualType(argument)?.getNonNullableType();
-  const fields = wanted && wanted.flags & ts.TypeFlags.Object ? wanted.getProperties() : [];
-  return fields.length === 0 || fields.length > 8
-    ? ''
-    : ` That object has ${formatFieldNames(fields)}.`;
+const isWorthListing = (fields: readonly ts.Symbol[]) =>
+  fields.length > 0 && fields.length <= maxListedFields;
+
+function describeArgumentCount(text: string): string {
+  const counts = /Expected (\S+) arguments, but got (\d+)/;
+  return text.replace(counts, (_, expected: string, actual: string) => {
+    const noun = expected === '1' ? 'argument' : 'arguments';
+    return `This function takes ${expected} ${noun}, not ${actual}`;
+  });
 }
 
-/** How to get a name that a rule has, but not in this place. */
-function unknownName(node: ts.Node, isCondition: boolean): string | undefined {
-  if (node.getText() !== 'act') return undefined;
-  if (isCondition) return 'A condition cannot use `act`. Only an action can.';
-  const action = ts.findAncestor(node, ts.isMethodDeclaration);
-  const [me = 'me', event = 'event'] = action?.parameters.map((each) => each.getText()) ?? [];
-  return `Add \`act\` as the third parameter: \`${action?.name.getText() ?? ''}(${me}, ${event}, act)\`.`;
+/** Keeps the compiler's wording, but replaces "type 'Log'" with "a log", and 'x' with `x`. */
+function simplifyCompilerText(text: string, code: CheckedFile): string {
+  // The lines after the first one follow the mistake into our types.
+  const firstLine = text.split('\n')[0] ?? '';
+
+  const quotation = /(?:\b(type|constraint|signature) )?(?<!\w)'(.+?)'(?=[ .,?]|$)/gi;
+  const simplified = firstLine.replace(quotation, (_, noun: string | undefined, quoted: string) => {
+    const prefix = noun === undefined ? '' : `${noun} `;
+    return describeComplexType(quoted, code) ?? prefix + formatCode(quoted);
+  });
+  return simplified.replace(/^[a-z]/, (letter) => letter.toUpperCase());
 }
+
+function describeType(type: string, code: CheckedFile): string {
+  return simpleTypeDescriptions.get(type) ?? describeComplexType(type, code) ?? formatCode(type);
+}
+
+/** Describes a type that is nullable, ours, or hard to read. Any other text gives undefined. */
+function describeComplexType(type: string, code: CheckedFile): string | undefined {
+  const [, nonNullType, nullish] = /^(.+) \| (null|undefined)$/.exec(type) ?? [];
+  if (nonNullType) return `${describeType(nonNullType, code)} or \`${nullish}\``;
+
+  // This matches generics, object types, functions, arrays, and names such as `VotingState`.
+  const isHardToRead = /[<{]|=>|\[\]$|\wState$/.test(type);
+  if (!isHardToRead && !mentionsProvidedType(type, code)) return undefined;
+
+  const description = complexTypeDescriptions.find(([pattern]) => pattern.test(type))?.[1];
+  return description ?? simpleTypeDescriptions.get(type) ?? 'an object';
+}
+
+function mentionsProvidedType(type: string, code: CheckedFile): boolean {
+  const providedNames = code.program
+    .getSourceFiles()
+    .filter((file) => isProvidedSourceFile(file, code))
+    .flatMap(({ statements }) => [...statements])
+    .filter(
+      (statement) =>
+        ts.isInterfaceDeclaration(statement) ||
+        ts.isTypeAliasDeclaration(statement) ||
+        ts.isClassDeclaration(statement),
+    )
+    .map(({ name }) => name?.text);
+
+  const withoutStrings = type.replace(/"[^"]*"/g, '');
+  return withoutStrings.split(/\W+/).some((word) => providedNames.includes(word));
+}
+
+/** The compiler writes strings in double quotes, but the exercises use single quotes. */
+const formatCode = (text: string) => `\`${text.replaceAll('"', "'")}\``;

@@ -6,7 +6,10 @@ import ts from 'typescript';
 import { unionMembers } from './fix.ts';
 
 export interface FieldHolder {
-  /** A local event counts as a message. A `logWrite` is the `log` in `act.persist({ log })`. */
+  /**
+   * `disk` is what a node persists, and `logWrite` is the `log` in `act.persist({ log })`. A local
+   * event, such as a timeout, counts as a message.
+   */
   readonly kind: 'state' | 'disk' | 'logWrite' | 'message';
   /** The `type` of a message, such as `RequestVote`. Each type of message has its own fields. */
   readonly messageType?: string;
@@ -27,18 +30,20 @@ const markers = [
 const markerFiles = ['/lib/node/contract.ts', '/lib/rules/rule.ts'];
 
 /**
- * Lists the holders that a value of this type can be. In a rule on any message, there are many.
- * The list is empty if the value can also be something else, because that may have any field.
+ * Lists the holders that a value of this type can be. A union of messages gives one for each.
+ * The list is empty if the value can also be another object, which may have any field.
  */
 export function listFieldHolders(type: ts.Type, checker: ts.TypeChecker): FieldHolder[] {
   const members = unionMembers(checker.getApparentType(type.getNonNullableType()));
-  const holders = members.flatMap((member) => recognizeHolder(member, checker) ?? []);
+  const holders = members
+    .map((member) => recognizeHolder(member, checker))
+    .filter((holder) => holder !== undefined);
   return holders.length === members.length ? holders : [];
 }
 
 function recognizeHolder(type: ts.Type, checker: ts.TypeChecker): FieldHolder | undefined {
   const marker = markers.find(({ field, declaredIn }) =>
-    type.getProperty(field)?.declarations?.some((each) => isInOurType(each, declaredIn)),
+    type.getProperty(field)?.declarations?.some((each) => isInMarkerType(each, declaredIn)),
   );
   if (!marker || isCopy(type)) return undefined;
   if (marker.kind !== 'message') return { kind: marker.kind, type };
@@ -47,7 +52,7 @@ function recognizeHolder(type: ts.Type, checker: ts.TypeChecker): FieldHolder | 
   return messageType === undefined ? undefined : { kind: 'message', messageType, type };
 }
 
-function isInOurType(declaration: ts.Declaration, typeNames: readonly string[]): boolean {
+function isInMarkerType(declaration: ts.Declaration, typeNames: readonly string[]): boolean {
   const { fileName } = declaration.getSourceFile();
   const type = ts.findAncestor(declaration, isTypeDeclaration);
   return (
@@ -77,6 +82,7 @@ export const isSameHolder = (one: FieldHolder, other: FieldHolder): boolean =>
 /**
  * Whether any protocol in the program gives the holder this field. The holder's own type may lack
  * it: a helper that takes a `NodeState` can still read `votesGranted`, which our rules write.
+ * A protocol is a type that declares a chapter's `state` and `messages`.
  */
 export function isFieldOfProtocol(name: string, holder: FieldHolder, program: ts.Program): boolean {
   if (holder.kind === 'logWrite') return false;

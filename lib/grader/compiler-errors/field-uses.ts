@@ -1,5 +1,7 @@
-// Lists where a student's files read and write fields, and to which holder each field belongs.
-// field-holders.ts says what a holder is, and unknown-fields.ts draws the conclusions.
+// Lists where a student's files read and write fields, so that unknown-fields.ts can find a field
+// that is written but never read, or the reverse. Each use records which holder it belongs to.
+// A holder is an object whose fields our code defines: a node's state, a message, or what the node
+// persists to its disk (see field-holders.ts).
 
 import ts from 'typescript';
 import type { FieldHolder } from './field-holders.ts';
@@ -39,8 +41,8 @@ export function listFieldUses(code: StudentCode): FieldUses {
 
   const visit = (node: ts.Node): void => {
     if (ts.isTypeNode(node) || ts.isImportDeclaration(node)) return;
-    uses.push(...usesByName(node, code), ...writesByValue(node, code));
-    copied.push(...holdersCopiedAt(node, code));
+    uses.push(...listUsesByName(node, code), ...listWritesByValue(node, code));
+    copied.push(...listCopiedHolders(node, code));
     ts.forEachChild(node, visit);
   };
   code.files.forEach(visit);
@@ -49,10 +51,10 @@ export function listFieldUses(code: StudentCode): FieldUses {
 }
 
 /** Finds the uses that name a field of an existing object, such as `me.seen` or `'seen' in me`. */
-function usesByName(node: ts.Node, code: StudentCode): FieldUse[] {
+function listUsesByName(node: ts.Node, code: StudentCode): FieldUse[] {
   const { checker } = code;
   const usesOf = (owner: ts.Node, key: ts.Node, accesses: readonly FieldUse['access'][]) => {
-    const type = checker.getTypeAtLocation(withoutWrappers(owner));
+    const type = checker.getTypeAtLocation(unwrap(owner));
     const holders = listFieldHolders(type, checker);
 
     return namesOf(key, checker).flatMap((name) => {
@@ -108,12 +110,12 @@ function usesByName(node: ts.Node, code: StudentCode): FieldUse[] {
  * `me.count++` only writes, because the old value goes nowhere but back into the field.
  */
 function accessesAt(field: ts.Node): FieldUse['access'][] {
-  const node = withWrappers(field);
+  const node = outermostWrapper(field);
   const { parent } = node;
   if (isAssignmentTarget(node) || ts.isDeleteExpression(parent)) return ['write'];
   if (!isUpdatedBy(parent, node)) return ['read'];
 
-  const isResultUnused = ts.isExpressionStatement(withWrappers(parent).parent);
+  const isResultUnused = ts.isExpressionStatement(outermostWrapper(parent).parent);
   return isResultUnused ? ['write'] : ['read', 'write'];
 }
 
@@ -146,31 +148,32 @@ function isUpdatedBy(operation: ts.Node, target: ts.Node): boolean {
 }
 
 /**
- * Finds the fields of the student's object literals that a value brings to where it is used. So
- * `act.persist({ vote })` writes `vote` to the disk, and so does `act.persist({ ...fields })`
- * after `const fields = { vote }`.
+ * Lists the fields that are written by passing, assigning, or returning one of the student's object
+ * literals. `act.persist({ vote })` writes `vote` to the disk, and so does
+ * `act.persist({ ...fields })` after `const fields = { vote }`.
  */
-function writesByValue(node: ts.Node, code: StudentCode): FieldUse[] {
+function listWritesByValue(node: ts.Node, code: StudentCode): FieldUse[] {
   if (!ts.isExpression(node) || isAssignmentTarget(node)) return [];
 
   const { checker, files } = code;
   const type = checker.getTypeAtLocation(node);
-  const members = new Set([
-    // A literal that spreads an untyped value has no type either, so take its fields as written.
-    ...(ts.isObjectLiteralExpression(node) ? node.properties : []),
-    ...unionMembers(type)
-      .flatMap((each) => each.getProperties())
-      .flatMap(({ declarations = [] }) => declarations)
-      .filter(ts.isObjectLiteralElement)
-      .filter((each) => files.includes(each.getSourceFile())),
-  ]);
+
+  // A literal that spreads an untyped value has no type either, so take its fields as written.
+  const writtenMembers = ts.isObjectLiteralExpression(node) ? node.properties : [];
+  const membersOfType = unionMembers(type)
+    .flatMap((member) => member.getProperties())
+    .flatMap((field) => field.declarations ?? [])
+    .filter(ts.isObjectLiteralElement)
+    .filter((declaration) => files.includes(declaration.getSourceFile()));
+  const members = new Set([...writtenMembers, ...membersOfType]);
   if (members.size === 0) return [];
 
-  // Nobody can follow an untyped literal to its uses, so it may end up anywhere.
+  // We can't follow an untyped literal to its uses, so it may end up anywhere.
   const isUntypedLiteral = (type.flags & ts.TypeFlags.Any) !== 0;
-  const destination = destinationOf(node, checker) ?? (isUntypedLiteral ? type : undefined);
+  const destination = findDestinationType(node, checker) ?? (isUntypedLiteral ? type : undefined);
   if (!destination) return [];
 
+  // Of all the messages that the destination accepts, the value's `type` field selects one.
   const messageType = messageTypeOf(type, checker);
   const holders = listFieldHolders(destination, checker).filter(
     (each) => each.kind !== 'message' || !messageType || each.messageType === messageType,
@@ -182,29 +185,32 @@ function writesByValue(node: ts.Node, code: StudentCode): FieldUse[] {
 
     return namesOf(key, checker).map((name): FieldUse => {
       // A generic function takes the literal's own type, which says nothing about where it goes.
-      const wanted = declarationOf(name, destination, checker);
-      const isOpen = wanted === member || mayDescribeHolder(wanted, code);
-      const mayBeHolder = holders.length === 0 && isOpen;
+      const expectedField = declarationOf(name, destination, checker);
+      const isDestinationUnclear =
+        expectedField === member || mayDescribeHolder(expectedField, code);
+      const mayBeHolder = holders.length === 0 && isDestinationUnclear;
       return { access: 'write', name, node: key, holders, mayBeHolder, declaration: member };
     });
   });
 }
 
-/** The type of the place to which a value is passed, assigned, or returned, if it has one. */
-function destinationOf(value: ts.Expression, checker: ts.TypeChecker): ts.Type | undefined {
-  const node = withWrappers(value);
+/** Finds the type that is expected where a value is passed, assigned, or returned. */
+function findDestinationType(value: ts.Expression, checker: ts.TypeChecker): ts.Type | undefined {
+  const node = outermostWrapper(value);
+
+  // `Object.assign(me, { seen })` writes to its first argument.
   const call = matchMethodCall(node.parent);
-  const [target] = call?.given ?? [];
+  const [target] = call?.args ?? [];
   const isObjectAssign = call?.name === 'assign' && call.owner.getText() === 'Object';
   if (isObjectAssign && target && target !== node) {
-    return checker.getTypeAtLocation(withoutWrappers(target));
+    return checker.getTypeAtLocation(unwrap(target));
   }
 
   return ts.isExpression(node) ? checker.getContextualType(node) : undefined;
 }
 
 /** Finds a holder whose fields all go to another object: by `...`, or as in `act.persist(me)`. */
-function holdersCopiedAt(node: ts.Node, { checker }: StudentCode): FieldHolder[] {
+function listCopiedHolders(node: ts.Node, { checker }: StudentCode): FieldHolder[] {
   const holdersAt = (each: ts.Node) => listFieldHolders(checker.getTypeAtLocation(each), checker);
   if (ts.isBindingElement(node) && node.dotDotDotToken) return holdersAt(node.parent);
   if (!ts.isExpression(node)) return [];
@@ -212,15 +218,15 @@ function holdersCopiedAt(node: ts.Node, { checker }: StudentCode): FieldHolder[]
   const sources = holdersAt(node);
   if (sources.length === 0) return [];
 
-  const destination = destinationOf(node, checker);
+  const destination = findDestinationType(node, checker);
   const targets = destination ? listFieldHolders(destination, checker) : [];
-  const isSpread = ts.isSpreadAssignment(withWrappers(node).parent);
+  const isSpread = ts.isSpreadAssignment(outermostWrapper(node).parent);
   if (!isSpread && targets.length === 0) return [];
 
   return sources.filter((source) => {
     // The literal around a message's fields may give them another `type`.
     if (isSpread && source.kind === 'message') return true;
-    // That the disk goes into the state is no news: see `reaches` in unknown-fields.ts.
+    // `reaches` in unknown-fields.ts already assumes that the disk is copied into the state.
     if (source.kind === 'disk' && targets.some(({ kind }) => kind === 'state')) return false;
     return !targets.some((target) => isSameHolder(source, target));
   });
@@ -230,11 +236,12 @@ function holdersCopiedAt(node: ts.Node, { checker }: StudentCode): FieldHolder[]
 function namesOf(key: ts.Node, checker: ts.TypeChecker): (string | undefined)[] {
   if (ts.isComputedPropertyName(key)) return namesOf(key.expression, checker);
 
+  // In `me[key]`, `key in me`, and `{ [key]: 1 }`, `key` is a variable, and not the field's name.
   const isEvaluated = [
     ts.isElementAccessExpression,
     ts.isBinaryExpression,
     ts.isComputedPropertyName,
-  ].some((is) => is(key.parent));
+  ].some((isKind) => isKind(key.parent));
   if (ts.isStringLiteralLike(key) || (ts.isMemberName(key) && !isEvaluated)) return [key.text];
 
   return unionMembers(checker.getTypeAtLocation(key)).map((type) =>
@@ -250,7 +257,7 @@ function declarationOf(name: string | undefined, owner: ts.Type, checker: ts.Typ
 /**
  * Whether an object that has no holder's type may still be one, judging by a field's declaration.
  * It may if the field has none, or if the student declared it in a type: a helper can take the
- * state as `{ seen?: number }`. A field of a literal, a class, or one of our types rules that out.
+ * state as `{ seen?: number }`. A field of a literal, a class, or one of our types rules it out.
  */
 function mayDescribeHolder(declaration: ts.Declaration | undefined, { files }: StudentCode) {
   if (!declaration) return true;
@@ -266,8 +273,7 @@ function isWrapper(
   return ts.isParenthesizedExpression(node) || ts.isNonNullExpression(node);
 }
 
-const withoutWrappers = (node: ts.Node): ts.Node =>
-  isWrapper(node) ? withoutWrappers(node.expression) : node;
+const unwrap = (node: ts.Node): ts.Node => (isWrapper(node) ? unwrap(node.expression) : node);
 
-const withWrappers = (node: ts.Node): ts.Node =>
-  isWrapper(node.parent) ? withWrappers(node.parent) : node;
+const outermostWrapper = (node: ts.Node): ts.Node =>
+  isWrapper(node.parent) ? outermostWrapper(node.parent) : node;

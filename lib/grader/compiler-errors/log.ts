@@ -1,123 +1,186 @@
-// Fixes code that treats a Log as an array. A Log has no `length` and no `[index]` on purpose: with them, code that counts from 0
-// would compile, and be off by one. For the same reason, each fix says which indexes it means.
+// Suggests fixes for code that treats a Log (lib/node/log.ts) as an array. A Log is immutable, and
+// its indexes count from 1. It has no `length` and no `[index]` on purpose: with them, code that
+// counts from 0 would compile, and be off by one. We can't be sure how a student counts, so the
+// fixes say which indexes they mean. fix.ts explains fixers and `print`.
 
 import ts from 'typescript';
-import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
+import type { CheckedFile, Fix, Fixer, MethodCall, PrintFixed } from './fix.ts';
 import { matchAssignment, isUsedAsStatement, matchMethodCall, printAsOperand } from './fix.ts';
 
-const fromOne = 'The log counts from 1, as in the paper, and its last index is `lastIndex`.';
-const immutable = 'A log never changes in place, so assign the new one.';
-const upTo = '`upTo(i)` keeps the entries up to and including index i, counting from 1.';
+const countsFromOne = 'The log counts from 1, as in the paper, and its last index is `lastIndex`.';
+const isImmutable = 'A log never changes in place, so assign the new one.';
+const meaningOfUpTo = '`upTo(i)` keeps the entries up to and including index i, counting from 1.';
 
+export const logFixers: readonly Fixer[] = [
+  fixAssignment,
+  fixEntryRead,
+  fixLoopBounds,
+  fixLength,
+  fixArrayMethod,
+  fixIteration,
+];
+
+/** Also true of `log.concat(…)` and `log.slice(0, …)`, which are logs once they are fixed. */
 export function isLogExpression(node: ts.Node, code: CheckedFile): boolean {
   const call = matchMethodCall(node);
-  if (call && (call.name === 'concat' || (call.name === 'slice' && isZero(call.given[0])))) {
-    return isLogExpression(call.owner, code);
-  }
+  if (call?.name === 'concat') return isLogExpression(call.owner, code);
+  if (call?.name === 'slice' && isZero(call.args[0])) return isLogExpression(call.owner, code);
+
   const { symbol } = code.typeOf(node);
   return symbol?.valueDeclaration?.getSourceFile().fileName.endsWith('lib/node/log.ts') === true;
 }
 
-const isZero = (node: ts.Node | undefined) => node?.getText() === '0';
+/** Fixes an assignment to a log's length, to one of its entries, or to the log itself. */
+function fixAssignment(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const assignment = matchAssignment(node);
+  if (!assignment) return undefined;
+  const { left, right } = assignment;
 
-/** `index - 1` as `index` and -1. */
-function shifted(node: ts.Expression): readonly [base: ts.Expression, by: number] {
-  if (!ts.isBinaryExpression(node) || node.right.getText() !== '1') return [node, 0];
-  const by = { '+': 1, '-': -1 }[node.operatorToken.getText()];
-  return by ? [node.left, by] : [node, 0];
-}
+  if (isLogLength(left, code)) {
+    const writeCall = (print: PrintFixed) => `upTo(${formatIndexBeforeCut(right, print)})`;
+    return suggestReassignment(left.expression, meaningOfUpTo, writeCall);
+  }
 
-/** These name the last entry of a prefix, so a cut comes after them, however a student counts. It comes before any other index. */
-const endsPrefix = (node: ts.Node) =>
-  /\b(prevLogIndex|commitIndex|leaderCommit|lastApplied|last(Included)?Index)$/.test(
-    node.getText(),
+  const entry = matchEntryAccess(left, code);
+  if (!entry) return isLogExpression(left, code) ? fixNewValueOfLog(left, right, code) : undefined;
+
+  const { log, index } = entry;
+  if (!index) return suggestReassignment(log, isImmutable, (print) => `append([${print(right)}])`);
+  return suggestReassignment(
+    log,
+    'To replace an entry, cut the log before it, and append. That also deletes all later entries, so do it only if the terms conflict or the index is new.',
+    (print) => `upTo(${printAsOperand(index, print)} - 1).append([${print(right)}])`,
   );
-
-/** The last index before the place at which an array would be cut. */
-function before(cut: ts.Expression, show: PrintFixed): string {
-  const [base, by] = shifted(cut);
-  if (isZero(cut)) return '0';
-  if (endsPrefix(base) && by >= 0) return show(base);
-  return by === 1 ? show(base) : by === -1 ? show(cut) : `${printAsOperand(cut, show)} - 1`;
 }
 
-/** The first index after that place. */
-function after(cut: ts.Expression, show: PrintFixed): string {
-  const [base, by] = shifted(cut);
-  if (isZero(cut)) return '1';
-  if (by === 0 && endsPrefix(base)) return `${show(base)} + 1`;
-  return show(by === -1 ? base : cut);
-}
-
-function listOf(items: readonly ts.Expression[], show: PrintFixed): string {
-  const [only] = items;
-  if (only && items.length === 1 && ts.isSpreadElement(only)) return show(only.expression);
-  return `[${items.map(show).join(', ')}]`;
-}
-
-const compacted = (log: ts.Node, cut: ts.Expression, from = log): Fix => ({
-  why: '`compactedTo(i, term)` discards the entries up to and including index i. The others keep their indexes.',
-  write: (show) =>
-    `${show(log)} = ${show(from)}.compactedTo(${before(cut, show)}, ${show(log)}.termAt(${before(cut, show)}) ?? 0)`,
-});
-
-const isLength = (node: ts.Node, code: CheckedFile): node is ts.PropertyAccessExpression =>
-  ts.isPropertyAccessExpression(node) &&
-  /^(length|size)$/.test(node.name.text) &&
-  isLogExpression(node.expression, code);
-
-/** `log.length`, also as the end of a loop. */
-const length: Fixer = (node, code) => {
-  const loop = ts.findAncestor(node, ts.isForStatement);
-  const test = loop?.condition;
-  if (test && ts.isBinaryExpression(test) && test.operatorToken.getText() === '<') {
-    const { left, right } = test;
-    const isStart = isZero(node) && node.parent.parent === loop.initializer;
-    if (isLength(right, code) && isStart) return { why: fromOne, write: () => '1' };
-    if (isLength(right, code) && node === test) {
-      return { why: fromOne, write: (show) => `${show(left)} <= ${show(right)}` };
-    }
+/** Fixes `log = log.slice(cut)`, `log = log.filter(…)`, `log = []`, and `log = [...log, entry]`. */
+function fixNewValueOfLog(log: ts.Node, value: ts.Node, code: CheckedFile): Fix | undefined {
+  const call = matchMethodCall(value);
+  if (call?.name === 'slice' && isLogExpression(call.owner, code)) {
+    const [cut, end] = call.args;
+    if (cut && !end) return suggestCompaction(log, cut, call.owner);
   }
-  const [base, by] = ts.isExpression(node) ? shifted(node) : [node, 0];
-  if (!isLength(base, code) || by > 0) return undefined;
-  // Where an array begins with a dummy entry, its length is the index after the last one.
-  const isNext =
-    by === 0 && /\bnextIndex\[/.test(matchAssignment(node.parent)?.left.getText() ?? '');
+  if (call?.name === 'filter') return suggestReassignment(log, meaningOfUpTo, () => 'upTo(…)');
+  if (!ts.isArrayLiteralExpression(value)) return undefined;
+
+  const [first, ...newEntries] = value.elements;
+  if (!first) {
+    const why =
+      'The log is no array. `upTo(0)` deletes all entries, and `compactedTo(index, term)` lets it continue after a snapshot.';
+    return suggestReassignment(log, why, () => 'upTo(0)');
+  }
+  if (!ts.isSpreadElement(first) || !isLogExpression(first.expression, code)) return undefined;
+
+  // `print` would apply `fixIteration` to the spread log, so we take its text as it is.
+  const oldLog = first.expression.getText();
   return {
-    why: fromOne,
-    write: (show) => `${show(base.expression)}.lastIndex${isNext ? ' + 1' : ''}`,
+    why: 'The log is no array.',
+    write: (print) => `${print(log)} = ${oldLog}.append(${formatAsList(newEntries, print)})`,
   };
-};
-
-/** The log and the index of `log[index]` or `log.at(index)`. Without an index, it is the last entry. */
-function entryIn(node: ts.Node, code: CheckedFile) {
-  const call = matchMethodCall(node);
-  const [log, index] = ts.isElementAccessExpression(node)
-    ? [node.expression, node.argumentExpression]
-    : call && /^(at|get)$/.test(call.name)
-      ? [call.owner, call.given[0]]
-      : [];
-  if (!log || !index || !isLogExpression(log, code)) return undefined;
-  const [base, by] = shifted(index);
-  if (index.getText() === '-1' || (by <= 0 && isLength(base, code))) return { log, why: fromOne };
-  if (by === -1 && endsPrefix(base)) {
-    return {
-      log,
-      index: base,
-      why: 'The log counts from 1, as in the paper, so subtract nothing.',
-    };
-  }
-  const doubt =
-    by === -1 && !/next/i.test(base.getText())
-      ? ' If `- 1` is there only because arrays count from 0, leave it out.'
-      : '';
-  return { log, index, why: `The log is no array, and counts from 1, as in the paper.${doubt}` };
 }
 
-/** Whether the code around a value is ready for undefined. */
-function isTested({ parent }: ts.Node): boolean {
+/** Suggests `log = log.method(…)`, where `writeCall` writes the part after the last dot. */
+function suggestReassignment(log: ts.Node, why: string, writeCall: Fix['write']): Fix {
+  return { why, write: (print) => `${print(log)} = ${print(log)}.${writeCall(print)}` };
+}
+
+/** Suggests assigning to `log` what remains of `source` without the entries before the cut. */
+function suggestCompaction(log: ts.Node, cut: ts.Expression, source: ts.Node): Fix {
+  return {
+    why: '`compactedTo(i, term)` discards the entries up to and including index i. The others keep their indexes.',
+    write(print) {
+      const target = print(log);
+      const oldLog = print(source);
+      const index = formatIndexBeforeCut(cut, print);
+      return `${target} = ${oldLog}.compactedTo(${index}, ${target}.termAt(${index}) ?? 0)`;
+    },
+  };
+}
+
+interface EntryAccess {
+  readonly log: ts.Expression;
+  /** Absent if the student means the end of the log, as in `log.at(-1)` or `log[log.length]`. */
+  readonly index?: ts.Expression | undefined;
+  readonly why: string;
+}
+
+/** Fixes `log[index]`, `log[index].term`, and `log.entryAt(index).term`. */
+function fixEntryRead(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const readsTerm = ts.isPropertyAccessExpression(node) && node.name.text === 'term';
+  const access = readsTerm
+    ? (matchUncheckedEntryAt(node.expression, code) ?? matchEntryAccess(node.expression, code))
+    : matchEntryAccess(node, code);
+  if (!access || matchAssignment(node.parent)?.left === node) return undefined;
+
+  const { log, index, why } = access;
+  const write = (print: PrintFixed) => {
+    // `log[0]` means the first entry.
+    const indexText = index && (isZero(index) ? '1' : print(index));
+    const logText = print(log);
+    if (!readsTerm) return formatEntryAtCall(logText, indexText ?? `${logText}.lastIndex`, node);
+    if (!indexText) return `${logText}.lastTerm`;
+    return formatWithZeroFallback(`${logText}.termAt(${indexText})`, node);
+  };
+  return { why, write };
+}
+
+/** Matches a `log.entryAt(index)` that the compiler rejects, because it may be undefined. */
+function matchUncheckedEntryAt(node: ts.Node, code: CheckedFile): EntryAccess | undefined {
+  if (!code.errorAt(node)) return undefined;
+  const call = matchMethodCall(node);
+  if (call?.name !== 'entryAt' || !isLogExpression(call.owner, code)) return undefined;
+  return { log: call.owner, index: call.args[0], why: 'The log may have no entry at that index.' };
+}
+
+/** Matches `log[index]`, `log.at(index)`, or `log.get(index)`, and guesses the intended index. */
+function matchEntryAccess(node: ts.Node, code: CheckedFile): EntryAccess | undefined {
+  const lookup = matchLookup(node);
+  if (!lookup || !isLogExpression(lookup.owner, code)) return undefined;
+  const { owner: log, index } = lookup;
+
+  const { base, offset } = splitOffset(index);
+  const meansEnd = index.getText() === '-1' || (offset <= 0 && isLogLength(base, code));
+  if (meansEnd) return { log, why: countsFromOne };
+
+  if (offset === -1 && namesEndOfPrefix(base)) {
+    const why = 'The log counts from 1, as in the paper, so subtract nothing.';
+    return { log, index: base, why };
+  }
+
+  // `nextIndex - 1` is part of Raft, but any other `- 1` may be a conversion to an array position.
+  const mayCountFromZero = offset === -1 && !/next/i.test(base.getText());
+  const hint = mayCountFromZero
+    ? ' If `- 1` is there only because arrays count from 0, leave it out.'
+    : '';
+  return { log, index, why: `The log is no array, and counts from 1, as in the paper.${hint}` };
+}
+
+function matchLookup(node: ts.Node) {
+  if (ts.isElementAccessExpression(node)) {
+    return { owner: node.expression, index: node.argumentExpression };
+  }
+  const call = matchMethodCall(node);
+  if (call?.name !== 'at' && call?.name !== 'get') return undefined;
+  const [index] = call.args;
+  return index && { owner: call.owner, index };
+}
+
+/** Writes the replacement for `node`, with a `!` unless the code around it handles undefined. */
+export function formatEntryAtCall(log: string, index: string, node: ts.Node): string {
+  const call = `${log}.entryAt(${index})`;
+  return isUndefinedHandled(node) ? call : `${call}!`;
+}
+
+/** Adds `?? 0` to the term that replaces `node`, unless the code around it handles undefined. */
+export function formatWithZeroFallback(term: string, node: ts.Node): string {
+  if (isUndefinedHandled(node)) return term;
+  const isOperand = ts.isBinaryExpression(node.parent) && !matchAssignment(node.parent);
+  return isOperand ? `(${term} ?? 0)` : `${term} ?? 0`;
+}
+
+function isUndefinedHandled({ parent }: ts.Node): boolean {
   if (ts.isBinaryExpression(parent)) {
-    return /^([=!]==?|\?\?|&&|\|\|)$/.test(parent.operatorToken.getText());
+    return ['==', '===', '!=', '!==', '??', '&&', '||'].includes(parent.operatorToken.getText());
   }
   return (
     ts.isIfStatement(parent) ||
@@ -127,136 +190,188 @@ function isTested({ parent }: ts.Node): boolean {
   );
 }
 
-/** `?? 0` after a term, unless the code is ready for a missing one. */
-export function formatWithZeroFallback(term: string, node: ts.Node): string {
-  if (isTested(node)) return term;
-  return ts.isBinaryExpression(node.parent) && !matchAssignment(node.parent)
-    ? `(${term} ?? 0)`
-    : `${term} ?? 0`;
+/** Changes the `0` to `1`, and the `<` to `<=`, in `for (let i = 0; i < log.length; i++)`. */
+function fixLoopBounds(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const loop = ts.findAncestor(node, ts.isForStatement);
+  const test = loop?.condition;
+  if (!test || !ts.isBinaryExpression(test)) return undefined;
+  if (test.operatorToken.getText() !== '<' || !isLogLength(test.right, code)) return undefined;
+
+  const isStartValue = isZero(node) && node.parent.parent === loop.initializer;
+  if (isStartValue) return { why: countsFromOne, write: () => '1' };
+  if (node !== test) return undefined;
+  return { why: countsFromOne, write: (print) => `${print(test.left)} <= ${print(test.right)}` };
 }
 
-export const formatEntryAtCall = (log: string, index: string, node: ts.Node): string =>
-  `${log}.entryAt(${index})${isTested(node) ? '' : '!'}`;
+/** Changes both `log.length` and `log.length - 1` to `log.lastIndex`. */
+function fixLength(node: ts.Node, code: CheckedFile): Fix | undefined {
+  if (!ts.isExpression(node)) return undefined;
+  const { base, offset } = splitOffset(node);
+  if (!isLogLength(base, code) || offset > 0) return undefined;
 
-/** `log[index]` and `log[index].term`. */
-const reading: Fixer = (node, code) => {
-  const isTerm = ts.isPropertyAccessExpression(node) && node.name.text === 'term';
-  const call =
-    isTerm && code.errorAt(node.expression) ? matchMethodCall(node.expression) : undefined;
-  const found =
-    call?.name === 'entryAt' && isLogExpression(call.owner, code)
-      ? { log: call.owner, index: call.given[0], why: 'The log may have no entry at that index.' }
-      : entryIn(isTerm ? node.expression : node, code);
-  if (!found || matchAssignment(node.parent)?.left === node) return undefined;
-  const { log, index, why } = found;
-  const write = (show: PrintFixed) => {
-    const at = index && (isZero(index) ? '1' : show(index));
-    if (!isTerm) return formatEntryAtCall(show(log), at ?? `${show(log)}.lastIndex`, node);
-    return at
-      ? formatWithZeroFallback(`${show(log)}.termAt(${at})`, node)
-      : `${show(log)}.lastTerm`;
-  };
-  return { why, write };
-};
+  // `nextIndex[peer] = log.length` assumes an array that begins with a dummy entry. The length of
+  // such an array is the index after the last entry.
+  const assignedTo = matchAssignment(node.parent)?.left.getText() ?? '';
+  const suffix = offset === 0 && /\bnextIndex\[/.test(assignedTo) ? ' + 1' : '';
+  return { why: countsFromOne, write: (print) => `${print(base.expression)}.lastIndex${suffix}` };
+}
 
-/** Assignments to a log, to its length, and to one of its entries. */
-const assigning: Fixer = (node, code) => {
-  const { left, right } = matchAssignment(node) ?? {};
-  if (!left || !right) return undefined;
-  const becomes = (log: ts.Node, why: string, calls: (show: PrintFixed) => string): Fix => ({
-    why,
-    write: (show) => `${show(log)} = ${show(log)}.${calls(show)}`,
-  });
-  if (isLength(left, code)) {
-    return becomes(left.expression, upTo, (show) => `upTo(${before(right, show)})`);
-  }
-  const { log, index } = entryIn(left, code) ?? {};
-  if (log && !index) return becomes(log, immutable, (show) => `append([${show(right)}])`);
-  if (log && index) {
-    return becomes(
-      log,
-      'To replace an entry, cut the log before it, and append. That also deletes all later entries, so do it only if the terms conflict or the index is new.',
-      (show) => `upTo(${printAsOperand(index, show)} - 1).append([${show(right)}])`,
-    );
-  }
-  if (!isLogExpression(left, code)) return undefined;
-  const call = matchMethodCall(right);
-  const [cut, end] = call?.name === 'slice' && isLogExpression(call.owner, code) ? call.given : [];
-  if (cut && !end) return compacted(left, cut, call?.owner);
-  if (call?.name === 'filter') return becomes(left, upTo, () => 'upTo(…)');
-  if (!ts.isArrayLiteralExpression(right)) return undefined;
-  const [first, ...rest] = right.elements;
-  if (!first) {
-    const why =
-      'The log is no array. `upTo(0)` deletes all entries, and `compactedTo(index, term)` lets it continue after a snapshot.';
-    return becomes(left, why, () => 'upTo(0)');
-  }
-  if (!ts.isSpreadElement(first) || !isLogExpression(first.expression, code)) return undefined;
-  return {
-    why: 'The log is no array.',
-    write: (show) => `${show(left)} = ${first.expression.getText()}.append(${listOf(rest, show)})`,
-  };
-};
-
-/** The methods of arrays that add or remove entries. */
-const methods: Fixer = (node, code) => {
+/** Fixes the calls that would add entries to an array, remove them, or copy a range of them. */
+function fixArrayMethod(node: ts.Node, code: CheckedFile): Fix | undefined {
   const call = matchMethodCall(node);
   if (!call || !isLogExpression(call.owner, code)) return undefined;
-  const { owner: log, name, given } = call;
-  const [first, second, ...items] = given;
-  const gives = (why: string, calls: (show: PrintFixed) => string): Fix => ({
-    why: isUsedAsStatement(node) && why !== immutable ? `${immutable} ${why}` : why,
-    write: (show) =>
-      `${isUsedAsStatement(node) ? `${show(log)} = ` : ''}${show(log)}.${calls(show)}`,
-  });
-  if (name === 'push') return gives(immutable, (show) => `append(${listOf(given, show)})`);
-  if (name === 'pop') return gives(upTo, (show) => `upTo(${show(log)}.lastIndex - 1)`);
+  const { owner: log, name, args } = call;
+
+  switch (name) {
+    case 'push':
+      return suggestCall(node, log, isImmutable, (print) => `append(${formatAsList(args, print)})`);
+    case 'pop':
+      return suggestCall(node, log, meaningOfUpTo, (print) => `upTo(${print(log)}.lastIndex - 1)`);
+    case 'concat':
+    case 'append':
+      return fixAppend(node, call, code);
+    case 'splice':
+    case 'truncate':
+      return fixTruncation(node, call);
+    case 'slice':
+      return fixSlice(node, call);
+    default:
+      return undefined;
+  }
+}
+
+function fixAppend(node: ts.Node, call: MethodCall, code: CheckedFile): Fix | undefined {
+  const { owner: log, name, args } = call;
+  const [first] = args;
   if (!first) return undefined;
-  const isOneEntry = code.typeOf(first).getProperty('term') !== undefined;
-  if (name === 'concat' || (name === 'append' && (isOneEntry || ts.isSpreadElement(first)))) {
-    const isList = (each: ts.Node) =>
-      !ts.isSpreadElement(each) && !code.typeOf(each).getProperty('term');
-    const joined = (show: PrintFixed) =>
-      given.map((each) => `${isList(each) ? '...' : ''}${show(each)}`).join(', ');
-    return gives('`append` takes a list of entries.', (show) =>
-      second
-        ? `append([${joined(show)}])`
-        : `append(${isList(first) ? show(first) : listOf(given, show)})`,
-    );
+
+  // An argument with a `term` is a single entry.
+  const isList = (argument: ts.Node) =>
+    !ts.isSpreadElement(argument) && !code.typeOf(argument).getProperty('term');
+  if (name === 'append' && isList(first)) return undefined;
+
+  const writeEntries = (print: PrintFixed) => {
+    if (args.length === 1) return isList(first) ? print(first) : formatAsList(args, print);
+    const items = args.map((each) => (isList(each) ? `...${print(each)}` : print(each)));
+    return `[${items.join(', ')}]`;
+  };
+  const why = '`append` takes a list of entries.';
+  return suggestCall(node, log, why, (print) => `append(${writeEntries(print)})`);
+}
+
+function fixTruncation(node: ts.Node, { owner: log, name, args }: MethodCall): Fix | undefined {
+  const [start, count, ...newEntries] = args;
+  if (!start) return undefined;
+
+  const removesPrefix = name === 'splice' && isZero(start) && newEntries.length === 0;
+  if (removesPrefix && count) return suggestCompaction(log, count, log);
+
+  const why = count
+    ? `${meaningOfUpTo} It takes no count, because all later entries have to go, too.`
+    : meaningOfUpTo;
+  return suggestCall(node, log, why, (print) => {
+    const truncation = `upTo(${formatIndexBeforeCut(start, print)})`;
+    if (newEntries.length === 0) return truncation;
+    return `${truncation}.append(${formatAsList(newEntries, print)})`;
+  });
+}
+
+function fixSlice(node: ts.Node, { owner: log, args }: MethodCall): Fix | undefined {
+  const [start, end] = args;
+  if (!start) return undefined;
+
+  if (isZero(start) && end) {
+    const writeCall = (print: PrintFixed) => `upTo(${formatIndexBeforeCut(end, print)})`;
+    return suggestCall(node, log, meaningOfUpTo, writeCall);
   }
-  if (name === 'splice' && isZero(first) && second && items.length === 0) {
-    return compacted(log, second);
-  }
-  if (name === 'splice' || name === 'truncate') {
-    const more = (show: PrintFixed) => (items.length > 0 ? `.append(${listOf(items, show)})` : '');
-    const why = second
-      ? `${upTo} It takes no count, because all later entries have to go, too.`
-      : upTo;
-    return gives(why, (show) => `upTo(${before(first, show)})${more(show)}`);
-  }
-  if (name !== 'slice') return undefined;
-  if (isZero(first) && second) return gives(upTo, (show) => `upTo(${before(second, show)})`);
-  const limit = (show: PrintFixed) =>
-    second ? `, ${show(second)} - ${printAsOperand(first, show)}` : '';
+
+  const writeLimit = (print: PrintFixed) =>
+    end ? `, ${print(end)} - ${printAsOperand(start, print)}` : '';
   return {
     why: '`entriesFrom(i, limit)` lists the entries from index i on, counting from 1.',
-    write: (show) => `${show(log)}.entriesFrom(${after(first, show)}${limit(show)})`,
+    write: (print) =>
+      `${print(log)}.entriesFrom(${formatIndexAfterCut(start, print)}${writeLimit(print)})`,
   };
-};
+}
 
-/** A loop over a log, and the other methods of arrays. */
-const listing: Fixer = (node, code) => {
-  const { parent } = node;
-  const isListed = ts.isPropertyAccessExpression(parent)
-    ? /^(filter|map|forEach|some|every|reduce|find(Last)?(Index)?)$/.test(parent.name.text)
-    : ts.isSpreadElement(parent) || (ts.isForOfStatement(parent) && parent.expression === node);
-  if (!isListed || !ts.isPropertyAccessExpression(node) || !isLogExpression(node, code)) {
-    return undefined;
+/** Replaces `node` with a call on the log. If `node` drops its result, the new log is assigned. */
+function suggestCall(node: ts.Node, log: ts.Node, why: string, writeCall: Fix['write']): Fix {
+  if (!isUsedAsStatement(node)) {
+    return { why, write: (print) => `${print(log)}.${writeCall(print)}` };
   }
+  return suggestReassignment(log, why === isImmutable ? why : `${isImmutable} ${why}`, writeCall);
+}
+
+/** Fixes the log in `for (const entry of me.log)`, `...me.log`, or `me.log.filter(…)`. */
+function fixIteration(node: ts.Node, code: CheckedFile): Fix | undefined {
+  if (!isIterated(node)) return undefined;
+  if (!ts.isPropertyAccessExpression(node) || !isLogExpression(node, code)) return undefined;
   return {
     why: 'The log is no array. `entriesFrom(1)` lists its entries, but positions in that list count from 0, and are not indexes of the log.',
     write: () => `${node.getText()}.entriesFrom(1)`,
   };
-};
+}
 
-export const logFixers: readonly Fixer[] = [assigning, reading, length, methods, listing];
+function isIterated(node: ts.Node): boolean {
+  const { parent } = node;
+  if (ts.isPropertyAccessExpression(parent)) {
+    return /^(filter|map|forEach|some|every|reduce|find(Last)?(Index)?)$/.test(parent.name.text);
+  }
+  return ts.isSpreadElement(parent) || (ts.isForOfStatement(parent) && parent.expression === node);
+}
+
+/**
+ * Writes the last log index before a cut, which is a position passed to `slice` or `splice`.
+ * `prevLogIndex` and `prevLogIndex + 1` both give `prevLogIndex`. For any other name, `index` and
+ * `index - 1` both give `index - 1`, and `index + 1` gives `index`.
+ */
+function formatIndexBeforeCut(cut: ts.Expression, print: PrintFixed): string {
+  if (isZero(cut)) return '0';
+
+  const { base, offset } = splitOffset(cut);
+  if (offset === -1) return print(cut);
+  if (offset === 1 || namesEndOfPrefix(base)) return print(base);
+  return `${printAsOperand(cut, print)} - 1`;
+}
+
+/** Writes the first log index after a cut, which is 1 more than `formatIndexBeforeCut` gives. */
+function formatIndexAfterCut(cut: ts.Expression, print: PrintFixed): string {
+  if (isZero(cut)) return '1';
+
+  const { base, offset } = splitOffset(cut);
+  if (offset === 0 && namesEndOfPrefix(base)) return `${print(base)} + 1`;
+  return print(offset === -1 ? base : cut);
+}
+
+/**
+ * Whether an index names the last entry of a prefix of the log. However a student counts, they
+ * mean to cut after such an entry. With any other index, we assume that they mean to cut before it.
+ */
+function namesEndOfPrefix(index: ts.Node): boolean {
+  const names = /\b(prevLogIndex|commitIndex|leaderCommit|lastApplied|last(Included)?Index)$/;
+  return names.test(index.getText());
+}
+
+/** Splits `index + 1` or `index - 1` into `index` and ±1. Anything else has the offset 0. */
+function splitOffset(node: ts.Expression): { base: ts.Expression; offset: number } {
+  if (ts.isBinaryExpression(node) && node.right.getText() === '1') {
+    const operator = node.operatorToken.getText();
+    if (operator === '+') return { base: node.left, offset: 1 };
+    if (operator === '-') return { base: node.left, offset: -1 };
+  }
+  return { base: node, offset: 0 };
+}
+
+/** Writes the items `a, b` as `[a, b]`, and a lone `...entries` as `entries`. */
+function formatAsList(items: readonly ts.Expression[], print: PrintFixed): string {
+  const [first] = items;
+  if (first && items.length === 1 && ts.isSpreadElement(first)) return print(first.expression);
+  return `[${items.map(print).join(', ')}]`;
+}
+
+const isLogLength = (node: ts.Node, code: CheckedFile): node is ts.PropertyAccessExpression =>
+  ts.isPropertyAccessExpression(node) &&
+  ['length', 'size'].includes(node.name.text) &&
+  isLogExpression(node.expression, code);
+
+const isZero = (node: ts.Node | undefined) => node?.getText() === '0';

@@ -1,4 +1,7 @@
-// Fixes a message that is written out with the wrong fields, or as a string.
+// Suggests fixes for a message that a student sends with the wrong fields, or as a string. Students
+// copy messages from the paper's Figure 2, but ours have a `type`, leave out the sender, and gain
+// fields in later chapters. A builder is a function that we provide to make such a message, as
+// `replyTo` does. fix.ts explains fixers and `print`.
 
 import ts from 'typescript';
 import {
@@ -7,9 +10,10 @@ import {
   formatImport,
   formatArguments,
   callSignatureOf,
+  placeholder,
 } from './calls.ts';
 import { messageTypeOf } from './field-holders.ts';
-import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
+import type { CheckedFile, Fix, PrintFixed } from './fix.ts';
 import {
   isOptionalSymbol,
   matchMethodCall,
@@ -19,130 +23,190 @@ import {
 } from './fix.ts';
 import { synonymsOf } from './names.ts';
 
-/** A call of the one function of ours that makes this message of these values. The other fields that the student wrote stay. */
-function madeBy(
-  message: ts.Type,
-  node: ts.ObjectLiteralExpression,
-  kept: ReadonlyMap<string, Fix['write']>,
-  code: CheckedFile,
-): Fix | undefined {
-  const makers = listImportableExports(code).filter(({ symbol }) => {
-    const made =
-      symbol.flags & ts.SymbolFlags.Value && callSignatureOf(symbol, code)?.getReturnType();
-    return (
-      made && messageTypeOf(made, code.checker) && code.checker.isTypeAssignableTo(made, message)
-    );
-  });
-  const [maker] = makers;
-  const signature = maker && callSignatureOf(maker.symbol, code);
-  if (!signature || makers.some(({ symbol }) => symbol.name !== maker.symbol.name)) {
-    return undefined;
-  }
-  const { name } = maker.symbol;
-  const values = node.properties
-    .filter(ts.isPropertyAssignment)
-    .filter((each) =>
-      signature.parameters.some((parameter) => parameter.name === each.name.getText()),
-    )
-    .map(({ initializer }) => initializer);
-  const all = suggestArguments(signature, values, node, code);
-  if (all.includes('…')) return undefined;
-  const isFilledIn = (field: string) =>
-    ['type', 'term'].includes(field) || signature.parameters.some((each) => each.name === field);
-  const others = [...kept].flatMap(([field, write]) => (isFilledIn(field) ? [] : write));
-  const isImported = code.checker.resolveName(name, node, ts.SymbolFlags.Value, true) !== undefined;
-  return {
-    why: `This message has more fields here than in Figure 2, and \`${name}\` fills them in.`,
-    write(show) {
-      const call = `${name}(${formatArguments(all, show)})`;
-      return others.length === 0
-        ? call
-        : `{ ...${call}, ${others.map((each) => each(show)).join(', ')} }`;
-    },
-    ...(!isImported && { requiredImport: formatImport(maker, code) }),
-  };
+/** The fields of the student's object literal, by name. */
+type WrittenFields = ReadonlyMap<string, ts.ObjectLiteralElementLike>;
+
+/** The student's fields that stay, by their correct names. Each function writes `name: value`. */
+type KeptFields = ReadonlyMap<string, Fix['write']>;
+
+/** Fixes the message in a method call such as `act.send(peer, message)` or `act.reply(message)`. */
+export function fixMessage(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const call = matchMethodCall(node.parent);
+  if (!call) return undefined;
+  if (ts.isStringLiteral(node) && code.errorAt(node)) return fixStringMessage(node, code);
+
+  if (!ts.isObjectLiteralExpression(node)) return undefined;
+  if (node.properties.some(ts.isSpreadAssignment)) return undefined;
+
+  const written = new Map(node.properties.map((field) => [field.name?.getText() ?? '', field]));
+  const message = findIntendedMessage(node, written, call.name, code);
+  return message && fixFields(node, written, message, code);
 }
 
-/** `act.broadcast('heartbeat')`, if only one message can be meant. */
-function fromString(node: ts.StringLiteral, code: CheckedFile): Fix | undefined {
-  const wanted = code.checker.getContextualType(node);
-  const kinds = wanted ? unionMembers(wanted) : [];
-  const kind = kinds.find(
-    (each) => kinds.length === 1 || messageTypeOf(each, code.checker) === node.text,
-  );
-  const type = kind && messageTypeOf(kind, code.checker);
-  if (!kind || !type) return undefined;
-  const fields = kind
+/** Fixes `act.broadcast('heartbeat')`, if the string names a message or only one can be sent. */
+function fixStringMessage(node: ts.StringLiteral, { checker }: CheckedFile): Fix | undefined {
+  const expected = checker.getContextualType(node);
+  const candidates = expected ? unionMembers(expected) : [];
+  const message =
+    candidates.length === 1
+      ? candidates[0]
+      : candidates.find((candidate) => messageTypeOf(candidate, checker) === node.text);
+  const typeName = message && messageTypeOf(message, checker);
+  if (!message || !typeName) return undefined;
+
+  const fields = message
     .getProperties()
-    .filter((each) => !isOptionalSymbol(each))
-    .map(({ name }) => `${name}: ${name === 'type' ? `'${type}'` : '…'}`);
+    .filter((field) => !isOptionalSymbol(field))
+    .map(({ name }) => (name === 'type' ? `type: '${typeName}'` : `${name}: ${placeholder}`));
   return { why: 'A message is an object.', write: () => `{ ${fields.join(', ')} }` };
 }
 
-export const messageFixer: Fixer = (node, code) => {
-  const call = matchMethodCall(node.parent);
-  if (call && ts.isStringLiteral(node) && code.errorAt(node)) return fromString(node, code);
-  if (!call || !ts.isObjectLiteralExpression(node) || node.properties.some(ts.isSpreadAssignment)) {
-    return undefined;
+/** Finds which message the literal is meant to be, of those that the called method can send. */
+function findIntendedMessage(
+  literal: ts.ObjectLiteralExpression,
+  written: WrittenFields,
+  methodName: string,
+  { checker, typeOf }: CheckedFile,
+): ts.Type | undefined {
+  const callee = literal.parent.getChildAt(0);
+  const messageParameter = typeOf(callee).getCallSignatures()[0]?.parameters.at(-1);
+  if (!messageParameter) return undefined;
+
+  const candidates = unionMembers(checker.getTypeOfSymbol(messageParameter)).filter((type) =>
+    messageTypeOf(type, checker),
+  );
+  const findByName = (name: string | undefined) =>
+    soleItemOf(candidates.filter((candidate) => messageTypeOf(candidate, checker) === name));
+
+  // The name is the first quoted word in `type: 'RequestVote'`.
+  const typeField = written.get('type');
+  if (typeField) return findByName(/['"](\w+)/.exec(typeField.getText())?.[1]);
+
+  if (methodName === 'reply') {
+    const receivedName = listEnclosingParameters(literal)
+      .map((parameter) => messageTypeOf(typeOf(parameter), checker))
+      .find(Boolean);
+    return findByName(`${receivedName}Reply`);
   }
-  const { checker, typeOf } = code;
-  const given = new Map(node.properties.map((each) => [each.name?.getText() ?? '', each]));
-  const body = typeOf(node.parent.getChildAt(0)).getCallSignatures()[0]?.parameters.at(-1);
-  const kinds = (body ? unionMembers(checker.getTypeOfSymbol(body)) : []).filter((each) =>
-    messageTypeOf(each, code.checker),
-  );
-  const event = listEnclosingParameters(node)
-    .map((each) => messageTypeOf(typeOf(each), code.checker))
-    .find(Boolean);
-  const named = given.has('type')
-    ? /['"](\w+)/.exec(given.get('type')?.getText() ?? '')?.[1]
-    : call.name === 'reply'
-      ? `${event}Reply`
-      : undefined;
-  const shared = (kind: ts.Type) =>
-    kind.getProperties().filter(({ name }) => given.has(name)).length;
-  const most = Math.max(...kinds.map(shared));
-  const [kind, rival] = kinds.filter((each) =>
-    given.has('type') || named !== undefined
-      ? messageTypeOf(each, code.checker) === named
-      : shared(each) === most,
-  );
-  if (!kind || rival) return undefined;
-  const extra = [...given.keys()].filter((name) => !kind.getProperty(name));
-  const renamed = new Map(
-    extra.flatMap((name) =>
-      synonymsOf(name)
-        .filter((each) => kind.getProperty(each) && !given.has(each))
-        .map((each) => [name, each] as const),
-    ),
-  );
-  const kept = new Map<string, Fix['write']>();
-  for (const [name, field] of given) {
-    const meant = renamed.get(name);
-    const value = ts.isPropertyAssignment(field) ? field.initializer : field;
-    if (meant) kept.set(meant, (show) => `${meant}: ${show(value)}`);
-    else if (!extra.includes(name)) kept.set(name, (show) => show(field));
-  }
-  const isSender = (name: string) => [name, ...synonymsOf(name)].includes('from');
-  const fields = kind.getProperties();
+
+  const countSharedFields = (candidate: ts.Type) =>
+    candidate.getProperties().filter(({ name }) => written.has(name)).length;
+  const mostShared = Math.max(...candidates.map(countSharedFields));
+  return soleItemOf(candidates.filter((candidate) => countSharedFields(candidate) === mostShared));
+}
+
+const soleItemOf = <T>(items: readonly T[]) => (items.length === 1 ? items[0] : undefined);
+
+/** Renames or drops the fields that the message doesn't have, and adds those that are missing. */
+function fixFields(
+  literal: ts.ObjectLiteralExpression,
+  written: WrittenFields,
+  message: ts.Type,
+  code: CheckedFile,
+): Fix | undefined {
+  const fields = message.getProperties();
+  const { kept, unknown, dropped } = classifyFields(written, message);
   const missing = fields
-    .filter((each) => !kept.has(each.name) && !isOptionalSymbol(each))
+    .filter((field) => !kept.has(field.name) && !isOptionalSymbol(field))
     .map(({ name }) => name);
-  if (extra.length + missing.length === 0) return undefined;
-  const open = missing.filter((name) => name !== 'type');
-  // A field that has to go may be the student's name for one that a function of ours would fill in differently.
-  const losesField = extra.some((name) => !renamed.has(name) && !isSender(name));
-  const made = open.length > 0 && !losesField ? madeBy(kind, node, kept, code) : undefined;
-  const type = messageTypeOf(kind, code.checker);
-  const sender = extra.some(isSender)
+  if (unknown.length === 0 && missing.length === 0) return undefined;
+
+  // Unless it names the sender, a dropped field may be the student's name for a missing one, to
+  // which a builder would give a different value.
+  const missingData = missing.filter((name) => name !== 'type');
+  if (missingData.length > 0 && dropped.every(namesSender)) {
+    const builderCall = suggestBuilderCall(message, literal, kept, code);
+    if (builderCall) return builderCall;
+  }
+
+  const typeName = messageTypeOf(message, code.checker);
+  const senderHint = unknown.some(namesSender)
     ? ' The receiver finds the sender in `from`, which is filled in for you.'
     : '';
-  const write = (show: PrintFixed) => {
-    const written = [...kept.values()].map((each) => each(show));
-    const start = given.has('type') ? [] : [`type: '${type}'`];
-    return `{ ${[...start, ...written, ...open.map((name) => `${name}: …`)].join(', ')} }`;
+  const write = (print: PrintFixed) => {
+    const typeField = written.has('type') ? [] : [`type: '${typeName}'`];
+    const keptFields = [...kept.values()].map((writeField) => writeField(print));
+    const blankFields = missingData.map((name) => `${name}: ${placeholder}`);
+    return `{ ${[...typeField, ...keptFields, ...blankFields].join(', ')} }`;
   };
-  return (
-    made ?? { why: `The fields of \`${type}\` are ${formatFieldNames(fields)}.${sender}`, write }
-  );
-};
+  const why = `The fields of \`${typeName}\` are ${formatFieldNames(fields)}.${senderHint}`;
+  return { why, write };
+}
+
+/** A field that the message doesn't have is `unknown`. It is kept under a synonym, or `dropped`. */
+function classifyFields(written: WrittenFields, message: ts.Type) {
+  const kept = new Map<string, Fix['write']>();
+  const unknown: string[] = [];
+  const dropped: string[] = [];
+
+  for (const [name, field] of written) {
+    if (message.getProperty(name)) {
+      kept.set(name, (print) => print(field));
+      continue;
+    }
+
+    unknown.push(name);
+    const synonym = synonymsOf(name).findLast(
+      (candidate) => message.getProperty(candidate) && !written.has(candidate),
+    );
+    const value = ts.isPropertyAssignment(field) ? field.initializer : field;
+    if (synonym) kept.set(synonym, (print) => `${synonym}: ${print(value)}`);
+    else dropped.push(name);
+  }
+  return { kept, unknown, dropped };
+}
+
+const namesSender = (field: string) => field === 'from' || synonymsOf(field).includes('from');
+
+/**
+ * Suggests calling the message's builder with the student's values. Their other fields stay, as in
+ * `{ ...replyTo(me, append, false), conflictIndex: index }`.
+ */
+function suggestBuilderCall(
+  message: ts.Type,
+  literal: ts.ObjectLiteralExpression,
+  kept: KeptFields,
+  code: CheckedFile,
+): Fix | undefined {
+  const builder = findBuilder(message, code);
+  const signature = builder && callSignatureOf(builder.symbol, code);
+  if (!builder || !signature) return undefined;
+
+  const parameterNames = signature.parameters.map((parameter) => parameter.name);
+  const values = literal.properties
+    .filter(ts.isPropertyAssignment)
+    .filter((field) => parameterNames.includes(field.name.getText()))
+    .map(({ initializer }) => initializer);
+  const args = suggestArguments(signature, values, literal, code);
+  if (args.includes(placeholder)) return undefined;
+
+  const { name } = builder.symbol;
+  const setByBuilder = ['type', 'term', ...parameterNames];
+  const otherFields = [...kept].filter(([field]) => !setByBuilder.includes(field));
+  const fix: Fix = {
+    why: `This message has more fields here than in Figure 2, and \`${name}\` fills them in.`,
+    write(print) {
+      const call = `${name}(${formatArguments(args, print)})`;
+      if (otherFields.length === 0) return call;
+      const fieldTexts = otherFields.map(([, writeField]) => writeField(print));
+      return `{ ...${call}, ${fieldTexts.join(', ')} }`;
+    },
+  };
+
+  const isInScope = code.checker.resolveName(name, literal, ts.SymbolFlags.Value, true);
+  return isInScope ? fix : { ...fix, requiredImport: formatImport(builder, code) };
+}
+
+/** Finds the latest version of the message's builder, unless functions of several names fit. */
+function findBuilder(message: ts.Type, code: CheckedFile) {
+  const { checker } = code;
+  const builders = listImportableExports(code).filter(({ symbol }) => {
+    if (!(symbol.flags & ts.SymbolFlags.Value)) return false;
+    const result = callSignatureOf(symbol, code)?.getReturnType();
+    if (!result || !messageTypeOf(result, checker)) return false;
+    return checker.isTypeAssignableTo(result, message);
+  });
+
+  const names = new Set(builders.map(({ symbol }) => symbol.name));
+  return names.size === 1 ? builders[0] : undefined;
+}

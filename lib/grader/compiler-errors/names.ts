@@ -1,18 +1,21 @@
-// Fixes names: those that the paper or other Rafts have for our fields, those that lack their `me.`, and values such as roles.
+// Suggests fixes for wrong names in a student's code: the name that the paper or another Raft has
+// for one of our fields (`me.state` for `me.role`), a field without its owner (`currentTerm` for
+// `me.currentTerm`), and a misspelled constant (`'Leader'`). It also fixes values that are nearly
+// right, such as `me` for `me.id`. fix.ts explains fixers and `print`.
 
 import ts from 'typescript';
 import { errorCode } from './error-codes.ts';
-import type { CheckedFile, Fixer } from './fix.ts';
+import type { CheckedFile, Fix, Fixer } from './fix.ts';
 import {
   matchAssignment,
   isEquality,
   matchMethodCall,
-  listEnclosingParameters,
+  enclosingParameterNames,
   unionMembers,
 } from './fix.ts';
 import { formatWithZeroFallback } from './log.ts';
 
-/** What a name may mean, the most likely first. It counts only where that field exists. */
+/** The fields that a name may mean, the most likely first. Each applies only where it exists. */
 const synonyms = new Map(
   Object.entries({
     state: ['role'],
@@ -44,163 +47,222 @@ const synonyms = new Map(
 
 export const synonymsOf = (name: string): readonly string[] => synonyms.get(name) ?? [];
 
-const unknownName = [errorCode.unknownName, errorCode.misspelledName];
-const unknownField = [errorCode.unknownProperty, errorCode.misspelledProperty];
-const wrongType = [
+/** In Figure 2, these names always mean a node's state, although a message has a counterpart. */
+const stateOnlyNames = ['currentTerm', 'commitIndex', 'matchIndex'];
+
+const unknownNameCodes = [errorCode.unknownName, errorCode.misspelledName];
+const unknownFieldCodes = [errorCode.unknownProperty, errorCode.misspelledProperty];
+const wrongTypeCodes = [
   errorCode.notAssignable,
   errorCode.argumentNotAssignable,
   errorCode.namePossiblyUndefined,
   errorCode.objectPossiblyUndefined,
 ];
 
-export const isUndeclaredName = (node: ts.Node, { errorAt }: CheckedFile): node is ts.Identifier =>
-  ts.isIdentifier(node) && unknownName.includes(errorAt(node)?.code ?? 0);
+export const nameFixers: readonly Fixer[] = [fixConstant, fixFieldName, fixNearlyRightValue];
 
-/** The first of these nodes that has a field at one of these paths. */
+export const isUndeclaredName = (node: ts.Node, { errorAt }: CheckedFile): node is ts.Identifier =>
+  ts.isIdentifier(node) && unknownNameCodes.includes(errorAt(node)?.code ?? 0);
+
+/** For `me.log.lastIndex`, the owner may be `me`, and the path is then `log.lastIndex`. */
+interface OwnedField {
+  readonly owner: ts.Node;
+  readonly path: string;
+  readonly type: ts.Type;
+}
+
+/** Finds the first of the paths that any owner has, on the first owner that has it. */
 export function findFieldAmongOwners(
   owners: readonly ts.Node[],
   paths: readonly string[],
   { checker }: CheckedFile,
-) {
+): OwnedField | undefined {
   for (const path of paths) {
     for (const owner of owners) {
-      const type = path.split('.').reduce<ts.Type | undefined>((outer, name) => {
-        const field = outer?.getProperty(name);
-        return field && checker.getTypeOfSymbol(field);
-      }, checker.getTypeAtLocation(owner));
+      const type = findTypeAtPath(checker.getTypeAtLocation(owner), path, checker);
       if (type) return { owner, path, type };
     }
   }
   return undefined;
 }
 
-/** The field that is meant by an unknown name or field. */
-export function guessIntendedField(node: ts.Node, code: CheckedFile) {
-  const around = () => listEnclosingParameters(node).map(({ name }) => name);
-  if (isUndeclaredName(node, code)) {
-    return findFieldAmongOwners(around(), [node.text, ...synonymsOf(node.text)], code);
+function findTypeAtPath(ownerType: ts.Type, path: string, checker: ts.TypeChecker) {
+  let type = ownerType;
+  for (const name of path.split('.')) {
+    const field = type.getProperty(name);
+    if (!field) return undefined;
+    type = checker.getTypeOfSymbol(field);
   }
+  return type;
+}
+
+/** Guesses the field that a student means by an undeclared name, or by a wrong `owner.name`. */
+export function guessIntendedField(node: ts.Node, code: CheckedFile): OwnedField | undefined {
+  if (isUndeclaredName(node, code)) return findFieldOfParameters(node, code);
   if (!ts.isPropertyAccessExpression(node)) return undefined;
+
   const { expression: owner, name } = node;
   const error = code.errorAt(name);
-  const isThis = owner.kind === ts.SyntaxKind.ThisKeyword;
-  if (!unknownField.includes(error?.code ?? 0) && !(isThis && code.errorAt(owner))) {
-    return undefined;
+  const isUnknownField = unknownFieldCodes.includes(error?.code ?? 0);
+  if (owner.kind === ts.SyntaxKind.ThisKeyword) {
+    return isUnknownField || code.errorAt(owner) ? findFieldOfParameters(name, code) : undefined;
   }
-  const said = ts.flattenDiagnosticMessageText(error?.messageText, '\n');
-  const spelled = /Did you mean '(\w+)'/.exec(said)?.slice(1) ?? [];
-  const own = findFieldAmongOwners([owner], synonymsOf(name.text), code);
-  if (isThis) return findFieldAmongOwners(around(), [name.text, ...synonymsOf(name.text)], code);
-  // A field of another parameter means something else, but an action is the same wherever a student looks for it.
+  if (!isUnknownField) return undefined;
+
+  const synonym = findFieldAmongOwners([owner], synonymsOf(name.text), code);
+  if (synonym) return synonym;
+
+  // A data field of another parameter would mean something else. But a method is the same wherever
+  // a student looks for it, so `me.restartElectionTimer()` means `act.restartElectionTimer()`.
   const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node;
-  const action =
-    isCalled && around().some((each) => each.getText() === owner.getText())
-      ? findFieldAmongOwners(around(), [name.text, ...synonymsOf(name.text)], code)
-      : undefined;
-  return own ?? action ?? findFieldAmongOwners([owner], spelled, code);
+  const isMethodOfParameter =
+    isCalled && enclosingParameterNames(node).some((each) => each.getText() === owner.getText());
+  const method = isMethodOfParameter ? findFieldOfParameters(name, code) : undefined;
+  if (method) return method;
+
+  const errorText = ts.flattenDiagnosticMessageText(error?.messageText, '\n');
+  const compilerGuess = /Did you mean '(\w+)'/.exec(errorText)?.[1];
+  return compilerGuess ? findFieldAmongOwners([owner], [compilerGuess], code) : undefined;
 }
 
-/** In Figure 2, these are only ever a node's own state, although a message has a counterpart. */
-const stateNames = ['currentTerm', 'commitIndex', 'matchIndex'];
-
-/** Every field that a name without an owner could mean, such as the `term` of the message or of the node. */
-function listMeanings(name: ts.MemberName, code: CheckedFile): string[] {
-  const paths = [name.text, ...(stateNames.includes(name.text) ? [] : synonymsOf(name.text))];
-  return listEnclosingParameters(name).flatMap((parameter) => {
-    const field = findFieldAmongOwners([parameter.name], paths, code);
-    return field ? `\`${field.owner.getText()}.${field.path}\`` : [];
-  });
+/** Looks for a name, and then for its synonyms, in the parameters of the functions around it. */
+function findFieldOfParameters(name: ts.MemberName, code: CheckedFile): OwnedField | undefined {
+  const paths = [name.text, ...synonymsOf(name.text)];
+  return findFieldAmongOwners(enclosingParameterNames(name), paths, code);
 }
 
-const fields: Fixer = (node, code) => {
+/** Fixes a field with the wrong name (`me.state`), the wrong owner (`this.term`), or no owner. */
+function fixFieldName(node: ts.Node, code: CheckedFile): Fix | undefined {
   const { parent } = node;
-  // The new name of a field is a fix of its own, so that other fixes can build on it.
-  const whole = ts.isPropertyAccessExpression(parent) && parent.name === node ? parent : node;
-  const meant = guessIntendedField(whole, code);
-  if (!meant) return undefined;
-  const name = `${meant.owner.getText()}.${meant.path}`;
-  const why = `Here, \`${whole.getText()}\` is \`${name}\`.`;
-  if (ts.isPropertyAccessExpression(whole) && whole.expression === meant.owner) {
-    return node === whole ? undefined : { why, write: () => meant.path, kind: 'misspelling' };
+  const isNameAfterDot = ts.isPropertyAccessExpression(parent) && parent.name === node;
+  const reference = isNameAfterDot ? parent : node;
+  const intended = guessIntendedField(reference, code);
+  if (!intended) return undefined;
+
+  const replacement = `${intended.owner.getText()}.${intended.path}`;
+  const why = `Here, \`${reference.getText()}\` is \`${replacement}\`.`;
+
+  // If the owner is right, only the name after the dot is replaced. That leaves `owner.name` free
+  // for another fix, which can build on this one.
+  const hasRightOwner =
+    ts.isPropertyAccessExpression(reference) && reference.expression === intended.owner;
+  if (hasRightOwner) {
+    return isNameAfterDot ? { why, write: () => intended.path, kind: 'misspelling' } : undefined;
   }
-  const key = ts.isShorthandPropertyAssignment(parent) ? `${node.getText()}: ` : '';
-  if (node !== whole) return undefined;
-  const written = ts.isPropertyAccessExpression(node) ? node.name : node;
-  const meanings = ts.isMemberName(written) ? listMeanings(written, code) : [];
-  return meanings.length > 1
-    ? { why: `\`${node.getText()}\` could be ${meanings.join(' or ')}.`, write: () => `${key}…` }
-    : { why, write: () => key + name, kind: 'misspelling' };
-};
+  if (isNameAfterDot) return undefined;
 
-/** The type that the place of a value asks for. */
-function wantedAt(node: ts.Expression, { checker, typeOf }: CheckedFile): ts.Type | undefined {
-  const { parent } = node;
-  const both = isEquality(parent) ? parent : matchAssignment(parent);
-  if (both) return both.right === node ? typeOf(both.left) : undefined;
-  return checker.getContextualType(node);
+  const key = ts.isShorthandPropertyAssignment(parent) ? `${node.getText()}: ` : '';
+  const name = ts.isPropertyAccessExpression(node) ? node.name : node;
+  const meanings = ts.isMemberName(name) ? listMeanings(name, code) : [];
+  if (meanings.length > 1) {
+    const choices = meanings.join(' or ');
+    return { why: `\`${node.getText()}\` could be ${choices}.`, write: () => `${key}…` };
+  }
+  return { why, write: () => key + replacement, kind: 'misspelling' };
 }
 
-/** `'Leader'`, `LEADER`, and `Role.Leader`. */
-const constants: Fixer = (node, code) => {
-  const isOfEnum = ts.isPropertyAccessExpression(node) && isUndeclaredName(node.expression, code);
-  if (!ts.isStringLiteral(node) && !isOfEnum && !isUndeclaredName(node, code)) return undefined;
+/** Lists the fields that a bare name could mean: `term` is `me.currentTerm` or `request.term`. */
+function listMeanings(name: ts.MemberName, code: CheckedFile): string[] {
+  const alternatives = stateOnlyNames.includes(name.text) ? [] : synonymsOf(name.text);
+  return enclosingParameterNames(name)
+    .map((parameter) => findFieldAmongOwners([parameter], [name.text, ...alternatives], code))
+    .filter((field) => field !== undefined)
+    .map(({ owner, path }) => `\`${owner.getText()}.${path}\``);
+}
+
+/** Changes `'Leader'`, `LEADER`, and `Role.Leader` to `'leader'`, where that string is expected. */
+function fixConstant(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const isEnumMember =
+    ts.isPropertyAccessExpression(node) && isUndeclaredName(node.expression, code);
+  if (!ts.isStringLiteral(node) && !isEnumMember && !isUndeclaredName(node, code)) return undefined;
+
+  const expected = findExpectedType(node, code);
+  if (!expected) return undefined;
+
   const written = 'name' in node ? node.name.text : node.text;
-  const letters = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
-  const wanted = wantedAt(node, code);
-  const meant = (wanted ? unionMembers(wanted) : [])
-    .filter((each) => each.isStringLiteral())
-    .find(({ value }) => letters(value) === letters(written));
-  if (!meant || (ts.isStringLiteral(node) && meant.value === written)) return undefined;
+  const lettersOf = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
+  const intended = unionMembers(expected)
+    .filter((type) => type.isStringLiteral())
+    .find(({ value }) => lettersOf(value) === lettersOf(written));
+  if (!intended) return undefined;
+  if (ts.isStringLiteral(node) && intended.value === written) return undefined;
+
   return {
-    why: `This is the string \`'${meant.value}'\`.`,
-    write: () => `'${meant.value}'`,
+    why: `This is the string \`'${intended.value}'\`.`,
+    write: () => `'${intended.value}'`,
     kind: 'misspelling',
   };
-};
+}
 
-/** A value that is one step away from what its place asks for. */
-const values: Fixer = (node, code) => {
-  const { checker, typeOf, errorAt } = code;
-  const { parent } = node;
-  const isValue =
+/** Fixes a value that a small change gives the expected type: `null`, `?? 0`, `.id`, or `[…]`. */
+function fixNearlyRightValue(node: ts.Node, code: CheckedFile): Fix | undefined {
+  const { checker, typeOf } = code;
+  const isSimpleValue =
     ts.isIdentifier(node) ||
     ts.isPrefixUnaryExpression(node) ||
     ts.isPropertyAccessExpression(node) ||
     ts.isCallExpression(node);
-  if (!isValue) return undefined;
-  // The compiler complains about a value at the name that gets it.
-  const isGiven =
-    matchAssignment(parent)?.right === node ||
-    ((ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent)) &&
-      parent.initializer === node);
-  const error = errorAt(isGiven ? parent.getChildAt(0) : node);
-  const wanted = wrongType.includes(error?.code ?? 0) ? wantedAt(node, code) : undefined;
-  if (!wanted) return undefined;
+  if (!isSimpleValue || !hasWrongType(node, code)) return undefined;
+
+  const expected = findExpectedType(node, code);
+  if (!expected) return undefined;
   const type = typeOf(node);
-  const fits = (each: ts.Type | undefined) => each && checker.isTypeAssignableTo(each, wanted);
+  const fits = (candidate: ts.Type) => checker.isTypeAssignableTo(candidate, expected);
+
   const text = node.getText();
   if (text === 'undefined' || text === '-1') {
-    return fits(checker.getNullType())
-      ? { why: 'None is `null` here.', write: () => 'null' }
-      : undefined;
+    if (!fits(checker.getNullType())) return undefined;
+    return { why: 'None is `null` here.', write: () => 'null' };
   }
   if (fits(type)) return undefined;
+
   if (/\.termAt\(.*\)$/.test(text)) {
-    const why = '`termAt` is undefined if the log has no such entry.';
     return {
-      why,
-      write: (show) => formatWithZeroFallback(node.getChildren().map(show).join(''), node),
+      why: '`termAt` is undefined if the log has no such entry.',
+      write: (print) => formatWithZeroFallback(node.getChildren().map(print).join(''), node),
     };
   }
-  if (fits(findFieldAmongOwners([node], ['id'], code)?.type)) {
+
+  const idField = findFieldAmongOwners([node], ['id'], code);
+  if (idField && fits(idField.type)) {
     return { why: 'A node is known by its name.', write: () => `${text}.id` };
   }
-  // What a log appends has a fix of its own.
-  if (matchMethodCall(parent)?.name === 'append') return undefined;
-  const item = checker.isArrayType(wanted) ? wanted.getNumberIndexType() : undefined;
-  if (!item || !checker.isTypeAssignableTo(type, item)) return undefined;
-  const why = `This must be a list${checker.isArrayType(item) ? ' of lists' : ''}.`;
-  return { why, write: () => `[${text}]` };
-};
+  return suggestList(node, type, expected, checker);
+}
 
-export const nameFixers: readonly Fixer[] = [constants, fields, values];
+/** Wraps a value in `[…]`, if a list of such values is expected. */
+function suggestList(
+  value: ts.Node,
+  type: ts.Type,
+  expected: ts.Type,
+  checker: ts.TypeChecker,
+): Fix | undefined {
+  // log.ts fixes the argument of `append`.
+  if (matchMethodCall(value.parent)?.name === 'append') return undefined;
+
+  const itemType = checker.isArrayType(expected) ? expected.getNumberIndexType() : undefined;
+  if (!itemType || !checker.isTypeAssignableTo(type, itemType)) return undefined;
+
+  const list = checker.isArrayType(itemType) ? 'a list of lists' : 'a list';
+  return { why: `This must be ${list}.`, write: () => `[${value.getText()}]` };
+}
+
+function hasWrongType(value: ts.Node, { errorAt }: CheckedFile): boolean {
+  const { parent } = value;
+  const isInitializer =
+    (ts.isPropertyAssignment(parent) || ts.isVariableDeclaration(parent)) &&
+    parent.initializer === value;
+  const isAssigned = isInitializer || matchAssignment(parent)?.right === value;
+
+  // The compiler reports an assigned value at the name that receives it.
+  const error = errorAt(isAssigned ? parent.getChildAt(0) : value);
+  return wrongTypeCodes.includes(error?.code ?? 0);
+}
+
+/** On the right of `=` or `===`, the expected type is that of the left side, once it is fixed. */
+function findExpectedType(node: ts.Expression, code: CheckedFile): ts.Type | undefined {
+  const { parent } = node;
+  const operation = isEquality(parent) ? parent : matchAssignment(parent);
+  if (!operation) return code.checker.getContextualType(node);
+  return operation.right === node ? code.typeOf(operation.left) : undefined;
+}

@@ -1,48 +1,68 @@
-// Finds the `{` that lacks its `}`. A parser notices that only much later, but the indentation shows where it is.
+// Finds the `{` that lacks its `}`. A parser notices the missing brace much later, often at the end
+// of the file. But the indentation shows where the student meant the block to end.
 
-interface Bracket {
-  readonly mark: string;
-  readonly at: number;
+interface OpenBracket {
+  /** `{` or `(`. */
+  readonly character: string;
+  readonly offset: number;
+  /** Counted from 1. */
   readonly line: number;
+  /** The indentation of the line on which the bracket's statement begins. */
   readonly indent: number;
 }
 
+/** Matches a block comment, a line comment, a quoted string, or a template, even if unfinished. */
 const commentOrString = /\/\*[^]*?(?:\*\/|$)|\/\/.*|(['"])(?:\\.|(?!\1)[^\\\n])*\1?|`[^`]*`?/g;
 
-/** Finds the unclosed `{` behind a syntax error in `errorLine`. Undefined unless a missing `}` explains the error. */
+/** Returns undefined unless a missing `}` explains the syntax error in `errorLine`. */
 export function findUnclosedBrace(text: string, errorLine: number) {
-  const code = text.replace(commentOrString, (each) =>
-    each.replace(/./g, each.startsWith('/') ? ' ' : '_'),
-  );
-  if (code.split('{').length <= code.split('}').length) return undefined;
-  const found = ({ at, line }: Bracket, where: string) => ({
-    at,
-    line,
-    message: `A \`}\` is missing. The \`{\` in line ${line} should probably be closed ${where}.`,
-  });
-  const open: Bracket[] = [];
-  let start = 0;
-  for (const [place, written] of code.split('\n').slice(0, errorLine).entries()) {
-    const line = place + 1;
-    let indent = written.search(/\S/);
-    const around = open.at(-1);
-    if (around?.mark === '{' && indent >= 0) {
-      const isOutside = written[indent] === '}' ? indent < around.indent : indent <= around.indent;
-      if (isOutside) return found(around, `before line ${line}`);
+  const code = maskCommentsAndStrings(text);
+  const lacksClosingBrace = code.split('{').length > code.split('}').length;
+  if (!lacksClosingBrace) return undefined;
+
+  const openBrackets: OpenBracket[] = [];
+  let lineOffset = 0;
+  for (const [position, lineText] of code.split('\n').slice(0, errorLine).entries()) {
+    const line = position + 1;
+    const innermost = openBrackets.at(-1);
+    if (innermost?.character === '{' && isIndentedOutside(lineText, innermost)) {
+      return describeUnclosed(innermost, `before line ${line}`);
     }
-    for (const { 0: mark, index } of written.matchAll(/[(){}]/g)) {
-      if ('({'.includes(mark)) {
-        open.push({ mark, at: start + index, line, indent });
+
+    let indent = lineText.search(/\S/);
+    for (const { 0: character, index } of lineText.matchAll(/[(){}]/g)) {
+      if (character === '(' || character === '{') {
+        openBrackets.push({ character, offset: lineOffset + index, line, indent });
         continue;
       }
-      const closed = open.pop();
-      if (closed?.mark === '{' && mark === ')') {
-        return found(closed, `before the \`)\` in line ${line}`);
+
+      const closed = openBrackets.pop();
+      if (closed?.character === '{' && character === ')') {
+        return describeUnclosed(closed, `before the \`)\` in line ${line}`);
       }
-      // A block is indented like the first line of its `if` or its parameters.
+      // After an `if (…)` or parameters of several lines, the block belongs to their first line.
       indent = Math.min(indent, closed?.indent ?? indent);
     }
-    start += written.length + 1;
+    lineOffset += lineText.length + 1;
   }
   return undefined;
+}
+
+/** Turns comments into spaces and strings into `___`, to hide their brackets but keep offsets. */
+function maskCommentsAndStrings(text: string): string {
+  return text.replace(commentOrString, (match) =>
+    match.replace(/./g, match.startsWith('/') ? ' ' : '_'),
+  );
+}
+
+/** A block's lines are indented further than its start. Only its `}` may line up with the start. */
+function isIndentedOutside(lineText: string, brace: OpenBracket): boolean {
+  const indent = lineText.search(/\S/);
+  if (indent === -1) return false;
+  return lineText[indent] === '}' ? indent < brace.indent : indent <= brace.indent;
+}
+
+function describeUnclosed({ offset, line }: OpenBracket, whereToClose: string) {
+  const message = `A \`}\` is missing. The \`{\` in line ${line} should probably be closed ${whereToClose}.`;
+  return { at: offset, line, message };
 }

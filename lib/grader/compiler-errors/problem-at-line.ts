@@ -1,10 +1,11 @@
-// Makes the short form of an error that has a line: what is wrong, and the code around it.
+// Builds the `Problem` that shows a student an error at a known line: a sentence about what is
+// wrong, and an excerpt of the code with that line marked.
 
 import type { Problem } from '../../exercise/problem.ts';
 
 const linesAround = 3;
 
-/** A minified file is a single line. */
+/** Lines are cut off, because a minified file is one very long line. */
 const maxCharactersPerLine = 500;
 
 export function buildProblemAtLine(
@@ -12,9 +13,13 @@ export function buildProblemAtLine(
   { file, text }: { readonly file: string; readonly text: string },
   line: number,
 ): Problem {
-  const all = text.trimEnd().split(/\r?\n/, line + linesAround);
-  const markedLine = Math.min(line, all.length);
-  const first = Math.max(1, markedLine - linesAround);
-  const lines = all.slice(first - 1).map((each) => each.slice(0, maxCharactersPerLine));
-  return { says, facts: [], code: [{ file, line: first, lines, markedLine }] };
+  const linesThroughExcerpt = text.trimEnd().split(/\r?\n/, line + linesAround);
+
+  // An error at the end of the file may be reported after its last line of code.
+  const markedLine = Math.min(line, linesThroughExcerpt.length);
+  const firstLine = Math.max(1, markedLine - linesAround);
+  const lines = linesThroughExcerpt
+    .slice(firstLine - 1)
+    .map((lineText) => lineText.slice(0, maxCharactersPerLine));
+  return { says, facts: [], code: [{ file, line: firstLine, lines, markedLine }] };
 }

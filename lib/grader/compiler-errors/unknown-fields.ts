@@ -1,7 +1,8 @@
-// A student may use a field that the state, a message, or the disk doesn't have. If the exercise
-// both writes and reads it, it is the student's own field. If it does only one of the two, the
-// field is stray: `act.persist({ vote })` saves nothing that a restart uses. Runs can miss that.
-// A stray field keeps an exercise from being solved, so where the types can't tell, it isn't stray.
+// Classifies the fields that a student uses but that we don't declare on their holder, which is the
+// node's state, a message, or the disk. A field that the student both writes and reads is
+// student-defined. A field that is only written or only read is stray: `act.persist({ vote })`
+// saves nothing that a restart uses, and simulated runs can miss that. A stray field keeps an
+// exercise from being solved, so where the types leave any doubt, we don't call a field stray.
 
 import { distance } from 'fastest-levenshtein';
 import ts from 'typescript';
@@ -14,14 +15,14 @@ import { describeAvailableFields } from './describe-diagnostic.ts';
 export interface StrayField {
   /** The field's name in the source. */
   readonly node: ts.Node;
-  /** What is wrong, and what to do. Code in them stands between backticks. */
+  /** `problem` says what is wrong, and `advice` what to do. Both put code between backticks. */
   readonly problem: string;
   readonly advice: string;
 }
 
 export interface UnknownFields {
   readonly stray: readonly StrayField[];
-  /** Every place in the source that names a field of the student's own. */
+  /** Each occurrence of the name of a student-defined field. */
   readonly studentDefined: readonly ts.Node[];
 }
 
@@ -32,21 +33,21 @@ export function findUnknownFields(
 ): UnknownFields {
   const { uses, copied } = listFieldUses({ checker: program.getTypeChecker(), files });
   const stray: StrayField[] = [];
-  const own: ts.Node[] = [];
+  const studentDefined: ts.Node[] = [];
 
   for (const use of uses.filter((each) => isUnknown(each, program))) {
     const pairings = uses
       .filter((other) => other.access !== use.access)
-      .map((other) => pairingOf(use, other, copied));
+      .map((other) => classifyPairing(use, other, copied));
 
     if (pairings.includes('certain')) {
-      if (!isTypo(use)) own.push(use.node);
+      if (!isTypo(use)) studentDefined.push(use.node);
     } else if (!pairings.includes('possible')) {
       stray.push(describeStrayField(use));
     }
   }
 
-  return { stray, studentDefined: own };
+  return { stray, studentDefined };
 }
 
 function isUnknown({ name, holders, isGuess }: FieldUse, program: ts.Program): boolean {
@@ -57,20 +58,22 @@ function isUnknown({ name, holders, isGuess }: FieldUse, program: ts.Program): b
   return !holders.some((holder) => isFieldOfProtocol(name, holder, program));
 }
 
-/** A student may repeat a typo such as `me.votedfor`, but that doesn't make it their own field. */
+/** A student may repeat a typo such as `me.votedfor`, but that doesn't make it a new field. */
 function isTypo({ name = '', holders }: FieldUse): boolean {
   const knownFields = holders.flatMap(({ type }) => type.getProperties());
   return knownFields.some((known) => distance(known.name.toLowerCase(), name.toLowerCase()) <= 1);
 }
 
-/** Whether `other` reads what `use` writes, or writes what it reads. */
-function pairingOf(
+/** Decides how sure we are that `other` reads what `use` writes, or writes what it reads. */
+function classifyPairing(
   use: FieldUse,
   other: FieldUse,
   copied: readonly FieldHolder[],
 ): 'certain' | 'possible' | 'none' {
   const [write, read] = use.access === 'write' ? [use, other] : [other, use];
   const isConnected = write.holders.some((from) => read.holders.some((to) => reaches(from, to)));
+
+  // A computed key, as in `me[key]`, could be any field.
   if (other.name === undefined) return isConnected ? 'possible' : 'none';
   if (other.name !== use.name) return 'none';
 
@@ -82,8 +85,10 @@ function pairingOf(
   // The student sends or persists an object of their own, and reads the field from that object.
   if (write.declaration && write.declaration === read.declaration) return 'certain';
 
+  // A copy such as `{ ...request }` may bring the written field into the holder that is read.
   const isCopied = write.holders.some((from) => copied.some((each) => isSameHolder(from, each)));
-  return other.mayBeHolder || (isCopied && read.holders.length > 0) ? 'possible' : 'none';
+  const mayArriveByCopy = isCopied && read.holders.length > 0;
+  return other.mayBeHolder || mayArriveByCopy ? 'possible' : 'none';
 }
 
 /** A field stays in its holder, except that a restart brings what is on the disk into the state. */
@@ -107,8 +112,8 @@ const holderNames: Readonly<Record<FieldHolder['kind'], string>> = {
 
 function describeStrayField({ node, name, access, holders }: FieldUse): StrayField {
   const kind = holders[0]?.kind ?? 'message';
-  const only = holders.length === 1 ? holders[0] : undefined;
-  const subject = only?.messageType ? `\`${only.messageType}\`` : holderNames[kind];
+  const soleHolder = holders.length === 1 ? holders[0] : undefined;
+  const subject = soleHolder?.messageType ? `\`${soleHolder.messageType}\`` : holderNames[kind];
   const effect =
     access === 'write'
       ? 'nothing ever reads it, so writing it has no effect'
@@ -120,6 +125,6 @@ function describeStrayField({ node, name, access, holders }: FieldUse): StrayFie
   }
 
   // The list of fields is left out if it is long.
-  const fields = describeAvailableFields(only?.type);
+  const fields = describeAvailableFields(soleHolder?.type);
   return { node, problem, advice: `Use one of its fields instead, or remove this one.${fields}` };
 }

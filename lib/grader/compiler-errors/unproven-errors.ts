@@ -1,4 +1,6 @@
-// Recognizes the complaints that correct JavaScript often earns: the compiler only can't prove that a value is there, or what its type is.
+// Recognizes the compiler errors that correct JavaScript often gets: the compiler just can't prove
+// that a value is present, or what its type is. mistakes.ts gives these unproven errors the least
+// serious kind, `doubt`.
 
 import ts from 'typescript';
 import { errorCode } from './error-codes.ts';
@@ -6,7 +8,7 @@ import type { CheckedFile } from './fix.ts';
 import { formatNullishTypes, matchAssignment } from './fix.ts';
 import { describeCompilerDiagnostic, findAstNodeAt } from './describe-diagnostic.ts';
 
-const mayBeMissing = [
+const possiblyNullishCodes = [
   errorCode.objectPossiblyNull,
   errorCode.objectPossiblyUndefined,
   errorCode.objectPossiblyNullOrUndefined,
@@ -15,7 +17,7 @@ const mayBeMissing = [
   errorCode.namePossiblyNullOrUndefined,
 ];
 
-const hasNoType = [
+const untypedCodes = [
   errorCode.untypedVariableUsed,
   errorCode.untypedParameter,
   errorCode.untypedRestParameter,
@@ -24,52 +26,23 @@ const hasNoType = [
   errorCode.untypedVariable,
 ];
 
-const doesNotFit = [errorCode.notAssignable, errorCode.argumentNotAssignable];
+const notAssignableCodes = [errorCode.notAssignable, errorCode.argumentNotAssignable];
 
-/** What to underline, and what to say about it. Undefined if the complaint is more than a doubt. */
+/** Returns the range to underline and a message, or undefined for any other kind of error. */
 export function describeUnprovenError(error: ts.Diagnostic, code: CheckedFile) {
-  const { start = 0, length = 0 } = error;
-  const node = ts.findAncestor(findAstNodeAt(code.file, start), ({ end }) => end >= start + length);
-  const subject = node && error.code === errorCode.notAssignable ? valueGivenAt(node) : node;
+  const start = error.start ?? 0;
+  const end = start + (error.length ?? 0);
+  const node = ts.findAncestor(findAstNodeAt(code.file, start), (each) => each.end >= end);
+  if (!node) return undefined;
+
+  const subject = error.code === errorCode.notAssignable ? findAssignedValue(node) : node;
   const message =
-    subject && (aboutMissingType(error, subject, code) ?? aboutMissingValue(error, subject, code));
-  return subject && message ? { from: subject.getStart(), to: subject.end, message } : undefined;
+    describeMissingType(error, subject, code) ?? describeMissingValue(error, subject, code);
+  return message ? { from: subject.getStart(), to: subject.end, message } : undefined;
 }
 
-function aboutMissingType(error: ts.Diagnostic, node: ts.Node, { typeOf }: CheckedFile) {
-  if (hasNoType.includes(error.code)) {
-    return `\`${node.getText()}\` has no type, so the compiler can't check how it is used.`;
-  }
-  if (error.code !== errorCode.untypedElement || !ts.isElementAccessExpression(node)) {
-    return undefined;
-  }
-  const { expression: owner } = node;
-  return (typeOf(owner).getSymbol()?.flags ?? 0) & ts.SymbolFlags.ObjectLiteral
-    ? `\`${owner.getText()}\` has no type for its keys. Give it one, such as \`Record<string, number>\`.`
-    : undefined;
-}
-
-function aboutMissingValue(error: ts.Diagnostic, value: ts.Node, code: CheckedFile) {
-  const { checker, typeOf } = code;
-  if (error.code === errorCode.usedBeforeAssigned) return describeCompilerDiagnostic(error, code);
-  const isGiven = doesNotFit.includes(error.code);
-  if ((!isGiven && !mayBeMissing.includes(error.code)) || !ts.isExpression(value)) return undefined;
-  const type = typeOf(value);
-  const present = type.getNonNullableType();
-  const wanted = isGiven ? checker.getContextualType(value) : present;
-  if (present === type || present.flags & ts.TypeFlags.Never) return undefined;
-  if (!wanted || !checker.isTypeAssignableTo(present, wanted)) return undefined;
-  // After any other expression, a `!` would apply only to its last part.
-  if (!ts.isLeftHandSideExpression(value)) return describeCompilerDiagnostic(error, code);
-  const nothings = formatNullishTypes(type, code);
-  if (nothings === '') return undefined;
-  const text = value.getText().replace(/\s+/g, ' ');
-  const key = ts.isShorthandPropertyAssignment(value.parent) ? `${text}: ` : '';
-  return `\`${text}\` may be ${nothings}. Check for that first, or write \`${key}${text}!\` if that can't happen here.`;
-}
-
-/** The compiler complains about a value at the name that gets it, or at its `return`. */
-function valueGivenAt(node: ts.Node): ts.Node {
+/** The compiler reports a wrong value at the name that receives it, or at its `return`. */
+function findAssignedValue(node: ts.Node): ts.Node {
   const { parent } = node;
   const assignment = matchAssignment(parent);
   if (assignment?.left === node) return assignment.right;
@@ -77,4 +50,45 @@ function valueGivenAt(node: ts.Node): ts.Node {
     return parent.initializer ?? node;
   }
   return ts.isReturnStatement(node) ? (node.expression ?? node) : node;
+}
+
+function describeMissingType(error: ts.Diagnostic, node: ts.Node, { typeOf }: CheckedFile) {
+  if (untypedCodes.includes(error.code)) {
+    return `\`${node.getText()}\` has no type, so the compiler can't check how it is used.`;
+  }
+
+  // The remaining case is `counts[peer]` after `const counts = {}`.
+  if (error.code !== errorCode.untypedElement) return undefined;
+  if (!ts.isElementAccessExpression(node)) return undefined;
+  const owner = node.expression;
+  const ownerFlags = typeOf(owner).getSymbol()?.flags ?? 0;
+  if (!(ownerFlags & ts.SymbolFlags.ObjectLiteral)) return undefined;
+  return `\`${owner.getText()}\` has no type for its keys. Give it one, such as \`Record<string, number>\`.`;
+}
+
+/** Describes a value whose only fault is that it may be null, undefined, or not yet assigned. */
+function describeMissingValue(error: ts.Diagnostic, value: ts.Node, code: CheckedFile) {
+  const { checker, typeOf } = code;
+  if (error.code === errorCode.usedBeforeAssigned) return describeCompilerDiagnostic(error, code);
+
+  const isNotAssignable = notAssignableCodes.includes(error.code);
+  if (!isNotAssignable && !possiblyNullishCodes.includes(error.code)) return undefined;
+  if (!ts.isExpression(value)) return undefined;
+
+  const type = typeOf(value);
+  const nonNullType = type.getNonNullableType();
+  const expected = isNotAssignable ? checker.getContextualType(value) : nonNullType;
+
+  // The error is a real one if the value is never missing, always missing, or wrong when present.
+  if (nonNullType === type || nonNullType.flags & ts.TypeFlags.Never) return undefined;
+  if (!expected || !checker.isTypeAssignableTo(nonNullType, expected)) return undefined;
+
+  // After an expression such as `a ? b : c`, a `!` would apply only to the last part.
+  if (!ts.isLeftHandSideExpression(value)) return describeCompilerDiagnostic(error, code);
+
+  const nullishTypes = formatNullishTypes(type, code);
+  if (nullishTypes === '') return undefined;
+  const text = value.getText().replace(/\s+/g, ' ');
+  const key = ts.isShorthandPropertyAssignment(value.parent) ? `${text}: ` : '';
+  return `\`${text}\` may be ${nullishTypes}. Check for that first, or write \`${key}${text}!\` if that can't happen here.`;
 }

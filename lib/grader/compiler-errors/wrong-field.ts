@@ -1,5 +1,5 @@
 // Finds the field that the compiler blames if an object doesn't fit. The first line of its
-// complaint is about the whole object, and only the later ones lead to the field:
+// message is about the whole object, and only the later ones lead to the field:
 //
 //   Type '{ … }' is not assignable to type 'Snapshot'.
 //     Types of property 'lastIncludedTerm' are incompatible.
@@ -17,11 +17,11 @@ const fieldPattern = /(?:Types of property|The types of|Property) '(.+?)' (?:are
 
 const typesPattern = /Type '(.+)' is not assignable to type '(.+?)'\./;
 
-export function findWrongField(complaint: string): WrongField | undefined {
-  const fields = [...complaint.matchAll(fieldPattern)];
+export function findWrongField(message: string): WrongField | undefined {
+  const fields = [...message.matchAll(fieldPattern)];
   const innermost = fields.at(-1);
   if (!innermost) return undefined;
 
-  const [, actual, expected] = typesPattern.exec(complaint.slice(innermost.index)) ?? [];
+  const [, actual, expected] = typesPattern.exec(message.slice(innermost.index)) ?? [];
   return { path: fields.map(([, name]) => name).join('.'), actual, expected };
 }
