@@ -1,4 +1,7 @@
-// Names the functions that an exercise asks for, such as `majority`, if a blamed rule uses them. We swap whole rules, so either may be at fault.
+// Besides rules, an exercise may ask the student for plain functions, such as `majority`. We call
+// those "assigned functions". The grader finds a cause by swapping whole rules for the reference
+// solution's, so it can't tell whether a rule is wrong or a function that the rule calls. This file
+// finds the assigned functions that a blamed rule uses, so that a verdict can name them, too.
 
 import { parseChapterNumber } from '../../chapter/files.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
@@ -19,127 +22,156 @@ import type { DiagnosticNote } from './diagnostic.ts';
 import { makeNotes } from './diagnostic.ts';
 import { truncateFact } from './sentences.ts';
 import type { GradedSource } from './source.ts';
-import { hasEarlierExercises, formatSourceLocation, findPartsAtFault } from './source.ts';
+import {
+  hasEarlierExercises,
+  formatSourceLocation,
+  listStudentFiles,
+  findPartsAtFault,
+} from './source.ts';
 
 export interface AssignedFunction extends TopLevelDeclaration {
-  /** The student's earlier exercise that it comes from. Undefined for the exercise at hand. */
+  /** The chapter of the earlier exercise that declares it. Undefined for the graded exercise. */
   readonly chapter: string | undefined;
 }
 
-/** A rule's use of one or more functions that the student was asked for. */
+/** A rule's use of one or more assigned functions. */
 export interface FunctionUse {
   readonly rule: RuleSource;
-  /** The conditions and actions that lead to the functions, as far as they are in the student's files. */
+  /** The conditions and actions in the student's files that lead to the functions. */
   readonly callers: readonly Excerpt[];
   readonly functions: readonly AssignedFunction[];
 }
 
-/** The functions behind the condition or the action that a cause blames. */
-export const findFunctionUseByCause = (
+/** Finds the assigned functions that the blamed conditions or actions call. */
+export function findFunctionUseByCause(
   chapter: Chapter,
   cause: Cause,
   source: GradedSource | undefined,
-) =>
-  source && cause.isInSubmission
-    ? findUse(chapter, cause.rule, source, (rule) => findPartsAtFault(cause, rule))
-    : undefined;
+): FunctionUse | undefined {
+  if (!source || !cause.isInSubmission) return undefined;
+  return findUse(chapter, cause.rule, source, (rule) => findPartsAtFault(cause, rule));
+}
 
-/** The functions behind all that this exercise has of a rule. An attack doesn't tell which part is at fault. */
-export const findFunctionUseByRule = (
+/**
+ * Finds the assigned functions that any of a rule's conditions and actions in the graded file call.
+ * This suits a lost attack (a scripted test of one rule), which doesn't tell which part is wrong.
+ */
+export function findFunctionUseByRule(
   chapter: Chapter,
-  name: string,
+  ruleName: string,
   source: GradedSource | undefined,
-) =>
-  source &&
-  findUse(chapter, name, source, (rule) =>
+): FunctionUse | undefined {
+  if (!source) return undefined;
+  return findUse(chapter, ruleName, source, (rule) =>
     conditionsAndActionsOf(rule).filter(({ file }) => file === source.file),
   );
+}
 
 function findUse(
-  { tasks = {} }: Chapter,
-  name: string,
+  chapter: Chapter,
+  ruleName: string,
   source: GradedSource,
   pickParts: (rule: RuleSource) => Excerpt[],
 ): FunctionUse | undefined {
-  const earlier = hasEarlierExercises(source) ? source.earlier : [];
-  const names = Object.values(tasks).flatMap(({ writes = [] }) => writes);
   const rule = hasEarlierExercises(source)
-    ? findRuleSource(name, source)
-    : findPartialRule(name, createIsolatedModule(source));
+    ? findRuleSource(ruleName, source)
+    : findPartialRule(ruleName, createIsolatedModule(source));
   if (!rule) return undefined;
-  const askedBehind = (part: Excerpt): AssignedFunction[] => {
+
+  const studentFiles = listStudentFiles(source);
+  const callers = new Set<Excerpt>();
+  const functions = new Map<string, AssignedFunction>();
+  for (const part of pickParts(rule)) {
     const module = rule.modules.find(({ file }) => file === part.file);
-    return (module ? findCallees(part, module) : []).flatMap((callee) => {
-      const chapter = earlier.find(({ file }) => file === callee.file)?.chapter;
-      // The tasks of an earlier chapter are not at hand, but its exercise exports what they ask for.
-      const isAsked =
-        chapter === undefined
-          ? callee.file === source.file && names.includes(callee.name)
-          : callee.isExported;
-      return isAsked ? { ...callee, chapter } : [];
-    });
-  };
-  const uses = pickParts(rule).flatMap((part) =>
-    askedBehind(part).map((asked) => ({ part, asked })),
-  );
-  if (uses.length === 0) return undefined;
-  const isOwn = (part: Excerpt) => [source, ...earlier].some(({ file }) => file === part.file);
-  return {
-    rule,
-    callers: [...new Set(uses.map(({ part }) => part))].filter(isOwn),
-    functions: [
-      ...new Map(uses.map(({ asked }) => [`${asked.file} ${asked.name}`, asked])).values(),
-    ],
-  };
+    if (!module) continue;
+
+    for (const callee of findCallees(part, module)) {
+      const assigned = toAssignedFunction(callee, chapter, source);
+      if (!assigned) continue;
+      functions.set(`${assigned.file} ${assigned.name}`, assigned);
+      if (studentFiles.some(({ file }) => file === part.file)) callers.add(part);
+    }
+  }
+
+  if (functions.size === 0) return undefined;
+  return { rule, callers: [...callers], functions: [...functions.values()] };
 }
 
-/** The functions behind a cause, and behind the other rule that may be at fault. */
+/** Returns undefined if no exercise has asked the student for this function. */
+function toAssignedFunction(
+  callee: TopLevelDeclaration,
+  { tasks = {} }: Chapter,
+  source: GradedSource,
+): AssignedFunction | undefined {
+  const earlierExercises = hasEarlierExercises(source) ? source.earlier : [];
+  const chapter = earlierExercises.find(({ file }) => file === callee.file)?.chapter;
+
+  // We don't have an earlier chapter's tasks here, but its exercise exports what they ask for.
+  if (chapter !== undefined) return callee.isExported ? { ...callee, chapter } : undefined;
+
+  if (callee.file !== source.file) return undefined;
+  const isAssigned = Object.values(tasks).some(({ writes }) => writes?.includes(callee.name));
+  return isAssigned ? { ...callee, chapter } : undefined;
+}
+
+/** Makes notes on the functions that the blamed rule uses, and the second suspect rule, if any. */
 export function describeSuspectFunctions(
   chapter: Chapter,
   cause: Cause,
   source: GradedSource | undefined,
   node: RaftNode | undefined,
 ): DiagnosticNote[] {
-  const [use, other] = [cause, cause.alternative].map(
-    (each) => each && findFunctionUseByCause(chapter, each, source),
-  );
+  const use = findFunctionUseByCause(chapter, cause, source);
+  const secondUse = cause.alternative && findFunctionUseByCause(chapter, cause.alternative, source);
   const results =
     use && cause.foundBy === 'swapping' && cause.wholeState
       ? describeFunctionResults(use, node, cause.wholeState, cause.conditions ?? [])
       : [];
+
   return [
-    // The full text has this in the sentences about the blamed rule, from `describeFunctionUseBriefly`.
+    // The priority is `none`, because the full verdict has `describeFunctionUseBriefly` instead.
     ...makeNotes('function', 'none', use && describeFunctionUse(use, source)),
-    ...makeNotes('function', 'required', other && describeFunctionUse(other, source)),
-    ...makeNotes('function', 'high', ...results.map((each) => `In step ${cause.step}, ${each}.`)),
+    ...makeNotes('function', 'required', secondUse && describeFunctionUse(secondUse, source)),
+    ...makeNotes('function', 'high', ...results.map((text) => `In step ${cause.step}, ${text}.`)),
   ];
 }
 
-const nameFunctions = ({ functions }: FunctionUse, source: GradedSource | undefined): string[] =>
-  functions.map((each) => {
-    const from =
-      each.chapter === undefined ? '' : ` from your chapter ${parseChapterNumber(each.chapter)}`;
-    return `${each.name}${from} (${formatSourceLocation(each, source)})`;
-  });
-
-/** Continues a note that has just named the rule. Rows of its own would push other notes off a small screen. */
+/**
+ * Returns a sentence to append to a note that has just named the rule. A separate note would take
+ * more rows, and push other notes off a small screen.
+ */
 export const describeFunctionUseBriefly = (
   use: FunctionUse,
   source: GradedSource | undefined,
-): string => `It uses ${list(nameFunctions(use, source))}, which may be wrong.`;
+): string => `It uses ${formatFunctions(use, source)}, which may be wrong.`;
 
 export function describeFunctionUse(use: FunctionUse, source?: GradedSource): string {
   const { rule, callers, functions } = use;
   const [caller] = callers;
-  const named = nameFunctions(use, source);
-  if (!caller) return `The rule ${rule.name} uses ${list(named)}, so the mistake may be there.`;
-  const which = functions.length > 1 ? 'any of them' : 'either';
-  return `The rule ${rule.name} (${formatSourceLocation(caller, source)}) uses ${list(named)}; the mistake may be in ${which}.`;
+  const names = formatFunctions(use, source);
+  if (!caller) return `The rule ${rule.name} uses ${names}, so the mistake may be there.`;
+
+  const location = formatSourceLocation(caller, source);
+  const suspects = functions.length > 1 ? 'any of them' : 'either';
+  return `The rule ${rule.name} (${location}) uses ${names}; the mistake may be in ${suspects}.`;
+}
+
+/** Lists the functions with their locations, as in `majority (line 12)`. */
+function formatFunctions({ functions }: FunctionUse, source: GradedSource | undefined): string {
+  const names = functions.map((assigned) => {
+    const { name, chapter } = assigned;
+    const origin = chapter === undefined ? '' : ` from your chapter ${parseChapterNumber(chapter)}`;
+    return `${name}${origin} (${formatSourceLocation(assigned, source)})`;
+  });
+  return list(names);
 }
 
 /**
- * What the functions have returned to these conditions. We call them again, so that is known only for a call such as `majority(me)`
- * in a condition: an action may have changed `me` by then, and other arguments are computed by the student's code.
+ * Describes what the functions returned to these conditions, as in `majority(me) returns 1`.
+ *
+ * We find out by calling them again. That works only for a call in a condition whose sole argument
+ * is `me`, the node's state: an action may have changed `me` before its call, and any other
+ * argument is computed by the student's code.
  */
 export function describeFunctionResults(
   { rule, functions }: FunctionUse,
@@ -148,19 +180,24 @@ export function describeFunctionResults(
   conditions: readonly ConditionExplanation[],
 ): string[] {
   if (!(node instanceof JsonNode)) return [];
-  // A condition that has thrown or run into a limit would do so again.
-  const callers = conditions.flatMap(({ name, held }) =>
-    held === undefined ? [] : (rule.conditions.get(name) ?? []),
-  );
-  return functions
-    .filter(({ name, chapter }) => !chapter && callers.some((each) => callsWithState(each, name)))
-    .flatMap(({ name }) => {
-      try {
-        const returned = node.callExport(name, state);
-        return returned === undefined ? [] : truncateFact(`${name}(me) returns ${returned}`);
-      } catch {
-        // The condition may have skipped this call, or the node may have used up its limits.
-        return [];
-      }
-    });
+
+  // `held` is undefined if the condition threw or ran into a limit, which it would do again.
+  const callers = conditions
+    .filter(({ held }) => held !== undefined)
+    .flatMap(({ name }) => rule.conditions.get(name) ?? []);
+
+  const results: string[] = [];
+  for (const { name, chapter } of functions) {
+    // An earlier exercise's function is not an export of the graded file.
+    if (chapter) continue;
+    if (!callers.some((caller) => callsWithState(caller, name))) continue;
+
+    try {
+      const returned = node.callExport(name, state);
+      if (returned !== undefined) results.push(truncateFact(`${name}(me) returns ${returned}`));
+    } catch {
+      // The condition may have skipped this call, or the node may have used up its limits.
+    }
+  }
+  return results;
 }

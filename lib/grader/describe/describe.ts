@@ -1,4 +1,9 @@
-// Decides what to say about a failure. The cases are a throw, a violated requirement, a rule that differs from ours, and a stall.
+// Builds the diagnostic for a failure: a headline and a list of notes, which ../render/ lays out.
+// There are four cases: the node throws, it violates a requirement of the paper, one of its rules
+// acts differently from the reference solution, or the cluster stalls for no known reason.
+//
+// A "cause" is the step and the rule that the grader blames, and `cause.line` is the requirement
+// that this step violates, if any. A "miss" is a run that doesn't reach its goal in time.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { listViolationFacts } from '../../checks/property.ts';
@@ -38,17 +43,32 @@ import { isStackEnough, summarizeCause } from './summary.ts';
 import { describeNextIndex, describeSavedLog } from './throw-inputs.ts';
 import { describeSharedVariable } from './variables.ts';
 
-type Diagnosed = Pick<Diagnosis, 'shortest' | 'cause' | 'steps' | 'error'>;
+type DiagnosedFailure = Pick<Diagnosis, 'shortest' | 'cause' | 'steps' | 'error'>;
 
-/** What to describe. Only a node's worst failure is diagnosed, and a breach of the contract has a cause but no run. */
-type Subject =
-  | Diagnosed
-  | { readonly undiagnosed: Failure }
-  | { readonly breach: string; readonly cause: Cause };
+/** The node breaks the interface that every node must have. There is a cause, but no run. */
+interface ContractBreach {
+  readonly breach: string;
+  readonly cause: Cause;
+}
 
+/** What to describe. Only a node's worst failure is diagnosed, so the others have no cause. */
+type Subject = DiagnosedFailure | { readonly undiagnosed: Failure } | ContractBreach;
+
+/** What we know about the graded code, apart from its failure. */
+interface Context {
+  readonly assignment: Assignment;
+  readonly source: GradedSource | undefined;
+  readonly stack: readonly SourceLocation[];
+  readonly node: RaftNode | undefined;
+}
+
+/** The part of a diagnostic that depends on which of the four cases applies. */
 type Wording = Pick<Diagnostic, 'headline' | 'liveHeadline' | 'notes'>;
 
-/** `stack` has the places in the submission at which the node throws, the innermost first. `node` is asked what its functions return. */
+/**
+ * `stack` has the locations in the submission at which the node throws, the innermost first. If
+ * `node` is given, we call the student's functions in it, to show what they return.
+ */
 export function buildDiagnostic(
   assignment: Assignment,
   subject: Subject,
@@ -56,176 +76,202 @@ export function buildDiagnostic(
   stack: readonly SourceLocation[] = [],
   node?: RaftNode,
 ): Diagnostic {
-  if ('undiagnosed' in subject) {
-    const bare = { shortest: subject.undiagnosed };
-    const failed = findFailedRequirement(subject.undiagnosed);
-    return { ...(failed ? describeViolation(bare, failed) : describeThrow(bare, stack)), code: [] };
-  }
-  if ('breach' in subject) {
-    const functions = describeSuspectFunctions(assignment, subject.cause, source, node);
-    const summary = summarizeCause(assignment, subject, source, stack, functions);
-    const notes = [
-      ...summary.notes,
-      ...makeSpoilerNotes('rule', 'required', describeBlamedRule(subject.cause, source)).map(
-        withUse(findFunctionUseByCause(assignment, subject.cause, source), source),
-      ),
-      ...functions,
-    ];
-    return {
-      ...summary,
-      headline: subject.breach,
-      liveHeadline: clauseToSentence(subject.breach),
-      notes,
-    };
-  }
+  if ('undiagnosed' in subject) return describeUndiagnosed(subject.undiagnosed, stack);
+
+  const context = { assignment, source, stack, node };
+  if ('breach' in subject) return describeBreach(subject, context);
+  return describeDiagnosed(subject, context);
+}
+
+function describeUndiagnosed(failure: Failure, stack: readonly SourceLocation[]): Diagnostic {
+  const diagnosis = { shortest: failure };
+  const violated = findFailedRequirement(failure);
+  const wording = violated
+    ? describeViolation(diagnosis, violated)
+    : describeThrow(diagnosis, stack);
+  return { ...wording, code: [] };
+}
+
+function describeBreach(
+  subject: ContractBreach,
+  { assignment, source, stack, node }: Context,
+): Diagnostic {
+  const { breach, cause } = subject;
+  const functionNotes = describeSuspectFunctions(assignment, cause, source, node);
+  const summary = summarizeCause(assignment, subject, source, stack, functionNotes);
+
+  const use = findFunctionUseByCause(assignment, cause, source);
+  const ruleText = appendFunctionUse(describeBlamedRule(cause, source), use, source);
+  return {
+    ...summary,
+    headline: breach,
+    liveHeadline: clauseToSentence(breach),
+    notes: [...summary.notes, ...makeSpoilerNotes('rule', 'required', ruleText), ...functionNotes],
+  };
+}
+
+function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnostic {
+  const { assignment, source, stack, node } = context;
   const { shortest: failure, cause, error } = subject;
-  const diagnosis = withFate(subject);
+  const diagnosis = addDeliveryRemark(subject);
+
   const blamed = isStackEnough(stack, cause) ? undefined : cause;
-  const functions = blamed ? describeSuspectFunctions(assignment, blamed, source, node) : [];
-  const extend = withUse(blamed && findFunctionUseByCause(assignment, blamed, source), source);
-  const summary = summarizeCause(assignment, diagnosis, source, stack, functions);
+  const functionNotes = blamed ? describeSuspectFunctions(assignment, blamed, source, node) : [];
+  const use = blamed && findFunctionUseByCause(assignment, blamed, source);
+  const summary = summarizeCause(assignment, diagnosis, source, stack, functionNotes);
+
+  // The functions that a rule uses are mentioned right after the rule.
   const wording = describeByCase(diagnosis, source, stack);
-  // A blamed rule's own values go on from its step.
-  const end = cause && blamesRule(cause) ? cause.step : Infinity;
-  const steps = selectStepsToNarrate(subject).filter(({ step }) => step <= end);
-  const command = formatHarmRunCommand(assignment, failure.check);
-  const shared = describeSharedVariable(source);
-  const spelling = describeMisencodedValue(failure, subject.steps);
+  const caseNotes = wording.notes.flatMap((note) => {
+    if (note.kind !== 'rule') return [note];
+    return [{ ...note, text: appendFunctionUse(note.text, use, source) }, ...functionNotes];
+  });
+
+  // If a rule is blamed, the list of steps ends at its step, and the rule's values follow.
+  const lastStep = cause && blamesRule(cause) ? cause.step : Infinity;
+  const steps = selectStepsToNarrate(subject).filter(({ step }) => step <= lastStep);
+
+  const harmCommand = formatHarmRunCommand(assignment, failure.check);
+  const harmAdvice = harmCommand && `See the harm in another faulty node:\n  ${harmCommand}`;
+  const sharedVariable = describeSharedVariable(source);
+  const misencodedValue = describeMisencodedValue(failure, subject.steps);
   const omission = describeOmission(subject);
+  const searchError = error && truncateFact(`The search for the cause failed: ${error}`);
   const notes = [
-    ...makeNotes('summary', 'none', shared, spelling, omission),
-    ...makeNotes('remark', 'required', spelling, omission),
+    ...makeNotes('summary', 'none', sharedVariable, misencodedValue, omission),
+    ...makeNotes('remark', 'required', misencodedValue, omission),
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
-    ...wording.notes.flatMap((each) =>
-      each.kind === 'rule' ? [extend(each), ...functions] : each,
-    ),
-    ...describeMark(diagnosis),
-    ...makeNotes('remark', 'required', shared),
-    ...makeNotes(
-      'remark',
-      'required',
-      error && truncateFact(`The search for the cause failed: ${error}`),
-    ),
-    ...makeNotes(
-      'harm run',
-      'low',
-      command && `See the harm in another faulty node:\n  ${command}`,
-    ),
+    ...caseNotes,
+    ...describeMissingCause(diagnosis),
+    ...makeNotes('remark', 'required', sharedVariable, searchError),
+    ...makeNotes('harm run', 'low', harmAdvice),
   ];
-  const ending = describeEnding(failure, command);
-  // An exercise asks for what a requirement says, so there it is a hint. A whole Raft is written from the paper.
-  const violated =
-    assignment.standsIn &&
-    failure.kind !== 'throw' &&
-    (cause?.line ?? findFailedRequirement(failure));
+
+  const ending = describeEnding(failure, harmCommand);
+  const requirement = findRequirementToName(assignment, subject);
   return {
     ...summary,
     ...wording,
     notes,
     ending,
-    ...(violated && { requirement: formatViolated(violated) }),
+    ...(requirement && { requirement: formatViolated(requirement) }),
     ...(steps.length > 0 && { steps }),
   };
 }
 
-const withUse =
-  (use: FunctionUse | undefined, source: GradedSource | undefined) =>
-  (rule: DiagnosticNote): DiagnosticNote =>
-    use ? { ...rule, text: `${rule.text} ${describeFunctionUseBriefly(use, source)}` } : rule;
+/** Finds the violated requirement that may be named before the student asks for a hint. */
+function findRequirementToName(
+  assignment: Assignment,
+  { shortest: failure, cause }: DiagnosedFailure,
+): ViolatedRequirement | undefined {
+  // A chapter's exercise asks for just what the requirement says, so naming it would be a hint.
+  // Other assignments (those with `standsIn`) are whole Rafts, which are written from the paper.
+  if (!assignment.standsIn) return undefined;
+  if (failure.kind === 'throw') return undefined;
+  return cause?.line ?? findFailedRequirement(failure);
+}
 
-function withFate(diagnosis: Diagnosed): Diagnosed {
+function appendFunctionUse(
+  ruleText: string,
+  use: FunctionUse | undefined,
+  source: GradedSource | undefined,
+): string {
+  return use ? `${ruleText} ${describeFunctionUseBriefly(use, source)}` : ruleText;
+}
+
+/** Records in the cause whether the network has duplicated or delayed the blamed message. */
+function addDeliveryRemark(diagnosis: DiagnosedFailure): DiagnosedFailure {
   const { cause, steps = [] } = diagnosis;
   const step = steps.find(({ number }) => number === cause?.step);
-  return cause && step
-    ? { ...diagnosis, cause: { ...cause, fate: formatDeliveryRemark(steps, step) } }
-    : diagnosis;
+  if (!cause || !step) return diagnosis;
+  return { ...diagnosis, cause: { ...cause, fate: formatDeliveryRemark(steps, step) } };
 }
 
-/** Only a requirement or an exchange of rules finds a cause. Any other mark is just where the run fails. */
-function describeMark({ shortest, cause, steps = [] }: Diagnosed): DiagnosticNote[] {
+/** Without a cause, a marked step is just where the run fails. We warn the reader of that. */
+function describeMissingCause({ shortest, cause, steps = [] }: DiagnosedFailure): DiagnosticNote[] {
   if (cause || steps.length === 0) return [];
+
   const [step] = findSuspectSteps(shortest, cause);
-  const says = step
+  const text = step
     ? `The mistake shows in step ${step}, but may have been made earlier.`
     : 'The grader has not found the faulty step.';
-  return [...makeNotes('no cause', 'required', says), ...makeNotes('summary', 'none', says)];
-}
-
-/** A message's fields are the node's own, so we can't tell whether its sender wrote a wrong value, or its receiver misread it. */
-function describeDoubt({ cause }: Diagnosed): DiagnosticNote[] {
-  if (cause?.line?.otherStep === undefined || blamesRule(cause)) return [];
-  const [one, other] = [cause.step, cause.line.otherStep].sort((a, b) => a - b);
-  const says = `The fault may be in step ${one}, which sends the message, or in step ${other}, which receives it.`;
-  return [...makeNotes('doubt', 'required', says), ...makeNotes('summary', 'none', says)];
+  return [...makeNotes('no cause', 'required', text), ...makeNotes('summary', 'none', text)];
 }
 
 function describeByCase(
-  diagnosis: Diagnosed,
+  diagnosis: DiagnosedFailure,
   source: GradedSource | undefined,
   stack: readonly SourceLocation[],
 ): Wording {
   const { shortest: failure, cause } = diagnosis;
+
+  // A throw is recorded as a violation without a check.
   const throwsOrCannotStart = !failure.check && (failure.violation || failure.acts.length === 0);
   if (throwsOrCannotStart) return describeThrow(diagnosis, stack, source);
+
   const violated = cause?.line ?? findFailedRequirement(failure);
   if (violated) return describeViolation(diagnosis, violated, source);
-  return cause ? describeDifferingRule(failure, cause, source) : describeStall(diagnosis);
+
+  return cause ? describeDifferingRule(failure, cause, source) : describeStall(failure);
 }
 
-/** The error comes first, because it says more than any requirement of the paper. */
+/** Case 1. The error comes first, because it says more than any requirement of the paper. */
 function describeThrow(
-  { shortest: failure, cause, steps }: Diagnosed,
+  { shortest: failure, cause, steps }: DiagnosedFailure,
   stack: readonly SourceLocation[],
   source?: GradedSource,
 ): Wording {
-  const says = describeSymptom(failure);
   const { violation } = failure;
+  const symptom = describeSymptom(failure);
+  const symptomAtStep = violation ? { step: violation.later.step, says: symptom } : symptom;
   const violated = cause?.line ? [formatFacts(cause.line.facts), formatViolated(cause.line)] : [];
   const input = describeSavedLog(failure, stack, source) ?? describeNextIndex(steps?.at(-1));
+
   const notes = [
-    ...makeNotes('symptom', 'required', violation ? { step: violation.later.step, says } : says),
+    ...makeNotes('symptom', 'required', symptomAtStep),
     ...makeNotes('remark', 'required', describeThrowSite(failure, stack), input),
     ...makeSpoilerNotes('requirement', 'required', ...violated),
     ...(cause ? describeCause(cause, source) : []),
-    ...(blamesRule(cause) ? [] : makeNotes('summary', 'none', says, input)),
+    ...(blamesRule(cause) ? [] : makeNotes('summary', 'none', symptom, input)),
   ];
   return { headline: failure.harm, notes };
 }
 
-/** What the node did, the requirement that this violates, the rule, and then the harm. */
+/** Case 2. Says what the node did, which requirement that violates, the rule, and then the harm. */
 function describeViolation(
-  diagnosis: Diagnosed,
+  diagnosis: DiagnosedFailure,
   violated: ViolatedRequirement,
   source?: GradedSource,
 ): Wording {
   const { shortest: failure, cause } = diagnosis;
-  const headline = formatFacts(violated.facts);
   const harm = describeHarm(failure, violated);
-  const failed = findFailedRequirement(failure);
+  const failedCheck = findFailedRequirement(failure);
+
+  // Some symptoms name the fault or the load that led to the failure. They come before the harm,
+  // because a crowded screen keeps only the first row of this note.
+  const hasCircumstances = failure.kind === 'miss' && failure.plan.script.namesCircumstances;
+  const consequence = hasCircumstances ? `${describeSymptom(failure)} ${harm}` : harm;
+
   const notes = [
     ...makeSpoilerNotes('requirement', 'required', formatViolated(violated)),
     ...makeSpoilerNotes('requirement', 'medium', violated.says),
     ...(cause ? describeCause(cause, source) : []),
-    ...describeDoubt(diagnosis),
+    ...describeSenderOrReceiver(cause),
     ...makeNotes('harm', 'required', harm),
-    ...(failed ? describeLaterViolation(failed, violated) : describeWait(failure)),
+    ...(failedCheck ? describeLaterViolation(failedCheck, violated) : describeWait(failure)),
+    ...makeNotes('stake', 'none', consequence),
   ];
-  const hasCircumstances = failure.kind === 'miss' && failure.plan.script.namesCircumstances;
-  // The circumstances come first, because a full screen keeps only one row of the stake.
-  const stake = hasCircumstances ? `${describeSymptom(failure)} ${harm}` : harm;
-  return { headline, notes: [...notes, ...makeNotes('stake', 'none', stake)] };
+  return { headline: formatFacts(violated.facts), notes };
 }
 
-/** A goal is missed, and the blamed step violates no requirement, but a rule acts differently from ours in it. */
+/** Case 3. The blamed step of a miss violates no requirement, but differs from the reference. */
 function describeDifferingRule(failure: Failure, cause: Cause, source?: GradedSource): Wording {
   const event = formatFacts([describeBlamedEvent(cause)]);
+  const [difference] = describeDifferencesFromReference(cause);
   return {
-    headline: [
-      event,
-      ...describeDifferencesFromReference(cause).slice(0, 1).map(clauseToSentence),
-    ].join(' '),
-    liveHeadline: summarize(failure),
+    headline: difference === undefined ? event : `${event} ${clauseToSentence(difference)}`,
+    liveHeadline: describeHarmAndSymptom(failure),
     notes: [
       ...describeCause(cause, source, { isInHeadline: true }),
       ...makeNotes('harm', 'required', describeHarm(failure)),
@@ -235,66 +281,81 @@ function describeDifferingRule(failure: Failure, cause: Cause, source?: GradedSo
   };
 }
 
-/** A goal is missed for no known cause, so all there is to tell is what the cluster does instead. */
-function describeStall(diagnosis: Diagnosed): Wording {
-  const { shortest: failure } = diagnosis;
-  const { says, stuck = [] } = stallOf(failure) ?? {};
+/** Case 4. A miss has no known cause, so we can only say what the cluster does instead. */
+function describeStall(failure: Failure): Wording {
+  const stall = stallOf(failure);
+  const evidence = stall?.stuck.slice(1) ?? [];
   return {
-    headline: says ?? describeSymptom(failure),
-    liveHeadline: summarize(failure),
+    headline: stall?.says ?? describeSymptom(failure),
+    liveHeadline: describeHarmAndSymptom(failure),
     notes: [
-      ...makeNotes('evidence', 'high', ...stuck.slice(1)),
+      ...makeNotes('evidence', 'high', ...evidence),
       ...makeNotes('harm', 'required', describeHarm(failure)),
-      ...describeWait(failure, says === undefined ? 'symptom' : 'stall'),
-      ...makeNotes('summary', 'none', says, ...stuck.slice(1)),
+      ...describeWait(failure, stall ? 'stall' : 'symptom'),
+      ...makeNotes('summary', 'none', stall?.says, ...evidence),
     ],
   };
 }
 
 const stallOf = (failure: Failure) => (failure.kind === 'miss' ? failure.standstill : undefined);
 
-const summarize = (failure: Failure) => `${failure.harm} ${describeSymptom(failure)}`;
+const describeHarmAndSymptom = (failure: Failure) => `${failure.harm} ${describeSymptom(failure)}`;
 
 const formatViolated = ({ name, paper }: ViolatedRequirement) =>
   `That breaks "${name}" (${paper}).`;
 
-/** What a test has waited for in vain. A run that is cut short says so, or its clock would contradict the deadline. */
+/**
+ * A node defines the fields of its messages itself. So we may be unable to tell whether the sender
+ * wrote a wrong value or the receiver misread it, and then we name both steps.
+ */
+function describeSenderOrReceiver(cause: Cause | undefined): DiagnosticNote[] {
+  if (cause?.line?.otherStep === undefined || blamesRule(cause)) return [];
+
+  const sendingStep = Math.min(cause.step, cause.line.otherStep);
+  const receivingStep = Math.max(cause.step, cause.line.otherStep);
+  const text = `The fault may be in step ${sendingStep}, which sends the message, or in step ${receivingStep}, which receives it.`;
+  return [...makeNotes('doubt', 'required', text), ...makeNotes('summary', 'none', text)];
+}
+
+/** Says what a test waited for in vain. `inHeadline` names the note that the headline repeats. */
 function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): DiagnosticNote[] {
-  const cut = `The saved run ends at step ${failure.acts.length}, because the rest only repeats.`;
+  const symptomPriority = inHeadline === 'symptom' ? 'none' : 'required';
+  const stallPriority = inHeadline === 'stall' ? 'none' : 'lowest';
+
+  // Without this remark, the clock of a run that is cut short would contradict the deadline.
+  const cutRemark =
+    failure.kind === 'miss' && failure.isCut
+      ? `The saved run ends at step ${failure.acts.length}, because the rest only repeats.`
+      : undefined;
+
   return [
-    ...makeNotes(
-      'symptom',
-      inHeadline === 'symptom' ? 'none' : 'required',
-      describeSymptom(failure),
-    ),
-    ...(failure.kind === 'miss' && failure.isCut ? makeNotes('remark', 'required', cut) : []),
-    ...makeNotes('stall', inHeadline === 'stall' ? 'none' : 'lowest', stallOf(failure)?.says),
+    ...makeNotes('symptom', symptomPriority, describeSymptom(failure)),
+    ...makeNotes('remark', 'required', cutRemark),
+    ...makeNotes('stall', stallPriority, stallOf(failure)?.says),
   ];
 }
 
-/** The violation that ends the run, unless the headline has the same facts. */
+/** Describes the violation that ends the run, unless the headline has the same facts. */
 function describeLaterViolation(
   { name, paper, facts }: ViolatedRequirement,
-  first: ViolatedRequirement,
+  inHeadline: ViolatedRequirement,
 ): DiagnosticNote[] {
-  if (sameContent(facts, first.facts)) return [];
+  if (sameContent(facts, inHeadline.facts)) return [];
   return [
     ...makeSpoilerNotes('requirement', 'required', `This run also breaks "${name}" (${paper}).`),
     ...makeNotes('remark', 'medium', formatFacts(facts)),
   ];
 }
 
-/** The violation in the blamed step, unless it is the one that ends the run. */
+/** Describes the violation in the blamed step, unless the same violation ends the run. */
 function describeMistake({ violation }: Failure, violated?: ViolatedRequirement): DiagnosticNote[] {
-  if (!violated || violated.name === violation?.property) return [];
-  const { facts, paper, says } = violated;
+  if (!violated) return [];
+  const { name, facts, paper, says } = violated;
+  if (name === violation?.property) return [];
   if (violation && sameContent(facts, listViolationFacts(violation))) return [];
-  return makeSpoilerNotes(
-    'mistake',
-    'none',
-    formatFacts(facts),
-    `What must hold (${paper}): ${says}`,
-  );
+
+  const lesson = `What must hold (${paper}): ${says}`;
+  return makeSpoilerNotes('mistake', 'none', formatFacts(facts), lesson);
 }
 
 function describeEnding(failure: Failure, harmCommand: string | undefined): RunEnding {
@@ -303,12 +364,16 @@ function describeEnding(failure: Failure, harmCommand: string | undefined): RunE
     const expected = violation ? 'A node never throws.' : plan.goal?.says;
     const lesson = expected === undefined ? '' : `What must hold: ${expected}`;
     const title = violation ? 'A node throws' : 'The test fails';
-    return { harm: failure.harm, summary: summarize(failure), lesson, title };
+    return { harm: failure.harm, summary: describeHarmAndSymptom(failure), lesson, title };
   }
-  // The run of an `unsafe` check ends at the mistake, before any harm is done, so it must not claim more.
-  const harm = `${failure.harm}${check.stake === 'unsafe' ? ' A safeguard against that fails.' : ''}`;
+
+  // An `unsafe` check is an invariant that safety rests on. Its run ends at the mistake, before any
+  // harm is done, so the text must not claim more.
+  const harm =
+    check.stake === 'unsafe' ? `${failure.harm} A safeguard against that fails.` : failure.harm;
   const summary = `${harm} ${violation.property} (${violation.paper}): ${violation.later.says}.`;
-  const more = harmCommand ? ` To see how this does harm, run “${harmCommand}”.` : '';
+
   const { says, isAboutDisks } = check.property;
-  return { harm, summary, lesson: `What must hold: ${says}${more}`, violation, isAboutDisks };
+  const harmAdvice = harmCommand ? ` To see how this does harm, run “${harmCommand}”.` : '';
+  return { harm, summary, lesson: `What must hold: ${says}${harmAdvice}`, violation, isAboutDisks };
 }

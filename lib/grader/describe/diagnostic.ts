@@ -1,4 +1,7 @@
-// The description of one failure. describe.ts decides what it says, and each renderer picks the notes that it shows.
+// A diagnostic is everything that the grader can say about one failure, before any layout. It is
+// mostly a list of notes, from which each renderer in ../render/ picks what it shows. The "full
+// text" is the verdict that `grade` prints. A "live screen" (the `watch` command, or the workshop
+// in the browser) is shorter, and holds back spoilers until the student asks for a hint.
 
 import type { Violation } from '../../checks/property.ts';
 import type { Problem } from '../../exercise/problem.ts';
@@ -9,48 +12,50 @@ export interface Diagnostic extends Pick<
 > {
   /** What is wrong, in a sentence or two. */
   readonly headline: string;
-  /** The headline for `watch` and the workshop, if it differs. It never spoils. */
+  /** The headline for a live screen, if it differs. It doesn't give the repair away. */
   readonly liveHeadline?: string;
-  /** In reading order. */
+  /** The notes, in reading order. */
   readonly notes: readonly DiagnosticNote[];
   /** Absent if there is no run to show. */
   readonly ending?: RunEnding;
 }
 
-/** How a failing run ends, for its trace. */
+/** The text with which the trace (the recording) of a failing run ends. */
 export interface RunEnding {
+  /** What the failure means for a cluster. */
   readonly harm: string;
   /** The harm, and the last fact that shows it. */
   readonly summary: string;
   /** What should have held instead. May be empty. */
   readonly lesson: string;
-  /** The violation of a check. Any other ending has a `title`, and is told by the notes. */
+  /** Set if the run violates a check. Any other ending has a `title`, and the notes explain it. */
   readonly violation?: Violation;
   readonly title?: string;
+  /** Whether the violated check is about what the nodes have on disk. */
   readonly isAboutDisks?: boolean | undefined;
 }
 
 export type NoteKind =
-  | 'story' // a sentence about a lost attack
+  | 'story' // a sentence about a lost attack (a scripted test of one rule)
   | 'symptom' // what was thrown, or has not happened in time
-  | 'stall' // what the cluster does instead
+  | 'stall' // what the cluster does instead of making progress
   | 'evidence' // a value that shows the stall
   | 'requirement' // what the paper demands
-  | 'mistake' // a violation in the blamed step, other than the one that ends the run
-  | 'no cause' // that the marked step only shows the mistake
-  | 'doubt' // that another node's step may be at fault
+  | 'mistake' // a violation in the blamed step, other than the violation that ends the run
+  | 'no cause' // a warning that the grader has not found the faulty step
+  | 'doubt' // a warning that either a message's sender or its receiver may be at fault
   | 'rule' // the blamed rule
-  | 'function' // the functions that it uses, which may be at fault instead
+  | 'function' // the functions that the rule uses, which may be at fault instead
   | 'event' // what the node handles in the blamed step
-  | 'value' // a condition in that step, or a difference from our node
+  | 'value' // a condition in the blamed step, or a difference from the reference solution
   | 'alternative' // a second rule that may be at fault
   | 'harm' // what the failure means for a cluster
   | 'harm run' // the command that shows the harm in a stored run
-  | 'remark' // about the run or the grading
+  | 'remark' // anything else about the run or the grading
   | 'summary' // the cause in short, for a live screen
-  | 'stake'; // why it matters, for a live screen
+  | 'stake'; // why the failure matters, for a live screen
 
-/** The order in which notes get room in the full text. */
+/** The order in which notes get space in the full text. */
 export const notePriorities = ['required', 'high', 'medium', 'low', 'lowest'] as const;
 
 export interface DiagnosticNote {
@@ -58,27 +63,32 @@ export interface DiagnosticNote {
   readonly text: string;
   /** The step of the run that the note belongs to. */
   readonly step?: number;
-  /** `none` if the full text does without the note, for example because the headline has said it. */
+  /** `none` if the full text omits the note, for example because the headline says the same. */
   readonly priority: (typeof notePriorities)[number] | 'none';
   /** Whether the note may give the repair away. */
   readonly spoils: boolean;
 }
 
-type Text = string | { readonly step: number; readonly says: string } | undefined;
+type NoteContent = string | { readonly step: number; readonly says: string } | undefined;
 
-/** Makes a note of each text that is defined. */
-export const makeNotes = (
+/** Makes a note of each content that is defined, so that callers can pass optional ones as is. */
+export function makeNotes(
   kind: NoteKind,
   priority: DiagnosticNote['priority'],
-  ...texts: Text[]
-): DiagnosticNote[] =>
-  texts
-    .filter((text) => text !== undefined)
-    .map((text) => (typeof text === 'string' ? { text } : { text: text.says, step: text.step }))
-    .map((content) => ({ kind, priority, spoils: false, ...content }));
+  ...contents: NoteContent[]
+): DiagnosticNote[] {
+  const common = { kind, priority, spoils: false };
+  return contents
+    .filter((content) => content !== undefined)
+    .map((content) =>
+      typeof content === 'string'
+        ? { ...common, text: content }
+        : { ...common, text: content.says, step: content.step },
+    );
+}
 
-export const makeSpoilerNotes: typeof makeNotes = (...given) =>
-  makeNotes(...given).map((each) => ({ ...each, spoils: true }));
+export const makeSpoilerNotes: typeof makeNotes = (...args) =>
+  makeNotes(...args).map((note) => ({ ...note, spoils: true }));
 
 export const selectNotes = ({ notes }: Diagnostic, ...kinds: NoteKind[]): DiagnosticNote[] =>
   notes.filter(({ kind }) => kinds.includes(kind));

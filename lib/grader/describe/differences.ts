@@ -1,8 +1,11 @@
-// Describes the blamed step: its event, the rule's conditions, and what the node does differently from ours.
+// Describes the step that the grader blames for a failure: the event that the node handles, the
+// conditions of the blamed rule, and how the node acts differently from the reference solution.
+// The last two are known only if the cause was found by "swapping" the student's rules for the
+// reference rules. A cause found by "line" is just a step that violates a line of the paper.
 
 import { listSentMessages } from '../../checks/effects.ts';
 import type { Fact } from '../../checks/property.ts';
-import type { Cause } from '../diagnose/evidence.ts';
+import type { Cause, CauseBySwapping } from '../diagnose/evidence.ts';
 import { sameContent } from '../../node/canonical.ts';
 import type { Effect } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
@@ -17,7 +20,7 @@ import {
 import { contrastValues, contrastNestedValues, describeLogDifference } from './value-contrast.ts';
 import { abbreviateMessage } from '../diagnose/stall.ts';
 
-/** A longer event is abbreviated, to leave room for the notes below it. */
+/** A longer event is abbreviated, to leave space for the notes below it. */
 const maxCharactersOfEvent = 144;
 
 export function describeBlamedEvent({
@@ -25,89 +28,137 @@ export function describeBlamedEvent({
   node,
   event,
   crashes,
-  fate = '',
+  fate: deliveryRemark = '',
 }: Pick<Cause, 'step' | 'node' | 'event' | 'crashes' | 'fate'>): Fact {
   if (!event) return { step, says: `${node} starts` };
-  // Even a short list may not fit, but the numbers beside it still tell which message this is.
+
+  // Each form is shorter than the last. Even a short list in a message may not fit, but the numbers
+  // beside the list still identify the message.
   const forms = [formatMessage(event), abbreviateMessage(event), abbreviateMessage(event, 0)];
-  const said = forms.find(({ length }) => length <= maxCharactersOfEvent) ?? event.type;
-  const handles = isMessage(event) ? `receives ${said} from ${event.from}` : `handles ${said}`;
-  return { step, says: `${node} ${handles}${fate}${crashes ? ', and crashes midway' : ''}` };
+  const text = forms.find(({ length }) => length <= maxCharactersOfEvent) ?? event.type;
+
+  const action = isMessage(event) ? `receives ${text} from ${event.from}` : `handles ${text}`;
+  const crashRemark = crashes ? ', and crashes midway' : '';
+  return { step, says: `${node} ${action}${deliveryRemark}${crashRemark}` };
 }
 
-export const describeBlamedConditions = (cause: Cause): string[] =>
-  (cause.foundBy === 'swapping' ? (cause.conditions ?? []) : []).map((each) => {
-    const held = each.held === undefined ? 'throws' : `is ${each.held}`;
-    const values = describeConditionValues(each);
-    return `your '${each.name}' ${held}${values === '' ? '' : `: ${values}`}`;
-  });
+/** Says for each condition of the blamed rule whether it holds, and which values it reads. */
+export function describeBlamedConditions(cause: Cause): string[] {
+  if (cause.foundBy !== 'swapping') return [];
 
-/** What the node does differently from ours, the most telling first. */
+  return (cause.conditions ?? []).map((condition) => {
+    const result = condition.held === undefined ? 'throws' : `is ${condition.held}`;
+    const clause = `your '${condition.name}' ${result}`;
+    const values = describeConditionValues(condition);
+    return values === '' ? clause : `${clause}: ${values}`;
+  });
+}
+
+/** Lists how the node differs from the reference in the blamed step, the most useful fact first. */
 export function describeDifferencesFromReference(cause: Cause): string[] {
   if (cause.foundBy === 'line') return [];
-  const { node, fields, missing, extra } = cause;
-  const describeFirst = (who: string, [first, ...rest]: readonly Effect[]) =>
-    first
-      ? [
-          `${who} ${describeEffect(first, node)}${rest.length > 0 ? `, and has ${rest.length} more ${rest.length === 1 ? 'effect' : 'effects'}` : ''}`,
-        ]
-      : [];
-  const changes = fields.flatMap(({ name, theirs, ours, before }) => {
-    const ofLogs = name === 'log' ? describeLogDifference(theirs, ours, before) : undefined;
-    const part = contrastValues(name, theirs, ours);
-    return (
-      ofLogs ?? (part ? `afterward, ${part.name} is ${part.theirs}; with ours, ${part.ours}` : [])
-    );
-  });
+
+  const fieldDifferences = cause.fields.map(contrastField).filter((text) => text !== undefined);
   return [
-    ...changes.slice(0, 1),
-    ...(contrastMessages(extra, missing) ??
-      contrastWrites(extra, missing) ??
-      contrastLookalikes(extra, missing, node) ?? [
-        ...describeFirst('only yours', extra),
-        ...describeFirst('only ours', missing),
-      ]),
-    ...changes.slice(1, 3),
+    ...fieldDifferences.slice(0, 1),
+    ...contrastEffects(cause),
+    ...fieldDifferences.slice(1, 3),
   ];
 }
 
-/** The fields that differ, if both nodes send the same type of message to the same peer. */
+function contrastField(field: CauseBySwapping['fields'][number]): string | undefined {
+  const { name, theirs: submitted, ours: reference, before } = field;
+  const logDifference =
+    name === 'log' ? describeLogDifference(submitted, reference, before) : undefined;
+  const contrast = contrastValues(name, submitted, reference);
+
+  if (logDifference !== undefined) return logDifference;
+  if (!contrast) return undefined;
+  return `afterward, ${contrast.name} is ${contrast.first}; with ours, ${contrast.second}`;
+}
+
+/**
+ * Contrasts the effects that only the submission has (`extra`) with the effects that only the
+ * reference has (`missing`). We use the first specific wording that applies, or else list them.
+ */
+function contrastEffects({ node, extra, missing }: CauseBySwapping): string[] {
+  const specific =
+    contrastMessages(extra, missing) ??
+    contrastWrites(extra, missing) ??
+    contrastLookalikes(extra, missing, node);
+  if (specific) return specific;
+
+  return [
+    ...describeFirstEffect('only yours', extra, node),
+    ...describeFirstEffect('only ours', missing, node),
+  ];
+}
+
+function describeFirstEffect(subject: string, effects: readonly Effect[], node: string): string[] {
+  const [first, ...rest] = effects;
+  if (!first) return [];
+
+  const clause = `${subject} ${describeEffect(first, node)}`;
+  if (rest.length === 0) return [clause];
+  const noun = rest.length === 1 ? 'effect' : 'effects';
+  return [`${clause}, and has ${rest.length} more ${noun}`];
+}
+
+/** Shows just the fields that differ, if both nodes send one type of message to the same peer. */
 function contrastMessages(extra: readonly Effect[], missing: readonly Effect[]) {
-  const [theirs] = listSentMessages(extra);
-  const [ours] = listSentMessages(missing);
-  if (!theirs || theirs.type !== ours?.type || theirs.to !== ours.to) return undefined;
-  const names = Object.keys(changedFields(theirs, ours)).filter(
-    (name) => name in theirs && name in ours,
+  const [submitted] = listSentMessages(extra);
+  const [reference] = listSentMessages(missing);
+  if (!submitted || !reference) return undefined;
+  if (submitted.type !== reference.type || submitted.to !== reference.to) return undefined;
+
+  const differingFields = Object.keys(changedFields(submitted, reference)).filter(
+    (name) => name in submitted && name in reference,
   );
-  if (names.length === 0) return undefined;
-  const [own, other] = [theirs, ours].map((message) =>
-    formatFields(
-      Object.fromEntries(Object.entries(message).filter(([name]) => names.includes(name))),
-    ),
-  );
-  if (own === other) return undefined;
-  return [`yours sends ${theirs.type} to ${theirs.to} with ${own}; ours, with ${other}`];
+  if (differingFields.length === 0) return undefined;
+
+  const [submittedText, referenceText] = [submitted, reference].map((message) => {
+    const fields = Object.entries(message).filter(([name]) => differingFields.includes(name));
+    return formatFields(Object.fromEntries(fields));
+  });
+  if (submittedText === referenceText) return undefined;
+
+  const { type, to } = submitted;
+  return [`yours sends ${type} to ${to} with ${submittedText}; ours, with ${referenceText}`];
 }
 
-/** How each node groups the same fields into writes. If term and vote are written separately, a crash can come between them. */
+/**
+ * Applies if both nodes save the same fields, but in a different number of writes. That matters:
+ * if the term and the vote are written separately, a crash can come between them.
+ */
 function contrastWrites(extra: readonly Effect[], missing: readonly Effect[]) {
-  const [theirs = [], ours = []] = [extra, missing].map((effects) =>
-    effects.flatMap((each) => (each.type === 'persist' ? [Object.keys(each.fields).sort()] : [])),
-  );
-  const fieldsIn = (writes: string[][]) => [...new Set(writes.flat())].sort();
-  if (theirs.length === ours.length || !sameContent(fieldsIn(theirs), fieldsIn(ours))) {
-    return undefined;
-  }
-  const say = (writes: string[][]) =>
-    `${writes.map(list).join(', and then ')}${writes.length === 1 ? ' in one write' : ''}`;
-  return [`yours writes to disk: ${say(theirs)}; ours, ${say(ours)}`];
+  const submitted = listFieldsOfEachWrite(extra);
+  const reference = listFieldsOfEachWrite(missing);
+  if (submitted.length === reference.length) return undefined;
+
+  const listAllFields = (writes: string[][]) => [...new Set(writes.flat())].sort();
+  if (!sameContent(listAllFields(submitted), listAllFields(reference))) return undefined;
+
+  return [`yours writes to disk: ${formatWrites(submitted)}; ours, ${formatWrites(reference)}`];
 }
 
-/** The field that differs between two effects that print alike, such as the `sequence` of two answers. */
-function contrastLookalikes([theirs]: readonly Effect[], [ours]: readonly Effect[], node: string) {
-  if (!theirs || !ours || describeEffect(theirs, node) !== describeEffect(ours, node)) {
-    return undefined;
-  }
-  const part = contrastNestedValues(theirs.type, theirs, ours);
-  return part ? [`in yours, ${part.name} is ${part.theirs}; in ours, ${part.ours}`] : [];
+const listFieldsOfEachWrite = (effects: readonly Effect[]): string[][] =>
+  effects
+    .filter((effect) => effect.type === 'persist')
+    .map(({ fields }) => Object.keys(fields).sort());
+
+function formatWrites(writes: string[][]): string {
+  const text = writes.map(list).join(', and then ');
+  return writes.length === 1 ? `${text} in one write` : text;
+}
+
+/** Shows the differing field of two effects that print alike, such as two answers' `sequence`. */
+function contrastLookalikes(extra: readonly Effect[], missing: readonly Effect[], node: string) {
+  const [submitted] = extra;
+  const [reference] = missing;
+  if (!submitted || !reference) return undefined;
+  if (describeEffect(submitted, node) !== describeEffect(reference, node)) return undefined;
+
+  const contrast = contrastNestedValues(submitted.type, submitted, reference);
+  if (!contrast) return [];
+  return [`in yours, ${contrast.name} is ${contrast.first}; in ours, ${contrast.second}`];
 }

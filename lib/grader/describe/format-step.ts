@@ -1,9 +1,14 @@
-// Puts the parts of a recorded step into words: its event, what the network did to its message, and the fields of a message or a node.
+// Formats the parts of one step of a failing run: its event, what the network did to its message,
+// and the fields of a message or a node. step-rows.ts arranges these parts in rows.
+//
+// The values come from a student's node, so they may be huge, malformed, or full of control
+// characters. That is why the functions here limit their output, and catch exceptions.
 
 import { sameContent } from '../../node/canonical.ts';
 import type { Message } from '../../node/contract.ts';
 import type { PlainLog } from '../../node/log.ts';
 import { Log } from '../../node/log.ts';
+import type { FieldChange } from '../../trace/describe.ts';
 import { listFieldChanges, formatFieldChange } from '../../trace/describe.ts';
 import {
   messageContentOf,
@@ -12,19 +17,27 @@ import {
   formatValue,
 } from '../../trace/format-values.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
+import { truncateAtWord } from './sentences.ts';
 import { contrastNestedValues } from './value-contrast.ts';
 
-/** A node chooses its own names and values, so every part of a row has a limit. */
+/** A node chooses its own names and values, so every part of a row needs a limit. */
 const maxCharactersOfPart = 70;
+
+/** Control characters, lone surrogates, line and paragraph separators, and text direction marks. */
+const unsafeCharacters = /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu;
 
 export const optionalFieldOf = (state: object | undefined, name: string): unknown =>
   state && Reflect.get(state, name);
 
+/** Removes `$private`, in which a node may keep any data that the grader should not look at. */
 export const omitPrivateField = <T extends object>(fields: T): T =>
   Object.fromEntries(Object.entries(fields).filter(([name]) => name !== '$private')) as T;
 
-/** A node's own value may look like a log or a snapshot without being one, or be nested too deeply to compare. */
-function orElse<T>(fallback: T, read: () => T): T {
+/**
+ * Reading a node's value can throw: the value may look like a log or a snapshot without being one,
+ * or be nested too deeply to compare.
+ */
+function tryOr<T>(fallback: T, read: () => T): T {
   try {
     return read();
   } catch {
@@ -32,155 +45,219 @@ function orElse<T>(fallback: T, read: () => T): T {
   }
 }
 
-/** One line of plain text, so that a node's string can't pass for another step, or control a terminal. */
-export function formatBoundedLine(say: () => string, limit = maxCharactersOfPart): string {
-  const text = orElse('…', say);
-  const kept = text.length > limit ? `${text.slice(0, limit).replace(/ \S*$/, '')} …` : text;
-  return kept.replace(/[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu, '\ufffd');
+/**
+ * Returns the result of `format` as one short line of plain text, or `…` if it throws. A node's
+ * string must not be able to pass for another step, or to control the terminal.
+ */
+export function formatBoundedLine(
+  format: () => string,
+  maxCharacters = maxCharactersOfPart,
+): string {
+  return truncateAtWord(tryOr('…', format), maxCharacters).replace(unsafeCharacters, '\ufffd');
 }
 
 export const isSameContentSafely = (one: unknown, other: unknown): boolean =>
-  orElse(false, () => sameContent(one, other));
+  tryOr(false, () => sameContent(one, other));
 
-export const listChangedFields = ({ before, after }: RecordedStep): string[] =>
-  Object.keys(after ? omitPrivateField({ ...before, ...after }) : {}).filter((name) =>
-    orElse(false, () => !sameContent(optionalFieldOf(before, name), optionalFieldOf(after, name))),
+export function listChangedFields({ before, after }: RecordedStep): string[] {
+  if (!after) return [];
+  const names = Object.keys(omitPrivateField({ ...before, ...after }));
+  return names.filter((name) =>
+    tryOr(false, () => !sameContent(optionalFieldOf(before, name), optionalFieldOf(after, name))),
   );
+}
 
-/** If the network has duplicated a step's message: the earlier step that received it, too. */
+/** If the network has duplicated a step's message, finds the earlier step that also received it. */
 export const findOriginalDelivery = (steps: readonly RecordedStep[], step: RecordedStep) =>
   steps.find(
     ({ node, number, envelope }) =>
       node && envelope && number < step.number && envelope.message === step.envelope?.message,
   );
 
-/** What the network has done to a step's message, as a remark in parentheses. Empty if that arrives once, and in order. */
+/**
+ * Returns a remark such as ` (a copy of step 4)` if the network has duplicated, reordered, or
+ * noticeably delayed a step's message. Otherwise, returns an empty string.
+ */
 export function formatDeliveryRemark(steps: readonly RecordedStep[], step: RecordedStep): string {
-  const { sentInStep: sentIn, number, node, envelope, before } = step;
-  if (sentIn === undefined || !envelope) return '';
+  const { sentInStep, number, node, envelope, before } = step;
+  if (sentInStep === undefined || !envelope) return '';
+  const { message } = envelope;
+
   const original = findOriginalDelivery(steps, step);
   if (original) return ` (a copy of step ${original.number})`;
-  const { message } = envelope;
+
   const isOvertaken = steps.some(
-    (each) =>
-      each.number < number &&
-      each.node === node &&
-      each.envelope?.message.from === message.from &&
-      (each.sentInStep ?? 0) > sentIn,
+    (other) =>
+      other.number < number &&
+      other.node === node &&
+      other.envelope?.message.from === message.from &&
+      (other.sentInStep ?? 0) > sentInStep,
   );
-  if (isOvertaken) return ` (sent in step ${sentIn}, and overtaken)`;
-  const then = steps.findLast((each) => each.node === node && each.number < sentIn)?.after;
-  const term = Number(optionalFieldOf(message, 'term'));
-  const hasGoneStale = (then?.currentTerm ?? 0) <= term && term < (before?.currentTerm ?? 0);
-  return hasGoneStale ? ` (delayed since step ${sentIn})` : '';
+  if (isOvertaken) return ` (sent in step ${sentInStep}, and overtaken)`;
+
+  // A delay is worth a remark if the receiver's term passed the message's while it was in flight.
+  const stepBeforeSend = steps.findLast(
+    (other) => other.node === node && other.number < sentInStep,
+  );
+  const termAtSend = stepBeforeSend?.after?.currentTerm ?? 0;
+  const termAtDelivery = before?.currentTerm ?? 0;
+  const messageTerm = Number(optionalFieldOf(message, 'term'));
+  const hasGoneStale = termAtSend <= messageTerm && messageTerm < termAtDelivery;
+  return hasGoneStale ? ` (delayed since step ${sentInStep})` : '';
 }
 
-/** What happens to the step's node, or to the network: `RequestVote from A`, `election timeout`. */
+/** Says what happens to the node or the network, such as `RequestVote from A` or `crash`. */
 export const formatStepEvent = ({ act }: RecordedStep): string =>
-  formatBoundedLine(() => {
-    switch (act.type) {
-      case 'deliver':
-        return `${act.message.type} from ${act.message.from}`;
-      case 'timeout':
-        return `${act.timer} timeout`;
-      case 'request': {
-        const { command, client, sequence, read } = act;
-        const asker = client === undefined ? '' : ` (${client} #${sequence ?? '?'})`;
-        return `request ${command}${asker}${read && command.endsWith('?') ? ` by ${read}` : ''}`;
-      }
-      case 'change':
-        return `request for voters ${act.voters.join(' ')}`;
-      case 'transfer':
-        return `request to hand over to ${act.target}`;
-      case 'crash':
-        return 'crash';
-      case 'restart':
-        if (act.disk === 'forced') return 'restart as the only voter';
-        return act.disk ? 'restart with an empty disk' : 'restart';
-      case 'drop':
-      case 'duplicate':
-      case 'observed':
-        return describeAct({ act });
-      case 'cut':
-      case 'heal':
-      case 'partition':
-        return toMidSentenceCase(describeAct({ act }), []);
-    }
-  });
+  formatBoundedLine(() => formatAct(act));
 
-/** Shrinking removes requests, so a client's numbers may look as if the test had broken the protocol. */
+function formatAct(act: RecordedStep['act']): string {
+  switch (act.type) {
+    case 'deliver':
+      return `${act.message.type} from ${act.message.from}`;
+    case 'timeout':
+      return `${act.timer} timeout`;
+    case 'request':
+      return formatRequest(act);
+    case 'change':
+      return `request for voters ${act.voters.join(' ')}`;
+    case 'transfer':
+      return `request to hand over to ${act.target}`;
+    case 'crash':
+      return 'crash';
+    case 'restart':
+      if (act.disk === 'forced') return 'restart as the only voter';
+      return act.disk ? 'restart with an empty disk' : 'restart';
+    case 'drop':
+    case 'duplicate':
+    case 'observed':
+      return describeAct({ act });
+    case 'cut':
+    case 'heal':
+    case 'partition':
+      return toMidSentenceCase(describeAct({ act }), []);
+  }
+}
+
+/** For example, `request x=1 (Ann #2)`. A command that ends in `?` is a read. */
+function formatRequest(request: Extract<RecordedStep['act'], { type: 'request' }>): string {
+  const { command, client, sequence, read } = request;
+  const sender = client === undefined ? '' : ` (${client} #${sequence ?? '?'})`;
+  const readMethod = read && command.endsWith('?') ? ` by ${read}` : '';
+  return `request ${command}${sender}${readMethod}`;
+}
+
+/**
+ * Shortening a failing run removes requests, which leaves gaps in a client's sequence numbers. We
+ * remark on such a gap, or it would look as if the test had broken the protocol.
+ */
 export function formatSequenceGap(steps: readonly RecordedStep[], { act }: RecordedStep): string {
   if (act.type !== 'request' || act.sequence === undefined || act.sequence <= 1) return '';
+
   const previous = act.sequence - 1;
-  const isSent = steps.some(
+  const isPreviousSent = steps.some(
     ({ act: other }) =>
       other.type === 'request' && other.client === act.client && other.sequence === previous,
   );
-  return isSent ? '' : `(no request ${previous}: sequences may have gaps)`;
+  return isPreviousSent ? '' : `(no request ${previous}: sequences may have gaps)`;
 }
 
-/** The fields of messages of one type. Where they differ, each value names its receiver. */
+/**
+ * Formats each field of some messages of one type: `term 2` if they agree on the value, and
+ * `prevLogIndex (3 to B, 1 to C)` if they don't.
+ */
 export function formatMessageContents(messages: readonly Message[]): string[] {
   const names = new Set(
-    messages.flatMap((each) => Object.keys(messageContentOf(omitPrivateField(each)))),
+    messages.flatMap((message) => Object.keys(messageContentOf(omitPrivateField(message)))),
   );
-  return [...names].map((name) =>
-    formatBoundedLine(() => {
-      const values = messages.map((each) => optionalFieldOf(each, name));
-      if (values.every((value) => isSameContentSafely(value, values[0]))) {
-        return `${name} ${abbreviate(values[0], maxCharactersOfPart - name.length - 1)}`;
-      }
-      const room = maxCharactersOfPart / (values.length + 1);
-      const each = messages.map(({ to }, at) => `${abbreviate(values[at], room)} to ${to}`);
-      return `${name} (${each.join(', ')})`;
-    }),
+  return [...names].map((name) => formatBoundedLine(() => formatMessageField(name, messages)));
+}
+
+function formatMessageField(name: string, messages: readonly Message[]): string {
+  const values = messages.map((message) => optionalFieldOf(message, name));
+  if (values.every((value) => isSameContentSafely(value, values[0]))) {
+    const widthAfterName = maxCharactersOfPart - name.length - 1;
+    return `${name} ${abbreviate(values[0], widthAfterName)}`;
+  }
+
+  // The name and each of the values get an equal share of the width.
+  const widthPerValue = maxCharactersOfPart / (values.length + 1);
+  const valuesWithReceivers = messages.map(
+    ({ to }, position) => `${abbreviate(values[position], widthPerValue)} to ${to}`,
   );
+  return `${name} (${valuesWithReceivers.join(', ')})`;
 }
 
 function abbreviate(value: unknown, maxCharacters: number): string {
-  const said = formatValue(value, true);
-  if (said.length <= maxCharacters || typeof value === 'number') return said;
+  const text = formatValue(value, true);
+  if (text.length <= maxCharacters || typeof value === 'number') return text;
   return Array.isArray(value) ? `[${value.length} of them]` : '…';
 }
 
-/** How a step changes a field. Of a long value, it tells only what differs. */
+/** Says how a step changes a field of the node. Of a long value, it shows only what differs. */
 export function formatStepFieldChange(
   step: RecordedStep,
   name: string,
-  withOld: boolean,
+  showsOldValue: boolean,
 ): string[] {
-  const [old, value] = [step.before, step.lost ?? step.after].map((state) =>
-    optionalFieldOf(state, name),
-  );
-  const said = orElse([`${name} …`], () => {
-    const whole = `${name} ${formatValue(value, true)}`;
-    const isLong = whole.length > maxCharactersOfPart;
-    const changes = listFieldChanges(step.before, { [name]: value });
-    if (changes.length === 0 || (changes.length > (withOld ? 2 : 1) && !isLong && name !== 'log')) {
-      return [whole];
+  const texts = tryOr([`${name} …`], () => describeFieldChange(step, name, showsOldValue));
+  return texts.map((text) => formatBoundedLine(() => text));
+}
+
+function describeFieldChange(step: RecordedStep, name: string, showsOldValue: boolean): string[] {
+  // If the node crashes during the step, `lost` is the state that it would have reached.
+  const oldValue = optionalFieldOf(step.before, name);
+  const newValue = optionalFieldOf(step.lost ?? step.after, name);
+  const fullText = `${name} ${formatValue(newValue, true)}`;
+  const isLong = fullText.length > maxCharactersOfPart;
+
+  // A log or a record has one change for each part that differs. Any other value has just one.
+  const changes = listFieldChanges(step.before, { [name]: newValue });
+  if (changes.length === 0) return [fullText];
+
+  // A short record with many changes is easier to read whole.
+  const hasManyChanges = changes.length > (showsOldValue ? 2 : 1);
+  if (hasManyChanges && !isLong && name !== 'log') return [fullText];
+
+  // If a long object is listed as a single change, we look inside it for the first difference.
+  const isListedWhole = changes[0]?.field === name;
+  if (isLong && isListedWhole && typeof oldValue === 'object') {
+    const contrast = contrastNestedValues(name, oldValue, newValue);
+    if (contrast && contrast.name !== name) {
+      return [`${contrast.name} ${contrast.second} (its first change)`];
     }
-    const part =
-      isLong &&
-      changes[0]?.field === name &&
-      typeof old === 'object' &&
-      contrastNestedValues(name, old, value);
-    if (part && part.name !== name) return [`${part.name} ${part.ours} (its first change)`];
-    const [oldStart = 0, start = 0] = [old, value].map((log) =>
-      name === 'log' ? Log.of((log ?? []) as PlainLog).lastIncludedIndex : 0,
-    );
-    const [deleted, added] = changes;
-    if (withOld && name === 'log' && start === oldStart && deleted && added) {
-      return [`${deleted.field} was [${deleted.before}]`, `${added.field} is now [${added.after}]`];
-    }
-    return changes.map((change, at) => {
-      if (at === 0 && start > oldStart && change.after === undefined) {
-        return `log discarded up to ${start}`;
-      }
-      const both = formatFieldChange(change);
-      const keepsOld = withOld && both.length <= maxCharactersOfPart;
-      if (keepsOld) return both;
-      return `${change.field} ${change.after ?? 'is deleted'}`;
-    });
+  }
+
+  if (name === 'log') return describeLogChanges(changes, oldValue, newValue, showsOldValue);
+  return changes.map((change) => formatChange(change, showsOldValue));
+}
+
+/** `changes` has the entries that a snapshot replaces, the deleted entries, and the new entries. */
+function describeLogChanges(
+  changes: readonly FieldChange[],
+  oldLog: unknown,
+  newLog: unknown,
+  showsOldValue: boolean,
+): string[] {
+  const snapshotIndexOf = (log: unknown) => Log.of((log ?? []) as PlainLog).lastIncludedIndex ?? 0;
+  const oldSnapshotIndex = snapshotIndexOf(oldLog);
+  const newSnapshotIndex = snapshotIndexOf(newLog);
+
+  // Without a new snapshot, two changes mean that the end of the log was replaced.
+  const [deleted, added] = changes;
+  if (showsOldValue && newSnapshotIndex === oldSnapshotIndex && deleted && added) {
+    return [`${deleted.field} was [${deleted.before}]`, `${added.field} is now [${added.after}]`];
+  }
+
+  return changes.map((change, position) => {
+    const isCompaction =
+      position === 0 && newSnapshotIndex > oldSnapshotIndex && change.after === undefined;
+    if (isCompaction) return `log discarded up to ${newSnapshotIndex}`;
+    return formatChange(change, showsOldValue);
   });
-  return said.map((text) => formatBoundedLine(() => text));
+}
+
+function formatChange(change: FieldChange, showsOldValue: boolean): string {
+  const withOldValue = formatFieldChange(change);
+  if (showsOldValue && withOldValue.length <= maxCharactersOfPart) return withOldValue;
+  return `${change.field} ${change.after ?? 'is deleted'}`;
 }

@@ -1,11 +1,16 @@
-// Says whether a student can follow the stored run that shows how a mistake does harm. Some runs use features that come later.
+// A check with the stake `unsafe` fails a node for a mistake before that mistake has done any harm.
+// For each such check, a stored "harm run" shows the harm in another faulty node. Some harm runs
+// use features from later chapters, so this file decides whether a student can follow the run.
 
 import type { Check } from '../../checks/stakes.ts';
 import { harmRunNameOf } from '../../checks/stakes.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
 
-/** The stored runs that use a feature, keyed by one of its rules. A node without `start-pre-vote` is shown no run with pre-votes. */
-const runsWith: Readonly<Record<string, readonly string[]>> = {
+/**
+ * The harm runs that use some feature, keyed by a rule of that feature. For example, if an
+ * assignment has no rule `start-pre-vote`, its students are shown no run with pre-votes.
+ */
+const harmRunsByRequiredRule: Readonly<Record<string, readonly string[]>> = {
   'step-down': [
     'a-committed-entry-is-stored',
     'a-leader-commits-by-an-entry-of-its-own-term',
@@ -29,14 +34,20 @@ const runsWith: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-export const hasHarmRun = ({ node }: Assignment, { stake, property }: Check): boolean =>
-  stake === 'unsafe' &&
-  Object.entries(runsWith).every(
-    ([rule, runs]) =>
-      !runs.includes(harmRunNameOf(property)) || node.rules.some(({ name }) => name === rule),
-  );
+/** Whether the check has a harm run that the students of this assignment can follow. */
+export function hasHarmRun({ node }: Assignment, { stake, property }: Check): boolean {
+  if (stake !== 'unsafe') return false;
 
-export const formatHarmRunCommand = (assignment: Assignment, check: Check | undefined) =>
-  check && hasHarmRun(assignment, check)
-    ? `npx raft-notebook run ${harmRunNameOf(check.property)}`
-    : undefined;
+  const runName = harmRunNameOf(property);
+  return Object.entries(harmRunsByRequiredRule)
+    .filter(([, runNames]) => runNames.includes(runName))
+    .every(([requiredRule]) => node.rules.some(({ name }) => name === requiredRule));
+}
+
+export function formatHarmRunCommand(
+  assignment: Assignment,
+  check: Check | undefined,
+): string | undefined {
+  if (!check || !hasHarmRun(assignment, check)) return undefined;
+  return `npx raft-notebook run ${harmRunNameOf(check.property)}`;
+}

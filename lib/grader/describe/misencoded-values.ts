@@ -1,5 +1,7 @@
-// Finds a value in a failing run that its author may have meant as "nothing", and says its right form. We can't read such a value
-// as nothing, because a faulty node may mean what it says.
+// A node may fail only because it encodes a value differently from our protocol, such as
+// `votedFor: -1` for "nobody". The grader can't just read such a value as "nothing", because a
+// faulty node may mean what it says. So this file looks for such values in a failing run, and gives
+// advice on the right form.
 
 import { nextIndexIsInRange } from '../../checks/properties/append-replies.ts';
 import type { Step } from '../../cluster/step.ts';
@@ -12,63 +14,77 @@ import type { Failure } from '../judge/verdict.ts';
 
 type Advice = string | undefined;
 
-/** Advice on the first such value. A node with rules gets none, because its types already fix the forms. */
+/** Returns advice on the first suspicious value in the run, if there is one. */
 export function describeMisencodedValue(failure: Failure, steps: readonly Step[] = []): Advice {
-  if (steps.some(({ fired }) => fired)) return undefined;
-  return steps.flatMap((step) => adviceOnStep(failure, step)).find((each) => each !== undefined);
+  // A node that is built from rules needs no advice, because its types already fix the forms.
+  const hasRules = steps.some(({ fired }) => fired);
+  if (hasRules) return undefined;
+
+  return steps.flatMap((step) => adviseOnStep(failure, step)).find((text) => text !== undefined);
 }
 
-function adviceOnStep({ nodes, check }: Failure, step: Step): Advice[] {
+function adviseOnStep({ nodes, check }: Failure, step: Step): Advice[] {
   const { before, after, effects = [] } = step;
   if (!before || !after) return [];
+
   if (check?.property === nextIndexIsInRange && Array.isArray(after.nextIndex)) {
     return ['nextIndex is a list, but must have the name of each peer, as in {"B": 1}.'];
   }
-  return [
-    ...[before, after].map((state) => adviceOnName('votedFor', voteOf(state), nodes)),
-    ...effects.map((effect) => {
-      if (effect.type === 'answer') return adviceOnAnswer(effect, nodes);
-      return effect.type === 'persist' ? adviceOnWrite(effect.fields, step) : undefined;
-    }),
-  ];
+
+  const advice = [before, after].map((state) => adviseOnNodeId('votedFor', voteOf(state), nodes));
+  for (const effect of effects) {
+    if (effect.type === 'answer') advice.push(adviseOnAnswer(effect, nodes));
+    if (effect.type === 'persist') advice.push(adviseOnWrite(effect.fields, step));
+  }
+  return advice;
 }
 
-const adviceOnName = (field: string, name: unknown, nodes: readonly unknown[]): Advice =>
-  name && !nodes.includes(name)
-    ? `${field} is ${previewValue(name)}, which is no node. For nobody, write null or "".`
-    : undefined;
+function adviseOnNodeId(field: string, value: unknown, nodes: readonly unknown[]): Advice {
+  if (!value || nodes.includes(value)) return undefined;
+  return `${field} is ${previewValue(value)}, which is no node. For nobody, write null or "".`;
+}
 
-function adviceOnAnswer(answer: ClientAnswer, nodes: readonly NodeId[]): Advice {
+function adviseOnAnswer(answer: ClientAnswer, nodes: readonly NodeId[]): Advice {
   const { applied, leaderId, client, result } = answer;
   if (applied) {
     return client !== undefined && result === ''
       ? 'An answer has result "", which is a value. For a key that has no value, write null.'
       : undefined;
   }
-  const other = Object.keys(answer).find(
+
+  // A refusal may name the leader. The pattern matches `leader`, `leader_id`, and `LeaderID`.
+  const misspelledField = Object.keys(answer).find(
     (name) => name !== 'leaderId' && /^leader_?(id)?$/i.test(name),
   );
-  if (other && !leaderId) return `An answer has the field ${other}, but clients read leaderId.`;
-  return adviceOnName('The leaderId of an answer', leaderId, nodes);
+  if (misspelledField && !leaderId) {
+    return `An answer has the field ${misspelledField}, but clients read leaderId.`;
+  }
+  return adviseOnNodeId('The leaderId of an answer', leaderId, nodes);
 }
 
-/** Only a write that leaves the disk different from the node's memory gets advice. */
-function adviceOnWrite(
-  fields: Write,
-  { after, lost: state = after, diskBefore, diskAfter }: Step,
-): Advice {
-  if (!state || !diskBefore || !diskAfter) return undefined;
-  const saved = diskAfter.latest;
-  if (fields.snapshot === null && snapshotOf(state) && !snapshotOf(saved)) {
+/** A write gets advice only if it leaves the disk different from the node's memory. */
+function adviseOnWrite(fields: Write, { after, lost, diskBefore, diskAfter }: Step): Advice {
+  // If the node crashes during the step, `lost` is the state that it would have reached.
+  const memory = lost ?? after;
+  if (!memory || !diskBefore || !diskAfter) return undefined;
+  const disk = diskAfter.latest;
+
+  if (fields.snapshot === null && snapshotOf(memory) && !snapshotOf(disk)) {
     return 'In persist, snapshot null deletes the snapshot on disk. To keep it, leave the field out.';
   }
-  const { log: write } = fields;
-  if (!write) return undefined;
-  const extraOnDisk = logOf(saved).lastIndex - logOf(state).lastIndex;
-  const old = logOf(diskBefore.latest);
-  // After a conflict at the first entry, `upTo: 0` is right.
-  if (extraOnDisk < 0 && old.firstDifference(logOf(state)) > 1) return sayDefaultIn(write, old);
-  return extraOnDisk > 0 && typeof write.upTo !== 'number'
-    ? 'A log write without upTo keeps the later entries on disk. To delete them, write upTo, even if it is 0.'
-    : undefined;
+
+  const logWrite = fields.log;
+  if (!logWrite) return undefined;
+  const extraEntriesOnDisk = logOf(disk).lastIndex - logOf(memory).lastIndex;
+  const oldLogOnDisk = logOf(diskBefore.latest);
+
+  // The write may have emptied the log by accident, with a default such as `upTo: 0`. But after a
+  // conflict at the first entry, `upTo: 0` is right.
+  if (extraEntriesOnDisk < 0 && oldLogOnDisk.firstDifference(logOf(memory)) > 1) {
+    return sayDefaultIn(logWrite, oldLogOnDisk);
+  }
+  if (extraEntriesOnDisk > 0 && typeof logWrite.upTo !== 'number') {
+    return 'A log write without upTo keeps the later entries on disk. To delete them, write upTo, even if it is 0.';
+  }
+  return undefined;
 }

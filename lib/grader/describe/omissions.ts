@@ -1,4 +1,6 @@
-// Says what a node has left out in a failing run. The protocol allows each omission, so only the fact is stated, and nothing is blamed.
+// A node may fail because it leaves something out, such as the field `applied` of an answer. This
+// file looks for such omissions in a failing run. The protocol allows each of them, so the sentence
+// that we return only states the fact, and blames nothing.
 
 import { messageField } from '../../meaning/messages.ts';
 import { logOf } from '../../node/log.ts';
@@ -6,60 +8,80 @@ import type { Diagnosis } from '../diagnose/diagnose.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
 import { findKeySteps } from '../diagnose/recorded-steps.ts';
 
-/** One sentence at most. A node with rules gets none, because its types already ask for every field. */
+/** The fields in which a RequestVote describes the end of the candidate's log. */
+const logFields = ['lastLogIndex', 'lastLogTerm'];
+const standardRequestVoteFields = ['type', 'from', 'to', 'term', 'candidateId', ...logFields];
+
+/** Returns a sentence about the first omission that we find, if there is one. */
 export function describeOmission({
-  shortest,
+  shortest: failure,
   cause,
   steps = [],
 }: Pick<Diagnosis, 'shortest' | 'cause' | 'steps'>): string | undefined {
-  if (steps.some(({ fired }) => fired)) return undefined;
-  const numbers = findKeySteps(steps, shortest, cause);
-  const marked = steps.filter(({ number }) => numbers.includes(number));
+  // A node that is built from rules omits nothing, because its types ask for every field.
+  const hasRules = steps.some(({ fired }) => fired);
+  if (hasRules) return undefined;
+
+  const keyStepNumbers = findKeySteps(steps, failure, cause);
+  const keySteps = steps.filter(({ number }) => keyStepNumbers.includes(number));
+
+  // Without a cause, the mistake may be in any step. A Go program returns null effects from many
+  // steps, so we look only at the steps that add entries, which usually do have effects.
+  const otherSuspects = cause ? [] : steps.filter(addsEntries);
+
   return [
-    ...marked.map(describeNullEffects),
-    ...marked.map((step) => describeVoteRequest(step, steps)),
-    ...steps.map(describeAnswer),
-    // Without a cause, the mistake may be in any step. Go returns null from many, but a step that adds entries usually has effects.
-    ...(cause ? [] : steps.filter(addsEntries).map(describeNullEffects)),
-  ].find((each) => each !== undefined);
+    ...keySteps.map(describeNullEffects),
+    ...keySteps.map((step) => describeMissingLogFields(step, steps)),
+    ...steps.map(describeMissingApplied),
+    ...otherSuspects.map(describeNullEffects),
+  ].find((sentence) => sentence !== undefined);
 }
 
 const addsEntries = ({ before, after }: RecordedStep) =>
   before && after && logOf(after).lastIndex > logOf(before).lastIndex;
 
-const describeNullEffects = ({ number, node, returned }: RecordedStep) =>
-  returned === null
-    ? `In step ${number}, ${node} returns "effects": null, which counts as no effects.`
-    : undefined;
-
-/** A refusal may omit `applied`, so only an answer beside the `apply` of its command is mentioned. */
-function describeAnswer({ number, node, returned }: RecordedStep): string | undefined {
-  const isLacking = returned?.some(
-    (answer) =>
-      answer.type === 'answer' &&
-      answer.applied === undefined &&
-      returned.some((each) => each.type === 'apply' && each.command === answer.command),
-  );
-  return isLacking
-    ? `In step ${number}, the answer of ${node} has no field applied, so it counts as a refusal.`
-    : undefined;
+function describeNullEffects({ number, node, returned }: RecordedStep): string | undefined {
+  if (returned !== null) return undefined;
+  return `In step ${number}, ${node} returns "effects": null, which counts as no effects.`;
 }
 
-function describeVoteRequest(
-  { event, sentInStep: sentIn }: RecordedStep,
+/** A refusal may omit `applied`, so we mention an answer only if its step applies the command. */
+function describeMissingApplied({ number, node, returned }: RecordedStep): string | undefined {
+  const effects = returned ?? [];
+  const isApplied = (command: unknown) =>
+    effects.some((effect) => effect.type === 'apply' && effect.command === command);
+  const lacksApplied = effects.some(
+    (effect) =>
+      effect.type === 'answer' && effect.applied === undefined && isApplied(effect.command),
+  );
+
+  if (!lacksApplied) return undefined;
+  return `In step ${number}, the answer of ${node} has no field applied, so it counts as a refusal.`;
+}
+
+/** Applies if the step delivers a RequestVote that doesn't fully describe the candidate's log. */
+function describeMissingLogFields(
+  { event, sentInStep }: RecordedStep,
   steps: readonly RecordedStep[],
-) {
-  const { after, lost: sender = after } = steps.find(({ number }) => number === sentIn) ?? {};
-  if (event?.type !== 'RequestVote' || !sender) return undefined;
-  const { lastIndex } = logOf(sender);
-  // Go's `omitempty` leaves out both zeros of an empty log.
-  if (lastIndex === 0 && !Object.values<unknown>({ ...event }).includes(0)) return undefined;
-  const ofLog = ['lastLogIndex', 'lastLogTerm'];
-  const usual = ['type', 'from', 'to', 'term', 'candidateId', ...ofLog];
-  // Any other field may say the same under the node's own name.
-  if (Object.keys(event).some((name) => !usual.includes(name))) return undefined;
-  const absent = ofLog.filter((name) => messageField(event, name) === undefined);
-  return absent.length > 0
-    ? `The RequestVote that ${sender.id} sends in step ${sentIn} has no ${absent.join(' and no ')}.`
-    : undefined;
+): string | undefined {
+  if (event?.type !== 'RequestVote') return undefined;
+
+  // If the sender crashed during its step, `lost` is the state that it would have reached.
+  const sendingStep = steps.find(({ number }) => number === sentInStep);
+  const sender = sendingStep?.lost ?? sendingStep?.after;
+  if (!sender) return undefined;
+
+  // For an empty log, both fields are 0, and Go's `omitempty` leaves out every zero. So their
+  // absence means nothing, unless the message has some other zero.
+  const isLogEmpty = logOf(sender).lastIndex === 0;
+  if (isLogEmpty && !Object.values<unknown>({ ...event }).includes(0)) return undefined;
+
+  // An unknown field may hold the same information under another name.
+  if (Object.keys(event).some((name) => !standardRequestVoteFields.includes(name))) {
+    return undefined;
+  }
+
+  const missing = logFields.filter((name) => messageField(event, name) === undefined);
+  if (missing.length === 0) return undefined;
+  return `The RequestVote that ${sender.id} sends in step ${sentInStep} has no ${missing.join(' and no ')}.`;
 }

@@ -1,11 +1,18 @@
-// Chooses the recorded steps that tell how a run came to fail. It only selects facts, and leaves their meaning to the reader.
+// A failing run can have hundreds of steps, and a verdict has space for about a dozen. This file
+// chooses the steps that best show how the run came to fail. It only selects facts, and leaves
+// their meaning to the reader.
+//
+// The "key steps" are the steps that may be at fault, or the request and reply that repeat in a
+// stall. The "anchors" are all steps that the verdict is about; we add the history of their nodes.
 
 import { listViolationFacts } from '../../checks/property.ts';
 import type { ToldStep } from '../../exercise/problem.ts';
 import { isReply } from '../../node/contract.ts';
 import type { Diagnosis } from '../diagnose/diagnose.ts';
+import type { Cause } from '../diagnose/evidence.ts';
 import type { RecordedStep } from '../diagnose/recorded-steps.ts';
 import { findKeySteps, findReceiptOfReply, findSuspectSteps } from '../diagnose/recorded-steps.ts';
+import type { Failure } from '../judge/verdict.ts';
 import { isCustomField, buildShortStepRow, buildFullStepRows } from './step-rows.ts';
 import {
   optionalFieldOf,
@@ -14,131 +21,178 @@ import {
   listChangedFields,
 } from './format-step.ts';
 
-/** No screen has room for more. */
-const maxStepsTold = 12;
+/** No screen has space for more. */
+const maxNarratedSteps = 12;
 
 /** How far we look back in a node's history. Comparing large states takes time. */
 const maxStepsOfHistory = 200;
 
-/** The steps that led to a failure, the most telling first. */
+/** Returns the steps that led to a failure, the most important first, because a screen may cut. */
 export function selectStepsToNarrate({
   shortest: failure,
   cause,
   steps = [],
 }: Pick<Diagnosis, 'shortest' | 'cause' | 'steps'>): ToldStep[] {
   if (steps.length === 0) return [];
-  const byNumber = new Map<number | undefined, RecordedStep>(
-    steps.map((step) => [step.number, step]),
-  );
-  const at = (numbers: readonly (number | undefined)[]) =>
-    numbers.flatMap((number) => byNumber.get(number) ?? []);
-  const keySteps = at(findKeySteps(steps, failure, cause));
-  const isMiss = failure.kind === 'miss';
-  const otherSides = keySteps.flatMap((step) => {
-    const message = step.envelope?.message;
-    if (message && isReply(message)) {
-      return isMiss || step.error !== undefined ? at([step.sentInStep]) : [];
-    }
-    return isMiss ? (findReceiptOfReply(steps, step) ?? []) : [];
-  });
-  const facts = [
-    ...(cause?.line?.facts ?? []),
-    ...(isMiss
-      ? cause
-        ? []
-        : (failure.standstill?.facts ?? [])
-      : listViolationFacts(failure.violation)),
-  ];
-  const named = [...keySteps, ...otherSides, ...at(facts.map(({ step }) => step))];
-  // If nothing points at a step, each node's last one shows where the cluster has ended up.
+
+  const keySteps = findStepsByNumber(steps, findKeySteps(steps, failure, cause));
+  const counterparts = keySteps.flatMap((step) => findCounterpart(steps, step, failure) ?? []);
+  const citedSteps = findStepsByNumber(steps, listCitedStepNumbers(failure, cause));
+  const mainSteps = new Set([...keySteps, ...counterparts, ...citedSteps]);
+
+  // If nothing points at a step, each node's last step shows where the cluster has ended up.
   const anchors =
-    named.length > 0
-      ? named
+    mainSteps.size > 0
+      ? [...mainSteps]
       : failure.nodes.flatMap((id) => steps.findLast(({ node }) => node === id) ?? []);
-  const histories = [...new Set(anchors)].map((step) => listHistory(steps, step));
-  const inTurns = (from: number, to: number) =>
-    Array.from({ length: to - from }, (_, turn) =>
-      histories.flatMap((history) => history[from + turn] ?? []),
-    ).flat();
-  const chosen = new Set([
-    ...named,
+  const histories = anchors.map((step) => listHistory(steps, step));
+
+  const sendingStepNumbers = keySteps.map(({ sentInStep }) => sentInStep);
+  const ranked = new Set([
+    ...mainSteps,
     ...keySteps.flatMap((step) => findOriginalDelivery(steps, step) ?? []),
-    ...inTurns(0, 2),
-    ...keySteps.flatMap((step) => listFaults(steps, step)),
-    ...at(keySteps.map(({ sentInStep: sentIn }) => sentIn)),
+    ...interleave(histories, 0, 2),
+    ...keySteps.flatMap((step) => listNetworkFaults(steps, step)),
+    ...findStepsByNumber(steps, sendingStepNumbers),
     ...anchors,
-    ...inTurns(2, maxStepsTold),
+    ...interleave(histories, 2, maxNarratedSteps),
   ]);
-  const told = [...chosen].slice(0, maxStepsTold).map((step) => {
-    const isInFull = keySteps.includes(step) || otherSides.includes(step);
-    const matters = (field: string) =>
-      named.includes(step) ||
-      field === 'log' ||
-      field === 'role' ||
-      isEvidence(field, step, anchors);
-    return {
+
+  const narrated: ToldStep[] = [];
+  for (const step of [...ranked].slice(0, maxNarratedSteps)) {
+    const isMain = mainSteps.has(step);
+    const isInFull = keySteps.includes(step) || counterparts.includes(step);
+    const isEvidence = (field: string) =>
+      isMain || field === 'log' || field === 'role' || mayDecideInAnchor(field, step, anchors);
+    const narration: ToldStep = {
       step: step.number,
       node: step.node ?? '',
-      rows: isInFull ? buildFullStepRows(steps, step) : [buildShortStepRow(steps, step, matters)],
+      rows: isInFull
+        ? buildFullStepRows(steps, step)
+        : [buildShortStepRow(steps, step, isEvidence)],
       isInFull,
       isSuspect: findSuspectSteps(failure, cause).includes(step.number),
     };
-  });
-  // One heartbeat says as much as three.
-  const isRepeat = (step: ToldStep, place: number) =>
-    place >= new Set(named).size &&
-    byNumber.get(step.step)?.act.type === 'timeout' &&
-    told
-      .slice(0, place)
-      .some(({ node, rows }) => node === step.node && isSameContentSafely(rows, step.rows));
-  return told.filter((step, place) => !isRepeat(step, place));
+
+    // One heartbeat says as much as three, so we skip a timeout that reads like an earlier step.
+    const isRepeat =
+      !isMain &&
+      step.act.type === 'timeout' &&
+      narrated.some((other) => readsAlike(other, narration));
+    if (!isRepeat) narrated.push(narration);
+  }
+  return narrated;
+}
+
+const readsAlike = (one: ToldStep, other: ToldStep): boolean =>
+  one.node === other.node && isSameContentSafely(one.rows, other.rows);
+
+const findStepsByNumber = (
+  steps: readonly RecordedStep[],
+  numbers: readonly (number | undefined)[],
+): RecordedStep[] =>
+  numbers.flatMap((number) => steps.findLast((step) => step.number === number) ?? []);
+
+/**
+ * Finds the other half of an exchange of a request and its reply. That half is worth showing if the
+ * run misses a goal, or if the node throws on receiving the reply.
+ */
+function findCounterpart(
+  steps: readonly RecordedStep[],
+  step: RecordedStep,
+  failure: Failure,
+): RecordedStep | undefined {
+  const missesGoal = failure.kind === 'miss';
+  const message = step.envelope?.message;
+  if (message && isReply(message)) {
+    if (!missesGoal && step.error === undefined) return undefined;
+    return findStepsByNumber(steps, [step.sentInStep])[0];
+  }
+  return missesGoal ? findReceiptOfReply(steps, step) : undefined;
+}
+
+/** Lists the steps that the verdict's facts refer to. */
+function listCitedStepNumbers(failure: Failure, cause: Cause | undefined): number[] {
+  const facts = [...(cause?.line?.facts ?? [])];
+  if (failure.kind !== 'miss') facts.push(...listViolationFacts(failure.violation));
+  else if (!cause) facts.push(...(failure.standstill?.facts ?? []));
+  return facts.map(({ step }) => step);
+}
+
+/** Takes positions `start` to `end - 1` of each list in turns: a0, b0, a1, b1, and so on. */
+function interleave<T>(lists: readonly (readonly T[])[], start: number, end: number): T[] {
+  const items: T[] = [];
+  for (let position = start; position < end; position++) {
+    for (const list of lists) items.push(...list.slice(position, position + 1));
+  }
+  return items;
 }
 
 /**
- * Whether the value that a step gives a field is still there in one of the `anchors`, the steps that the verdict is about, and may
- * decide in it. The verdict's facts have the standard fields that decide, but know none of a node's own.
+ * Whether a step gives a nonstandard field a value that the node still has in a later anchor, where
+ * it may decide what the node does. Standard fields don't count: the verdict's facts already show
+ * the deciding ones, but they know nothing about the fields that a student has invented.
  */
-const isEvidence = (
+function mayDecideInAnchor(
   field: string,
   { node, number, after }: RecordedStep,
   anchors: readonly RecordedStep[],
-) =>
-  isCustomField(field) &&
-  optionalFieldOf(after, field) !== undefined &&
-  anchors.some(
-    (anchor) =>
-      anchor.node === node &&
-      anchor.number > number &&
-      isSameContentSafely(optionalFieldOf(anchor.before, field), optionalFieldOf(after, field)),
-  );
+): boolean {
+  if (!isCustomField(field)) return false;
+  const value = optionalFieldOf(after, field);
+  if (value === undefined) return false;
 
-/**
- * The earlier steps that made a node what it is, the latest first. Those that were the last to set some field come before the
- * rest, or a counter that grows with every heartbeat would crowd them out. A timeout counts even if it changes nothing, because
- * the node may have had to act on it.
- */
-function listHistory(steps: readonly RecordedStep[], { node, number }: RecordedStep) {
-  const seen = new Set<string>();
-  const lastWriters: RecordedStep[] = [];
-  const others: RecordedStep[] = [];
-  const own = steps.filter((step) => node && step.node === node && step.number < number);
-  for (const step of own.slice(-maxStepsOfHistory).reverse()) {
-    const { act, event, lost } = step;
-    const marks = [
-      ...listChangedFields(step),
-      ...(act.type === 'timeout' ? [`${act.timer} timer`] : []),
-      ...(lost ? ['crash'] : act.type === 'deliver' ? [] : [event?.type ?? act.type]),
-    ];
-    if (marks.length > 0) (marks.every((mark) => seen.has(mark)) ? others : lastWriters).push(step);
-    for (const mark of marks) seen.add(mark);
-  }
-  return [...lastWriters, ...others];
+  return anchors
+    .filter((anchor) => anchor.node === node && anchor.number > number)
+    .some((anchor) => isSameContentSafely(optionalFieldOf(anchor.before, field), value));
 }
 
-/** What the network did that a step can't show: the last loss of a message like its own, and the last change to the links. */
-function listFaults(steps: readonly RecordedStep[], { number, envelope }: RecordedStep) {
+/**
+ * Lists the earlier steps that shaped the anchor's node, the latest first. Steps that were the last
+ * to change something come before the rest, or a counter that grows with every heartbeat would
+ * crowd them out.
+ */
+function listHistory(steps: readonly RecordedStep[], anchor: RecordedStep): RecordedStep[] {
+  if (!anchor.node) return [];
+  const earlier = steps.filter(
+    ({ node, number }) => node === anchor.node && number < anchor.number,
+  );
+
+  const laterChanges = new Set<string>();
+  const lastWriters: RecordedStep[] = [];
+  const overwritten: RecordedStep[] = [];
+  for (const step of earlier.slice(-maxStepsOfHistory).reverse()) {
+    const changes = listChangeKeys(step);
+    if (changes.length === 0) continue;
+
+    if (changes.every((change) => laterChanges.has(change))) overwritten.push(step);
+    else lastWriters.push(step);
+    for (const change of changes) laterChanges.add(change);
+  }
+  return [...lastWriters, ...overwritten];
+}
+
+/** Names the fields that a step changes, and its event, unless that is an ordinary delivery. */
+function listChangeKeys(step: RecordedStep): string[] {
+  const { act, event, lost: crashesMidway } = step;
+  const keys = listChangedFields(step);
+
+  // A timeout counts even if it changes nothing, because the node may have had to act on it.
+  if (act.type === 'timeout') keys.push(`${act.timer} timer`);
+
+  if (crashesMidway) keys.push('crash');
+  else if (act.type !== 'deliver') keys.push(event?.type ?? act.type);
+  return keys;
+}
+
+/**
+ * Finds what the network did earlier that a step itself can't show: the last loss of a message like
+ * the step's, and the last change to the links between the nodes.
+ */
+function listNetworkFaults(steps: readonly RecordedStep[], { number, envelope }: RecordedStep) {
   const earlier = steps.filter((step) => step.number < number);
   const { type, from, to } = envelope?.message ?? {};
+
   const loss = earlier.findLast(
     ({ act }) =>
       act.type === 'drop' &&
@@ -146,6 +200,6 @@ function listFaults(steps: readonly RecordedStep[], { number, envelope }: Record
       act.message.from === from &&
       act.message.to === to,
   );
-  const links = earlier.findLast(({ act }) => ['partition', 'cut', 'heal'].includes(act.type));
-  return [loss ?? [], links ?? []].flat();
+  const linkChange = earlier.findLast(({ act }) => ['partition', 'cut', 'heal'].includes(act.type));
+  return [loss, linkChange].filter((step) => step !== undefined);
 }

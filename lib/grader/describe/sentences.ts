@@ -1,4 +1,6 @@
-// Puts the facts of a failure into sentences: what has happened, and what harm it does.
+// Puts a failing run into sentences: what has happened, and what harm that does. A "fact" is a
+// clause about one step, such as "A votes for B". A "miss" is a failure in which the cluster
+// doesn't reach a goal in time, and a check's "stake" says how serious a violation of it is.
 
 import type { Fact } from '../../checks/property.ts';
 import { listViolationFacts } from '../../checks/property.ts';
@@ -8,59 +10,67 @@ import { hasSameFacts } from '../diagnose/evidence.ts';
 import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
 
-/** Only a long log makes a fact longer than this. Its whole text is in the trace. */
+/** Only a long log makes a fact longer than this. The run's trace has the complete text. */
 const maxCharactersOfFact = 360;
 
-export const truncateFact = (line: string): string =>
-  line.length > maxCharactersOfFact
-    ? `${line.slice(0, maxCharactersOfFact).replace(/ \S*$/, '')} …`
-    : line;
+export const truncateFact = (text: string): string => truncateAtWord(text, maxCharactersOfFact);
+
+/** Cuts a longer text at the last space within the limit, if there is one, and appends ` …`. */
+export function truncateAtWord(text: string, maxCharacters: number): string {
+  if (text.length <= maxCharacters) return text;
+  const wholeWords = text.slice(0, maxCharacters).replace(/ \S*$/, '');
+  return `${wholeWords} …`;
+}
 
 export const clauseToSentence = (clause: string): string =>
   `${clause.charAt(0).toUpperCase()}${clause.slice(1)}.`;
 
-/** One fact, or two that contradict each other, as sentences. */
+export const formatFact = ({ step, says }: Fact): string => truncateFact(`step ${step}: ${says}`);
+
+/** Formats one fact, or two facts that contradict each other, as sentences. */
 export function formatFacts([first, second]: readonly Fact[]): string {
   if (!first) return '';
   const when = first.step === 0 ? 'At the start' : `In step ${first.step}`;
-  const start = `${when}, ${truncateFact(first.says)}`;
-  if (!second) return `${start}.`;
-  const but = first.step === second.step ? ', but' : `. But in step ${second.step},`;
-  return `${start}${but} ${truncateFact(second.says)}.`;
+  const opening = `${when}, ${truncateFact(first.says)}`;
+  if (!second) return `${opening}.`;
+
+  const connective = first.step === second.step ? ', but' : `. But in step ${second.step},`;
+  return `${opening}${connective} ${truncateFact(second.says)}.`;
 }
 
-/** A run may end before any harm is done: at a second vote, for example, and not at a second leader. The harm is then only the reason for the requirement. */
-export const describeHarm = (failure: Failure, line?: ViolatedRequirement) => {
+/**
+ * A run may end before any harm is done: at a second vote, for example, and not at a second leader.
+ * The harm is then only the reason for the violated requirement, so we call it a risk.
+ */
+export function describeHarm(failure: Failure, violated?: ViolatedRequirement): string {
   const { harm, check } = failure;
-  const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(line, failure));
+  const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(violated, failure));
   return isRisk ? `The risk: ${toMidSentenceCase(harm, [])}` : `The harm: ${harm}`;
-};
+}
 
-/** The check that has failed the run. */
-export const findFailedRequirement = ({
-  check,
-  violation,
-}: Failure): ViolatedRequirement | undefined =>
-  check &&
-  violation && {
+/** Returns the check that has failed the run, if any, in the form of a violated requirement. */
+export function findFailedRequirement(failure: Failure): ViolatedRequirement | undefined {
+  const { check, violation } = failure;
+  if (!check || !violation) return undefined;
+  return {
     name: violation.property,
     paper: violation.paper,
     says: check.property.says,
     facts: listViolationFacts(violation),
   };
+}
 
-export const formatFact = ({ step, says }: Fact): string => truncateFact(`step ${step}: ${says}`);
-
-/** What a test has waited for in vain, or what a node has thrown. */
+/** Says what a test has waited for in vain, or what a node has thrown. */
 export function describeSymptom(failure: Failure): string {
   if (failure.kind === 'miss') return truncateFact(clauseToSentence(failure.problem));
   const { step, says } = failure.violation.earlier;
   return `In step ${step}, ${says}.`;
 }
 
-/** One line about a failure that costs no points. */
+/** Returns one line about a failure that costs no points. */
 export function describeUnchargedFailure(failure: Failure): string {
   if (failure.kind === 'miss') return `${failure.harm} (${failure.problem})`;
+
   const { harm, violation, check } = failure;
   if (!check) return harm;
   return check.stake === 'difference'
@@ -68,11 +78,19 @@ export function describeUnchargedFailure(failure: Failure): string {
     : `${harm} It breaks "${violation.property}" (${violation.paper}).`;
 }
 
-/** Where a node throws or is stopped, and from where that is called. */
-export function describeThrowSite({ kind }: Failure, [place, ...outer]: readonly SourceLocation[]) {
-  if (!place) return undefined;
-  const caller = outer.find(({ file, line }) => file !== place.file || line !== place.line);
-  const file = caller?.file === place.file ? 'line ' : `${caller?.file}:`;
-  const from = caller ? `, called from ${file}${caller.line}` : '';
-  return `It ${kind === 'limit' ? 'is stopped' : 'throws'} at ${place.file}:${place.line}${from}.`;
+/** Says where a node throws or is stopped, as in "It throws at raft.ts:9, called from line 30." */
+export function describeThrowSite(
+  { kind }: Failure,
+  stack: readonly SourceLocation[],
+): string | undefined {
+  const [site, ...outerFrames] = stack;
+  if (!site) return undefined;
+  const verb = kind === 'limit' ? 'is stopped' : 'throws';
+  const clause = `It ${verb} at ${site.file}:${site.line}`;
+
+  const caller = outerFrames.find(({ file, line }) => file !== site.file || line !== site.line);
+  if (!caller) return `${clause}.`;
+  const callerLocation =
+    caller.file === site.file ? `line ${caller.line}` : `${caller.file}:${caller.line}`;
+  return `${clause}, called from ${callerLocation}.`;
 }

@@ -1,4 +1,8 @@
-// Arranges one recorded step in rows. In full, each row says one thing that the node gets or does. In short, one row has the event and its outcome.
+// Arranges one step of a failing run in rows, for the list of steps in a verdict. A row has a label
+// and several parts. An important step is shown in full, with one row for each thing that the node
+// `gets`, `sets`, `writes`, or `sends`. Any other step gets one short row: its event and outcome.
+//
+// A part that is marked as evidence may take up another line of the screen. Other parts may not.
 
 import { listSentMessages } from '../../checks/effects.ts';
 import type { StepPart, StepRow } from '../../exercise/problem.ts';
@@ -22,11 +26,11 @@ import {
   omitPrivateField,
 } from './format-step.ts';
 
-/** A node chooses how many fields and effects it has. */
+// A node chooses how many fields and effects it has, so both need a limit.
 const maxCharactersOfRow = 170;
 const maxRowsOfEffects = 5;
 
-/** The order in which the protocol's fields get room. A node's own fields follow. */
+/** The protocol's fields, in the order in which they are shown. A node's custom fields follow. */
 const standardFields = [
   'log',
   'role',
@@ -39,92 +43,136 @@ const standardFields = [
   'lastApplied',
 ];
 
+/** Consecutive effects that share a row, such as one type of message to several peers. */
+type EffectGroup = [Effect, ...Effect[]];
+
 export const isCustomField = (name: string): boolean => !standardFields.includes(name);
 
-const partsOf = (texts: readonly string[], isEvidence = true): StepPart[] =>
-  texts.filter(Boolean).map((text) => ({ text, isEvidence }));
-
-const rowOf = (label: string, ...texts: string[]): StepRow => ({ label, parts: partsOf(texts) });
-
 export function buildFullStepRows(steps: readonly RecordedStep[], step: RecordedStep): StepRow[] {
-  const { envelope, effects = [], lost, error } = step;
-  const content = envelope ? formatMessageContents([envelope.message]) : [];
-  const event = `${formatStepEvent(step)}${formatDeliveryRemark(steps, step)}${content.length > 0 ? ':' : ''}`;
-  const gets = {
-    label: 'gets',
-    parts: [...partsOf([event, formatSequenceGap(steps, step)]), ...bounded(partsOf(content))],
-  };
-  if (error !== undefined) return [gets, rowOf('throws')];
-  const fields = listFields(step).flatMap((name) => formatStepFieldChange(step, name, true));
-  const timers = effects.flatMap((each) =>
-    'timer' in each
-      ? formatBoundedLine(() => `${each.type === 'stopTimer' ? 'stops' : 'resets'} ${each.timer}`)
-      : [],
+  const { effects = [], lost: crashesMidway, error } = step;
+  const eventRow = buildEventRow(steps, step);
+  if (error !== undefined) return [eventRow, makeRow('throws')];
+
+  const changes = listFieldsInOrder(step).flatMap((name) =>
+    formatStepFieldChange(step, name, true),
   );
-  return [
-    gets,
-    { label: 'sets', parts: bounded(partsOf(fields.length > 0 ? fields : ['nothing'])) },
-    ...(timers.length > 0
-      ? [
-          rowOf(
-            'timers',
-            ...lastOf(
-              timers.filter((each, at) => each !== timers[at - 1]),
-              '…',
-            ),
-          ),
-        ]
-      : []),
-    ...lastOf(
-      groupEffects(effects).map((group) => rowOfEffects(group, step)),
-      rowOf('…'),
-    ),
-    ...(lost ? [rowOf('crashes', 'midway')] : []),
-  ];
+  const changeParts = makeParts(changes.length > 0 ? changes : ['nothing']);
+  const rows = [eventRow, { label: 'sets', parts: fitToRow(changeParts) }];
+
+  const timerChanges = listTimerChanges(effects);
+  if (timerChanges.length > 0) rows.push(makeRow('timers', ...keepLastEffects(timerChanges, '…')));
+
+  const effectRows = groupEffects(effects).map((group) => buildEffectRow(group, step));
+  rows.push(...keepLastEffects(effectRows, makeRow('…')));
+
+  if (crashesMidway) rows.push(makeRow('crashes', 'midway'));
+  return rows;
 }
 
-/** It goes without old values, timers, and the contents of messages. `matters` says whether a field, or an `answer`, is evidence. */
+/**
+ * A short row omits old values, timers, and the contents of messages. `isEvidence` is called with
+ * the name of each changed field, and with `answer` for an answer to a client.
+ */
 export function buildShortStepRow(
   steps: readonly RecordedStep[],
   step: RecordedStep,
-  matters: (field: string) => boolean,
+  isEvidence: (field: string) => boolean,
 ): StepRow {
-  const { act, node, number, effects = [], lost, error } = step;
+  const { act, node, number, effects = [], lost: crashesMidway, error } = step;
   const label = formatStepEvent(step);
-  if (node === undefined || act.type === 'crash') return rowOf(label);
-  const fields = listFields(step).flatMap((name) =>
-    partsOf(formatStepFieldChange(step, name, false), matters(name)),
+  if (node === undefined || act.type === 'crash') return makeRow(label);
+
+  const fieldParts = listFieldsInOrder(step).flatMap((name) =>
+    makeParts(formatStepFieldChange(step, name, false), isEvidence(name)),
   );
+
   // Writes explain nothing about a node that never reads its disk again.
-  const readsDisk = steps.some(
-    (each) => each.node === node && each.number > number && each.act.type === 'restart',
+  const showsWrites = steps.some(
+    (other) => other.node === node && other.number > number && other.act.type === 'restart',
   );
-  const done = groupEffects(effects).flatMap((group) => {
+  // A message is normally shown in the step that receives it.
+  const showsSends = fieldParts.length === 0 || Boolean(crashesMidway);
+  const effectParts = groupEffects(effects).flatMap((group) => {
     const [{ type }] = group;
-    if (type === 'apply' || (type === 'persist' && !readsDisk)) return [];
-    // A message shows where it arrives.
-    if (type === 'send') {
-      return fields.length > 0 && !lost ? [] : partsOf([`sends ${sayReceivers(group)}`], false);
-    }
-    const { label: verb, parts } = rowOfEffects(group, step);
-    return partsOf(
-      [`${verb} ${type === 'persist' ? `{${parts[0]?.text}}` : parts[0]?.text}`],
-      type === 'persist' || matters('answer'),
-    );
+    if (type === 'apply') return [];
+    if (type === 'send') return showsSends ? makeParts([`sends ${formatSend(group)}`], false) : [];
+    if (type === 'persist' && !showsWrites) return [];
+
+    const { label: verb, parts } = buildEffectRow(group, step);
+    const details = parts[0]?.text;
+    if (type === 'persist') return makeParts([`${verb} {${details}}`]);
+    return makeParts([`${verb} ${details}`], isEvidence('answer'));
   });
-  const [first, ...rest] = [
-    ...bounded(fields),
-    ...lastOf(done, { text: '…', isEvidence: true }),
-    ...partsOf([lost ? 'crashes midway' : '', error === undefined ? '' : 'throws']),
+
+  const outcome = [
+    ...fitToRow(fieldParts),
+    ...keepLastEffects(effectParts, { text: '…', isEvidence: true }),
   ];
-  const circumstances = partsOf([
-    formatDeliveryRemark(steps, step).trim(),
-    formatSequenceGap(steps, step),
-  ]);
-  return { label, parts: [...circumstances, ...partsOf([first?.text ?? 'sets nothing']), ...rest] };
+  if (crashesMidway) outcome.push(...makeParts(['crashes midway']));
+  if (error !== undefined) outcome.push(...makeParts(['throws']));
+
+  // The first part of the outcome always counts as evidence.
+  const [first, ...rest] = outcome;
+  const remarks = [formatDeliveryRemark(steps, step).trim(), formatSequenceGap(steps, step)];
+  return { label, parts: [...makeParts([...remarks, first?.text ?? 'sets nothing']), ...rest] };
 }
 
-function listFields(step: RecordedStep): string[] {
+function buildEventRow(steps: readonly RecordedStep[], step: RecordedStep): StepRow {
+  const contents = step.envelope ? formatMessageContents([step.envelope.message]) : [];
+  const colon = contents.length > 0 ? ':' : '';
+  const event = `${formatStepEvent(step)}${formatDeliveryRemark(steps, step)}${colon}`;
+  const eventParts = makeParts([event, formatSequenceGap(steps, step)]);
+  return { label: 'gets', parts: [...eventParts, ...fitToRow(makeParts(contents))] };
+}
+
+function buildEffectRow(group: EffectGroup, { node }: RecordedStep): StepRow {
+  const [first] = group;
+  if (first.type === 'send') {
+    const contents = makeParts(formatMessageContents(listSentMessages(group)), group.length === 1);
+    const colon = contents.length > 0 ? ':' : '';
+    const heading = `${formatSend(group)}${colon}`;
+    return { label: 'sends', parts: [...makeParts([heading]), ...fitToRow(contents)] };
+  }
+
+  if (first.type === 'persist') {
+    const prefix = first.lazily ? 'without waiting: ' : '';
+    const formatFields = () => formatDiskWrite(omitPrivateField(first.fields)) || 'no public field';
+    const text = formatBoundedLine(() => prefix + formatFields(), maxCharactersOfRow);
+    return makeRow('writes', text);
+  }
+
+  // For any other effect, the first word of its description becomes the label.
+  const appliedIndexes = group.flatMap((effect) => (effect.type === 'apply' ? effect.index : []));
+  const description = formatBoundedLine(() =>
+    appliedIndexes.length > 1
+      ? `applies entries ${formatNumberList(appliedIndexes)}`
+      : describeEffect(first, node),
+  );
+  const [verb = '', ...rest] = description.split(' ');
+  return makeRow(verb, rest.join(' '));
+}
+
+/** Names the type of a group's messages, and their receivers. */
+function formatSend(group: EffectGroup): string {
+  const messages = listSentMessages(group);
+  const receivers = messages.map(({ to }) => to);
+  return formatBoundedLine(() => `${messages[0]?.type} to ${formatListWithCounts(receivers)}`);
+}
+
+/** Returns phrases such as `resets election`, without immediate repetitions. */
+function listTimerChanges(effects: readonly Effect[]): string[] {
+  const phrases: string[] = [];
+  for (const effect of effects) {
+    if (!('timer' in effect)) continue;
+    const verb = effect.type === 'stopTimer' ? 'stops' : 'resets';
+    const phrase = formatBoundedLine(() => `${verb} ${effect.timer}`);
+    if (phrase !== phrases.at(-1)) phrases.push(phrase);
+  }
+  return phrases;
+}
+
+/** Lists the fields that a step changes, or would have changed if the node had not crashed. */
+function listFieldsInOrder(step: RecordedStep): string[] {
   const changed = listChangedFields(step.lost ? { ...step, after: step.lost } : step);
   return [
     ...standardFields.filter((name) => changed.includes(name)),
@@ -132,69 +180,56 @@ function listFields(step: RecordedStep): string[] {
   ];
 }
 
-/** If there are too many, the longest go. A flag or a counter is more likely to decide than a table. */
-function bounded(parts: readonly StepPart[]): StepPart[] {
-  let room = maxCharactersOfRow;
-  const kept = new Set(
-    parts
-      .toSorted((a, b) => a.text.length - b.text.length)
-      .filter(({ text }) => (room -= text.length + 2) >= 0),
-  );
-  const more = parts.length > kept.size ? `and ${parts.length - kept.size} more` : '';
-  return [...parts.filter((part) => kept.has(part)), ...partsOf([more], false)];
-}
-
-/** The last effects stay, because a crash comes right after them. */
-const lastOf = <T>(all: readonly T[], fold: T): readonly T[] =>
-  all.length > maxRowsOfEffects + 1 ? [fold, ...all.slice(-maxRowsOfEffects)] : all;
-
-type Group = [Effect, ...Effect[]];
-
-/** Only neighbors are merged: a write that comes again after another one undoes that one. */
-function groupEffects(effects: readonly Effect[]): Group[] {
-  const groups: Group[] = [];
-  for (const effect of effects.filter((each) => !('timer' in each))) {
-    const last = groups.at(-1);
-    if (last && isAlike(last[0], effect)) last.push(effect);
+/**
+ * Groups all effects except timers. Only neighbors are merged, because order matters: in the writes
+ * `a`, `b`, `a`, the second `a` may undo `b`.
+ */
+function groupEffects(effects: readonly Effect[]): EffectGroup[] {
+  const groups: EffectGroup[] = [];
+  for (const effect of effects) {
+    if ('timer' in effect) continue;
+    const lastGroup = groups.at(-1);
+    if (lastGroup && canShareRow(lastGroup[0], effect)) lastGroup.push(effect);
     else groups.push([effect]);
   }
   return groups;
 }
 
-function isAlike(one: Effect, other: Effect): boolean {
+function canShareRow(one: Effect, other: Effect): boolean {
   if (one.type === 'send' && other.type === 'send') return one.message.type === other.message.type;
-  return one.type === 'apply' ? other.type === 'apply' : isSameContentSafely(one, other);
+  if (one.type === 'apply') return other.type === 'apply';
+  return isSameContentSafely(one, other);
 }
 
-function rowOfEffects(group: Group, { node }: RecordedStep): StepRow {
-  const [first] = group;
-  if (first.type === 'send') {
-    const content = partsOf(formatMessageContents(listSentMessages(group)), group.length === 1);
-    const head = `${sayReceivers(group)}${content.length > 0 ? ':' : ''}`;
-    return { label: 'sends', parts: [...partsOf([head]), ...bounded(content)] };
+/**
+ * Drops the longest parts until the rest fit in a row. A flag or a counter is more likely to
+ * explain a failure than a table is.
+ */
+function fitToRow(parts: readonly StepPart[]): StepPart[] {
+  const kept = new Set<StepPart>();
+  let width = 0;
+  for (const part of parts.toSorted((a, b) => a.text.length - b.text.length)) {
+    width += part.text.length + ', '.length;
+    if (width > maxCharactersOfRow) break;
+    kept.add(part);
   }
-  if (first.type === 'persist') {
-    const how = first.lazily ? 'without waiting: ' : '';
-    return rowOf(
-      'writes',
-      formatBoundedLine(
-        () => how + (formatDiskWrite(omitPrivateField(first.fields)) || 'no public field'),
-        maxCharactersOfRow,
-      ),
-    );
-  }
-  const indexes = group.flatMap((each) => (each.type === 'apply' ? each.index : []));
-  const [verb = '', ...rest] = formatBoundedLine(() =>
-    indexes.length > 1
-      ? `applies entries ${formatNumberList(indexes)}`
-      : describeEffect(first, node),
-  ).split(' ');
-  return rowOf(verb, rest.join(' '));
+
+  const droppedCount = parts.length - kept.size;
+  const remainder = droppedCount > 0 ? makeParts([`and ${droppedCount} more`], false) : [];
+  return [...parts.filter((part) => kept.has(part)), ...remainder];
 }
 
-function sayReceivers(group: Group): string {
-  const messages = listSentMessages(group);
-  return formatBoundedLine(
-    () => `${messages[0]?.type} to ${formatListWithCounts(messages.map(({ to }) => to))}`,
-  );
+/** Shortens a long list at its start, because a crash comes right after the last effects. */
+function keepLastEffects<T>(items: readonly T[], ellipsis: T): readonly T[] {
+  // Replacing a single item with the ellipsis would save nothing.
+  if (items.length <= maxRowsOfEffects + 1) return items;
+  return [ellipsis, ...items.slice(-maxRowsOfEffects)];
 }
+
+const makeParts = (texts: readonly string[], isEvidence = true): StepPart[] =>
+  texts.filter(Boolean).map((text) => ({ text, isEvidence }));
+
+const makeRow = (label: string, ...texts: string[]): StepRow => ({
+  label,
+  parts: makeParts(texts),
+});

@@ -1,4 +1,6 @@
-// Says the values of a blamed step: what the student's rule finds, and what it does. None of it tells what ours would do.
+// Describes the values in the step that the grader blames for a failure: what the student's rule
+// finds, and what it does. We know where the rule differs from the reference solution, but these
+// lines never say what the reference does, so they can be shown without giving the repair away.
 
 import type { Effect } from '../../node/contract.ts';
 import { sameContent } from '../../node/canonical.ts';
@@ -13,30 +15,53 @@ import { truncateFact } from './sentences.ts';
 const maxCharactersOfLog = 60;
 
 export function abbreviateValue(value: unknown): string {
-  const said = formatValue(value, true);
-  return value instanceof Log && said.length > maxCharactersOfLog
-    ? `[up to entry ${value.lastIndex}, of term ${value.termAt(value.lastIndex)}]`
-    : said;
+  const text = formatValue(value, true);
+  if (value instanceof Log && text.length > maxCharactersOfLog) {
+    return `[up to entry ${value.lastIndex}, of term ${value.termAt(value.lastIndex)}]`;
+  }
+  return text;
 }
 
-/** The state and the rule's conditions, with each value once. */
+/** Describes the relevant state and the rule's conditions, without showing a field in both. */
 export function describeRuleInputs(cause: CauseBySwapping): string[] {
   const { node, state = {}, conditions = [] } = cause;
-  const read = conditions.flatMap(({ values }) => values.map(({ field }) => field));
   const fields = Object.entries(state);
-  if (fields.every(([name]) => read.includes(name))) return describeBlamedConditions(cause);
+
+  // If the conditions read every field, their lines already show the state.
+  const readFields = conditions.flatMap(({ values }) => values.map(({ field }) => field));
+  if (fields.every(([name]) => readFields.includes(name))) return describeBlamedConditions(cause);
+
   const values = fields.map(([name, value]) => `${name} ${abbreviateValue(value)}`);
-  const ofEvent = conditions.map((each) => ({
-    ...each,
-    values: each.values.filter(({ field }) => !(field in state)),
+  const conditionsWithoutState = conditions.map((condition) => ({
+    ...condition,
+    values: condition.values.filter(({ field }) => !(field in state)),
   }));
   return [
     truncateFact(`the rule finds ${node} with ${values.join(', ')}`),
-    ...describeBlamedConditions({ ...cause, conditions: ofEvent }),
+    ...describeBlamedConditions({ ...cause, conditions: conditionsWithoutState }),
   ];
 }
 
-const absentEffects: Readonly<Record<Effect['type'], string>> = {
+/**
+ * Says what the student's node does wherever it differs from the reference, as in "afterward,
+ * votedFor is still null". The first wrong field comes first, then the effects, then other fields.
+ */
+export function describeWrongChanges(cause: CauseBySwapping): string[] {
+  const fieldLines: string[] = [];
+  for (const { name, theirs: submitted, ours: reference, before } of cause.fields) {
+    const contrast = contrastValues(name, submitted, reference);
+    if (!contrast) continue;
+    const still = sameContent(submitted, before) ? 'still ' : '';
+    fieldLines.push(truncateFact(`afterward, ${contrast.name} is ${still}${contrast.first}`));
+  }
+
+  const differingTypes = new Set([...cause.extra, ...cause.missing].map(({ type }) => type));
+  const effectLines = [...differingTypes].map((type) => describeEffectsOfType(cause, type));
+
+  return [...fieldLines.slice(0, 1), ...effectLines, ...fieldLines.slice(1)];
+}
+
+const phrasesForNoEffect: Readonly<Record<Effect['type'], string>> = {
   send: 'sends nothing',
   persist: 'writes nothing to disk',
   restartTimer: 'resets no timer',
@@ -45,20 +70,15 @@ const absentEffects: Readonly<Record<Effect['type'], string>> = {
   answer: 'answers nobody',
 };
 
-/** What the student's node does wherever it differs from ours, such as "afterward, votedFor is still null". */
-export function describeWrongChanges(cause: CauseBySwapping): string[] {
-  const { node, fields, missing, extra, effects = [] } = cause;
-  const changes = fields.flatMap(({ name, theirs, ours, before }) => {
-    const part = contrastValues(name, theirs, ours);
-    const still = sameContent(theirs, before) ? 'still ' : '';
-    return part ? truncateFact(`afterward, ${part.name} is ${still}${part.theirs}`) : [];
-  });
-  const actions = [...new Set([...extra, ...missing].map(({ type }) => type))].map((type) => {
-    const [wrong, all] = [extra, effects].map((some) => some.filter((each) => each.type === type));
-    // A crash can come between two writes, so each of them matters.
-    const shown = type === 'persist' ? all : (wrong?.length ? wrong : all)?.slice(0, 1);
-    const said = shown?.map((each) => describeEffect(each, node)).join(', and then ');
-    return truncateFact(`in this step, ${node} ${said || absentEffects[type]}`);
-  });
-  return [...changes.slice(0, 1), ...actions, ...changes.slice(1)];
+function describeEffectsOfType(cause: CauseBySwapping, type: Effect['type']): string {
+  const { node, extra, effects = [] } = cause;
+  const allOfType = effects.filter((effect) => effect.type === type);
+  const wrongOfType = extra.filter((effect) => effect.type === type);
+
+  // A crash can come between two writes, so each write matters. Otherwise, one effect is enough.
+  const examples = wrongOfType.length > 0 ? wrongOfType : allOfType;
+  const shown = type === 'persist' ? allOfType : examples.slice(0, 1);
+
+  const phrase = shown.map((effect) => describeEffect(effect, node)).join(', and then ');
+  return truncateFact(`in this step, ${node} ${phrase || phrasesForNoEffect[type]}`);
 }

@@ -1,4 +1,6 @@
-// Says what a node was given when it threw. Its values at the throw itself are lost with the step.
+// When a student's node throws, its values at that moment are lost with the step. But we know what
+// the node was given. This file recognizes two inputs that can explain a throw, and returns a
+// sentence about them for the verdict.
 
 import type { Step } from '../../cluster/step.ts';
 import { usesRules } from '../../exercise/rule-source.ts';
@@ -8,28 +10,33 @@ import type { Failure } from '../judge/verdict.ts';
 import type { SourceLocation } from '../sandbox/errors.ts';
 import type { GradedSource } from './source.ts';
 
-/** For a script whose `init` throws in a line that mentions the log. Only a program that reads JSON gets a list. */
+/**
+ * Applies if `init` gets a saved state, and throws in a line that mentions the log. Its author may
+ * have expected an array, which is what a separate program that reads JSON gets.
+ */
 export function describeSavedLog(
   { acts, start }: Failure,
-  [place]: readonly SourceLocation[],
+  [throwSite]: readonly SourceLocation[],
   source: GradedSource | undefined,
 ): string | undefined {
-  const hasSaved = acts.length === 0 ? start !== undefined : acts.at(-1)?.type === 'restart';
-  if (!hasSaved || !source || place?.file !== source.file || usesRules(source.text)) {
-    return undefined;
-  }
-  return /\blog\b/.test(source.text.split('\n')[place.line - 1] ?? '')
-    ? 'saved.log, if present, is a Log, not an array. saved.log.entriesFrom(1) returns its entries.'
-    : undefined;
+  // `init` gets a saved state at a restart, or if the run starts with data on disk.
+  const hasSavedState = acts.length === 0 ? start !== undefined : acts.at(-1)?.type === 'restart';
+  if (!hasSavedState) return undefined;
+  if (!source || throwSite?.file !== source.file) return undefined;
+  if (usesRules(source.text)) return undefined;
+
+  const throwingLine = source.text.split('\n')[throwSite.line - 1] ?? '';
+  if (!/\blog\b/.test(throwingLine)) return undefined;
+  return 'saved.log, if present, is a Log, not an array. saved.log.entriesFrom(1) returns its entries.';
 }
 
-/** For a leader that throws at a rejection when it can't back up any further. */
+/** Applies if a leader throws at a rejection when it can't lower nextIndex any further. */
 export function describeNextIndex(step: Step | undefined): string | undefined {
-  const { before, event, error } = step ?? {};
-  if (error === undefined || before?.role !== 'leader' || !event || !isMessage(event)) {
-    return undefined;
-  }
-  return successOf(event) === false && before.nextIndex?.[event.from] === 1
-    ? `Before this rejection, ${before.id} has nextIndex 1 for ${event.from}, the lowest valid value.`
-    : undefined;
+  if (step?.error === undefined) return undefined;
+
+  const { before, event } = step;
+  if (before?.role !== 'leader') return undefined;
+  if (!event || !isMessage(event) || successOf(event) !== false) return undefined;
+  if (before.nextIndex?.[event.from] !== 1) return undefined;
+  return `Before this rejection, ${before.id} has nextIndex 1 for ${event.from}, the lowest valid value.`;
 }

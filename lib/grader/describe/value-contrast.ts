@@ -1,4 +1,6 @@
-// Says two values so that a reader sees how they differ. The usual words for a value leave out some of its parts.
+// Formats two values so that a reader sees how they differ. `formatValue` is not enough for that:
+// it leaves out some parts of a value, so two different values may print alike, and two long values
+// may differ in one small part. In such cases, we look inside the values for the part that differs.
 
 import { leaderOnlyFields } from '../contract/contract.ts';
 import { isRecord, sameContent } from '../../node/canonical.ts';
@@ -7,86 +9,116 @@ import { Log } from '../../node/log.ts';
 import { formatValue } from '../../trace/format-values.ts';
 
 interface Contrast {
-  /** `snapshot`, or the part of it that differs: `snapshot.machine`. */
+  /** The name of the values, such as `snapshot`, or of the differing part: `snapshot.machine`. */
   readonly name: string;
-  readonly theirs: string;
-  readonly ours: string;
+  /** The text of that part in the first value. */
+  readonly first: string;
+  /** The text of that part in the second value. */
+  readonly second: string;
 }
 
 /** In longer values, a reader would have to search for the difference. */
 const maxCharactersToCompare = 40;
 
-/** Formats two values so that they never print alike. Undefined if the values have the same content. */
-export function contrastValues(name: string, theirs: unknown, ours: unknown): Contrast | undefined {
-  if (sameContent(theirs, ours)) return undefined;
-  const said = { name, theirs: formatValue(theirs, true), ours: formatValue(ours, true) };
+/** Formats two values so that they don't print alike. Returns undefined if they are equal. */
+export function contrastValues(
+  name: string,
+  first: unknown,
+  second: unknown,
+): Contrast | undefined {
+  if (sameContent(first, second)) return undefined;
+  const firstText = formatValue(first, true);
+  const secondText = formatValue(second, true);
+
   // In a table such as nextIndex, only the follower whose number differs is of interest.
-  const isTable = leaderOnlyFields.includes(name) && isRecord(theirs) && isRecord(ours);
+  const isTable = leaderOnlyFields.includes(name) && isRecord(first) && isRecord(second);
   const isLong =
-    typeof theirs === typeof ours &&
-    Math.min(said.theirs.length, said.ours.length) > maxCharactersToCompare;
-  return isTable || isLong || said.theirs === said.ours
-    ? contrastNestedValues(name, theirs, ours)
-    : said;
+    typeof first === typeof second &&
+    Math.min(firstText.length, secondText.length) > maxCharactersToCompare;
+  if (isTable || isLong || firstText === secondText) {
+    return contrastNestedValues(name, first, second);
+  }
+
+  return { name, first: firstText, second: secondText };
 }
 
-/** How a log differs from ours after a step, in place of two logs to compare. Undefined if they differ only in their snapshots. */
-export function describeLogDifference(...logs: readonly unknown[]): string | undefined {
-  const [theirs, ours, before] = logs.map((log) => Log.of((log ?? []) as PlainLog));
-  if (!theirs || !ours || !before) return undefined;
-  const index = theirs.firstDifference(ours);
-  const [own, other, old] = [theirs, ours, before].map((log) => log.entryAt(index));
-  const upTo = (last: number) =>
-    last === index ? `entry ${index}` : `entries ${index} to ${last}`;
-  const upToEnd = ({ lastIndex }: Log) => upTo(lastIndex);
-  if (own && other && own.term === other.term) return undefined;
-  if (own && own.term === old?.term) {
-    const instead = other ? `replaces it with one of term ${other.term}` : 'deletes it';
-    return `you kept entry ${index}, of term ${own.term}; ours ${instead}`;
-  }
-  if (own && other) {
-    return `your entry ${index} is of term ${own.term}; ours, of term ${other.term}`;
-  }
-  if (own) return `you appended ${upToEnd(theirs)}; our log ends at ${index - 1}`;
-  if (!other) return undefined;
-  return other.term === old?.term
-    ? `you deleted ${upToEnd(before)}; ours keeps ${upTo(before.firstDifference(ours) - 1)}`
-    : `your log ends at ${index - 1}; ours appends ${upToEnd(ours)}`;
-}
-
-/** The first nested part that differs between two values that print alike, such as `snapshot.machine`. */
+/** Contrasts the first nested part that differs between two values, such as `snapshot.machine`. */
 export function contrastNestedValues(
   name: string,
-  theirs: unknown,
-  ours: unknown,
+  first: unknown,
+  second: unknown,
 ): Contrast | undefined {
-  const own = partsOf(name, theirs);
-  const other = partsOf(name, ours);
-  if (own && other) {
-    return [...own.keys(), ...other.keys()]
-      .map((part) => contrastValues(part, own.get(part), other.get(part)))
-      .find((each) => each !== undefined);
+  const firstParts = splitIntoParts(name, first);
+  const secondParts = splitIntoParts(name, second);
+  if (firstParts && secondParts) {
+    return [...firstParts.keys(), ...secondParts.keys()]
+      .map((part) => contrastValues(part, firstParts.get(part), secondParts.get(part)))
+      .find((contrast) => contrast !== undefined);
   }
+
   // JSON tells apart primitives that print alike, such as 1 and "1".
-  const exact = {
-    name,
-    theirs: JSON.stringify(theirs) ?? 'missing',
-    ours: JSON.stringify(ours) ?? 'missing',
-  };
-  return exact.theirs === exact.ours ? undefined : exact;
+  const firstJson = JSON.stringify(first) ?? 'missing';
+  const secondJson = JSON.stringify(second) ?? 'missing';
+  return firstJson === secondJson ? undefined : { name, first: firstJson, second: secondJson };
 }
 
-/** The parts of a value by their names. The entries of a log count from 1. */
-function partsOf(name: string, value: unknown): Map<string, unknown> | undefined {
+/** Keys an object's parts by paths such as `nextIndex.B`. A log's entries go by their log index. */
+function splitIntoParts(name: string, value: unknown): Map<string, unknown> | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
+
   if (value instanceof Log) {
-    const first = value.lastIncludedIndex + 1;
-    const entries = value.entriesFrom(first);
+    const firstIndex = value.lastIncludedIndex + 1;
+    const entries = value.entriesFrom(firstIndex);
     return new Map<string, unknown>([
-      [`${name}.lastIncludedTerm`, value.termAt(first - 1)],
-      ...entries.map((entry, place) => [`${name}[${first + place}]`, entry] as const),
+      [`${name}.lastIncludedTerm`, value.termAt(firstIndex - 1)],
+      ...entries.map((entry, position) => [`${name}[${firstIndex + position}]`, entry] as const),
     ]);
   }
-  const nameOf = (key: string) => (Array.isArray(value) ? `${name}[${key}]` : `${name}.${key}`);
-  return new Map(Object.entries(value).map(([key, part]) => [nameOf(key), part]));
+
+  const pathOf = (key: string) => (Array.isArray(value) ? `${name}[${key}]` : `${name}.${key}`);
+  return new Map(Object.entries(value).map(([key, part]) => [pathOf(key), part]));
 }
+
+/**
+ * Says how the student's log differs from the reference solution's after a step, which spares the
+ * reader comparing two logs. Returns undefined if they differ only in their snapshots.
+ */
+export function describeLogDifference(
+  submittedValue: unknown,
+  referenceValue: unknown,
+  valueBeforeStep: unknown,
+): string | undefined {
+  const submittedLog = toLog(submittedValue);
+  const referenceLog = toLog(referenceValue);
+  const oldLog = toLog(valueBeforeStep);
+
+  // We describe the entries at the first index where the two logs differ.
+  const index = submittedLog.firstDifference(referenceLog);
+  const submitted = submittedLog.entryAt(index);
+  const reference = referenceLog.entryAt(index);
+  const old = oldLog.entryAt(index);
+  const formatEntriesUpTo = (lastIndex: number) =>
+    lastIndex === index ? `entry ${index}` : `entries ${index} to ${lastIndex}`;
+
+  if (submitted) {
+    if (reference && submitted.term === reference.term) return undefined;
+    if (submitted.term === old?.term) {
+      const instead = reference ? `replaces it with one of term ${reference.term}` : 'deletes it';
+      return `you kept entry ${index}, of term ${submitted.term}; ours ${instead}`;
+    }
+    if (reference) {
+      return `your entry ${index} is of term ${submitted.term}; ours, of term ${reference.term}`;
+    }
+    return `you appended ${formatEntriesUpTo(submittedLog.lastIndex)}; our log ends at ${index - 1}`;
+  }
+
+  if (!reference) return undefined;
+  if (reference.term === old?.term) {
+    const deleted = formatEntriesUpTo(oldLog.lastIndex);
+    const kept = formatEntriesUpTo(oldLog.firstDifference(referenceLog) - 1);
+    return `you deleted ${deleted}; ours keeps ${kept}`;
+  }
+  return `your log ends at ${index - 1}; ours appends ${formatEntriesUpTo(referenceLog.lastIndex)}`;
+}
+
+const toLog = (value: unknown): Log => Log.of((value ?? []) as PlainLog);

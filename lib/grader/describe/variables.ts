@@ -1,4 +1,6 @@
-// Reads from a student's source what a run can't show: the variables outside of a node's state, and the fields that a guard reads.
+// Reads two things from a student's source that a run can't show: whether the code keeps data in a
+// variable outside the node's state, and which fields its `if` statements read. Both are guesses
+// from the syntax tree, whose kinds of node (such as `ParamList`) come from the Lezer parser.
 
 import type { ShownCode } from '../../exercise/problem.ts';
 import {
@@ -16,61 +18,93 @@ import {
   parseSyntaxTree,
 } from '../../exercise/lezer-tree.ts';
 import type { GradedSource } from './source.ts';
-import { hasEarlierExercises } from './source.ts';
+import { listStudentFiles } from './source.ts';
 
 const mutatingMethods = /^(push|pop|shift|unshift|splice|add|set|delete|clear)$/;
 
-/** The variable at the start of `votes[id].length`. */
-const rootOf = (target: SyntaxTreeNode | undefined): string | undefined =>
-  target?.kind === 'MemberExpression' ? rootOf(target.children[0]) : target?.text;
-
-const isMutation = (syntax: SyntaxTreeNode) =>
-  syntax.kind === 'AssignmentExpression' ||
-  syntax.children.some(({ text }) => text === '++' || text === '--') ||
-  (syntax.children[0]?.kind === 'MemberExpression' &&
-    mutatingMethods.test(calleeNameOf(syntax) ?? ''));
-
-/** Warns of a top-level variable that a function changes. With one, a step can fail because of another node, or an earlier run. */
+/**
+ * Warns of a top-level variable that a function changes, in a node that is built from rules. With
+ * such a variable, a step can fail because of another node, or because of an earlier run.
+ */
 export function describeSharedVariable(source: GradedSource | undefined): string | undefined {
   if (!source || !usesRules(source.text)) return undefined;
   const tree = parseSyntaxTree(source.text);
-  // A student's own `votes.add` need not change anything.
-  const ownMethods = flattenTree(tree).flatMap(({ kind, text }) =>
-    kind === 'PropertyDefinition' ? text : [],
+
+  // If the student defines a method `add`, then `votes.add(id)` need not change anything.
+  const definedProperties = listTextsOfKind(flattenTree(tree), 'PropertyDefinition');
+  const changedNames = tree.children.flatMap((statement) =>
+    listChangedOuterVariables(statement, definedProperties),
   );
-  const changed = tree.children.flatMap((statement) => {
-    const inside = listInsideFunctions(statement);
-    const locals = inside.flatMap(({ kind, text }) => (kind === 'VariableDefinition' ? text : []));
-    return inside
-      .filter((each) => isMutation(each) && !ownMethods.includes(calleeNameOf(each) ?? ''))
-      .flatMap((each) => rootOf(itemsOf(each).find(({ kind }) => kind !== 'ArithOp')) ?? [])
-      .filter((name) => !locals.includes(name));
-  });
-  const shared = listTopLevelDeclarations(createIsolatedModule(source)).find(({ name }) =>
-    changed.includes(name),
-  );
+
+  const declarations = listTopLevelDeclarations(createIsolatedModule(source));
+  const shared = declarations.find(({ name }) => changedNames.includes(name));
   if (!shared) return undefined;
   return `All nodes and all runs share the variable ${shared.name} (line ${shared.line}). What a node remembers belongs in \`me\`.`;
 }
 
-function listInsideFunctions(statement: SyntaxTreeNode): SyntaxTreeNode[] {
-  let end = 0;
-  return flattenTree(statement).filter((each) => {
-    if (childOf(each, 'ParamList')) end = Math.max(end, each.end);
-    return each.start < end;
-  });
+/** Lists the variables that the functions in a top-level statement change, but don't declare. */
+function listChangedOuterVariables(
+  statement: SyntaxTreeNode,
+  ignoredMethods: readonly string[],
+): string[] {
+  const syntaxInFunctions = listSyntaxInFunctions(statement);
+  const locals = listTextsOfKind(syntaxInFunctions, 'VariableDefinition');
+
+  const names: string[] = [];
+  for (const mutation of syntaxInFunctions.filter(isMutation)) {
+    if (ignoredMethods.includes(calleeNameOf(mutation) ?? '')) continue;
+
+    // The target comes first, except that in `++count`, it follows the operator.
+    const target = itemsOf(mutation).find(({ kind }) => kind !== 'ArithOp');
+    const name = rootVariableOf(target);
+    if (name !== undefined && !locals.includes(name)) names.push(name);
+  }
+  return names;
 }
 
-/** The names in the condition of each `if` in this code. A sandbox doesn't tell what an action reads. */
+function listSyntaxInFunctions(statement: SyntaxTreeNode): SyntaxTreeNode[] {
+  // The nodes come in source order, so a node is in a function if it starts before one has ended.
+  const inFunctions: SyntaxTreeNode[] = [];
+  let functionEnd = 0;
+  for (const syntax of flattenTree(statement)) {
+    if (childOf(syntax, 'ParamList')) functionEnd = Math.max(functionEnd, syntax.end);
+    if (syntax.start < functionEnd) inFunctions.push(syntax);
+  }
+  return inFunctions;
+}
+
+/** Recognizes `count = 1`, `count++`, and `votes.push(id)`. */
+function isMutation(syntax: SyntaxTreeNode): boolean {
+  if (syntax.kind === 'AssignmentExpression') return true;
+  if (syntax.children.some(({ text }) => text === '++' || text === '--')) return true;
+
+  const startsWithMember = syntax.children[0]?.kind === 'MemberExpression';
+  return startsWithMember && mutatingMethods.test(calleeNameOf(syntax) ?? '');
+}
+
+/** For `votes[id].length`, returns `votes`. */
+const rootVariableOf = (target: SyntaxTreeNode | undefined): string | undefined =>
+  target?.kind === 'MemberExpression' ? rootVariableOf(target.children[0]) : target?.text;
+
+const listTextsOfKind = (nodes: readonly SyntaxTreeNode[], kind: string): string[] =>
+  nodes.filter((syntax) => syntax.kind === kind).map(({ text }) => text);
+
+/**
+ * Lists the names in the condition of each `if` in these excerpts. We need the source for this,
+ * because the sandbox doesn't report which fields a rule's action reads.
+ */
 export function listNamesInGuards(code: readonly ShownCode[], source: GradedSource): string[] {
-  const sources = hasEarlierExercises(source) ? [source, ...source.earlier] : [source];
-  return code.flatMap(({ file, line, lines }) => {
-    const text = sources.find((each) => each.file === file)?.text ?? '';
-    const isShown = (at: number) => at >= line && at < line + lines.length;
-    return flattenTree(parseSyntaxTree(text))
-      .filter(({ kind, start }) => kind === 'IfStatement' && isShown(lineAtOffset(start, text)))
-      .flatMap((guard) => childOf(guard, 'ParenthesizedExpression') ?? [])
-      .flatMap(flattenTree)
-      .flatMap((each) => (each.kind.endsWith('Name') ? each.text : []));
+  const studentFiles = listStudentFiles(source);
+  return code.flatMap(({ file, line: firstLine, lines }) => {
+    const text = studentFiles.find((candidate) => candidate.file === file)?.text ?? '';
+    const isInExcerpt = (line: number) => line >= firstLine && line < firstLine + lines.length;
+
+    const conditions = flattenTree(parseSyntaxTree(text))
+      .filter(({ kind, start }) => kind === 'IfStatement' && isInExcerpt(lineAtOffset(start, text)))
+      .flatMap((guard) => childOf(guard, 'ParenthesizedExpression') ?? []);
+
+    // The kinds include `VariableName` and `PropertyName`.
+    const names = conditions.flatMap(flattenTree).filter(({ kind }) => kind.endsWith('Name'));
+    return names.map((name) => name.text);
   });
 }

@@ -21,10 +21,10 @@ test('two snapshots up to the same index are told apart by what they hold', (t) 
 test('so are entries, and a number and a text', (t) => {
   t.deepEqual(contrastValues('log', logFrom('A'), logFrom('B')), {
     name: 'log[1].from',
-    theirs: 'A',
-    ours: 'B',
+    first: 'A',
+    second: 'B',
   });
-  t.deepEqual(contrastValues('term', '1', 1), { name: 'term', theirs: '"1"', ours: '1' });
+  t.deepEqual(contrastValues('term', '1', 1), { name: 'term', first: '"1"', second: '1' });
   t.equal(contrastValues('log', logFrom('A'), logFrom('A')), undefined);
   t.end();
 });
