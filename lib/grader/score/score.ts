@@ -1,4 +1,7 @@
-// Decides which tests a verdict fails. docs/grader.md says the same for teachers.
+// Decides which tests a node fails, given its verdict (the failures that the grader's runs found).
+// There are three kinds of tests. A goal passes if the cluster gets something done in time, such as
+// electing a leader. `paper` passes if the node neither throws nor contradicts the Raft paper, and
+// `safety` if no run shows it to be unsafe. docs/grader.md explains the same for teachers.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Trial } from '../../trials/trial.ts';
@@ -17,65 +20,82 @@ export const safetyTest: GradedTest = {
   title: 'Is safe, whatever the network does',
 };
 
-/** The tests of an assignment, in the order in which they are shown. */
+/** Lists the tests of an assignment, in the order in which they are shown. */
 export const listGradedTests = ({ rubric }: Assignment): GradedTest[] => [
   ...rubric.goals,
   paperTest,
   safetyTest,
 ];
 
-/** Why a test fails: a failing run, or a sentence if no single run shows it. Undefined if it passes. */
+/** Why a test fails: a run, or a sentence if no single run shows it. Undefined if it passes. */
 export type TestOutcome = Failure | string | undefined;
 
-/** Scores a node that keeps the contract and has no gap. `waived` names the goals for which a course gives no points. */
+/**
+ * Scores a node that has the required interface, and whose runs reached no unwritten rule.
+ * `waivedGoals` names the goals for which a course gives no points.
+ */
 export function scoreVerdict(
   assignment: Assignment,
   verdict: Verdict,
-  waived?: readonly string[],
+  waivedGoals?: readonly string[],
 ): ReadonlyMap<GradedTest, TestOutcome> {
   const { goals } = assignment.rubric;
   return new Map<GradedTest, TestOutcome>([
     ...goals.map((goal) => [goal, findGoalFailureReason(goal, verdict)] as const),
     [paperTest, findPaperFailureReason(goals, verdict)],
-    [safetyTest, findSafetyFailureReason(assignment, verdict, waived)],
+    [safetyTest, findSafetyFailureReason(assignment, verdict, waivedGoals)],
   ]);
 }
 
-const unchecked = `It was not checked to the end, because the nodes send more and more messages in ${maxFloods} runs.`;
+const floodingReason = `It was not checked to the end, because the nodes send more and more messages in ${maxFloods} runs.`;
 
-const nothingReached = 'It reaches no goal, and a node that does nothing breaks nothing.';
+const noGoalReachedReason = 'It reaches no goal, and a node that does nothing breaks nothing.';
 
-const onlyInKnownRuns = ({ says }: LivenessFailure) =>
+/** A node that gets nowhere in the random runs may have memorized the fixed runs. */
+const describeTotalStandstill = ({ says }: LivenessFailure) =>
   `The runs that are the same for everybody count only if it also works in others. ${says}`;
 
-/** Why a goal earns no points. Undefined if it passes. */
-export const findGoalFailureReason = (goal: Trial, { missed, noProgress }: Verdict) =>
-  missed.get(goal) ?? (noProgress?.isTotal ? onlyInKnownRuns(noProgress) : undefined);
+export function findGoalFailureReason(goal: Trial, { missed, noProgress }: Verdict): TestOutcome {
+  const failure = missed.get(goal);
+  if (failure) return failure;
+  return noProgress?.isTotal ? describeTotalStandstill(noProgress) : undefined;
+}
 
-/** Why `paper` fails. After a missed goal, departures are free, because one of them may be its cause. Throwing always costs. */
-export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict) {
-  const { unsafe, threw, noProgress, missed, departures } = verdict;
+export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict): TestOutcome {
+  const { unsafe, keepsFlooding, threw, noProgress, missed, departures } = verdict;
   if (unsafe) return 'A node that fails a safety check also fails this test.';
-  if (verdict.keepsFlooding) return unchecked;
-  if (missed.size === goals.length) return nothingReached;
-  if (noProgress?.isTotal) return onlyInKnownRuns(noProgress);
-  // If a missed goal already shows the run that throws, don't show that run twice.
-  if (threw && missed.size > 0) return [...missed.values()].includes(threw) ? threw.harm : threw;
-  return missed.size > 0 ? undefined : departures[0];
+  if (keepsFlooding) return floodingReason;
+  if (missed.size === goals.length) return noGoalReachedReason;
+  if (noProgress?.isTotal) return describeTotalStandstill(noProgress);
+  if (missed.size === 0) return departures[0];
+
+  // A departure from the paper may be why a goal was missed, and one mistake should not cost points
+  // twice. So from here on, only a throw fails this test.
+  if (!threw) return undefined;
+
+  // If a missed goal already shows the run that throws, we don't show that run twice.
+  const isAlreadyShown = [...missed.values()].includes(threw);
+  return isAlreadyShown ? threw.harm : threw;
 }
 
 export function findSafetyFailureReason(
   { rubric }: Assignment,
   { unsafe, exhausted, keepsFlooding, noProgress, missed }: Verdict,
-  waived: readonly string[] = [],
-) {
+  waivedGoals: readonly string[] = [],
+): TestOutcome {
   if (unsafe) return unsafe;
-  if (keepsFlooding) return unchecked;
+  if (keepsFlooding) return floodingReason;
   if (exhausted !== undefined) return `Its safety is unknown, because ${exhausted}.`;
-  if (missed.size === rubric.goals.length) return nothingReached;
-  const lacking = rubric.idea.find((goal) => missed.has(goal) && !waived.includes(goal.name));
-  if (lacking) return `These points have to be earned with the goal "${lacking.title}".`;
-  return (
-    noProgress && `These points have to be earned by a node that keeps working. ${noProgress.says}`
+
+  // A node that does nothing is safe, so these points also require progress. `rubric.idea` has the
+  // goals that measure the chapter's new idea.
+  if (missed.size === rubric.goals.length) return noGoalReachedReason;
+  const missedGoal = rubric.idea.find(
+    (goal) => missed.has(goal) && !waivedGoals.includes(goal.name),
   );
+  if (missedGoal) return `These points have to be earned with the goal "${missedGoal.title}".`;
+  if (noProgress) {
+    return `These points have to be earned by a node that keeps working. ${noProgress.says}`;
+  }
+  return undefined;
 }
