@@ -1,4 +1,9 @@
-// Shrinks a failing run to a counterexample, by removing acts for as long as the node still fails in the same way.
+// A failing run is often too long to read. This file shrinks it to a counterexample, by removing
+// acts (such as "deliver this message") for as long as the node still fails in the same way. It
+// also replays a failure with other nodes, which the search for its cause needs.
+//
+// A run fails by a "miss" if it doesn't reach a goal in time. Otherwise, it fails by a "violation":
+// the node breaks a check, throws, or is stopped at a limit of the sandbox.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
@@ -18,7 +23,10 @@ import type { StepBudget } from './step-budget.ts';
 /** A failure in the shortest run that was found for it. */
 export type Counterexample = Failure;
 
-/** Shrinks as far as the budget allows, which may be not at all. `node` must already charge its steps to that budget. */
+/**
+ * Shrinks as far as the budget allows, which may be not at all. `node` must already charge its
+ * steps to that budget.
+ */
 export function shrinkFailure(
   assignment: Assignment,
   node: RaftNode,
@@ -27,69 +35,94 @@ export function shrinkFailure(
 ): Counterexample {
   // Replaying an endless loop is slow, and after a few such replays the sandbox stops answering.
   if (failure.kind === 'limit') return failure;
-  const correct = budget.meterReferenceNode(assignment.node);
+
+  const reference = budget.meterReferenceNode(assignment.node);
   try {
     return failure.kind === 'miss'
-      ? shrinkMiss(failure, node, correct, budget)
-      : shrinkViolation(failure, node, correct, budget);
+      ? shrinkMiss(failure, node, reference, budget)
+      : shrinkViolation(failure, node, reference, budget);
   } catch (error) {
     if (budget.isSpent()) return failure;
     throw error;
   }
 }
 
-function shrinkMiss(failure: MissedGoal, node: RaftNode, correct: RaftNode, budget: StepBudget) {
+function shrinkMiss(failure: MissedGoal, node: RaftNode, reference: RaftNode, budget: StepBudget) {
+  // The expectation is what the test starts to wait for after the first `expectation.after` acts.
   const { acts, expectation } = failure;
+  if (!expectation) return failure;
+
   // Every attempt has to replay the whole wait, up to the deadline.
-  if (!expectation || !budget.coversReplaysOf(acts.length - expectation.after)) return failure;
-  const setting = { start: createRunStarter(failure), node, correct, isSpent: budget.isSpent };
-  const found = shortenMissedRun(setting, acts, expectation);
-  if (!found) return failure;
-  const shifted = { ...expectation, after: found.after };
-  return { ...failure, acts: found.acts, problem: found.missed.message, expectation: shifted };
+  const stepsOfWait = acts.length - expectation.after;
+  if (!budget.coversReplaysOf(stepsOfWait)) return failure;
+
+  const start = createRunStarter(failure);
+  const setting = { start, node, correct: reference, isSpent: budget.isSpent };
+  const shorter = shortenMissedRun(setting, acts, expectation);
+  if (!shorter) return failure;
+
+  return {
+    ...failure,
+    acts: shorter.acts,
+    problem: shorter.missed.message,
+    expectation: { ...expectation, after: shorter.after },
+  };
 }
 
 function shrinkViolation(
   failure: BrokenCheck | FailedStep,
   node: RaftNode,
-  correct: RaftNode,
+  reference: RaftNode,
   { isSpent }: StepBudget,
 ) {
-  // The judge plays on after a node throws, but a replay ends there, and may never reach the violation.
+  // Grading plays on after a node throws, but a replay ends there, and may miss the violation.
   if (!failsAfterSameActs(node, failure)) return failure;
-  // Our node must pass the shrunk run. For example, removing acts can break the timing that lease reads rely on.
-  const ours = settingFor(failure, correct);
-  const isFair = !runActs(ours, failure.acts).violation;
-  const setting = { ...settingFor(failure, node), isSpent, ...(isFair && { correct: ours.node }) };
+
+  // Removing acts can make a run unfair, for example by breaking the timing that lease reads rely
+  // on. So if the reference node passes the original run, it must also pass the shrunk run.
+  const referenceSetting = buildReplaySetting(failure, reference);
+  const referencePasses = !runActs(referenceSetting, failure.acts).violation;
+  const setting = {
+    ...buildReplaySetting(failure, node),
+    isSpent,
+    ...(referencePasses && { correct: referenceSetting.node }),
+  };
   return { ...failure, ...shortenViolatingRun(setting, failure.acts, failure.violation.property) };
 }
 
-export const createRunStarter =
-  ({ plan: { script, seed }, start }: Failure) =>
-  (node: RaftNode) =>
-    createTrialRun(script, withStartOnDisk(start, node), seed);
+/** Returns a function that sets up the failure's run afresh, with any node and no acts yet. */
+export function createRunStarter({ plan, start }: Failure) {
+  const { script, seed } = plan;
+  return (node: RaftNode) => createTrialRun(script, withStartOnDisk(start, node), seed);
+}
 
-const settingFor = ({ nodes, start, check }: Failure, node: RaftNode) => ({
+/** A replay has the failure's cluster and initial disks, and checks only the violated property. */
+const buildReplaySetting = ({ nodes, start, check }: Failure, node: RaftNode) => ({
   node: withStartOnDisk(start, node),
   nodes,
   properties: check ? [check.property] : [],
 });
 
-/** Whether another node fails after the same acts. */
+/** Whether a node fails in the same way if it is given the failure's acts. */
 export function failsAfterSameActs(node: RaftNode, failure: Failure): boolean {
   const { kind, acts, violation } = failure;
   if (kind !== 'miss') {
-    return runActs(settingFor(failure, node), acts).violation?.property === violation.property;
+    const replay = runActs(buildReplaySetting(failure, node), acts);
+    return replay.violation?.property === violation.property;
   }
+
+  // We replay only the acts before the wait, and then wait for the goal anew.
   const { expectation } = failure;
   if (!expectation) return false;
-  const run = createRunStarter(failure)(node);
+  const startRun = createRunStarter(failure);
+  const run = startRun(node);
   for (const act of acts.slice(0, expectation.after)) run.attempt(act);
+
   const missed = catchMissedGoal(() => expectGoal(run, expectation.symptom, expectation.check));
   return missed?.symptom === expectation.symptom && !run.violation;
 }
 
-/** Whether another node fails in the run in which the failure was found. */
+/** Whether a node fails in the same way under the script and the seed that found the failure. */
 export function failsInOriginalPlan(
   { rubric }: Assignment,
   node: RaftNode,
@@ -101,6 +134,9 @@ export function failsInOriginalPlan(
     maxThrows: 1,
   });
   if (failure.kind !== 'miss') return check ? broken.size > 0 : threw !== undefined;
+
+  // `stopped` is the error that ended the script early. A missed goal must have the same symptom,
+  // but any other such error counts as it is.
   if (threw || !stopped) return false;
-  return !(stopped instanceof MissedGoalError) || stopped.symptom === failure.symptom;
+  return stopped instanceof MissedGoalError ? stopped.symptom === failure.symptom : true;
 }

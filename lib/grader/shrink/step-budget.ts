@@ -1,28 +1,34 @@
-// Limits the work of shrinking and diagnosing. It counts steps, not time, so a diagnosis is the same on every machine.
+// Shrinking a failing run and searching for its cause replay the run many times, so that work needs
+// a limit. We count the nodes' steps, not time, so that a diagnosis is the same on every machine.
+// To "meter" a node is to wrap it, so that each of its steps is charged to the budget.
 
 import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 
-/** Large states cost more: a submission's step with 8,000 characters of JSON as input counts as 1 + 2 steps. */
+/** Large states cost more: a submission's step on 8,000 characters of JSON costs 1 + 2 steps. */
 const charactersPerStep = 4000;
 
-/** A step that needs no sandbox takes about this share of the time: one of our nodes, or one whose answer is remembered. */
+/**
+ * A step that needs no sandbox takes about this share of the time. That applies to a step of the
+ * reference solution, and to a submission's step whose result is cached.
+ */
 const cheapStepCost = 1 / 40;
 
 /** A search isn't worth starting unless the budget covers this many replays. */
-const fewestReplays = 3;
+const minReplays = 3;
 
 /**
- * Once a budget is spent, every node that it counts throws, which soon ends any run. Such a run shows nothing about the node, so
- * whoever plays one must ask `isSpent` afterward.
+ * Once a budget is spent, every metered node throws, which soon ends any run. Such a run shows
+ * nothing about the node, so a caller must check `isSpent` after each run.
  */
 export class StepBudget {
   private stepsLeft = 0;
-  /** Whether the submission has reached a limit of its own, after which it no longer answers. */
+  /** Whether the submission has had a fatal error, after which it answers no more steps. */
   private isNodeExhausted = false;
-  private readonly asked = new Set<string>();
-  private readonly texts = new WeakMap<NodeState, string>();
+  /** The inputs of the submission's steps so far. We charge a repeated input as a cached step. */
+  private readonly seenInputs = new Set<string>();
+  private readonly jsonByState = new WeakMap<NodeState, string>();
 
   readonly isSpent = (): boolean => this.isNodeExhausted || this.stepsLeft < 0;
 
@@ -33,7 +39,7 @@ export class StepBudget {
 
   /** Whether the budget covers several replays of a run with this many steps. */
   coversReplaysOf(steps: number): boolean {
-    return this.stepsLeft >= fewestReplays * steps;
+    return this.stepsLeft >= minReplays * steps;
   }
 
   /** Runs `work` and returns its result, or undefined if the budget ran out on the way. */
@@ -47,7 +53,7 @@ export class StepBudget {
     }
   }
 
-  /** Runs `work` on a separate budget of `maxSteps`. The steps that it takes are cached, so they are cheap from then on. */
+  /** Runs `work` on a separate budget. Its steps are cached, so they are cheap from then on. */
   runOnSeparateBudget<T>(work: () => T, maxSteps = Infinity): T | undefined {
     const { stepsLeft } = this;
     this.stepsLeft = maxSteps;
@@ -60,8 +66,9 @@ export class StepBudget {
 
   meterSubmittedNode(node: RaftNode): RaftNode {
     return {
-      init: (...given) => this.charge(cheapStepCost, () => node.init(...given)),
-      step: (state, event) => this.charge(this.costOf(state, event), () => node.step(state, event)),
+      init: (...args) => this.charge(cheapStepCost, () => node.init(...args)),
+      step: (state, event) =>
+        this.charge(this.priceStep(state, event), () => node.step(state, event)),
     };
   }
 
@@ -69,32 +76,38 @@ export class StepBudget {
     return {
       ...rules,
       stepBy: (rule, state, event) =>
-        this.charge(this.costOf(state, event, rule), () => rules.stepBy(rule, state, event)),
+        this.charge(this.priceStep(state, event, rule), () => rules.stepBy(rule, state, event)),
     };
   }
 
   meterReferenceNode(node: RaftNode): RaftNode {
     return {
-      init: (...given) => node.init(...given),
+      init: (...args) => node.init(...args),
       step: (state, event) => this.charge(cheapStepCost, () => node.step(state, event)),
     };
   }
 
-  private costOf(state: NodeState, event: NodeEvent, rule = ''): number {
+  /** Returns the cost of a submission's step, and remembers its input. */
+  private priceStep(state: NodeState, event: NodeEvent, rule = ''): number {
     if (this.isSpent()) return 0;
-    const text = this.texts.get(state) ?? textOf(state);
-    this.texts.set(state, text);
-    const question = text + textOf(event) + rule;
-    const isKnown = this.asked.has(question);
-    this.asked.add(question);
-    return (1 + question.length / charactersPerStep) * (isKnown ? cheapStepCost : 1);
+
+    const stateJson = this.jsonByState.get(state) ?? toJsonOrEmpty(state);
+    this.jsonByState.set(state, stateJson);
+
+    const input = stateJson + toJsonOrEmpty(event) + rule;
+    const isCached = this.seenInputs.has(input);
+    this.seenInputs.add(input);
+
+    const fullCost = 1 + input.length / charactersPerStep;
+    return isCached ? fullCost * cheapStepCost : fullCost;
   }
 
-  private charge<T>(steps: number, ask: () => T): T {
-    this.stepsLeft -= steps;
+  private charge<T>(cost: number, callNode: () => T): T {
+    this.stepsLeft -= cost;
     if (this.isSpent()) throw new Error('the budget is spent');
+
     try {
-      return ask();
+      return callNode();
     } catch (error) {
       this.isNodeExhausted = isFatal(error);
       throw error;
@@ -102,8 +115,8 @@ export class StepBudget {
   }
 }
 
-/** A node outside of the sandbox may have a state that JSON cannot hold. Its steps are cheap anyway. */
-function textOf(value: object): string {
+/** A node outside the sandbox may have a state that JSON can't hold. Its steps are cheap anyway. */
+function toJsonOrEmpty(value: object): string {
   try {
     return JSON.stringify(value);
   } catch {
@@ -111,6 +124,6 @@ function textOf(value: object): string {
   }
 }
 
-/** Whether a node that fails like this will fail in every step from now on, whatever its code says. */
+/** Whether a node that fails like this will fail in every later step, whatever its code says. */
 const isFatal = (error: unknown): boolean =>
   error instanceof ContractError || (error instanceof LimitError && error.isFinal);
