@@ -1,4 +1,7 @@
-// Finds a cause in any node: replays the failing run up to the first step that violates a requirement relevant to the failure.
+// Finds the step to blame for a failure without looking at the node's code, so it works for any
+// node. It replays the failing run up to the first step that violates a requirement that could
+// explain the failure. A requirement is one demand of the paper or the dissertation, such as an
+// item of Figure 2, together with the names of the reference rules that may be responsible for it.
 
 import { isPreVoteReply, isVoteReply } from '../../meaning/messages.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
@@ -8,7 +11,7 @@ import { withStartOnDisk } from '../../chapter/start.ts';
 import { createChecker } from '../../checks/checker.ts';
 import { listSentMessages } from '../../checks/effects.ts';
 import { misstatesSender } from '../../checks/requirements/requests.ts';
-import type { Requirement } from '../../checks/requirements/requirement.ts';
+import type { Breach, Requirement } from '../../checks/requirements/requirement.ts';
 import type { NodeStep, Property, Violation } from '../../checks/property.ts';
 import { everyStep, listViolationFacts } from '../../checks/property.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
@@ -18,114 +21,120 @@ import { isMessage, isReply } from '../../node/contract.ts';
 import type { Cause, BlameInput } from './evidence.ts';
 import { initPseudoRule } from './wrong-start.ts';
 
-/** If `isRuleKnown`, only the requirement is wanted, so it is returned even if `init` may not be at fault. */
+/** `'unknown'` ends the search without a cause, because the mistake may lie in an earlier step. */
+type Finding = Cause | 'unknown' | undefined;
+
+/**
+ * Returns the cause, or undefined if no requirement points to a step. Set `isRuleKnown` if the rule
+ * has already been found, and only the violated requirement is wanted. A violation at a restart is
+ * then returned even if `init` may not be at fault.
+ */
 export function blameByRequirements(
   assignment: Assignment,
   node: RaftNode,
   { nodes, start, acts, violation }: Omit<BlameInput, 'replays'>,
   isRuleKnown = false,
 ): Cause | undefined {
-  const requirements = requirementsFor(assignment.rubric, node, violation);
+  const requirements = selectRequirements(assignment.rubric, node, violation);
+
+  // The checker passes a step's history to properties, so a dummy property collects the steps.
   const steps: NodeStep[] = [];
-  // Only a property gets to see a step together with its history.
   const recorder = everyStep({
     name: '',
     paper: '',
     says: '',
     needsHistory: true,
-    breaks: (now) => void steps.push(now),
+    breaks: (step) => {
+      steps.push(step);
+      return undefined;
+    },
   });
-  let cause: Cause | 'unknown' | undefined;
+
+  let finding: Finding;
   const check = createChecker(
     [recorder, ...requirements.map(({ property }) => property)],
-    (found, property) => {
+    (reported, property) => {
       const requirement = requirements.find((each) => each.property === property);
-      cause ??= requirement && causeIn(assignment, requirement, found, steps, isRuleKnown);
+      if (!requirement) return;
+      finding ??= traceViolation(assignment, requirement, reported, steps, isRuleKnown);
     },
     // A requirement that throws on an unexpected state counts as met.
     () => {},
   );
+
   const run = new Run(withStartOnDisk(start, node), { nodes });
   for (const id of nodes) check({ step: 0, node: id, state: run.stateOf(id) });
   run.listen((step) => {
-    const now = step.error === undefined && nodeStepOf(run.steps, step, run.cluster);
-    if (now) check(now);
+    if (step.error !== undefined) return;
+    const nodeStep = nodeStepOf(run.steps, step, run.cluster);
+    if (nodeStep) check(nodeStep);
   });
-  for (const act of acts) if (!cause) run.attempt(act);
-  return cause === 'unknown' ? undefined : cause;
+  for (const act of acts) {
+    if (finding) break;
+    run.attempt(act);
+  }
+  return finding === 'unknown' ? undefined : finding;
 }
 
-/** The requirements that can explain a violation, or a stall if there is none. */
-function requirementsFor(rubric: Rubric, node: RaftNode, violation?: Violation): Requirement[] {
-  const graded = rubric.checks.filter(
+/** Selects the requirements that can explain the violation or, without one, a missed goal. */
+function selectRequirements(rubric: Rubric, node: RaftNode, violation?: Violation): Requirement[] {
+  const gradedChecks = rubric.checks.filter(
     ({ stake, appliesTo }) => stake !== 'difference' && (appliesTo?.(node) ?? true),
   );
-  const failed = graded.find(({ property }) => property.name === violation?.property);
+  const failedCheck = gradedChecks.find(({ property }) => property.name === violation?.property);
+
   return rubric.requirements.filter(({ needs, explains }) => {
-    const check = graded.find(({ property }) => property === needs);
-    if (needs && !check) return false;
+    // A requirement that is tied to a check applies only where that check is graded.
+    const neededCheck = gradedChecks.find(({ property }) => property === needs);
+    if (needs && !neededCheck) return false;
+
     if (explains === 'only throws') return violation?.property === nodeError;
-    if (!violation || explains === 'anything' || (check && check === failed)) return true;
-    return failed && isAboutSafety(failed) && (explains || (check && isAboutSafety(check)));
+    if (!violation || explains === 'anything') return true;
+    if (!failedCheck) return false;
+    if (neededCheck === failedCheck) return true;
+
+    // A safety violation may also follow from any other requirement that concerns safety.
+    if (!isAboutSafety(failedCheck)) return false;
+    return explains === 'unsafety' || (neededCheck !== undefined && isAboutSafety(neededCheck));
   });
 }
 
-/** If our `init` does no better with the same disk, the mistake may be an earlier write, or the lack of one. */
-function breaksWithOurInit(
-  reference: RaftNode,
-  property: Property,
-  restart: NodeStep,
-  steps: readonly NodeStep[],
-): boolean {
-  const check = createChecker([property]);
-  try {
-    for (const each of steps.slice(0, steps.indexOf(restart))) check(each);
-    const state = reference.init(restart.node, restart.state.peers, restart.diskAfter?.synced);
-    return check({ ...restart, state }) !== undefined;
-  } catch {
-    // A node may store what our `init` can't read.
-    return true;
-  }
-}
-
-function causeIn(
+/** Turns a violated requirement into a cause. Undefined means that the search should go on. */
+function traceViolation(
   assignment: Assignment,
-  { property, rules, isEarlier, isShared }: Requirement,
+  requirement: Requirement,
   violation: Violation,
   steps: readonly NodeStep[],
   isRuleKnown: boolean,
-): Cause | 'unknown' | undefined {
-  const { name, says, paper } = property;
-  const { step } = isEarlier ? violation.earlier : violation.later;
-  const now = steps.findLast((each) => each.step === step);
-  if (!now) return undefined;
-  const { node, interrupted, event = interrupted, lost: state = now.state } = now;
-  const history = steps.filter((each) => each.node === node && each.step <= step);
-  const before = history.at(-2)?.state ?? state;
-  const breach = { ...now, state, event, before, history };
-  const names = rules(breach);
-  const isStart = step === 0 || now.restarted;
-  if (now.restarted && !isRuleKnown && breaksWithOurInit(assignment.node, property, now, steps)) {
-    return 'unknown';
+): Finding {
+  const { property } = requirement;
+  const { step } = requirement.isEarlier ? violation.earlier : violation.later;
+  const blamedStep = steps.findLast((each) => each.step === step);
+  if (!blamedStep) return undefined;
+
+  const breach = buildBreach(blamedStep, steps);
+  const ruleNames = requirement.rules(breach);
+  if (blamedStep.restarted && !isRuleKnown) {
+    if (isViolatedWithReferenceInit(assignment.node, property, blamedStep, steps)) return 'unknown';
   }
-  if (!isStart && names.length === 0) return 'unknown';
-  if (!isStart && !assignment.node.rules.some((each) => names.includes(each.name))) {
-    return undefined;
-  }
-  const [rule] = isStart
-    ? [initPseudoRule]
-    : names.flatMap((each) => findQuotedRule(assignment, each) ?? []);
+
+  const isStart = step === 0 || blamedStep.restarted;
+  if (!isStart && ruleNames.length === 0) return 'unknown';
+  const rule = isStart ? initPseudoRule : findResponsibleRule(assignment, ruleNames);
   if (!rule) return undefined;
-  const suspectsSender = misstatesSender(now) || (isShared?.(breach) && handlesOwnKindOfReply(now));
-  const otherStep =
-    suspectsSender &&
-    steps.find(({ effects }) => listSentMessages(effects).some((each) => each === event))?.step;
+
+  const { node, event } = breach;
+  const maySenderBeAtFault =
+    misstatesSender(blamedStep) ||
+    (requirement.isShared?.(breach) && handlesCustomReply(blamedStep));
+  const otherStep = maySenderBeAtFault ? findSendingStep(steps, event) : undefined;
+
   return {
     foundBy: 'line',
     line: {
-      name,
-      says,
-      paper,
+      name: property.name,
+      says: property.says,
+      paper: property.paper,
       facts: listViolationFacts(violation),
       ...(otherStep && { otherStep }),
     },
@@ -135,10 +144,60 @@ function causeIn(
     step,
     node,
     ...(event && { event }),
-    ...(now.lost && { crashes: true }),
+    ...(blamedStep.lost && { crashes: true }),
   };
 }
 
-/** Figure 2 says all that a vote contains. In any other reply, even a pre-vote's term, the two sides need only agree. */
-const handlesOwnKindOfReply = ({ event }: NodeStep) =>
-  event && isMessage(event) && isReply(event) && (!isVoteReply(event) || isPreVoteReply(event));
+/**
+ * Adds the node's earlier steps to a step. If the node crashed during the step, the breach has the
+ * event that was interrupted, and the state that the node would have reached.
+ */
+function buildBreach(step: NodeStep, steps: readonly NodeStep[]): Breach {
+  const event = step.event ?? step.interrupted;
+  const state = step.lost ?? step.state;
+  const history = steps.filter((each) => each.node === step.node && each.step <= step.step);
+  const before = history.at(-2)?.state ?? state;
+  return { ...step, state, event, before, history };
+}
+
+/**
+ * Whether a restart violates the property even if the reference `init` reads the same disk. The
+ * mistake may then be an earlier write, or a missing write, and not the student's `init`.
+ */
+function isViolatedWithReferenceInit(
+  reference: RaftNode,
+  property: Property,
+  restart: NodeStep,
+  steps: readonly NodeStep[],
+): boolean {
+  const check = createChecker([property]);
+  try {
+    for (const step of steps.slice(0, steps.indexOf(restart))) check(step);
+    const state = reference.init(restart.node, restart.state.peers, restart.diskAfter?.synced);
+    return check({ ...restart, state }) !== undefined;
+  } catch {
+    // A node may store data that the reference `init` can't read.
+    return true;
+  }
+}
+
+/** Finds the first of the named rules that the assignment has. */
+function findResponsibleRule(assignment: Assignment, names: readonly string[]) {
+  if (!assignment.node.rules.some(({ name }) => names.includes(name))) return undefined;
+  return names.map((name) => findQuotedRule(assignment, name)).find((rule) => rule !== undefined);
+}
+
+function findSendingStep(steps: readonly NodeStep[], event: NodeStep['event']): number | undefined {
+  const sendsEvent = ({ effects }: NodeStep) =>
+    listSentMessages(effects).some((message) => message === event);
+  return steps.find(sendsEvent)?.step;
+}
+
+/**
+ * Whether the step handles a reply whose content the implementation may define. Figure 2 fixes all
+ * that a vote contains. In any other reply, even a pre-vote's term, the two sides need only agree.
+ */
+function handlesCustomReply({ event }: NodeStep): boolean {
+  if (!event || !isMessage(event) || !isReply(event)) return false;
+  return !isVoteReply(event) || isPreVoteReply(event);
+}

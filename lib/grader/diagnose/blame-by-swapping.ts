@@ -1,11 +1,15 @@
-// Blame for a list of rules: put in all our rules, and give the student's back one at a time, as long as the failing run still
-// passes. What cannot be given back is to blame.
+// Finds the rule to blame when a node that is a list of named rules fails a run. Every rule that
+// behaves differently from the reference solution is swapped for its reference version. If the run
+// then passes, the swap "cures" it. The student's rules are put back one at a time, and a rule that
+// can't be put back without failing the run again is to blame. Finally, one step of that rule is
+// picked to show to the student.
 
 import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { byRule } from '../../rules/by-rule.ts';
 import type { RuleNode } from '../../rules/node.ts';
+import type { ConditionExplanation } from '../../rules/step.ts';
 import { listenersTo } from '../../rules/step.ts';
 import { LimitError } from '../sandbox/errors.ts';
 import type { CauseBySwapping, BlameInput, HandledStep, FailsOnReplay } from './evidence.ts';
@@ -15,119 +19,18 @@ import { compareWholeStep, narrowDifference, listDifferingParts, RuleMixer } fro
 import { pickRelevantFields } from './relevant-fields.ts';
 import { findWrongStart } from './wrong-start.ts';
 
-/** A long run repeats itself, so only the first and the last few steps that differ from ours in one way are taken apart. */
+/**
+ * A long run repeats itself, so of the steps that differ from the reference in the same manner,
+ * only this many at the start and at the end are compared rule by rule.
+ */
 const stepsPerEnd = 4;
 
-/** How many suspect steps to test. Each one costs a replay. */
-const stepsToTry = 6;
+/** How many suspect steps to test. Each test costs a replay. */
+const maxStepsToTry = 6;
 
-/** Finds the rule to blame. Undefined if our rules can't work with this node's state, or if no single rule makes the difference. */
-export function blameBySwapping(
-  reference: RuleNode,
-  node: RaftNode,
-  theirs: ByRule,
-  evidence: BlameInput,
-): CauseBySwapping | undefined {
-  const cause = findCause(reference, node, theirs, evidence);
-  const [replay] = evidence.replays;
-  if (!cause?.lacksCondition || !replay) return cause;
-  // If our rule passes this run without that condition, too, the condition would only have hidden a wrong action.
-  const lenient = reference.without(cause.rule, cause.condition);
-  const other = evidence.ifCheap?.(() =>
-    replay(lenient)
-      ? undefined
-      : findCause(lenient, node, theirs, { ...evidence, replays: [replay] }, cause.rule),
-  );
-  return other?.rule === cause.rule ? other : cause;
-}
-
-/** If `firingAlike` names a rule, there is a cause only if that rule fires exactly when the reference's does. */
-function findCause(
-  reference: RuleNode,
-  node: RaftNode,
-  theirs: ByRule,
-  evidence: BlameInput,
-  firingAlike?: string,
-): CauseBySwapping | undefined {
-  const ours = byRule(reference);
-  const fresh = node.init('A', ['B', 'C']);
-  if (!ours || Object.keys(reference.init('A', ['B', 'C'])).some((field) => !(field in fresh))) {
-    return undefined;
-  }
-  const mixer = new RuleMixer(reference, ours, node, theirs);
-  const { starts, steps } = replaySteps(node, evidence);
-  const start = findWrongStart(reference, evidence.nodes, starts);
-  const found = sampleDifferingSteps(mixer, steps).flatMap((step) => mixer.listDifferences(step));
-  if (
-    found.some(
-      (each) =>
-        each.rule === firingAlike && each.submittedResult.isFired !== each.referenceResult.isFired,
-    )
-  ) {
-    return undefined;
-  }
-  const suspects = [...new Set([...(start ? ['init'] : []), ...found.map(({ rule }) => rule)])];
-  if (suspects.length === 0) return undefined;
-  const swapped = new Set(suspects);
-  const decisiveReplays = evidence.replays.filter(
-    (fails) => !fails(mixer.buildMixedNode(swapped)) && fails(node),
-  );
-  const [replay] = decisiveReplays;
-  if (!replay) return undefined;
-  // A harmless difference early in a run can derail all of it, so the earliest are given back first.
-  for (const rule of suspects) {
-    swapped.delete(rule);
-    if (
-      swapped.size === 0 ||
-      decisiveReplays.some((fails) => fails(mixer.buildMixedNode(swapped)))
-    ) {
-      swapped.add(rule);
-    }
-  }
-  const [blamed = ''] = swapped;
-  const causeIn = (rule: string) => {
-    if (rule === 'init') return start;
-    const own = found.filter((each) => each.rule === rule);
-    return pickStepToBlame(own, { mixer, rule, swapped: insteadOfBlamed(rule), replay }, evidence);
-  };
-  const insteadOfBlamed = (rule: string) => new Set([...swapped].with(0, rule));
-  const curedBy = (rule: string) => mixer.buildMixedNode(insteadOfBlamed(rule));
-  const cause = causeIn(blamed);
-  const { ifCheap } = evidence;
-  // A solution may divide the work among its rules in another way than ours. Then a rule of ours can hide a mistake in another.
-  const rivals = suspects.filter(
-    (rule) =>
-      !swapped.has(rule) && ifCheap?.(() => !decisiveReplays.some((fails) => fails(curedBy(rule)))),
-  );
-  const likeliest = narrowSuspects([blamed, ...rivals], curedBy, evidence);
-  // A rule that we don't have is removed, not replaced. Other runs may fail for lack of it, so they can't clear it.
-  const isAdded = blamed !== 'init' && reference.rules.every(({ name }) => name !== blamed);
-  const [first, alternative] = [...new Set(isAdded ? [blamed, ...likeliest] : likeliest)]
-    .slice(0, 2)
-    .flatMap((rule) => (rule === blamed ? cause : ifCheap?.(() => causeIn(rule))) ?? [])
-    // Blame the earlier step first: the later one may just have failed to repair its damage.
-    .sort((one, other) => one.step - other.step);
-  return first ? { ...first, ...(alternative && { alternative }) } : cause;
-}
-
-/** Of the rules that cure the failing run, keeps those that also cure other runs, and then those that the student has written. */
-function narrowSuspects(
-  rules: readonly string[],
-  curedBy: (rule: string) => RaftNode,
-  { ifCheap, otherRuns = [], written = [] }: BlameInput,
-): readonly string[] {
-  let left = rules;
-  for (const fails of otherRuns) {
-    const passing =
-      left.length > 1 && ifCheap?.(() => left.filter((rule) => !fails(curedBy(rule))));
-    if (!passing) break;
-    if (passing.length > 0) left = passing;
-  }
-  const own = left.filter((rule) => rule === 'init' || written.includes(rule));
-  return own.length > 0 ? own : left;
-}
-
-/** With our rules for the `swapped` ones, the replay passes. `rule` is one of them. */
+/**
+ * A swap that cures a run: `replay` passes once the `swapped` rules, including `rule`, are swapped.
+ */
 interface Cure {
   readonly mixer: RuleMixer;
   readonly rule: string;
@@ -135,163 +38,358 @@ interface Cure {
   readonly replay: FailsOnReplay;
 }
 
-/** Picks the step to show from those in which a rule differs from ours. */
+/**
+ * Finds the rule to blame. Returns undefined if the reference rules can't work with this node's
+ * state, or if swapping doesn't cure the run.
+ */
+export function blameBySwapping(
+  reference: RuleNode,
+  node: RaftNode,
+  submittedRules: ByRule,
+  evidence: BlameInput,
+): CauseBySwapping | undefined {
+  const cause = findCause(reference, node, submittedRules, evidence);
+  const [replay] = evidence.replays;
+  if (!cause?.lacksCondition || !replay) return cause;
+
+  // The student's rule lacks a condition of the reference rule. If the reference passes this run
+  // without the condition, too, then the condition would only have hidden a wrong action.
+  const lenientReference = reference.without(cause.rule, cause.condition);
+  const causeInAction = evidence.ifCheap?.(() => {
+    if (replay(lenientReference)) return undefined;
+    const singleReplay = { ...evidence, replays: [replay] };
+    return findCause(lenientReference, node, submittedRules, singleReplay, cause.rule);
+  });
+  return causeInAction?.rule === cause.rule ? causeInAction : cause;
+}
+
+/**
+ * If `mustFireAlike` names a rule, there is a cause only if the student's version of that rule
+ * fires exactly when the reference version does.
+ */
+function findCause(
+  reference: RuleNode,
+  node: RaftNode,
+  submittedRules: ByRule,
+  evidence: BlameInput,
+  mustFireAlike?: string,
+): CauseBySwapping | undefined {
+  const mixer = createMixer(reference, node, submittedRules);
+  if (!mixer) return undefined;
+
+  // The suspects are the rules that differ from the reference, in the order of the run.
+  const { starts, steps } = replaySteps(node, evidence);
+  const wrongStart = findWrongStart(reference, evidence.nodes, starts);
+  const differences = sampleDifferingSteps(mixer, steps).flatMap((step) =>
+    mixer.listDifferences(step),
+  );
+  if (differences.some((each) => each.rule === mustFireAlike && !firesAlike(each))) {
+    return undefined;
+  }
+  const differingRules = [...new Set(differences.map(({ rule }) => rule))];
+  const suspects = wrongStart ? [...new Set(['init', ...differingRules])] : differingRules;
+  if (suspects.length === 0) return undefined;
+
+  // A replay is useful only if the student's node fails it, and swapping all suspects cures it.
+  const usefulReplays = evidence.replays.filter(
+    (fails) => !fails(mixer.buildMixedNode(new Set(suspects))) && fails(node),
+  );
+  const [replay] = usefulReplays;
+  if (!replay) return undefined;
+  const isCuredBy = (rules: ReadonlySet<string>) =>
+    !usefulReplays.some((fails) => fails(mixer.buildMixedNode(rules)));
+
+  const swapped = minimizeSwap(suspects, isCuredBy);
+  const [blamed = ''] = swapped;
+  // Returns the same swap, with `rule` in the position of `blamed`.
+  const swapInstead = (rule: string) => new Set([...swapped].with(0, rule));
+  const explainRule = (rule: string) => {
+    if (rule === 'init') return wrongStart;
+    const ruleDifferences = differences.filter((each) => each.rule === rule);
+    const cure = { mixer, rule, swapped: swapInstead(rule), replay };
+    return pickStepToBlame(ruleDifferences, cure, evidence);
+  };
+  const cause = explainRule(blamed);
+
+  // A solution may divide the work among its rules differently from the reference, so swapping one
+  // rule can hide a mistake in another. A rival is another rule whose swap cures the run as well.
+  const { ifCheap } = evidence;
+  const rivals = suspects.filter(
+    (rule) => !swapped.has(rule) && ifCheap?.(() => isCuredBy(swapInstead(rule))),
+  );
+  const buildCuredNode = (rule: string) => mixer.buildMixedNode(swapInstead(rule));
+  const likeliest = narrowSuspects([blamed, ...rivals], buildCuredNode, evidence);
+
+  // Swapping removes a rule that the student has added. Other runs may fail for lack of that rule,
+  // so they can't show it to be innocent.
+  const isAdded = blamed !== 'init' && reference.rules.every(({ name }) => name !== blamed);
+  const finalists = [...new Set(isAdded ? [blamed, ...likeliest] : likeliest)].slice(0, 2);
+
+  // Blame the earlier step first: the later step may just have failed to repair its damage.
+  const [first, alternative] = finalists
+    .map((rule) => (rule === blamed ? cause : ifCheap?.(() => explainRule(rule))))
+    .filter((each) => each !== undefined)
+    .sort((a, b) => a.step - b.step);
+  if (!first) return cause;
+  return { ...first, ...(alternative && { alternative }) };
+}
+
+/** Returns undefined unless the student's state has every field that the reference state has. */
+function createMixer(
+  reference: RuleNode,
+  node: RaftNode,
+  submittedRules: ByRule,
+): RuleMixer | undefined {
+  const referenceRules = byRule(reference);
+  const submittedState = node.init('A', ['B', 'C']);
+  if (!referenceRules) return undefined;
+
+  const requiredFields = Object.keys(reference.init('A', ['B', 'C']));
+  if (!requiredFields.every((field) => field in submittedState)) return undefined;
+  return new RuleMixer(reference, referenceRules, node, submittedRules);
+}
+
+/**
+ * Starts with all suspects swapped, and puts back each of the student's rules that the cure does
+ * not need. A harmless difference early in a run can derail all of it, so the earliest go back
+ * first.
+ */
+function minimizeSwap(
+  suspects: readonly string[],
+  isCuredBy: (swapped: ReadonlySet<string>) => boolean,
+): ReadonlySet<string> {
+  const swapped = new Set(suspects);
+  for (const rule of suspects) {
+    swapped.delete(rule);
+    if (swapped.size === 0 || !isCuredBy(swapped)) swapped.add(rule);
+  }
+  return swapped;
+}
+
+/**
+ * Breaks a tie between rules whose swap cures the failing run. It prefers the rules whose swap also
+ * cures other runs, and then the rules that the exercise asked the student to write.
+ */
+function narrowSuspects(
+  rules: readonly string[],
+  buildCuredNode: (rule: string) => RaftNode,
+  { ifCheap, otherRuns = [], assignedRules = [] }: BlameInput,
+): readonly string[] {
+  let remaining = rules;
+  for (const fails of otherRuns) {
+    if (remaining.length <= 1) break;
+    const curing = ifCheap?.(() => remaining.filter((rule) => !fails(buildCuredNode(rule))));
+    if (!curing) break;
+    if (curing.length > 0) remaining = curing;
+  }
+
+  const assigned = remaining.filter((rule) => rule === 'init' || assignedRules.includes(rule));
+  return assigned.length > 0 ? assigned : remaining;
+}
+
+/** Picks one of the steps in which a rule differs from the reference, and makes a cause of it. */
 function pickStepToBlame(
-  found: readonly RuleDifference[],
+  differences: readonly RuleDifference[],
   cure: Cure,
   evidence: BlameInput,
 ): CauseBySwapping | undefined {
-  const { mixer, swapped, replay } = cure;
-  const telling = found.filter((each) => !isOnlyBookkeeping(each, mixer.reference));
-  const suspects = telling.length > 0 ? telling : found;
-  const own = evidence.ifCheap?.(() => keepHarmfulParts(suspects, cure)) ?? suspects;
-  const isDecisive = ({ step }: RuleDifference) => {
-    const isThatStep = (before: unknown, event: unknown) =>
-      sameContent(event, step.event) && sameContent(before, step.before);
-    return !replay(mixer.buildMixedNode(swapped, isThatStep));
-  };
-  // A rule may also differ without harm. The step to show is the last one in which ours prevents the violation.
-  const tried = evidence.violation && own.length > 1 ? own.slice(-stepsToTry) : [];
-  const clearest = pickClearest(own);
-  // Before a stall, it is the first such step, because the later ones may only repeat it.
-  const stalling = () =>
-    [...new Set([clearest ?? [], own].flat())].slice(0, stepsToTry).find(isDecisive);
-  const isStall = !evidence.violation && own.length > 1;
-  const wrong = (isStall ? evidence.ifCheap?.(stalling) : tried.findLast(isDecisive)) ?? clearest;
-  if (!wrong) return undefined;
-  const { step, event } = wrong;
+  const { mixer, swapped } = cure;
+  const substantial = differences.filter((each) => !isOnlyBookkeeping(each, mixer.reference));
+  const suspects = substantial.length > 0 ? substantial : differences;
+  const harmful = evidence.ifCheap?.(() => keepHarmfulParts(suspects, cure)) ?? suspects;
+  const blamed = findDecisiveDifference(harmful, cure, evidence) ?? pickClearest(harmful);
+  if (!blamed) return undefined;
+
+  const { step, event } = blamed;
   const { fields, missing, extra } =
-    evidence.ifCheap?.(() => compareWholeStep(wrong, mixer.buildMixedNode(swapped))) ?? wrong;
-  const at = {
+    evidence.ifCheap?.(() => compareWholeStep(blamed, mixer.buildMixedNode(swapped))) ?? blamed;
+  const cause = {
     step: step.number,
     node: step.before.id,
     event,
     ...(step.crashes && { crashes: step.crashes }),
-  };
-  const cause = {
-    ...at,
     fields,
     missing,
     extra,
     effects: step.effects,
-    ...classifyMistake(mixer, wrong),
+    ...classifyMistake(mixer, blamed),
   };
-  const state = pickRelevantFields(mixer.reference, cause, wrong.state, event);
-  return { foundBy: 'swapping', ...cause, state, wholeState: wrong.state };
+  const state = pickRelevantFields(mixer.reference, cause, blamed.state, event);
+  return { foundBy: 'swapping', ...cause, state, wholeState: blamed.state };
 }
 
 /**
- * Whether a rule does what ours does, apart from the student's own fields and the order of a list of nodes. Ours can cure a run in
- * such a step just because it doesn't fill those fields.
+ * A rule may also differ without harm. This finds a decisive difference among several: swapping
+ * just for the state and event of its step is enough to cure the run.
+ */
+function findDecisiveDifference(
+  differences: readonly RuleDifference[],
+  { mixer, swapped, replay }: Cure,
+  evidence: BlameInput,
+): RuleDifference | undefined {
+  if (differences.length <= 1) return undefined;
+
+  const isDecisive = ({ step }: RuleDifference) => {
+    const isSameStep = (before: unknown, event: unknown) =>
+      sameContent(event, step.event) && sameContent(before, step.before);
+    return !replay(mixer.buildMixedNode(swapped, isSameStep));
+  };
+
+  // For a violation, show the last step in which the reference rule would have prevented it.
+  if (evidence.violation) return differences.slice(-maxStepsToTry).findLast(isDecisive);
+
+  // For a missed goal, show an early step, because the later steps may only repeat it.
+  const clearest = pickClearest(differences);
+  const candidates = clearest ? [...new Set([clearest, ...differences])] : differences;
+  return evidence.ifCheap?.(() => candidates.slice(0, maxStepsToTry).find(isDecisive));
+}
+
+/**
+ * Whether a rule differs only in fields that the student has added, or in the order of a list of
+ * nodes. A swap can cure a run in such a step just because the reference doesn't fill those fields.
  */
 function isOnlyBookkeeping(difference: RuleDifference, reference: RuleNode): boolean {
   const { fields, missing, extra } = difference;
-  if (fields.length === 0 || missing.length + extra.length > 0) return false;
-  const known = reference.init('A', ['B', 'C']);
-  const sort = (value: unknown) =>
-    Array.isArray(value) && value.every((id) => typeof id === 'string') ? value.toSorted() : value;
-  return (
-    difference.submittedResult.isFired === difference.referenceResult.isFired &&
-    fields.every(
-      ({ name, theirs, ours }) => !(name in known) || sameContent(sort(theirs), sort(ours)),
-    )
+  if (fields.length === 0) return false;
+  if (missing.length + extra.length > 0) return false;
+
+  const referenceState = reference.init('A', ['B', 'C']);
+  if (!firesAlike(difference)) return false;
+  return fields.every(
+    ({ name, theirs, ours }) =>
+      !(name in referenceState) || sameContent(sortIfNodeList(theirs), sortIfNodeList(ours)),
   );
 }
 
-/** Keeps the fields and effects that cure the run by themselves, or without which it isn't cured. */
+const sortIfNodeList = (value: unknown) =>
+  Array.isArray(value) && value.every((id) => typeof id === 'string') ? value.toSorted() : value;
+
+/**
+ * Narrows the differences to their harmful parts. A part (a field, or a kind of effect) is harmful
+ * if swapping it alone cures the run, or if swapping all the other parts does not.
+ */
 function keepHarmfulParts(
-  found: readonly RuleDifference[],
+  differences: readonly RuleDifference[],
   { mixer, rule, swapped, replay }: Cure,
 ): readonly RuleDifference[] {
-  const parts = [...new Set(found.flatMap(listDifferingParts))];
-  // If a rule only fires at the wrong times, all that follows is wrong.
-  const isInAction = found.some(
-    ({ submittedResult: theirs, referenceResult: ours }) => theirs.isFired === ours.isFired,
-  );
-  if (parts.length < 2 || !isInAction) return found;
-  const cures = (taken: string[]) =>
-    !replay(mixer.swapOnlyParts(rule, taken).buildMixedNode(swapped));
-  if (!cures(parts)) return found;
+  const parts = [...new Set(differences.flatMap(listDifferingParts))];
+  if (parts.length < 2) return differences;
+  // If the rule differs only by firing at the wrong times, everything that it does then is wrong.
+  if (!differences.some(firesAlike)) return differences;
+
+  const cures = (swappedParts: string[]) =>
+    !replay(mixer.swapOnlyParts(rule, swappedParts).buildMixedNode(swapped));
+  if (!cures(parts)) return differences;
+
   const harmful = parts.filter(
     (part) => cures([part]) || !cures(parts.filter((other) => other !== part)),
   );
-  if (harmful.length === 0 || harmful.length === parts.length) return found;
-  return found
+  if (harmful.length === 0 || harmful.length === parts.length) return differences;
+  return differences
     .map((each) => narrowDifference(harmful, each))
     .filter((each) => listDifferingParts(each).length > 0);
 }
 
-/** Samples the first and last few steps for each way in which the node differs from ours. */
+/** Samples the first and last few steps for each kind of difference from the reference node. */
 function sampleDifferingSteps(mixer: RuleMixer, steps: readonly HandledStep[]): HandledStep[] {
-  const byKind = new Map<string, HandledStep[]>();
+  const stepsByKind = new Map<string, HandledStep[]>();
   for (const step of steps) {
     const kind = mixer.classifyDifference(step);
     if (kind === undefined) continue;
-    if (!byKind.has(kind)) byKind.set(kind, []);
-    byKind.get(kind)?.push(step);
+    if (!stepsByKind.has(kind)) stepsByKind.set(kind, []);
+    stepsByKind.get(kind)?.push(step);
   }
-  return [...byKind.values()]
-    .flatMap((all) => all.filter((_, at) => at < stepsPerEnd || at >= all.length - stepsPerEnd))
-    .sort((one, other) => one.number - other.number);
+
+  const keepEnds = (group: readonly HandledStep[]) =>
+    group.filter((_, position) => position < stepsPerEnd || position >= group.length - stepsPerEnd);
+  return [...stepsByKind.values()].flatMap(keepEnds).sort((a, b) => a.number - b.number);
 }
 
-/** That a rule fires when it should not, or the reverse, says more than a detail of what it does. */
-const pickClearest = (found: readonly RuleDifference[]) =>
-  found.find(
-    ({ submittedResult: theirs, referenceResult: ours }) => theirs.isFired !== ours.isFired,
-  ) ?? found[0];
+const firesAlike = ({ submittedResult, referenceResult }: RuleDifference): boolean =>
+  submittedResult.isFired === referenceResult.isFired;
 
-/** What is wrong with a rule, as far as its conditions tell. */
-function classifyMistake(
-  { submittedRules: submitted, referenceRules: reference }: RuleMixer,
-  { rule, state, event, submittedResult: theirs, referenceResult: ours }: RuleDifference,
-) {
-  const [own, known] = [submitted, reference].map(({ rules }) =>
-    rules.find(({ name }) => name === rule),
-  );
-  const place = {
-    rule,
-    paper: known?.paper ?? own?.paper ?? '',
-    isInSubmission: own !== undefined,
-  };
-  if (!own) {
-    // A rule with another name may be meant to do its job.
-    const hasOthers = listenersTo(event, submitted.rules).some(
-      ({ name }) => !reference.rules.some((each) => each.name === name),
+/** A rule that wrongly fires, or fails to fire, is easier to see than a detail of its action. */
+const pickClearest = (differences: readonly RuleDifference[]) =>
+  differences.find((each) => !firesAlike(each)) ?? differences[0];
+
+type Mistake = Pick<
+  CauseBySwapping,
+  'says' | 'isAdded' | 'condition' | 'lacksCondition' | 'conditions'
+>;
+
+/**
+ * Names the rule, and says what is wrong with it, as far as its declaration and conditions show.
+ */
+function classifyMistake(mixer: RuleMixer, difference: RuleDifference) {
+  const { submittedRules, referenceRules } = mixer;
+  const { rule, event } = difference;
+  const submittedRule = submittedRules.rules.find(({ name }) => name === rule);
+  const referenceRule = referenceRules.rules.find(({ name }) => name === rule);
+
+  let mistake: Mistake;
+  if (!submittedRule) {
+    // A rule with another name may be meant to do the missing rule's job.
+    const hasSubstitute = listenersTo(event, submittedRules.rules).some(
+      ({ name }) => !referenceRules.rules.some((each) => each.name === name),
     );
-    return hasOthers ? place : { ...place, says: 'The list of rules lacks it.' };
+    mistake = hasSubstitute ? {} : { says: 'The list of rules lacks it.' };
+  } else if (!referenceRule) {
+    mistake = { isAdded: true, says: 'We have no such rule, and the run passes without it.' };
+  } else if (listenersTo(event, [submittedRule]).length === 0) {
+    mistake = { says: `It does not listen to ${event.type}.` };
+  } else {
+    mistake = classifyFiring(mixer, difference);
   }
-  if (!known) {
-    return {
-      ...place,
-      isAdded: true as const,
-      says: 'We have no such rule, and the run passes without it.',
-    };
-  }
-  if (listenersTo(event, [own]).length === 0) {
-    return { ...place, says: `It does not listen to ${event.type}.` };
-  }
-  // A condition that loops would be stopped again.
-  if (theirs.error instanceof LimitError) return place;
-  const conditions = submitted.conditionsOf(rule, state, event);
-  // An action often throws because a condition has let the wrong event through.
-  const isFired = 'error' in theirs ? conditions.every(({ held }) => held) : theirs.isFired;
-  if (isFired === ours.isFired || ('error' in theirs && !isFired)) {
-    const isOtherEnd = !('error' in theirs) && theirs.isLast !== ours.isLast;
-    const says = theirs.isLast
-      ? 'It keeps the event from later rules.'
-      : 'Later rules still see the event.';
-    return { ...place, ...(isOtherEnd && { says }) };
-  }
-  const refusing = isFired ? reference.conditionsOf(rule, state, event) : conditions;
-  const condition = refusing.find(({ held }) => held !== true)?.name;
-  const wrong = conditions.filter(({ name }) => name === condition);
-  const lacksCondition = condition !== undefined && wrong.length === 0;
+
   return {
-    ...place,
-    says: isFired ? 'It fires, and must not.' : 'It does not fire, and must.',
+    rule,
+    paper: referenceRule?.paper ?? submittedRule?.paper ?? '',
+    isInSubmission: submittedRule !== undefined,
+    ...mistake,
+  };
+}
+
+/** Compares whether the two versions of a rule fire, and whether they hide the event afterward. */
+function classifyFiring(mixer: RuleMixer, difference: RuleDifference): Mistake {
+  const { rule, state, event, submittedResult, referenceResult } = difference;
+  // If a condition loops forever, evaluating it again would hit the same limit.
+  if (submittedResult.error instanceof LimitError) return {};
+  const conditions = mixer.submittedRules.conditionsOf(rule, state, event);
+
+  if ('error' in submittedResult) {
+    // An action often throws because a condition has let the wrong event through.
+    const firesWrongly = conditions.every(({ held }) => held) && !referenceResult.isFired;
+    return firesWrongly ? blameCondition(mixer, difference, conditions, true) : {};
+  }
+  if (!firesAlike(difference)) {
+    return blameCondition(mixer, difference, conditions, submittedResult.isFired);
+  }
+
+  if (submittedResult.isLast === referenceResult.isLast) return {};
+  const says = submittedResult.isLast
+    ? 'It keeps the event from later rules.'
+    : 'Later rules still see the event.';
+  return { says };
+}
+
+/** Only one version of the rule fires. Blames the condition that stops the other version. */
+function blameCondition(
+  mixer: RuleMixer,
+  { rule, state, event }: RuleDifference,
+  submittedConditions: readonly ConditionExplanation[],
+  doesSubmittedFire: boolean,
+): Mistake {
+  const refusingConditions = doesSubmittedFire
+    ? mixer.referenceRules.conditionsOf(rule, state, event)
+    : submittedConditions;
+  const condition = refusingConditions.find(({ held }) => held !== true)?.name;
+  const wrongConditions = submittedConditions.filter(({ name }) => name === condition);
+  const lacksCondition = condition !== undefined && wrongConditions.length === 0;
+
+  return {
+    says: doesSubmittedFire ? 'It fires, and must not.' : 'It does not fire, and must.',
     ...(condition !== undefined && { condition }),
     ...(lacksCondition && { lacksCondition }),
-    conditions: wrong.length > 0 ? wrong : conditions,
+    conditions: wrongConditions.length > 0 ? wrongConditions : submittedConditions,
   };
 }

@@ -1,4 +1,7 @@
-// Picks the failure that a student should look at first, shrinks its run, and finds its cause.
+// Explains a verdict's worst failure: shrinks its run, and finds the cause, which is the step and
+// the rule to blame. There are two methods. Swapping replaces the student's rules with the
+// reference rules until the run passes. The other method looks for the first step that violates a
+// requirement of the paper. Replays are slow, so they are charged to a budget of simulated steps.
 
 import { blameByRequirements } from './blame-by-requirements.ts';
 import type { Cause, CauseBySwapping, BlameInput, FailsOnReplay } from './evidence.ts';
@@ -38,139 +41,169 @@ export interface Diagnosis {
   readonly error?: string;
 }
 
-/** Diagnoses the verdict's worst failure, if any. When the step budget runs out, the run stays longer, or no rules are swapped. */
+/**
+ * A diagnosis may take about as long as judging a correct node, so its budget grows with the number
+ * of goals.
+ */
+export const maxStepsToDiagnose = ({ rubric }: Assignment): number =>
+  4000 + 1000 * rubric.goals.length;
+
+/** Each phase's share of the step budget. Unused steps carry over to the next phase. */
+const budgetShares = { shrinking: 0.6, cause: 0.3, causeInShortRun: 0.1 };
+
+/** The separate step budget of each attempt to refine a cause that has already been found. */
+const stepsToImprove = 1500;
+
+/**
+ * Diagnoses the verdict's worst failure, if any. If the step budget runs out, the run is shrunk
+ * less, or no rules are swapped.
+ */
 export function diagnoseWorstFailure(
   assignment: Assignment,
   node: RaftNode,
   verdict: Verdict,
-  rules: () => ByRule | undefined = () => getSubmittedRules(node),
+  getRules: () => ByRule | undefined = () => getSubmittedRules(node),
 ): Diagnosis | undefined {
-  const of = findWorstFailure(verdict);
-  if (!of || verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
-  let shortest = of;
-  if (of.acts.length === 0) return { original: of, shortest };
+  const original = findWorstFailure(verdict);
+  if (!original) return undefined;
+  if (verdict.contract !== undefined || verdict.gap !== undefined) return undefined;
+  let shortest = original;
+  if (original.acts.length === 0) return { original, shortest };
+
   const budget = new StepBudget();
-  const counted = budget.meterSubmittedNode(node);
-  const steps = maxStepsToDiagnose(assignment);
+  const meteredNode = budget.meterSubmittedNode(node);
+  const maxSteps = maxStepsToDiagnose(assignment);
   try {
-    budget.grant(budgetShares.shrinking * steps);
-    shortest = shrinkFailure(assignment, counted, of, budget);
-    const { cause: swapped, cut } = swapRules(
-      budget,
-      assignment,
-      counted,
-      rules,
-      { original: of, shortest },
-      verdict,
-    );
-    // Checking the requirements, truncating a stall, and recording the steps take only one replay each, so they always run.
+    budget.grant(budgetShares.shrinking * maxSteps);
+    shortest = shrinkFailure(assignment, meteredNode, original, budget);
+    const runs = { original, shortest };
+    const swap = swapRules(budget, assignment, meteredNode, getRules, runs, verdict);
+
+    // The remaining phases take only one replay each, so they always run.
     budget.grant(Infinity);
-    const broken = budget.runUnlessSpent(() =>
-      blameByRequirements(assignment, counted, cut ?? shortest, swapped !== undefined),
+    const isRuleKnown = swap.cause !== undefined;
+    const byRequirement = budget.runUnlessSpent(() =>
+      blameByRequirements(assignment, meteredNode, swap.truncated ?? shortest, isRuleKnown),
     );
-    const cause = swapped ? addRequirement(swapped, broken, shortest) : broken;
-    const shown =
-      cut ?? budget.runUnlessSpent(() => truncateStall(counted, shortest, cause)) ?? shortest;
-    // A step that has run into a limit would use up the node's time again.
+    const cause = swap.cause ? addRequirement(swap.cause, byRequirement, shortest) : byRequirement;
+
+    const truncated =
+      swap.truncated ?? budget.runUnlessSpent(() => truncateStall(meteredNode, shortest, cause));
+    const shown = truncated ?? shortest;
+
+    // Replaying a step that has hit a limit would use up the node's time again.
     const acts = shown.kind === 'limit' ? shown.acts.slice(0, -1) : shown.acts;
-    const recorded = budget.runUnlessSpent(() => recordSteps(counted, { ...shown, acts }));
-    return {
-      original: of,
-      shortest: shown,
-      ...(recorded && { steps: recorded }),
-      ...(cause && { cause }),
-    };
+    const steps = budget.runUnlessSpent(() => recordSteps(meteredNode, { ...shown, acts }));
+    return { original, shortest: shown, ...(steps && { steps }), ...(cause && { cause }) };
   } catch (error) {
-    if (budget.isSpent()) return { original: of, shortest };
-    return {
-      original: of,
-      shortest,
-      error: error instanceof Error ? error.message : String(error),
-    };
+    if (budget.isSpent()) return { original, shortest };
+    return { original, shortest, error: error instanceof Error ? error.message : String(error) };
   }
 }
 
-/** Adds the violated requirement to a cause found by swapping. Of two suspect rules, the one that violates it comes first. */
+/**
+ * Adds the violated requirement to a cause found by swapping, if they are about the same thing. Of
+ * two suspect rules, the rule that violates the requirement comes first.
+ */
 function addRequirement(
-  swapped: CauseBySwapping,
-  broken: Cause | undefined,
+  bySwapping: CauseBySwapping,
+  byRequirement: Cause | undefined,
   failure: Failure,
 ): CauseBySwapping {
-  if (!broken?.line) return swapped;
-  const { line, step, rule } = broken;
-  const { alternative, ...first } = swapped;
-  if (alternative?.step === step && (first.step !== step || alternative.rule === rule)) {
-    return { ...alternative, line, alternative: first };
+  if (!byRequirement?.line) return bySwapping;
+  const { line, step, rule } = byRequirement;
+  const { alternative, ...primary } = bySwapping;
+  const isInPrimaryStep = primary.step === step;
+
+  // If both suspects ran in the step that violates the requirement, the rule's name decides.
+  if (alternative?.step === step && (!isInPrimaryStep || alternative.rule === rule)) {
+    return { ...alternative, line, alternative: primary };
   }
-  return first.step === step || hasSameFacts(line, failure) ? { ...swapped, line } : swapped;
+  if (isInPrimaryStep || hasSameFacts(line, failure)) return { ...bySwapping, line };
+  return bySwapping;
 }
 
 interface SwapResult {
   readonly cause?: CauseBySwapping | undefined;
-  /** The truncated failure, if the budget only allowed for a search in that. */
-  readonly cut?: Failure;
+  /** The start of the shrunk run, if the budget was too small to search all of it. */
+  readonly truncated?: Failure;
 }
 
-/** Swaps rules on the best evidence that the budget allows: both runs, only the shrunk run, or only its start. */
+/**
+ * Swaps rules on the best evidence that the budget allows: both the shrunk and the original run, or
+ * only the shrunk run, or only its start.
+ */
 function swapRules(
   budget: StepBudget,
   assignment: Assignment,
   node: RaftNode,
-  rulesOf: () => ByRule | undefined,
-  { original: of, shortest }: Diagnosis,
+  getRules: () => ByRule | undefined,
+  { original, shortest }: Diagnosis,
   verdict: Verdict,
 ): SwapResult {
-  const steps = maxStepsToDiagnose(assignment);
-  const canAffordReplays = () => budget.coversReplaysOf(shortest.acts.length);
-  const counted =
-    (fails: FailsOnReplay): FailsOnReplay =>
-    (other) =>
-      fails(budget.meterReferenceNode(other));
-  const evidenceOf = (...replays: FailsOnReplay[]): BlameInput => ({
-    ...shortest,
-    replays: replays.map(counted),
-    otherRuns: otherRunsOf(assignment, verdict).map(counted),
-    written: listGaps(assignment).map(({ rule }) => rule.name),
-    ifCheap: (work) => budget.runOnSeparateBudget(work, stepsToImprove),
-  });
-  const inShrunkRun = (other: RaftNode) => failsAfterSameActs(other, shortest);
-  const inOriginalRun = (other: RaftNode) => failsInOriginalPlan(assignment, other, of);
-  budget.grant(budgetShares.cause * steps);
+  const maxSteps = maxStepsToDiagnose(assignment);
+  budget.grant(budgetShares.cause * maxSteps);
   if (budget.isSpent()) return {};
-  const own = rulesOf();
-  if (!own) return {};
-  const rules = budget.meterSubmittedRules(own);
-  const causeBy = (evidence: BlameInput) =>
-    canAffordReplays()
-      ? budget.runUnlessSpent(() => ({
-          cause: blameBySwapping(assignment.node, node, rules, evidence),
-        }))
-      : undefined;
-  const fromBothRuns = causeBy(evidenceOf(inShrunkRun, inOriginalRun));
-  if (fromBothRuns) return fromBothRuns;
-  // The run in which the failure was found may be too long to play it again and again.
-  budget.grant(budgetShares.causeInShortRun * steps);
-  if (canAffordReplays()) return causeBy(evidenceOf(inShrunkRun)) ?? {};
-  // Even the shortest run is long. But swapping needs only its part before the repeats, and a replay with the right rule, which
-  // passes and so is soon over. That the node itself fails is known.
-  const cut = budget.runOnSeparateBudget(() => {
-    if (shortest.violation) inShrunkRun(node);
+  const submittedRules = getRules();
+  if (!submittedRules) return {};
+  const rules = budget.meterSubmittedRules(submittedRules);
+
+  const failsShrunkRun: FailsOnReplay = (candidate) => failsAfterSameActs(candidate, shortest);
+  const failsOriginalRun: FailsOnReplay = (candidate) =>
+    failsInOriginalPlan(assignment, candidate, original);
+  const meterReplay =
+    (fails: FailsOnReplay): FailsOnReplay =>
+    (candidate) =>
+      fails(budget.meterReferenceNode(candidate));
+  const canAffordReplays = () => budget.coversReplaysOf(shortest.acts.length);
+
+  // Returns undefined if the budget runs out, and a result without a cause if the search fails.
+  const searchWith = (replays: FailsOnReplay[]): SwapResult | undefined => {
+    const evidence: BlameInput = {
+      ...shortest,
+      replays: replays.map(meterReplay),
+      otherRuns: listTieBreakers(assignment, verdict).map(meterReplay),
+      assignedRules: listGaps(assignment).map(({ rule }) => rule.name),
+      ifCheap: (task) => budget.runOnSeparateBudget(task, stepsToImprove),
+    };
+    return budget.runUnlessSpent(() => ({
+      cause: blameBySwapping(assignment.node, node, rules, evidence),
+    }));
+  };
+
+  if (canAffordReplays()) {
+    const result = searchWith([failsShrunkRun, failsOriginalRun]);
+    if (result) return result;
+  }
+
+  // The original run may be too long to play it again and again.
+  budget.grant(budgetShares.causeInShortRun * maxSteps);
+  if (canAffordReplays()) return searchWith([failsShrunkRun]) ?? {};
+
+  // Even the shrunk run is long. But swapping needs only the part before it repeats itself, and a
+  // replay with the right rule, which passes and so is soon over.
+  const truncated = budget.runOnSeparateBudget(() => {
+    // The budget charges little for steps that it has seen, so this replay makes later ones cheap.
+    if (shortest.violation) failsShrunkRun(node);
     return truncateStall(node, shortest, undefined);
   });
-  if (!cut) return {};
-  const untruncated = shortest === of ? inOriginalRun : inShrunkRun;
-  const replays = [
-    (other: RaftNode) => other === node || untruncated(budget.meterReferenceNode(other)),
-  ];
-  const evidence = { ...cut, replays };
+  if (!truncated) return {};
+
+  // The student's node is known to fail, so it needs no replay.
+  const failsWholeRun = meterReplay(shortest === original ? failsOriginalRun : failsShrunkRun);
+  const replays = [(candidate: RaftNode) => candidate === node || failsWholeRun(candidate)];
+  const evidence = { ...truncated, replays };
   return {
-    cut,
+    truncated,
     cause: budget.runUnlessSpent(() => blameBySwapping(assignment.node, node, rules, evidence)),
   };
 }
 
-/** Replays that break a tie between suspect rules: every run that the node has failed. Attacks can't, because they assume that all other rules are ours. */
-function otherRunsOf(
+/**
+ * Lists replays of the verdict's failed runs, which can break a tie between suspect rules. Attacks
+ * can't do that, because they assume that all rules but one are the reference rules.
+ */
+function listTieBreakers(
   assignment: Assignment,
   { unsafe, missed, departures }: Verdict,
 ): FailsOnReplay[] {
@@ -181,27 +214,22 @@ function otherRunsOf(
   });
 }
 
-/** The step budget of each attempt to refine a cause that is already found. */
-const stepsToImprove = 1500;
-
-/** A diagnosis may take about as long as judging a correct node, so its budget grows with the number of goals. */
-export const maxStepsToDiagnose = ({ rubric }: Assignment): number =>
-  4000 + 1000 * rubric.goals.length;
-
-/** Each phase's share of the step budget. Unused steps carry over to the next phase. */
-const budgetShares = { shrinking: 0.6, cause: 0.3, causeInShortRun: 0.1 };
-
-/** Cuts off a missed goal's run where it starts to repeat itself, and records the stall. */
+/** Cuts off a missed goal's run where it starts to repeat itself, and records what repeats. */
 function truncateStall(node: RaftNode, failure: Failure, cause: Cause | undefined): Failure {
   if (failure.kind !== 'miss') return failure;
   const { acts, expectation } = failure;
-  const named = cause?.line?.facts.map(({ step }) => step) ?? [];
-  const after = Math.max(expectation?.after ?? 0, cause?.step ?? 0, ...named);
+
+  // Keep the steps before the wait for the goal begins, and every step that the cause refers to.
+  const waitBeginsAfter = expectation?.after ?? 0;
+  const citedSteps = cause?.line?.facts.map(({ step }) => step) ?? [];
+  const lastNeededStep = Math.max(waitBeginsAfter, cause?.step ?? 0, ...citedSteps);
+
   const run = createRunStarter(failure)(node);
   const steps: Step[] = [];
   run.listen((step) => steps.push(step));
-  const untilRepeat = countActsUntilRepeat(run, acts, after);
-  const standstill = findStall(steps, expectation?.after ?? 0, run.cluster);
-  const count = Math.max(untilRepeat, standstill?.shownBy ?? 0);
-  return { ...failure, acts: acts.slice(0, count), isCut: count < acts.length, standstill };
+  const actsUntilRepeat = countActsUntilRepeat(run, acts, lastNeededStep);
+  const standstill = findStall(steps, waitBeginsAfter, run.cluster);
+
+  const keptCount = Math.max(actsUntilRepeat, standstill?.shownBy ?? 0);
+  return { ...failure, acts: acts.slice(0, keptCount), isCut: keptCount < acts.length, standstill };
 }

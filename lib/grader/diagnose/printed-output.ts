@@ -1,4 +1,5 @@
-// Finds out what a student's code prints. Steps are taken again in a sandbox or a process of their own, so that printing changes no points.
+// Shows students what their code printed in a failing run, for example with `console.log`. The
+// steps are replayed in a separate sandbox or process, so that printing can't change the points.
 
 import { withStartOnDisk } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
@@ -10,33 +11,42 @@ import { Sandbox } from '../sandbox/sandbox.ts';
 const maxLines = 50;
 const maxLineCharacters = 500;
 
-/** The first lines of what is printed, without anything that could control a terminal. */
+/** Collects the first printed lines, without any character that could control a terminal. */
 export class Printout {
   readonly lines: string[] = [];
 
   readonly print = (text: string, node?: NodeId): void => {
-    const lines = text
-      .replace(/\p{Cc}\[[\d;]*m|\r?\n$/gu, '')
-      .replaceAll('\t', '  ')
-      .split(/\r?\n/, maxLines - this.lines.length)
-      .map((line) =>
-        line.length > maxLineCharacters ? `${line.slice(0, maxLineCharacters)}…` : line,
-      )
-      .map((line) => line.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu, '\ufffd'));
+    // Remove color codes, such as ESC [ 3 1 m, and the final line break.
+    const plainText = text.replace(/\p{Cc}\[[\d;]*m|\r?\n$/gu, '').replaceAll('\t', '  ');
+    const remainingLines = maxLines - this.lines.length;
+    const lines = plainText.split(/\r?\n/, remainingLines).map(sanitizeLine);
     this.lines.push(...lines.map((line) => (node ? `${node}: ${line}` : line)));
   };
 }
 
-/** The whole failing run, or its failing step. If that step is silent, the last one before it that prints, or else the first after it. */
+/** Shortens a line, and masks control characters, lone surrogates, and text direction marks. */
+function sanitizeLine(line: string): string {
+  const shortened = line.length > maxLineCharacters ? `${line.slice(0, maxLineCharacters)}…` : line;
+  return shortened.replace(/[\p{Cc}\p{Cs}\p{Bidi_Control}]/gu, '\ufffd');
+}
+
+/**
+ * Whose output to show: the whole failing run's, or the failing step's. If that step is silent, the
+ * last earlier step that prints takes its place, or else the first later step.
+ */
 type Extent = 'run' | 'step';
 
+/** Each function runs some of the student's code, and returns the lines that it prints. */
 export interface PrintCapturer {
   readonly inStep: (state: NodeState, event: NodeEvent) => string[];
   readonly inRule: (rule: string, state: NodeState, event: NodeEvent) => string[];
   readonly inFailure: (diagnosis: Diagnosis, extent: Extent) => string[];
 }
 
-/** Undefined if the program (bundle.ts) never prints, or cannot be loaded. */
+/**
+ * Loads a bundled program into a new sandbox. Returns undefined if the program has no means of
+ * printing, or cannot be loaded.
+ */
 export async function loadPrintCapturer(program: string): Promise<PrintCapturer | undefined> {
   if (!/\b(console|stdout|stderr)\b/.test(program)) return undefined;
   const printout = new Printout();
@@ -44,39 +54,53 @@ export async function loadPrintCapturer(program: string): Promise<PrintCapturer 
   return node && createPrintCapturer(node, printout);
 }
 
-/** `node` must print to `printout`. */
+/** The caller must have set up `node` to print to `printout`. */
 export function createPrintCapturer(node: JsonNode, printout: Printout): PrintCapturer {
-  const during = (work: () => unknown): string[] => {
+  const capture = (task: () => unknown): string[] => {
     printout.lines.length = 0;
+    // A cached answer would skip the student's code, and print nothing.
     node.clearAnswerCache();
     try {
-      work();
+      task();
     } catch {
-      // The verdict tells of the error. What was printed before it helps to find it.
+      // The verdict reports the error. What was printed before it helps the student to find it.
     }
     return [...printout.lines];
   };
+
+  const inFailure: PrintCapturer['inFailure'] = ({ shortest, cause }, extent) => {
+    const { nodes, start, acts, violation } = shortest;
+    const failingStep = cause?.step ?? violation?.later.step ?? acts.length;
+
+    let run: Run | undefined;
+    const linesAtStart = capture(() => {
+      run = new Run(withStartOnDisk(start, node), { nodes });
+    });
+
+    let output: string[] = [];
+    for (const act of acts) {
+      const step = (run?.steps ?? 0) + 1;
+      if (extent === 'run' && output.length >= maxLines) break;
+      if (extent === 'step' && step > failingStep && output.length > 0) break;
+
+      const lines = capture(() => run?.attempt(act));
+      if (extent === 'step' && lines.length > 0) output = [];
+      output.push(...lines.map((line) => `step ${step}, ${line}`));
+    }
+    return output.length > 0 ? output.slice(0, maxLines) : linesAtStart;
+  };
+
   return {
-    inStep: (state, event) => during(() => node.step(state, event)),
-    inRule: (...given) => during(() => node.byRule()?.stepBy(...given)),
-    inFailure({ shortest: { nodes, start, acts, violation }, cause }, extent) {
-      const failing = cause?.step ?? violation?.later.step ?? acts.length;
-      let run: Run | undefined;
-      const atStart = during(() => (run = new Run(withStartOnDisk(start, node), { nodes })));
-      let found: string[] = [];
-      for (const act of acts) {
-        const step = (run?.steps ?? 0) + 1;
-        if (extent === 'run' ? found.length >= maxLines : step > failing && found.length > 0) break;
-        const lines = during(() => run?.attempt(act));
-        if (extent === 'step' && lines.length > 0) found = [];
-        found.push(...lines.map((line) => `step ${step}, ${line}`));
-      }
-      return found.length > 0 ? found.slice(0, maxLines) : atStart;
-    },
+    inStep: (state, event) => capture(() => node.step(state, event)),
+    inRule: (...args) => capture(() => node.byRule()?.stepBy(...args)),
+    inFailure,
   };
 }
 
-/** The program's output in the failing run, or else `sample`, which is what it printed first while it was judged. */
+/**
+ * Returns the program's output in the failing run. If there is none, returns `sample`, the first
+ * lines that the program printed while it was judged.
+ */
 export async function collectPrintedLines(
   program: string,
   diagnosis: Diagnosis | undefined,
@@ -84,6 +108,8 @@ export async function collectPrintedLines(
   extent: Extent,
 ): Promise<readonly string[]> {
   if (!diagnosis) return sample;
-  const lines = (await loadPrintCapturer(program))?.inFailure(diagnosis, extent) ?? [];
+
+  const capturer = await loadPrintCapturer(program);
+  const lines = capturer?.inFailure(diagnosis, extent) ?? [];
   return lines.length > 0 ? lines : sample.map((line) => `outside this run, ${line}`);
 }

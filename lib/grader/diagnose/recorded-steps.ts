@@ -1,4 +1,6 @@
-// Records the steps of a failing run, follows its messages from sender to receiver, and names the steps that may be at fault.
+// Prepares a failing run for display. It records the run's steps, links each message to the step
+// that sent it, and picks the steps to point out. A `Cause` is the step and the rule that the
+// diagnosis blames for the failure, if it has found any.
 
 import { withStartOnDisk } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
@@ -11,63 +13,81 @@ import type { Cause } from './evidence.ts';
 export interface RecordedStep extends Step {
   /** The step's number in the run, from 1. */
   readonly number: number;
-  /** The step that sent the message which this one delivers, drops, or duplicates. */
+  /**
+   * The number of the step that sent the message which this step delivers, drops, or duplicates.
+   */
   readonly sentInStep: number | undefined;
-  /** The effects as the node spelled them. */
+  /** The effects exactly as the node returned them. */
   readonly returned?: readonly Effect[] | null | undefined;
 }
 
 /** Replays a run up to its end, or its first exception. */
 export function recordSteps(node: RaftNode, { nodes, start, acts }: Schedule): RecordedStep[] {
   let returned: RecordedStep['returned'];
-  const recording: RaftNode = {
-    init: (...given) => node.init(...given),
+  const recordingNode: RaftNode = {
+    init: (...args) => node.init(...args),
     step(state, event) {
       const result = node.step(state, event);
-      // A program's null is already a list here, because users of the API rely on that.
+      // If a program answered with null, `effects` is a list anyway, because users of the API rely
+      // on that. A flag preserves the original answer.
       returned = 'hadNullEffects' in result ? null : result.effects;
       return result;
     },
   };
-  const run = new Run(withStartOnDisk(start, recording), { nodes });
+
+  const run = new Run(withStartOnDisk(start, recordingNode), { nodes });
   const steps: RecordedStep[] = [];
-  const senders = new Map<object | undefined, number>();
+  const sendingSteps = new Map<object | undefined, number>();
   run.listen((step) => {
-    const sentIn = senders.get(step.envelope?.message);
-    steps.push({ ...step, number: run.steps, sentInStep: sentIn, returned });
+    const sentInStep = sendingSteps.get(step.envelope?.message);
+    steps.push({ ...step, number: run.steps, sentInStep, returned });
     returned = undefined;
-    for (const { message } of step.sent ?? []) senders.set(message, run.steps);
+    for (const { message } of step.sent ?? []) sendingSteps.set(message, run.steps);
   });
-  for (const act of acts) if (steps.at(-1)?.error === undefined) run.attempt(act);
+
+  for (const act of acts) {
+    if (steps.at(-1)?.error !== undefined) break;
+    run.attempt(act);
+  }
   return steps;
 }
 
-/** The step in which the sender of a request receives the reply to it. */
-export const findReceiptOfReply = (steps: readonly RecordedStep[], request: RecordedStep) =>
-  steps.find(
-    ({ node, sentInStep: sentIn }) =>
-      node !== undefined && node === request.envelope?.message.from && sentIn === request.number,
-  );
-
-/**
- * The numbers of the steps that may be at fault, the likelier one first. Two steps are the two sides of one exchange, or a broken
- * requirement and a later throw, which need not follow from it.
- */
-export function findSuspectSteps(failure: Failure, cause: Cause | undefined): number[] {
-  if (cause?.foundBy === 'line' && !cause.isInSubmission && failure.kind === 'throw') {
-    return [cause.step, failure.violation.later.step];
-  }
-  if (cause) return [cause.step, cause.isInSubmission ? [] : (cause.line?.otherStep ?? [])].flat();
-  return failure.kind === 'miss' ? [] : [failure.violation.later.step];
+/** Given the step that delivers a request, finds the step in which its sender gets the reply. */
+export function findReceiptOfReply(steps: readonly RecordedStep[], request: RecordedStep) {
+  const requester = request.envelope?.message.from;
+  if (requester === undefined) return undefined;
+  return steps.find(({ node, sentInStep }) => node === requester && sentInStep === request.number);
 }
 
-/** The suspects, or else the request and the reply that repeat in a stall. Those are evidence, but as often correct as not. */
+/** Returns the numbers of at most two steps that may be at fault, the likelier step first. */
+export function findSuspectSteps(failure: Failure, cause: Cause | undefined): number[] {
+  if (!cause) return failure.kind === 'miss' ? [] : [failure.violation.later.step];
+  if (cause.isInSubmission) return [cause.step];
+
+  // An exception need not follow from the requirement that was violated before it.
+  if (cause.foundBy === 'line' && failure.kind === 'throw') {
+    return [cause.step, failure.violation.later.step];
+  }
+
+  // The fault may lie with either side of an exchange of messages.
+  const sendingStep = cause.line?.otherStep;
+  return sendingStep === undefined ? [cause.step] : [cause.step, sendingStep];
+}
+
+/**
+ * Returns the suspect steps. For a missed goal without a cause, returns the steps that deliver the
+ * request and the reply that keep repeating. Those steps are evidence, but are often correct.
+ */
 export function findKeySteps(
   steps: readonly RecordedStep[],
   failure: Failure,
   cause: Cause | undefined,
 ): number[] {
   if (cause || failure.kind !== 'miss') return findSuspectSteps(failure, cause);
-  const request = steps.find(({ number }) => number === failure.standstill?.facts.at(-1)?.step);
-  return request ? [request.number, findReceiptOfReply(steps, request)?.number ?? []].flat() : [];
+
+  const firstRepeatedStep = failure.standstill?.facts.at(-1)?.step;
+  const request = steps.find(({ number }) => number === firstRepeatedStep);
+  if (!request) return [];
+  const reply = findReceiptOfReply(steps, request);
+  return reply ? [request.number, reply.number] : [request.number];
 }

@@ -1,4 +1,6 @@
-// Picks the fields of a state that a student needs to see in order to repair a rule. Those that our rule reads are enough for that.
+// A node's whole state is too much to show next to a faulty rule. This picks the fields that a
+// student needs for the repair, mainly by watchedNode which fields the reference version of the
+// rule reads.
 
 import type { NodeEvent, NodeState } from '../../node/contract.ts';
 import { byRule } from '../../rules/by-rule.ts';
@@ -7,37 +9,51 @@ import { hasPart } from '../../rules/node.ts';
 import { watched } from '../../rules/step.ts';
 import type { CauseBySwapping } from './evidence.ts';
 
-/** Keeps the fields in the state's own order, so that their order doesn't give away which one matters. */
+/**
+ * If `conditions` are to blame, picks the fields that they or the reference conditions read.
+ * Otherwise, picks the term, the wrong `fields`, and the fields that the reference action reads.
+ * The result keeps the state's order, so that the order doesn't give away which field matters.
+ */
 export function pickRelevantFields(
   reference: RuleNode,
   { rule, conditions, fields }: Pick<CauseBySwapping, 'rule' | 'conditions' | 'fields'>,
   state: NodeState,
   event: NodeEvent,
 ): Record<string, unknown> {
-  const ours = byRule(reference)?.conditionsOf(rule, state, event) ?? [];
+  const referenceConditions = byRule(reference)?.conditionsOf(rule, state, event) ?? [];
   const names = conditions
-    ? [...ours, ...conditions].flatMap(({ values }) => values.map(({ field }) => field))
+    ? [...referenceConditions, ...conditions].flatMap(({ values }) =>
+        values.map(({ field }) => field),
+      )
     : [
         'currentTerm',
         ...fields.map(({ name }) => name),
-        ...readByAction(reference, rule, state, event),
+        ...listFieldsReadByAction(reference, rule, state, event),
       ];
+
   return Object.fromEntries(
     Object.entries(state).filter(([name]) => name !== 'id' && names.includes(name)),
   );
 }
 
-function readByAction(reference: RuleNode, rule: string, state: NodeState, event: NodeEvent) {
+function listFieldsReadByAction(
+  reference: RuleNode,
+  rule: string,
+  state: NodeState,
+  event: NodeEvent,
+) {
   if (!hasPart(reference, { rule })) return [];
-  const seen = new Map<string, unknown>();
-  const watching = reference.edited(rule, (each) => ({
+
+  const reads = new Map<string, unknown>();
+  const watchedNode = reference.edited(rule, (each) => ({
     ...each,
-    then: (me, ...rest) => each.then(watched(me, '', seen), ...rest),
+    then: (me, ...rest) => each.then(watched(me, '', reads), ...rest),
   }));
+
   try {
-    byRule(watching)?.stepBy(rule, state, event);
+    byRule(watchedNode)?.stepBy(rule, state, event);
   } catch {
-    // Our rule can't work with every state of a faulty node. What it has read until then still helps.
+    // The reference rule may throw on a faulty node's state. What it has read so far still helps.
   }
-  return [...seen.keys()];
+  return [...reads.keys()];
 }

@@ -1,4 +1,7 @@
-// Mixes a student's rules with ours, and finds the steps in which one of them does something different from its counterpart.
+// Compares a student's rules with the reference rules of the same names, and builds nodes that mix
+// the two. blame-by-swapping.ts replays a failing run with such nodes to find the faulty rule. To
+// "swap" a rule is to use its reference version. A "part" of a rule's result is a field of the
+// state, or a kind of effect, such as `AppendEntries` or `election timer`.
 
 import { differences, sameContent } from '../../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, RaftNode, StepResult } from '../../node/contract.ts';
@@ -10,7 +13,7 @@ import { compareEffects } from '../../chapter/compare-effects.ts';
 import type { CauseBySwapping, HandledStep } from './evidence.ts';
 import { pairFieldValues } from './evidence.ts';
 
-/** What a rule does with an event, or throws. */
+/** What one rule does with an event. If the rule throws, `error` is present. */
 interface RuleResult extends StepResult<NodeState> {
   readonly isFired: boolean;
   /** Whether later rules do not see the event. */
@@ -18,11 +21,11 @@ interface RuleResult extends StepResult<NodeState> {
   readonly error?: unknown;
 }
 
-/** What the student's rule and ours do with the same state and event. */
+/** How the student's rule differs from the reference rule, given the same state and event. */
 export interface RuleDifference extends Pick<CauseBySwapping, 'fields' | 'missing' | 'extra'> {
   readonly rule: string;
   readonly step: HandledStep;
-  /** What the earlier rules of that step have left. */
+  /** The state as the student's earlier rules in this step have left it. */
   readonly state: NodeState;
   readonly event: NodeEvent;
   readonly submittedResult: RuleResult;
@@ -33,213 +36,232 @@ export class RuleMixer {
   readonly referenceRules: ByRule;
   readonly submittedRules: ByRule;
   readonly reference: RuleNode;
-  private readonly node: RaftNode;
-  /** The student's order, with those of our rules that are missing there. */
+  private readonly submittedNode: RaftNode;
+  /**
+   * The names of all rules in the student's order, including reference rules that the student
+   * lacks.
+   */
   private readonly order: string[];
 
-  constructor(reference: RuleNode, ours: ByRule, node: RaftNode, theirs: ByRule) {
-    [this.reference, this.referenceRules, this.node, this.submittedRules] = [
-      reference,
-      ours,
-      node,
-      theirs,
-    ];
-    this.order = [...new Set(theirs.rules.map(({ name }) => name))];
-    let place = -1;
-    for (const { name } of ours.rules) {
-      if (!this.order.includes(name)) this.order.splice(place + 1, 0, name);
-      place = this.order.indexOf(name);
+  constructor(
+    reference: RuleNode,
+    referenceRules: ByRule,
+    submittedNode: RaftNode,
+    submittedRules: ByRule,
+  ) {
+    this.reference = reference;
+    this.referenceRules = referenceRules;
+    this.submittedNode = submittedNode;
+    this.submittedRules = submittedRules;
+
+    // Insert each missing rule right after the rule that precedes it in the reference.
+    this.order = [...new Set(submittedRules.rules.map(({ name }) => name))];
+    let previousPosition = -1;
+    for (const { name } of referenceRules.rules) {
+      if (!this.order.includes(name)) this.order.splice(previousPosition + 1, 0, name);
+      previousPosition = this.order.indexOf(name);
     }
   }
 
-  /** The student's node, with ours in place of these rules: always, or only in some steps. */
+  /**
+   * Builds the student's node with the named rules swapped, in the steps that `isSwappedIn`
+   * accepts. The name `init` swaps the node's `init`.
+   */
   buildMixedNode(
     swapped: ReadonlySet<string>,
     isSwappedIn: (before: NodeState, event: NodeEvent) => boolean = () => true,
   ): RaftNode {
-    const rules = [...this.referenceRules.rules, ...this.submittedRules.rules].filter(({ name }) =>
-      swapped.has(name),
-    );
+    const allRules = [...this.referenceRules.rules, ...this.submittedRules.rules];
+    const swappedRules = allRules.filter(({ name }) => swapped.has(name));
+
     return {
-      init: (...given) => ({
-        ...this.node.init(...given),
-        ...(swapped.has('init') && this.reference.init(...given)),
+      init: (...args) => ({
+        ...this.submittedNode.init(...args),
+        ...(swapped.has('init') && this.reference.init(...args)),
       }),
       step: (before, event) => {
-        // To ask for a whole step is several times cheaper than to ask each rule.
-        if (listenersTo(event, rules).length === 0 || !isSwappedIn(before, event)) {
-          return this.node.step(before, event);
+        // Taking a whole step is several times cheaper than running the rules one by one.
+        if (listenersTo(event, swappedRules).length === 0 || !isSwappedIn(before, event)) {
+          return this.submittedNode.step(before, event);
         }
+
         const effects: Effect[] = [];
         let state = before;
         for (const rule of this.order) {
-          const done = resultOfRule(
-            swapped.has(rule) ? this.referenceRules : this.submittedRules,
-            rule,
-            state,
-            event,
-          );
-          if ('error' in done) throw done.error;
-          state = done.state;
-          effects.push(...done.effects);
-          if (done.isLast) break;
+          const rules = swapped.has(rule) ? this.referenceRules : this.submittedRules;
+          const result = runRule(rules, rule, state, event);
+          if ('error' in result) throw result.error;
+          state = result.state;
+          effects.push(...result.effects);
+          if (result.isLast) break;
         }
         return { state, effects };
       },
     };
   }
 
-  /** A mixer in which our version of a rule is the student's, except for these parts (see `listDifferingParts`). */
+  /**
+   * Returns a mixer in which swapping `rule` takes only the given parts from the reference rule,
+   * and everything else from the student's rule.
+   */
   swapOnlyParts(rule: string, parts: readonly string[]): RuleMixer {
     const stepBy: ByRule['stepBy'] = (name, state, event) => {
-      const ours = this.referenceRules.stepBy(name, state, event);
-      if (name !== rule) return ours;
-      const theirs = this.submittedRules.stepBy(name, state, event);
-      const fields = Object.entries(ours.state).filter(([field]) => parts.includes(field));
+      const expected = this.referenceRules.stepBy(name, state, event);
+      if (name !== rule) return expected;
+
+      const actual = this.submittedRules.stepBy(name, state, event);
+      const fields = Object.entries(expected.state).filter(([field]) => parts.includes(field));
       const effects = [
-        ...theirs.effects.filter((each) => !parts.includes(kindOf(each))),
-        ...ours.effects.filter((each) => parts.includes(kindOf(each))),
+        ...actual.effects.filter((each) => !parts.includes(kindOf(each))),
+        ...expected.effects.filter((each) => parts.includes(kindOf(each))),
       ];
       return {
-        ...theirs,
-        state: { ...theirs.state, ...Object.fromEntries(fields) },
+        ...actual,
+        state: { ...actual.state, ...Object.fromEntries(fields) },
         // Mixing must not put a message before the write that it relies on.
         effects: [...effects.filter(isWrite), ...effects.filter((each) => !isWrite(each))],
       };
     };
-    return new RuleMixer(
-      this.reference,
-      { ...this.referenceRules, stepBy },
-      this.node,
-      this.submittedRules,
-    );
+    const partlySwapped = { ...this.referenceRules, stepBy };
+    return new RuleMixer(this.reference, partlySwapped, this.submittedNode, this.submittedRules);
   }
 
-  /** In which parts our node would end a step differently. Undefined if it would do the same. */
+  /**
+   * Returns a key that is equal for steps that differ from the reference node in the same manner,
+   * or undefined if the reference node would do the same as the student's.
+   */
   classifyDifference({ before, event, state, effects, error }: HandledStep): string | undefined {
     if (error !== undefined) return 'theirs throws';
     try {
-      const ours = this.reference.step(before, event);
-      const fields = differences(publicPart(ours.state), state).map(({ field }) => field);
-      if (fields.length === 0 && sameContent(ours.effects, effects)) return undefined;
-      const kinds = [ours.effects, effects].map((each) => [...new Set(each.map(kindOf))]);
+      const expected = this.reference.step(before, event);
+      const fields = listDifferingFields(expected.state, state);
+      if (fields.length === 0 && sameContent(expected.effects, effects)) return undefined;
+
+      const kinds = [expected.effects, effects].map((each) => [...new Set(each.map(kindOf))]);
       return JSON.stringify([event.type, before.role, fields, kinds]);
     } catch {
       return 'ours throws';
     }
   }
 
-  /** The rules that do something different from ours in a step. */
+  /** Takes a step again rule by rule, and lists the rules that differ from the reference. */
   listDifferences(step: HandledStep): RuleDifference[] {
-    const found: RuleDifference[] = [];
+    const ruleDifferences: RuleDifference[] = [];
     const { event } = step;
     let state = step.before;
     for (const rule of this.order) {
-      const theirs = resultOfRule(this.submittedRules, rule, state, event);
-      const ours = resultOfRule(this.referenceRules, rule, state, event);
-      const difference = differenceOf(theirs, ours, state);
+      const submittedResult = runRule(this.submittedRules, rule, state, event);
+      const referenceResult = runRule(this.referenceRules, rule, state, event);
+      const difference = compareResults(submittedResult, referenceResult, state);
       if (difference) {
-        found.push({
+        ruleDifferences.push({
           ...difference,
           rule,
           step,
           state,
           event,
-          submittedResult: theirs,
-          referenceResult: ours,
+          submittedResult,
+          referenceResult,
         });
       }
-      if (theirs.isLast || 'error' in theirs) break;
-      state = theirs.state;
+
+      if (submittedResult.isLast || 'error' in submittedResult) break;
+      state = submittedResult.state;
     }
-    return found;
+    return ruleDifferences;
   }
 }
 
-function resultOfRule(rules: ByRule, rule: string, state: NodeState, event: NodeEvent): RuleResult {
-  const nothing = { state, effects: [], isFired: false, isLast: false };
-  const [listener] = listenersTo(
-    event,
-    rules.rules.filter(({ name }) => name === rule),
-  );
-  if (!listener) return nothing;
+/** Runs one rule. A rule that is missing, or doesn't listen to the event, changes nothing. */
+function runRule(rules: ByRule, rule: string, state: NodeState, event: NodeEvent): RuleResult {
+  const unchanged = { state, effects: [], isFired: false, isLast: false };
+  const namedRules = rules.rules.filter(({ name }) => name === rule);
+  const [listener] = listenersTo(event, namedRules);
+  if (!listener) return unchanged;
+
   try {
     const result = rules.stepBy(rule, state, event);
     const isFired = result.fired?.some(({ refused }) => refused === undefined) ?? false;
     return { ...result, isFired, isLast: isFired && listener.last };
   } catch (error) {
-    return { ...nothing, error };
+    return { ...unchanged, error };
   }
 }
 
-function differenceOf(
-  theirs: RuleResult,
-  ours: RuleResult,
+/**
+ * Returns undefined if the results are equivalent. The lists may be empty although the results
+ * differ: by an exception, by the order of writes, or by hiding the event from later rules.
+ */
+function compareResults(
+  actual: RuleResult,
+  expected: RuleResult,
   before: NodeState,
 ): Pick<CauseBySwapping, 'fields' | 'missing' | 'extra'> | undefined {
-  if ('error' in theirs) {
-    return 'error' in ours ? undefined : { fields: [], missing: [], extra: [] };
+  if ('error' in actual) {
+    return 'error' in expected ? undefined : { fields: [], missing: [], extra: [] };
   }
+
   const names =
-    theirs.state === ours.state
-      ? []
-      : differences(publicPart(ours.state), theirs.state).map(({ field }) => field);
-  const [missing, extra] = compareEffects(ours.effects, theirs.effects);
-  const isOrder = JSON.stringify(writesIn(ours)) !== JSON.stringify(writesIn(theirs));
-  if (
-    names.length + missing.length + extra.length === 0 &&
-    theirs.isLast === ours.isLast &&
-    !isOrder
-  ) {
-    return undefined;
-  }
-  return { fields: pairFieldValues(names, theirs.state, ours.state, before), missing, extra };
+    actual.state === expected.state ? [] : listDifferingFields(expected.state, actual.state);
+  const [missing, extra] = compareEffects(expected.effects, actual.effects);
+  const hasSameParts = names.length + missing.length + extra.length === 0;
+  // A crash can come between two writes, so their order matters.
+  const hasSameWrites = JSON.stringify(writesIn(expected)) === JSON.stringify(writesIn(actual));
+  if (hasSameParts && hasSameWrites && actual.isLast === expected.isLast) return undefined;
+
+  return { fields: pairFieldValues(names, actual.state, expected.state, before), missing, extra };
 }
 
-/** The names of the fields, and the kinds of the effects, that differ. */
+const listDifferingFields = (expected: NodeState, actual: NodeState): string[] =>
+  differences(publicPart(expected), actual).map(({ field }) => field);
+
+/** Lists the names of the fields, and the kinds of the effects, that differ. */
 export const listDifferingParts = ({ fields, missing, extra }: RuleDifference): string[] => [
   ...fields.map(({ name }) => name),
   ...[...missing, ...extra].map(kindOf),
 ];
 
+/** Keeps only the given parts of a difference. */
 export const narrowDifference = (
   parts: readonly string[],
-  found: RuleDifference,
+  difference: RuleDifference,
 ): RuleDifference => ({
-  ...found,
-  fields: found.fields.filter(({ name }) => parts.includes(name)),
-  missing: found.missing.filter((each) => parts.includes(kindOf(each))),
-  extra: found.extra.filter((each) => parts.includes(kindOf(each))),
+  ...difference,
+  fields: difference.fields.filter(({ name }) => parts.includes(name)),
+  missing: difference.missing.filter((each) => parts.includes(kindOf(each))),
+  extra: difference.extra.filter((each) => parts.includes(kindOf(each))),
 });
 
 /**
- * A verdict speaks of whole steps, and a later rule may do in the same step what this one leaves out. So this gives the same fields and
- * kinds of effects as they are at the end, compared with the `cured` node. If none of them differs then, it gives all that does.
+ * A verdict speaks of whole steps, and a later rule in the same step may do what this rule leaves
+ * out. So this compares the same parts at the end of the step, against `curedNode`, which passes
+ * the run. If none of those parts differs by then, it returns everything that does differ.
  */
-export function compareWholeStep(found: RuleDifference, cured: RaftNode): RuleDifference {
-  const { step } = found;
-  const parts = listDifferingParts(found);
-  if (step.error !== undefined || parts.length === 0) return found;
-  let ours;
+export function compareWholeStep(difference: RuleDifference, curedNode: RaftNode): RuleDifference {
+  const { step } = difference;
+  const parts = listDifferingParts(difference);
+  if (step.error !== undefined || parts.length === 0) return difference;
+
+  let expected;
   try {
-    ours = cured.step(step.before, step.event);
+    expected = curedNode.step(step.before, step.event);
   } catch {
-    return found;
+    return difference;
   }
-  const [missing, extra] = compareEffects(ours.effects, step.effects);
-  const names = differences(publicPart(ours.state), step.state).map(({ field }) => field);
-  const fields = pairFieldValues(names, step.state, ours.state, step.before);
-  const whole = { ...found, fields, missing, extra };
-  const narrowed = narrowDifference(parts, whole);
-  return listDifferingParts(narrowed).length > 0 ? narrowed : whole;
+
+  const [missing, extra] = compareEffects(expected.effects, step.effects);
+  const names = listDifferingFields(expected.state, step.state);
+  const fields = pairFieldValues(names, step.state, expected.state, step.before);
+  const wholeStep = { ...difference, fields, missing, extra };
+  const narrowed = narrowDifference(parts, wholeStep);
+  return listDifferingParts(narrowed).length > 0 ? narrowed : wholeStep;
 }
 
 const isWrite = ({ type }: Effect) => type === 'persist';
 
-/** A crash can come between two writes, so their order matters. */
 const writesIn = ({ effects }: RuleResult) => effects.filter(isWrite);
 
-/** What a rule is about if it has this effect: a type of message, a timer, … */
+/** Names the part to which an effect belongs, such as `RequestVote` or `election timer`. */
 function kindOf(effect: Effect): string {
   if (effect.type === 'send') return effect.message.type;
   if (effect.type === 'answer' && !effect.applied) return 'refusal';

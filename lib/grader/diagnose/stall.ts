@@ -1,5 +1,7 @@
-// Says what a cluster does while a test waits in vain: the exchange that repeats, the values that don't move, and the message that
-// was lost before. These are observations of the run, and blame nobody.
+// Describes a stall: what a cluster does while a test waits in vain for a goal. It finds a request
+// and reply that keep repeating, the values that don't move, and a related message that was lost
+// before. These are observations of the run, and blame nobody. "Late" steps are those in the second
+// half of the wait, by when a healthy cluster has settled.
 
 import { messageField, isVoteReply, voteGrantedOf } from '../../meaning/messages.ts';
 import { listSentMessages } from '../../checks/effects.ts';
@@ -22,40 +24,42 @@ interface Exchange {
   readonly reply: Message | undefined;
 }
 
-/** A node, and one that it can exchange messages with. */
-interface Pair {
+/** A leader or would-be leader, and a peer with which it makes no progress. */
+interface StuckPair {
   readonly from: NodeId;
   readonly to: NodeId;
+  /** Clauses that say what is stuck, such as `B's commitIndex stays at 1, short of 3`. */
   readonly stuck: readonly string[];
 }
 
-/** The states of a node in the second half of the wait, by when a healthy cluster has settled. */
-type StatesOf = (id: NodeId) => readonly NodeState[];
+/** An exchange must occur this often among the late steps to count as repeating. */
+const minRepeats = 3;
 
-const fewestRepeats = 3;
+/** `abbreviateMessage` leaves out a value whose JSON is longer than this. */
+const maxValueCharacters = 40;
 
-/** Finds the exchange that repeats without progress, if any. The wait begins after step `after`, and `cluster` is its final state. */
+/** Finds the exchange that repeats without progress, if any. `cluster` is in its final state. */
 export function findStall(
   steps: readonly Step[],
-  after: number,
+  waitBeginsAfter: number,
   cluster: Cluster,
 ): Stall | undefined {
-  const half = Math.ceil((after + steps.length) / 2);
-  const late = steps.slice(half);
-  const statesOf: StatesOf = (id) => [
-    ...late.flatMap(({ node, before }) => (node === id && before ? [before] : [])),
-    cluster.stateOf(id),
-  ];
-  for (const { from, to, stuck } of stuckPairs(cluster, statesOf, late)) {
-    const repeats = repeatsIn(exchangesIn(steps, from, to), half);
+  const midpoint = Math.ceil((waitBeginsAfter + steps.length) / 2);
+
+  for (const { from, to, stuck } of listStuckPairs(cluster, steps.slice(midpoint))) {
+    const repeats = findRepeats(listExchanges(steps, from, to), midpoint);
     const [first, second] = repeats;
     if (!first || !second) continue;
+
     const { step, request, reply } = first;
     const answer = reply ? `replies with ${abbreviateMessage(reply)}` : 'sends nothing back';
+    // After a lost reply, the two nodes disagree about what has happened, so a lost reply is
+    // preferred to a lost request.
+    const losses = [...listLosses(steps, step, request), ...listLosses(steps, step, reply)];
     return {
       says: `From step ${step} on, ${to} receives ${request.type} from ${from} ${repeats.length} times, but ${stuck[0]}.`,
       facts: [
-        ...lostBefore(steps, first).slice(-1),
+        ...losses.slice(-1),
         { step, says: `${to} receives ${abbreviateMessage(request)}, and ${answer}` },
       ],
       stuck,
@@ -65,149 +69,205 @@ export function findStall(
   return undefined;
 }
 
-/** A node that is cut off from a majority has every reason to stand still, so it is left out. */
-function stuckPairs(cluster: Cluster, statesOf: StatesOf, late: readonly Step[]): Pair[] {
-  const up = cluster.nodes.filter((id) => cluster.isUp(id));
-  const leads = ({ role }: NodeState) => role === 'leader';
-  const pairs = up.flatMap((from) => {
-    const reached = up.filter(
+/**
+ * Lists the pairs that make no progress in the late steps, those with the most stuck values first.
+ */
+function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair[] {
+  const upNodes = cluster.nodes.filter((id) => cluster.isUp(id));
+  const isLeader = ({ role }: NodeState) => role === 'leader';
+  const lateStatesOf = (id: NodeId): NodeState[] => {
+    const nodeSteps = lateSteps.filter(({ node }) => node === id);
+    const states = nodeSteps.map(({ before }) => before).filter((state) => state !== undefined);
+    return [...states, cluster.stateOf(id)];
+  };
+
+  const pairs: StuckPair[] = [];
+  for (const from of upNodes) {
+    const peers = upNodes.filter(
       (to) => to !== from && cluster.connected(from, to) && cluster.connected(to, from),
     );
-    const side = [from, ...reached];
-    const last = cluster.stateOf(from);
-    if (!isMajority(groupsOf(last), new Set(side))) return [];
-    if (!side.flatMap(statesOf).some(leads)) {
-      return (
-        reached
-          // A voter with a more up-to-date log is right to refuse.
-          .filter((to) => isUpToDate(last, cluster.stateOf(to)))
-          .map((to) => ({ from, to, stuck: [sayUnelected(last, late)] }))
-      );
+    const connectedNodes = [from, ...peers];
+    const finalState = cluster.stateOf(from);
+    // A node that is cut off from a majority has every reason to stand still.
+    if (!isMajority(groupsOf(finalState), new Set(connectedNodes))) continue;
+
+    const hasLeader = connectedNodes.flatMap(lateStatesOf).some(isLeader);
+    if (!hasLeader) {
+      // A voter with a more up-to-date log is right to refuse.
+      const voters = peers.filter((to) => isUpToDate(finalState, cluster.stateOf(to)));
+      for (const to of voters) {
+        pairs.push({ from, to, stuck: [describeUnelected(finalState, lateSteps)] });
+      }
+      continue;
     }
-    const own = statesOf(from);
-    if (!own.every((state) => leads(state) && termOf(state) === termOf(last))) return [];
-    return reached.map((to) => ({ from, to, stuck: stuckValues(own, statesOf(to)) }));
-  });
+
+    const states = lateStatesOf(from);
+    const leadsThroughout = states.every(
+      (state) => isLeader(state) && termOf(state) === termOf(finalState),
+    );
+    if (!leadsThroughout) continue;
+    for (const to of peers) {
+      pairs.push({ from, to, stuck: describeStuckIndexes(states, lateStatesOf(to)) });
+    }
+  }
+
   return pairs
     .filter(({ stuck }) => stuck.length > 0)
-    .toSorted((one, other) => other.stuck.length - one.stuck.length);
+    .toSorted((a, b) => b.stuck.length - a.stuck.length);
 }
 
-/** Says that a candidate isn't elected. Names its voters where that matters, because no message shows them. */
-function sayUnelected(state: NodeState, late: readonly Step[]): string {
+/**
+ * Says that a candidate isn't elected. Names its voters where that matters, because no message
+ * shows them.
+ */
+function describeUnelected(state: NodeState, lateSteps: readonly Step[]): string {
   const { id } = state;
-  const replies = late.flatMap(({ node, event }) =>
-    node === id && event && isMessage(event) && isVoteReply(event) ? event : [],
-  );
-  // Once it asks for real votes, a yes to its pre-vote proves nothing.
-  const stands = late.some(
-    ({ event }) => event && isMessage(event) && event.type === 'RequestVote' && event.from === id,
-  );
-  const deciding = replies.filter(({ type }) => !stands || type === 'RequestVoteReply');
-  const grants = (peer: NodeId) => {
-    const own = deciding.filter(({ from }) => from === peer);
-    return own.length > 0 && own.every(voteGrantedOf);
+  const replies = listDecidingVotes(id, lateSteps);
+  const alwaysGrants = (peer: NodeId) => {
+    const peerReplies = replies.filter(({ from }) => from === peer);
+    return peerReplies.length > 0 && peerReplies.every(voteGrantedOf);
   };
+
+  // There are two groups of voters during joint consensus, and one otherwise.
   const groups = groupsOf(state);
-  const yes = groups.flat().filter((voter) => voter === id || grants(voter));
-  const voters = `${groups.length > 1 ? 'its joint configuration,' : 'the voters'} ${formatVoters(groups)}`;
+  const supporters = new Set(groups.flat().filter((voter) => voter === id || alwaysGrants(voter)));
+  const otherSupporters = [...supporters].filter((voter) => voter !== id);
+
+  const label = groups.length > 1 ? 'its joint configuration,' : 'the voters';
+  const voters = `${label} ${formatVoters(groups)}`;
   const stuck = `${id} does not become leader`;
-  const others = [...new Set(yes)].filter((voter) => voter !== id);
-  if (others.length > 0 && isMajority(groups, new Set(yes))) {
-    return `${stuck}, although it receives a yes from ${list(others)}, and ${list([...new Set(yes)].sort())} are a quorum of ${voters}`;
+  if (otherSupporters.length > 0 && isMajority(groups, supporters)) {
+    const quorum = list([...supporters].sort());
+    return `${stuck}, although it receives a yes from ${list(otherSupporters)}, and ${quorum} are a quorum of ${voters}`;
   }
   return state.configuration ? `${stuck}, for which it needs a quorum of ${voters}` : stuck;
 }
 
-/** The indexes that lag all the time without moving, in the order in which an entry passes them. */
-function stuckValues(leading: readonly NodeState[], following: readonly NodeState[]): string[] {
-  const [leader] = leading;
-  const [follower] = following;
+/** Lists the replies that a candidate receives to its requests for votes or pre-votes. */
+function listDecidingVotes(candidate: NodeId, steps: readonly Step[]): Message[] {
+  const replies: Message[] = [];
+  let asksForRealVotes = false;
+  for (const { node, event } of steps) {
+    if (!event || !isMessage(event)) continue;
+    if (node === candidate && isVoteReply(event)) replies.push(event);
+    if (event.type === 'RequestVote' && event.from === candidate) asksForRealVotes = true;
+  }
+
+  // Once the candidate asks for real votes, a yes to its pre-vote proves nothing.
+  return asksForRealVotes ? replies.filter(({ type }) => type === 'RequestVoteReply') : replies;
+}
+
+/**
+ * Describes the indexes that lag without ever moving, in the order in which an entry passes them.
+ */
+function describeStuckIndexes(
+  leaderStates: readonly NodeState[],
+  followerStates: readonly NodeState[],
+): string[] {
+  const [leader] = leaderStates;
+  const [follower] = followerStates;
   if (!leader || !follower) return [];
-  const { lastIndex } = logOf(leader);
-  const lags = (
+
+  const clauses: string[] = [];
+  const addIfStuck = (
     states: readonly NodeState[],
     name: string,
     read: (state: NodeState) => number | undefined,
-    due = 0,
+    target = 0,
   ) => {
-    const [value, ...later] = states.map(read);
-    return typeof value === 'number' && value < due && later.every((each) => each === value)
-      ? [`${states[0]?.id}'s ${name} stays at ${value}, short of ${due}`]
-      : [];
-  };
-  const { id } = follower;
-  return [
-    ...lags(following, 'last log index', (state) => logOf(state).lastIndex, lastIndex),
-    ...lags(leading, `matchIndex for ${id}`, (state) => state.matchIndex?.[id], lastIndex),
-    ...lags(leading, 'commitIndex', (state) => state.commitIndex, lastIndex),
-    ...lags(following, 'commitIndex', (state) => state.commitIndex, leader.commitIndex),
-    ...lags(leading, 'lastApplied', (state) => state.lastApplied, leader.commitIndex),
-    ...lags(following, 'lastApplied', (state) => state.lastApplied, follower.commitIndex),
-  ];
-}
-
-const exchangesIn = (steps: readonly Step[], from: NodeId, to: NodeId): Exchange[] =>
-  steps.flatMap(({ node, event, effects }, place) => {
-    if (node !== to || !event || !isMessage(event) || event.from !== from || isReply(event)) {
-      return [];
+    const [value, ...laterValues] = states.map(read);
+    const isBehind = typeof value === 'number' && value < target;
+    if (isBehind && laterValues.every((each) => each === value)) {
+      clauses.push(`${states[0]?.id}'s ${name} stays at ${value}, short of ${target}`);
     }
+  };
+
+  const { lastIndex } = logOf(leader);
+  const { id } = follower;
+  addIfStuck(followerStates, 'last log index', (state) => logOf(state).lastIndex, lastIndex);
+  addIfStuck(leaderStates, `matchIndex for ${id}`, (state) => state.matchIndex?.[id], lastIndex);
+  addIfStuck(leaderStates, 'commitIndex', (state) => state.commitIndex, lastIndex);
+  addIfStuck(followerStates, 'commitIndex', (state) => state.commitIndex, leader.commitIndex);
+  addIfStuck(leaderStates, 'lastApplied', (state) => state.lastApplied, leader.commitIndex);
+  addIfStuck(followerStates, 'lastApplied', (state) => state.lastApplied, follower.commitIndex);
+  return clauses;
+}
+
+function listExchanges(steps: readonly Step[], from: NodeId, to: NodeId): Exchange[] {
+  const exchanges: Exchange[] = [];
+  for (const [position, { node, event, effects }] of steps.entries()) {
+    if (node !== to || !event || !isMessage(event)) continue;
+    if (event.from !== from || isReply(event)) continue;
     const reply = listSentMessages(effects).find((message) => message.to === from);
-    return [{ step: place + 1, request: event, reply }];
-  });
-
-/** The last exchanges, as far back as they are alike. A field that still changes after step `half`, such as a counter, may differ. */
-function repeatsIn(all: readonly Exchange[], half: number): Exchange[] {
-  const last = all.at(-1);
-  const exchanges = all.filter(({ request }) => request.type === last?.request.type);
-  const late = exchanges.filter(({ step }) => step > half);
-  if (!last || late.length < fewestRepeats) return [];
-  const constants = (['request', 'reply'] as const).flatMap((part) =>
-    ['type', ...Object.keys(last[part] ?? {})]
-      .map((name) => {
-        const read = ({ [part]: message }: Exchange) => message && messageField(message, name);
-        return (each: Exchange) => sameContent(read(each), read(last));
-      })
-      .filter((isSame) => late.every(isSame)),
-  );
-  return exchanges.slice(
-    1 + exchanges.findLastIndex((each) => !constants.every((isSame) => isSame(each))),
-  );
+    exchanges.push({ step: position + 1, request: event, reply });
+  }
+  return exchanges;
 }
 
-/** Finds earlier lost messages with the type, sender, receiver, and term of the repeating ones, but with other content. */
-function lostBefore(steps: readonly Step[], { step, request, reply }: Exchange): Fact[] {
-  const isOtherThan = (lost: Message, repeated: Message | undefined) =>
-    repeated &&
+/**
+ * Returns the last exchanges, as far back as they are alike. A field that still changes after the
+ * step `midpoint`, such as a counter, is ignored in that comparison.
+ */
+function findRepeats(allExchanges: readonly Exchange[], midpoint: number): Exchange[] {
+  const last = allExchanges.at(-1);
+  if (!last) return [];
+  const exchanges = allExchanges.filter(({ request }) => request.type === last.request.type);
+  const lateExchanges = exchanges.filter(({ step }) => step > midpoint);
+  if (lateExchanges.length < minRepeats) return [];
+
+  // For each field that is constant in the late exchanges, keep a test for that constant value.
+  const fieldTests: ((exchange: Exchange) => boolean)[] = [];
+  for (const side of ['request', 'reply'] as const) {
+    for (const name of ['type', ...Object.keys(last[side] ?? {})]) {
+      const readField = (exchange: Exchange) => {
+        const message = exchange[side];
+        return message && messageField(message, name);
+      };
+      const matchesLast = (exchange: Exchange) => sameContent(readField(exchange), readField(last));
+      if (lateExchanges.every(matchesLast)) fieldTests.push(matchesLast);
+    }
+  }
+
+  const lastDifferent = exchanges.findLastIndex((each) => !fieldTests.every((test) => test(each)));
+  return exchanges.slice(lastDifferent + 1);
+}
+
+/**
+ * Lists the messages lost up to `lastStep` that have the type, sender, receiver, and term of the
+ * repeating message, but other content.
+ */
+function listLosses(
+  steps: readonly Step[],
+  lastStep: number,
+  repeating: Message | undefined,
+): Fact[] {
+  if (!repeating) return [];
+  const hasSameHeader = (message: Message) =>
     ['type', 'from', 'to', 'term'].every(
-      (name) => messageField(lost, name) === messageField(repeated, name),
-    ) &&
-    !sameContent(lost, repeated);
-  const lost = (repeated: Message | undefined) =>
-    steps.slice(0, step).flatMap(({ act, envelope, sent = [] }, place) =>
-      (act.type === 'drop' && envelope ? [envelope] : sent.filter((each) => each.lost))
-        .filter(({ message }) => isOtherThan(message, repeated))
-        .map(({ message }) => ({
-          step: place + 1,
-          says: `${abbreviateMessage(message)} from ${message.from} to ${message.to} is lost`,
-        })),
+      (name) => messageField(message, name) === messageField(repeating, name),
     );
-  // After a lost reply, the two nodes disagree about what has happened, so it is the more telling.
-  return [...lost(request), ...lost(reply)];
+
+  const facts: Fact[] = [];
+  for (const [position, { act, envelope, sent = [] }] of steps.slice(0, lastStep).entries()) {
+    // A message is either dropped by an act, or lost as soon as it is sent.
+    const lost = act.type === 'drop' && envelope ? [envelope] : sent.filter((each) => each.lost);
+    for (const { message } of lost) {
+      if (!hasSameHeader(message) || sameContent(message, repeating)) continue;
+      const says = `${abbreviateMessage(message)} from ${message.from} to ${message.to} is lost`;
+      facts.push({ step: position + 1, says });
+    }
+  }
+  return facts;
 }
 
-/** A message without its bulk: a long list only with its length, and a snapshot not at all. */
+/** Formats a message briefly. A long list shows only its length, and a snapshot becomes `…`. */
 export function abbreviateMessage(message: { readonly type: string }, maxItems = 2): string {
+  const abbreviate = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.length > maxItems ? `[${value.length} of them]` : value;
+    return JSON.stringify(value ?? null).length > maxValueCharacters ? '…' : value;
+  };
   const fields = Object.entries(messageContentOf(message)).map(
-    ([name, value]: [string, unknown]): [string, unknown] => {
-      if (Array.isArray(value) && value.length > maxItems) {
-        return [name, `[${value.length} of them]`];
-      }
-      return [
-        name,
-        !Array.isArray(value) && JSON.stringify(value ?? null).length > 40 ? '…' : value,
-      ];
-    },
+    ([name, value]): [string, unknown] => [name, abbreviate(value)],
   );
   return formatMessage({ ...Object.fromEntries(fields), type: message.type });
 }

@@ -1,4 +1,6 @@
-// Finds where a node throws, or is stopped at a limit. Keeping track of lines would slow down every step, so the failing run is played again instead.
+// Finds the source lines at which a student's node throws, or is stopped at one of the sandbox's
+// limits. Keeping track of lines would slow down every step of the grading, so the failing run is
+// played again with a node that does keep track.
 
 import { Run } from '../../cluster/run.ts';
 import type { RaftNode } from '../../node/contract.ts';
@@ -7,34 +9,43 @@ import { LimitError, ThrownError } from '../sandbox/errors.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
 import type { Failure, Verdict } from '../judge/verdict.ts';
 
-/** A node that throws when it starts has no run. */
-const mayBeThrown = ({ kind, acts }: Failure): boolean =>
+/**
+ * Whether a failure may stem from an exception. A node that throws as it starts shows up as a
+ * missed goal without any acts.
+ */
+const mayBeException = ({ kind, acts }: Failure): boolean =>
   kind === 'throw' || kind === 'limit' || (kind === 'miss' && acts.length === 0);
 
 export const hasThrown = ({ missed, departures }: Verdict): boolean =>
-  [...missed.values(), ...departures].some(mayBeThrown);
+  [...missed.values(), ...departures].some(mayBeException);
 
-/** The frames in the submission's own files, the innermost first. `traced` is its node, which throws ThrownError. */
-export function findThrowStack(traced: RaftNode, failure: Failure): readonly SourceLocation[] {
-  if (!mayBeThrown(failure)) return [];
-  let places: readonly SourceLocation[] = [];
-  const noting = <T>(call: () => T): T => {
+/**
+ * Returns the stack frames in the submission's files, the innermost first. `tracedNode` must be the
+ * submission's node, loaded so that its errors have `locations`.
+ */
+export function findThrowStack(tracedNode: RaftNode, failure: Failure): readonly SourceLocation[] {
+  if (!mayBeException(failure)) return [];
+
+  let locations: readonly SourceLocation[] = [];
+  const recordStack = <T>(call: () => T): T => {
     try {
       return call();
     } catch (error) {
-      places = error instanceof ThrownError || error instanceof LimitError ? error.locations : [];
+      locations =
+        error instanceof ThrownError || error instanceof LimitError ? error.locations : [];
       throw error;
     }
   };
   const node: RaftNode = {
-    init: (...given) => noting(() => traced.init(...given)),
-    step: (state, event) => noting(() => traced.step(state, event)),
+    init: (...args) => recordStack(() => tracedNode.init(...args)),
+    step: (state, event) => recordStack(() => tracedNode.step(state, event)),
   };
+
   try {
     const run = new Run(withStartOnDisk(failure.start, node), { nodes: failure.nodes });
     for (const act of failure.acts) run.attempt(act);
   } catch {
-    // The node cannot start, and `places` says where.
+    // The node cannot start, and `locations` says where.
   }
-  return places;
+  return locations;
 }
