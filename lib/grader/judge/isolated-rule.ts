@@ -1,4 +1,6 @@
-// Builds our node with one rule of the student's, so that an attack tests that rule and nothing else.
+// Builds the reference node with just one of the student's rules in it, so that an attack (a script
+// that tries to make that rule fail) is not affected by the student's other mistakes. The reference
+// rules are guarded against absurd values that the student's rule may leave behind.
 
 import { isRecord } from '../../node/canonical.ts';
 import type { Effect, NodeEvent, NodeState, RaftNode, RuleOutcome } from '../../node/contract.ts';
@@ -9,57 +11,67 @@ import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
 import { previewValue } from '../contract/shapes.ts';
 
-/** What a rule is given: the event, and the state that the rules before it have left. */
+/** What a rule is args: the event, and the state that the rules before it have left. */
 export interface RuleCall {
   readonly state: NodeState;
   readonly event: NodeEvent;
 }
 
-/** The node also starts with the student's own fields, which the rule may need. */
+/**
+ * Builds the reference node with the student's version of the rule named `isolated`. The node also
+ * starts with any extra fields of the student's state, which that rule may need.
+ */
 export function isolateRule(
   reference: RuleNode,
   submitted: RaftNode,
-  theirs: ByRule,
+  submittedRules: ByRule,
   isolated: string,
   onCall: (call: RuleCall) => void,
 ): RaftNode {
-  const ours = guardRules(reference);
-  const rules = ours.rules.flatMap((rule) =>
-    rule.name === isolated ? (theirs.rules.find(({ name }) => name === isolated) ?? []) : rule,
-  );
+  const referenceRules = guardRules(reference);
+  const submittedRule = submittedRules.rules.find(({ name }) => name === isolated);
+  const rules = referenceRules.rules
+    .map((rule) => (rule.name === isolated ? submittedRule : rule))
+    .filter((rule) => rule !== undefined);
+
   return {
-    init: (...given) => ({ ...submitted.init(...given), ...reference.init(...given) }),
-    step: stepThrough(rules, (name, state, event) => {
-      if (name !== isolated) return ours.stepBy(name, state, event);
+    init: (...args) => ({ ...submitted.init(...args), ...reference.init(...args) }),
+    step: createStep(rules, (name, state, event) => {
+      if (name !== isolated) return referenceRules.stepBy(name, state, event);
       onCall({ state, event });
-      return theirs.stepBy(name, state, event);
+      return submittedRules.stepBy(name, state, event);
     }),
   };
 }
 
-/** Our node, as a peer that gets a student's messages. */
+/** Builds the reference node for use as a peer, which receives a student's messages. */
 export function buildGuardedReferenceNode(reference: RuleNode): RaftNode {
   const { rules, stepBy } = guardRules(reference);
-  return { init: (...given) => reference.init(...given), step: stepThrough(rules, stepBy) };
+  return { init: (...args) => reference.init(...args), step: createStep(rules, stepBy) };
 }
 
 /** Far beyond any term or index in an attack. */
 const maxCounter = 2000;
 
-/** Our rules run outside the sandbox, and some of them count up to a term or an index that the student's code has chosen. */
+/**
+ * The reference rules run outside the sandbox, and some of them loop up to a term or an index that
+ * the student's code has chosen. The guarded rules throw before they see a huge value.
+ */
 function guardRules(reference: RuleNode) {
-  const ours = byRule(reference);
-  if (!ours) throw new Error('our node has no rules');
-  const initial = reference.init('A', ['B', 'C']);
+  const referenceRules = byRule(reference);
+  if (!referenceRules) throw new Error('our node has no rules');
+
+  const initialState = reference.init('A', ['B', 'C']);
   const counters = (['currentTerm', 'commitIndex', 'lastApplied'] as const).filter(
-    (field) => field in initial,
+    (field) => field in initialState,
   );
+
   const stepBy: ByRule['stepBy'] = (name, state, event) => {
     for (const field of counters) checkCounter(field, state[field]);
     checkCounter('lastIncludedIndex', logOf(state).lastIncludedIndex);
-    return ours.stepBy(name, state, event);
+    return referenceRules.stepBy(name, state, event);
   };
-  return { rules: ours.rules, stepBy };
+  return { rules: referenceRules.rules, stepBy };
 }
 
 function checkCounter(name: string, value: unknown): void {
@@ -68,14 +80,15 @@ function checkCounter(name: string, value: unknown): void {
   }
 }
 
-const stepThrough =
-  (rules: ByRule['rules'], stepBy: ByRule['stepBy']): RaftNode['step'] =>
-  (before, event) => {
+/** Returns a `step` that passes an event to each listening rule, until a `last` rule has fired. */
+function createStep(rules: ByRule['rules'], stepBy: ByRule['stepBy']): RaftNode['step'] {
+  return (before, event) => {
     let state = before;
     const effects: Effect[] = [];
     const fired: RuleOutcome[] = [];
     for (const { name, last } of listenersTo(event, rules)) {
       const result = stepBy(name, state, event);
+      // The student's program may report anything as `fired`, even something that is not a list.
       const outcomes = [result.fired ?? []].flat().filter((each) => isRecord(each));
       state = result.state;
       effects.push(...result.effects);
@@ -84,3 +97,4 @@ const stepThrough =
     }
     return { state, effects, fired };
   };
+}

@@ -1,7 +1,11 @@
-// Judges a node by what clusters of it do: which goals of its rubric they reach, and which checks they break on the way.
+// Judges a node by playing the simulated runs of its rubric. The verdict says which goals its
+// clusters miss (such as electing a leader in time), and which checks they break (such as Election
+// Safety). Along the way, the node is validated against the contract for its states and effects. It
+// may also hit a limit on time or memory. After a "final" limit, it no longer answers at all.
 
 import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
+import type { Check } from '../../checks/stakes.ts';
 import { checkLiveness } from './liveness.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import { ThrownError } from '../sandbox/errors.ts';
@@ -13,21 +17,27 @@ import { planRuns } from './plans.ts';
 import { selectChecksForNode } from './play.ts';
 import { maxFloods, throwLimits, runPolicies } from './run-policies.ts';
 import type { Precheck } from './precheck.ts';
-import type { Verdict } from './verdict.ts';
+import type { LivenessFailure, Verdict } from './verdict.ts';
 
 export interface JudgeOptions {
   /** The runs to play. By default, all runs of the rubric. */
   readonly plans?: readonly Plan[];
+  /** Knows which runs have already been passed elsewhere, and may be skipped. */
   readonly precheck?: Precheck | undefined;
+  /** Notes which runs the node passes for later stages of the same grading. */
   readonly lookahead?: Lookahead;
   /** Whether to play no more runs once a node is unsafe, throws, or misses a goal. */
   readonly stopsAtFailure?: boolean;
   /** Called before each run. It may throw to cancel the judging. */
   readonly beforeRun?: () => void;
-  /** Hears at once of each step of a run in which the node's code throws or crashes, even if that costs no points. */
+  /**
+   * Called at once for each step of a run in which the node's code throws or crashes, even if that
+   * costs no points.
+   */
   readonly onThrow?: ((error: ThrownError, state: NodeState, event: NodeEvent) => void) | undefined;
 }
 
+/** A validating node that reports the exceptions of the student's code to `onThrow`. */
 class ObservedNode extends ValidatingNode {
   onThrow: JudgeOptions['onThrow'];
 
@@ -48,70 +58,153 @@ export function computeVerdict(
   seed: number,
   options: JudgeOptions = {},
 ): Verdict {
-  const { plans: chosen, precheck, stopsAtFailure, beforeRun } = options;
-  const { lookahead = new Lookahead([], seed) } = options;
-  const { rubric } = assignment;
-  const plans = chosen ?? planRuns(assignment, seed);
-  const node = new ObservedNode(submitted, assignment);
-  const allChecks = selectChecksForNode(node, rubric);
-  // Only from here on, because the steps with which checks probe a node belong to no run.
-  node.onThrow = options.onThrow;
-  const outcomes = new VerdictBuilder();
-  let breach: Verdict['breach'];
-  const keepsContract = () => node.broken === undefined && node.gap === undefined;
-  const keepsFlooding = () =>
-    outcomes.floods >= maxFloods && rubric.idea.some((goal) => outcomes.missed.has(goal));
-  // Hitting a limit is slow, so once a node has hit one, each run ends at its first failed step.
-  const throwsPerRun = () => (node.limit ? 1 : throwLimits.throwsPerRun);
-  // The first runs also show which messages a node sends, and whether its states are plain data.
-  const isInspected = () =>
-    node.hasSentAll && !(submitted instanceof JsonNode && submitted.isCareful);
+  return new Judge(assignment, submitted, seed, options).run();
+}
 
-  function playIfNeeded(plan: Plan, place: number): void {
-    const { kind, goal } = plan;
-    const { isLast } = runPolicies[kind];
-    if (stopsAtFailure && outcomes.hasFailed) return;
-    // Once a node is known to be unsafe, no other check can cost it anything.
-    const checks =
-      outcomes.unsafe || keepsFlooding()
-        ? []
-        : allChecks.filter((each) => !outcomes.broken.has(each));
-    const hasOpenGoal = goal && !outcomes.missed.has(goal);
-    if (checks.length === 0 && !hasOpenGoal) return;
-    if (precheck?.advanceAndMaySkip(plan.place ?? place) && (isLast || isInspected())) {
-      return outcomes.countComplete(plan);
+/** Holds the state of one call of `computeVerdict`. */
+class Judge {
+  private readonly assignment: Assignment;
+  private readonly submitted: RaftNode;
+  private readonly seed: number;
+  private readonly options: JudgeOptions;
+  private readonly lookahead: Lookahead;
+  private readonly plans: readonly Plan[];
+  private readonly node: ObservedNode;
+  private readonly allChecks: readonly Check[];
+  private readonly results = new VerdictBuilder();
+  /** The first run in which the node broke the contract. */
+  private breach: Verdict['breach'];
+
+  constructor(assignment: Assignment, submitted: RaftNode, seed: number, options: JudgeOptions) {
+    this.assignment = assignment;
+    this.submitted = submitted;
+    this.seed = seed;
+    this.options = options;
+    this.lookahead = options.lookahead ?? new Lookahead([], seed);
+    this.plans = options.plans ?? planRuns(assignment, seed);
+    this.node = new ObservedNode(submitted, assignment);
+
+    // Selecting the checks probes the node with steps that belong to no run, so `onThrow` is set
+    // afterward.
+    this.allChecks = selectChecksForNode(this.node, assignment.rubric);
+    this.node.onThrow = options.onThrow;
+  }
+
+  run(): Verdict {
+    const { node, results } = this;
+    const postponed = this.playMainRuns();
+    node.checkNamesAfterRuns(results.missed.size > 0 || results.unsafe !== undefined);
+
+    // These findings are fixed before the postponed runs, which must not change them.
+    const canGoOn = this.keepsContract() && !node.limit?.isFinal;
+    const isFullGrading = !this.options.plans;
+    const noProgress = canGoOn && isFullGrading ? this.findLivenessFailure() : undefined;
+    const findings: Partial<Verdict> = {
+      ...this.describeContractProblem(),
+      ...(this.keepsFlooding() && { keepsFlooding: true }),
+      ...(noProgress && { noProgress }),
+    };
+
+    const hadHitLimit = node.limit !== undefined;
+    if (canGoOn) {
+      for (const [position, plan] of postponed) this.playIfNeeded(plan, position);
     }
-    beforeRun?.();
-    const begunMs = performance.now();
-    const maxThrows = outcomes.throws < throwLimits.throwsInAll ? throwsPerRun() : 1;
-    const played = lookahead.play(plan, node, rubric, { checks, maxThrows });
-    outcomes.add(plan, played, performance.now() - begunMs, node.limitMessages);
-    if (node.broken !== undefined) breach ??= buildPlayedSchedule(plan, played);
+    this.options.precheck?.end();
+
+    // A node that has used up its limits is not known to be safe, or else an endless loop could
+    // evade the remaining checks. It is excused if it hit no limit before the postponed runs.
+    const exhausted = hadHitLimit && node.limit?.isFinal ? node.limit.message : undefined;
+    return { ...results.verdict, ...findings, ...(exhausted && { exhausted }) };
   }
 
-  const postponed = new Map<number, Plan>();
-  for (const [place, plan] of plans.entries()) {
-    const { isLast, afterLimit } = runPolicies[plan.kind];
-    if (isLast || (node.limit && afterLimit === 'postponed')) postponed.set(place, plan);
-    else if (keepsContract()) playIfNeeded(plan, place);
+  /**
+   * Plays the plans in order, and returns those that must wait until the end, by their position.
+   */
+  private playMainRuns(): Map<number, Plan> {
+    const postponed = new Map<number, Plan>();
+    for (const [position, plan] of this.plans.entries()) {
+      const { isLast, afterLimit } = runPolicies[plan.kind];
+      const mustWait = isLast || (this.node.limit && afterLimit === 'postponed');
+      if (mustWait) postponed.set(position, plan);
+      else if (this.keepsContract()) this.playIfNeeded(plan, position);
+    }
+    return postponed;
   }
-  node.checkNamesAfterRuns(outcomes.missed.size > 0 || outcomes.unsafe !== undefined);
-  const canBeJudged = keepsContract() && !node.limit?.isFinal;
-  const hadNoStop = !node.limit;
-  const noProgress =
-    canBeJudged && !chosen && checkLiveness(node, assignment, seed, throwsPerRun());
-  const settled: Partial<Verdict> = {
-    ...(node.gap === undefined
-      ? node.broken !== undefined && { contract: node.broken, ...(breach && { breach }) }
-      : { gap: node.gap }),
-    ...(keepsFlooding() && { keepsFlooding: true }),
-    // Don't charge for liveness if the node only ran out of limits that earlier runs had nearly used up.
-    ...(noProgress && (hadNoStop || !node.limit?.isFinal) && { noProgress }),
-  };
-  const wasStopped = node.limit !== undefined;
-  if (canBeJudged) postponed.forEach(playIfNeeded);
-  precheck?.end();
-  // If the node used up its limits, safety is unknown. Otherwise, an endless loop could evade the remaining checks.
-  const exhausted = wasStopped && node.limit?.isFinal && node.limit.message;
-  return { ...outcomes.verdict, ...settled, ...(exhausted && { exhausted }) };
+
+  /** Plays a run, unless it can't change the verdict. */
+  private playIfNeeded(plan: Plan, position: number): void {
+    const { node, results } = this;
+    const { stopsAtFailure, precheck, beforeRun } = this.options;
+    if (stopsAtFailure && results.hasFailed) return;
+
+    const checks = this.listOpenChecks();
+    const hasOpenGoal = plan.goal && !results.missed.has(plan.goal);
+    if (checks.length === 0 && !hasOpenGoal) return;
+
+    const isAlreadyPassed = precheck?.advanceAndMaySkip(plan.place ?? position);
+    if (isAlreadyPassed && (runPolicies[plan.kind].isLast || this.isInspected())) {
+      results.countComplete(plan);
+      return;
+    }
+
+    beforeRun?.();
+    const startMs = performance.now();
+    const maxThrows = results.throws < throwLimits.throwsInAll ? this.maxThrowsPerRun() : 1;
+    const outcome = this.lookahead.play(plan, node, this.assignment.rubric, { checks, maxThrows });
+    results.add(plan, outcome, performance.now() - startMs, node.limitMessages);
+    if (node.broken !== undefined) this.breach ??= buildPlayedSchedule(plan, outcome);
+  }
+
+  /** Lists the checks that can still cost points. Once a node is known to be unsafe, none can. */
+  private listOpenChecks(): readonly Check[] {
+    if (this.results.unsafe || this.keepsFlooding()) return [];
+    return this.allChecks.filter((check) => !this.results.broken.has(check));
+  }
+
+  private findLivenessFailure(): LivenessFailure | undefined {
+    const { node } = this;
+    const hadHitLimit = node.limit !== undefined;
+    const failure = checkLiveness(node, this.assignment, this.seed, this.maxThrowsPerRun());
+
+    // Don't charge for liveness if the node only ran out of limits that earlier runs had nearly
+    // used up.
+    return hadHitLimit && node.limit?.isFinal ? undefined : failure;
+  }
+
+  /** An unwritten rule takes precedence over a breach of the contract. */
+  private describeContractProblem(): Partial<Verdict> {
+    const { gap, broken } = this.node;
+    const { breach } = this;
+    if (gap !== undefined) return { gap };
+    if (broken === undefined) return {};
+    return { contract: broken, ...(breach && { breach }) };
+  }
+
+  private keepsContract(): boolean {
+    return this.node.broken === undefined && this.node.gap === undefined;
+  }
+
+  /**
+   * Whether many runs were stopped for too many messages, and a goal that `safety` needs is missed.
+   */
+  private keepsFlooding(): boolean {
+    const { floods, missed } = this.results;
+    return floods >= maxFloods && this.assignment.rubric.idea.some((goal) => missed.has(goal));
+  }
+
+  /**
+   * Hitting a limit is slow, so once a node has hit one, each run ends at its first failed step.
+   */
+  private maxThrowsPerRun(): number {
+    return this.node.limit ? 1 : throwLimits.throwsPerRun;
+  }
+
+  /**
+   * The first runs also show which messages a node sends, and whether its states are plain data.
+   * They can't be skipped until this inspection is over.
+   */
+  private isInspected(): boolean {
+    const { submitted } = this;
+    return this.node.hasSentAll && !(submitted instanceof JsonNode && submitted.isCareful);
+  }
 }

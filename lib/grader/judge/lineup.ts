@@ -1,4 +1,7 @@
-// Mixes a student's code with ours for an attack. The judge plays this mix, and a student who makes a move goes on with it.
+// Mixes a student's code with the reference code for an attack, a script that tries to make one
+// rule fail. The lineup says how much of the student's code takes part: one rule on the attack's
+// target nodes, the whole node on the targets, or the whole node everywhere. Both the judge and the
+// stepper, where a student can continue a lost attack, use this mix.
 
 import type { Attack } from '../../chapter/attack.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
@@ -12,7 +15,11 @@ import { buildGuardedReferenceNode, isolateRule } from './isolated-rule.ts';
 export const hasRule = ({ rules }: ByRule, rule: string): boolean =>
   rules.some(({ name }) => name === rule);
 
-/** `node` runs the whole cluster. `target` is the part with the student's code, which notes a todo or a limit that it reaches. */
+/**
+ * Returns `node`, which plays every member of the cluster, and `target`, the part with the
+ * student's code, which records any todo or limit that it reaches. `onCall` is called whenever an
+ * isolated rule of the student's runs.
+ */
 export function buildLineupNode(
   chapter: Chapter,
   { rule, targets }: Pick<Attack, 'rule' | 'targets'>,
@@ -22,13 +29,12 @@ export function buildLineupNode(
 ): { readonly node: RaftNode; readonly target: ValidatingNode } {
   // A rule that was renamed, or merged into another, can't be isolated.
   const isIsolated = lineup === 'rule on targets' && hasRule(submitted.rules, rule);
-  const target = new ValidatingNode(
-    isIsolated
-      ? isolateRule(chapter.node, submitted.node, submitted.rules, rule, onCall)
-      : submitted.node,
-    chapter,
-  );
+  const studentNode = isIsolated
+    ? isolateRule(chapter.node, submitted.node, submitted.rules, rule, onCall)
+    : submitted.node;
+  const target = new ValidatingNode(studentNode, chapter);
   if (lineup === 'node everywhere') return { node: target, target };
+
   const peer = buildGuardedReferenceNode(chapter.node);
   const nodeOf = (id: NodeId) => (targets.includes(id) ? target : peer);
   const node: RaftNode = {

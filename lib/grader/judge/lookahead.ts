@@ -1,5 +1,7 @@
-// Judges each run also for the later stages of a grading that have the same run, so that they need not play it again. The milestones
-// of the capstone share many runs, and a smoke test shares all of its runs with the full grading.
+// Saves time when a grading has several stages that share runs: the capstone's milestones, or a
+// smoke test and the full grading. While a run is played for one stage, it is also checked against
+// the properties and the contract of each later stage that has a "twin" of that run. The later
+// stage may then skip the twin (precheck.ts).
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
@@ -12,12 +14,15 @@ import { planRuns } from './plans.ts';
 import type { PlayPlanOptions, RunOutcome } from './play.ts';
 import { selectChecksForPlan, hasEndedCleanly, playPlan } from './play.ts';
 
-/** The runs of an assignment that a program has passed. A run that fails is played again, because its verdict needs the details. */
+/**
+ * The runs of an assignment that a program has passed. A run that fails is played again, because
+ * its verdict needs the details.
+ */
 export interface PassedRuns {
   readonly assignment: string;
-  /** Their places among the assignment's plans. */
+  /** The positions of the passed runs in the result of `planRuns`. */
   readonly places: readonly number[];
-  /** At most this much of the node's limits went into them, from 0 to 1. */
+  /** An upper bound on the share of the node's limits that these runs used, from 0 to 1. */
   readonly shareUsed: number;
 }
 
@@ -25,81 +30,109 @@ interface Stage {
   readonly assignment: Assignment;
   readonly plans: readonly Plan[];
   readonly contract: ContractObserver;
-  readonly places: number[];
+  readonly passedPositions: number[];
+}
+
+/** A later stage's plan that differs from the current plan at most in its abilities. */
+interface Twin {
+  readonly stage: Stage;
+  readonly position: number;
+  /** The properties that the later stage would check in this run. */
+  readonly properties: readonly Property[];
+  /** What the script may ask of the nodes in the later stage, such as to restart. */
+  readonly abilities: Abilities;
 }
 
 export class Lookahead {
   private readonly stages: readonly Stage[];
 
-  constructor(later: readonly Assignment[], seed: number) {
-    this.stages = later.map((assignment) => ({
+  constructor(laterStages: readonly Assignment[], seed: number) {
+    this.stages = laterStages.map((assignment) => ({
       assignment,
       plans: planRuns(assignment, seed),
       contract: new ContractObserver(assignment),
-      places: [],
+      passedPositions: [],
     }));
   }
 
   listPassedRuns(shareUsed: number): PassedRuns[] {
-    return this.stages.map(({ assignment, places }) => ({
+    return this.stages.map(({ assignment, passedPositions }) => ({
       assignment: assignment.name,
-      places,
+      places: passedPositions,
       shareUsed,
     }));
   }
 
-  /** Has the same outcome as `play`. */
+  /** Returns the same outcome as `playPlan`, and notes which twins of the run have passed, too. */
   play(plan: Plan, node: ValidatingNode, rubric: Rubric, options: PlayPlanOptions): RunOutcome {
-    const twins = this.stages.flatMap((stage) => twinOf(plan, stage) ?? []);
+    const twins = this.stages
+      .map((stage) => findTwin(plan, stage))
+      .filter((twin) => twin !== undefined);
     if (twins.length === 0) return playPlan(plan, node, rubric, options);
-    const { abilities = rubric.abilities } = plan;
-    const asked = new Set<keyof Abilities>();
-    const played = playPlan(
-      { ...plan, abilities: noteReads(abilities, asked) },
-      twins.reduce<RaftNode>((inner, { stage }) => stage.contract.observe(inner), node),
+
+    let observedNode: RaftNode = node;
+    for (const { stage } of twins) observedNode = stage.contract.observe(observedNode);
+
+    const abilities = plan.abilities ?? rubric.abilities;
+    const readAbilities = new Set<keyof Abilities>();
+    const outcome = playPlan(
+      { ...plan, abilities: trackReads(abilities, readAbilities) },
+      observedNode,
       rubric,
       { ...options, alsoWatched: twins.flatMap(({ properties }) => properties) },
     );
-    if (!hasEndedCleanly(plan, played) || !node.isFaultless) return played;
-    for (const { stage, place, properties, abilities: theirs } of twins) {
-      // For example, a script that never asks whether nodes restart plays the same run with and without a disk.
-      const isSameRun = [...asked].every((ability) => abilities[ability] === theirs[ability]);
-      if (isSameRun && stage.contract.isKept && properties.every((each) => played.held.has(each))) {
-        stage.places.push(place);
-      }
+    if (!hasEndedCleanly(plan, outcome) || !node.isFaultless) return outcome;
+
+    for (const twin of twins) {
+      // Only the abilities that the script reads can change the run. For example, a script that
+      // never asks whether nodes restart plays the same run with and without a disk.
+      const isSameRun = [...readAbilities].every(
+        (name) => abilities[name] === twin.abilities[name],
+      );
+      if (!isSameRun || !twin.stage.contract.isKept) continue;
+
+      const keepsProperties = twin.properties.every((property) => outcome.held.has(property));
+      if (keepsProperties) twin.stage.passedPositions.push(twin.position);
     }
-    return played;
+    return outcome;
   }
 }
 
-/** The plan of a later stage that differs from this one at most in its abilities, and what that stage would check in it. */
-function twinOf({ kind, script, seed, goal }: Plan, stage: Stage) {
-  const place = stage.plans.findIndex(
+/** Returns undefined if the stage has no twin, or if the node has already broken its contract. */
+function findTwin({ kind, script, seed, goal }: Plan, stage: Stage): Twin | undefined {
+  const position = stage.plans.findIndex(
     (each) =>
       each.script === script && each.seed === seed && each.kind === kind && each.goal === goal,
   );
-  const twin = stage.plans[place];
-  if (!twin || !stage.contract.isKept) return undefined;
+  const twinPlan = stage.plans[position];
+  if (!twinPlan || !stage.contract.isKept) return undefined;
+
   const { abilities, checks } = stage.assignment.rubric;
-  const properties: Property[] = selectChecksForPlan(twin, checks).map(({ property }) => property);
-  return { stage, place, properties, abilities: twin.abilities ?? abilities };
+  const properties = selectChecksForPlan(twinPlan, checks).map(({ property }) => property);
+  return { stage, position, properties, abilities: twinPlan.abilities ?? abilities };
 }
 
-const noteReads = (abilities: Abilities, asked: Set<keyof Abilities>): Abilities =>
-  new Proxy(abilities, {
+/** Wraps `abilities`, so that the name of each ability that is read gets added to `reads`. */
+function trackReads(abilities: Abilities, reads: Set<keyof Abilities>): Abilities {
+  return new Proxy(abilities, {
     get(_, ability: keyof Abilities) {
-      asked.add(ability);
+      reads.add(ability);
       return abilities[ability];
     },
   });
+}
 
-/** Holds a node's answers against a later stage's contract, which may ask for more fields. A breach does not disturb the run. */
+/**
+ * Validates a node's answers against a later stage's contract, which may ask for more fields. A
+ * breach is only noted, and does not disturb the run.
+ */
 class ContractObserver {
   private readonly validator: ValidatingNode;
   private answer!: StepResult<NodeState>;
   private hasThrown = false;
 
   constructor(assignment: Assignment) {
+    // The validator wraps a stand-in that repeats the latest answer, so the node runs only once.
     const echo = { init: () => this.answer.state, step: () => this.answer };
     this.validator = new ValidatingNode(echo, assignment);
   }
@@ -108,22 +141,29 @@ class ContractObserver {
     return !this.hasThrown && this.validator.isFaultless;
   }
 
+  /** Returns a node that behaves like `node`, and shows each of its answers to this observer. */
   observe(node: RaftNode): RaftNode {
     const { validator } = this;
     return {
-      init: (...given) =>
-        this.see({ state: node.init(...given), effects: [] }, () => validator.init(...given)).state,
-      step: (state, event) => this.see(node.step(state, event), () => validator.step(state, event)),
+      init: (...args) => {
+        const state = node.init(...args);
+        this.checkAnswer({ state, effects: [] }, () => validator.init(...args));
+        return state;
+      },
+      step: (state, event) => {
+        const answer = node.step(state, event);
+        this.checkAnswer(answer, () => validator.step(state, event));
+        return answer;
+      },
     };
   }
 
-  private see(answer: StepResult<NodeState>, validate: () => unknown): StepResult<NodeState> {
+  private checkAnswer(answer: StepResult<NodeState>, validate: () => unknown): void {
     this.answer = answer;
     try {
       if (!this.hasThrown) validate();
     } catch {
       this.hasThrown = true;
     }
-    return answer;
   }
 }

@@ -1,5 +1,7 @@
-// The runs that a submission goes through, in order. Nearly all of them are the same for every seed, so that a mistake always
-// costs the same.
+// Lists the simulated runs that a submission goes through, in order. Each run is described by a
+// plan, which is a script and a seed. The scripts come from the assignment's rubric and from the
+// scenarios of its lessons. Nearly all plans are the same for every seed of the grading, so that a
+// mistake always costs the same points.
 
 import type { Start } from '../../cluster/cluster.ts';
 import { randomFrom } from '../../cluster/random.ts';
@@ -16,13 +18,16 @@ import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
 
 /** run-policies.ts says what counts in each kind of run. */
 export type RunKind =
-  /** One of the small cases of committing, voting, and repair. */
+  /** One of the exhaustive cases of committing, voting, and repair with very short logs. */
   | 'small'
-  /** A run for a goal, or another that is the same for everybody. */
+  /** A run for a goal, or any other run that is the same for everybody. */
   | 'fixed'
-  /** A run that a later feature adds, often to a goal. These are many and short, so they would crowd others out of a smoke test. */
+  /**
+   * A run that a later feature adds, often to a goal. These runs are many and short, so as `fixed`
+   * runs they would crowd the others out of a smoke test.
+   */
   | 'further'
-  /** Chosen by the seed of the grading. It only keeps a node from learning the others by heart. */
+  /** A run that depends on the grading's seed, to keep a node from memorizing the others. */
   | 'drawn'
   /** A stress run, with more load than a node is required to handle. */
   | 'heavy';
@@ -38,23 +43,24 @@ export interface Plan {
   readonly start?: Start;
   /** The goal that is missed if something does not happen in time. */
   readonly goal?: Trial;
-  /** Its place among all plans of its assignment, if it was picked from them. */
+  /** The plan's position in the result of `planRuns`, if only some plans were picked. */
   readonly place?: number;
 }
 
-const eachSeed = (kind: RunKind, script: ShortRun, runs = script.runs): Plan[] =>
+const planEachSeed = (kind: RunKind, script: ShortRun, runs = script.runs): Plan[] =>
   Array.from({ length: runs }, (_, seed) => ({ kind, script, seed }));
 
+/** Lists the plans of an assignment and of the assignments that it includes, without repeats. */
 export function planRuns(assignment: Assignment, seed: number): Plan[] {
-  const { rubric, includes = [] } = assignment;
-  const plans = ownPlans(assignment, seed);
-  for (const included of includes) {
-    for (const each of planRuns(included, seed)) {
-      const plan = { abilities: included.rubric.abilities, ...each };
-      const isKnown = plans.some((other) => isSameRun(plan, other, rubric.abilities));
+  const plans = planDirectRuns(assignment, seed);
+  for (const included of assignment.includes ?? []) {
+    for (const includedPlan of planRuns(included, seed)) {
+      const plan = { abilities: included.rubric.abilities, ...includedPlan };
+      const isKnown = plans.some((other) => isSameRun(plan, other, assignment.rubric.abilities));
       if (!isKnown) plans.push(plan);
     }
   }
+
   // A node may use up its limits in the heavy runs, so nothing else can come after them.
   return [
     ...plans.filter(({ kind }) => kind !== 'further' && kind !== 'heavy'),
@@ -63,74 +69,81 @@ export function planRuns(assignment: Assignment, seed: number): Plan[] {
   ];
 }
 
-/** Whether two plans give the same run. `usual` are the abilities of a plan that names none. */
-function isSameRun(one: Plan, other: Plan, usual: Abilities): boolean {
-  const { script, seed, goal } = one;
-  if (script !== other.script || seed !== other.seed || goal !== other.goal) return false;
+function isSameRun(first: Plan, second: Plan, defaultAbilities: Abilities): boolean {
+  const { script, seed, goal } = first;
+  if (script !== second.script || seed !== second.seed || goal !== second.goal) return false;
   if (script.ignoresAbilities) return true;
+
   // `repairs` only affects what a goal demands, so it can't distinguish runs without a goal.
-  const relevant = ({ abilities = usual }: Plan) => ({
-    ...abilities,
-    ...(!goal && { repairs: true }),
-  });
-  return sameContent(relevant(one), relevant(other));
+  const relevantAbilitiesOf = (plan: Plan) => {
+    const abilities = plan.abilities ?? defaultAbilities;
+    return goal ? abilities : { ...abilities, repairs: true };
+  };
+  return sameContent(relevantAbilitiesOf(first), relevantAbilitiesOf(second));
 }
 
-function ownPlans(assignment: Assignment, seed: number): Plan[] {
+/** Lists an assignment's plans, without those of the assignments that it includes. */
+function planDirectRuns(assignment: Assignment, seed: number): Plan[] {
   const { smallCases, goals, furtherRuns, shortRuns, heavyRuns } = assignment.rubric;
-  // All trials share one drawn seed, so that adding a trial doesn't change the runs of the others.
-  const drawn = randomFrom(seed).between(1000, 1_000_000);
-  const runsOf = ({ runs, runsBesideHeavy = runs }: ShortRun) =>
-    heavyRuns.length > 0 ? runsBesideHeavy : runs;
+  // All scripts share one drawn seed, so that adding a script doesn't change the runs of the
+  // others.
+  const drawnSeed = randomFrom(seed).between(1000, 1_000_000);
+  const runCountOf = ({ runs, runsBesideHeavy }: ShortRun) =>
+    heavyRuns.length > 0 ? (runsBesideHeavy ?? runs) : runs;
+
   return [
     // Small cases come first, because the first failure is the one that gets diagnosed.
-    ...smallCases.flatMap((script) => eachSeed('small', script)),
-    ...goals.flatMap((goal) => eachSeed('fixed', goal).map((plan) => ({ ...plan, goal }))),
-    ...recordedPlans(assignment),
+    ...smallCases.flatMap((script) => planEachSeed('small', script)),
+    ...goals.flatMap((goal) => planEachSeed('fixed', goal).map((plan) => ({ ...plan, goal }))),
+    ...planScenarios(assignment),
     ...(assignment.schedules ?? []).map((schedule) => planReplay('found-by-search', schedule)),
-    ...shortRuns.flatMap((script) => eachSeed('fixed', script, runsOf(script))),
+    ...shortRuns.flatMap((script) => planEachSeed('fixed', script, runCountOf(script))),
     ...shortRuns
       .filter(({ isVaried }) => isVaried)
-      .map((script): Plan => ({ kind: 'drawn', script, seed: drawn })),
+      .map((script): Plan => ({ kind: 'drawn', script, seed: drawnSeed })),
     ...furtherRuns.flatMap(({ goal, script }) =>
-      eachSeed('further', script).map((plan) => ({ ...plan, ...(goal && { goal }) })),
+      planEachSeed('further', script).map((plan) => ({ ...plan, ...(goal && { goal }) })),
     ),
-    ...heavyRuns.flatMap((script) => eachSeed('heavy', script)),
+    ...heavyRuns.flatMap((script) => planEachSeed('heavy', script)),
   ];
 }
 
-/** Recording takes time, and a run that two assignments share has to be the same trial in both. */
-const recorded = new WeakMap<Chapter, Map<Scenario, Plan>>();
+/**
+ * Recording a scenario takes time. Besides, scripts are compared by identity, so two assignments
+ * that share a scenario must get the same script.
+ */
+const scenarioPlanCache = new WeakMap<Chapter, Map<Scenario, Plan>>();
 
-/** The schedules of the recorded runs, as far as they begin with fresh nodes, or with nodes that restart. */
-function recordedPlans(assignment: Assignment): readonly Plan[] {
-  const { scenariosFrom = [assignment], rubric } = assignment;
-  const isUsable = ({ variant, start, outcome }: Scenario) =>
-    variant === undefined &&
-    !outcome.violates &&
-    (!start || (rubric.abilities.restarts === true && isStartPersistent(start)));
-  return scenariosFrom.flatMap((chapter) => {
-    const plans = recorded.get(chapter) ?? new Map<Scenario, Plan>();
-    recorded.set(chapter, plans);
-    return listAllScenarios(chapter)
-      .filter(isUsable)
-      .map((scenario) => {
-        const plan = plans.get(scenario) ?? planOf(chapter, scenario);
-        plans.set(scenario, plan);
-        return plan;
-      });
-  });
+/** Lists plans that replay the acts of the lessons' scenarios. */
+function planScenarios(assignment: Assignment): readonly Plan[] {
+  const isUsable = ({ variant, start, outcome }: Scenario) => {
+    if (variant !== undefined || outcome.violates) return false;
+    if (!start) return true;
+    // A student's node can be put into a given state only by restarting it from a disk.
+    return assignment.rubric.abilities.restarts === true && isStartPersistent(start);
+  };
+
+  const plans: Plan[] = [];
+  for (const chapter of assignment.scenariosFrom ?? [assignment]) {
+    const cache = scenarioPlanCache.get(chapter) ?? new Map<Scenario, Plan>();
+    scenarioPlanCache.set(chapter, cache);
+    for (const scenario of listAllScenarios(chapter).filter(isUsable)) {
+      const plan = cache.get(scenario) ?? planScenario(chapter, scenario);
+      cache.set(scenario, plan);
+      plans.push(plan);
+    }
+  }
+  return plans;
 }
 
-function planOf(chapter: Chapter, scenario: Scenario): Plan {
+function planScenario(chapter: Chapter, scenario: Scenario): Plan {
   const { name, nodes, start } = scenario;
-  const acts = [
-    ...(start ? afterRestart(chapter.node, scenario) : []),
-    ...recordScenario(chapter, scenario).run.acts,
-  ];
+  const preparation = start ? timeOutAllNodes(chapter.node, scenario) : [];
+  const acts = [...preparation, ...recordScenario(chapter, scenario).run.acts];
   return planReplay(name, { nodes, acts, ...(start && { start }) });
 }
 
+/** Makes a plan that repeats fixed acts, as far as they are possible, until the first violation. */
 export function planReplay(name: string, { nodes, start, acts }: Schedule): Plan {
   const play = (run: Run) => {
     for (const act of acts) if (!run.violation) run.attempt(act);
@@ -139,8 +152,11 @@ export function planReplay(name: string, { nodes, start, acts }: Schedule): Plan
   return { kind: 'fixed', script, seed: 0, ...(start && { start }) };
 }
 
-/** The acts that time out every node, so that none still waits for its leader from before the restart. */
-function afterRestart(node: RaftNode, { nodes, start }: Scenario): readonly Act[] {
+/**
+ * Returns acts that time out every node and drop the resulting messages, so that no node still
+ * waits for its leader from before the restart.
+ */
+function timeOutAllNodes(node: RaftNode, { nodes, start }: Scenario): readonly Act[] {
   const run = new Run(withStartOnDisk(start, node), { nodes });
   for (const id of nodes) run.timeout(id);
   run.dropAll();

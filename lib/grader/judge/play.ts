@@ -1,5 +1,7 @@
-// Plays one run with the nodes of a submission, and notes all that goes wrong in it. The run goes on after a violation, because
-// its goal is judged only by whether it is reached.
+// Plays one plan (a script and a seed) with a submission's nodes, and collects everything that goes
+// wrong: broken checks, exceptions, and a missed goal. A check is a graded property, such as
+// Election Safety. A goal is something that the cluster must do in time. A run with a goal goes on
+// after a violation, because the goal is judged only by whether it is reached.
 
 import { createChecker } from '../../checks/checker.ts';
 import type { Property, Violation } from '../../checks/property.ts';
@@ -16,27 +18,29 @@ import type { Plan } from './plans.ts';
 import { runPolicies } from './run-policies.ts';
 
 /** Ends a run early for a reason other than a missed deadline, such as too many exceptions. */
-class Abandoned extends Error {}
+class AbandonedError extends Error {}
 
-export class FloodError extends Abandoned {}
+/** Ends a run in which the nodes send too many messages. */
+export class FloodError extends AbandonedError {}
 
 /** A step in which a node throws. */
 interface Throw {
   readonly violation: Violation;
-  /** The message of its error. */
+  /** The message of the exception. */
   readonly error: string;
 }
 
 export interface RunOutcome {
   readonly acts: readonly Act[];
-  /** The first violation of each check, up to the first one that is about safety. */
+  /** The first violation of each check. Checking ends at the first violation of safety. */
   readonly broken: ReadonlyMap<Check, Violation>;
   /** The properties that were checked up to the last step, and never violated. */
   readonly held: ReadonlySet<Property>;
   /** The first time that a node threw. */
   readonly threw?: Throw;
+  /** The number of steps in which a node threw. */
   readonly throws: number;
-  /** A check of safety that could not read a state. That shows neither a mistake nor that there is none. */
+  /** A safety check that threw on a node's state, which leaves the node's safety unknown. */
   readonly unread?: Check;
   /** Why the run did not get to its end. */
   readonly stopped?: Error;
@@ -46,7 +50,7 @@ export interface RunOutcome {
 
 export interface PlayPlanOptions {
   readonly checks: readonly Check[];
-  /** More properties, which change nothing in the outcome but `held`. */
+  /** Further properties to check. They affect only `held` in the outcome. */
   readonly alsoWatched?: readonly Property[];
   /** The run is abandoned when the nodes have thrown this often. */
   readonly maxThrows: number;
@@ -56,81 +60,102 @@ export function playPlan(
   plan: Plan,
   node: RaftNode,
   rubric: Rubric,
-  watching: PlayPlanOptions,
+  options: PlayPlanOptions,
 ): RunOutcome {
-  const options = { ...watching, checks: selectChecksForPlan(plan, watching.checks) };
+  const planOptions = { ...options, checks: selectChecksForPlan(plan, options.checks) };
   if (runPolicies[plan.kind].failedStep !== 'ends the run') {
-    return playAndWatch(plan, node, rubric, options);
+    return playMonitored(plan, node, rubric, planOptions);
   }
-  const played = playAndWatch(plan, node, rubric, { ...options, maxThrows: 1 });
-  const { acts, broken, held, isComplete } = played;
+
+  // In this kind of run, an exception ends the run, and costs nothing. Only the checks count.
+  const outcome = playMonitored(plan, node, rubric, { ...planOptions, maxThrows: 1 });
+  const { acts, broken, held, isComplete } = outcome;
   return { acts, broken, held, isComplete, throws: 0 };
 }
 
-/** Those of the checks that count in this kind of run. */
+/** Selects the checks that count in this kind of run. */
 export const selectChecksForPlan = ({ kind }: Plan, checks: readonly Check[]): readonly Check[] =>
   runPolicies[kind].checks === 'all' ? checks : checks.filter(isAboutSafety);
 
-/** Whether a run gives a verdict nothing to tell, apart from its checks. A small case must be complete, because verdicts count those. */
-export const hasEndedCleanly = ({ kind }: Plan, played: RunOutcome): boolean =>
-  kind === 'small' ? played.isComplete : !played.threw && !played.stopped && !played.unread;
+/**
+ * Whether a run adds nothing to a verdict, apart from its broken checks. A small case must be
+ * complete, because a verdict counts the complete small cases.
+ */
+export const hasEndedCleanly = ({ kind }: Plan, outcome: RunOutcome): boolean =>
+  kind === 'small' ? outcome.isComplete : !outcome.threw && !outcome.stopped && !outcome.unread;
 
-function playAndWatch(
+function playMonitored(
   plan: Plan,
   node: RaftNode,
   rubric: Rubric,
-  watching: PlayPlanOptions,
+  options: PlayPlanOptions,
 ): RunOutcome {
-  const { script, seed, start, goal, abilities = rubric.abilities } = plan;
-  const watch = new Watch(watching.checks, rubric);
+  const { script, seed, start, goal } = plan;
+  const monitor = new RunMonitor(options.checks, rubric);
   let acts: readonly Act[] = [];
   const throws: Throw[] = [];
   let stopped: Error | undefined;
   let isComplete = false;
+
   try {
     const run = createTrialRun(script, withStartOnDisk(start, node), seed);
     acts = run.acts;
-    watch.begin(run, watching.alsoWatched);
+    monitor.begin(run, options.alsoWatched);
+
     run.listen(({ error }) => {
       const { violation } = run;
       if (violation?.property === nodeError && error !== undefined) {
         throws.push({ violation, error });
       }
-      // A node that throws has done nothing in that step. Trials stop as soon as a run has a violation.
-      run.violation = goal ? undefined : watch.unsafe;
-      if (error !== undefined && throws.length >= watching.maxThrows) throw new Abandoned(error);
+
+      // Scripts stop as soon as `run.violation` is set. An exception only undoes its step, so it is
+      // cleared. A violation of safety ends the run, unless there is a goal to reach.
+      run.violation = goal ? undefined : monitor.unsafe;
+
+      if (error !== undefined && throws.length >= options.maxThrows) {
+        throw new AbandonedError(error);
+      }
       const flood = findFloodReason(run);
       if (flood !== undefined) throw new FloodError(flood);
     });
-    script.play(run, seed, abilities);
-    isComplete = throws.length === 0 && !watch.unread;
+
+    script.play(run, seed, plan.abilities ?? rubric.abilities);
+    isComplete = throws.length === 0 && !monitor.unread;
   } catch (error) {
-    // After a loss that the protocol itself allows, nothing can be expected any more.
-    const isExcused = error instanceof MissedGoalError && (watch.isExcused || !goal);
+    // A missed deadline counts only in a run with a goal, and not after damage that the protocol
+    // itself allows.
+    const isExcused = error instanceof MissedGoalError && (monitor.isExcused || !goal);
     if (!isExcused) stopped = error instanceof Error ? error : new Error(String(error));
   }
+
   const [threw] = throws;
   return {
     acts,
-    broken: watch.broken,
-    held: watch.unsafe || watch.isExcused ? new Set() : watch.held,
+    broken: monitor.broken,
+    held: monitor.unsafe || monitor.isExcused ? new Set() : monitor.held,
     throws: throws.length,
     isComplete,
-    ...(watch.unread && { unread: watch.unread }),
+    ...(monitor.unread && { unread: monitor.unread }),
     ...(threw && { threw }),
     ...(stopped && { stopped }),
   };
 }
 
 /** Checks the steps of a run until it is known to be unsafe. */
-class Watch {
+class RunMonitor {
   readonly broken = new Map<Check, Violation>();
+  /** The properties that have neither been violated nor thrown so far. */
   held = new Set<Property>();
+  /** The first violation of a safety check. */
   unsafe: Violation | undefined;
-  /** Whether something unsafe has followed from what the rubric tolerates. */
+  /**
+   * Whether safety was violated after a violation of `rubric.tolerates`, a property that this
+   * chapter's protocol still breaks by design. What follows from that is not the node's fault.
+   */
   isExcused = false;
+  /** The first safety check that threw on a node's state. */
   unread: Check | undefined;
-  private toleratedAt = Infinity;
+  private firstToleratedStep = Infinity;
   private readonly checks: readonly Check[];
   private readonly rubric: Rubric;
 
@@ -146,32 +171,41 @@ class Watch {
       ...(tolerates ? [tolerates] : []),
       ...alsoWatched,
     ]);
+
     const check = createChecker(
       [...this.held],
       (violation, property) => {
         this.held.delete(property);
-        if (property === tolerates) this.toleratedAt = Math.min(this.toleratedAt, run.steps);
-        for (const each of this.checks) if (each.property === property) this.note(each, violation);
+        if (property === tolerates) {
+          this.firstToleratedStep = Math.min(this.firstToleratedStep, run.steps);
+        }
+        for (const each of this.checks) {
+          if (each.property === property) this.recordViolation(each, violation);
+        }
       },
-      (error, property) => {
+      (_error, property) => {
         this.held.delete(property);
         this.unread ??= this.checks.find(
           (each) => each.property === property && isAboutSafety(each),
         );
       },
     );
+
     for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
     run.listen((step) => {
-      if (this.unsafe || this.isExcused || step.error !== undefined) return;
-      const now = nodeStepOf(run.steps, step, run.cluster);
-      if (now) check(now);
+      if (this.unsafe || this.isExcused) return;
+      if (step.error !== undefined) return;
+      const nodeStep = nodeStepOf(run.steps, step, run.cluster);
+      if (nodeStep) check(nodeStep);
     });
   }
 
-  private note(check: Check, violation: Violation): void {
-    if (this.unsafe || this.isExcused || this.broken.has(check)) return;
+  private recordViolation(check: Check, violation: Violation): void {
+    if (this.unsafe || this.isExcused) return;
+    if (this.broken.has(check)) return;
+
     if (isAboutSafety(check)) {
-      this.isExcused = violation.later.step > this.toleratedAt;
+      this.isExcused = violation.later.step > this.firstToleratedStep;
       if (this.isExcused) return;
       this.unsafe = violation;
     }
@@ -179,7 +213,10 @@ class Watch {
   }
 }
 
-/** The checks that apply to this node. If the node throws while a check probes it, that check applies. */
+/**
+ * Selects the checks that apply to this node. A check may probe the node to decide that, and
+ * applies if the node throws.
+ */
 export const selectChecksForNode = (node: RaftNode, { checks }: Rubric): readonly Check[] =>
   checks.filter(({ appliesTo }) => {
     try {

@@ -1,5 +1,7 @@
-// Tells the judge which runs it may skip, because nothing went wrong in them: in an earlier stage of the grading, or in a second thread,
-// which plays the runs from the last one backward. The verdict is the same however many runs are skipped.
+// Speeds up grading by telling the judge which runs it may skip, because they are known to be
+// clean: nothing went wrong in them. That knowledge comes from an earlier stage of the grading
+// (lookahead.ts), or from a second thread, which plays the same list of runs from the end until it
+// meets the judge. The verdict must be the same however many runs are skipped.
 
 import type { RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
@@ -13,24 +15,30 @@ import type { Verdict } from './verdict.ts';
 const maxPlans = 1000;
 
 /**
- * A skipped run uses nothing of a node's limits, so a node near one of them has to play every run. The margin is wide, because
- * each thread remembers other answers.
+ * A skipped run uses none of a node's limits on time and memory, so a node that is near a limit has
+ * to play every run. The margin is wide, because each thread caches different answers of the node.
  */
 const maxShareUsed = 0.5;
 
-const isOver = 0;
-const judged = 1;
-/** The percentage of its limits that the second thread's node has used. */
-const percentUsed = 2;
-const firstClean = 3;
+/** The layout of the shared memory, as indexes into an array of 32-bit integers. */
+const cell = {
+  /** 1 once the judge has finished. */
+  isOver: 0,
+  /** The position of the run that the judge has reached. */
+  judgePosition: 1,
+  /** The percentage of its limits that the second thread's node has used. */
+  percentUsed: 2,
+  /** From here on, there is a cell for each run, which is 1 if the run is clean. */
+  firstRun: 3,
+};
 
-const memoryBytes = Int32Array.BYTES_PER_ELEMENT * (firstClean + maxPlans);
+const memoryBytes = Int32Array.BYTES_PER_ELEMENT * (cell.firstRun + maxPlans);
 
-/** What two threads share to know of each other. */
+/** Creates the memory to pass to the `Precheck` of each of the two threads. */
 export const createPrecheckMemory = (): SharedArrayBuffer => new SharedArrayBuffer(memoryBytes);
 
 interface PrecheckOptions {
-  /** Given if two threads take part. */
+  /** The shared memory, if two threads take part. */
   readonly memory?: SharedArrayBuffer | undefined;
   /** How much of its limits the node of this thread has used, from 0 to 1. */
   readonly shareUsed?: () => number;
@@ -39,51 +47,65 @@ interface PrecheckOptions {
 }
 
 export class Precheck {
-  private readonly sharePassed: number;
+  private readonly shareUsedEarlier: number;
   private readonly cells: Int32Array;
   private readonly shareUsed: () => number;
-  private hasSpared = false;
+  private hasAllowedSkip = false;
 
   constructor({ memory, shareUsed = () => 0, passed = [] }: PrecheckOptions) {
     this.shareUsed = shareUsed;
-    this.sharePassed = passed.reduce((sum, each) => sum + each.shareUsed, 0);
+    this.shareUsedEarlier = passed.reduce((sum, each) => sum + each.shareUsed, 0);
     this.cells = new Int32Array(memory ?? new ArrayBuffer(memoryBytes));
-    for (const place of passed.flatMap(({ places }) => places)) {
-      Atomics.store(this.cells, firstClean + place, 1);
+    for (const position of passed.flatMap(({ places }) => places)) {
+      this.markClean(position);
     }
   }
 
-  /** The judge has come to the run at this place. Returns whether it may skip it. */
-  advanceAndMaySkip(place: number): boolean {
-    Atomics.store(this.cells, judged, place);
-    const maySkip = this.isClean(place) && !this.isNearLimit;
-    this.hasSpared ||= maySkip;
+  /**
+   * Records that the judge has reached the run at this position, and returns whether it may skip
+   * the run.
+   */
+  advanceAndMaySkip(position: number): boolean {
+    Atomics.store(this.cells, cell.judgePosition, position);
+    const maySkip = this.isClean(position) && !this.isNearLimit;
+    this.hasAllowedSkip ||= maySkip;
     return maySkip;
   }
 
-  /** Whether the node must be judged again without help. A skipped run may have used up a limit, or shown a field that seems to be lacking. */
+  /**
+   * Whether the node must be judged again without skipping. A skipped run might have used up a
+   * limit, or shown a field whose absence the verdict reports as a breach of the contract.
+   */
   mayHaveChangedVerdict({ contract }: Verdict): boolean {
-    return this.hasSpared && (this.isNearLimit || contract !== undefined);
+    return this.hasAllowedSkip && (this.isNearLimit || contract !== undefined);
   }
 
-  private isClean(place: number): boolean {
-    return Atomics.load(this.cells, firstClean + place) === 1;
+  private markClean(position: number): void {
+    Atomics.store(this.cells, cell.firstRun + position, 1);
+  }
+
+  private isClean(position: number): boolean {
+    return Atomics.load(this.cells, cell.firstRun + position) === 1;
   }
 
   private get isNearLimit(): boolean {
-    const ofSecondThread = Atomics.load(this.cells, percentUsed) / 100;
-    return this.shareUsed() + this.sharePassed + ofSecondThread > maxShareUsed;
+    const secondThreadShare = Atomics.load(this.cells, cell.percentUsed) / 100;
+    return this.shareUsed() + this.shareUsedEarlier + secondThreadShare > maxShareUsed;
   }
 
+  /** Tells the second thread to stop. */
   end(): void {
-    Atomics.store(this.cells, isOver, 1);
+    Atomics.store(this.cells, cell.isOver, 1);
   }
 
   get isOver(): boolean {
-    return Atomics.load(this.cells, isOver) === 1;
+    return Atomics.load(this.cells, cell.isOver) === 1;
   }
 
-  /** Plays the runs from the last one backward, until it reaches the one that the judge is playing. */
+  /**
+   * The second thread's job: plays the runs from the end of the list, and marks the clean runs,
+   * until it reaches the run that the judge is playing.
+   */
   playRunsBackward(
     assignment: Assignment,
     submitted: RaftNode,
@@ -93,15 +115,18 @@ export class Precheck {
     const { rubric } = assignment;
     const node = new ValidatingNode(submitted, assignment);
     const checks = selectChecksForNode(node, rubric);
-    for (const [place, plan] of [...planRuns(assignment, seed).entries()].reverse()) {
-      if (this.isOver || place <= Atomics.load(this.cells, judged)) return;
-      if (this.isClean(place)) continue;
-      const played = lookahead.play(plan, node, rubric, { checks, maxThrows: 1 });
+
+    for (const [position, plan] of [...planRuns(assignment, seed).entries()].reverse()) {
+      if (this.isOver || position <= Atomics.load(this.cells, cell.judgePosition)) return;
+      if (this.isClean(position)) continue;
+
+      const outcome = lookahead.play(plan, node, rubric, { checks, maxThrows: 1 });
       // A node can also fail while a check probes it, which the run's outcome doesn't show.
       if (node.broken !== undefined || node.gap !== undefined || node.limit) return;
-      Atomics.store(this.cells, percentUsed, Math.ceil(100 * this.shareUsed()));
-      if (played.broken.size === 0 && node.isFaultless && hasEndedCleanly(plan, played)) {
-        Atomics.store(this.cells, firstClean + place, 1);
+
+      Atomics.store(this.cells, cell.percentUsed, Math.ceil(100 * this.shareUsed()));
+      if (outcome.broken.size === 0 && node.isFaultless && hasEndedCleanly(plan, outcome)) {
+        this.markClean(position);
       }
     }
   }

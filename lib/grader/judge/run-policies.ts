@@ -1,15 +1,26 @@
-// Says what counts in each kind of run, and when the judge gives up on a node. docs/grader.md says the same for teachers.
+// Says what costs points in each kind of run (see `RunKind`), and when the judge gives up on a
+// node. A "limit" is a bound on the time, memory, or size that a node may use. A "flood" is a run
+// that is stopped for too many messages. docs/grader.md describes the runs for teachers.
 
 import type { RunKind } from './plans.ts';
 
 interface RunPolicy {
   /** The checks that watch the run. */
   readonly checks: 'all' | 'safety';
-  /** What a step costs if it throws or hits a limit. A flood of messages also costs points only if this is 'charged'. */
+  /**
+   * What happens if a step throws or hits a limit. Only 'charged' costs points, for such a step or
+   * for a flood. With 'ignored', the run goes on.
+   */
   readonly failedStep: 'charged' | 'ignored' | 'ends the run';
-  /** Whether the run is postponed once a node has hit a limit, so that short runs cannot use up what the goals need. */
+  /**
+   * Whether the run is postponed once a node has hit a limit, so that short runs cannot use up the
+   * limits before the runs for the goals are played.
+   */
   readonly afterLimit: 'played' | 'postponed';
-  /** A last run comes after all else is settled, so using up a limit in it costs nothing, unless a step was stopped before. */
+  /**
+   * Whether the run comes after everything else has been decided. Using up a limit in such a run
+   * costs nothing, unless the node had hit a limit before.
+   */
   readonly isLast: boolean;
 }
 
@@ -21,11 +32,15 @@ export const runPolicies: Readonly<Record<RunKind, RunPolicy>> = {
   heavy: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'played', isLast: true },
 };
 
-/** A program in another language starts again after each throw, which takes long. After `throwsInAll`, a run ends at its first. */
+/**
+ * A run is abandoned after `throwsPerRun` exceptions, because a program in another language must be
+ * restarted after each, which is slow. After `throwsInAll` exceptions in all runs together, each
+ * further run ends at its first exception.
+ */
 export const throwLimits = { throwsPerRun: 100, throwsInAll: 1000 };
 
 /**
- * A flooded run takes long. After this many, a node that has also missed a goal which `safety` asks for is no longer checked, and
- * plays only for its remaining goals.
+ * A flooded run takes long. If a node has flooded this many runs, and has also missed a goal that
+ * the test `safety` requires, it is no longer checked, and plays only for its remaining goals.
  */
 export const maxFloods = 10;

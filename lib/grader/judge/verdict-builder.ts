@@ -1,4 +1,7 @@
-// Collects what the runs of one node have shown: the first failure of each goal and of each check.
+// Combines the outcomes of a node's runs into a verdict. It keeps a failure for each missed goal
+// (something that the cluster must do in time), for each broken check (a graded property), and for
+// the first exception. run-policies.ts says in which kinds of runs an exception is "charged", which
+// means that it costs points.
 
 import type { Violation } from '../../checks/property.ts';
 import type { Check, Stake } from '../../checks/stakes.ts';
@@ -19,44 +22,58 @@ export class VerdictBuilder {
   throws = 0;
   /** The number of runs that were stopped as a flood. */
   floods = 0;
+  /** For each script of small cases, the number of runs that got to their end. */
   private readonly covered = new Map<ShortRun, number>();
   private readonly milliseconds = new Map<Trial | undefined, number>();
-  /** The steps that failed, and the runs without a goal that could not go on. */
+  /** The charged runs in which a step failed, or which had no goal and could not go on. */
   private readonly charged: Failure[] = [];
+  /** The first safety check that threw on a node's state. */
   private unread: Check | undefined;
 
-  /** `limits` has the messages of the errors with which the node was stopped. */
-  add(plan: Plan, played: RunOutcome, tookMs: number, limits: ReadonlySet<string>): void {
+  /**
+   * Adds a run's outcome. An error whose message is in `limitMessages` is a limit that the node has
+   * hit, and not an exception of its code.
+   */
+  add(plan: Plan, outcome: RunOutcome, tookMs: number, limitMessages: ReadonlySet<string>): void {
     const { kind, goal } = plan;
     this.milliseconds.set(goal, (this.milliseconds.get(goal) ?? 0) + tookMs);
-    if (played.isComplete) this.countComplete(plan);
+    if (outcome.isComplete) this.countComplete(plan);
+
     const isCharged = runPolicies[kind].failedStep === 'charged';
-    // A step that throws is left undone, so a later departure, such as a timer that nobody restarted, may be no mistake of its own.
-    const threwIn = isCharged && played.threw ? played.threw.violation.later.step : Infinity;
-    for (const [check, violation] of played.broken) {
-      if (isAboutSafety(check) || violation.later.step < threwIn) {
-        this.broken.set(check, brokenCheckIn(plan, played, check, violation));
+    // A step that throws is left undone, so a later departure from the paper, such as a timer that
+    // was not restarted, may only be a consequence.
+    const firstThrowStep =
+      isCharged && outcome.threw ? outcome.threw.violation.later.step : Infinity;
+    for (const [check, violation] of outcome.broken) {
+      if (isAboutSafety(check) || violation.later.step < firstThrowStep) {
+        this.broken.set(check, describeBrokenCheck(plan, outcome, check, violation));
       }
     }
-    this.throws += played.throws;
-    if (played.stopped instanceof FloodError) this.floods += 1;
-    this.unread ??= played.unread;
-    const failure = isCharged && failureIn(plan, played, limits);
+
+    this.throws += outcome.throws;
+    if (outcome.stopped instanceof FloodError) this.floods += 1;
+    this.unread ??= outcome.unread;
+
+    if (!isCharged) return;
+    const failure = findRunFailure(plan, outcome, limitMessages);
     if (!failure) return;
-    if (goal && played.stopped && !this.missed.has(goal)) this.missed.set(goal, failure);
-    if (played.threw || !goal) this.charged.push(failure);
+    if (goal && outcome.stopped && !this.missed.has(goal)) this.missed.set(goal, failure);
+    if (outcome.threw || !goal) this.charged.push(failure);
   }
 
-  /** Counts a run that got to its end, even if it was played somewhere else. */
+  /** Counts a small case that got to its end, even if another thread or stage played it. */
   countComplete({ kind, script }: Plan): void {
     if (kind === 'small') this.covered.set(script, (this.covered.get(script) ?? 0) + 1);
   }
 
   get unsafe(): Failure | undefined {
-    return this.at('guarantee', 'unsafe')[0];
+    return this.listBrokenChecks('guarantee', 'unsafe')[0];
   }
 
-  /** A departure from the paper does not count here, because it is often only a side effect of something worse. */
+  /**
+   * A departure from the paper does not count here, because it is often only a side effect of
+   * something worse.
+   */
   get hasFailed(): boolean {
     return this.unsafe !== undefined || this.missed.size > 0 || this.charged.length > 0;
   }
@@ -64,24 +81,27 @@ export class VerdictBuilder {
   get verdict(): Verdict {
     const { missed, unsafe, unread, charged, covered, milliseconds } = this;
     const threw = charged.find(({ kind }) => kind !== 'miss');
-    const besideGoals = charged.filter((each) => ![...missed.values()].includes(each));
+    const chargedOutsideGoals = charged.filter((each) => ![...missed.values()].includes(each));
     return {
       ...(unread && { exhausted: `our check "${unread.property.name}" cannot read its state` }),
       missed,
       ...(unsafe && { unsafe }),
       ...(threw && { threw }),
-      departures: [...besideGoals.slice(0, 1), ...this.at('departure')],
-      differences: this.at('difference'),
+      departures: [...chargedOutsideGoals.slice(0, 1), ...this.listBrokenChecks('departure')],
+      differences: this.listBrokenChecks('difference'),
       covered,
       milliseconds,
     };
   }
 
-  private at(...stakes: Stake[]): Failure[] {
-    return [...this.broken].flatMap(([{ stake }, each]) => (stakes.includes(stake) ? each : []));
+  private listBrokenChecks(...stakes: Stake[]): Failure[] {
+    return [...this.broken]
+      .filter(([check]) => stakes.includes(check.stake))
+      .map(([, failure]) => failure);
   }
 }
 
+/** Returns what is needed to replay a run: its nodes, its acts, and its initial disks. */
 export const buildPlayedSchedule = (
   { script, seed, start }: Plan,
   { acts }: RunOutcome,
@@ -91,37 +111,46 @@ export const buildPlayedSchedule = (
   ...(start && { start }),
 });
 
-const upTo = (violation: Violation, plan: Plan, played: RunOutcome) => ({
-  ...buildPlayedSchedule(plan, played),
-  acts: played.acts.slice(0, violation.later.step),
+const cutAtViolation = (violation: Violation, plan: Plan, outcome: RunOutcome) => ({
+  ...buildPlayedSchedule(plan, outcome),
+  acts: outcome.acts.slice(0, violation.later.step),
   plan,
   violation,
 });
 
-const brokenCheckIn = (
+const describeBrokenCheck = (
   plan: Plan,
-  played: RunOutcome,
+  outcome: RunOutcome,
   check: Check,
   violation: Violation,
-): BrokenCheck => ({ ...upTo(violation, plan, played), kind: 'check', harm: check.harm, check });
+): BrokenCheck => ({
+  ...cutAtViolation(violation, plan, outcome),
+  kind: 'check',
+  harm: check.harm,
+  check,
+});
 
-/** What went wrong in a run, apart from checks. If a node threw, that explains the rest. */
-function failureIn(
+/**
+ * Finds what went wrong in a run, apart from checks. An exception takes precedence, because it
+ * explains the rest.
+ */
+function findRunFailure(
   plan: Plan,
-  played: RunOutcome,
-  limits: ReadonlySet<string>,
+  outcome: RunOutcome,
+  limitMessages: ReadonlySet<string>,
 ): Failure | undefined {
-  const { threw, stopped } = played;
+  const { threw, stopped } = outcome;
   if (threw) {
     const { error, violation } = threw;
-    const failure = upTo(violation, plan, played);
-    return limits.has(error)
+    const failure = cutAtViolation(violation, plan, outcome);
+    return limitMessages.has(error)
       ? { ...failure, kind: 'limit', harm: `A step is stopped, because ${error}.` }
       : { ...failure, kind: 'throw', harm: `A node fails in a step: ${error}` };
   }
+
   if (!stopped) return undefined;
   const failure = {
-    ...buildPlayedSchedule(plan, played),
+    ...buildPlayedSchedule(plan, outcome),
     kind: 'miss',
     plan,
     problem: stopped.message,

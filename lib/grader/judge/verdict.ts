@@ -1,4 +1,7 @@
-// What judging a node finds: its verdict, and the failures in it. score.ts says what they cost.
+// Defines the result of judging a node: a verdict, and the failures in it. A goal is something that
+// a cluster must do in time, such as electing a leader. A check is a graded property, such as
+// Election Safety. The contract says what a node's states and effects must look like.
+// ../score/score.ts turns a verdict into points.
 
 import type { Fact, Violation } from '../../checks/property.ts';
 import type { Check } from '../../checks/stakes.ts';
@@ -14,37 +17,46 @@ export interface Verdict {
   readonly breach?: Schedule;
   /** The unwritten rule of an exercise that a run has reached. If set, every test fails. */
   readonly gap?: string;
-  /** Why its safety is unknown: it stopped answering at a limit, or a check could not read it. */
+  /** Why safety is unknown: the node used up its limits, or a check could not read its state. */
   readonly exhausted?: string;
-  /** Whether runs were left out because so many were stopped as a flood. */
+  /** Set if runs were left out, because so many had been stopped for too many messages. */
   readonly keepsFlooding?: true;
+  /** The first failure of each missed goal. */
   readonly missed: ReadonlyMap<Trial, Failure>;
+  /** The first violation of a safety check. */
   readonly unsafe?: Failure;
-  /** The node's first exception in the fixed runs. */
+  /** The first step that threw or hit a limit, in the runs where that costs points. */
   readonly threw?: Failure;
   readonly noProgress?: LivenessFailure;
   /** The runs in which the node departs from the paper, or throws. */
   readonly departures: readonly Failure[];
+  /** The checks in which the node only differs from the lesson. They cost no points. */
   readonly differences: readonly Failure[];
   /** For each kind of small cases, the number of runs that got to their case. */
   readonly covered: ReadonlyMap<ShortRun, number>;
-  /** How long the runs of each goal took, and those without one. */
+  /** How long the runs of each goal took. The key `undefined` stands for runs without a goal. */
   readonly milliseconds: ReadonlyMap<Trial | undefined, number>;
 }
 
-/** The failure to show first: a safety violation, or else the first missed goal, or else a departure from the paper. */
+/**
+ * The failure to show first: a safety violation, or else the first missed goal, or else a departure
+ * from the paper.
+ */
 export const findWorstFailure = ({ unsafe, missed, departures }: Verdict): Failure | undefined =>
   unsafe ?? [...missed.values(), ...departures][0];
 
-/** A node stops working in the random runs that it cannot know. */
+/** The node stops working in the random runs that it cannot have memorized (liveness.ts). */
 export interface LivenessFailure {
   /** What the cluster failed to do, as a sentence. */
   readonly says: string;
-  /** Whether the cluster never elects any leader, or neither replaces one nor appends a command. */
+  /**
+   * Whether the node does next to nothing: its cluster never elects a leader, or can neither
+   * replace a leader nor append a command.
+   */
   readonly isTotal: boolean;
 }
 
-/** Something that went wrong, and the run up to there. */
+/** Something that went wrong, together with the run up to that point. */
 export type Failure = BrokenCheck | FailedStep | MissedGoal;
 
 interface FailedRun extends Schedule {
@@ -71,26 +83,33 @@ export interface MissedGoal extends FailedRun {
   readonly kind: 'miss';
   readonly check?: never;
   readonly violation?: never;
+  /** What did not happen, or the message of `error`. */
   readonly problem: string;
   /** Identifies the failure across runs. Absent if an `error` ended the run. */
   readonly symptom?: Symptom;
+  /** What the run was waiting for, and after which step the wait began. */
   readonly expectation?: Expectation;
   /** What ended the run, if it was not a deadline. */
   readonly error?: Error;
-  /** Whether the acts end before the deadline. */
+  /**
+   * Whether the diagnosis has cut off `acts` before the deadline, because the run repeats itself.
+   */
   readonly isCut?: boolean;
-  /** What the cluster does until the deadline. Only an explained failure has it. */
+  /** What the cluster does until the deadline. The diagnosis adds this. */
   readonly standstill?: Stall | undefined;
 }
 
-/** What a cluster keeps doing without making progress, such as a follower that rejects the same AppendEntries forever. */
+/**
+ * What a cluster keeps doing without making progress, such as a follower that rejects the same
+ * AppendEntries forever.
+ */
 export interface Stall {
   /** One sentence that sums it up. */
   readonly says: string;
-  /** The lost message, and the first of the exchanges that repeat. */
+  /** A related message that was lost, if any, and then the first exchange that repeats. */
   readonly facts: readonly Fact[];
-  /** The values that don't move, the one that the others wait for first. */
+  /** Clauses about the values that don't move. The value that the others wait for comes first. */
   readonly stuck: readonly string[];
-  /** A run has to reach this step to show an exchange twice. */
+  /** The number of the step in which the exchange occurs for the second time. */
   readonly shownBy: number;
 }
