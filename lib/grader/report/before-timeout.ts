@@ -1,4 +1,6 @@
-// Adds to the results of a program that the clock has stopped what the runs had found until then. It changes no points.
+// When a student's program runs out of time, the timeout alone says little about its bugs. This
+// file adds to the test results what the grader had found until then: failing runs, and a crash of
+// the program. It changes no points.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { buildDiagnostic } from '../describe/describe.ts';
@@ -9,43 +11,67 @@ import type { GradedTest } from '../score/score.ts';
 import { paperTest, safetyTest } from '../score/score.ts';
 import type { UnscoredResult } from './manifest.ts';
 
-/** A failure goes only to its own test. The program answers no more, so no run is shrunk or diagnosed. */
+/** A failure that was found before the timeout, with the ID of the test that it belongs to. */
+interface Finding {
+  readonly id: string;
+  readonly says: string;
+  readonly details: string;
+}
+
+/** Adds each failure to its own test, and the crash to every test. */
 export function addFindingsBeforeTimeout(
   assignment: Assignment,
   results: readonly UnscoredResult[],
-  { unsafe, missed, departures }: Verdict,
+  verdict: Verdict,
   crash: ProgramCrash | undefined,
 ): UnscoredResult[] {
-  const worstFirst: [GradedTest, Failure | undefined][] = [
-    [safetyTest, unsafe],
-    ...missed,
-    [paperTest, departures.find(isOwnMistake)],
-  ];
-  const findings = worstFirst.flatMap(([{ name }, failure]) => {
-    if (!failure || !isOwnMistake(failure)) return [];
-    const { verdict, details } = renderFullText(
-      buildDiagnostic(assignment, { undiagnosed: failure }),
-    );
-    const says = `Before the time was up, this test had already failed: ${verdict}`;
-    return { id: `${assignment.name}/${name}`, says, details };
-  });
-  const [place] = crash?.locations ?? [];
-  const where = place ? ` at ${place.file}:${place.line}` : '';
-  const crashed = crash ? [`Before the time was up, it crashed${where}: ${crash.says}`] : [];
+  const findings = listFindingsWorstFirst(assignment, verdict);
+  const location = crash?.locations?.[0];
+  const where = location ? ` at ${location.file}:${location.line}` : '';
+  const crashFacts = crash ? [`Before the time was up, it crashed${where}: ${crash.says}`] : [];
+
   return results.map((result) => {
-    const own = findings.find(({ id }) => id === result.id);
-    const facts = own ? [...crashed, own.says] : crashed;
+    const finding = findings.find(({ id }) => id === result.id);
+    const facts = finding ? [...crashFacts, finding.says] : crashFacts;
     if (facts.length === 0) return result;
+
+    const isWorst = finding !== undefined && finding === findings[0];
     return {
       ...result,
-      ...place,
-      details: [...facts, own?.details].filter(Boolean).join('\n'),
+      ...location,
+      details: [...facts, finding?.details].filter(Boolean).join('\n'),
       problem: { says: result.verdict, facts, code: [] },
-      ...(own && own === findings[0] && { isMain: true }),
+      ...(isWorst && { isMain: true }),
     };
   });
 }
 
-/** Any other failure may be the timeout itself, which a run records as a step or a start that throws. */
-const isOwnMistake = (failure: Failure): boolean =>
+function listFindingsWorstFirst(
+  assignment: Assignment,
+  { unsafe, missed, departures }: Verdict,
+): Finding[] {
+  const worstFirst: [GradedTest, Failure | undefined][] = [
+    [safetyTest, unsafe],
+    ...missed,
+    [paperTest, departures.find(isUnrelatedToTimeout)],
+  ];
+
+  const findings: Finding[] = [];
+  for (const [test, failure] of worstFirst) {
+    if (!failure || !isUnrelatedToTimeout(failure)) continue;
+
+    // The program has stopped answering, so the run can't be shrunk or diagnosed.
+    const diagnostic = buildDiagnostic(assignment, { undiagnosed: failure });
+    const { verdict, details } = renderFullText(diagnostic);
+    const says = `Before the time was up, this test had already failed: ${verdict}`;
+    findings.push({ id: `${assignment.name}/${test.name}`, says, details });
+  }
+  return findings;
+}
+
+/**
+ * Accepts a broken check, or a missed goal with a known symptom. Any other failure may be the
+ * timeout itself, which a run records as an exception in a step or at a node's start.
+ */
+const isUnrelatedToTimeout = (failure: Failure): boolean =>
   failure.kind === 'check' || (failure.kind === 'miss' && failure.symptom !== undefined);

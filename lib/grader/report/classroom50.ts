@@ -1,4 +1,5 @@
-// Classroom 50's result.json. https://github.com/foundation50/classroom50/wiki/Advanced-Autograding
+// Writes a report as the result.json of Classroom 50, a course platform:
+// https://github.com/foundation50/classroom50/wiki/Advanced-Autograding
 
 import type { Report, TestResult } from './report.ts';
 import { isPassed, computeScore } from './report.ts';
@@ -7,8 +8,12 @@ import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 /** The gradebook keeps the text of every test of every submission in one file. */
 const maxCharactersInDetails = 1000;
 
-/** The report for Classroom 50, whose runner says in `env` which submission this is. */
+/** Classroom 50's runner identifies the submission through the variables in `env`. */
 export function formatClassroom50Report({ error, tests }: Report, env = process.env): string {
+  // Classroom 50 takes a result without tests for a success, so a failing test is made up.
+  const hasNothingRun = error !== undefined || tests.length === 0;
+  const placeholders = hasNothingRun ? [buildPlaceholderTest(error)] : [];
+
   const result = {
     schema: 'classroom50/result/v1',
     classroom: env.CLASSROOM,
@@ -21,32 +26,31 @@ export function formatClassroom50Report({ error, tests }: Report, env = process.
     review: env.REVIEW_URL,
     // Classroom 50's runner replaces datetime with the time of the commit.
     datetime: new Date().toISOString().replace(/\.\d+/, ''),
-    ...wholePoints(tests),
-    // Classroom 50 takes a result without tests for a success.
-    tests: [
-      ...(error !== undefined || tests.length === 0 ? [nothingRan(error)] : []),
-      ...tests.map(testOf),
-    ],
+    ...roundScore(tests),
+    tests: [...placeholders, ...tests.map(toClassroom50Test)],
   };
   return JSON.stringify(result, null, 2) + '\n';
 }
 
-/** Classroom 50 rejects a fraction. The total is rounded by itself, so that the errors of many tests don't add up. */
-function wholePoints(tests: readonly TestResult[]) {
+/**
+ * Classroom 50 rejects fractional points. The exact sum is rounded once, so that the rounding
+ * errors of many tests don't add up in the total.
+ */
+function roundScore(tests: readonly TestResult[]) {
   const { points, maxPoints } = computeScore(tests);
   return { score: Math.round(points), 'max-score': Math.round(maxPoints) };
 }
 
-const nothingRan = (error = 'No test ran.') => ({
+const buildPlaceholderTest = (error = 'No test ran.') => ({
   'test-name': 'The submission can be graded',
   passed: false,
-  ...wholePoints([]),
+  ...roundScore([]),
   output: sanitizeLines(error, maxCharactersInDetails),
 });
 
-const testOf = (test: TestResult) => ({
+const toClassroom50Test = (test: TestResult) => ({
   'test-name': sanitizeLine(test.name) || 'A test without a name',
   passed: isPassed(test),
-  ...wholePoints([test]),
+  ...roundScore([test]),
   output: explainTest(test, maxCharactersInDetails),
 });

@@ -1,16 +1,14 @@
-// Exercism's results.json, version 3. https://exercism.org/docs/building/tooling/test-runners/interface
+// Writes a report as Exercism's results.json, version 3:
+// https://exercism.org/docs/building/tooling/test-runners/interface
 
 import type { Report, TestResult } from './report.ts';
 import { timeLimitNote, isPassed, findMainFailureInReport, listTimeLimitNotes } from './report.ts';
 import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
-/**
- * The report for Exercism. `output` is the only text that a passed test can have, so it says if the clock decided.
- * There is no `task_id`: a task is a part of an exercise, and ours have none.
- */
+/** The tests have no `task_id`, because our exercises are not divided into Exercism's tasks. */
 export function formatExercismReport(report: Report): string {
   const { tests } = report;
-  const problem = whyNothingRan(report);
+  const problem = findWhyNothingRan(report);
   const results = {
     version: 3,
     ...(problem === undefined
@@ -20,15 +18,18 @@ export function formatExercismReport(report: Report): string {
   return JSON.stringify(results, null, 2) + '\n';
 }
 
-/** Why no test could run, or undefined. A syntax error, for example, shows as no passes and identical failures. */
-function whyNothingRan({ error, tests }: Report): string | undefined {
+/**
+ * Returns why no test could run, or undefined if some did. A syntax error, for example, shows as a
+ * report in which nothing passes, and all failures have the same explanation.
+ */
+function findWhyNothingRan({ error, tests }: Report): string | undefined {
   if (error !== undefined) return sanitizeLines(error);
   if (tests.some(isPassed)) return undefined;
+
   const failures = tests.filter(({ status }) => status === 'failed');
-  const [reason = 'No test ran.', ...others] = new Set(
-    failures.map((test) => explainTest({ ...test, notes: [] })),
-  );
-  return others.length === 0 ? reason : undefined;
+  const reasons = [...new Set(failures.map((test) => explainTest({ ...test, notes: [] })))];
+  if (reasons.length === 0) return 'No test ran.';
+  return reasons.length === 1 ? reasons[0] : undefined;
 }
 
 /**
@@ -40,11 +41,11 @@ function listTests(report: Report) {
   const main = findMainFailureInReport(report);
 
   return report.tests.map((test) => {
-    if (test !== firstFailure || !main || main === test) return testOf(test);
+    if (test !== firstFailure || !main || main === test) return toExercismTest(test);
 
     const pointer = `Start with this failure: ${sanitizeLine(main.name)}`;
     return {
-      ...testOf(test),
+      ...toExercismTest(test),
       message: [explainTest(test), pointer, explainTest({ ...main, notes: [] })].join('\n\n'),
     };
   });
@@ -52,10 +53,11 @@ function listTests(report: Report) {
 
 const statuses = { passed: 'pass', failed: 'fail', missing: 'error' } as const;
 
-const testOf = (test: TestResult) => ({
+const toExercismTest = (test: TestResult) => ({
   name: sanitizeLine(test.name),
   status: statuses[test.status],
   ...(test.status === 'passed' ? {} : { message: explainTest(test) }),
+  // `output` is the only text that a passed test can have, so the note goes there.
   ...(test.wasTooSlow && { output: timeLimitNote }),
   test_code: test.code ?? `// ${test.id}`,
 });

@@ -1,4 +1,6 @@
-// Every format a grader writes, by name.
+// Lists the formats in which a grading report can be written, by the name that a user chooses.
+// A course may hide some tests from its students. Gradescope can hide them itself, so its writer
+// gets the full report. Every other writer gets a report in which they are redacted.
 
 import type { Report } from './report.ts';
 import { redactHiddenTests } from './report.ts';
@@ -31,16 +33,16 @@ export const reportFormatNames = [
 
 export type ReportFormatName = (typeof reportFormatNames)[number];
 
-const redacted = (write: ReportFormat['write']) => (report: Report) =>
+const withRedaction = (write: ReportFormat['write']) => (report: Report) =>
   write(redactHiddenTests(report));
 
 export const reportFormats: Readonly<Record<ReportFormatName, ReportFormat>> = {
-  text: { extension: 'txt', write: redacted(formatTextReport) },
-  html: { extension: 'html', write: redacted(formatHtmlReport) },
-  tap: { extension: 'tap', write: redacted(formatTapReport) },
+  text: { extension: 'txt', write: withRedaction(formatTextReport) },
+  html: { extension: 'html', write: withRedaction(formatHtmlReport) },
+  tap: { extension: 'tap', write: withRedaction(formatTapReport) },
   gradescope: { extension: 'json', write: formatGradescopeReport },
-  classroom: { extension: 'json', write: redacted(formatClassroomReport) },
-  classroom50: { extension: 'json', write: redacted(formatClassroom50Report) },
-  junit: { extension: 'xml', write: redacted(formatJUnitReport) },
-  exercism: { extension: 'json', write: redacted(formatExercismReport) },
+  classroom: { extension: 'json', write: withRedaction(formatClassroomReport) },
+  classroom50: { extension: 'json', write: withRedaction(formatClassroom50Report) },
+  junit: { extension: 'xml', write: withRedaction(formatJUnitReport) },
+  exercism: { extension: 'json', write: withRedaction(formatExercismReport) },
 };

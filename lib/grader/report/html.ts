@@ -1,4 +1,6 @@
-// The report as a page for a browser: every test that ran, what is wrong, and a picture of the run that shows it.
+// Writes a report as one self-contained HTML page: every test that ran, what is wrong, and a
+// picture of the run that shows it. Each chapter starts with its main failure, which is the one
+// that the student should look at first.
 
 import { formatFileMark } from '../../trace/file-mark.ts';
 import type { Report, TestResult } from './report.ts';
@@ -27,101 +29,124 @@ h3 + h3 { margin-top: -1em }
 figure { margin: 0; max-height: 80vh; overflow: auto }
 svg { max-width: 100%; height: auto }`;
 
+/** A submission can influence most of the text, so it is both sanitized and escaped. */
+const toHtmlLine = (text: string, limit?: number): string => escapeXml(sanitizeLine(text, limit));
+
 export function formatHtmlReport(report: Report): string {
-  const { submission, student = submission, seed, error, isUngraded, mainChapter, tests } = report;
-  const { ran, neverRan } = splitChaptersByWhetherRan(report);
-  const urgency = (chapter: string, those: readonly TestResult[]) =>
-    Number(chapter === mainChapter) + Number(hasFailure(those));
-  const chapters = [...groupTestsByChapter(report)];
-  const [[only] = []] = chapters.length === 1 ? chapters : [];
-  const topic = only === undefined ? 'Raft' : escapeXml(sanitizeLine(formatChapterName(only)));
+  const { error, isUngraded, tests } = report;
+  const chapters = [...groupTestsByChapter(report).keys()];
+  const onlyChapter = chapters.length === 1 ? chapters[0] : undefined;
+  const topic = onlyChapter === undefined ? 'Raft' : toHtmlLine(formatChapterName(onlyChapter));
   const title = `${topic}: ${isUngraded ? 'not graded' : formatScore(tests)}`;
-  const files = listGradedFiles(report).map(
-    (file) => `<code>${escapeXml(sanitizeLine(file))}</code>`,
-  );
+  const author = toHtmlLine(report.student ?? report.submission);
+  const files = listGradedFiles(report).map((file) => `<code>${toHtmlLine(file)}</code>`);
+
   const lines = [
     '<!doctype html>',
     '<html lang="en">',
     '<meta charset="utf-8">',
     '<meta name="viewport" content="width=device-width, initial-scale=1">',
-    `<title>${title} (${escapeXml(sanitizeLine(student))})</title>`,
+    `<title>${title} (${author})</title>`,
     `<style>${style}</style>`,
     `<h1>${title}</h1>`,
-    `<p>Submission: ${escapeXml(sanitizeLine(student))}</p>`,
-    ...(files.length > 0 ? [`<p>Graded: ${files.join(', ')}</p>`] : []),
-    ...(error === undefined ? [] : [`<pre>${escapeXml(sanitizeLines(error))}</pre>`]),
-    ...(isUngraded ? [] : ran)
-      .toSorted((one, other) => urgency(...other) - urgency(...one))
-      .flatMap(([chapter, those]) => [
-        `<h2>${only === undefined ? `${escapeXml(sanitizeLine(chapter))}: ${formatScore(those)}` : 'Tests'}</h2>`,
-        ...chapterLines(those),
-      ]),
-    ...(isUngraded ? [] : neverRan).map((line) => `<p>${escapeXml(sanitizeLine(line, 1000))}</p>`),
-    ...(seed === undefined || isUngraded
-      ? []
-      : [`<p>Graded with <code>--seed ${seed}</code>.</p>`]),
-    formatFileMark('result'),
+    `<p>Submission: ${author}</p>`,
   ];
+  if (files.length > 0) lines.push(`<p>Graded: ${files.join(', ')}</p>`);
+  if (error !== undefined) lines.push(`<pre>${escapeXml(sanitizeLines(error))}</pre>`);
+  if (!isUngraded) lines.push(...renderResults(report, onlyChapter !== undefined));
+  lines.push(formatFileMark('result'));
   return `${lines.join('\n')}\n`;
+}
+
+/** Renders the chapters that ran, the most urgent first, then those that didn't, and the seed. */
+function renderResults(report: Report, hasOneChapter: boolean): string[] {
+  const { ran, neverRan } = splitChaptersByWhetherRan(report);
+  const urgencyOf = (chapter: string, tests: readonly TestResult[]) =>
+    Number(chapter === report.mainChapter) + Number(hasFailure(tests));
+  const mostUrgentFirst = ran.toSorted((a, b) => urgencyOf(...b) - urgencyOf(...a));
+
+  const lines: string[] = [];
+  for (const [chapter, tests] of mostUrgentFirst) {
+    const heading = hasOneChapter ? 'Tests' : `${toHtmlLine(chapter)}: ${formatScore(tests)}`;
+    lines.push(`<h2>${heading}</h2>`, ...renderChapter(tests));
+  }
+  for (const line of neverRan) lines.push(`<p>${toHtmlLine(line, 1000)}</p>`);
+  if (report.seed !== undefined) {
+    lines.push(`<p>Graded with <code>--seed ${report.seed}</code>.</p>`);
+  }
+  return lines;
 }
 
 const hasFailure = (tests: readonly TestResult[]) =>
   tests.some(({ status }) => status === 'failed');
 
-/** Whether a failure only repeats the main one, such as the same exception from the same line at another step. */
-const repeats = (test: TestResult, main: TestResult): boolean =>
-  test.verdict === main.verdict &&
-  test.trace === undefined &&
-  (main.details.includes(test.details) ||
-    (test.line !== undefined && test.line === main.line && test.file === main.file));
+function renderChapter(chapterTests: readonly TestResult[]): string[] {
+  const { credit, tests } = splitOffPartialCredit(chapterTests);
+  return [
+    ...credit.map((sentence) => `<p>${escapeXml(sentence)}</p>`),
+    ...groupFailuresByReason(tests).flatMap(renderFailureGroup),
+    ...tests.filter(isPassed).flatMap(renderPassedTest),
+  ];
+}
 
-/** The main failure, the other failures, and then what passed. Tests that fail for one reason share its explanation. */
-function chapterLines(ofChapter: readonly TestResult[]): string[] {
-  const { credit, tests } = splitOffPartialCredit(ofChapter);
+/** Tests that fail for one reason, and share the explanation of the first. */
+type FailureGroup = [TestResult, ...TestResult[]];
+
+/** The group of the main failure comes first. */
+function groupFailuresByReason(tests: readonly TestResult[]): FailureGroup[] {
   const main = findMainFailure(tests);
-  const failed = tests
+  const otherFailures = tests
     .filter((test) => test !== main && !isPassed(test))
     .map((test) => ({
       ...test,
       notes: test.notes?.filter((note) => note !== main?.verdict) ?? [],
     }));
-  const byReason = new Map<string, [TestResult, ...TestResult[]]>();
-  for (const test of [...(main ? [main] : []), ...failed]) {
-    const told = main && repeats(test, main) ? main : test;
-    const reason = [told.verdict, told.details, told.trace].join('\n');
-    if (!byReason.get(reason)?.push(test)) byReason.set(reason, [test]);
+  const failures = main ? [main, ...otherFailures] : otherFailures;
+
+  const groups = new Map<string, FailureGroup>();
+  for (const test of failures) {
+    const explained = main && repeatsMainFailure(test, main) ? main : test;
+    const reason = [explained.verdict, explained.details, explained.trace].join('\n');
+    const group = groups.get(reason);
+    if (group) group.push(test);
+    else groups.set(reason, [test]);
   }
+  return [...groups.values()];
+}
+
+/** An example of a repetition is the same exception from the same line, at another step. */
+function repeatsMainFailure(test: TestResult, main: TestResult): boolean {
+  if (test.verdict !== main.verdict || test.trace !== undefined) return false;
+
+  const isSameLine = test.line !== undefined && test.line === main.line && test.file === main.file;
+  return isSameLine || main.details.includes(test.details);
+}
+
+function renderFailureGroup(group: FailureGroup): string[] {
+  const [first, ...others] = group;
   return [
-    ...credit.map((sentence) => `<p>${escapeXml(sentence)}</p>`),
-    ...[...byReason.values()].flatMap(failureLines),
-    ...tests
-      .filter(isPassed)
-      .flatMap((test) => [
-        `<p>${headOf(test)}</p>`,
-        ...(test.details ? [`<p>${escapeXml(sanitizeLine(test.details, 1000))}</p>`] : []),
-        ...noteLines(test),
-      ]),
+    ...group.map((test) => `<h3>${renderLabel(test)}</h3>`),
+    `<pre>${escapeXml(explainTest(first))}</pre>`,
+    ...others.flatMap(renderNotes),
+    ...(first.trace === undefined ? [] : [renderDownloadLink(first.id, first.trace)]),
+    first.picture === undefined ? '' : `<figure tabindex="0">${first.picture}</figure>`,
   ];
 }
 
-const headOf = (test: TestResult): string =>
+const renderPassedTest = (test: TestResult): string[] => [
+  `<p>${renderLabel(test)}</p>`,
+  ...(test.details ? [`<p>${toHtmlLine(test.details, 1000)}</p>`] : []),
+  ...renderNotes(test),
+];
+
+const renderLabel = (test: TestResult): string =>
   `${isPassed(test) ? '✓' : '✗'} ${escapeXml(formatNameWithPoints(test))}`;
 
-const noteLines = (test: TestResult): string[] =>
+const renderNotes = (test: TestResult): string[] =>
   formatTestNotes(test).map((note) => `<p>${escapeXml(note)}</p>`);
 
-function failureLines([test, ...others]: readonly [TestResult, ...TestResult[]]): string[] {
-  return [
-    ...[test, ...others].map((each) => `<h3>${headOf(each)}</h3>`),
-    `<pre>${escapeXml(explainTest(test))}</pre>`,
-    ...others.flatMap(noteLines),
-    ...(test.trace === undefined ? [] : [downloadLink(test.id, test.trace)]),
-    test.picture === undefined ? '' : `<figure tabindex="0">${test.picture}</figure>`,
-  ];
-}
-
-/** A download link with the trace embedded, because the student who gets the page doesn't have the grader's files. */
-function downloadLink(id: string, trace: string): string {
+/** The link embeds the trace, because the student doesn't have the grader's files. */
+function renderDownloadLink(id: string, trace: string): string {
   const name = `${id.replace(/[^\w+-]/g, '-')}.trace.jsonl`;
   const data = `data:application/jsonl;charset=utf-8,${encodeURIComponent(trace)}`;
   return `<p><a download="${name}" href="${data}">Download this run</a>, and step through it with <code>npx raft-notebook run ${name}</code></p>`;

@@ -1,26 +1,31 @@
-// JUnit's XML, in the order and with the attributes of Jenkins' schema (xunit-plugin, junit-10.xsd).
+// Writes a report as JUnit XML, with a test suite for each chapter. The order of the elements, and
+// their attributes, follow Jenkins' schema (xunit-plugin, junit-10.xsd).
 
 import type { Report, TestResult } from './report.ts';
 import { groupTestsByChapter, computeScore } from './report.ts';
 import { explainTest, formatTestNotes, sanitizeLine, sanitizeLines } from './sanitize.ts';
 
-/** The report as JUnit XML: a failed test is a failure, and one that never ran is an error. */
+/** A failed test becomes a `<failure>`, and a test that never ran becomes an `<error>`. */
 export function formatJUnitReport(report: Report): string {
   const suites = [...groupTestsByChapter(report)].map(([chapter, tests]) =>
-    suite(chapter, tests, report),
+    renderSuite(chapter, tests, report),
   );
   return [
     '<?xml version="1.0" encoding="UTF-8"?>',
     ...element(
       'testsuites',
-      { name: sanitizeLine(report.submission), ...tally(report.tests) },
+      { name: sanitizeLine(report.submission), ...countTests(report.tests) },
       suites.flat(),
     ),
     '',
   ].join('\n');
 }
 
-function suite(chapter: string, tests: readonly TestResult[], { error, files }: Report): string[] {
+function renderSuite(
+  chapter: string,
+  tests: readonly TestResult[],
+  { error, files }: Report,
+): string[] {
   const file = files?.get(chapter);
   const properties = Object.entries(computeScore(tests)).flatMap(([name, value]) =>
     element('property', { name, value: String(value) }),
@@ -29,48 +34,49 @@ function suite(chapter: string, tests: readonly TestResult[], { error, files }: 
     name: sanitizeLine(chapter),
     // GitHub shows the failures beside this file.
     ...(file !== undefined && { file: sanitizeLine(file) }),
-    ...tally(tests),
+    ...countTests(tests),
   };
   return element('testsuite', attributes, [
     ...element('properties', {}, properties),
-    ...tests.flatMap(testCase),
+    ...tests.flatMap(renderTestCase),
     ...(error === undefined ? [] : [textElement('system-err', {}, sanitizeLines(error))]),
   ]);
 }
 
-const tally = (tests: readonly TestResult[]) => ({
+const countTests = (tests: readonly TestResult[]) => ({
   tests: String(tests.length),
   failures: String(tests.filter(({ status }) => status === 'failed').length),
   errors: String(tests.filter(({ status }) => status === 'missing').length),
-  time: seconds(tests.reduce((total, { milliseconds }) => total + milliseconds, 0)),
+  time: formatSeconds(tests.reduce((total, { milliseconds }) => total + milliseconds, 0)),
 });
 
-const seconds = (milliseconds: number): string => (milliseconds / 1000).toFixed(3);
+const formatSeconds = (milliseconds: number): string => (milliseconds / 1000).toFixed(3);
 
-function testCase(test: TestResult): string[] {
+function renderTestCase(test: TestResult): string[] {
   const attributes = {
     name: sanitizeLine(test.name),
-    time: seconds(test.milliseconds),
+    time: formatSeconds(test.milliseconds),
     classname: sanitizeLine(test.chapter),
   };
-  return element('testcase', attributes, outcome(test));
+  return element('testcase', attributes, renderOutcome(test));
 }
 
-function outcome(test: TestResult): string[] {
-  const about = { type: test.finding ? sanitizeLine(test.finding.rule) : test.status };
+function renderOutcome(test: TestResult): string[] {
+  const typeAttribute = { type: test.finding ? sanitizeLine(test.finding.rule) : test.status };
   const message = sanitizeLine(test.verdict);
   switch (test.status) {
     case 'passed':
       return test.notes ? [textElement('system-out', {}, formatTestNotes(test).join('\n'))] : [];
     case 'failed':
-      return [textElement('failure', { ...about, message }, explainTest(test))];
+      return [textElement('failure', { ...typeAttribute, message }, explainTest(test))];
     case 'missing':
-      return [textElement('error', { ...about, message }, explainTest(test))];
+      return [textElement('error', { ...typeAttribute, message }, explainTest(test))];
   }
 }
 
 type Attributes = Readonly<Record<string, string>>;
 
+/** Returns the lines of an element whose children are lines of XML already. */
 function element(name: string, attributes: Attributes, children: readonly string[] = []): string[] {
   const open = `<${name}${formatAttributes(attributes)}`;
   if (children.length === 0) return [`${open}/>`];

@@ -1,4 +1,5 @@
-// The manifest: how many points each test is worth, and which tests must have run.
+// Turns test results into points. A manifest says how many points each test is worth. It also
+// lists the tests that must run, so that a test without a result is reported as missing.
 
 import { isRecord } from '../../node/canonical.ts';
 import { UsageError } from '../../terminal/flags.ts';
@@ -22,15 +23,19 @@ export const withTestNames = (
   names: new Map([...(manifest.names ?? []), ...tests.map(({ id, name }) => [id, name] as const)]),
 });
 
-/** The result of a test that ran. What it is worth is for the manifest to say. */
+/** A test's result, before the manifest has given it points. */
 export type UnscoredResult = Omit<TestResult, 'points' | 'maxPoints'>;
 
-/** Reads `{ "03-voting": { "one-vote-a-term": 2 } }`: chapter, test, points. Throws UsageError if it is anything else. */
+/**
+ * Reads points by chapter and test, such as `{ "03-voting": { "one-vote-a-term": 2 } }`. Throws
+ * UsageError for any other shape.
+ */
 export function validatePointsManifest(value: unknown, file: string): PointsManifest {
-  const entriesOf = (each: unknown, what: string) => {
-    if (isRecord(each)) return Object.entries(each);
-    throw new UsageError(`${file}: expected ${what}`);
+  const entriesOf = (candidate: unknown, expected: string) => {
+    if (isRecord(candidate)) return Object.entries(candidate);
+    throw new UsageError(`${file}: expected ${expected}`);
   };
+
   const chapters = new Map<string, ReadonlyMap<string, number>>();
   for (const [chapter, tests] of entriesOf(value, 'an object with chapters')) {
     const points = new Map<string, number>();
@@ -49,55 +54,54 @@ export function validatePointsManifest(value: unknown, file: string): PointsMani
 }
 
 /**
- * One result for every test that the manifest lists in these chapters, in its order, with points. A test without a
- * result is `missing`. Throws when a chapter or a result is not listed, or a test has two results: then the manifest
- * is out of date.
+ * Returns a scored result for every test that the manifest lists in these chapters, in the
+ * manifest's order. A test without a result is `missing`. Throws if a chapter or a result is not
+ * listed, or a test has two results, because then the manifest is out of date.
  */
 export function assignPoints(
   manifest: PointsManifest,
   chapters: readonly string[],
   results: readonly UnscoredResult[],
 ): TestResult[] {
-  const found = new Map(results.map((result) => [result.id, result]));
-  if (found.size < results.length) throw new Error('expected one result for each test');
-  const settled = [...manifest.chapters]
-    .filter(([chapter]) => chapters.includes(chapter))
-    .flatMap(([chapter, tests]) =>
-      [...tests].map(([test, worth]) => {
-        const id = `${chapter}/${test}`;
-        return scored(found.get(id) ?? neverRan(id, chapter, manifest.names?.get(id)), worth);
-      }),
-    );
+  const resultsById = new Map(results.map((result) => [result.id, result]));
+  if (resultsById.size < results.length) throw new Error('expected one result for each test');
+
+  const scored: TestResult[] = [];
+  for (const [chapter, tests] of manifest.chapters) {
+    if (!chapters.includes(chapter)) continue;
+    for (const [test, maxPoints] of tests) {
+      const id = `${chapter}/${test}`;
+      const result =
+        resultsById.get(id) ?? buildMissingResult(id, chapter, manifest.names?.get(id));
+      scored.push({ ...result, points: computeEarnedPoints(result, maxPoints), maxPoints });
+    }
+  }
+
+  const listedIds = new Set(scored.map(({ id }) => id));
   const unlisted = [
     ...chapters.filter((chapter) => !manifest.chapters.has(chapter)),
-    ...unlistedIn(settled, results),
+    ...results.map(({ id }) => id).filter((id) => !listedIds.has(id)),
   ];
   if (unlisted.length > 0) {
     throw new Error(`${manifest.file}: expected it to list ${unlisted.join(', ')}`);
   }
-  return settled;
-}
-
-function unlistedIn(settled: readonly TestResult[], results: readonly UnscoredResult[]): string[] {
-  const listed = new Set(settled.map(({ id }) => id));
-  return results.map(({ id }) => id).filter((id) => !listed.has(id));
+  return scored;
 }
 
 /** In floating point, 1 - 4/5 is a little less than 0.2, which must not cost a hundredth. */
 const roundingError = 1e-6;
 
-function earned(worth: number, result: UnscoredResult): number {
-  if (result.share === undefined) return isPassed(result) ? worth : 0;
-  return Math.floor(100 * result.share * worth + roundingError) / 100;
+/** Partial credit is rounded down to hundredths: 2/3 of 1 point is 0.66. */
+function computeEarnedPoints(result: UnscoredResult, maxPoints: number): number {
+  if (result.share === undefined) return isPassed(result) ? maxPoints : 0;
+  return Math.floor(100 * result.share * maxPoints + roundingError) / 100;
 }
 
-const scored = (result: UnscoredResult, worth: number): TestResult => ({
-  ...result,
-  points: earned(worth, result),
-  maxPoints: worth,
-});
-
-const neverRan = (id: string, chapter: string, name = formatTestName(id)): UnscoredResult => ({
+const buildMissingResult = (
+  id: string,
+  chapter: string,
+  name = formatTestName(id),
+): UnscoredResult => ({
   id,
   name,
   chapter,

@@ -1,36 +1,46 @@
-// The note that tells a student how attacks have earned partial credit.
+// While a node fails the `safety` test, the other tests earn partial credit for the attacks
+// (scripted runs against one rule) that it survives. This file words the note that explains those
+// points, and moves it to where a student will see it. The note starts out on the `safety` result,
+// which is the one that has `attacks`.
 
 import type { AttackResult } from '../../exercise/attack-progress.ts';
 import { countSurvived } from '../../exercise/attack-progress.ts';
 import type { TestResult } from './report.ts';
 import { isPassed } from './report.ts';
 
-/** The fraction is `computeAttackCredit`. It says "built-in" because a course's own tests earn all or nothing. */
+/**
+ * The fraction must match `computeAttackCredit`. The note says "built-in" because a course's own
+ * tests earn all or nothing.
+ */
 export function describePartialCredit(attacks: readonly AttackResult[]): string {
   const survived = countSurvived(attacks);
   return `The node survives ${survived} of ${attacks.length} attacks. The safety test counts as one more; until it passes, every other built-in test earns ${survived}/${attacks.length + 1} of its points, pass or fail.`;
 }
 
-/** If a course hides `safety`, another test carries that note. Some formats show only the notes on a failure. */
+/** If a course hides `safety`, copies the note to a visible test that gets partial credit. */
 export function copyPartialCreditToVisibleTest(
   tests: readonly TestResult[],
 ): readonly TestResult[] {
-  const credit = new Map<TestResult | undefined, readonly string[]>();
-  for (const hidden of tests.filter(({ attacks, visibility }) => attacks && visibility)) {
-    const shown = tests.filter(
+  const notesByCarrier = new Map<TestResult, readonly string[]>();
+  const hiddenSafetyTests = tests.filter(({ attacks, visibility }) => attacks && visibility);
+  for (const safety of hiddenSafetyTests) {
+    // A test has a `visibility` only if it is hidden.
+    const candidates = tests.filter(
       ({ chapter, share, visibility }) =>
-        chapter === hidden.chapter && share !== undefined && !visibility,
+        chapter === safety.chapter && share !== undefined && !visibility,
     );
-    const carrier = shown.find((test) => !isPassed(test)) ?? shown[0];
-    credit.set(carrier, splitOffPartialCredit([hidden]).credit);
+    // Some formats show notes only on failures.
+    const carrier = candidates.find((test) => !isPassed(test)) ?? candidates[0];
+    if (carrier) notesByCarrier.set(carrier, splitOffPartialCredit([safety]).credit);
   }
+
   return tests.map((test) => {
-    const more = credit.get(test) ?? [];
-    return more.length > 0 ? { ...test, notes: [...(test.notes ?? []), ...more] } : test;
+    const copied = notesByCarrier.get(test) ?? [];
+    return copied.length > 0 ? { ...test, notes: [...(test.notes ?? []), ...copied] } : test;
   });
 }
 
-/** Takes that note away from `safety`, for a format that can show it above the points that it explains. */
+/** Separates the note from the tests, so that a format can show it above their points. */
 export function splitOffPartialCredit(tests: readonly TestResult[]): {
   readonly credit: readonly string[];
   readonly tests: readonly TestResult[];

@@ -1,4 +1,7 @@
-// What a grader finds: one model, from which every format is written.
+// The report on one submission, from which every output format is written, and helpers to query it.
+// Each chapter has a test for each of its goals (such as electing a leader), and two more: `paper`
+// checks that the node keeps to the Raft paper, and `safety` that it is safe. A course may add
+// tests of its own. The "main" failure is the one that a student should look at first.
 
 import type { AttackResult } from '../../exercise/attack-progress.ts';
 import type { Problem } from '../../exercise/problem.ts';
@@ -6,16 +9,17 @@ import type { Problem } from '../../exercise/problem.ts';
 /** The rule that governs what a node did wrong. */
 export interface BlamedRule {
   readonly rule: string;
+  /** Where the paper or the dissertation states the rule. */
   readonly paper: string;
   readonly condition?: string | undefined;
   /** The step of the failing run, from 1; 0 is its start. */
   readonly step: number;
 }
 
-/** `missing`: the list of points has the test, and it never ran. */
+/** A test is `missing` if the points manifest lists it, but it never ran. */
 export type TestStatus = 'passed' | 'failed' | 'missing';
 
-/** When Gradescope shows a hidden test. Every other format never does. */
+/** When Gradescope shows a hidden test. The other formats never show its name or details. */
 export const visibilities = ['hidden', 'after_due_date', 'after_published'] as const;
 
 export type Visibility = (typeof visibilities)[number];
@@ -32,36 +36,48 @@ export interface TestResult {
   readonly maxPoints: number;
   /** One line: what is wrong. */
   readonly verdict: string;
-  /** Everything a student needs to find the mistake; several lines. For a pass: what it covers, or empty. */
+  /** For a failure, several lines that help find the mistake. For a pass, what it covers, or ''. */
   readonly details: string;
   /** Whether this is the failure to look at first in its chapter. */
   readonly isMain?: true;
   readonly finding?: BlamedRule;
   /** The short form of the verdict, for the failure to look at first. */
   readonly problem?: Problem;
-  /** On `safety`: the attacks that an exercise has faced. If `safety` passes, none is left disputed. */
+  /**
+   * Set on `safety`: the attacks (scripted runs against one rule) that an exercise has faced. If
+   * `safety` passes, none is left disputed.
+   */
   readonly attacks?: readonly AttackResult[];
-  /** On `safety` of a safe and finished exercise: a function that it was asked for, and that returns a wrong result. */
+  /** Set on `safety` if a safe, finished exercise has a function that returns a wrong result. */
   readonly wrongFunction?: Problem;
   /** Whether nothing could run, as after a syntax error. */
   readonly failsToLoad?: true;
   /** Whether the test fails only because a rule is still to be written. */
   readonly waitsForTodo?: true;
-  /** A sample of what the node printed, if no run fails. Otherwise, `problem` has the prints, which only the text format shows. */
+  /**
+   * A sample of what the node printed, if no run fails. Otherwise, the prints are in `problem`, and
+   * only the text format shows them.
+   */
   readonly printed?: readonly string[];
-  /** Whether a program was stopped by the clock, so that a faster machine might give another result. */
+  /** Whether the program hit a time limit, so that a faster machine might give another result. */
   readonly wasTooSlow?: true;
-  /** Why an instructor should look at a result: the file may be the wrong one, or not load, the points may be too high, or this computer may be to blame. */
+  /**
+   * Why an instructor should review this result: the file may be the wrong one or fail to load, the
+   * points may be too high, or the grading computer may be to blame.
+   */
   readonly doubt?: string;
   /** Remarks for the student that cost no points, such as a type error. */
   readonly notes?: readonly string[];
   /** Whether one of its notes reports a type error. */
   readonly hasTypeError?: true;
-  /** The fraction of its points that the test earns, whatever its status. Without it, a pass earns all, and a failure none. */
+  /**
+   * The fraction of its points that the test earns, whatever its status. Without it, a pass earns
+   * all of them, and a failure none.
+   */
   readonly share?: number;
   /** The shell command that opens the failing run, on the computer that graded it. */
   readonly command?: string;
-  /** The command that debugs a step of the failing run. Set only when one file is graded in a terminal. */
+  /** The command that debugs a step of the failing run, if one file is graded in a terminal. */
   readonly debug?: DebugCommand & {
     /** The other side of the exchange, if the fault can be there, too. */
     readonly other?: DebugCommand;
@@ -74,7 +90,7 @@ export interface TestResult {
   readonly code?: string;
   /** Set if a course hides the test from its students. */
   readonly visibility?: Visibility;
-  /** A place in the submission, when one is known; the line counts from 1. */
+  /** A location in the submission, if one is known. The line counts from 1. */
   readonly file?: string;
   readonly line?: number;
   /** How long the test took, by the wall clock. */
@@ -110,7 +126,7 @@ export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => sta
 export const timeLimitNote =
   'The clock decided this result: the node was stopped at a limit of time, even when it was graded alone. Another machine may give other points.';
 
-/** `timeLimitNote`, if any of these tests timed out. For formats that don't show the chapter's notes. */
+/** Returns `timeLimitNote` if a test timed out, for formats that don't show a chapter's notes. */
 export const listTimeLimitNotes = (tests: readonly TestResult[]): string[] =>
   tests.some(({ wasTooSlow }) => wasTooSlow) ? [timeLimitNote] : [];
 
@@ -119,7 +135,7 @@ export interface Score {
   readonly maxPoints: number;
 }
 
-/** The points of all these tests together, to a thousandth: 0.1 and 0.2 make 0.3. */
+/** Sums the points, rounded to a thousandth, so that 0.1 and 0.2 make exactly 0.3. */
 export const computeScore = (tests: readonly TestResult[]): Score => ({
   points: sumPoints(tests.map(({ points }) => points)),
   maxPoints: sumPoints(tests.map(({ maxPoints }) => maxPoints)),
@@ -137,8 +153,8 @@ export const sumPoints = (numbers: readonly number[]): number =>
 export function groupTestsByChapter({ tests }: Report): ReadonlyMap<string, readonly TestResult[]> {
   const chapters = new Map<string, TestResult[]>();
   for (const test of tests) {
-    const those = chapters.get(test.chapter);
-    if (those) those.push(test);
+    const chapterTests = chapters.get(test.chapter);
+    if (chapterTests) chapterTests.push(test);
     else chapters.set(test.chapter, [test]);
   }
   return chapters;
@@ -153,7 +169,10 @@ export function tryParseChapterNumber(chapter: string): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-/** The failure to look at first; when nothing fails, the first test that never ran and says why. */
+/**
+ * Prefers a failure that is marked as main or blames a rule, then any failure, and then a test
+ * that never ran and says why.
+ */
 export const findMainFailure = <
   Test extends Pick<TestResult, 'isMain' | 'finding' | 'status' | 'details'>,
 >(
@@ -167,35 +186,49 @@ export const findMainFailure = <
 export const findMainFailureInReport = ({ tests, mainChapter }: Report): TestResult | undefined =>
   findMainFailure(tests.filter(({ chapter }) => chapter === mainChapter)) ?? findMainFailure(tests);
 
-/** Splits the chapters into those that ran and those that didn't. The latter get one line of text per reason. */
+/**
+ * Splits the chapters into those that ran and those that didn't. The latter are summed up in one
+ * line for each reason, such as `04-log, 05-backoff: never ran`.
+ */
 export function splitChaptersByWhetherRan(report: Report): {
   readonly ran: readonly (readonly [chapter: string, tests: readonly TestResult[]])[];
   readonly neverRan: readonly string[];
 } {
   const chapters = [...groupTestsByChapter(report)];
-  const reasons = chapters.map(([, tests]) =>
-    tests.every(({ status, details }) => status === 'missing' && details === '')
-      ? tests[0]?.verdict
-      : undefined,
-  );
-  const neverRan = [...new Set(reasons)].flatMap((reason) => {
-    if (reason === undefined) return [];
-    const names = chapters.flatMap(([name], place) => (reasons[place] === reason ? name : []));
-    const isRange = reasons.lastIndexOf(reason) - reasons.indexOf(reason) === names.length - 1;
-    const which = isRange && names.length > 2 ? `${names[0]} to ${names.at(-1)}` : names.join(', ');
-    return `${which}: ${reason}`;
-  });
-  return { ran: chapters.filter((_, place) => reasons[place] === undefined), neverRan };
+  const reasons = chapters.map(([, tests]) => findWhyChapterNeverRan(tests));
+
+  const neverRan: string[] = [];
+  for (const reason of new Set(reasons)) {
+    if (reason === undefined) continue;
+
+    const names = chapters
+      .filter((_, position) => reasons[position] === reason)
+      .map(([name]) => name);
+    const areAdjacent = reasons.lastIndexOf(reason) - reasons.indexOf(reason) === names.length - 1;
+    const isRange = areAdjacent && names.length > 2;
+    const label = isRange ? `${names[0]} to ${names.at(-1)}` : names.join(', ');
+    neverRan.push(`${label}: ${reason}`);
+  }
+
+  return { ran: chapters.filter((_, position) => reasons[position] === undefined), neverRan };
 }
 
-/** The report in which each hidden test has nothing but its points. */
+/** Returns undefined if a test of the chapter ran, or has details to show. */
+function findWhyChapterNeverRan(tests: readonly TestResult[]): string | undefined {
+  const isBlank = tests.every(({ status, details }) => status === 'missing' && details === '');
+  return isBlank ? tests[0]?.verdict : undefined;
+}
+
+/** Replaces each hidden test with a numbered one that shows little but its status and points. */
 export function redactHiddenTests(report: Report): Report {
-  let count = 0;
+  let hiddenCount = 0;
   const tests = report.tests.map((test): TestResult => {
     if (test.visibility === undefined) return test;
+
+    hiddenCount++;
     const { chapter, status, points, maxPoints } = test;
-    const id = `${chapter}/hidden-${++count}`;
-    const name = `Hidden test ${count}`;
+    const id = `${chapter}/hidden-${hiddenCount}`;
+    const name = `Hidden test ${hiddenCount}`;
     const verdict = status === 'failed' ? 'The course does not show why.' : test.verdict;
     return { id, name, chapter, status, points, maxPoints, verdict, details: '', milliseconds: 0 };
   });

@@ -1,4 +1,7 @@
-// Turns a verdict into one result for each test: the goals, `paper`, and `safety`. score.ts decides which of them fail.
+// Turns a verdict (the failures that the grader found) into one result for each test. There is a
+// test for each goal of the chapter, such as electing a leader, and two more: `paper` fails if the
+// node departs from the Raft paper, and `safety` if it is unsafe. score/score.ts decides which
+// tests fail, and this file adds the explanations. A failure is "charged" if it costs points.
 
 import type { RaftNode } from '../../node/contract.ts';
 import type { UnscoredResult } from './manifest.ts';
@@ -31,34 +34,36 @@ export const buildPassingResult = (
   milliseconds: 0,
 });
 
-/** A result for each test, all with the same verdict. */
+/** Returns a failed result for each test, all with the same verdict. */
 export const failAllTests = (
   assignment: Assignment,
   verdict: string,
-  more: Partial<UnscoredResult> = {},
+  overrides: Partial<UnscoredResult> = {},
 ): UnscoredResult[] =>
   listGradedTests(assignment).map((test) => ({
     ...buildPassingResult(assignment, test),
     status: 'failed',
     verdict,
-    ...more,
+    ...overrides,
   }));
 
 export interface ResultContext {
+  /** The worst failure, with its shortened run and its cause. */
   readonly diagnosis?: Diagnosis | undefined;
-  /** The rule that makes the node break the contract. */
+  /** The rule that makes the node break the contract, which is the interface of a node. */
   readonly causeOfContract?: Cause | undefined;
   /** The diagnosed failure's run, in the forms in which a student can open it. */
   readonly shown?:
     | Pick<UnscoredResult, 'picture' | 'command' | 'trace' | 'notes' | 'debug'>
     | undefined;
   readonly source?: GradedSource | undefined;
-  /** The node that was judged. A verdict asks it what its functions return. */
+  /** The node that was judged. An explanation may call its functions, to quote their results. */
   readonly node?: RaftNode;
   /** The node, with errors that say where they were thrown. */
   readonly traced?: RaftNode | undefined;
-  /** The goals for which a course gives no points. A node can earn the points for safety without them. */
+  /** The goals for which a course gives no points. A node can pass `safety` without them. */
   readonly waived?: readonly string[] | undefined;
+  /** Further notes for the `paper` test. */
   readonly notes?: readonly string[];
 }
 
@@ -67,68 +72,78 @@ export function buildTestResults(
   verdict: Verdict,
   context: ResultContext = {},
 ): UnscoredResult[] {
-  const { contract, gap, departures, differences, milliseconds } = verdict;
+  const { contract, gap, milliseconds } = verdict;
   if (gap !== undefined) {
     return failAllTests(assignment, `The rule ${gap} is still to be written.`, {
       waitsForTodo: true,
     });
   }
-  if (contract !== undefined) {
-    const { causeOfContract: cause, source } = context;
-    const says = `it does not keep the contract: ${contract}`;
-    if (!cause) return failAllTests(assignment, says);
-    const diagnostic = buildDiagnostic(assignment, { breach: says, cause }, source);
-    return failAllTests(assignment, says, {
-      ...renderFullText(diagnostic),
-      problem: renderProblem(diagnostic),
-      ...locateCause(cause, source),
-    });
-  }
-  const resultOf = (
-    test: GradedTest,
-    failure: Failure | string | undefined,
-    took = 0,
-  ): UnscoredResult => ({
-    ...buildPassingResult(assignment, test),
-    code: codeOf(assignment, test),
-    milliseconds: Math.round(took),
-    ...(failure !== undefined && {
-      status: 'failed',
-      ...reportFailure(assignment, failure, context),
-    }),
-  });
-  const { goals } = assignment.rubric;
+  if (contract !== undefined) return failForBrokenContract(assignment, contract, context);
+
   const outcomes = scoreVerdict(assignment, verdict, context.waived);
-  const paper = outcomes.get(paperTest);
-  const safety = outcomes.get(safetyTest);
-  const uncharged = departures.filter((each) => each !== paper).map(describeUnchargedFailure);
-  // If `paper` passes only because a missed goal has cost points already, the departures are listed under that goal.
-  const missed = paper === undefined && uncharged.length > 0 ? [...verdict.missed.keys()] : [];
-  const charged = missed.find(({ name }) => !context.waived?.includes(name)) ?? missed[0];
-  const notes = [
+  const buildResult = (test: GradedTest, elapsedMs = 0): UnscoredResult => {
+    const passing = {
+      ...buildPassingResult(assignment, test),
+      code: formatAsTapeCode(assignment, test),
+      milliseconds: Math.round(elapsedMs),
+    };
+    const failure = outcomes.get(test);
+    if (failure === undefined) return passing;
+    return { ...passing, status: 'failed', ...reportFailure(assignment, failure, context) };
+  };
+
+  // If `paper` passes only because a missed goal has cost points already, the departures from the
+  // paper are listed under that goal.
+  const paperFailure = outcomes.get(paperTest);
+  const departureNotes = verdict.departures
+    .filter((departure) => departure !== paperFailure)
+    .map(describeUnchargedFailure);
+  const passesDespiteDepartures = paperFailure === undefined && departureNotes.length > 0;
+  const chargedGoal = passesDespiteDepartures ? findChargedGoal(verdict, context) : undefined;
+  const paperNotes = [
     ...(context.notes ?? []),
-    ...(charged ? [] : uncharged),
-    ...differences.map(describeUnchargedFailure),
+    ...(chargedGoal ? [] : departureNotes),
+    ...verdict.differences.map(describeUnchargedFailure),
   ];
+
+  const goalResults = assignment.rubric.goals.map((goal) => {
+    const notes = goal === chargedGoal ? [notChargedTwice, ...departureNotes] : [];
+    return appendResultNotes(buildResult(goal, milliseconds.get(goal)), notes);
+  });
+  const paper = appendResultNotes(buildResult(paperTest), paperNotes);
+  // The time of the runs that have no goal is stored under `undefined`.
+  const safety = buildResult(safetyTest, milliseconds.get(undefined));
+  const isSafe = outcomes.get(safetyTest) === undefined;
   return [
-    ...goals.map((goal) =>
-      appendResultNotes(
-        resultOf(goal, outcomes.get(goal), milliseconds.get(goal)),
-        goal === charged ? [notChargedTwice, ...uncharged] : [],
-      ),
-    ),
-    {
-      ...appendResultNotes(resultOf(paperTest, paper), notes),
-      ...(charged && { details: describeLeftOut(charged) }),
-    },
-    {
-      ...resultOf(safetyTest, safety, milliseconds.get(undefined)),
-      ...(safety === undefined && { details: describeCoverage(assignment, verdict) }),
-    },
+    ...goalResults,
+    chargedGoal ? { ...paper, details: describeUncountedDepartures(chargedGoal) } : paper,
+    isSafe ? { ...safety, details: describeCoverage(assignment, verdict) } : safety,
   ];
 }
 
-/** What a pass of `safety` covers. */
+function failForBrokenContract(
+  assignment: Assignment,
+  breach: string,
+  { causeOfContract: cause, source }: ResultContext,
+): UnscoredResult[] {
+  const says = `it does not keep the contract: ${breach}`;
+  if (!cause) return failAllTests(assignment, says);
+
+  const diagnostic = buildDiagnostic(assignment, { breach: says, cause }, source);
+  return failAllTests(assignment, says, {
+    ...renderFullText(diagnostic),
+    problem: renderProblem(diagnostic),
+    ...locateCause(cause, source),
+  });
+}
+
+/** Returns the first missed goal, preferring a goal that is worth points. */
+function findChargedGoal({ missed }: Verdict, { waived }: ResultContext): GradedTest | undefined {
+  const goals = [...missed.keys()];
+  return goals.find(({ name }) => !waived?.includes(name)) ?? goals[0];
+}
+
+/** Says what a pass of `safety` covers. Small cases are runs for every case up to some size. */
 function describeCoverage({ rubric, untested }: Assignment, { covered }: Verdict): string {
   const kinds = rubric.smallCases.map((kind) => {
     const count = covered.get(kind) ?? 0;
@@ -147,7 +162,8 @@ export const appendResultNotes = (
 ): UnscoredResult =>
   notes.length > 0 ? { ...result, notes: [...(result.notes ?? []), ...notes] } : result;
 
-function codeOf({ rubric: { checks } }: Assignment, test: GradedTest): string {
+/** Returns the assertions that a tape suite would make for this test. */
+function formatAsTapeCode({ rubric: { checks } }: Assignment, test: GradedTest): string {
   if (test === safetyTest) return checks.filter(isAboutSafety).map(formatCheckAssertion).join('\n');
   if (test !== paperTest) return formatGoalAssertion(test);
   return checks
@@ -158,7 +174,7 @@ function codeOf({ rubric: { checks } }: Assignment, test: GradedTest): string {
 
 const notChargedTwice = `The node also departs from the paper, as follows. That costs no extra points in "${paperTest.title}", because the same mistake may be why it misses a goal.`;
 
-const describeLeftOut = ({ title }: GradedTest) =>
+const describeUncountedDepartures = ({ title }: GradedTest) =>
   `This test doesn't count the departures listed under "${title}", so that no mistake costs twice. They still need a repair.`;
 
 function reportFailure(
@@ -167,31 +183,32 @@ function reportFailure(
   { diagnosis, shown, source, node, traced }: ResultContext,
 ): Partial<UnscoredResult> {
   if (typeof failure === 'string') return { verdict: failure };
+
   const isMain = diagnosis?.original === failure;
-  const thrownAt = traced ? findThrowStack(traced, isMain ? diagnosis.shortest : failure) : [];
+  const explainedRun = isMain ? diagnosis.shortest : failure;
+  const throwStack = traced ? findThrowStack(traced, explainedRun) : [];
+  const throwLocation = throwStack[0];
   const subject = isMain ? diagnosis : { undiagnosed: failure };
-  const diagnostic = buildDiagnostic(assignment, subject, source, thrownAt, node);
-  if (!isMain) return { ...renderFullText(diagnostic), ...thrownAt[0] };
-  const { cause } = diagnosis;
+  const diagnostic = buildDiagnostic(assignment, subject, source, throwStack, node);
+  if (!isMain) return { ...renderFullText(diagnostic), ...throwLocation };
+
   return {
     ...renderFullText(diagnostic),
     isMain: true,
     problem: renderProblem(diagnostic),
     ...shown,
-    ...(cause && {
-      finding: {
-        rule: cause.rule,
-        paper: cause.paper,
-        condition: cause.condition,
-        step: cause.step,
-      },
-      ...locateCause(cause, source),
-    }),
-    ...thrownAt[0],
+    ...(diagnosis.cause && reportCause(diagnosis.cause, source)),
+    // The line that throws is more exact than the line of the rule, so it overrides that location.
+    ...throwLocation,
   };
 }
 
-/** A pass of `safety` counts only once every rule is the student's. */
+function reportCause(cause: Cause, source: GradedSource | undefined): Partial<UnscoredResult> {
+  const { rule, paper, condition, step } = cause;
+  return { finding: { rule, paper, condition, step }, ...locateCause(cause, source) };
+}
+
+/** Turns a pass of `safety` into a failure. It counts only once the student wrote every rule. */
 export const markWaitingForTodo = (
   safety: UnscoredResult,
   unwritten: readonly string[],
@@ -203,18 +220,21 @@ export const markWaitingForTodo = (
   waitsForTodo: true,
 });
 
-/** The results of an exercise in which our rules stood in for some. Where no attacks decide, a pass earns the share of the rules that are written. */
+/**
+ * Adjusts the results of an exercise in which reference rules ran in place of unwritten ones.
+ * Unless attacks have set a test's share already, a pass earns the share of the written rules.
+ */
 export function markResultsUnfinished(
   results: readonly UnscoredResult[],
   unwritten: readonly string[],
-  gaps: number,
+  ruleCount: number,
 ): UnscoredResult[] {
-  const share = 1 - unwritten.length / gaps;
-  const whyShare = `With ${gaps - unwritten.length} of ${gaps} rules written, a test that passes earns that share of its points.`;
+  const share = 1 - unwritten.length / ruleCount;
+  const shareNote = `With ${ruleCount - unwritten.length} of ${ruleCount} rules written, a test that passes earns that share of its points.`;
   return results.map((result) => {
     if (result.status !== 'passed' || result.share !== undefined) return result;
     return result.id.endsWith(`/${safetyTest.name}`)
       ? markWaitingForTodo(result, unwritten)
-      : { ...result, share, details: `${result.details} ${whyShare}`.trimStart() };
+      : { ...result, share, details: `${result.details} ${shareNote}`.trimStart() };
   });
 }

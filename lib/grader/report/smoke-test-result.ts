@@ -1,17 +1,18 @@
-// What a smoke test reports to a live screen: at most one failure, and no points.
+// A smoke test plays only some of the grader's runs, to give quick feedback while a student edits.
+// This file defines what it reports: at most one failure, and no points.
 
 import type { UnscoredResult } from './manifest.ts';
 import type { BlamedRule } from './report.ts';
 import type { Problem } from '../../exercise/problem.ts';
 
 export interface SmokeTestResult {
-  /** Nothing if all went well so far. */
+  /** Undefined if no run has failed so far. */
   readonly failure: Problem | undefined;
-  /** The run that the failure speaks of, as the text of a trace, and its cause. */
+  /** The failing run, as the text of a trace, and the rule to blame. */
   readonly run?: { readonly trace: string; readonly finding: BlamedRule };
 }
 
-/** Only the explained failure is kept: the other results would take runs that were not played for passed. */
+/** Keeps only the main failure. The other results would count unplayed runs as passed. */
 export const toSmokeTestResult = (results: readonly UnscoredResult[]): SmokeTestResult => ({
   failure: results.find(({ isMain }) => isMain)?.problem,
 });

@@ -1,14 +1,15 @@
-// Our own goals, checks, and attacks as the code of a tape suite.
+// Writes the line of code with which a tape suite would test a built-in goal, check, or attack,
+// such as `keeps(t, 'Election Safety');`. Reports show these lines as the source of a test.
 
 import type { Check } from '../../checks/stakes.ts';
 import type { Trial } from '../../trials/trial.ts';
 
-const quoted = (text: string) => `'${text.replaceAll("'", "\\'")}'`;
+const quote = (text: string) => `'${text.replaceAll("'", "\\'")}'`;
 
 export const formatGoalAssertion = ({ name }: Pick<Trial, 'name'>): string =>
-  `reaches(t, ${quoted(name)});`;
+  `reaches(t, ${quote(name)});`;
 
-export const formatAttackAssertion = (name: string): string => `survives(t, ${quoted(name)});`;
+export const formatAttackAssertion = (name: string): string => `survives(t, ${quote(name)});`;
 
 export const formatCheckAssertion = ({ property }: Check): string =>
-  `keeps(t, ${quoted(property.name)});`;
+  `keeps(t, ${quote(property.name)});`;

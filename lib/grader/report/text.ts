@@ -1,4 +1,6 @@
-// The report for people, in a terminal: every test that ran in a line, and then the main failure and the score.
+// Writes a report as text for a terminal: a line for every test that ran, then the explanation of
+// the main failure (the one to look at first), and the score. Explanations can contain text from
+// the submission, so they are quoted behind a `│`, where they can't pass for the grader's lines.
 
 import type { TerminalStyle } from '../../terminal/text.ts';
 import { stripStyles, applyStyle, displayWidthOf, wrapToColumns } from '../../terminal/text.ts';
@@ -19,6 +21,8 @@ import {
 } from './sanitize.ts';
 import { splitOffPartialCredit } from './partial-credit.ts';
 
+const maxColumns = 80;
+
 const marks: Readonly<Record<TestStatus, { mark: string; style: TerminalStyle }>> = {
   passed: { mark: '✓', style: 'good' },
   failed: { mark: '✗', style: 'bad' },
@@ -26,119 +30,129 @@ const marks: Readonly<Record<TestStatus, { mark: string; style: TerminalStyle }>
 };
 
 interface Options {
+  /** Whether to use colors. This also implies a terminal, for which long commands are wrapped. */
   readonly color?: boolean;
-  /** The only chapter whose tests are shown. The score is still that of all. */
+  /** The only chapter whose tests are shown. The score still covers all chapters. */
   readonly only?: string;
   /** Whether to leave out the explanations of failures. */
   readonly isList?: boolean;
 }
 
-/** The report as text. `color` implies a terminal. Text that a submission can influence is quoted behind a `│`. */
 export function formatTextReport(
   report: Report,
   { color = false, only, isList }: Options = {},
 ): string {
   const { error, submission } = report;
   if (report.isUngraded) {
-    return [
-      sanitizeLine(submission),
-      '',
-      'It was not graded:',
-      ...quoteBehindBar(error ?? ''),
-      '',
-    ].join('\n');
+    const reason = quoteBehindBar(error ?? '');
+    return [sanitizeLine(submission), '', 'It was not graded:', ...reason, ''].join('\n');
   }
+
   const main = error === undefined ? findMainFailureInReport(report) : undefined;
   const { ran, neverRan } = splitChaptersByWhetherRan(report);
-  const shown = ran.filter(([chapter]) => only === undefined || chapter === only);
-  // Other failures with a run are explained too, because the main failure doesn't cover a course's own tests.
-  const withRuns = shown
-    .flatMap(([, tests]) => tests)
-    .filter((test) => test !== main && test.command !== undefined);
-  const printed = new Set(main && [main.verdict]);
-  const sections: string[][] = [
-    [
-      applyStyle('strong', sanitizeLine(submission)),
-      ...listGradedFiles(report)
-        .filter((file) => file !== submission)
-        .map((file) => `Graded file: ${sanitizeLine(file)}`),
-    ],
-    ...shown.map(([chapter, tests]) => [
-      applyStyle('strong', `${sanitizeLine(chapter)}: ${formatScore(tests)}`),
-      ...listLines(tests, printed),
-    ]),
-  ];
-  const explained = [
-    ...withRuns
-      .filter(
-        (test, place) =>
-          ![main, ...withRuns.slice(0, place)].some(
-            (told) => told && isSameMistake(test, told, report),
-          ),
-      )
-      .map((test) => failureLines(test, color)),
-    ...(main ? [failureLines(main, color)] : []),
-    ...(error === undefined
-      ? []
-      : [[applyStyle('bad', 'It could not run:'), ...quoteBehindBar(error)]]),
-  ];
-  return [
-    ...sections,
-    ...(isList ? [] : explained),
-    [...neverRan.flatMap(neverRanLines), ...scoreLines(report)],
-  ]
-    .map((lines) => joinLines(lines, color))
-    .join('\n');
+  const shownChapters = ran.filter(([chapter]) => only === undefined || chapter === only);
+  const sections = [formatHeading(report)];
+
+  // The list doesn't repeat a text, and leaves the main failure's verdict to its explanation.
+  const seenTexts = new Set(main ? [main.verdict] : []);
+  for (const [chapter, tests] of shownChapters) {
+    const title = applyStyle('strong', `${sanitizeLine(chapter)}: ${formatScore(tests)}`);
+    sections.push([title, ...formatTestList(tests, seenTexts)]);
+  }
+
+  if (!isList) {
+    const shownTests = shownChapters.flatMap(([, tests]) => tests);
+    for (const test of selectFailuresToExplain(shownTests, main, report)) {
+      sections.push(formatFailureLines(test, color));
+    }
+    if (error !== undefined) {
+      sections.push([applyStyle('bad', 'It could not run:'), ...quoteBehindBar(error)]);
+    }
+  }
+
+  sections.push([...neverRan.flatMap(formatNeverRan), ...formatScoreLines(report)]);
+  return sections.map((lines) => joinLines(lines, color)).join('\n');
 }
 
 const joinLines = (lines: readonly string[], color: boolean) =>
-  lines.map((each) => `${color ? each : stripStyles(each)}\n`).join('');
+  lines.map((line) => `${color ? line : stripStyles(line)}\n`).join('');
 
-/** One failure in full: its name, its explanation, and the commands that open its run. */
-export const formatTestFailure = (test: TestResult, color: boolean): string =>
-  joinLines(failureLines(test, color), color);
+function formatHeading(report: Report): string[] {
+  const otherFiles = listGradedFiles(report).filter((file) => file !== report.submission);
+  return [
+    applyStyle('strong', sanitizeLine(report.submission)),
+    ...otherFiles.map((file) => `Graded file: ${sanitizeLine(file)}`),
+  ];
+}
 
-/** Whether two chapters' main failures are one bug in one file, even if it shows at different steps. */
-const isSameMistake = (one: TestResult, other: TestResult, { files }: Report) =>
-  one.isMain &&
-  other.isMain &&
-  (one.finding !== undefined || one.verdict === other.verdict) &&
-  one.finding?.rule === other.finding?.rule &&
-  files?.get(one.chapter) === files?.get(other.chapter);
+/**
+ * Returns the failures that have a run to open, once for each mistake, and then the main failure.
+ * The main failure alone would not cover a course's own tests.
+ */
+function selectFailuresToExplain(
+  tests: readonly TestResult[],
+  main: TestResult | undefined,
+  report: Report,
+): TestResult[] {
+  const mainFailures = main ? [main] : [];
+  const withRuns = tests.filter((test) => test !== main && test.command !== undefined);
+  const distinct = withRuns.filter((test, position) => {
+    const preferred = [...mainFailures, ...withRuns.slice(0, position)];
+    return !preferred.some((other) => isSameMistake(test, other, report));
+  });
+  return [...distinct, ...mainFailures];
+}
 
-const neverRanLines = (line: string): string[] =>
-  wrapToColumns(sanitizeLine(line, 1000), columns - 2).map(
-    (row, place) =>
-      `${place === 0 ? applyStyle(marks.missing.style, marks.missing.mark) : ' '} ${row}`,
-  );
+/** Whether two chapters' main failures are one bug in one file, even if their steps differ. */
+function isSameMistake(one: TestResult, other: TestResult, { files }: Report): boolean {
+  if (!one.isMain || !other.isMain) return false;
+  if (files?.get(one.chapter) !== files?.get(other.chapter)) return false;
+  if (one.finding?.rule !== other.finding?.rule) return false;
+  // If no rule is blamed, only the verdicts can be compared.
+  return one.finding !== undefined || one.verdict === other.verdict;
+}
 
-function listLines(ofChapter: readonly TestResult[], printed: Set<string>): string[] {
-  const { credit, tests } = splitOffPartialCredit(ofChapter);
+function formatNeverRan(line: string): string[] {
+  const mark = applyStyle(marks.missing.style, marks.missing.mark);
+  const rows = wrapToColumns(sanitizeLine(line, 1000), maxColumns - 2);
+  return rows.map((row, position) => `${position === 0 ? mark : ' '} ${row}`);
+}
+
+function formatTestList(chapterTests: readonly TestResult[], seenTexts: Set<string>): string[] {
+  const { credit, tests } = splitOffPartialCredit(chapterTests);
   return [
     ...credit.flatMap((sentence) => wrapInMargin(sentence, '  ')),
     ...tests.flatMap((test) => [
-      ...testLines(test, printed),
+      ...formatListEntry(test, seenTexts),
       ...formatTestNotes(test).flatMap((note) => wrapInMargin(note, '    │ ')),
     ]),
   ];
 }
 
-/** A test's line in the list, with its verdict, or what a pass covers, unless `printed` has that text already. */
-function testLines(test: TestResult, printed: Set<string>): string[] {
+/**
+ * Formats a test's line, followed by its verdict or by what a pass covers. That text is left out
+ * if `seenTexts` has it, and is added to the set otherwise.
+ */
+function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
   const { status, verdict, details } = test;
   const { mark, style } = marks[status];
   const line = `  ${applyStyle(style, mark)} ${formatNameWithPoints(test)}`;
   if (status === 'missing') return [`${line}: ${sanitizeLine(verdict)}`];
-  const says = status === 'passed' ? details : verdict;
-  if ((status === 'passed' && !details) || printed.has(says)) return [line];
-  printed.add(says);
-  return [
-    line,
-    ...wrapInMargin(sanitizeLine(says, status === 'passed' ? 1000 : undefined), '    │ '),
-  ];
+  if (status === 'passed' && !details) return [line];
+
+  const text = status === 'passed' ? details : verdict;
+  if (seenTexts.has(text)) return [line];
+  seenTexts.add(text);
+
+  const safeText = status === 'passed' ? sanitizeLine(text, 1000) : sanitizeLine(text);
+  return [line, ...wrapInMargin(safeText, '    │ ')];
 }
 
-function failureLines(test: TestResult, isTerminal: boolean): string[] {
+/** Formats one failure in full: its name, its explanation, and the commands that open its run. */
+export const formatTestFailure = (test: TestResult, color: boolean): string =>
+  joinLines(formatFailureLines(test, color), color);
+
+function formatFailureLines(test: TestResult, isTerminal: boolean): string[] {
   const { mark, style } = marks[test.status];
   const printed = test.problem?.printed ?? [];
   return [
@@ -149,36 +163,44 @@ function failureLines(test: TestResult, isTerminal: boolean): string[] {
   ];
 }
 
-/** What to type to see the run of a failure, and to debug its step. */
+/** Formats the commands that show the run of a failure, and that debug its steps. */
 export function formatReplayCommands(
   { command, debug }: TestResult,
   isTerminal: boolean,
 ): string[] {
-  const steps = debug ? [debug, debug.other ?? []].flat() : [];
-  return [
-    ...(command === undefined ? [] : commandLines('See this run:', command, isTerminal)),
-    ...steps
-      .toSorted((one, other) => one.step - other.step)
-      .flatMap((each) => commandLines(`Debug step ${each.step}:`, each.command, isTerminal)),
-  ];
+  const lines = command === undefined ? [] : wrapCommand('See this run:', command, isTerminal);
+  if (!debug) return lines;
+
+  const debugSteps = debug.other ? [debug, debug.other] : [debug];
+  for (const debugStep of debugSteps.toSorted((a, b) => a.step - b.step)) {
+    lines.push(...wrapCommand(`Debug step ${debugStep.step}:`, debugStep.command, isTerminal));
+  }
+  return lines;
 }
 
-/** A terminal would wrap a long command inside a word. So it is broken between words, as a shell reads it. */
-function commandLines(label: string, typed: string, isTerminal: boolean): string[] {
-  // Every space in a path has to stay as it is.
-  const command = sanitizeLines(typed).replaceAll('\n', ' ');
-  const whole = `${label} ${command}`;
-  if (!isTerminal || whole.length <= columns) return [whole];
-  if (command.length <= columns) return [label, command];
-  const continued = ' \\';
-  const rows = [label];
-  // A space in quotes belongs to its word.
-  for (const word of command.match(/(?:'[^']*'|"[^"]*"|\\.|\S)+/g) ?? []) {
-    const row = rows.pop() ?? '';
-    const fits = `${row} ${word}${continued}`.length <= columns;
-    rows.push(...(fits ? [`${row} ${word}`] : [row + continued, `  ${word}`]));
+/** Matches a word as a shell reads it, so `run 'my file' a\ b` has three. */
+const shellWord = /(?:'[^']*'|"[^"]*"|\\.|\S)+/g;
+
+/** A terminal would wrap a long command inside a word, so this breaks it between words. */
+function wrapCommand(label: string, rawCommand: string, isTerminal: boolean): string[] {
+  // `sanitizeLine` would collapse the spaces in a path.
+  const command = sanitizeLines(rawCommand).replaceAll('\n', ' ');
+  const oneLine = `${label} ${command}`;
+  if (!isTerminal || oneLine.length <= maxColumns) return [oneLine];
+  if (command.length <= maxColumns) return [label, command];
+
+  const continuation = ' \\';
+  const fullRows: string[] = [];
+  let row = label;
+  for (const word of command.match(shellWord) ?? []) {
+    if (`${row} ${word}${continuation}`.length <= maxColumns) {
+      row += ` ${word}`;
+    } else {
+      fullRows.push(row + continuation);
+      row = `  ${word}`;
+    }
   }
-  return rows;
+  return [...fullRows, row];
 }
 
 /** Sanitizes and wraps text that a submission can influence, and starts each row with `│`. */
@@ -187,28 +209,29 @@ export const quoteBehindBar = (text: string): string[] =>
     .split('\n')
     .flatMap((line) => wrapInMargin(line.replaceAll('\t', '    '), '  │ '));
 
-const columns = 80;
-
-/** A line as rows that each begin with the margin. An indented or marked line goes on with a deeper indent. */
+/**
+ * Wraps a line into rows that each begin with `margin`. If the line is indented, or marked with
+ * `▶`, its later rows are indented by two more columns.
+ */
 function wrapInMargin(line: string, margin: string): string[] {
-  if (displayWidthOf(margin + line) <= columns) return [(margin + line).trimEnd()];
-  const [indent = ''] = /^(?:▶ | {0,8})/.exec(line) ?? [];
-  const width = columns - margin.length - (indent ? indent.length + 2 : 0);
-  return wrapToColumns(line.slice(indent.length).trimStart(), width).map((row, place) =>
-    `${margin}${place > 0 && indent ? ' '.repeat(indent.length + 2) : indent}${row}`.trimEnd(),
-  );
+  if (displayWidthOf(margin + line) <= maxColumns) return [(margin + line).trimEnd()];
+
+  const firstIndent = /^(?:▶ | {0,8})/.exec(line)?.[0] ?? '';
+  const laterIndent = firstIndent ? ' '.repeat(firstIndent.length + 2) : '';
+  const width = maxColumns - margin.length - laterIndent.length;
+  const rows = wrapToColumns(line.slice(firstIndent.length).trimStart(), width);
+  return rows.map((row, position) => {
+    const indent = position === 0 ? firstIndent : laterIndent;
+    return `${margin}${indent}${row}`.trimEnd();
+  });
 }
 
-function scoreLines({ seed, tests }: Report): string[] {
-  const number = (wanted: TestStatus) => tests.filter(({ status }) => status === wanted).length;
-  const counted = [
-    `${number('passed')} passed`,
-    `${number('failed')} failed`,
-    `${number('missing')} never ran`,
-  ];
-  const good = tests.length > 0 && tests.every(isPassed);
+function formatScoreLines({ seed, tests }: Report): string[] {
+  const count = (wanted: TestStatus) => tests.filter(({ status }) => status === wanted).length;
+  const counts = `${count('passed')} passed, ${count('failed')} failed, ${count('missing')} never ran`;
+  const isSuccess = tests.length > 0 && tests.every(isPassed);
   return [
-    applyStyle(good ? 'good' : 'bad', `${formatScore(tests)}: ${counted.join(', ')}.`),
+    applyStyle(isSuccess ? 'good' : 'bad', `${formatScore(tests)}: ${counts}.`),
     ...(seed === undefined ? [] : [`Graded with --seed ${seed}.`]),
   ];
 }

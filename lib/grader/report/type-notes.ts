@@ -1,16 +1,17 @@
-// Words type errors as notes, for where the code is not shown with them.
+// Formats a submission's type errors as one-line notes, for output that doesn't show the code.
+// Each note therefore quotes the faulty expression, unless the compiler's message does so already.
 
 import type { TypeMistake } from '../sandbox/type-check.ts';
 
-/** A note for each of the first few, and one that counts the rest. */
+/** Returns a note for each of the first `maxShown` errors, and a note that counts the rest. */
 export function formatTypeNotes(mistakes: readonly TypeMistake[], maxShown: number): string[] {
-  const more = mistakes.length - maxShown;
-  return [
-    ...mistakes.slice(0, maxShown).map(({ file, line, expression, message }) => {
-      const quoted = `\`${expression}\``;
-      const place = message.includes(quoted) ? '' : `, at ${quoted}`;
-      return `Type error in ${file}:${line}${place}: ${message}`;
-    }),
-    ...(more > 0 ? [`Further type errors: ${more}.`] : []),
-  ];
+  const notes = mistakes.slice(0, maxShown).map(({ file, line, expression, message }) => {
+    const quoted = `\`${expression}\``;
+    const atExpression = message.includes(quoted) ? '' : `, at ${quoted}`;
+    return `Type error in ${file}:${line}${atExpression}: ${message}`;
+  });
+
+  const omittedCount = mistakes.length - maxShown;
+  if (omittedCount > 0) notes.push(`Further type errors: ${omittedCount}.`);
+  return notes;
 }

@@ -1,4 +1,6 @@
-// Calls a function that an exercise asks for, and says so if it returns something else than its task demands.
+// Some exercises ask for a function that later chapters call, such as the size of a quorum. A node
+// can pass every run although that function is wrong. This file calls it directly, for clusters of
+// each size that the exercise's task lists, and describes the first wrong result.
 
 import type { Chapter } from '../../chapter/scenario.ts';
 import type { ExactResults } from '../../chapter/task.ts';
@@ -11,33 +13,39 @@ import { JsonNode } from '../sandbox/json-node.ts';
 
 const maxCharactersShown = 150;
 
-/** Undefined if each such function is right, or if the exercise doesn't export it. */
+/** Returns undefined if each such function is right, or if the exercise doesn't export it. */
 export function findWrongFunction(
   { tasks = {} }: Chapter,
   node: RaftNode,
   source: GradedSource | undefined,
 ): Problem | undefined {
   if (!(node instanceof JsonNode)) return undefined;
+
   for (const [rule, { exactResults }] of Object.entries(tasks)) {
-    const says = exactResults && sayWrongResult(exactResults, node);
-    if (!says) continue;
+    if (!exactResults) continue;
+    const description = describeWrongResult(exactResults, node);
+    if (!description) continue;
+
     const declarations = source ? listTopLevelDeclarations(createIsolatedModule(source)) : [];
     const code = declarations
       .filter(({ name }) => name === exactResults.function)
       .map(({ file, line, lines }) => ({ file, line, lines }));
-    return { ...says, rules: [rule], code };
+    return { ...description, rules: [rule], code };
   }
   return undefined;
 }
 
-function sayWrongResult({ function: name, meaning, bySize }: ExactResults, node: JsonNode) {
-  const wrong = bySize
-    .map((expected, place) => ({ size: place + 1, expected }))
-    .map((each) => ({ ...each, outcome: callInCluster(node, name, each.size) }))
-    .filter(({ outcome, expected }) => outcome !== undefined && outcome !== `returns ${expected}`);
-  const [first] = wrong;
+function describeWrongResult({ function: name, meaning, bySize }: ExactResults, node: JsonNode) {
+  const calls = bySize.map((expected, position) => {
+    const size = position + 1;
+    return { size, expected, outcome: callInCluster(node, name, size) };
+  });
+  const [first, ...otherWrongCalls] = calls.filter(
+    ({ outcome, expected }) => outcome !== undefined && outcome !== `returns ${expected}`,
+  );
   if (!first) return undefined;
-  const others = wrong.slice(1).map(({ size }) => String(size));
+
+  const otherSizes = otherWrongCalls.map(({ size }) => String(size));
   const cluster = `a cluster of ${first.size} ${first.size === 1 ? 'node' : 'nodes'}`;
   const says = `In ${cluster}, ${name}(me) ${first.outcome}, but ${meaning} is ${first.expected}.`;
 
@@ -48,16 +56,21 @@ function sayWrongResult({ function: name, meaning, bySize }: ExactResults, node:
       : '';
   return {
     says: says + aboutParameter,
-    facts: others.length > 0 ? [`It is also wrong for ${list(others)} nodes.`] : [],
+    facts: otherSizes.length > 0 ? [`It is also wrong for ${list(otherSizes)} nodes.`] : [],
     background: [
       `Later chapters call it with the node's state, as ${name}(me), and need the exact number.`,
     ],
   };
 }
 
-/** `returns 2`, or what the function throws. Undefined if there is no such function. */
+/**
+ * Calls the function on the initial state of node A, and returns a phrase such as `returns 2` or
+ * `fails with "…"`. Returns undefined if there is no such function.
+ */
 function callInCluster(node: JsonNode, name: string, size: number): string | undefined {
-  const peers = Array.from({ length: size - 1 }, (_, place) => String.fromCharCode(66 + place));
+  const peers = Array.from({ length: size - 1 }, (_, position) =>
+    String.fromCharCode('B'.charCodeAt(0) + position),
+  );
   try {
     const returned = node.callExport(name, node.init('A', peers));
     return returned && `returns ${returned.slice(0, maxCharactersShown)}`;
