@@ -1,4 +1,5 @@
-// Puts a failed assertion of a course's test into words.
+// Turns a failed assertion from a course's tape suite into the text of a test result: a one-line
+// verdict, and details with the compared values and the line in the suite.
 
 import { inspect } from 'node:util';
 import type { FailedAssertion } from './test-log.ts';
@@ -10,6 +11,7 @@ export interface SuiteNames {
   readonly shown: string;
 }
 
+/** `diagnosis` is the grader's explanation of the failing run, if it has one. */
 export function describeFailedAssertion(
   failed: FailedAssertion,
   file?: SuiteNames,
@@ -17,26 +19,27 @@ export function describeFailedAssertion(
 ) {
   const { name = '', operator, expected, actual, error } = failed;
   const thrown = operator === 'error' && error instanceof Error ? error : undefined;
-  const value = (each: unknown) =>
-    inspect(each, { depth: 4, breakLength: 70, maxStringLength: 2000 });
-  const values =
-    thrown || !('actual' in failed)
-      ? []
-      : [`expected: ${value(expected)}`, `actual:   ${value(actual)}`];
-  const stack = error instanceof Error ? (error.stack ?? '') : '';
-  const [, line] = (file && /^:(\d+)/.exec(stack.split(file.path)[1] ?? '')) ?? [];
-  const [verdict = '', ...more] = (
-    error instanceof UnmetExpectation ? error.message : (diagnosis ?? thrown?.message ?? name)
-  ).split('\n');
-  return {
-    verdict,
-    details: [
-      ...more,
-      ...values,
-      ...(file && line ? [`in the test at ${file.shown}:${line}`] : []),
-    ].join('\n'),
-    ...((thrown instanceof TypeError || thrown instanceof ReferenceError) && {
-      isBroken: true as const,
-    }),
-  };
+  const message =
+    error instanceof UnmetExpectation ? error.message : (diagnosis ?? thrown?.message ?? name);
+  const [verdict = '', ...details] = message.split('\n');
+
+  if (!thrown && 'actual' in failed) {
+    details.push(`expected: ${formatValue(expected)}`, `actual:   ${formatValue(actual)}`);
+  }
+  const line = file && findLineInSuite(error, file);
+  if (file && line) details.push(`in the test at ${file.shown}:${line}`);
+
+  // These errors suggest a mistake in the test itself, such as a call of a missing function.
+  const isBroken = thrown instanceof TypeError || thrown instanceof ReferenceError;
+  return { verdict, details: details.join('\n'), ...(isBroken && { isBroken }) };
+}
+
+const formatValue = (value: unknown) =>
+  inspect(value, { depth: 4, breakLength: 70, maxStringLength: 2000 });
+
+/** Reads the line from the suite's first stack frame: 12 in `at /course/suite.ts:12:5`. */
+function findLineInSuite(error: unknown, file: SuiteNames): string | undefined {
+  if (!(error instanceof Error)) return undefined;
+  const afterPath = error.stack?.split(file.path)[1] ?? '';
+  return /^:(\d+)/.exec(afterPath)?.[1];
 }

@@ -1,4 +1,5 @@
-// Tells from the source of a test whether it ends by `t.end` or `t.plan`. A run can't tell: the call may come from a timer.
+// Tells from the source of a tape test whether it ends itself, with `t.end` or `t.plan`. Running
+// the test can't tell, because the call may come later, from a timer.
 
 import type { SyntaxTreeNode } from '../../exercise/lezer-tree.ts';
 import {
@@ -10,30 +11,39 @@ import {
   parseSyntaxTree,
 } from '../../exercise/lezer-tree.ts';
 
-const isEnding = (name: string | undefined) => name === 'end' || name === 'plan';
+const isEndOrPlan = (name: string | undefined) => name === 'end' || name === 'plan';
 
-const takesEnding = (pattern: SyntaxTreeNode | undefined) =>
+/** Matches a pattern such as `{ equal, end }`. */
+const isPatternWithEndOrPlan = (pattern: SyntaxTreeNode | undefined) =>
   pattern?.kind === 'ObjectPattern' &&
-  itemsOf(pattern).some((field) => isEnding(propertyKeyOf(field)));
+  itemsOf(pattern).some((field) => isEndOrPlan(propertyKeyOf(field)));
 
+/** `source` is the text of the test's function. */
 export function endsExplicitly(source: string): boolean {
-  const all = flattenTree(parseSyntaxTree(`(${source})`));
-  const [parameter] = itemsOf(all.find(({ kind }) => kind === 'ParamList'));
-  const callsEnding = all.some((each) => isEnding(calleeNameOf(each)));
-  if (parameter?.kind === 'Spread') return callsEnding;
-  if (parameter?.kind !== 'VariableDefinition') return takesEnding(parameter);
-  const isTest = (each: SyntaxTreeNode | undefined) =>
-    splitDottedName(each).join('.') === parameter.text;
-  const members = all.filter(
-    (each) => each.kind === 'MemberExpression' && isTest(each.children[0]),
+  const nodes = flattenTree(parseSyntaxTree(`(${source})`));
+  const [parameter] = itemsOf(nodes.find(({ kind }) => kind === 'ParamList'));
+  const callsEndOrPlan = nodes.some((node) => isEndOrPlan(calleeNameOf(node)));
+
+  // In `(...args) => …`, the test object has no name, so a call on any object counts.
+  if (parameter?.kind === 'Spread') return callsEndOrPlan;
+  // The parameter may be destructured, as in `({ end }) => …`.
+  if (parameter?.kind !== 'VariableDefinition') return isPatternWithEndOrPlan(parameter);
+
+  const isTestObject = (node: SyntaxTreeNode | undefined) =>
+    splitDottedName(node).join('.') === parameter.text;
+  const memberAccesses = nodes.filter(
+    (node) => node.kind === 'MemberExpression' && isTestObject(node.children[0]),
   );
-  const destructuresEnding = ({ children }: SyntaxTreeNode) =>
-    children.some((each, at) => takesEnding(each) && isTest(children[at + 2]));
-  // Once `t` is passed to a function, it may come back under another name, as in `later(t, (same) => same.end())`.
-  const isPassedOn = all.filter(isTest).length > members.length;
-  return (
-    members.some((each) => isEnding(propertyKeyOf(each))) ||
-    all.some(destructuresEnding) ||
-    (isPassedOn && callsEnding)
-  );
+  if (memberAccesses.some((access) => isEndOrPlan(propertyKeyOf(access)))) return true;
+
+  // In `const { end } = t`, the value is two children after the pattern, with `=` between them.
+  const destructuresEndOrPlan = ({ children }: SyntaxTreeNode) =>
+    children.some(
+      (child, position) => isPatternWithEndOrPlan(child) && isTestObject(children[position + 2]),
+    );
+  if (nodes.some(destructuresEndOrPlan)) return true;
+
+  // Once `t` is passed on, it may come back under another name: `later(t, (same) => same.end())`.
+  const isPassedOn = nodes.filter(isTestObject).length > memberAccesses.length;
+  return isPassedOn && callsEndOrPlan;
 }

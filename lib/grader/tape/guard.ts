@@ -1,8 +1,8 @@
-// What we add to tape: a test that throws, or never ends, fails only itself, and the others go on.
+// Guards tape's tests, so that a test that throws or never ends fails alone, and the others go on.
 //
-// This is also the one place that decides about a late event: an assertion or an error that
-// arrives after its top-level test has ended. It changes the result of no test, neither its own nor
-// the one that is running, and goes to `onLate`. There, `test` fails the suite, and `grade` warns.
+// It also detects late events: assertions or errors that arrive after their top-level test has
+// ended. A late event changes the result of no test, and goes to `onLate`. There, the `test`
+// command fails the suite, and the `grade` command warns.
 
 import type { Test, TestCase } from 'tape';
 import type { BackgroundWork } from './background.ts';
@@ -10,7 +10,7 @@ import type { DefineTest, TestArgs } from './tape-module.ts';
 import { parseTestArgs } from './tape-module.ts';
 import type { TapeAssertion, TapeTest, TestLog } from './test-log.ts';
 
-/** When an unfinished test counts as hung. Simulations are synchronous, so 5 idle seconds are plenty. */
+/** An unfinished test counts as hung after 5 idle seconds. Simulations are synchronous. */
 const idleLimit = { ticks: 50, tickMs: 100 };
 
 export interface LateTestEvent {
@@ -28,7 +28,10 @@ export const describeLateTest = (test: string): string =>
 export class TestGuard {
   /** Whether a test has hung. What it waits for may keep the process alive. */
   hasHungTest = false;
-  /** The tests that have started but not ended, innermost last. Each has the time until which its own timeout lets it wait. */
+  /**
+   * The tests that have started but not ended, innermost last. Each maps to the time at which its
+   * timeout expires, by `performance.now()`, or to 0 if it has no timeout.
+   */
   private readonly open = new Map<TapeTest, number>();
   private readonly log: TestLog;
   private readonly work: BackgroundWork;
@@ -46,25 +49,25 @@ export class TestGuard {
   /** Wraps tape's `test`, `test.only`, or `t.test`. */
   wrap(add: DefineTest): DefineTest {
     return (...args: TestArgs) => {
-      const { name, play, skip, timeout } = parseTestArgs(args);
+      const { name, body, skip, timeout } = parseTestArgs(args);
       const guarded = args.map((arg) => {
-        if (play && arg === play) return this.guard(play, timeout);
+        if (body && arg === body) return this.guard(body, timeout);
         // `guard` starts the timeout instead, so that its timer doesn't count as the suite's work.
-        if (play && timeout && typeof arg === 'object') return { ...arg, timeout: 0 };
+        if (body && timeout && typeof arg === 'object') return { ...arg, timeout: 0 };
         return arg;
       });
 
       // tape returns a top-level test, but no subtest.
       const added = add(...guarded) as TapeTest | void;
       if (added && !skip) {
-        this.log.watch(added, name, String(play ?? ''));
+        this.log.watch(added, name, String(body ?? ''));
         this.watchForLateEvents(added, name);
       }
       return added;
     };
   }
 
-  /** Calls code of ours that adds a failure to an ended test, which is no late event itself. */
+  /** Lets the grader add a failure to an ended test, without that counting as a late event. */
   report(addFailure: () => void): void {
     const wasReporting = this.isReporting;
     this.isReporting = true;
@@ -76,7 +79,7 @@ export class TestGuard {
   }
 
   private watchForLateEvents(t: TapeTest, name: string): void {
-    const tell = (what: Pick<LateTestEvent, 'assertion' | 'error'>) => {
+    const reportLate = (what: Pick<LateTestEvent, 'assertion' | 'error'>) => {
       if (!this.isReporting) this.report(() => this.onLate({ t, name, ...what }));
     };
 
@@ -84,38 +87,45 @@ export class TestGuard {
       test.on('test', watchAssertions);
       // This listener comes before tape's, so that a comment can precede the assertion.
       test.prependListener('result', (assertion: TapeAssertion | string) => {
-        if (t.ended && typeof assertion !== 'string') tell({ assertion });
+        if (t.ended && typeof assertion !== 'string') reportLate({ assertion });
       });
     };
     watchAssertions(t);
 
     const onError = (error: unknown) => {
-      if (t.ended || !this.failOpenTest(error)) tell({ error });
+      if (t.ended || !this.failOpenTest(error)) reportLate({ error });
     };
     const run = t.run.bind(t);
     t.run = () => this.work.trace(run, onError);
   }
 
-  /** Fails and ends the innermost open test with an error that nothing has caught. Returns whether there is one. */
+  /** Fails and ends the innermost open test with this error. Returns false if no test is open. */
   failOpenTest(error: unknown): boolean {
     const innermost = [...this.open.keys()].at(-1);
-    innermost?.error(error, undefined, { todo: false });
-    innermost?.end();
-    // The test's own code goes on, and tape would count each of its assertions as one more failure.
-    innermost?.removeAllListeners('result');
-    return innermost !== undefined;
+    if (!innermost) return false;
+
+    innermost.error(error, undefined, { todo: false });
+    innermost.end();
+    // The test's code goes on, and tape would count each of its assertions as one more failure.
+    innermost.removeAllListeners('result');
+    return true;
   }
 
-  private guard(play: TestCase, timeoutMs?: number): TestCase {
+  /** Wraps a test's body, so that the watchdog sees it, and an exception fails only this test. */
+  private guard(body: TestCase, timeoutMs?: number): TestCase {
     return (given) => {
       const t = given as TapeTest;
-      const timeoutAfter = t.timeoutAfter.bind(t);
       this.open.set(t, 0);
       this.idleTicks = 0;
       this.watchdog ??= this.work.exclude(() =>
         setInterval(() => this.failHungTest(), idleLimit.tickMs),
       );
-      t.on('result', () => (this.idleTicks = 0)).once('end', () => this.close(t));
+      t.on('result', () => {
+        this.idleTicks = 0;
+      });
+      t.once('end', () => this.close(t));
+
+      const timeoutAfter = t.timeoutAfter.bind(t);
       t.test = this.wrap(t.test as DefineTest) as Test['test'];
       t.timeoutAfter = (ms) => {
         if (this.open.has(t)) this.open.set(t, performance.now() + ms);
@@ -124,7 +134,7 @@ export class TestGuard {
       if (timeoutMs) t.timeoutAfter(timeoutMs);
 
       try {
-        return play(t) as unknown;
+        return body(t) as unknown;
       } catch (error) {
         // tape knows what to do with an async test that throws.
         return Promise.reject(error);
@@ -149,7 +159,9 @@ export class TestGuard {
     const hasTimeLeft = Math.max(...this.open.values()) > performance.now();
     // A timeout lets a test wait, but only while there is something to wait for.
     if (!innermost || (hasTimeLeft && this.work.isPending())) return;
-    if (++this.idleTicks < idleLimit.ticks) return;
+
+    this.idleTicks++;
+    if (this.idleTicks < idleLimit.ticks) return;
 
     this.hasHungTest = true;
     innermost.fail(

@@ -1,4 +1,6 @@
-// Runs tape tests that are worth points. They run many times in one process, so each run gets a harness of its own, without hooks.
+// Runs a course's tape tests where they are worth points. One process grades many times, so each
+// run gets a tape harness of its own. The suite gets a stand-in for tape that has no hooks, and a
+// listener is warned wherever the stand-in behaves differently from tape.
 
 import type { Test, TestCase } from 'tape';
 import { createHarness } from 'tape';
@@ -9,17 +11,17 @@ import { mimicTapeModule, parseTestArgs } from './tape-module.ts';
 import type { TestLog } from './test-log.ts';
 
 export interface HarnessListeners {
-  /** Told where tape would do something else. */
+  /** Called with a warning wherever tape would do something else. */
   readonly onDifference?: ((says: string) => void) | undefined;
-  /** Told the name of each top-level test that is skipped. */
+  /** Called with the name of each top-level test that is skipped. */
   readonly onSkipped?: ((name: string) => void) | undefined;
-  /** Told the name of a test that asserts or throws after its end, even after `runScoredTests` returns. */
+  /** Called if a test asserts or throws after its end, even after `runScoredTests` has returned. */
   readonly onLate: (name: string) => void;
-  /** Told of an error in the background that comes from no test. */
+  /** Called with an error in the background that comes from no test. */
   readonly onStrayError: (error: unknown) => void;
 }
 
-const sayNeverRan = (name: string) =>
+const describeNeverRan = (name: string) =>
   `"${name}" never runs, because it is added too late. Add a test while the file loads, and a subtest before its parent ends.`;
 
 /** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` throws. */
@@ -34,45 +36,61 @@ export async function runScoredTests(
   const unstarted = new Set<{ readonly name: string }>();
   let isOver = false;
 
-  const checked =
-    (add: DefineTest): DefineTest =>
-    (...args) => {
+  /** Wraps `test` or `t.test`, to notice the tests that have no body or never start. */
+  function withChecks(add: DefineTest): DefineTest {
+    return (...args) => {
       const test = parseTestArgs(args);
-      const { name, play, skip, todo } = test;
-      if (isOver) return skip ? undefined : onDifference(sayNeverRan(name));
-      // Counting such a test would change the points of existing courses.
-      if (!play) {
-        return skip || todo
-          ? undefined
-          : onDifference(`"${name}" has no body. tape would fail it, but grading ignores it.`);
+      const { name, body, skip, todo } = test;
+      const isRequired = !skip && !todo;
+      if (isOver) {
+        if (!skip) onDifference(describeNeverRan(name));
+        return;
       }
-      if (!skip && !todo) unstarted.add(test);
+      if (!body) {
+        // Counting such a test would change the points of existing courses.
+        if (isRequired) {
+          onDifference(`"${name}" has no body. tape would fail it, but grading ignores it.`);
+        }
+        return;
+      }
+
+      if (isRequired) unstarted.add(test);
       const start: TestCase = (t) => {
         unstarted.delete(test);
-        t.test = checked(t.test as DefineTest) as Test['test'];
-        return play(t) as unknown;
+        t.test = withChecks(t.test as DefineTest) as Test['test'];
+        return body(t) as unknown;
       };
-      // The log shows the test's own code.
-      start.toString = () => String(play);
-      add(...args.map((arg) => (arg === play ? start : arg)));
+      // The log must record the test's source, and not this wrapper's.
+      start.toString = () => String(body);
+      add(...args.map((arg) => (arg === body ? start : arg)));
     };
+  }
 
   const rows = harness.createStream({ objectMode: true });
   const ended = new Promise((resolve) => rows.on('end', resolve));
-  // A hook could change the points of an existing course, or print into a report.
-  const turnOff = (name: string) =>
-    [name, () => onDifference(`test.${name} is ignored where tests are worth points.`)] as const;
-  const members = Object.fromEntries(['onFinish', 'onFailure', 'wait', 'run'].map(turnOff));
+
   const skip = (...args: TestArgs) => onSkipped?.(parseTestArgs(args).name);
-  const add = checked(guard.wrap(harness as DefineTest));
+  const add = withChecks(guard.wrap(harness as DefineTest));
   const test: DefineTest = (...args) => (parseTestArgs(args).skip ? skip(...args) : add(...args));
+  const tapeModule = mimicTapeModule(test, { ...createIgnoredHooks(onDifference), skip });
+
   try {
-    work.trace(() => define(mimicTapeModule(test, { ...members, skip })), onStrayError);
+    work.trace(() => define(tapeModule), onStrayError);
     await ended;
   } finally {
     guard.stop();
     work.abandon();
   }
-  for (const { name } of unstarted) onDifference(sayNeverRan(name));
+
+  for (const { name } of unstarted) onDifference(describeNeverRan(name));
   isOver = true;
+}
+
+/** A working hook could change the points of an existing course, or print into a report. */
+function createIgnoredHooks(warn: (says: string) => void): Record<string, () => void> {
+  const hooks: Record<string, () => void> = {};
+  for (const name of ['onFinish', 'onFailure', 'wait', 'run']) {
+    hooks[name] = () => warn(`test.${name} is ignored where tests are worth points.`);
+  }
+  return hooks;
 }

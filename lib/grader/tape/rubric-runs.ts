@@ -1,7 +1,11 @@
-// Plays the runs of a rubric as the tests of a suite ask for them. A run that passes serves both its goal and the checks.
+// Plays the grader's built-in runs on demand, for a tape suite that asks about a goal or a check.
+// A chapter's rubric lists its goals (what a cluster must achieve in time), its checks (invariants
+// of every run), and the runs that test them. A plan describes one such run. Outcomes are cached,
+// so a run that passes is played once, and serves both its goal and the checks.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
+import type { Violation } from '../../checks/property.ts';
 import { describeViolation } from '../../checks/property.ts';
 import type { Check } from '../../checks/stakes.ts';
 import { isAboutSafety } from '../../checks/stakes.ts';
@@ -16,22 +20,23 @@ import { sanitizeLine } from '../report/sanitize.ts';
 import { JsonNode } from '../sandbox/json-node.ts';
 import type { TestSubject } from './test-run.ts';
 
-/** A run that misses a goal, or in which a check is not kept. */
+/** A run that misses a goal, breaks a check, or has a node that throws. */
 export interface FailingRun {
   readonly plan: Plan;
   readonly acts: RunOutcome['acts'];
   readonly says: string;
+  /** The broken check. Absent for a missed goal or an exception. */
   readonly check?: Check | undefined;
 }
 
-/** What all of our runs show about the checks. */
+/** What all runs of the rubric show about the checks. */
 interface CheckResults {
   readonly found: FailingRun[];
   /** Why a run was not checked to its end. */
   cutShort?: string | undefined;
 }
 
-/** How much of its limits a node has used: 1 once a step was stopped. */
+/** Returns how much of its sandbox limits a node has used, which is 1 once a step was stopped. */
 export const shareOfLimitsUsedBy = (node: RaftNode): number =>
   node instanceof JsonNode ? node.shareUsed() : 0;
 
@@ -46,7 +51,7 @@ export class RubricRuns {
   private readonly laterBreaches = new Map<Check, FailingRun | undefined>();
   private readonly onLimit: ((plan: Plan) => void) | undefined;
 
-  /** `onLimit` gets the first run in which a step is stopped, before further runs use up the node. */
+  /** `onLimit` gets the first run in which a step is stopped, before more runs exhaust the node. */
   constructor(assignment: Assignment, { node, seed }: TestSubject, onLimit?: (plan: Plan) => void) {
     this.onLimit = onLimit;
     this.rubric = assignment.rubric;
@@ -61,30 +66,32 @@ export class RubricRuns {
   }
 
   get breaches(): CheckResults {
-    return (this.checkResults ??= this.runChecks());
+    this.checkResults ??= this.runChecks();
+    return this.checkResults;
   }
 
   /**
-   * Replays the unsafe runs with only this guarantee, so that they go past their first violation. Finding nothing proves nothing.
-   * Other checks aren't replayed, because most of them would only echo that violation.
+   * A run ends at its first safety violation, which can hide a later one. This replays the unsafe
+   * runs with only the given guarantee (one of the most important checks, such as Election Safety).
+   * Finding nothing proves nothing. Lesser checks aren't replayed, because most of them would only
+   * echo the first violation.
    */
   findLaterBreach(property: Check['property']): FailingRun | undefined {
     const check = this.checks.find(
       (each) => each.property === property && each.stake === 'guarantee',
     );
     if (!check) return undefined;
-    if (!this.laterBreaches.has(check)) this.laterBreaches.set(check, this.playOn(check));
+    if (!this.laterBreaches.has(check)) this.laterBreaches.set(check, this.replayUnsafeRuns(check));
     return this.laterBreaches.get(check);
   }
 
-  private playOn(check: Check): FailingRun | undefined {
-    for (const { plan, check: first } of this.breaches.found) {
-      if (!first || !isAboutSafety(first)) continue;
+  private replayUnsafeRuns(check: Check): FailingRun | undefined {
+    for (const { plan, check: firstBroken } of this.breaches.found) {
+      if (!firstBroken || !isAboutSafety(firstBroken)) continue;
+
       const played = playPlan(plan, this.node, this.rubric, { checks: [check], maxThrows: 1 });
       const violation = played.broken.get(check);
-      if (!violation) continue;
-      const acts = played.acts.slice(0, violation.later.step);
-      return { plan, check, acts, says: describeViolation(violation) };
+      if (violation) return toFailingRun(plan, played, violation, check);
     }
     return undefined;
   }
@@ -101,6 +108,7 @@ export class RubricRuns {
   private findMissedRun(goal: Trial): FailingRun | undefined {
     for (const plan of this.plans) {
       if (plan.goal !== goal || this.playChecked(plan).isComplete) continue;
+
       // A checked run ends at the first exception, but the nodes may still reach the goal after it.
       const { acts, stopped } = playPlan(plan, this.node, this.rubric, {
         checks: [],
@@ -116,18 +124,28 @@ export class RubricRuns {
     for (const plan of this.plans) {
       const played = this.playChecked(plan);
       const { broken, threw } = played;
-      const all = [...broken, ...(threw ? [[undefined, threw.violation] as const] : [])];
-      for (const [check, violation] of all) {
-        const acts = played.acts.slice(0, violation.later.step);
-        breaches.found.push({ plan, check, acts, says: describeViolation(violation) });
+      for (const [check, violation] of broken) {
+        breaches.found.push(toFailingRun(plan, played, violation, check));
       }
-      breaches.cutShort ??= whyCutShort(played);
+      if (threw) breaches.found.push(toFailingRun(plan, played, threw.violation));
+      breaches.cutShort ??= findWhyCutShort(played);
     }
     return breaches;
   }
 }
 
-function whyCutShort({ broken, unread, stopped }: RunOutcome): string | undefined {
+/** Cuts a run off at the step of its violation. */
+function toFailingRun(
+  plan: Plan,
+  played: RunOutcome,
+  violation: Violation,
+  check?: Check,
+): FailingRun {
+  const acts = played.acts.slice(0, violation.later.step);
+  return { plan, check, acts, says: describeViolation(violation) };
+}
+
+function findWhyCutShort({ broken, unread, stopped }: RunOutcome): string | undefined {
   const unsafe = [...broken.keys()].find(isAboutSafety);
   if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
   if (unread) return `our check "${unread.property.name}" cannot read the node's state`;

@@ -1,4 +1,4 @@
-// Takes tape's output.
+// Creates a stream to which tape can write its TAP output, so that a callback gets the text.
 
 import { Writable } from 'node:stream';
 

@@ -1,22 +1,27 @@
-// The stand-in that a suite gets when it imports tape and is worth points, or is only asked for its chapter.
+// Builds a stand-in for the module `tape`. A course's suite gets it when its tests are worth
+// points, or when it is loaded only to find out which chapter it tests.
 
 import type { Test, TestCase, TestOptions } from 'tape';
 
 export type TestArgs = readonly (string | TestOptions | TestCase)[];
 
-/** Defines a test, with the same arguments as tape's `test`. tape returns a top-level test, but no subtest, although its types say void. */
+/**
+ * Defines a test, with the same arguments as tape's `test`. Although its types say void, tape
+ * returns a top-level test. It returns nothing for a subtest.
+ */
 export type DefineTest = (...args: TestArgs) => Test | void;
 
+/** tape takes a test's name, options, and body in any order, and each is optional. */
 export const parseTestArgs = (args: TestArgs) => ({
   ...args.find((arg) => typeof arg === 'object'),
   name: args.find((arg) => typeof arg === 'string') ?? '',
-  play: args.find((arg) => typeof arg === 'function'),
+  body: args.find((arg) => typeof arg === 'function'),
 });
 
-/** These would take the order of the tests, or their output, away from the grader. */
+/** These exports would take the order of the tests, or their output, away from the grader. */
 const unsupported = ['createHarness', 'createStream', 'getHarness', 'run', 'Test', 'wait'];
 
-/** Adds the rest of tape's exports to `test`. Those that are not in `members` do nothing, or throw. */
+/** Adds tape's other exports to `test`. Unless `members` has them, they do nothing or throw. */
 export function mimicTapeModule(test: DefineTest, members: object = {}): DefineTest {
   for (const name of unsupported) {
     Object.assign(test, {
@@ -26,6 +31,7 @@ export function mimicTapeModule(test: DefineTest, members: object = {}): DefineT
       },
     });
   }
+
   const only = () => {
     throw new Error('test.only would leave out the other tests');
   };

@@ -1,4 +1,5 @@
-// Listens to tape's tests, and records how each of them went. It changes nothing about how they run.
+// Listens to the tests of a course's tape suite, and records the first failure of each top-level
+// test, from which its result is built. It changes nothing about how the tests run.
 
 import type { EventEmitter } from 'node:events';
 import type { Test } from 'tape';
@@ -16,12 +17,13 @@ export interface FailedAssertion {
 /** A top-level test, together with its subtests. */
 export interface ExecutedTest {
   readonly name: string;
+  /** The source of the test's function. */
   readonly code: string;
   /** The first failed assertion that counts. */
   failed?: FailedAssertion;
   /** Whether an assertion has failed that doesn't count, because it is a todo. */
   failsTodo?: true;
-  /** The first property that one of its runs has broken. The test may have caught that error. */
+  /** The first Raft invariant that one of its runs broke. The test may have caught that error. */
   violated?: string;
 }
 
@@ -47,14 +49,17 @@ interface Listeners {
   readonly onFailure?: (test: ExecutedTest) => void;
 }
 
-/** tape takes any value as a message. `t.fail(error)`, which it also calls if a teardown throws, counts as throwing that error. */
+/**
+ * tape takes any value as a message. `t.fail(error)`, which tape also calls if a teardown throws,
+ * counts as throwing that error.
+ */
 const toFailedAssertion = ({ name, ...row }: TapeAssertion): FailedAssertion => ({
   ...row,
   name: String(name),
   ...(name instanceof Error && row.operator === 'fail' && { operator: 'error', error: name }),
 });
 
-/** A comment is a string. */
+/** tape reports a comment as a string, in the same event as assertions. */
 const isFailure = (row: TapeAssertion | string): row is TapeAssertion =>
   typeof row !== 'string' && row.ok === false && !row.skip;
 
@@ -66,7 +71,7 @@ export class TestLog {
     this.listeners = listeners;
   }
 
-  /** Takes a top-level test that has not started yet. */
+  /** Starts to record a top-level test, which must not have started yet. */
   watch(t: TapeTest, name = t.name, code = ''): void {
     const test: ExecutedTest = { name, code };
     t.once('prerun', () => {
@@ -77,7 +82,7 @@ export class TestLog {
     const watchAssertions = (each: TapeTest) => {
       each.on('test', watchAssertions);
       each.on('result', (row: TapeAssertion | string) => {
-        // A test keeps the result that it had at its end. guard.ts takes what comes later.
+        // A test keeps the result that it had at its end. guard.ts handles later assertions.
         if (!t.ended) this.record(test, row);
       });
     };
@@ -89,7 +94,7 @@ export class TestLog {
     if (current) current.violated ??= property;
   }
 
-  /** A TAP comment for each test that passes over a violation. */
+  /** Formats a TAP comment for each test that passes although its run broke an invariant. */
   formatComments(): string {
     return this.tests
       .filter(({ violated, failed }) => violated !== undefined && !failed)

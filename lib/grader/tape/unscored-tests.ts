@@ -1,4 +1,6 @@
-// Hands a suite that is worth no points to tape itself, which decides the order of the tests, the hooks, and the exit code.
+// Runs a course's suite where it is not worth points. tape itself then decides the order of the
+// tests, the hooks, and the exit code. This file passes tape's TAP output on, and makes sure that
+// the suite fails if it throws while it loads, in a hook, or after a test has ended.
 
 import { AsyncResource } from 'node:async_hooks';
 import type { Test } from 'tape';
@@ -14,7 +16,10 @@ import type { TapeTest, TestLog } from './test-log.ts';
 
 interface Listeners {
   readonly onTap: (text: string) => void;
-  /** Called after the last test, before the suite's own hooks and tape's totals. `t` has ended, but `t.fail` still counts. */
+  /**
+   * Called after the last test, before the suite's own hooks and tape's totals. `t` has ended, but
+   * `t.fail` still counts.
+   */
   readonly onFinish: (t: Test) => void;
 }
 
@@ -25,7 +30,7 @@ interface HarnessInternals {
 }
 
 /** How long the totals wait for a suite's hooks, if something keeps the process alive. */
-const hooksMs = 5000;
+const hooksTimeoutMs = 5000;
 
 const harnessInternals = () => tape.getHarness() as HarnessInternals;
 const areTotalsPrinted = () => harnessInternals()._results?.closed === true;
@@ -53,11 +58,13 @@ class TapeRun {
   private readonly listeners: Listeners;
   private phase: 'loading' | 'running' | 'finished' = 'loading';
   /** The first test that isn't skipped. It takes the failures that belong to no test. */
-  private first: Test | undefined;
+  private firstTest: Test | undefined;
+  /** Whether the suite has called `test.wait()`, and not yet `test.run()`. */
   private isWaiting = false;
+  /** Whether the suite takes the output itself, with `test.createStream()`. */
   private hasOwnStream = false;
   private hasBailedOut = false;
-  /** These two end the wait in `load`. */
+  /** These two callbacks settle the promise that `load` waits for. */
   private stopWaiting = () => {};
   private failLoading: (error: unknown) => void = () => {};
 
@@ -78,8 +85,8 @@ class TapeRun {
     } finally {
       if (this.phase === 'loading') this.work.abandon();
     }
-    if (this.first) tape.run();
-    return this.first !== undefined;
+    if (this.firstTest) tape.run();
+    return this.firstTest !== undefined;
   }
 
   /** Runs the suite's file, and waits until it has added its tests. */
@@ -93,25 +100,25 @@ class TapeRun {
       this.failLoading = reject;
       // Once the process has nothing left to do, no call of `test.run()` can come.
       process.once('beforeExit', () => {
-        if (this.first) reject(new Error('it calls test.wait(), but never calls test.run().'));
+        if (this.firstTest) reject(new Error('it calls test.wait(), but never calls test.run().'));
         else resolve();
       });
 
-      if (this.first && !this.isWaiting) return resolve();
+      if (this.firstTest && !this.isWaiting) return resolve();
       // A suite may add its tests after an `await`.
       setImmediate(() => {
         if (!this.isWaiting) resolve();
       });
     });
-    if (this.first && this.phase === 'loading') this.phase = 'running';
+    if (this.firstTest && this.phase === 'loading') this.phase = 'running';
   }
 
   /** What the suite gets when it imports tape. */
   private createTapeModule(): DefineTest {
     const test = this.wrap(tape as DefineTest);
     const createStream: typeof tape.createStream = (options) => {
-      // In tape, a stream replaces the usual output if it comes before the first test.
-      this.hasOwnStream ||= !this.first;
+      // In tape, a stream replaces the default output if it comes before the first test.
+      if (!this.firstTest) this.hasOwnStream = true;
       return tape.createStream(options);
     };
     return Object.assign(test, tape, {
@@ -136,8 +143,8 @@ class TapeRun {
       const { name, skip } = parseTestArgs(args);
       if (!added || skip) return added;
 
-      this.first ??= added;
-      this.bailOut(`"${name}" is added too late to run.`);
+      this.firstTest ??= added;
+      this.bailOutIfAfterTotals(`"${name}" is added too late to run.`);
       // A suite's own stream starts the tests even without `test.run()`.
       return added.once('prerun', () => this.stopWaiting());
     });
@@ -148,13 +155,16 @@ class TapeRun {
   }
 
   private finish(): void {
-    if (!this.first || this.phase === 'finished') return;
+    if (!this.firstTest || this.phase === 'finished') return;
     this.phase = 'finished';
     this.guard.stop();
-    const { first } = this;
-    this.guard.report(() => this.listeners.onFinish(first));
+    const { firstTest } = this;
+    this.guard.report(() => this.listeners.onFinish(firstTest));
     // tape prints its totals only when the process exits, which a timer or a socket can prevent.
-    setTimeout(() => (this.guard.hasHungTest ? process.exit() : printTotals()), hooksMs).unref();
+    setTimeout(
+      () => (this.guard.hasHungTest ? process.exit() : printTotals()),
+      hooksTimeoutMs,
+    ).unref();
   }
 
   /** Makes sure that a late event fails the suite, and that the output names its test. */
@@ -163,32 +173,35 @@ class TapeRun {
     if (!assertion) return this.failWith(t, error);
     // tape itself fails most late assertions, but not after a test that ended with its subtests.
     if (assertion.ok) t.fail(`too late: ${String(assertion.name)}`);
-    if (!assertion.todo) this.bailOut(String(assertion.name));
+    if (!assertion.todo) this.bailOutIfAfterTotals(String(assertion.name));
   }
 
-  /** Takes an error that comes from no test, such as one in a hook. */
+  /** Handles an error that comes from no test, such as an error in a hook. */
   private failSuite(error: unknown): void {
-    if (this.phase === 'loading' || !this.first) return this.failLoading(error);
+    if (this.phase === 'loading' || !this.firstTest) return this.failLoading(error);
     if (this.phase === 'running' && this.guard.failOpenTest(error)) return;
-    this.failWith(this.first, error);
+    this.failWith(this.firstTest, error);
   }
 
   private failWith(t: Test, error: unknown): void {
     // tape prints the stack of `error`, although its types don't know that option.
     const extra = { error, todo: false };
     this.guard.report(() => t.fail(String(error), extra));
-    this.bailOut(String(error));
+    this.bailOutIfAfterTotals(String(error));
     if (this.phase === 'finished') process.exit();
   }
 
-  /** After its totals, tape prints no more failures. TAP has this line to take a result back. */
-  private bailOut(why: string): void {
+  /**
+   * After its totals, tape prints no more failures, so this takes the result back with TAP's
+   * `Bail out!` line. Before the totals, it does nothing.
+   */
+  private bailOutIfAfterTotals(why: string): void {
     if (!areTotalsPrinted()) return;
     this.hasBailedOut = true;
     this.listeners.onTap(`Bail out! The suite fails after its totals: ${sanitizeLine(why)}\n`);
   }
 
-  /** Comes before tape's own listener. The suite may have called `process.exit` at any point. */
+  /** Runs before tape's exit listener. The suite may have called `process.exit` at any point. */
   private checkExit(code: number): void {
     const harness = harnessInternals();
     if (this.phase === 'loading') {
@@ -200,7 +213,7 @@ class TapeRun {
       // With an exit code other than 0, tape would leave out its totals.
       printTotals();
     } else if (!this.hasBailedOut) {
-      this.bailOut(`it exits with code ${code}.`);
+      this.bailOutIfAfterTotals(`it exits with code ${code}.`);
     }
   }
 }
