@@ -10,7 +10,7 @@ import { packageRoot } from '../../../../lib/root.ts';
  */
 export function tapOf(node: string, tests: string): string {
   const script = `const { underTest } = require('./bin/api.js');
-    const { startInTape } = require('./dist/lib/grader/tape/run-suite.js');
+    const { startSuiteInTape } = require('./dist/lib/grader/tape/run-suite.js');
     const { assignmentNamed } = require('./dist/chapters/teaching/assignments.js');
     const voting = assignmentNamed('03-voting');
     const ours = voting.node;
@@ -18,7 +18,7 @@ export function tapOf(node: string, tests: string): string {
       const { start, keeps, broken, survives } = underTest(3);
       ${tests}
     };
-    startInTape(() => {}, voting, suite, ${node}, 1, { onTap: (text) => process.stdout.write(text) });`;
+    startSuiteInTape(() => {}, voting, suite, ${node}, 1, { onTap: (text) => process.stdout.write(text) });`;
   return spawnSync(process.execPath, ['-e', script], { cwd: packageRoot, encoding: 'utf8' }).stdout;
 }
 
