@@ -1,4 +1,6 @@
-// Turns a submission, and the parts of the notebook that it imports, into one script.
+// The sandbox has no file system and no module loader. So esbuild bundles a submission, the
+// notebook files that it imports, and guest-runtime.ts into one script. The script defines
+// `program.ask`, the function through which the grader steps the student's node.
 
 import { join } from 'node:path';
 import type { BuildFailure, Plugin } from 'esbuild';
@@ -14,44 +16,53 @@ import {
   resolveSubmissionImport,
 } from './submitted.ts';
 
-/** Bundling takes 20 ms. Only a file that was made to block the bundler takes longer than this. */
+/**
+ * Bundling takes about 20 ms, so only a file that was made to block the bundler hits this limit.
+ */
 const maxBundlingMs = 20_000;
 
-/** Bundles a submission into a script that returns the function that steps the node (guest-runtime.ts). Throws ProgramError or LimitError. */
+/** Throws a ProgramError if the code does not compile, and a LimitError if bundling hangs. */
 export const bundleSubmission = async (submitted: SubmittedProgram): Promise<string> =>
-  (await bundled(submitted, false)).program;
+  (await runBundler(submitted, false)).program;
 
-/** Bundles a submission with a source map. `written` is the exercise as its author wrote it, if our rules were filled in. */
-export async function bundleWithSourceMap(submitted: SubmittedProgram, written?: string) {
-  const { program, map } = await bundled(submitted, true);
+/**
+ * Also returns a source map. If reference rules were filled into the exercise, `writtenExercise` is
+ * its text before that, so that errors can cite the student's own line numbers.
+ */
+export async function bundleWithSourceMap(submitted: SubmittedProgram, writtenExercise?: string) {
+  const { program, map } = await runBundler(submitted, true);
   const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };
   const files = sources.map((source): MappedFile | undefined => {
-    const file = fileMeant(submitted, source);
+    const file = findFileByBundlerPath(submitted, source);
     if (!file) return undefined;
+
     const { name, text } = file;
-    const original =
-      (file === submitted.files.get(submitted.place) ? written : file.written) ?? text;
-    return { name, ...(original !== text && { filledIn: { text, written: original } }) };
+    const isExercise = file === submitted.files.get(submitted.place);
+    const written = (isExercise ? writtenExercise : file.written) ?? text;
+    return written === text ? { name } : { name, filledIn: { text, written } };
   });
   return { program, map: { mappings, files } };
 }
 
-/** The file of the submission that esbuild means by a path. */
-const fileMeant = (submitted: SubmittedProgram, path: string) =>
+/** esbuild reports a student's file as, for example, `submission:chapters/03-voting/exercise`. */
+const findFileByBundlerPath = (submitted: SubmittedProgram, path: string) =>
   findSubmittedFile(submitted, path.replace('submission:', ''));
 
-async function bundled(submitted: SubmittedProgram, withMap: boolean) {
+async function runBundler(submitted: SubmittedProgram, withMap: boolean) {
+  const runtimePath = join(submitted.root, 'lib/grader/sandbox/guest-runtime.ts');
   const entry =
-    `import { inside } from ${JSON.stringify(join(submitted.root, 'lib/grader/sandbox/guest-runtime.ts'))};\n` +
+    `import { inside } from ${JSON.stringify(runtimePath)};\n` +
     `import * as submission from 'submission:';\nexport const ask = inside(submission);\n`;
+
   let timer: NodeJS.Timeout | undefined;
-  const isSlow = new Promise<never>((_, reject) => {
+  const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
       void stop();
       const says = `it takes too long to parse: more than ${maxBundlingMs / 1000} s`;
       reject(new LimitError(says, { wasTooSlow: true }));
     }, maxBundlingMs);
   });
+
   try {
     const building = build({
       stdin: { contents: entry, resolveDir: submitted.root, loader: 'js' },
@@ -61,7 +72,7 @@ async function bundled(submitted: SubmittedProgram, withMap: boolean) {
       globalName: 'program',
       platform: 'neutral',
       target: 'es2022',
-      // The engine keeps the text of each function, and its memory is copied before each step.
+      // QuickJS keeps the text of each function in its memory, which is copied before each step.
       minifyWhitespace: true,
       minifySyntax: true,
       ...(withMap && { sourcemap: 'external', sourcesContent: false, outfile: 'program.js' }),
@@ -69,28 +80,37 @@ async function bundled(submitted: SubmittedProgram, withMap: boolean) {
       tsconfigRaw: {},
       plugins: [restrictImports(submitted)],
     });
-    const { outputFiles } = await Promise.race([building, isSlow]);
-    const textOf = (isMap: boolean) =>
+    const { outputFiles } = await Promise.race([building, timeout]);
+
+    const findOutput = (isMap: boolean) =>
       outputFiles.find(({ path }) => path.endsWith('.map') === isMap)?.text ?? '';
-    return { program: textOf(false), map: textOf(true) };
+    return { program: findOutput(false), map: findOutput(true) };
   } catch (error) {
     throw (
-      atOpenBrace(error, submitted) ??
-      toProgramError(error, (place) => fileMeant(submitted, place)?.name)
+      explainUnclosedBrace(error, submitted) ??
+      toProgramError(error, (path) => findFileByBundlerPath(submitted, path)?.name)
     );
   } finally {
     clearTimeout(timer);
   }
 }
 
-function atOpenBrace(error: unknown, submitted: SubmittedProgram): ProgramError | undefined {
+/** If a syntax error comes from a missing `}`, returns an error at the brace that is left open. */
+function explainUnclosedBrace(
+  error: unknown,
+  submitted: SubmittedProgram,
+): ProgramError | undefined {
   const { location, pluginName } = (error as Partial<BuildFailure>).errors?.[0] ?? {};
   if (!location || pluginName) return undefined;
-  const file = fileMeant(submitted, location.file);
+  const file = findFileByBundlerPath(submitted, location.file);
   const brace = file && findUnclosedBrace(file.text, location.line);
   return brace && new ProgramError(brace.message, { file: file.name, line: brace.line });
 }
 
+/**
+ * An esbuild plugin that loads the student's files from memory, and rejects the imports that
+ * submitted.ts does not allow. The bare path `submission:` stands for the exercise itself.
+ */
 export function restrictImports(submitted: SubmittedProgram): Plugin {
   const namespace = 'submission';
   return {
@@ -98,8 +118,8 @@ export function restrictImports(submitted: SubmittedProgram): Plugin {
     setup(builder) {
       builder.onResolve({ filter: /^submission:$/ }, () => ({ path: submitted.place, namespace }));
       builder.onResolve({ filter: /.*/, namespace }, ({ path, importer }) => {
-        const meant = resolveSubmissionImport(submitted, path, importer);
-        return 'own' in meant ? { path: meant.own, namespace } : { path: meant.ours };
+        const resolved = resolveSubmissionImport(submitted, path, importer);
+        return 'own' in resolved ? { path: resolved.own, namespace } : { path: resolved.ours };
       });
       builder.onLoad({ filter: /.*/, namespace }, ({ path }) => {
         const file = requireSubmissionFile(submitted, path);
@@ -109,16 +129,23 @@ export function restrictImports(submitted: SubmittedProgram): Plugin {
   };
 }
 
-/** `nameOf` gives the name of a file that esbuild reports, if its author knows it. */
+/**
+ * Converts esbuild's first error to a ProgramError, and returns any other kind of error as it is.
+ * `findFileName` translates esbuild's path to the name that the author knows. If it returns
+ * undefined, the error gets no location.
+ */
 export function toProgramError(
   error: unknown,
-  nameOf: (path: string) => string | undefined,
+  findFileName: (path: string) => string | undefined,
 ): unknown {
   const [first] = (error as Partial<BuildFailure>).errors ?? [];
   if (!first) return error;
+
   const { text, location } = first;
+
+  // If a plugin threw, `detail` holds what it threw.
   const detail: unknown = first.detail;
-  const file = location && nameOf(location.file);
+  const file = location && findFileName(location.file);
   return new ProgramError(
     detail instanceof ProgramError ? detail.message : text,
     file ? { file, line: location.line } : undefined,

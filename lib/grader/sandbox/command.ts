@@ -1,16 +1,23 @@
-// Starts and kills commands where there may be no sh. Windows gets by without its shell if it can: cmd.exe can't start ./raft.exe,
-// and a program that it has started doesn't end with it.
+// Starts and kills shell commands on every system. On Windows, we avoid the shell where we can:
+// cmd.exe can't start `./raft.exe`, and a program that it has started doesn't end with it.
 
 import type { SpawnSyncOptionsWithStringEncoding, SpawnSyncReturns } from 'node:child_process';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
-/** The program and its arguments. Empty if the command needs a shell. */
+/**
+ * Splits a command into the program and its arguments: `python "my raft.py"` becomes `['python',
+ * 'my raft.py']`. Returns an empty list if the command needs a shell.
+ */
 export function splitCommand(command: string): string[] {
   const words = command.match(/(?:"[^"]*"|[^\s])+/g) ?? [];
-  if (!words.every((word) => /^("[^"]+"|[^"'&|<>^%()$;]+)$/.test(word))) return [];
-  const bare = words.map((word) => word.replaceAll('"', ''));
-  return /\.(bat|cmd)$/i.test(bare[0] ?? '') ? [] : bare;
+  // A word must be quoted as a whole, or have no character that is special to a shell.
+  const isPlainWord = (word: string) => /^("[^"]+"|[^"'&|<>^%()$;]+)$/.test(word);
+  if (!words.every(isPlainWord)) return [];
+
+  const unquoted = words.map((word) => word.replaceAll('"', ''));
+  const isBatchFile = /\.(bat|cmd)$/i.test(unquoted[0] ?? '');
+  return isBatchFile ? [] : unquoted;
 }
 
 export function runCommandSync(
@@ -19,21 +26,24 @@ export function runCommandSync(
 ): SpawnSyncReturns<string> {
   const [file, ...args] = process.platform === 'win32' ? splitCommand(command) : [];
   const result = file === undefined ? undefined : spawnSync(file, args, options);
+
+  // Without a process ID, nothing has started, so the shell gets the command.
   return result?.pid ? result : spawnSync(command, { ...options, shell: true });
 }
 
-/** Kills a process and those that it has started. Except on Windows, it must lead a group. */
+/** Kills a process and its descendants. Except on Windows, it must lead a process group. */
 export function killProcessTree(pid: number): void {
   const isWindows = process.platform === 'win32';
   if (isWindows) {
-    // By its whole path, because Windows would first look in the current folder.
+    // We give the full path, because Windows would first look in the current folder.
     const taskkill = join(process.env.SystemRoot ?? 'C:\\Windows', 'System32/taskkill.exe');
     const args = ['/pid', String(pid), '/t', '/f'];
     if (spawnSync(taskkill, args, { stdio: 'ignore', windowsHide: true }).status === 0) return;
   }
+
   try {
     process.kill(isWindows ? pid : -pid, 'SIGKILL');
   } catch {
-    // It has just ended.
+    // The process has already ended.
   }
 }

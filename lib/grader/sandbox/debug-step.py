@@ -9,12 +9,12 @@ import types
 
 
 class Debugger(pdb.Pdb):
-    """Both pdb and the node read standard input. It is the keyboard only while the node is stopped."""
+    """Gives standard input to the keyboard while the node is stopped, and else to the request."""
 
-    def interaction(self, *given):
+    def interaction(self, *args):
         request, sys.stdin = sys.stdin, sys.__stdin__
         try:
-            super().interaction(*given)
+            super().interaction(*args)
         finally:
             sys.stdin = request
 
@@ -29,16 +29,21 @@ with tokenize.open(program) as file:
     source = file.read()
 
 debugger = Debugger()
-# If the starter's function is gone, it stops where the request is parsed, or else in the first line.
+# Stop in init or step. If the program has no such function, stop where it parses the request,
+# or else in its first line.
 if re.search(rf"^def {function}\(", source, re.MULTILINE):
     debugger.rcLines += [f"break {function}", "continue"]
 elif "json.loads(" in source:
     print(f"There is no function {function}. To get to your own, enter b and its line number, and then c.")
     line = source.count("\n", 0, source.rindex("json.loads(")) + 1
     debugger.rcLines += [f"break {line}", "continue"]
-sys.argv, sys.path[0] = [program], os.path.dirname(program)
+
+# Run the program as if Python had started it, with the request as its input.
+sys.argv = [program]
+sys.path[0] = os.path.dirname(program)
 sys.stdin = open(request, encoding="utf-8")
-# dataclasses, typing, and pickle look for a class's module in sys.modules, where they would find this file.
+# dataclasses, typing, and pickle look for a class's module in sys.modules, where they would
+# otherwise find this file.
 main = sys.modules["__main__"] = types.ModuleType("__main__")
 main.__file__ = program
 debugger.run(compile(source, program, "exec"), vars(main))

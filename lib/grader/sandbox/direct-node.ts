@@ -1,4 +1,8 @@
-// Runs a submission without the sandbox, for its author: the verdict comes several times as fast.
+// Runs a submission directly in V8, which gives a verdict several times as fast as the sandbox
+// (sandbox.ts). It offers no protection, so it is for students who run their own code.
+//
+// Unlike the sandbox, it does not reset the program's memory between steps. So it records a sample
+// of the answers, and the caller checks with `isPure` that the verdict can be trusted.
 
 import { constants, createContext, runInContext } from 'node:vm';
 import type { Context } from 'node:vm';
@@ -12,59 +16,76 @@ import { JsonNode } from './json-node.ts';
 import type { PrintListener } from './sandbox.ts';
 import { consoleShim, buildSandboxScript } from './script.ts';
 
-/** Makes each call of the program. Nothing here can end an endless loop, so another thread has to notice one. */
-type During = <T>(call: () => T) => T;
+/**
+ * Wraps each call into the program. Nothing here can end an endless loop, so the wrapper lets
+ * another thread notice it.
+ */
+type CallGuard = <T>(call: () => T) => T;
 
 const carefulSteps = 100;
 
-/** A program that hides something shows it in its first steps, or in one of many later ones. */
-const isAskedAgain = (step: number) => step < carefulSteps || step % 50 === 0;
+/** Hidden state shows in the first steps, or in one of many later steps, so we sample both. */
+const isSampled = (step: number) => step < carefulSteps || step % 50 === 0;
 
-/** Without this setting, programs would find their global objects more slowly. */
-const newGlobals = () => createContext(constants.DONT_CONTEXTIFY);
+/** Without DONT_CONTEXTIFY, the program would access its globals more slowly. */
+const createGlobals = () => createContext(constants.DONT_CONTEXTIFY);
 
-/** Each version of a program gets the same global objects, because the engine optimizes the judge for them. */
-const globals = newGlobals();
+/**
+ * All programs share one set of built-in objects, because V8 optimizes the grader's code for the
+ * objects that it has seen.
+ */
+const sharedGlobals = createGlobals();
 
 export class DirectNode extends JsonNode {
   private readonly script: string;
-  private readonly during: During;
+  private readonly guard: CallGuard;
   private readonly program: JsonStepFunction;
-  /** The states as the program knows them. */
-  private readonly own = new WeakMap<NodeState, NodeState>();
-  private readonly answers = new Map<string, string>();
+  /**
+   * Maps each state that the grader holds to its twin inside the program, which has a `Log` class
+   * of its own.
+   */
+  private readonly programStates = new WeakMap<NodeState, NodeState>();
+  /** The answers that `isPure` checks, by request, in the text format of guest-runtime.ts. */
+  private readonly recordedAnswers = new Map<string, string>();
   private steps = 0;
-  private asking: NodeId | undefined;
-  /** Set once the program has reached a limit of V8. That takes long each time, and the sandbox has other limits. */
-  private fatal: LimitError | undefined;
+  private currentNodeId: NodeId | undefined;
+  /**
+   * Set once the program has reached a limit of V8, such as the stack size. Reaching it again would
+   * take long each time, and the limits of the sandbox are different anyway.
+   */
+  private fatalError: LimitError | undefined;
 
-  /** Loads a program (bundle.ts). Undefined if that fails. `print` gets only the first lines that it prints. */
-  static load(program: string, during: During, print?: PrintListener): DirectNode | undefined {
+  /**
+   * Loads a script from bundle.ts, or returns undefined if that fails. `print` gets only the first
+   * lines that the program prints.
+   */
+  static load(program: string, guard: CallGuard, print?: PrintListener): DirectNode | undefined {
     try {
-      return new DirectNode(buildSandboxScript(consoleShim + program), during, print);
+      return new DirectNode(buildSandboxScript(consoleShim + program), guard, print);
     } catch {
       return undefined;
     }
   }
 
-  private constructor(script: string, during: During, print?: PrintListener) {
+  private constructor(script: string, guard: CallGuard, print?: PrintListener) {
     super();
     this.script = script;
-    this.during = during;
-    this.program = this.load(globals, print);
+    this.guard = guard;
+    this.program = this.evaluate(sharedGlobals, print);
   }
 
   /**
-   * Whether the sandbox would have come to the same answers: another copy of the program gives them, too, in the opposite order.
-   * If not, the program remembers something besides its state, or its state is no plain data.
+   * Whether the sandbox would have given the same answers. To find out, we send the recorded
+   * requests to a fresh copy of the program, in reverse order. If an answer differs, the program
+   * remembers something besides its state, or its state is not plain data.
    */
   isPure(): boolean {
-    if (this.fatal) return false;
+    if (this.fatalError) return false;
     try {
-      const again = this.load(newGlobals());
-      return [...this.answers]
+      const freshCopy = this.evaluate(createGlobals());
+      return [...this.recordedAnswers]
         .reverse()
-        .every(([asked, said]) => this.during(() => again(asked)) === said);
+        .every(([request, answer]) => this.guard(() => freshCopy(request)) === answer);
     } catch {
       return false;
     }
@@ -76,50 +97,65 @@ export class DirectNode extends JsonNode {
 
   /** Passes objects, because writing and reading JSON would take longer than the step itself. */
   override step(state: NodeState, event: NodeEvent): StepResult<NodeState> {
-    if (this.fatal) throw this.fatal;
-    this.asking = state.id;
-    const known = this.own.get(state);
-    const before = known ?? this.program.parseState(this.textOf(state));
-    if (!known) this.own.set(state, before);
-    const asked = isAskedAgain(this.steps++) ? questionOf(before, event) : undefined;
+    if (this.fatalError) throw this.fatalError;
+    this.currentNodeId = state.id;
+
+    const knownState = this.programStates.get(state);
+    const before = knownState ?? this.program.parseState(this.textOf(state));
+    if (!knownState) this.programStates.set(state, before);
+
+    const sampledRequest = isSampled(this.steps) ? formatCarefulRequest(before, event) : undefined;
+    this.steps += 1;
+
     try {
-      const result = this.during(() => this.program.node.step(before, event));
-      if (asked !== undefined) this.answers.set(asked, JSON.stringify(result));
+      const result = this.guard(() => this.program.node.step(before, event));
+      if (sampledRequest !== undefined) {
+        this.recordedAnswers.set(sampledRequest, JSON.stringify(result));
+      }
       if (result.state === before) return { ...result, state };
+
       const { log } = result.state;
       const after = log ? { ...result.state, log: logOf({ log }) } : { ...result.state };
-      this.own.set(after, result.state);
+      this.programStates.set(after, result.state);
       return { ...result, state: after };
     } catch (error) {
-      // The program has classes of its own.
-      const { message: threw, gap, name } = error as Partial<GapError>;
-      if (name === 'RangeError') this.fatal = new LimitError(threw ?? name, { isFinal: true });
-      const said = gap === undefined ? { threw } : { gap };
-      this.answers.set(asked ?? questionOf(before, event), JSON.stringify(said));
-      throw gap === undefined ? new Error(threw, { cause: error }) : new GapError(gap);
+      // The program has its own copy of each error class, so `instanceof` would not work.
+      const { message, gap, name } = error as Partial<GapError>;
+      if (name === 'RangeError') {
+        this.fatalError = new LimitError(message ?? name, { isFinal: true });
+      }
+
+      // A step that throws is recorded even if it is not in the sample.
+      const answer = gap === undefined ? { threw: message } : { gap };
+      const request = sampledRequest ?? formatCarefulRequest(before, event);
+      this.recordedAnswers.set(request, JSON.stringify(answer));
+      throw gap === undefined ? new Error(message, { cause: error }) : new GapError(gap);
     }
   }
 
-  protected ask(question: NodeRequest): NodeOutput {
-    this.asking = question.id;
-    const asked = this.formatGuestRequest(question);
-    const text = this.during(() => this.program(asked));
-    this.answers.set(asked, text);
+  protected ask(nodeRequest: NodeRequest): NodeOutput {
+    this.currentNodeId = nodeRequest.id;
+    const request = this.formatGuestRequest(nodeRequest);
+    const text = this.guard(() => this.program(request));
+    this.recordedAnswers.set(request, text);
     return this.parseGuestAnswer(text);
   }
 
   protected override textOf(state: NodeState): string {
-    const known = this.own.get(state);
-    return known ? JSON.stringify(known) : super.textOf(state);
+    const programState = this.programStates.get(state);
+    return programState ? JSON.stringify(programState) : super.textOf(state);
   }
 
-  private load(context: Context, print?: PrintListener): JsonStepFunction {
-    context.print = (line: string) => print?.(line, this.asking);
-    const program: unknown = this.during((): unknown => runInContext(this.script, context));
+  private evaluate(context: Context, print?: PrintListener): JsonStepFunction {
+    context.print = (line: string) => print?.(line, this.currentNodeId);
+    const program: unknown = this.guard((): unknown => runInContext(this.script, context));
+
+    // If loading fails, the script evaluates to the error's message.
     if (typeof program === 'function') return program as JsonStepFunction;
     throw new Error(String(program));
   }
 }
 
-const questionOf = (before: NodeState, event: NodeEvent) =>
+/** A request for guest-runtime.ts that also checks for mutations and for data that isn't plain. */
+const formatCarefulRequest = (before: NodeState, event: NodeEvent) =>
   `${JSON.stringify(before)}\n${JSON.stringify(event)}\n{"careful":true}`;

@@ -1,6 +1,7 @@
-// The errors that loading or stepping a submission can throw.
+// The errors that loading or stepping a student's node can throw. Their classes let the grader tell
+// a bug in a step from code that doesn't load, an exceeded limit, or a problem of this computer.
 
-/** A line in one of the submission's files, from 1. */
+/** A line in one of the submission's files, counted from 1. */
 export interface SourceLocation {
   readonly file: string;
   readonly line: number;
@@ -8,16 +9,16 @@ export interface SourceLocation {
 
 /** The submission's code has thrown or crashed. */
 export class ThrownError extends Error {
-  /** The frames in its own files, the innermost first. */
+  /** The stack frames in the submission's files, the innermost first. */
   readonly locations: readonly SourceLocation[];
 
-  constructor(message: string, places: readonly SourceLocation[]) {
+  constructor(message: string, locations: readonly SourceLocation[]) {
     super(message);
-    this.locations = places;
+    this.locations = locations;
   }
 }
 
-/** A program has ended instead of answering. */
+/** Describes how a node that runs as a process has ended instead of answering. */
 export interface ProgramCrash extends Pick<ThrownError, 'locations'> {
   readonly during: 'start' | 'step';
   readonly says: string;
@@ -26,42 +27,45 @@ export interface ProgramCrash extends Pick<ThrownError, 'locations'> {
 /** The submission cannot be loaded. The message is for its author. */
 export class ProgramError extends Error {
   readonly location: SourceLocation | undefined;
-  /** What it uses and must not, such as `Date`, if that is the reason. */
+  /** The forbidden global, such as `Date`, whose use kept the submission from loading. */
   readonly refused: string | undefined;
 
-  constructor(message: string, place?: SourceLocation, refused?: string) {
+  constructor(message: string, location?: SourceLocation, refused?: string) {
     super(message);
-    this.location = place;
+    this.location = location;
     this.refused = refused;
   }
 }
 
-/** The node cannot keep the contract at all, so nothing else is judged. */
+/** The node is so far from the required interface or protocol that nothing else is judged. */
 export class ContractError extends Error {}
 
-/** This computer gives the sandbox no memory. That says nothing about the submission, so it must not become a grade. */
+/**
+ * This computer gives the sandbox no memory. That says nothing about the submission, so it must not
+ * become a grade.
+ */
 export class HostMemoryError extends Error {}
 
-/** How a message names a limit: `more than 300,000 characters`. */
+/** Formats a limit for a message: `more than 300,000 characters`. */
 export const formatOverLimit = (limit: number, unit: string): string =>
   `more than ${limit.toLocaleString('en')} ${unit}`;
 
-/** Filling the memory takes long, so a node that has done it this often is not asked again. */
+/** Running out of memory is slow, so a node gets no more requests after this many such steps. */
 export const maxStepsOutOfMemory = 5;
 
 /** The node was stopped at a limit of time, memory, or size. */
 export class LimitError extends Error {
-  /** Whether it has used up what all of its steps together may use, so that it will never answer again. */
+  /** Whether the node has used up a limit on all of its steps, and will never answer again. */
   readonly isFinal: boolean;
-  /** Whether the clock stopped it, and not a count, so that another machine might not have. */
+  /** Whether the limit was on time. Unlike a count, that could pass on another machine. */
   readonly wasTooSlow: boolean;
-  /** Where it was stopped, if that is known: the frames in its own files, the innermost first. */
+  /** The stack frames in the submission's files, the innermost first. Empty if unknown. */
   locations: readonly SourceLocation[] = [];
 
   constructor(message: string, { isFinal = false, wasTooSlow = false } = {}) {
     super(message);
     this.isFinal = isFinal;
-    // A final error ends a test, and tape would print the sandbox's frames.
+    // A final error ends a test, and the test library, tape, would print the sandbox's frames.
     if (isFinal) this.stack = `The node has used up its limits: ${message}`;
     this.wasTooSlow = wasTooSlow;
   }

@@ -1,68 +1,82 @@
-// Resets the memory of a WebAssembly engine to what it was at an earlier moment. It copies only the pages that were in use
-// then, which takes less time than one step of a node.
+// Saves the memory of a WebAssembly engine, and restores it later, so that no step of a node leaves
+// anything behind. Copying only the pages that were in use takes less time than the step itself.
+//
+// The layout is: the engine's static data, its stack (mostly zeros), its heap, and free pages.
 
-/** A quarter of a page of WebAssembly, so that little unused memory is copied. */
+/** Our pages are a quarter of the size of WebAssembly's, so that little unused memory is copied. */
 const pageBytes = 16_384;
 
-/** No program leaves a whole page like this, not even by writing zeros. */
-const untouched = 0xa5a5a5a5;
+/**
+ * Fills the free pages. Zeros would not do, because a program may fill a page with zeros itself.
+ */
+const unusedMarker = 0xa5a5a5a5;
 
-interface Piece {
-  readonly at: number;
+interface SavedRange {
+  readonly offset: number;
   readonly bytes: Uint8Array;
 }
 
 export class ResettableMemory {
   private readonly memory: WebAssembly.Memory;
-  /** The pages of the stack that are still unused: the longest row of empty pages. They are never saved. */
-  private readonly stack: { readonly start: number; readonly end: number };
-  private pieces: readonly Piece[] = [];
+  /** The unused pages of the stack, which are never saved. `end` is exclusive. */
+  private readonly unusedStack: { readonly start: number; readonly end: number };
+  private savedRanges: readonly SavedRange[] = [];
 
   /** Must be called before the engine runs a program, because it marks the free pages. */
   constructor(memory: WebAssembly.Memory) {
     this.memory = memory;
-    let start = 0;
-    let longest = 0;
-    let row = 0;
-    const last = this.lastPage(0);
-    for (let page = 0; page < last; page++) {
-      row = this.isFilled(page, 0) ? row + 1 : 0;
-      if (row > longest) [start, longest] = [page + 1 - row, row];
-    }
-    this.stack = { start, end: start + longest };
-    new Uint32Array(memory.buffer, (last + 1) * pageBytes).fill(untouched);
+    const lastUsedPage = this.findLastPageNotFilledWith(0);
+    this.unusedStack = this.findLongestZeroRange(lastUsedPage);
+    new Uint32Array(memory.buffer, (lastUsedPage + 1) * pageBytes).fill(unusedMarker);
   }
 
-  /** It grows when the engine needs more, and never shrinks. */
+  /** The size of the memory, which grows when the engine needs more, and never shrinks. */
   get bytes(): number {
     return this.memory.buffer.byteLength;
   }
 
   save(): void {
-    const piece = (from: number, to: number): Piece => ({
-      at: from * pageBytes,
+    const copyPages = (from: number, to: number): SavedRange => ({
+      offset: from * pageBytes,
       bytes: new Uint8Array(this.memory.buffer).slice(from * pageBytes, to * pageBytes),
     });
-    const { start, end } = this.stack;
-    this.pieces = [piece(0, start), piece(end, this.lastPage(untouched) + 1)];
+    const { start, end } = this.unusedStack;
+    this.savedRanges = [
+      copyPages(0, start),
+      copyPages(end, this.findLastPageNotFilledWith(unusedMarker) + 1),
+    ];
   }
 
   reset(): void {
     const all = new Uint8Array(this.memory.buffer);
-    for (const { at, bytes } of this.pieces) all.set(bytes, at);
+    for (const { offset, bytes } of this.savedRanges) all.set(bytes, offset);
   }
 
-  /** The last page that is not filled with this word. */
-  private lastPage(value: number): number {
+  private findLongestZeroRange(endPage: number): { start: number; end: number } {
+    let longest = { start: 0, end: 0 };
+    let start = 0;
+    for (let page = 0; page < endPage; page++) {
+      if (!this.isFilled(page, 0)) {
+        start = page + 1;
+      } else if (page + 1 - start > longest.end - longest.start) {
+        longest = { start, end: page + 1 };
+      }
+    }
+    return longest;
+  }
+
+  private findLastPageNotFilledWith(value: number): number {
     let page = this.memory.buffer.byteLength / pageBytes - 1;
     while (page > 0 && this.isFilled(page, value)) page -= 1;
     return page;
   }
 
   private isFilled(page: number, value: number): boolean {
-    // Also runs in a browser, which has no Buffer. A plain loop is much faster than `every`.
+    // This also runs in a browser, which has no Buffer. A plain loop is much faster than `every`.
     const words = new Uint32Array(this.memory.buffer, page * pageBytes, pageBytes / 4);
-    for (let at = 0; at < words.length; at++) if (words[at] !== value) return false;
+    for (let position = 0; position < words.length; position++) {
+      if (words[position] !== value) return false;
+    }
     return true;
   }
 }

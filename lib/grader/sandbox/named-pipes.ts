@@ -1,4 +1,5 @@
-// Talks to a program through the named pipes of POSIX, which a thread can read and write without an event loop.
+// Starts a student's program, and talks to it through POSIX named pipes. The grader waits for each
+// answer without returning to its event loop, and named pipes can be read and written that way.
 
 import { execFileSync, spawn } from 'node:child_process';
 import {
@@ -18,58 +19,68 @@ import type { LaunchOptions, Pipes } from './pipes.ts';
 import { maxOutputBytes } from './pipes.ts';
 
 /**
- * Goes before the command. When the other end of pipe 3 is closed, the program ends with everything that it has started. So
- * nothing is left behind, even if the judge is stopped.
+ * Shell code that goes before the command. It waits in the background until our end of the pipe at
+ * descriptor 3 is closed, and then kills the process group. So no process is left behind, even if
+ * the grader itself is killed.
  */
-const untilStopped = '(read -r line <&3; kill -9 0) >/dev/null 2>&1 & exec 3<&-\n';
+const killOnClosePrefix = '(read -r line <&3; kill -9 0) >/dev/null 2>&1 & exec 3<&-\n';
 
 const { O_NONBLOCK, O_RDONLY, O_RDWR } = constants;
-const nothing = new Int32Array(new SharedArrayBuffer(4));
+/** Nobody ever notifies this cell, so `Atomics.wait` on it is a plain synchronous sleep. */
+const sleepCell = new Int32Array(new SharedArrayBuffer(4));
 
 export class NamedPipes implements Pipes {
+  /** We never write to this pipe. Closing it kills the program: see `killOnClosePrefix`. */
   private readonly alive: number;
   private readonly input: number;
   private readonly output: number;
   private readonly errorFile: number;
 
   constructor({ command, folder, env }: LaunchOptions) {
-    const home = mkdtempSync(join(tmpdir(), 'raft-node-'));
-    const alive = join(home, 'alive');
-    const input = join(home, 'in');
-    const output = join(home, 'out');
-    const errors = join(home, 'errors');
+    const tempFolder = mkdtempSync(join(tmpdir(), 'raft-node-'));
+    const alive = join(tempFolder, 'alive');
+    const input = join(tempFolder, 'in');
+    const output = join(tempFolder, 'out');
+    const errors = join(tempFolder, 'errors');
     execFileSync('mkfifo', [alive, input, output]);
+
+    // Opening one end of a named pipe normally blocks until the other end is open. These flags
+    // avoid that, and the program's ends then open at once.
     this.alive = openSync(alive, O_RDWR);
     this.input = openSync(input, O_RDWR | O_NONBLOCK);
     this.output = openSync(output, O_RDONLY | O_NONBLOCK);
     this.errorFile = openSync(errors, 'a+');
-    const theirs = [
+
+    // These become the program's descriptors 0 to 3.
+    const childDescriptors = [
       openSync(input, 'r'),
       openSync(output, 'w'),
       openSync(errors, 'a'),
       openSync(alive, 'r'),
     ];
-    spawn('sh', ['-c', untilStopped + command], {
+    spawn('sh', ['-c', killOnClosePrefix + command], {
       cwd: folder,
       env,
-      // A group of its own, for `kill -9 0`.
+      // The program gets its own process group, which is what `kill -9 0` kills.
       detached: true,
-      stdio: theirs,
+      stdio: childDescriptors,
     }).unref();
-    theirs.forEach(closeSync);
-    rmSync(home, { recursive: true });
+
+    // The program has inherited its descriptors, and open files outlive their names.
+    childDescriptors.forEach(closeSync);
+    rmSync(tempFolder, { recursive: true });
   }
 
   write(bytes: Buffer, start: number): number | undefined {
-    return unlessBusy(() => writeSync(this.input, bytes, start));
+    return unlessWouldBlock(() => writeSync(this.input, bytes, start));
   }
 
   read(bytes: Buffer, start: number): number | undefined {
-    return unlessBusy(() => readSync(this.output, bytes, start, bytes.length - start, null));
+    return unlessWouldBlock(() => readSync(this.output, bytes, start, bytes.length - start, null));
   }
 
   wait(ms: number): void {
-    Atomics.wait(nothing, 0, 0, ms);
+    Atomics.wait(sleepCell, 0, 0, ms);
   }
 
   dropErrorsOver(bytes: number): void {
@@ -88,7 +99,7 @@ export class NamedPipes implements Pipes {
 }
 
 /** What a call to a pipe returns, or undefined if it would have to wait. */
-function unlessBusy(call: () => number): number | undefined {
+function unlessWouldBlock(call: () => number): number | undefined {
   try {
     return call();
   } catch (error) {

@@ -1,4 +1,5 @@
-// Tells the frames of a stack that are in a submission's own files from those of libraries and of the notebook.
+// An error message should point at the student's code, but a stack trace also has frames in
+// libraries and in the notebook (this package). This file picks out the student's frames.
 
 import { existsSync, realpathSync } from 'node:fs';
 import { isAbsolute, relative, resolve, sep } from 'node:path';
@@ -8,44 +9,52 @@ import type { SourceLocation } from './errors.ts';
 import { ThrownError } from './errors.ts';
 import { parseJavaScriptFrames } from './stack-locations.ts';
 
-const library = /(^|[\\/])(node_modules|site-packages|vendor)[\\/]/;
+const libraryPath = /(^|[\\/])(node_modules|site-packages|vendor)[\\/]/;
 
-/** The frames in the files of a folder, with paths from there. */
+/** Keeps the frames in existing files of the folder, except libraries, with relative paths. */
 export function selectFramesInFolder(
   folder: string,
   frames: readonly SourceLocation[],
 ): SourceLocation[] {
-  return frames.flatMap(({ file, line }) => {
+  const selected: SourceLocation[] = [];
+  for (const { file, line } of frames) {
     const path = resolve(folder, file);
-    if (!existsSync(path)) return [];
-    const own = relative(realpathSync(folder), realpathSync(path));
-    const isOutside = own.startsWith(`..${sep}`) || isAbsolute(own);
-    return isOutside || library.test(own) ? [] : { file: own, line };
-  });
+    if (!existsSync(path)) continue;
+
+    const relativePath = relative(realpathSync(folder), realpathSync(path));
+    const isOutside = relativePath.startsWith(`..${sep}`) || isAbsolute(relativePath);
+    if (!isOutside && !libraryPath.test(relativePath)) selected.push({ file: relativePath, line });
+  }
+  return selected;
 }
 
-/** In a checkout, a student's exercises are among our chapters. */
-const notebook = /^(dist|lib|api|chapters(?!.*exercise\.ts$))[\\/]/;
+/**
+ * Matches our own files, from the package's root. `chapters/03-voting/exercise.ts` doesn't match,
+ * because in a checkout, the student edits the exercises in place.
+ */
+const notebookPath = /^(dist|lib|api|chapters(?!.*exercise\.ts$))[\\/]/;
 
-/** A node of this process, whose errors say where they were thrown. */
+/** Wraps a node that runs in this process, so that its errors say where they were thrown. */
 export function withErrorLocations(node: RaftNode): RaftNode {
-  const traced = <T>(call: () => T): T => {
+  const withLocations = <T>(call: () => T): T => {
     try {
       return call();
     } catch (error) {
       if (!(error instanceof Error)) throw error;
+
       const frames = parseJavaScriptFrames(error.stack ?? '');
       // From this file on, the frames are those of the grader and of its caller.
       const end = frames.findIndex(({ file }) => /own-frames\.[jt]s$/.test(file));
-      const places = (end < 0 ? frames : frames.slice(0, end))
-        .filter(({ file }) => isAbsolute(file) && !library.test(file))
-        .filter(({ file }) => !notebook.test(relative(packageRoot, file)))
+      const locations = (end < 0 ? frames : frames.slice(0, end))
+        .filter(({ file }) => isAbsolute(file) && !libraryPath.test(file))
+        .filter(({ file }) => !notebookPath.test(relative(packageRoot, file)))
         .map(({ file, line }) => ({ file: relative('', file), line }));
-      throw new ThrownError(error.message, places);
+      throw new ThrownError(error.message, locations);
     }
   };
+
   return {
-    init: (...given) => traced(() => node.init(...given)),
-    step: (state, event) => traced(() => node.step(state, event)),
+    init: (...args) => withLocations(() => node.init(...args)),
+    step: (state, event) => withLocations(() => node.step(state, event)),
   };
 }

@@ -1,12 +1,16 @@
-// What the judge needs of a running program. It never returns to its event loop, so it can't use Node's streams.
+// The interface through which the grader talks to a student's program that runs as a process. The
+// grader waits for each answer without returning to its event loop, so it can't use the streams of
+// Node.js. named-pipes.ts implements this interface for POSIX, and relayed-pipes.ts for Windows.
 
 /** A command for the system's shell, and where it runs. */
 export interface LaunchOptions {
   readonly command: string;
   readonly folder: string;
-  /** Without it, the program gets our variables. */
+  /** The environment variables. By default, the program inherits the grader's. */
   readonly env?: Readonly<Record<string, string>> | undefined;
-  /** What the command itself sets, so that a message can name them. */
+  /**
+   * The limits that the command itself sets. They are given here so that messages can name them.
+   */
   readonly limits?: SystemLimits;
 }
 
@@ -20,16 +24,19 @@ export const maxOutputBytes = 400_000;
 
 /** Only `wait` blocks, so that a program that hangs can be stopped. */
 export interface Pipes {
-  /** The number of bytes that were written, or undefined if there is no room. */
+  /** Writes from offset `start`. Returns the number of bytes, or undefined if the pipe is full. */
   write(bytes: Buffer, start: number): number | undefined;
-  /** The number of bytes that were read. Undefined if there are none yet, and 0 if there will be none. */
+  /**
+   * Reads into `bytes` at offset `start`. Returns the number of bytes: undefined if there are none
+   * yet, and 0 if the output has ended.
+   */
   read(bytes: Buffer, start: number): number | undefined;
   /** Sleeps for about this long, or until there is something to read. */
   wait(ms: number): void;
-  /** The end of what it has printed to standard error. */
+  /** Returns the end of what the program has printed to standard error. */
   errors(): string;
-  /** Forgets that, if it has more than this many bytes. */
+  /** Discards the stored standard error if it has more than this many bytes. */
   dropErrorsOver(bytes: number): void;
-  /** Ends the program, and what it has started. */
+  /** Ends the program, and every process that it has started. */
   stop(): void;
 }

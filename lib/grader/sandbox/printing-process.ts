@@ -1,4 +1,6 @@
-// Takes steps of a program again in one process of its own, and tells what each of them prints to standard error.
+// A verdict shows what a student's program printed in the steps of the failing run. To collect
+// that, the grader repeats those steps with this node. It sends all requests to a single process,
+// and passes on what each step prints to standard error.
 
 import type { NodeId } from '../../node/contract.ts';
 import type { NodeOutput, NodeRequest } from './json-node.ts';
@@ -12,6 +14,7 @@ export class PrintingProcess extends JsonNode {
   private readonly program: ExternalProgram;
   private readonly print: (text: string, node: NodeId) => void;
   private process: ProgramProcess | undefined;
+  /** Whether the program has failed other than by crashing. After a crash, it is started again. */
   private isBroken = false;
 
   constructor(program: ExternalProgram, print: PrintingProcess['print']) {
@@ -25,19 +28,24 @@ export class PrintingProcess extends JsonNode {
     this.process = undefined;
   }
 
-  protected ask(question: NodeRequest): NodeOutput {
+  protected ask(request: NodeRequest): NodeOutput {
     if (this.isBroken) throw new Error('it has broken the protocol');
-    const process = (this.process ??= new ProgramProcess(this.program));
-    const print = (text: string) => text && this.print(text, question.id);
+
+    this.process ??= new ProgramProcess(this.program);
+    const { process } = this;
+    const print = (text: string) => {
+      if (text) this.print(text, request.id);
+    };
+
     try {
-      const line = process.ask(encodeNodeRequest(question), defaultProcessLimits.secondsPerAnswer);
+      const line = process.ask(encodeNodeRequest(request), defaultProcessLimits.secondsPerAnswer);
       const answer = this.parse(line) as Pick<NodeOutput, 'state'>;
       print(process.takeStderr());
       return { effects: [], ...answer };
     } catch (error) {
       this.isBroken = !(error instanceof ProgramEnded);
       const errors = process.takeStderr();
-      // The verdict already has the crash and its place.
+      // We cut off the report of a crash, because the verdict already shows it with its location.
       print(this.isBroken ? errors : errors.slice(0, parseCrash(errors).start));
       this.stop();
       throw error;

@@ -1,4 +1,7 @@
-// Runs a program, writes lines to it, and waits for the line after each of them. The judge cannot go on without the answer.
+// Runs a student's program as a process, and exchanges lines with it: one line of request, and one
+// line of answer (docs/protocol.md). The calls block, because the grader cannot go on without the
+// answer. Each way in which the exchange can fail has an error class, with a message for the
+// student.
 
 import { ThrownError } from './errors.ts';
 import { NamedPipes } from './named-pipes.ts';
@@ -13,12 +16,13 @@ import { restartLoopMarker } from './start-over.ts';
 export const spawnWithPipes = (launch: LaunchOptions): Pipes =>
   process.platform === 'win32' ? new RelayedPipes(launch) : new NamedPipes(launch);
 
-/** Of what a program printed, a message shows this many characters. */
+/** A message quotes at most this many characters of a program's output. */
 const shownCharacters = 200;
 
 const newline = 10;
 const carriageReturn = 13;
-const bytes = Buffer.allocUnsafe(maxOutputBytes);
+/** All processes share this buffer, which is safe because reading an answer is synchronous. */
+const readBuffer = Buffer.allocUnsafe(maxOutputBytes);
 
 /** The program did something other than answer with one line. */
 export class ProtocolViolation extends Error {}
@@ -42,43 +46,59 @@ export class ProgramEnded extends ThrownError {}
 export class ProgramProcess {
   private readonly pipes: Pipes;
   private readonly launch: LaunchOptions;
-  /** Whether its command is one of start-over.ts. */
-  private readonly isLoop: boolean;
-  private isAtMark = false;
+  /**
+   * Whether the command is a restart loop (start-over.ts). When the program crashes, such a loop
+   * prints a marker, and waits for `startOver`.
+   */
+  private readonly isRestartLoop: boolean;
+  private hasReadRestartMarker = false;
 
-  constructor(launch: LaunchOptions, start = spawnWithPipes, isLoop = false) {
-    this.isLoop = isLoop;
+  constructor(launch: LaunchOptions, connect = spawnWithPipes, isRestartLoop = false) {
+    this.isRestartLoop = isRestartLoop;
     this.launch = launch;
-    this.pipes = start(launch);
+    this.pipes = connect(launch);
   }
 
-  /** Writes a line, and returns the line that the program answers. Throws ProtocolViolation or ProgramEnded. */
+  /**
+   * Writes a line, and returns the program's answer, without its line ending. Throws
+   * ProtocolViolation or ProgramEnded.
+   */
   ask(line: string, seconds: number): string {
-    const patience = new Patience(seconds, this.pipes);
-    // A program that prints at each step must not reach a limit on files.
+    const backoff = new Backoff(seconds, this.pipes);
+    // Standard error may be a file, and a program that logs each step must not hit its size limit.
     this.pipes.dropErrorsOver(maxOutputBytes);
-    const early = this.readSome(0);
-    if (early) throw new StrayOutput(`it printed this before it was asked: ${shown(early)}`);
-    this.write(Buffer.from(`${line}\n`), patience);
-    const length = this.read(patience);
-    if (bytes.indexOf(newline) < length - 1) {
-      const lines = bytes.subarray(0, length).filter((byte) => byte === newline).length;
-      throw new StrayOutput(`expected one line, but it printed ${lines}: ${shown(length)}`);
+
+    const earlyBytes = this.readSome(0);
+    if (earlyBytes) {
+      throw new StrayOutput(
+        `it printed this before it was asked: ${formatStrayOutput(earlyBytes)}`,
+      );
     }
-    return bytes.toString('utf8', 0, length - (bytes[length - 2] === carriageReturn ? 2 : 1));
+
+    this.write(Buffer.from(`${line}\n`), backoff);
+    const length = this.read(backoff);
+    if (readBuffer.indexOf(newline) < length - 1) {
+      const lines = readBuffer.subarray(0, length).filter((byte) => byte === newline).length;
+      throw new StrayOutput(
+        `expected one line, but it printed ${lines}: ${formatStrayOutput(length)}`,
+      );
+    }
+
+    const lineEndingBytes = readBuffer[length - 2] === carriageReturn ? 2 : 1;
+    return readBuffer.toString('utf8', 0, length - lineEndingBytes);
   }
 
-  /** What it has printed to standard error since the last call. */
+  /** Returns what the program has printed to standard error since the last call. */
   takeStderr(): string {
     const errors = this.pipes.errors();
     this.pipes.dropErrorsOver(0);
     return errors;
   }
 
-  /** Starts a program over that has ended. False if that takes a new process. */
+  /** Has the restart loop run a crashed program again. Returns false if a new process is needed. */
   startOver(): boolean {
-    if (!this.isAtMark) return false;
-    this.isAtMark = false;
+    if (!this.hasReadRestartMarker) return false;
+    this.hasReadRestartMarker = false;
     this.pipes.dropErrorsOver(0);
     return this.pipes.write(Buffer.from(`\n${restartLoopMarker}\n`), 0) !== undefined;
   }
@@ -88,65 +108,71 @@ export class ProgramProcess {
     this.pipes.stop();
   }
 
-  private write(line: Buffer, patience: Patience): void {
+  private write(line: Buffer, backoff: Backoff): void {
     let written = 0;
     while (written < line.length) {
       const count = this.pipes.write(line, written);
-      if (count === undefined) patience.pause();
+      if (count === undefined) backoff.pause();
       else written += count;
     }
   }
 
-  /** Like `Pipes.read`, but the mark of a loop counts as the end of the output. */
+  /** Like `Pipes.read`, but a restart loop's marker counts as the end of the output. */
   private readSome(start: number): number | undefined {
-    if (this.isAtMark) return 0;
-    const count = this.pipes.read(bytes, start);
-    if (!count || !this.isLoop) return count;
-    this.isAtMark = bytes[start + count - 1] === restartLoopMarker.charCodeAt(0);
-    return this.isAtMark ? count - 1 : count;
+    if (this.hasReadRestartMarker) return 0;
+    const count = this.pipes.read(readBuffer, start);
+    if (!count || !this.isRestartLoop) return count;
+
+    this.hasReadRestartMarker = readBuffer[start + count - 1] === restartLoopMarker.charCodeAt(0);
+    return this.hasReadRestartMarker ? count - 1 : count;
   }
 
   /** Reads up to the end of a line. Returns the number of bytes. */
-  private read(patience: Patience): number {
+  private read(backoff: Backoff): number {
     let length = 0;
-    while (length === 0 || bytes[length - 1] !== newline) {
+    while (length === 0 || readBuffer[length - 1] !== newline) {
       if (length === maxOutputBytes) {
         throw new AnswerTooLong(`it printed more than ${maxOutputBytes} bytes`);
       }
+
       const count = this.readSome(length);
       if (count) length += count;
-      else if (count === 0) throw this.ended();
-      else patience.pause();
+      else if (count === 0) throw this.explainEnd();
+      else backoff.pause();
     }
     return length;
   }
 
   /** Why the program has ended, according to its standard error. */
-  private ended(): ProgramEnded {
+  private explainEnd(): ProgramEnded {
     const { says, frames } = parseCrash(this.pipes.errors().replaceAll('\r\n', '\n'));
     const { folder, limits } = this.launch;
-    return new ProgramEnded(
+    const message =
       says === ''
         ? 'it ended, or closed its output'
-        : says.slice(0, shownCharacters) + describeLimitHit(says, limits),
-      selectFramesInFolder(folder, frames),
-    );
+        : says.slice(0, shownCharacters) + describeLimitHit(says, limits);
+    return new ProgramEnded(message, selectFramesInFolder(folder, frames));
   }
 }
 
-/** Whether a program's standard error says that it ran out of memory, in the words of Python, Go, or the system. */
+/** Whether standard error reports a lack of memory, as Python, Go, or the system words it. */
 export const isOutOfMemory = (errors: string): boolean =>
   /MemoryError|out of memory|cannot allocate memory/i.test(errors);
 
-/** The end of a message, if the errors of a program show that the system has stopped it at one of these limits. */
+/**
+ * If standard error shows that the program hit one of these limits, returns a suffix for the
+ * message that names the limit. Otherwise, returns an empty string.
+ */
 export function describeLimitHit(errors: string, limits: SystemLimits | undefined): string {
   if (!limits) return '';
   if (isOutOfMemory(errors)) return ` (a process may use ${limits.memoryMegabytes} MB)`;
   return /file too large/i.test(errors) ? ` (a file may have ${limits.fileMegabytes} MB)` : '';
 }
 
-/** Waits for a program: not at all at first, then longer and longer. */
-class Patience {
+/**
+ * Paces the polling for one answer, with ever longer sleeps, and throws TooSlow at the deadline.
+ */
+class Backoff {
   private readonly start = performance.now();
   private readonly seconds: number;
   private readonly pipes: Pipes;
@@ -157,20 +183,24 @@ class Patience {
   }
 
   pause(): void {
-    const waited = performance.now() - this.start;
-    if (waited > 1000 * this.seconds) {
+    const waitedMs = performance.now() - this.start;
+    if (waitedMs > 1000 * this.seconds) {
       throw new TooSlow(
         `expected a line within ${this.seconds} s, but it printed none; does it flush its output?`,
       );
     }
-    // Most answers take less time than to fall asleep and wake up.
-    if (waited > 0.3) this.pipes.wait(waited / 20);
+    // Most answers come faster than a thread can fall asleep and wake up, so we spin for 0.3 ms.
+    // After that, each sleep is 5% of the time waited so far.
+    if (waitedMs > 0.3) this.pipes.wait(waitedMs / 20);
   }
 }
 
-/** What a program printed besides its answer, short enough for a message. */
-function shown(length: number): string {
-  const text = bytes.toString('utf8', 0, length);
+/**
+ * Quotes the first `length` bytes of the buffer, without the lines that look like JSON answers,
+ * unless nothing else is there.
+ */
+function formatStrayOutput(length: number): string {
+  const text = readBuffer.toString('utf8', 0, length);
   return truncateOutput(text.replace(/^\{".*\r?\n/gm, '') || text);
 }
 

@@ -1,4 +1,6 @@
-// The thread behind RelayedPipes: starts programs, passes their bytes on, and ends them.
+// The worker thread behind RelayedPipes (relayed-pipes.ts). The grader's thread blocks while it
+// waits for a student's program, so this thread's event loop starts the programs, passes their
+// input and output on, and ends them.
 
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
 import { spawn } from 'node:child_process';
@@ -13,13 +15,19 @@ import type { RelayedOutput, SpawnRequest } from './relayed-pipes.ts';
 /** A program that hasn't answered after this time may hang. */
 const lateMs = 500;
 
-/** How long a program may go on after its input has ended. Killing it holds up the others, so a busy machine must not lead to that. */
+/**
+ * How long a program may keep running after its input has ended. Killing it holds up the other
+ * programs, so the time is long enough for a busy machine.
+ */
 const graceMs = 3000;
 
 let watchdog: Writable | undefined;
 
-/** A thread can be stopped without notice. Then a program that waits for input ends, but one that hangs needs watchdog.ts. */
-function watchOver(pid: number | undefined): void {
+/**
+ * Tells the watchdog process (watchdog.ts) which program to kill if this thread is stopped without
+ * notice. A program that waits for input then ends by itself, but a hanging program does not.
+ */
+function setWatchdogTarget(pid: number | undefined): void {
   if (!watchdog) {
     const child = spawn(process.execPath, [join(__dirname, 'watchdog.js')], {
       detached: true,
@@ -30,39 +38,47 @@ function watchOver(pid: number | undefined): void {
   watchdog.write(`${pid ?? 0}\n`);
 }
 
-function started({ command, folder, env }: LaunchOptions): ChildProcessWithoutNullStreams {
-  // On Windows, a child that isn't detached ends with this process. Elsewhere, killProcessTree needs a group.
+function startProgram({ command, folder, env }: LaunchOptions): ChildProcessWithoutNullStreams {
+  // On Windows, a child that isn't detached ends with this process. Elsewhere, killProcessTree
+  // needs a process group.
   const options = { cwd: folder, env, detached: process.platform !== 'win32' };
   const [file, ...args] = splitCommand(command);
   const child = file === undefined ? undefined : spawn(file, args, options);
   if (child?.pid !== undefined) return child;
+
   child?.on('error', () => undefined);
-  // It may be a batch file, or a command of the shell.
+  // The command needs a shell, or failed to start: it may be a batch file or a shell built-in.
   return spawn(command, { ...options, shell: true });
 }
 
-function relay({ launch, port, sent }: SpawnRequest): void {
+/** Starts one program, and connects it to the port until the grader stops it. */
+function relayProgram({ launch, port, sent }: SpawnRequest): void {
   let errors = '';
-  // Standard error is another pipe, which may be read later in the same turn of the event loop.
-  const send = (output: RelayedOutput['output']) =>
-    void setImmediate(() => {
+  // Sending is deferred, because standard error is another pipe, which may be read later in the
+  // same turn of the event loop.
+  const send = (output: RelayedOutput['output']) => {
+    setImmediate(() => {
       port.postMessage({ output, errors } satisfies RelayedOutput);
       errors = '';
       Atomics.add(sent, 0, 1);
       Atomics.notify(sent, 0);
     });
-  const child = started(launch);
+  };
+
+  const child = startProgram(launch);
   const { stdin, stdout, stderr, pid } = child;
+
   let bytesSinceRequest = 0;
-  let lateness: NodeJS.Timeout | undefined;
+  let lateTimer: NodeJS.Timeout | undefined;
   let isLate = false;
   const stopWaiting = () => {
-    clearTimeout(lateness);
-    if (isLate) watchOver(undefined);
+    clearTimeout(lateTimer);
+    if (isLate) setWatchdogTarget(undefined);
     isLate = false;
   };
+
   const kill = () => {
-    // After that, the number may be that of another process.
+    // Once the program has exited, its ID may belong to another process.
     if (pid !== undefined && child.exitCode === null && child.signalCode === null) {
       killProcessTree(pid);
     }
@@ -74,22 +90,26 @@ function relay({ launch, port, sent }: SpawnRequest): void {
       send(null);
     })
     .on('exit', stopWaiting);
-  // That the program has ended is told by its output.
+  // A write fails if the program has ended, which the end of its output reports anyway.
   stdin.on('error', () => undefined);
   stderr.setEncoding('utf8').on('data', (text: string) => {
     errors += text;
     if (errors.length > 2 * maxOutputBytes) errors = errors.slice(-maxOutputBytes);
   });
   stdout.on('data', (bytes: Buffer) => {
-    // A copy, because a message would take along the whole pool that a buffer is part of.
+    // We copy the bytes, because a message would take along the whole pool that holds the buffer.
     send(new Uint8Array(bytes));
     if (bytes.includes('\n')) stopWaiting();
-    if ((bytesSinceRequest += bytes.length) > maxOutputBytes) stdout.pause();
+
+    bytesSinceRequest += bytes.length;
+    if (bytesSinceRequest > maxOutputBytes) stdout.pause();
   });
   stdout.on('end', () => {
     if (stderr.readableEnded) return send(null);
+
+    // Standard error may still bring the report of a crash.
     stderr.on('end', () => send(null));
-    // It may have closed only its output.
+    // The program may have closed only its standard output, so we limit the wait.
     setTimeout(() => send(null), lateMs);
   });
 
@@ -98,15 +118,16 @@ function relay({ launch, port, sent }: SpawnRequest): void {
     stopWaiting();
     bytesSinceRequest = 0;
     stdin.write(request);
-    lateness = setTimeout(() => {
+    lateTimer = setTimeout(() => {
       isLate = child.exitCode === null;
-      if (isLate) watchOver(pid);
+      if (isLate) setWatchdogTarget(pid);
     }, lateMs);
   });
   port.on('close', () => {
     if (isLate) kill();
     stopWaiting();
-    // Killing a tree takes a process of its own on Windows, and a grading ends hundreds of programs.
+    // We let the program end by itself first. On Windows, killing a process tree takes a process of
+    // its own, and grading one submission ends hundreds of programs.
     stdin.end();
     setTimeout(() => {
       kill();
@@ -115,4 +136,4 @@ function relay({ launch, port, sent }: SpawnRequest): void {
   });
 }
 
-parentPort?.on('message', relay);
+parentPort?.on('message', relayProgram);

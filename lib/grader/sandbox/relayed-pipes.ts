@@ -1,5 +1,6 @@
-// Talks to a program through another thread, which has an event loop (relay.ts). This works on every system, but each line has to
-// wake two more threads. So it is used only on Windows.
+// Starts a student's program, and talks to it through the relay, a worker thread that has a running
+// event loop (relay.ts). This works on every system, but each line has to wake two more threads. So
+// it is the default only on Windows, which has no POSIX named pipes.
 
 import { join } from 'node:path';
 import type { MessagePort } from 'node:worker_threads';
@@ -7,7 +8,10 @@ import { MessageChannel, receiveMessageOnPort, Worker } from 'node:worker_thread
 import { packageRoot } from '../../root.ts';
 import type { LaunchOptions, Pipes } from './pipes.ts';
 
-/** Asks the relay to start a program. Its input is then sent through the port as text, and null ends it. */
+/**
+ * Asks the relay to start a program. The program's input is then sent through the port as strings,
+ * and a message of null ends the program.
+ */
 export interface SpawnRequest {
   readonly launch: LaunchOptions;
   readonly port: MessagePort;
@@ -15,25 +19,27 @@ export interface SpawnRequest {
   readonly sent: Int32Array;
 }
 
-/** A part of the output, or after the last one, null. With it comes what is new on standard error. */
+/** A chunk of standard output, or null after the last chunk, and what is new on standard error. */
 export interface RelayedOutput {
   readonly output: Uint8Array | null;
   readonly errors: string;
 }
 
-/** One for all programs of this thread. */
+/** All programs that this thread starts share one relay. */
 let relay: Worker | undefined;
 
 export class RelayedPipes implements Pipes {
   private readonly port: MessagePort;
   private readonly sent = new Int32Array(new SharedArrayBuffer(4));
-  private received = 0;
+  private receivedCount = 0;
+  /** The rest of the latest chunk of output, or null once the output has ended. */
   private unread: RelayedOutput['output'] = new Uint8Array();
   private errorText = '';
 
   constructor({ command, folder, env }: LaunchOptions) {
     relay ??= new Worker(join(packageRoot, 'dist/lib/grader/sandbox/relay.js'), { execArgv: [] });
     relay.unref();
+
     const { port1, port2 } = new MessageChannel();
     this.port = port1;
     // Otherwise, Python on Windows reads and writes pipes in a code page such as 1252.
@@ -50,21 +56,22 @@ export class RelayedPipes implements Pipes {
     if (this.unread?.length === 0) {
       const next = receiveMessageOnPort(this.port);
       if (!next) return undefined;
-      this.received++;
+      this.receivedCount++;
       const { output, errors } = next.message as RelayedOutput;
       this.unread = output;
       this.errorText += errors;
     }
+
     if (this.unread === null) return 0;
-    const part = this.unread.subarray(0, bytes.length - start);
-    bytes.set(part, start);
-    this.unread = this.unread.subarray(part.length);
-    return part.length;
+    const chunk = this.unread.subarray(0, bytes.length - start);
+    bytes.set(chunk, start);
+    this.unread = this.unread.subarray(chunk.length);
+    return chunk.length;
   }
 
   wait(ms: number): void {
-    // The relay wakes us. A short sleep would only add a timer of the system.
-    Atomics.wait(this.sent, 0, this.received, Math.max(ms, 50));
+    // The relay wakes us when there is output, so a shorter sleep would only cost a system timer.
+    Atomics.wait(this.sent, 0, this.receivedCount, Math.max(ms, 50));
   }
 
   errors(): string {

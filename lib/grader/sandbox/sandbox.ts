@@ -1,8 +1,9 @@
-// Runs a submission as a RaftNode, inside QuickJS in WebAssembly. The program sees no files, no network, no clock, no
-// random numbers, and no object of ours.
+// Runs a submission as a RaftNode, inside the JavaScript engine QuickJS, compiled to WebAssembly.
+// The program sees no files, no network, no clock, no random numbers, and no object of ours.
 //
-// Before each step, the memory of the engine is reset to what it was right after loading. So nodes share nothing, a node
-// that restarts knows only its disk, and nothing outlives a step but the state that it returns.
+// Before each step, the engine's memory is reset to what it was right after loading. So nodes share
+// nothing, a node that restarts knows only its disk, and nothing outlives a step but the state that
+// it returns.
 
 import releaseBuild from '@jitl/quickjs-wasmfile-release-sync';
 import type { QuickJSContext, QuickJSHandle, QuickJSWASMModule } from 'quickjs-emscripten-core';
@@ -26,35 +27,41 @@ import { mapBundlePositions } from './stack-locations.ts';
 import { parseStackPositions, consoleShim, buildSandboxScript } from './script.ts';
 import { startStopwatch } from './stopwatch.ts';
 
-/** An interrupt comes after 10,000 jumps and calls. So these limits count work, and a busy machine changes nothing. */
+/**
+ * QuickJS calls our interrupt handler after every 10,000 jumps and calls. So the limits on
+ * interrupts count work instead of time, and give the same result on a busy machine.
+ */
 const limits = {
-  /** Of 64 KiB: 64 MiB. */
+  /** A page has 64 KiB, so this is 64 MiB. */
   memoryPages: 1024,
   bytesToLoad: 3_000_000,
   bytesPerStep: 32_000_000,
   stackBytes: 200_000,
   interruptsToLoad: 2_000,
   interruptsPerStep: 300,
-  /** In the steps that were not stopped. */
+  /** The sum over all calls that were not stopped. */
   interruptsInAll: 100_000,
 };
 
-/** The last resort, for a loop whose work the engine does not count, such as copying an object or searching a string. */
+/**
+ * The last resort, for a loop whose work the engine does not count, such as copying an object or
+ * searching a string.
+ */
 const maxMsPerCall = 5000;
 
-/** A stopped step takes long, so a node is not asked again after this many. Each limit has its own count. */
-const maxStopped = { work: 100, memory: maxStepsOutOfMemory, clock: 2 };
+/** A step that runs into a limit is slow, so a node gets no more requests after this many. */
+const maxStoppedSteps = { work: 100, memory: maxStepsOutOfMemory, clock: 2 };
 
-type Limit = keyof typeof maxStopped;
+type Limit = keyof typeof maxStoppedSteps;
 
-const space = (bytes: number) => formatOverLimit(bytes / 1_000_000, 'MB');
+const formatMemory = (bytes: number) => formatOverLimit(bytes / 1_000_000, 'MB');
 
-const time = (ms: number) => formatOverLimit(ms / 1000, 's of CPU time');
+const formatTime = (ms: number) => formatOverLimit(ms / 1000, 's of CPU time');
 
-const work = (interrupts: number) => formatOverLimit(10_000 * interrupts, 'jumps and calls');
+const formatWork = (interrupts: number) => formatOverLimit(10_000 * interrupts, 'jumps and calls');
 
-/** The engine tells a program of these two limits with an error, in words that have no number. */
-function withNumber(thrown: string, bytes: number): string {
+/** Adds the size of the limit to the engine's own errors about memory and the stack. */
+function appendLimit(thrown: string, bytes: number): string {
   if (thrown === 'out of memory') return `${thrown}: it may use ${bytes / 1_000_000} MB`;
   return thrown === 'stack overflow'
     ? `${thrown}: it may use ${limits.stackBytes / 1000} kB`
@@ -63,24 +70,27 @@ function withNumber(thrown: string, bytes: number): string {
 
 type CallResult = ReturnType<QuickJSContext['callFunction']>;
 
-/** Gets a line that a node writes to the console. While the program loads, there is no node yet. */
+/** Gets each line that a node logs to the console. `node` is undefined while the program loads. */
 export type PrintListener = (line: string, node: NodeId | undefined) => void;
 
 /**
- * An engine that runs nothing. V8 shares optimized code between modules with the same bytes, but only while one of them is alive.
- * Without this one, it would compile the engine again for many submissions of a class.
+ * An engine that runs nothing. V8 shares optimized code between modules with the same bytes, but
+ * only while one of them is alive. Without this engine, V8 would compile QuickJS again for many of
+ * the submissions in a course.
  */
 let idleEngine: Promise<QuickJSWASMModule> | undefined;
 
-async function newEngine(): Promise<QuickJSWASMModule> {
+async function createEngine(): Promise<QuickJSWASMModule> {
   idleEngine ??= newQuickJSWASMModuleFromVariant(releaseBuild);
   // In a browser, a download that has failed can succeed the next time.
-  await idleEngine.catch(() => (idleEngine = undefined));
-  return newQuickJSWASMModuleFromVariant(newVariant(releaseBuild, { wasmMemory: newMemory() }));
+  await idleEngine.catch(() => {
+    idleEngine = undefined;
+  });
+  return newQuickJSWASMModuleFromVariant(newVariant(releaseBuild, { wasmMemory: createMemory() }));
 }
 
-/** The engine does not count all that it allocates, so its own limit is not enough. */
-function newMemory(): WebAssembly.Memory {
+/** QuickJS does not count all that it allocates, so we also cap its WebAssembly memory. */
+function createMemory(): WebAssembly.Memory {
   try {
     return new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
   } catch (cause) {
@@ -91,55 +101,71 @@ function newMemory(): WebAssembly.Memory {
   }
 }
 
-const loading = {
+/** What one call into the engine may use. */
+interface Budget {
+  /** Ends the message about an exceeded limit: "it takes too long … in one step". */
+  readonly when: string;
+  readonly interrupts: number;
+  readonly bytes: number;
+}
+
+const loadBudget: Budget = {
   when: 'to load',
   interrupts: limits.interruptsToLoad,
   bytes: limits.bytesToLoad,
 };
 
-const stepping = {
+const stepBudget: Budget = {
   when: 'in one step',
   interrupts: limits.interruptsPerStep,
   bytes: limits.bytesPerStep,
 };
 
-/** A node that has looped this often will loop again. A tenth of the work per step gets it through the remaining runs in seconds. */
+/**
+ * A node that has hit the limit on work this often will loop again. Allowing it a tenth of the work
+ * per step gets it through the remaining runs in seconds.
+ */
 const loopsAtFullLimit = 3;
 
-const steppingAfterLoops = {
-  ...stepping,
+const stepBudgetAfterLoops: Budget = {
+  ...stepBudget,
   when: `in one step, after ${loopsAtFullLimit} steps took more than ten times that`,
   interrupts: limits.interruptsPerStep / 10,
 };
 
-const sayExceeded = (limit: Limit, { interrupts, bytes }: typeof loading): string =>
-  limit === 'memory'
-    ? `it needs too much memory: ${space(bytes)}`
-    : `it takes too long: ${limit === 'work' ? work(interrupts) : time(maxMsPerCall)}`;
+function describeExceeded(limit: Limit, { interrupts, bytes }: Budget): string {
+  if (limit === 'memory') return `it needs too much memory: ${formatMemory(bytes)}`;
+
+  const amount = limit === 'work' ? formatWork(interrupts) : formatTime(maxMsPerCall);
+  return `it takes too long: ${amount}`;
+}
 
 export class Sandbox extends JsonNode {
   private readonly context: QuickJSContext;
   private readonly memory: ResettableMemory;
+  /** The function of guest-runtime.ts that answers requests. */
   private readonly program: QuickJSHandle;
   private readonly map: SourceMap | undefined;
-  private interrupts = 0;
-  /** The current call into the engine. */
-  private call = { allowed: loading, interrupts: 0, elapsedMs: startStopwatch() };
-  /** The limit at which that call was interrupted. */
+  private totalInterrupts = 0;
+  private currentCall = { budget: loadBudget, interrupts: 0, elapsedMs: startStopwatch() };
+  /** The limit at which the current call was interrupted, if it was. */
   private exceeded: Limit | undefined;
   /** The number of steps that each limit has stopped. */
-  private readonly stopped = { work: 0, memory: 0, clock: 0 };
-  private fatal: LimitError | undefined;
-  private asking: NodeId | undefined;
+  private readonly stoppedSteps = { work: 0, memory: 0, clock: 0 };
+  private fatalError: LimitError | undefined;
+  private currentNodeId: NodeId | undefined;
 
-  /** Loads a program (bundle.ts). Throws ProgramError or LimitError if that fails. Without `print`, the console does nothing. */
+  /**
+   * Loads a script from bundle.ts, and throws ProgramError or LimitError if that fails. Without
+   * `print`, the console does nothing.
+   */
   static async load(program: string, print?: PrintListener): Promise<Sandbox> {
-    return new Sandbox(await newEngine(), program, print);
+    return new Sandbox(await createEngine(), program, print);
   }
 
-  /** The same, but slower, and its errors say where they were thrown. */
+  /** Like `load`, but the node is slower, and its errors say where they were thrown. */
   static async loadTraced(program: string, map: SourceMap): Promise<Sandbox> {
-    return new Sandbox(await newEngine(), program, undefined, map);
+    return new Sandbox(await createEngine(), program, undefined, map);
   }
 
   private constructor(
@@ -157,134 +183,170 @@ export class Sandbox extends JsonNode {
     });
     this.context = runtime.newContext();
     this.memory = new ResettableMemory(engine.getWasmMemory());
+
     if (print) {
       const { context } = this;
-      // The engine would take what `print` returns for a value of its own.
-      const hear = (line: QuickJSHandle) => {
-        print(context.getString(line), this.asking);
+      // This must return nothing, since the engine would take any result for a QuickJS value.
+      const onPrint = (line: QuickJSHandle) => {
+        print(context.getString(line), this.currentNodeId);
       };
-      context.setProp(context.global, 'print', context.newFunction('print', hear));
+      context.setProp(context.global, 'print', context.newFunction('print', onPrint));
     }
+
     const script = buildSandboxScript(print ? consoleShim + program : program);
-    this.program = this.attempt(loading, () =>
+    this.program = this.callWithinBudget(loadBudget, () =>
       this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
     );
-    if (this.context.typeof(this.program) === 'string') {
-      const { context } = this;
-      const left = (name: string) => context.getString(context.getProp(context.global, name));
-      const [place] = this.placesIn(left('stack'));
-      const says = withNumber(context.getString(this.program), limits.bytesToLoad);
-      throw new ProgramError(says, place, left('refused') || undefined);
-    }
+    if (this.context.typeof(this.program) === 'string') throw this.readLoadError();
+
     runtime.setMemoryLimit(limits.bytesPerStep);
     this.memory.save();
   }
 
+  /** A script that fails to load evaluates to a message, and leaves the details in globals. */
+  private readLoadError(): ProgramError {
+    const { context } = this;
+    const readGlobal = (name: string) => context.getString(context.getProp(context.global, name));
+
+    const [location] = this.findLocations(readGlobal('stack'));
+    const message = appendLimit(context.getString(this.program), limits.bytesToLoad);
+    return new ProgramError(message, location, readGlobal('refused') || undefined);
+  }
+
   override byRule(): ByRule | undefined {
-    return this.fatal ? undefined : super.byRule();
+    return this.fatalError ? undefined : super.byRule();
   }
 
   override shareUsed(): number {
     // After a few stopped steps, the limits of the other steps change.
-    if (Object.values(this.stopped).some((steps) => steps > 0)) return 1;
-    return Math.max(super.shareUsed(), this.interrupts / limits.interruptsInAll);
+    if (Object.values(this.stoppedSteps).some((steps) => steps > 0)) return 1;
+    return Math.max(super.shareUsed(), this.totalInterrupts / limits.interruptsInAll);
   }
 
-  protected ask(question: NodeRequest): NodeOutput {
-    if (this.fatal) throw this.fatal;
+  protected ask(request: NodeRequest): NodeOutput {
+    if (this.fatalError) throw this.fatalError;
     this.memory.reset();
-    this.asking = question.id;
+    this.currentNodeId = request.id;
     const { context } = this;
-    // Nothing needs to be freed, because the next step begins with a reset.
-    const asked = this.formatGuestRequest(
-      this.map ? { want: { careful: true, stack: true }, ...question } : question,
+
+    // With a source map, we ask for the stack of any error, unless the request has its own mode.
+    const requestText = this.formatGuestRequest(
+      this.map ? { mode: { careful: true, stack: true }, ...request } : request,
     );
-    const allowed = this.stopped.work < loopsAtFullLimit ? stepping : steppingAfterLoops;
+    const budget = this.stoppedSteps.work < loopsAtFullLimit ? stepBudget : stepBudgetAfterLoops;
+
+    // No handle needs to be freed, because the next step begins with a reset of the memory.
     const text = context.getString(
-      this.attempt(allowed, () =>
-        context.callFunction(this.program, context.undefined, context.newString(asked)),
+      this.callWithinBudget(budget, () =>
+        context.callFunction(this.program, context.undefined, context.newString(requestText)),
       ),
     );
+
     try {
-      return this.parseGuestAnswer(text, (stack) => this.placesIn(stack));
+      return this.parseGuestAnswer(text, (stack) => this.findLocations(stack));
     } catch (error) {
       if (!(error instanceof ThrownError)) throw error;
+
       // The engine throws null if it has no room even for an error.
       const isFull = error.message === 'null' && this.memory.bytes > limits.bytesPerStep;
       if (isFull || ['out of memory', 'string too long'].includes(error.message)) {
-        throw this.limitReached(error.locations);
+        throw this.recordLimitReached(error.locations);
       }
-      throw new ThrownError(withNumber(error.message, limits.bytesPerStep), error.locations);
+      throw new ThrownError(appendLimit(error.message, limits.bytesPerStep), error.locations);
     }
   }
 
-  private placesIn(stack: string): SourceLocation[] {
+  private findLocations(stack: string): SourceLocation[] {
     return this.map ? mapBundlePositions(this.map, parseStackPositions(stack)) : [];
   }
 
-  /** A program can't catch an interrupt, so the stack has to be read from outside. */
-  private placesOfInterrupt(error: QuickJSHandle, call: () => CallResult): SourceLocation[] {
+  /**
+   * Finds where the program was interrupted. The program can't catch an interrupt and report its
+   * stack, so we read the stack from outside.
+   */
+  private locateInterrupt(error: QuickJSHandle, call: () => CallResult): SourceLocation[] {
     const { context, map, exceeded } = this;
     if (!map || !exceeded) return [];
-    const placesOf = (thrown: QuickJSHandle) =>
-      this.placesIn(context.getString(context.getProp(thrown, 'stack')));
-    const first = placesOf(error);
-    if (exceeded !== 'work' || this.call.allowed === loading) return first;
-    // QuickJS reports a jump back to a loop's start at the line before the loop. So stop the step again one jump
-    // sooner, by spending a call first, and take the later of the two lines.
+
+    const locateThrown = (thrown: QuickJSHandle) =>
+      this.findLocations(context.getString(context.getProp(thrown, 'stack')));
+    const first = locateThrown(error);
+    if (exceeded !== 'work' || this.currentCall.budget === loadBudget) return first;
+
+    // QuickJS reports a jump back to a loop's start at the line before the loop. So we run the step
+    // again, and stop it one jump sooner, by spending a call on `0` first.
     this.memory.reset();
     context.evalCode('0');
-    this.call = { ...this.call, interrupts: 0, elapsedMs: startStopwatch() };
+    this.currentCall = { ...this.currentCall, interrupts: 0, elapsedMs: startStopwatch() };
     this.exceeded = undefined;
-    const again = call().error;
+    const secondError = call().error;
     this.exceeded = exceeded;
-    const second = again ? placesOf(again) : [];
+    const second = secondError ? locateThrown(secondError) : [];
+
+    // Take the later line, compared in the innermost frame that both stacks are deep enough for.
     const depth = Math.min(first.length, second.length);
     return (second.at(-depth)?.line ?? 0) > (first.at(-depth)?.line ?? 0) ? second : first;
   }
 
-  /** The result of a call into the engine. Throws LimitError if the program was stopped. */
-  private attempt(allowed: typeof loading, call: () => CallResult): QuickJSHandle {
-    this.call = { allowed, interrupts: 0, elapsedMs: startStopwatch() };
+  /** Makes a call into the engine. Throws LimitError if the program was stopped. */
+  private callWithinBudget(budget: Budget, call: () => CallResult): QuickJSHandle {
+    this.currentCall = { budget, interrupts: 0, elapsedMs: startStopwatch() };
     this.exceeded = undefined;
+
     let result: CallResult;
     try {
       result = call();
     } catch {
-      const says = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
-      throw (this.fatal = new LimitError(says, { isFinal: true }));
+      const message = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
+      throw this.recordFatalError(message);
     }
-    if (result.error) throw this.limitReached(this.placesOfInterrupt(result.error, call));
-    // The first interrupt of a step can come after a single jump, because the engine counts on from where loading ended.
-    this.interrupts += Math.max(0, this.call.interrupts - 1);
-    if (this.interrupts <= limits.interruptsInAll) return result.value;
-    const says = `its steps take too long: ${work(limits.interruptsInAll)} together`;
-    throw (this.fatal = new LimitError(says, { isFinal: true }));
+
+    if (result.error) throw this.recordLimitReached(this.locateInterrupt(result.error, call));
+
+    // A step's first interrupt is free. It can come after a single jump, because the engine counts
+    // on from where loading ended.
+    this.totalInterrupts += Math.max(0, this.currentCall.interrupts - 1);
+    if (this.totalInterrupts <= limits.interruptsInAll) return result.value;
+
+    const message = `its steps take too long: ${formatWork(limits.interruptsInAll)} together`;
+    throw this.recordFatalError(message);
   }
 
+  private recordFatalError(message: string): LimitError {
+    this.fatalError = new LimitError(message, { isFinal: true });
+    return this.fatalError;
+  }
+
+  /** The interrupt handler. The engine aborts the call if this returns true. */
   private mustStop(): boolean {
-    const { allowed, elapsedMs } = this.call;
-    if (++this.call.interrupts > allowed.interrupts) this.exceeded ??= 'work';
+    const { budget, elapsedMs } = this.currentCall;
+    this.currentCall.interrupts += 1;
+    if (this.currentCall.interrupts > budget.interrupts) this.exceeded ??= 'work';
     else if (elapsedMs() > maxMsPerCall) this.exceeded = 'clock';
     return this.exceeded !== undefined;
   }
 
-  /** Counts a call that was interrupted or ran out of memory, and says why it has no result. */
-  private limitReached(places: readonly SourceLocation[]): LimitError {
-    const { stopped, exceeded = 'memory' } = this;
-    const { allowed } = this.call;
+  /** Counts a call that was interrupted or ran out of memory, and returns the error to throw. */
+  private recordLimitReached(locations: readonly SourceLocation[]): LimitError {
+    // A call that failed without being interrupted has run out of memory.
+    const exceeded = this.exceeded ?? 'memory';
+    const { budget } = this.currentCall;
     const wasTooSlow = exceeded === 'clock';
     this.wasTooSlow ||= wasTooSlow;
-    const steps = ++stopped[exceeded];
-    const isFinal = steps >= maxStopped[exceeded];
-    const when = isFinal ? `in each of ${steps} steps` : allowed.when;
-    const error = new LimitError(`${sayExceeded(exceeded, allowed)} ${when}`, {
+
+    this.stoppedSteps[exceeded] += 1;
+    const steps = this.stoppedSteps[exceeded];
+    const isFinal = steps >= maxStoppedSteps[exceeded];
+
+    const when = isFinal ? `in each of ${steps} steps` : budget.when;
+    const error = new LimitError(`${describeExceeded(exceeded, budget)} ${when}`, {
       isFinal,
       wasTooSlow,
     });
-    // A final error is repeated for every later step, wherever that would go.
-    if (isFinal) this.fatal = error;
-    else error.locations = places;
+
+    // A final error is thrown again for every later step, so it gets no location.
+    if (isFinal) this.fatalError = error;
+    else error.locations = locations;
     return error;
   }
 }

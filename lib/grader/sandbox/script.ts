@@ -1,24 +1,31 @@
-// The script that makes a function of a bundled submission: one that takes a question and returns an answer (guest-runtime.ts).
+// Wraps a bundled submission (bundle.ts) in the script that the sandbox evaluates. The script first
+// sets up the globals so that a node is deterministic, and then evaluates to the function of
+// guest-runtime.ts that answers requests. The strings below are JavaScript that runs in the
+// sandbox.
 
-const noClock = 'a node has no clock. Remove it; to wait for something, restart a timer';
-const noTimers = 'return the effect restartTimer, and handle the timeout as an event';
+const clockAdvice = 'a node has no clock. Remove it; to wait for something, restart a timer';
+const timerAdvice = 'return the effect restartTimer, and handle the timeout as an event';
 
-/** What a node must not use, and what it is told if it does. */
+/** The globals that a node must not use, with the message that the student gets for each. */
 export const forbiddenGlobals: ReadonlyMap<string, string> = new Map(
   Object.entries({
-    Date: noClock,
-    performance: noClock,
-    setTimeout: noTimers,
-    setInterval: noTimers,
+    Date: clockAdvice,
+    performance: clockAdvice,
+    setTimeout: timerAdvice,
+    setInterval: timerAdvice,
     'Math.random': 'a node must not use random numbers; the cluster draws the timeouts',
-  }).map(([name, instead]) => [name, `${name} cannot be used: ${instead}`]),
+  }).map(([name, advice]) => [name, `${name} cannot be used: ${advice}`]),
 );
 
 /**
- * QuickJS counts a call of a built-in function as one jump, however much it copies or searches. This adds idle jumps in proportion
- * to that work, so that the counter stops a loop of such calls before the clock has to.
+ * The sandbox limits a step's jumps and calls, but QuickJS counts a call of a built-in function as
+ * one jump, however much it copies or searches. This code adds idle jumps in proportion to that
+ * work, so that the counter stops a loop of such calls before the clock has to.
+ *
+ * `charge` spins once for every `perTurn` elements, and `count` wraps methods so that they call it.
+ * For example, `'x'.repeat(2000)` costs about 2000 / 200 = 10 turns of the loop.
  */
-const countingCopies = `
+const chargeForBuiltIns = `
   const charge = (size, perTurn) => { for (let left = size; left > perTurn; left -= perTurn); };
   const count = (owner, names, perTurn, sizeOf = (made) => made.length) => {
     for (const name of names) {
@@ -43,14 +50,23 @@ const countingCopies = `
   });
 `;
 
-/** Takes away the clock and chance, lets debugging code do nothing, and removes the differences between QuickJS and Node.js. */
+/** One assignment for each forbidden global. `refusing` is defined in the prelude below. */
+const replaceForbiddenGlobals = [...forbiddenGlobals]
+  .map(([name, message]) => `globalThis.${name} = refusing('${name}', ${JSON.stringify(message)});`)
+  .join('\n');
+
+/**
+ * Runs before the submission. It makes the clock and random numbers throw, turns `console` and
+ * `process` into stubs so that debugging code does no harm, and removes differences between QuickJS
+ * and Node.js: locales, and the lack of `structuredClone`.
+ */
 const prelude = `'use strict';
 {
   const refusing = (refused, message) => {
     const refuse = function () { throw Object.assign(new Error(message), { breaksContract: true, refused }) };
     return Object.assign(refuse, { now: refuse });
   };
-  ${[...forbiddenGlobals].map(([name, says]) => `globalThis.${name} = refusing('${name}', ${JSON.stringify(says)});`).join('\n')}
+  ${replaceForbiddenGlobals}
   const nothing = () => {};
   globalThis.console = new Proxy({}, { get: () => nothing });
   globalThis.process = { env: {}, argv: [], stdout: { write: nothing }, stderr: { write: nothing } };
@@ -59,7 +75,7 @@ const prelude = `'use strict';
   String.prototype.localeCompare = function (other) { return this < other ? -1 : this > other ? 1 : 0 };
   Number.prototype.toLocaleString = function () { return String(this) };
   // Only QuickJS has InternalError.
-  if (typeof InternalError === 'function') {${countingCopies}}
+  if (typeof InternalError === 'function') {${chargeForBuiltIns}}
 }
 globalThis.structuredClone = (value) =>
   typeof value !== 'object' || value === null ? value
@@ -71,8 +87,9 @@ globalThis.structuredClone = (value) =>
 `;
 
 /**
- * Goes before a program, and hands what it writes to the console to the global function `print`. In the sandbox, the count starts again
- * in each step, like all memory, so that a loop cannot keep the host busy.
+ * Goes before a program, and passes what it logs to the host's global function `print`. So that a
+ * loop cannot keep the host busy, only 50 lines of 500 characters get through. In the sandbox, that
+ * count starts again in each step, because all memory is reset.
  */
 export const consoleShim = `{
   const { print } = globalThis;
@@ -88,17 +105,24 @@ export const consoleShim = `{
 }
 `;
 
-const saying = `typeof error === 'object' && error ? String(error.message) : String(error)`;
+const errorMessageCode = `typeof error === 'object' && error ? String(error.message) : String(error)`;
 
-const opening = `${prelude} (() => { try {\n`;
+const scriptStart = `${prelude} (() => { try {\n`;
 
-/** The positions in the program that a stack trace of its script names, the innermost first. */
+/**
+ * Returns the positions in a stack trace, such as `submission.js:80:12`, the innermost first. The
+ * lines are counted from the start of the bundle, without the code that we put before it.
+ */
 export const parseStackPositions = (stack: string) =>
   [...stack.matchAll(/\.js:(\d+):(\d+)/g)].map(([, line, column]) => ({
-    line: Number(line) - (opening.split('\n').length - 1),
+    line: Number(line) - (scriptStart.split('\n').length - 1),
     column: Number(column),
   }));
 
-/** The value of this script is the function, or a text that says why the program cannot be loaded. Then `stack` says where, and `refused` what it must not use. */
+/**
+ * The script evaluates to the function that answers requests. If loading throws, it evaluates to
+ * the error's message instead. Then the global `stack` holds the error's stack, and `refused` names
+ * the forbidden global that was used, if any.
+ */
 export const buildSandboxScript = (program: string): string =>
-  `${opening}${program} return program.ask } catch (error) { globalThis.stack = String(error?.stack); globalThis.refused = String(error?.refused ?? ''); return ${saying} } })()`;
+  `${scriptStart}${program} return program.ask } catch (error) { globalThis.stack = String(error?.stack); globalThis.refused = String(error?.refused ?? ''); return ${errorMessageCode} } })()`;

@@ -1,4 +1,6 @@
-// Finds the lines of a submission in a stack trace: that of a bundled script, or what a program prints when it crashes.
+// Finds out where a student's code failed, so that a verdict can cite the line. For a bundled
+// script, this maps stack positions back through the source map. For a program that runs as a
+// process, it parses the crash report that Python, Go, Rust, Java, or Node.js printed.
 
 import { decode } from '@jridgewell/sourcemap-codec';
 import type { SourceLocation } from './errors.ts';
@@ -6,87 +8,119 @@ import type { SourceLocation } from './errors.ts';
 /** Where each part of a bundled program comes from. */
 export interface SourceMap {
   readonly mappings: string;
-  /** The sources that the mappings count. Undefined for our own files. */
+  /** The file for each source number in the mappings. Undefined for the notebook's own files. */
   readonly files: readonly (MappedFile | undefined)[];
 }
 
 export interface MappedFile {
   readonly name: string;
-  /** What was bundled, and what its author wrote, if our rules were filled in. */
+  /**
+   * If reference rules were filled into the file: the bundled `text`, and what the student wrote.
+   */
   readonly filledIn?: { readonly text: string; readonly written: string };
 }
 
-/** The places in the submission's own files, for positions in its bundle. Lines and columns count from 1. */
+/**
+ * Maps positions in the bundle to lines of the student's files, and drops all other positions.
+ * Lines and columns count from 1.
+ */
 export function mapBundlePositions(
   { mappings, files }: SourceMap,
   positions: readonly { readonly line: number; readonly column: number }[],
 ): SourceLocation[] {
-  const lines = decode(mappings);
-  return positions.flatMap(({ line, column }) => {
-    const [, source, from = 0] = lines[line - 1]?.findLast(([start]) => start < column) ?? [];
-    const file = source === undefined ? undefined : files[source];
-    const own = file?.filledIn ? lineAsWritten(from, file.filledIn) : from;
-    return file && own !== undefined ? { file: file.name, line: own + 1 } : [];
-  });
+  const segmentsByLine = decode(mappings);
+
+  const locations: SourceLocation[] = [];
+  for (const { line, column } of positions) {
+    // A segment is [column in the bundle, source number, source line, …], all counted from 0.
+    const segment = segmentsByLine[line - 1]?.findLast(([start]) => start < column);
+    const [, sourceNumber, sourceLine = 0] = segment ?? [];
+    const file = sourceNumber === undefined ? undefined : files[sourceNumber];
+    if (!file) continue;
+
+    const writtenLine = file.filledIn ? findWrittenLine(sourceLine, file.filledIn) : sourceLine;
+    if (writtenLine !== undefined) locations.push({ file: file.name, line: writtenLine + 1 });
+  }
+  return locations;
 }
 
 /**
- * Filling in moves whole statements, so a line is the one with the same text and the most equal lines around it. A line without an
- * equal neighbor is taken to be ours. Both count from 0.
+ * Finds a line of the filled-in text in what the student wrote. Filling in moves whole statements,
+ * so the match is the equal line with the most equal lines around it. If no match has an equal
+ * neighbor, the line is taken to be ours, and the result is undefined. Lines count from 0.
  */
-function lineAsWritten(
+function findWrittenLine(
   line: number,
   { text, written }: NonNullable<MappedFile['filledIn']>,
 ): number | undefined {
-  const linesOf = (source: string) => source.split('\n').map((each) => each.trim());
-  const filled = linesOf(text);
-  const own = linesOf(written);
-  const equalFrom = (at: number, direction: number) => {
+  const splitLines = (source: string) => source.split('\n').map((each) => each.trim());
+  const filledLines = splitLines(text);
+  const writtenLines = splitLines(written);
+
+  const countEqualLines = (candidate: number, direction: number) => {
     let count = 0;
-    const next = () => own[at + count * direction];
-    while (next() !== undefined && next() === filled[line + count * direction]) count++;
+    const nextWritten = () => writtenLines[candidate + count * direction];
+    while (nextWritten() !== undefined && nextWritten() === filledLines[line + count * direction]) {
+      count++;
+    }
     return count;
   };
-  const scores = own.map((_, at) => equalFrom(at, -1) + equalFrom(at, 1));
+  const scores = writtenLines.map(
+    (_, candidate) => countEqualLines(candidate, -1) + countEqualLines(candidate, 1),
+  );
+
+  // The line itself counts in both directions, so a match without an equal neighbor scores 2.
   const best = Math.max(...scores);
-  // The line itself counts in both directions.
   return best > 2 ? scores.indexOf(best) : undefined;
 }
 
-const framesIn = (text: string, frame: RegExp): SourceLocation[] =>
-  [...text.matchAll(frame)].map(([, file = '', line]) => ({ file, line: Number(line) }));
+/** The pattern must capture the file, and then the line. */
+const matchFrames = (text: string, pattern: RegExp): SourceLocation[] =>
+  [...text.matchAll(pattern)].map(([, file = '', line]) => ({ file, line: Number(line) }));
 
-/** The frames in a stack trace of Node.js, the innermost first. */
+/** Parses the frames of Node.js, such as `at step (/raft.js:7:12)`, the innermost first. */
 export const parseJavaScriptFrames = (stack: string): SourceLocation[] =>
-  framesIn(stack, /^\s+at (?:.*? \()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm);
+  matchFrames(stack, /^\s+at (?:.*? \()?(?:file:\/\/)?(.+?):(\d+):\d+\)?$/gm);
 
 interface CrashReport {
+  /** The line that says what went wrong. */
   readonly says: string;
   readonly frames: SourceLocation[];
-  /** Where the report of the crash begins. */
+  /** The offset in standard error at which the report of the crash begins. */
   readonly start: number;
 }
 
-/** The place stays in the sentence, because its path starts where the compiler ran, which may not be the graded folder. */
+/**
+ * Parses `thread 'main' panicked at src/main.rs:7:5:`. The location stays in the message, because
+ * its path starts where the compiler ran, which may not be the graded folder.
+ */
 function parseRustPanic(errors: string): CrashReport | undefined {
-  // Since Rust 1.73, the message is on the line after the place. Before, it came first, in quotes.
+  // Since Rust 1.73, the message is on the line after the location. Before that, it came first, in
+  // quotes.
   const panic = [...errors.matchAll(/^thread '.*?' (?:\(\d+\) )?(panicked at (?:.*:\n)?.*)/gm)].at(
     -1,
   );
   if (!panic) return undefined;
+
   const says = (panic[1] ?? '').replace('\n', ' ');
-  return { says, start: panic.index, frames: framesIn(says, / (\S+\.rs):(\d+)/g) };
+  return { says, start: panic.index, frames: matchFrames(says, / (\S+\.rs):(\d+)/g) };
 }
 
-/** A frame of Java names only a package and a file, so the caller has to see which of these folders has them. */
+/**
+ * A Java frame names only a package and a file. We list it under each of these folders, and the
+ * caller has to see which of those files exists.
+ */
 const javaSourceFolders = ['', 'src/', 'src/main/java/'];
 
-/** Of exceptions that wrap each other, the innermost one tells what went wrong. */
+/** Of exceptions that wrap each other, the innermost tells what went wrong, so it goes first. */
 function parseJavaException(errors: string): CrashReport | undefined {
   const start = errors.lastIndexOf('Exception in thread "');
   if (start < 0) return undefined;
+
   const causes = errors.slice(start).split(/^(?:Exception in thread ".*?"|Caused by:) /m);
   const trace = causes.reverse().join('\n');
+
+  // `at raft.Node.step(Node.java:7)` is in raft/Node.java: drop the class and the method.
   const frames = [...trace.matchAll(/^\tat (\S+)\((\S+):(\d+)\)/gm)].flatMap(
     ([, method = '', name, line]) => {
       const path = [...method.split('.').slice(0, -2), name].join('/');
@@ -96,31 +130,47 @@ function parseJavaException(errors: string): CrashReport | undefined {
   return { says: trace.split('\n', 1).join(), start, frames };
 }
 
-/** Why a program has crashed, from its standard error, and the frames of its stack, the innermost first. */
+/**
+ * Reads from a program's standard error why it has crashed, and its stack frames, the innermost
+ * first. If no language's format matches, the last line is taken as the reason.
+ */
 export function parseCrash(errors: string): CrashReport {
-  const last = errors.trimEnd().split('\n').at(-1) ?? '';
-  const start = errors.trimEnd().length - last.length;
-  const python = errors.lastIndexOf('Traceback (most recent call last):');
-  const go = [...errors.matchAll(/^(?:panic|fatal error): .*/gm)].at(-1);
-  if (go && python < go.index) {
-    return {
-      says: go[0],
-      start: go.index,
-      frames: framesIn(errors.slice(go.index), /^\t(.+\.go):(\d+)/gm),
-    };
+  const lastLine = errors.trimEnd().split('\n').at(-1) ?? '';
+
+  // A Python traceback wins over another language's report that comes before it.
+  const tracebackStart = errors.lastIndexOf('Traceback (most recent call last):');
+  const go = parseGoPanic(errors);
+  if (go && tracebackStart < go.start) return go;
+
+  const rustOrJava = parseRustPanic(errors) ?? parseJavaException(errors);
+  if (rustOrJava && tracebackStart < rustOrJava.start) return rustOrJava;
+
+  // Python prints `  File "raft.py", line 7`, the outermost first. A syntax error has such a
+  // frame, but no heading.
+  const pythonStart = Math.max(0, tracebackStart);
+  const pythonFrames = matchFrames(errors.slice(pythonStart), /^ {2}File "(.+)", line (\d+)/gm);
+  if (pythonFrames.length > 0) {
+    return { says: lastLine, start: pythonStart, frames: pythonFrames.reverse() };
   }
-  const other = parseRustPanic(errors) ?? parseJavaException(errors);
-  if (other && python < other.start) return other;
-  // A syntax error of Python has a frame, but no heading.
-  const frames = framesIn(errors.slice(Math.max(0, python)), /^ {2}File "(.+)", line (\d+)/gm);
-  if (frames.length > 0) {
-    return { says: last, start: Math.max(0, python), frames: frames.reverse() };
-  }
-  const node = [...errors.matchAll(/^\w*Error\b.*(?=\n\s+at )/gm)].at(-1);
-  if (!node) return { says: last, start, frames: [] };
-  return {
-    says: node[0],
-    start: node.index,
-    frames: parseJavaScriptFrames(errors.slice(node.index)),
-  };
+
+  const lastLineStart = errors.trimEnd().length - lastLine.length;
+  return parseNodeError(errors) ?? { says: lastLine, start: lastLineStart, frames: [] };
+}
+
+/** Parses `panic: …` or `fatal error: …`, with frames such as `/src/raft.go:7` after a tab. */
+function parseGoPanic(errors: string): CrashReport | undefined {
+  const panic = [...errors.matchAll(/^(?:panic|fatal error): .*/gm)].at(-1);
+  if (!panic) return undefined;
+
+  const frames = matchFrames(errors.slice(panic.index), /^\t(.+\.go):(\d+)/gm);
+  return { says: panic[0], start: panic.index, frames };
+}
+
+/** Parses a line such as `TypeError: …` that is followed by a frame. */
+function parseNodeError(errors: string): CrashReport | undefined {
+  const heading = [...errors.matchAll(/^\w*Error\b.*(?=\n\s+at )/gm)].at(-1);
+  if (!heading) return undefined;
+
+  const frames = parseJavaScriptFrames(errors.slice(heading.index));
+  return { says: heading[0], start: heading.index, frames };
 }

@@ -1,6 +1,10 @@
-"""Runs a node, and after a crash runs it again without starting Python again: python3 start-over.py raft.py
+"""Runs a student's node again after each crash, without the cost of starting Python again.
 
-start-over.ts explains the mark. Each run is a fork of a parent that never runs the node's code, so nothing carries over.
+Usage: python3 start-over.py raft.py
+
+Each run is a fork of a parent that never runs the node's code, so nothing carries over. The parent
+imports slow standard modules ahead of time. When a run ends, the parent prints MARK, and waits for
+the grader to send MARK back before it forks again (see start-over.ts).
 """
 
 import _ast  # Unlike ast, it is built in, and imports nothing.
@@ -13,15 +17,19 @@ import sys
 
 MARK = b"\x1e"
 
-# This exit code of a run ends the parent, too. The grader then kills the whole process group.
+# A run exits with this code if it leaves child processes behind. The parent then ends, too, and
+# the grader kills the whole process group.
 HAS_CHILDREN = 113
 
 # Standard modules that are slow to load, and act in a fork as they do after a plain start.
 PRELOADED = {"copy", "dataclasses", "datetime", "logging", "pathlib", "random", "traceback", "typing"}
 
 
-def statements_in(path):
-    """Is silent about mistakes, because the run reports them. A package has no such file, and gives no statements."""
+def parse_statements(path):
+    """Returns a file's top-level statements, or none if it is missing (a package) or invalid.
+
+    Errors and warnings are suppressed, because the run itself reports them.
+    """
     _warnings.filters.insert(0, ("ignore", None, Warning, None, 0))
     try:
         with open(path, "rb") as file:
@@ -33,8 +41,11 @@ def statements_in(path):
 
 
 def leading_imports(path):
-    """The modules that a file imports before it does anything else, such as adding a folder with its own token.py to sys.path."""
-    for statement in statements_in(path):
+    """Yields the modules that a file imports before it does anything else.
+
+    Later imports can't be predicted: the file may add a folder with its own token.py to sys.path.
+    """
+    for statement in parse_statements(path):
         if isinstance(statement, _ast.Import):
             yield from (each.name for each in statement.names)
         elif isinstance(statement, _ast.ImportFrom) and statement.level == 0:
@@ -44,11 +55,14 @@ def leading_imports(path):
 
 
 def preload(module):
-    """Loads a standard module, unless the node has its own version of anything that this takes. Returns whether it did."""
+    """Imports a standard module, and returns whether it stays loaded.
+
+    The import is undone if it loads any module that the student's files would have shadowed.
+    """
     before = set(sys.modules)
     __import__(module)
     loaded = sys.modules.keys() - before
-    if loaded.isdisjoint(own_names):
+    if loaded.isdisjoint(student_modules):
         return True
     for name in loaded:
         del sys.modules[name]
@@ -59,16 +73,16 @@ def preload_imports(path, visited=()):
     """Follows the imports of a plain start, up to where the node's own code would run."""
     for module in leading_imports(path):
         name = module.split(".")[0]
-        if name in own_names:
+        if name in student_modules:
             if name not in visited:
-                preload_imports(os.path.join(own_folder, name + ".py"), (*visited, name))
+                preload_imports(os.path.join(student_folder, name + ".py"), (*visited, name))
             return
         if name in PRELOADED and not preload(name):
             return
 
 
 def fork_for_each_run():
-    """Returns only in a child."""
+    """Forks a child for each run, and waits for it. Returns only in a child."""
     for child in iter(os.fork, 0):
         _, status = os.waitpid(child, 0)
         if os.WIFSIGNALED(status):
@@ -76,9 +90,12 @@ def fork_for_each_run():
             os.kill(os.getpid(), os.WTERMSIG(status))
         if os.WEXITSTATUS(status) == HAS_CHILDREN:
             sys.exit()
-        # Forks share this flag, and asyncio changes it.
+
+        # Forks share the blocking flag of a descriptor, and asyncio changes it.
         for descriptor in range(3):
             os.set_blocking(descriptor, True)
+
+        # Report the end of the run, and skip the input up to the grader's mark.
         os.write(1, MARK)
         if MARK not in iter(lambda: os.read(0, 1), b""):
             sys.exit()
@@ -86,7 +103,10 @@ def fork_for_each_run():
 
 
 def end_run():
-    """The last exit handler. It skips Python's teardown of all modules, which costs more than the rest of a crash."""
+    """The last exit handler: flushes all files, and exits at once.
+
+    That skips Python's teardown of all modules, which costs more than the rest of a crash.
+    """
     buffered = (io.TextIOWrapper, io.BufferedWriter, io.BufferedRandom)
     for each in [*gc.get_objects(), sys.__stdout__, sys.__stderr__]:
         # isinstance would ask the object for its class, and a proxy may throw.
@@ -95,6 +115,8 @@ def end_run():
                 each.flush()
             except (OSError, ValueError):
                 pass  # It is closed, or full.
+
+    # waitpid throws if this run has no child processes.
     try:
         os.waitpid(-1, os.WNOHANG)
     except ChildProcessError:
@@ -106,19 +128,22 @@ sys.argv.pop(0)
 program = os.path.abspath(sys.argv[0])
 with open(program, "rb") as file:
     code = compile(file.read(), program, "exec")
-own_folder = os.path.dirname(os.path.realpath(program))
-own_names = {name.split(".")[0] for name in os.listdir(own_folder)}
-# Exit handlers run in reverse order, and that of logging must still write its buffers.
+student_folder = os.path.dirname(os.path.realpath(program))
+student_modules = {name.split(".")[0] for name in os.listdir(student_folder)}
+
+# Exit handlers run in reverse order. Ours comes first here, so that logging can flush before it.
 atexit.register(end_run)
 # Every node needs json. With PYTHONPATH, we don't know which modules are the node's own.
 if preload("json") and not os.environ.get("PYTHONPATH"):
     preload_imports(program)
 if not getattr(sys.flags, "safe_path", False):
-    sys.path[0] = own_folder
-# Otherwise, a child's garbage collector would touch, and so copy, the parent's memory.
+    sys.path[0] = student_folder
+
+# Without the freeze, a child's garbage collector would touch, and so copy, the parent's memory.
 gc.freeze()
 fork_for_each_run()
 
+# From here on, this is a child. It runs the program as if Python had started it.
 main = sys.modules["__main__"] = type(sys)("__main__")
 main.__file__ = program
 main.__builtins__ = __builtins__
@@ -127,6 +152,7 @@ try:
 except SystemExit:
     raise
 except BaseException as error:
-    own_frames = error.__traceback__.tb_next
-    sys.excepthook(type(error), error.with_traceback(own_frames), own_frames)
+    # Leave this file's frame out of the traceback.
+    student_frames = error.__traceback__.tb_next
+    sys.excepthook(type(error), error.with_traceback(student_frames), student_frames)
     sys.exit(1)

@@ -1,6 +1,8 @@
-// Commands that start a program over after a crash. A typo crashes hundreds of steps, and a new process for each would cost far more than the grading.
+// Builds restart loops: commands that run a student's program again after it crashes. One typo can
+// crash hundreds of steps, and a new process for each would cost far more than the grading.
 //
-// Such a command prints the mark where the program's output would end. It then skips its input up to a line with the mark, and starts over.
+// When the program ends, the loop prints a marker to standard output. It then skips its input up to
+// a line with the same marker, which process.ts sends, and runs the program again.
 
 import { join } from 'node:path';
 import { packageRoot } from '../../root.ts';
@@ -9,11 +11,11 @@ import { quoteForShell } from '../../terminal/format-command.ts';
 /** ASCII's record separator, which JSON never contains. */
 export const restartLoopMarker = '\x1e';
 
-/** Python takes long to start, so it forks instead. Both arguments are words of a command. */
+/** Python is slow to start, so its loop forks instead. Both arguments go to the shell as is. */
 export const buildPythonRestartLoop = (python: string, file: string): string =>
   `${python} ${quoteForShell(join(packageRoot, 'lib/grader/sandbox/start-over.py'))} ${file}`;
 
-/** For a compiled program. A shell starts it much faster than Node.js can. */
+/** The loop for a compiled program, which a shell starts much faster than Node.js can. */
 export const buildShellRestartLoop = (command: string): string => `while :; do
   (${command}
   )

@@ -1,9 +1,14 @@
-// Measures how long one thread computes, as far as the system tells. It also runs in a browser, so it imports nothing of Node.js.
+// Measures the CPU time of one thread, as far as the system reports it, so that a busy machine does
+// not push a student's step over its time limit. This file also runs in a browser, so it imports
+// nothing from Node.js.
 
 /** Linux counts CPU time in hundredths of a second. */
 const tickMs = 10;
 
-/** The ID and the CPU time of a thread of this process, or else of the calling thread. Only Linux tells them. */
+/**
+ * Reads the ID and the CPU time of a thread of this process, by default the calling thread. Returns
+ * undefined if that fails, as on any system but Linux.
+ */
 export function readThreadUsage(id?: number): { id: number; cpuMs: number } | undefined {
   try {
     const folder = id === undefined ? 'thread-self' : `self/task/${id}`;
@@ -14,7 +19,10 @@ export function readThreadUsage(id?: number): { id: number; cpuMs: number } | un
   }
 }
 
-/** The sum of the fields utime and stime of proc(5). The name before them may have spaces. */
+/**
+ * Adds up utime and stime, fields 14 and 15 of a `stat` file in proc(5). Field 2 is a name in
+ * parentheses that may contain spaces, so we split the text after it, where field 3 has position 0.
+ */
 export function parseStatCpuMs(stat: string): number {
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
   return (Number(fields[11]) + Number(fields[12])) * tickMs;
@@ -22,30 +30,32 @@ export function parseStatCpuMs(stat: string): number {
 
 export const totalCpuMs = ({ user, system }: NodeJS.CpuUsage): number => (user + system) / 1000;
 
-function ownCpuMs(): number {
+function readCurrentCpuMs(): number {
   // A browser has only the wall clock.
   if (typeof process === 'undefined') return performance.now();
+
   // Node.js 20 lacks this function.
   const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
   if (threadCpuUsage) return totalCpuMs(threadCpuUsage());
   return readThreadUsage()?.cpuMs ?? totalCpuMs(process.cpuUsage());
 }
 
-/** Small beside the seconds that a step may take. */
+/** This error in a measurement is small beside the seconds that a step may take. */
 const readEveryMs = 100;
 
-let reading = { tick: -1, cpuMs: 0 };
+let lastReading = { tick: -1, cpuMs: 0 };
 
 /** Asks the system only now and then, because asking in every step would slow grading down. */
 function recentCpuMs(): number {
   const tick = Math.floor(performance.now() / readEveryMs);
-  if (tick !== reading.tick) reading = { tick, cpuMs: ownCpuMs() };
-  return reading.cpuMs;
+  if (tick !== lastReading.tick) lastReading = { tick, cpuMs: readCurrentCpuMs() };
+  return lastReading.cpuMs;
 }
 
 /**
- * Starts now, and returns a function that tells the milliseconds since. The wall clock also runs while a busy machine makes us
- * wait, and some systems only tell the CPU time of all threads together, so the smaller one counts.
+ * Returns a function that gives the milliseconds since this call. The wall clock also runs while a
+ * busy machine makes us wait, and some systems report only the CPU time of all threads together.
+ * Both can overstate the time, so the smaller value counts.
  */
 export function startStopwatch(): () => number {
   const start = { wallMs: performance.now(), cpuMs: recentCpuMs() };

@@ -1,4 +1,5 @@
-// What a submission finds in the sandbox besides the language itself. Only its type check reads this.
+// Declares the globals that script.ts gives a submission in the sandbox, besides those of the
+// language itself. These declarations are for type-checking students' code.
 
 declare function structuredClone<T>(value: T): T;
 

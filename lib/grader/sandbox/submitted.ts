@@ -1,5 +1,9 @@
-// A submission as the bundler and the type check see it, and what its imports mean. Neither of them reads a student's disk, so
-// one submission cannot read another, and it is the same program wherever it is graded.
+// Defines a submission as the bundler and the type check see it, and resolves its imports. Neither
+// of them reads a student's disk, so one submission cannot read another, and it is the same program
+// wherever it is graded.
+//
+// A file is identified by its module path: where it belongs in the notebook (this package), without
+// its extension, such as `chapters/03-voting/exercise`.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,7 +20,7 @@ import { ProgramError } from './errors.ts';
 
 /** A file of a submission. */
 export interface SubmissionFile extends NamedSourceFile {
-  /** Why it cannot be used. Then it has no text. */
+  /** Why the file cannot be used, if so. Then it has no text. */
   readonly problem?: string;
 }
 
@@ -25,52 +29,63 @@ export interface SubmittedEarlierExercise extends EarlierExerciseSource {
 }
 
 export interface SubmittedProgram {
-  /** Each file by where it belongs in the notebook, without its ending: `chapters/03-voting/exercise`. */
+  /** The student's files, by module path. */
   readonly files: ReadonlyMap<string, SubmissionFile>;
-  /** Which of them exports the node. */
+  /** The module path of the exercise, the file that exports the node. */
   readonly place: string;
-  /** The files of the notebook that it may import, from the root. A folder ends with a slash. */
+  /**
+   * The notebook's files that the student may import, from its root. A folder ends with a slash.
+   */
   readonly allowed: readonly string[];
   /** The root of the notebook. */
   readonly root: string;
-  /** The student's earlier exercises, if it builds on those. */
+  /** The student's earlier exercises, if this exercise builds on those instead of our solutions. */
   readonly carried?: readonly SubmittedEarlierExercise[];
 }
 
 export const isJavaScript = ({ name }: SubmissionFile): boolean =>
   /\.[cm]?jsx?(\.txt)?$/i.test(name);
 
-/** The file at a place, if the student wrote it. */
+/** Finds a file that the student wrote, in this submission or in an earlier exercise. */
 export const findSubmittedFile = (
   { files, carried = [] }: SubmittedProgram,
-  place: string,
+  modulePath: string,
 ): SubmissionFile | undefined =>
-  carried.find(({ chapter }) => place === `chapters/${chapter}/exercise`) ??
-  files.get(place) ??
-  carried.find((each) => each.files.has(place))?.files.get(place);
+  carried.find(({ chapter }) => modulePath === `chapters/${chapter}/exercise`) ??
+  files.get(modulePath) ??
+  carried.find((each) => each.files.has(modulePath))?.files.get(modulePath);
 
-function anyFileAt(submitted: SubmittedProgram, place: string): SubmissionFile | undefined {
+function findStudentOrChapterFile(
+  submitted: SubmittedProgram,
+  modulePath: string,
+): SubmissionFile | undefined {
   const file =
-    findSubmittedFile(submitted, place) ?? findEarlierExerciseFile(place, submitted.carried ?? []);
-  if (file || !place.startsWith('chapters/')) return file;
-  const name = resolvePackageSource(`${place}.ts`);
+    findSubmittedFile(submitted, modulePath) ??
+    findEarlierExerciseFile(modulePath, submitted.carried ?? []);
+  if (file || !modulePath.startsWith('chapters/')) return file;
+
+  const name = resolvePackageSource(`${modulePath}.ts`);
   return existsSync(join(submitted.root, name))
     ? { name, text: readPackageFile(name), isPackageFile: true }
     : undefined;
 }
 
-/** The file at a place. Throws ProgramError if it cannot be used. */
-export function requireSubmissionFile(submitted: SubmittedProgram, place: string): SubmissionFile {
-  const file = anyFileAt(submitted, place);
+/** Finds a student's file or a file of our chapters. Throws ProgramError if it cannot be used. */
+export function requireSubmissionFile(
+  submitted: SubmittedProgram,
+  modulePath: string,
+): SubmissionFile {
+  const file = findStudentOrChapterFile(submitted, modulePath);
   if (!file || file.problem !== undefined) throw new ProgramError(file?.problem ?? 'it is missing');
   return file;
 }
 
-/** The source of the exercise, and of what it imports. */
+/** Collects the source of the exercise, and of what it imports. */
 export function linkSubmittedSource(submitted: SubmittedProgram): StudentSource {
   const { place, carried = [] } = submitted;
-  const find = (at: string) =>
-    anyFileAt(submitted, at) ?? findSubmittedFile(submitted, `${at}/index`);
+  const find = (modulePath: string) =>
+    findStudentOrChapterFile(submitted, modulePath) ??
+    findSubmittedFile(submitted, `${modulePath}/index`);
   const resolve = (path: string, importer: string) =>
     findNamesake(submitted, path, importer) ?? resolveImportPath(path, importer, carried);
 
@@ -79,11 +94,14 @@ export function linkSubmittedSource(submitted: SubmittedProgram): StudentSource 
   return source;
 }
 
-/** Whether the list of `Submitted.allowed` covers a file of ours, given by its path from the root. */
+/** Whether `SubmittedProgram.allowed` covers a file of ours, given by its path from the root. */
 export const isImportAllowed = (allowed: readonly string[], file: string): boolean =>
   allowed.some((each) => (each.endsWith('/') ? file.startsWith(each) : file === each));
 
-/** Returns the place of the student's file that an import means, if ours has the same name. */
+/**
+ * A namesake is a student's file that has the same name as a file of ours, and so is stored under a
+ * different module path. Returns that path if the import refers to a namesake.
+ */
 function findNamesake(
   submitted: SubmittedProgram,
   path: string,
@@ -92,54 +110,66 @@ function findNamesake(
   // Our own files, and paths that begin with `raft-notebook/`, always mean ours.
   if (!path.startsWith('.') || !findSubmittedFile(submitted, importer)) return undefined;
 
-  const place = resolveImportPath(path, importer) ?? '';
-  const namesake = [place, `${place}/index`]
+  const modulePath = resolveImportPath(path, importer) ?? '';
+  const namesake = [modulePath, `${modulePath}/index`]
     .map(toNamesakePath)
     .find((each) => findSubmittedFile(submitted, each));
   if (namesake === undefined) return undefined;
 
   // If chapter 5 builds on the student's chapter 4, that brings its `storing.ts` along. Chapter 5
   // itself may import our `../04-replication/storing.ts`, and still gets that.
-  const isWithinChapter = place.split('/')[1] === importer.split('/')[1];
-  const meansOurs =
-    !isWithinChapter && isImportAllowed(submitted.allowed, resolvePackageSource(`${place}.ts`));
-  return meansOurs ? undefined : namesake;
+  const isWithinChapter = modulePath.split('/')[1] === importer.split('/')[1];
+  const meansPackageFile =
+    !isWithinChapter &&
+    isImportAllowed(submitted.allowed, resolvePackageSource(`${modulePath}.ts`));
+  return meansPackageFile ? undefined : namesake;
 }
 
-/** What stands in for the modules of Node.js that people debug with. */
-const builtins = /^(?:node:)?(assert|util)(?:\/strict)?$/;
+/** The Node.js modules that people debug with. The folder builtins/ has stand-ins for them. */
+const builtinModules = /^(?:node:)?(assert|util)(?:\/strict)?$/;
 
-/** What an import in a file of the submission means: a place for `requireSubmissionFile`, or a file of ours that is used as it is. Throws ProgramError if neither. */
+/**
+ * Resolves an import. The result is either `own`, a module path to load with
+ * `requireSubmissionFile`, or `ours`, the absolute path of a package file that is used as it is.
+ * Throws ProgramError if the file is missing or not allowed.
+ */
 export function resolveSubmissionImport(
   submitted: SubmittedProgram,
   path: string,
   importer: string,
 ): { readonly own: string } | { readonly ours: string } {
   const { allowed, root, carried = [] } = submitted;
-  const [, builtin] = builtins.exec(path) ?? [];
+  const [, builtin] = builtinModules.exec(path) ?? [];
   if (builtin) return { ours: join(root, `lib/grader/sandbox/builtins/${builtin}.ts`) };
-  const place = resolveImportPath(path, importer);
-  if (place === undefined) {
+
+  const modulePath = resolveImportPath(path, importer);
+  if (modulePath === undefined) {
     throw new ProgramError(`'${path}' cannot be imported: a node needs nothing from outside`);
   }
+
   const own =
-    [place, `${place}/index`].find((each) => findSubmittedFile(submitted, each)) ??
+    [modulePath, `${modulePath}/index`].find((each) => findSubmittedFile(submitted, each)) ??
     findNamesake(submitted, path, importer);
   if (own !== undefined) return { own };
-  const file = resolvePackageSource(`${place}.ts`);
-  if (place.startsWith('..') || !existsSync(join(root, file))) {
+
+  const file = resolvePackageSource(`${modulePath}.ts`);
+  if (modulePath.startsWith('..') || !existsSync(join(root, file))) {
     throw new ProgramError(`there is no file '${path}' in this submission`);
   }
-  const isByUs = carried.length > 0 && !findSubmittedFile(submitted, importer);
-  if (!isImportAllowed(allowed, file) && !isByUs) {
+
+  const hasEarlierExercises = carried.length > 0;
+  const isImportedByPackage = hasEarlierExercises && !findSubmittedFile(submitted, importer);
+  if (!isImportAllowed(allowed, file) && !isImportedByPackage) {
     throw new ProgramError(
       `${file} cannot be imported: an exercise may use lib/node/, lib/rules/ and earlier chapters`,
     );
   }
+
   // Our chapters build on the student's exercises too, so their imports must come through here.
-  return carried.length > 0 && file.startsWith('chapters/')
-    ? { own: resolveImportPath(`raft-notebook/${file}`, importer, carried) ?? place }
-    : { ours: join(root, file) };
+  if (hasEarlierExercises && file.startsWith('chapters/')) {
+    return { own: resolveImportPath(`raft-notebook/${file}`, importer, carried) ?? modulePath };
+  }
+  return { ours: join(root, file) };
 }
 
 /** The same submission, with another text in its exercise. */

@@ -1,4 +1,5 @@
-// Type-checks a submission. The compiler is slow to load, so that waits until there are types to check.
+// Type-checks a submission. The TypeScript compiler is slow to load, so this file imports it
+// (through type-mistakes.ts) only once there are types to check.
 
 import type { SubmittedProgram } from './submitted.ts';
 import { requireSubmissionFile, isJavaScript } from './submitted.ts';
@@ -6,8 +7,10 @@ import type { TypeMistake } from './type-mistakes.ts';
 
 export type { TypeMistake };
 
-/** The mistakes in the files of a submission; none when it type-checks. JavaScript has no types to check. */
+/** Returns the type errors in a submission's files. A JavaScript submission has none. */
 export async function typeCheck(submitted: SubmittedProgram): Promise<TypeMistake[]> {
   if (isJavaScript(requireSubmissionFile(submitted, submitted.place))) return [];
-  return (await import('./type-mistakes.ts')).findTypeMistakes(submitted);
+
+  const { findTypeMistakes } = await import('./type-mistakes.ts');
+  return findTypeMistakes(submitted);
 }

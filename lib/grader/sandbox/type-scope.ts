@@ -1,11 +1,14 @@
-// What the compiler sees when it checks a submission: its options, the files of ours that it may read, and what imports mean.
+// Decides what the TypeScript compiler sees when it checks a submission: its options, the files on
+// disk that it may read, and the files that a student's imports resolve to.
 
 import { join } from 'node:path';
 import { ProgramError } from './errors.ts';
 import type { SubmittedProgram } from './submitted.ts';
 import { resolveSubmissionImport } from './submitted.ts';
 
-/** As in a tsconfig.json. Students get what `strict` means everywhere else, and not our stricter rules. */
+/**
+ * Written as in a tsconfig.json. Students get the standard `strict`, and not our stricter rules.
+ */
 export const submissionCompilerOptions = {
   target: 'es2023',
   lib: ['es2023'],
@@ -25,24 +28,33 @@ export const toForwardSlashes = (path: string): string => path.replaceAll('\\', 
 export const submissionGlobalsPath = (root: string): string =>
   toForwardSlashes(join(root, 'lib/grader/sandbox/submission-globals.d.ts'));
 
-/** A mistake may quote what a file says, so a submission must not make us read any but ours and the compiler's own library. */
-export const mayCompilerRead = (path: string, root: string, library: string): boolean =>
-  /(?<!\/course)\.ts$/.test(path) &&
-  [...['apps/api', 'lib', 'chapters', 'compat'].map((folder) => join(root, folder)), library].some(
-    (folder) => path.startsWith(`${toForwardSlashes(folder)}/`),
-  );
+/**
+ * A type error may quote a file's contents. So a submission must not make the compiler read
+ * anything but our source and the compiler's own library, and no `course.ts` even there.
+ */
+export function mayCompilerRead(path: string, root: string, libraryFolder: string): boolean {
+  if (!path.endsWith('.ts') || path.endsWith('/course.ts')) return false;
 
-/** The file that a submission means by an import, if it may import it. `seenAs` gives the path of one of its own places. */
+  const sourceFolders = ['apps/api', 'lib', 'chapters', 'compat'].map((name) => join(root, name));
+  return [...sourceFolders, libraryFolder].some((folder) =>
+    path.startsWith(`${toForwardSlashes(folder)}/`),
+  );
+}
+
+/**
+ * Resolves a student's import to a path for the compiler, or to undefined if the file is missing or
+ * not allowed. `toCompilerPath` converts the module path of a student's file (see submitted.ts).
+ */
 export function resolveAllowedImport(
   submitted: SubmittedProgram,
   path: string,
   importer: string,
-  seenAs: (place: string) => string,
+  toCompilerPath: (modulePath: string) => string,
 ): string | undefined {
   try {
     // An earlier exercise has its types checked in its own chapter.
-    const meant = resolveSubmissionImport({ ...submitted, carried: [] }, path, importer);
-    return 'own' in meant ? seenAs(meant.own) : toForwardSlashes(meant.ours);
+    const resolved = resolveSubmissionImport({ ...submitted, carried: [] }, path, importer);
+    return 'own' in resolved ? toCompilerPath(resolved.own) : toForwardSlashes(resolved.ours);
   } catch (error) {
     if (error instanceof ProgramError) return undefined;
     throw error;

@@ -1,5 +1,6 @@
-// Reads the process IDs of programs that may hang from standard input. That input ends when the grader exits or dies, and then the
-// watchdog kills the program that was named last. An ID of 0 means that there is none to kill.
+// A small process that kills a hanging student's program if the grader dies first. relay.ts starts
+// it, and writes one process ID per line to its standard input. When the grader exits or dies, that
+// input ends, and the watchdog kills the process that was named last. An ID of 0 means none.
 
 import { text } from 'node:stream/consumers';
 import { killProcessTree } from './command.ts';

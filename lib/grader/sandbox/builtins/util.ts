@@ -1,4 +1,5 @@
-// What a submission gets for `node:util`: enough for debugging code, whose output goes nowhere.
+// Stands in for `node:util` in the sandbox, which has no Node.js modules. It offers just enough to
+// keep a student's debugging code from crashing, and does not imitate the output of Node.js.
 
 import { sameContent } from '../../../node/canonical.ts';
 
