@@ -129,7 +129,7 @@ test('that also happens if the thread that waits for it is stopped, as by a save
     `require(${JSON.stringify(join(packageRoot, 'dist/lib/grader/sandbox', file))})`;
   const thread = new Worker(
     `const start = (launch) => new (${sandbox('relayed-pipes.js')}.RelayedPipes)(launch);
-    new (${sandbox('process.js')}.Process)(${JSON.stringify(launchOf(hanging))}, start).ask('silent', 600);`,
+    new (${sandbox('process.js')}.ProgramProcess)(${JSON.stringify(launchOf(hanging))}, start).ask('silent', 600);`,
     { eval: true, execArgv: [] },
   );
   await once(thread, 'online');
