@@ -78,8 +78,8 @@ export function nextMoment(previous: Moment, lastStep: StepSummary, world: World
     ? undefined
     : findVisibleContradiction({ ...history, world, exchanges });
 
-  // An earlier contradiction is kept, except for nodes without terms, which leave no history. Such
-  // leaders contradict each other only as long as they lead.
+  // An earlier contradiction is kept only if the run has a history. Leaders without terms are not
+  // recorded there, and they contradict each other only as long as they lead.
   const hasHistory = history.leaders.length + history.applied.length > 0;
   const contradiction = found ?? (hasHistory ? previous.contradiction : undefined);
 

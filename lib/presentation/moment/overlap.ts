@@ -1,6 +1,6 @@
 // During a membership change, some nodes use the old configuration (set of voters) and some the
-// new one. That is safe only if every majority of the one overlaps every majority of the other
-// (thesis §4.1). For a picture, this file picks the two majorities that share the fewest nodes.
+// new one. Without joint consensus, that is safe only if every old majority overlaps every new
+// majority (thesis §4.1). For a picture, this file picks the two that share the fewest nodes.
 
 import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import type { NodeId, NodeState } from '../../node/contract.ts';
@@ -38,7 +38,8 @@ function findLastChange(state: NodeState, upTo = Infinity) {
 /** True for a faulty node that uses other voters than the latest in its log. */
 function ignoresItsLog(state: NodeState): boolean {
   const latest = (findLastChange(state) ?? state.snapshot)?.configuration;
-  return latest !== undefined && !isSameConfiguration(latest, groupsOf(state));
+  if (!latest) return false;
+  return !isSameConfiguration(latest, groupsOf(state));
 }
 
 /** Picks the smallest majority, preferring the voters with the lowest ranks. */
@@ -78,8 +79,9 @@ export function findMajorityOverlap({ world, contradiction }: Moment): MajorityO
   if (!newest) return undefined;
   const { state, index, configuration: newer } = newest;
 
-  // A rival uses a configuration that does not precede the newest in its log. With all of Raft's
-  // rules, such a node can't win an election, so it is shown only once a guarantee is broken.
+  // A rival is a node whose last change was abandoned (the log with the newest change lacks it), or
+  // that ignores its log. With all of Raft's rules, a node with an abandoned change can't win an
+  // election, so a rival's majorities would be a false alarm until a guarantee is broken.
   const abandoned = changes.find((each) => !logOf(state).mayHold(each.index, each.term));
   const rival = abandoned?.state ?? states.find(ignoresItsLog);
   if (rival && !contradiction) return undefined;

@@ -300,7 +300,8 @@ function describeReplacedEntries(
 
 function describeStepDown({ before, after, isMentioned }: NodeChange): string {
   if (before.role !== 'leader' || after.role !== 'follower') return '';
-  if ((after.currentTerm ?? 0) <= (before.currentTerm ?? 0)) return '';
+  const hasNewerTerm = (after.currentTerm ?? 0) > (before.currentTerm ?? 0);
+  if (!hasNewerTerm) return '';
   return `${isMentioned ? 'It' : after.id} led term ${before.currentTerm}, and steps down because it has seen a newer term.`;
 }
 

@@ -52,7 +52,7 @@ export function listTurningPoints(trace: Trace, moments: readonly Moment[]): Tur
 
 /**
  * A note is shown at the next turning point, where it may be out of date, so it gets the number of
- * its step. A note that a loop repeats gets none, so that its copies are equal and are shown once.
+ * its step. A note that a loop repeats many times gets none, so that a caption shows it once.
  */
 function withNumberedNotes(steps: readonly TraceStep[]): TraceStep[] {
   const counts = new Map<string | undefined, number>();

@@ -13,7 +13,7 @@ const maxFieldsNamed = 3;
 const sortIfNames = (items: readonly unknown[]) =>
   items.every((each) => typeof each === 'string') ? items.toSorted() : items;
 
-/** True if the reader's value has everything that the lesson's value has. It may have more. */
+/** True if the reader's value equals the lesson's, except that its objects may have more fields. */
 function covers(actual: unknown, lesson: unknown): boolean {
   if (Array.isArray(actual) && Array.isArray(lesson)) {
     const items = sortIfNames(actual);

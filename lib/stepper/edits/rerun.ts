@@ -85,7 +85,8 @@ export function rerunLesson(
 ): RerunResult {
   const { trace, run, violations, thrown } = replayActs(chapter, lesson, node, start);
 
-  // Most failed checks after the first are its echoes, so keep only the chapter's own properties.
+  // Most failed checks after the first are its echoes, so a later one is kept only if it is one of
+  // the chapter's own properties.
   const broken = violations.filter(
     ({ property }, position) =>
       position === 0 || chapter.properties.some(({ name }) => name === property),
