@@ -104,7 +104,7 @@ const isContradicted = ({ askedAt }: Exchange, { contradiction }: Moment): boole
 
 /** Nameless clients differ only by command, so we take a repeat of a failed one as its retry. */
 function isAnonymousRetry(later: Exchange, first: Exchange): boolean {
-  if (later.client !== undefined || first.client !== undefined) return false;
+  if ((later.client ?? first.client) !== undefined) return false;
   if (later.command !== first.command || later.askedAt <= first.askedAt) return false;
   if (first.status === 'waiting') return later.node !== first.node;
   return first.status === 'abandoned' || first.status === 'refused';
@@ -256,11 +256,11 @@ function groupByPerson(exchanges: readonly ShownExchange[], isSplit: boolean): P
   // A nameless client has no identity but its exchange. During a partition, two nameless clients of
   // one node share an icon, because a second icon would be pushed across the partition line.
   const identityOf = (exchange: ShownExchange) => {
-    if (exchange.client !== undefined) return exchange.client;
     const nameless = exchanges.filter(
       ({ client, node }) => client === undefined && node === exchange.node,
     );
-    return isSplit && nameless.length === 2 ? nameless[0] : exchange;
+    const sharesIcon = isSplit && nameless.length === 2;
+    return exchange.client ?? (sharesIcon ? nameless[0] : exchange);
   };
 
   return [...new Set(exchanges.map(identityOf))].map((identity) =>
@@ -281,7 +281,8 @@ const measureBubble = (exchange: ShownExchange): number =>
 const measureBubbles = (exchanges: readonly ShownExchange[]) => sum(exchanges.map(measureBubble));
 
 function drawPerson(person: Person, x: number): Shapes {
-  const name = person[0]?.client ?? (person.length > 1 ? 'clients' : 'client');
+  const defaultName = person.length > 1 ? 'clients' : 'client';
+  const { client: name = defaultName } = person[0] ?? {};
   return [
     personIcon({ x, y: -6 }, pictureColor(name === administrator ? 'muted' : 'text')),
     text(truncateToPixels(name, nameFont, personWidthPx), { x, y: 14 }, nameFont),

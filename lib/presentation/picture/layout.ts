@@ -159,7 +159,7 @@ function measurePatternHeight(pattern: Pattern, width: number, cell: PixelSize):
   return cell.height + verticalSpan;
 }
 
-/** Puts the first node at the top, and the others clockwise from there. */
+/** Puts the first node at the top and the others clockwise, except for two or four nodes. */
 function buildRing(count: number): Pattern {
   if (count === 2) return [0, 1].map((x) => ({ x, y: 0.5 }));
   // In a grid, the third node stays on the left when a fourth joins it.

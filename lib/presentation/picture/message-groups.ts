@@ -72,7 +72,7 @@ function listInFlightGroups(scene: Scene): MessageGroup[] {
   return [...messagesByLink].flatMap(([link, messages]) => groupLink(link, messages, scene));
 }
 
-/** Returns a group for each label that the link gets, or else a single unlabeled group. */
+/** Returns a group for each label that the link gets, or else one for its newest message. */
 function groupLink(
   link: string,
   messages: readonly InFlightMessage[],
@@ -175,7 +175,7 @@ function hasSpaceForRoutine(id: number, { titled, since, leftover, moment }: Sce
   return since !== undefined || !leftover?.has(id);
 }
 
-/** `copies` counts the messages like this one that deserve a label. With none, it gets no label. */
+/** `copies` counts the like messages that deserve a label. At 0, only a held message gets one. */
 function formatInFlightLabels(
   { id, message }: InFlightMessage,
   copies: number,
@@ -211,9 +211,12 @@ function formatLabel(message: Message, { states }: World, copies: number): strin
 
 function hasSurprisingTerm(message: Message, receiverTerm: number): boolean {
   const term = termOf(message) ?? 0;
-  if (term <= 0 || term === receiverTerm) return false;
+  if (term <= 0) return false;
   // The label of a Paxos promise names its term anyway.
   if (term < receiverTerm) return message.type !== 'PrepareReply';
+
+  const isNewer = term > receiverTerm;
+  if (!isNewer) return false;
   if (isNo(message)) return true;
 
   // A newer term is normal in a campaign, and for a receiver that has not seen any term yet.
@@ -249,8 +252,8 @@ function explainRefusedVote(reply: Message, { states }: World): string | undefin
 function hasNewerLog(one: NodeState, other: NodeState): boolean {
   const log = logOf(one);
   const otherLog = logOf(other);
-  if (log.lastTerm !== otherLog.lastTerm) return log.lastTerm > otherLog.lastTerm;
-  return log.lastIndex > otherLog.lastIndex;
+  const lead = log.lastTerm - otherLog.lastTerm || log.lastIndex - otherLog.lastIndex;
+  return lead > 0;
 }
 
 const formatLabelWithRound = (label: string, message: Message, { features }: Scene) =>
@@ -371,8 +374,8 @@ function listLostGroups(scene: Scene, inFlight: readonly MessageGroup[]): Messag
       };
     }
 
-    // At a partition, a message stops so far from its receiver that it could seem meant for
-    // another.
+    // At a partition, a message stops so far from its receiver that it could seem to be meant for a
+    // neighboring node.
     const withReceiver =
       group.label && isPartitioned ? `${group.label} to ${message.to}` : undefined;
     return { ...group, longLabel: group.longLabel ?? withReceiver };

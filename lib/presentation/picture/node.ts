@@ -202,7 +202,8 @@ function drawFaceText(
 }
 
 /**
- * Draws a red ring if the node is marked. Otherwise: a glow if it just acted, its lease and timer.
+ * A marked node gets only a red ring. Any other running node gets a glow if it has just acted, and
+ * rings for its lease and its election timer.
  */
 function drawRings(id: NodeId, scene: Scene): Shapes {
   const { world, lastStep } = scene.moment;

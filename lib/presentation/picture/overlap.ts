@@ -1,6 +1,6 @@
-// Draws the panel that shows whether two majorities must share a node, which is what makes a change
-// of membership safe (dissertation §4.1). Each majority is a row of voters, and a node that is in
-// both rows gets a frame.
+// Draws the panel that shows whether two majorities must share a node, which is what makes adding
+// or removing a single voter safe (dissertation §4.1). Each majority is a row of voters, and a node
+// that is in both rows gets a frame.
 
 import { findMajorityOverlap } from '../moment/overlap.ts';
 import { pictureColor } from './colors.ts';
