@@ -306,7 +306,8 @@ function fixNullishInRecordWrite(node: ts.Node, code: CheckedFile): Fix | undefi
 
 /**
  * Finds the type that a part of a write to a read-only record must have. In
- * `record[key] = { field }`, the parts are the key, the value, and the value's fields.
+ * `record[key] = { field }` and `record.set(key, { field })`, the parts are the key, the value, and
+ * the value's fields.
  */
 function findTypeExpectedByRecord(node: ts.Node, code: CheckedFile): ts.Type | undefined {
   const { checker, typeOf } = code;
@@ -382,7 +383,7 @@ function needsCopyOfOwner(node: ts.Node, code: CheckedFile): boolean {
 
 /**
  * Whether assigning to `variable.field` is no remedy: the variable is a message, or the read-only
- * state that a rule's condition gets, or the field itself is read-only.
+ * state that a rule's condition gets, or the field itself is read-only, like `me.peers`.
  */
 function isUnassignable(node: ts.Node, code: CheckedFile): boolean {
   if (!ts.isPropertyAccessExpression(node) || !ts.isIdentifier(node.expression)) return false;

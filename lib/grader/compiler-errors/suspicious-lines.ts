@@ -1,5 +1,5 @@
 // Patterns for lines of a student's code that may compile, and still not do what they seem to do.
-// A match is only a suspicion: the fixer of the same name in misleading.ts checks the types.
+// A match is only a suspicion: the fixer under the same key in misleading.ts has to confirm it.
 
 export const suspiciousLinePatterns = {
   /** A statement that drops its result: `me.log.append(entries);` or `applyCommand(…);`. */
