@@ -114,7 +114,7 @@ function toAssignedFunction(
   return isAssigned ? { ...callee, chapter } : undefined;
 }
 
-/** Makes notes on the functions that the blamed rule uses, and the second suspect rule, if any. */
+/** Makes notes on the assigned functions that the blamed rule, or a second suspect rule, uses. */
 export function describeSuspectFunctions(
   chapter: Chapter,
   cause: Cause,

@@ -166,7 +166,8 @@ function findRequirementToName(
   { shortest: failure, cause }: DiagnosedFailure,
 ): ViolatedRequirement | undefined {
   // A chapter's exercise asks for just what the requirement says, so naming it would be a hint.
-  // Other assignments (those with `standsIn`) are whole Rafts, which are written from the paper.
+  // An assignment with `standsIn` is a milestone or a set of features. It usually grades a whole
+  // Raft, which is written from the paper.
   if (!assignment.standsIn) return undefined;
   if (failure.kind === 'throw') return undefined;
   return cause?.line ?? findFailedRequirement(failure);
@@ -188,7 +189,10 @@ function addDeliveryRemark(diagnosis: DiagnosedFailure): DiagnosedFailure {
   return { ...diagnosis, cause: { ...cause, fate: formatDeliveryRemark(steps, step) } };
 }
 
-/** Without a cause, a marked step is just where the run fails. We warn the reader of that. */
+/**
+ * The grader finds a cause only by a violated requirement, or by swapping rules for the reference
+ * solution's. Without a cause, a marked step is just where the run fails, so we warn the reader.
+ */
 function describeMissingCause({ shortest, cause, steps = [] }: DiagnosedFailure): DiagnosticNote[] {
   if (cause || steps.length === 0) return [];
 

@@ -31,7 +31,7 @@ export interface RunEnding {
   /** Set if the run violates a check. Any other ending has a `title`, and the notes explain it. */
   readonly violation?: Violation;
   readonly title?: string;
-  /** Whether the violated check is about what the nodes have on disk. */
+  /** Whether pictures of the violation must show the disks, even in a run without a crash. */
   readonly isAboutDisks?: boolean | undefined;
 }
 

@@ -32,8 +32,8 @@ export function describeBlamedEvent({
 }: Pick<Cause, 'step' | 'node' | 'event' | 'crashes' | 'fate'>): Fact {
   if (!event) return { step, says: `${node} starts` };
 
-  // Each form is shorter than the last. Even a short list in a message may not fit, but the numbers
-  // beside the list still identify the message.
+  // We take the most detailed form that fits. Even a short list in a message may not fit, but the
+  // numbers beside the list still identify the message.
   const forms = [formatMessage(event), abbreviateMessage(event), abbreviateMessage(event, 0)];
   const text = forms.find(({ length }) => length <= maxCharactersOfEvent) ?? event.type;
 

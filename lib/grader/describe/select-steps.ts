@@ -27,7 +27,7 @@ const maxNarratedSteps = 12;
 /** How far we look back in a node's history. Comparing large states takes time. */
 const maxStepsOfHistory = 200;
 
-/** Returns the steps that led to a failure, the most important first, because a screen may cut. */
+/** Returns the steps that led to a failure, most important first, since not all may fit. */
 export function selectStepsToNarrate({
   shortest: failure,
   cause,
@@ -74,7 +74,7 @@ export function selectStepsToNarrate({
       isSuspect: findSuspectSteps(failure, cause).includes(step.number),
     };
 
-    // One heartbeat says as much as three, so we skip a timeout that reads like an earlier step.
+    // One heartbeat says as much as three, so we skip a timeout that reads like a chosen step.
     const isRepeat =
       !isMain &&
       step.act.type === 'timeout' &&

@@ -81,7 +81,8 @@ function splitIntoParts(name: string, value: unknown): Map<string, unknown> | un
 
 /**
  * Says how the student's log differs from the reference solution's after a step, which spares the
- * reader comparing two logs. Returns undefined if they differ only in their snapshots.
+ * reader comparing two logs. Returns undefined if they differ only in their snapshots, or if the
+ * first entries that differ have the same term.
  */
 export function describeLogDifference(
   submittedValue: unknown,

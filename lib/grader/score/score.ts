@@ -1,7 +1,8 @@
 // Decides which tests a node fails, given its verdict (the failures that the grader's runs found).
 // There are three kinds of tests. A goal passes if the cluster gets something done in time, such as
-// electing a leader. `paper` passes if the node neither throws nor contradicts the Raft paper, and
-// `safety` if no run shows it to be unsafe. docs/grader.md explains the same for teachers.
+// electing a leader. `paper` asks that the node neither throws nor contradicts the Raft paper or
+// the dissertation, and `safety` that no run shows it to be unsafe. Both also require some
+// progress. docs/grader.md explains the same for teachers.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Trial } from '../../trials/trial.ts';
@@ -67,6 +68,8 @@ export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict
   if (keepsFlooding) return floodingReason;
   if (missed.size === goals.length) return noGoalReachedReason;
   if (noProgress?.isTotal) return describeTotalStandstill(noProgress);
+
+  // The departures from the paper include throws, which always cost points.
   if (missed.size === 0) return departures[0];
 
   // A departure from the paper may be why a goal was missed, and one mistake should not cost points

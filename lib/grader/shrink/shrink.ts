@@ -2,8 +2,8 @@
 // acts (such as "deliver this message") for as long as the node still fails in the same way. It
 // also replays a failure with other nodes, which the search for its cause needs.
 //
-// A run fails by a "miss" if it doesn't reach a goal in time. Otherwise, it fails by a "violation":
-// the node breaks a check, throws, or is stopped at a limit of the sandbox.
+// A run fails by a "miss" if it doesn't reach a goal in time, or its script can't go on. It fails
+// by a "violation" if the node breaks a check, throws, or is stopped at a limit of the sandbox.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { withStartOnDisk } from '../../chapter/start.ts';
@@ -136,7 +136,7 @@ export function failsInOriginalPlan(
   if (failure.kind !== 'miss') return check ? broken.size > 0 : threw !== undefined;
 
   // `stopped` is the error that ended the script early. A missed goal must have the same symptom,
-  // but any other such error counts as it is.
+  // but any other kind of error counts as the same failure.
   if (threw || !stopped) return false;
   return stopped instanceof MissedGoalError ? stopped.symptom === failure.symptom : true;
 }
