@@ -1,6 +1,6 @@
 // A node's whole state is too much to show next to a faulty rule. This picks the fields that a
-// student needs for the repair, mainly by watchedNode which fields the reference version of the
-// rule reads.
+// student needs for the repair, mainly by watching which fields the reference version of the rule
+// reads.
 
 import type { NodeEvent, NodeState } from '../../node/contract.ts';
 import { byRule } from '../../rules/by-rule.ts';

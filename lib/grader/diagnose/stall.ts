@@ -35,7 +35,7 @@ interface StuckPair {
 /** An exchange must occur this often among the late steps to count as repeating. */
 const minRepeats = 3;
 
-/** `abbreviateMessage` leaves out a value whose JSON is longer than this. */
+/** `abbreviateMessage` leaves out a value, other than a list, whose JSON is longer than this. */
 const maxValueCharacters = 40;
 
 /** Finds the exchange that repeats without progress, if any. `cluster` is in its final state. */

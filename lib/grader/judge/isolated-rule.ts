@@ -11,7 +11,7 @@ import type { RuleNode } from '../../rules/node.ts';
 import { listenersTo } from '../../rules/step.ts';
 import { previewValue } from '../contract/shapes.ts';
 
-/** What a rule is args: the event, and the state that the rules before it have left. */
+/** What a rule is given: the event, and the state that the rules before it have left. */
 export interface RuleCall {
   readonly state: NodeState;
   readonly event: NodeEvent;

@@ -98,7 +98,7 @@ export class Lookahead {
   }
 }
 
-/** Returns undefined if the stage has no twin, or if the node has already broken its contract. */
+/** Returns undefined if the stage has no twin, or the node has broken the stage's contract. */
 function findTwin({ kind, script, seed, goal }: Plan, stage: Stage): Twin | undefined {
   const position = stage.plans.findIndex(
     (each) =>

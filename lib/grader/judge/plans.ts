@@ -18,7 +18,7 @@ import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
 
 /** run-policies.ts says what counts in each kind of run. */
 export type RunKind =
-  /** One of the exhaustive cases of committing, voting, and repair with very short logs. */
+  /** One of the small cases of committing, voting, and repair, which are all enumerated. */
   | 'small'
   /** A run for a goal, or any other run that is the same for everybody. */
   | 'fixed'
