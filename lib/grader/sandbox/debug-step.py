@@ -9,7 +9,7 @@ import types
 
 
 class Debugger(pdb.Pdb):
-    """Gives standard input to the keyboard while the node is stopped, and else to the request."""
+    """Both pdb and the node read standard input, so it is the keyboard only during a stop."""
 
     def interaction(self, *args):
         request, sys.stdin = sys.stdin, sys.__stdin__

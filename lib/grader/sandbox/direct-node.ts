@@ -104,8 +104,10 @@ export class DirectNode extends JsonNode {
     const before = knownState ?? this.program.parseState(this.textOf(state));
     if (!knownState) this.programStates.set(state, before);
 
-    const sampledRequest = isSampled(this.steps) ? formatCarefulRequest(before, event) : undefined;
+    // Count the step first, because formatting throws on a state that JSON can't hold.
+    const isInSample = isSampled(this.steps);
     this.steps += 1;
+    const sampledRequest = isInSample ? formatCarefulRequest(before, event) : undefined;
 
     try {
       const result = this.guard(() => this.program.node.step(before, event));

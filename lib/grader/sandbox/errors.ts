@@ -55,9 +55,9 @@ export const maxStepsOutOfMemory = 5;
 
 /** The node was stopped at a limit of time, memory, or size. */
 export class LimitError extends Error {
-  /** Whether the node has used up a limit on all of its steps, and will never answer again. */
+  /** Whether the node has used up what all its steps together may use, and answers no more. */
   readonly isFinal: boolean;
-  /** Whether the limit was on time. Unlike a count, that could pass on another machine. */
+  /** Whether the clock stopped the node, and not a count, so that a faster machine might not. */
   readonly wasTooSlow: boolean;
   /** The stack frames in the submission's files, the innermost first. Empty if unknown. */
   locations: readonly SourceLocation[] = [];

@@ -49,7 +49,10 @@ const limits = {
  */
 const maxMsPerCall = 5000;
 
-/** A step that runs into a limit is slow, so a node gets no more requests after this many. */
+/**
+ * A step that runs into a limit is slow, so a node gets no more requests after this many. Each
+ * limit has its own count.
+ */
 const maxStoppedSteps = { work: 100, memory: maxStepsOutOfMemory, clock: 2 };
 
 type Limit = keyof typeof maxStoppedSteps;

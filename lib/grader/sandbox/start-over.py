@@ -131,7 +131,7 @@ with open(program, "rb") as file:
 student_folder = os.path.dirname(os.path.realpath(program))
 student_modules = {name.split(".")[0] for name in os.listdir(student_folder)}
 
-# Exit handlers run in reverse order. Ours comes first here, so that logging can flush before it.
+# Exit handlers run in reverse order. Register ours first, so that logging flushes before it.
 atexit.register(end_run)
 # Every node needs json. With PYTHONPATH, we don't know which modules are the node's own.
 if preload("json") and not os.environ.get("PYTHONPATH"):

@@ -80,9 +80,10 @@ export async function listImportedFiles(path: string): Promise<string[]> {
 
   // Add what the packages import. The loop also visits the files that it adds. It skips the imports
   // of our own modules, because which are loaded depends on what this process has done so far.
-  const isPackageFile = (each: string) => !/^(\.\.|node_modules)/.test(relative(packageRoot, each));
+  const isNotebookFile = (each: string) =>
+    !/^(\.\.|node_modules)/.test(relative(packageRoot, each));
   for (const each of unbundled) {
-    if (isPackageFile(each)) continue;
+    if (isNotebookFile(each)) continue;
     for (const child of requireFromFile.cache[each]?.children ?? []) unbundled.add(child.filename);
   }
 
