@@ -69,7 +69,7 @@ function chooseNotes(
     }
   }
 
-  // A 'no cause' note is about the marked step, so `renderSteps` prints it.
+  // A 'no cause' note warns that the faulty step is unknown. `renderSteps` puts it above the steps.
   return notes.filter((note) => chosen.has(note) && note.kind !== 'no cause');
 }
 
@@ -82,6 +82,7 @@ function renderSteps({ notes, steps = [] }: Diagnostic, blamesRule: boolean): st
   return [...lines, ...layOutSteps(steps, screen.columns, rows)];
 }
 
+/** The note about the harm begins a new paragraph, unless nothing comes before it. */
 function formatNote({ kind, text, step }: DiagnosticNote, isFirstLine = false): string {
   if (kind === 'harm' && !isFirstLine) return `\n${text}`;
   if (!indentedKinds.includes(kind)) return text;

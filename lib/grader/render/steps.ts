@@ -104,7 +104,7 @@ export function selectStepParts(parts: readonly StepPart[], columns: number): St
   return withEllipsis(kept);
 }
 
-/** Adds a comma to each part, except the last and any that ends with a colon. */
+/** Separates the parts with commas. A part that ends with a colon introduces the others instead. */
 export const punctuateStepParts = (parts: readonly StepPart[]): string[] =>
   parts.map(({ text }, position) =>
     position === parts.length - 1 || text.endsWith(':') ? text : `${text},`,

@@ -92,7 +92,7 @@ function replayActs(run: Run, failure: Failure): void {
   }
 }
 
-/** A larger jump of `commitIndex` is not compared, as the reference might apply every entry. */
+/** A step that raises `commitIndex` by more than this counts as different, without a comparison. */
 const maxCommitJump = 10_000;
 
 /**

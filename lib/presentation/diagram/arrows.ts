@@ -178,7 +178,10 @@ function listShiftedCurves({ sent, curve }: MessageArrow, layout: DiagramLayout)
     });
 }
 
-/** Rates candidate curves for a loose end. Each pixel of missing clearance costs 1. */
+/**
+ * Rates candidate curves for a loose end. Each pixel of missing clearance costs 1. Leaving the row
+ * costs a little, so that the end stays in its row if there is room.
+ */
 function createLooseEndCost(
   arrow: MessageArrow,
   arrows: readonly MessageArrow[],

@@ -50,7 +50,7 @@ export function drawClientArrow({ curve, isAnswer, says, label }: ClientArrow) {
   return (
     element('path', { class: 'client', d: formatCurvePath(curve) }) +
     drawDiagramArrowhead(curve.control, curve.to, color, isAnswer) +
-    drawLabel({ ...label, lines: [says], color: color })
+    drawLabel({ ...label, lines: [says], color })
   );
 }
 

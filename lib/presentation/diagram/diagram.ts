@@ -1,7 +1,7 @@
 // Draws a recorded run as a space-time diagram, in an SVG file with light and dark colors. Each
 // node is a vertical lifeline, time runs downward in rows of steps, and messages are arrows.
 // From left to right, a row has its step numbers, its time, the lifelines, and a caption. A "fold"
-// is a row that hides many steps, and "quiet" arrows are routine messages, which are drawn faintly.
+// is a row that hides many steps, and faint, "quiet" arrows are messages that decide nothing.
 // If `header.log` is set, the trace comes from a real system's log, and its times are line numbers.
 
 import type { World } from '../../cluster/world.ts';
@@ -116,7 +116,7 @@ export function layOutDiagram(trace: Trace, facts: readonly FactRecord[] = [], s
   const arrows = layOutArrows(messages, worlds, layout, marks);
   const clientArrows = layOutClientArrows(layout, marks);
 
-  // Labels try hardest to avoid `occupied`, and then `bars`.
+  // Labels avoid `occupied` in both passes, and `bars` in the second, with a smaller penalty.
   const occupied = [...marks, ...clientArrows.map(({ label }) => label)];
   const clientArrowPoints = clientArrows
     .flatMap(({ curve }) => sampleCurve(curve))

@@ -37,7 +37,7 @@ export interface DiagramLayout {
   readonly rows: readonly PlacedRow[];
   /** The step after which the diagram begins. */
   readonly start: number;
-  /** The text above the lifelines: the setup's last title, and the state that it leaves behind. */
+  /** Above the lifelines: the setup's last turning point, and the state that the setup leaves. */
   readonly setup: Pick<PlacedRow, 'titleLines' | 'lines'>;
   readonly width: number;
   /** How much of the width is visible without scrolling. On a phone, it is less than `width`. */

@@ -181,7 +181,7 @@ const statesAround = (trace: Trace, { step, node = '' }: TraceStep): (NodeState 
 function isNotable(trace: Trace, record: TraceStep): boolean {
   const { act, disk, others } = record;
   if (disk || crashesMidStep(record)) return true;
-  // In a log, one step can stand for many events on other nodes.
+  // A step that stands for many events of a log lists what has changed on the other nodes.
   if (others) return true;
   if (act.type !== 'timeout' && isCommented(record)) return true;
   if (act.type !== 'deliver' && act.type !== 'timeout') return act.type !== 'drop';

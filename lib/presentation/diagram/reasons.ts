@@ -1,6 +1,6 @@
 // Writes the labels of a diagram's arrows, and sentences for its captions. The general narration
 // of a step (../narrator/) leaves out some of the values that decide it, such as a stale term or
-// the end of a candidate's log, and these texts add them. Each is '' if there is nothing to add.
+// the end of a candidate's log, and these texts add them. A sentence that does not apply is ''.
 
 import { isNo } from '../../meaning/messages.ts';
 import type { World } from '../../cluster/world.ts';
@@ -15,7 +15,10 @@ import { hasAllSentEntries } from '../narrator/outcome.ts';
 import type { SentMessage } from './messages.ts';
 import { truncateToLength } from './text-layout.ts';
 
-/** True if a message's term is older than its receiver's. A pre-vote counts whatever its term. */
+/**
+ * True if a message's term is older than its receiver's. A reply to a pre-vote is never stale,
+ * because it counts whatever the voter's term is.
+ */
 const isStale = (message: Message, receiver?: NodeState): boolean =>
   message.type !== 'PreVoteReply' &&
   Number(fieldOf(message, 'term') ?? Infinity) < (receiver?.currentTerm ?? 0);

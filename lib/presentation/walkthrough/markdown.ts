@@ -20,7 +20,7 @@ export const encodeLinkPath = (path: string): string =>
 /** Formats a name as inline code. A backtick would end the code, so it becomes an apostrophe. */
 export const markdownCode = (name: string) => `\`${toPrintableLine(name).replaceAll('`', "'")}\``;
 
-/** Formats what triggers a rule: an event's name as code, or "any message" and such as prose. */
+/** Formats what triggers a rule: an event's name as code, and words like "any message" as text. */
 export const formatRuleTrigger = (on: string) => (on.startsWith('any ') ? on : markdownCode(on));
 
 /** The cells must be Markdown already. */

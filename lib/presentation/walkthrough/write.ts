@@ -1,5 +1,5 @@
 // Writes the walkthrough of a run (an illustrated explanation in Markdown) to disk, with its
-// pictures beside it. The page refers to no other local file, so a student can hand it in.
+// pictures beside it. The page needs no file except those pictures, so it can be handed in.
 
 import { mkdirSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -45,7 +45,8 @@ function renderOpening(
 ): string[] {
   const violated = violation?.property ?? outcome.violates;
   const harm = violated && (harmOf?.(violated) ?? `The nodes must keep “${violated}”.`);
-  // A run's `story` says what is at stake. The run of a myth (a false claim) gets the harm, too.
+  // A `story` already says what is at stake, so the harm is left out, except in the run of a myth
+  // (a false claim about Raft).
   const showsHarm = !story || myth !== undefined;
   const introduction = story?.stake ?? about;
 
