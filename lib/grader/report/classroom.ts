@@ -5,7 +5,10 @@ import type { Report, TestResult } from './report.ts';
 import { isPassed, computeScore } from './report.ts';
 import { explainTest, sanitizeLine } from './sanitize.ts';
 
-/** Linux allows an environment variable 128 KiB. In base64, this many bytes become 120,000. */
+/**
+ * The reporter gets the result in base64, in an environment variable, which Linux limits to
+ * 128 KiB. In base64, this many bytes become 120,000.
+ */
 const maxCharacters = 90_000;
 
 /** Returns JSON in ASCII. Each test's details are shortened, or dropped, to make it fit. */

@@ -1,7 +1,7 @@
-// While a node fails the `safety` test, the other tests earn partial credit for the attacks
-// (scripted runs against one rule) that it survives. This file words the note that explains those
-// points, and moves it to where a student will see it. The note starts out on the `safety` result,
-// which is the one that has `attacks`.
+// While a node fails the `safety` test, the other built-in tests earn partial credit for the
+// attacks (scripted runs against one rule) that it survives. This file words the note that explains
+// those points, and moves it to where a student will see it. The note starts out on the `safety`
+// result, which is the one that has `attacks`.
 
 import type { AttackResult } from '../../exercise/attack-progress.ts';
 import { countSurvived } from '../../exercise/attack-progress.ts';

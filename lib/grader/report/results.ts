@@ -1,7 +1,8 @@
 // Turns a verdict (the failures that the grader found) into one result for each test. There is a
 // test for each goal of the chapter, such as electing a leader, and two more: `paper` fails if the
-// node departs from the Raft paper, and `safety` if it is unsafe. score/score.ts decides which
-// tests fail, and this file adds the explanations. A failure is "charged" if it costs points.
+// node departs from the Raft paper, and `safety` if it is unsafe, or does too little to show that
+// it is safe. score/score.ts decides which tests fail, and this file adds the explanations. A
+// failure is "charged" if it costs points.
 
 import type { RaftNode } from '../../node/contract.ts';
 import type { UnscoredResult } from './manifest.ts';

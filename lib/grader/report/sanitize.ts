@@ -41,9 +41,8 @@ export function explainTest(test: TestResult, limit?: number): string {
   const { verdict, finding, details } = test;
   // The details of a blamed rule or an exception already give the location.
   const hasLocation = finding !== undefined || details.includes(`${test.file}:${test.line}`);
-  const head = [sanitizeLine(verdict), ...(hasLocation ? [] : formatLocationLines(test))].join(
-    '\n',
-  );
+  const locationLines = hasLocation ? [] : formatLocationLines(test);
+  const head = [sanitizeLine(verdict), ...locationLines].join('\n');
   return [head, sanitizeLines(details, limit), ...formatTestNotes(test)]
     .filter((part) => part !== '')
     .join('\n\n');

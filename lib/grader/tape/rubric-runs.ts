@@ -71,10 +71,10 @@ export class RubricRuns {
   }
 
   /**
-   * A run ends at its first safety violation, which can hide a later one. This replays the unsafe
-   * runs with only the given guarantee (one of the most important checks, such as Election Safety).
-   * Finding nothing proves nothing. Lesser checks aren't replayed, because most of them would only
-   * echo the first violation.
+   * A run is checked only up to its first safety violation, which can hide a later one. This
+   * replays the unsafe runs with only the given guarantee (a safety property itself, such as
+   * Election Safety). Finding nothing proves nothing. Other checks aren't replayed, because most of
+   * them would only echo the first violation.
    */
   findLaterBreach(property: Check['property']): FailingRun | undefined {
     const check = this.checks.find(

@@ -23,7 +23,10 @@ export interface ExecutedTest {
   failed?: FailedAssertion;
   /** Whether an assertion has failed that doesn't count, because it is a todo. */
   failsTodo?: true;
-  /** The first Raft invariant that one of its runs broke. The test may have caught that error. */
+  /**
+   * The first property that one of its runs broke: a safety property, or that no node throws. The
+   * test may have caught that error.
+   */
   violated?: string;
 }
 
@@ -94,7 +97,7 @@ export class TestLog {
     if (current) current.violated ??= property;
   }
 
-  /** Formats a TAP comment for each test that passes although its run broke an invariant. */
+  /** Formats a TAP comment for each test that passes although its run broke a property. */
   formatComments(): string {
     return this.tests
       .filter(({ violated, failed }) => violated !== undefined && !failed)
