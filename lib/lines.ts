@@ -43,8 +43,9 @@ export async function* readLineBatches(
   try {
     for await (const chunk of decodeChunks(bytes)) {
       const text = pendingCrs + chunk;
-      pendingCrs = /\r*$/.exec(text.slice(-2))?.[0] ?? '';
+      pendingCrs = trailingCrsOf(text);
 
+      // Splitting at a string is faster than at a pattern, and most text has no CR.
       const separator = text.includes('\r') ? lineEnding : '\n';
       const lines = text.slice(0, text.length - pendingCrs.length).split(separator);
       lines[0] = unfinishedLine + lines[0];
@@ -60,8 +61,15 @@ export async function* readLineBatches(
       yield lines;
     }
   } finally {
+    // The last line is yielded here, so that the caller gets it even if reading has failed. It may
+    // lack a line ending, or be an empty line that ends with a CR.
     if (unfinishedLine !== '' || pendingCrs !== '') yield [unfinishedLine];
   }
+}
+
+function trailingCrsOf(text: string): string {
+  if (text.endsWith('\r\r')) return '\r\r';
+  return text.endsWith('\r') ? '\r' : '';
 }
 
 async function* decodeChunks(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
@@ -82,6 +90,7 @@ async function* decodeChunks(bytes: AsyncIterable<Uint8Array>): AsyncGenerator<s
     yield decoder.decode(firstBytes, { stream: true });
   }
 
+  // The whole input was shorter than two bytes.
   if (!decoder) yield new TextDecoder().decode(firstBytes);
 }
 

@@ -61,11 +61,14 @@ export function stripMarkdownFence(text: string): string | undefined {
   const endsWithFence = lines.slice(firstFence + 1).every((line) => line.trim() === '');
   if (endsWithFence) return textBefore;
 
-  // A program can have a fence in a block comment or in a Python docstring.
+  // A fence after `/*` or a triple quote may be part of the program, in a comment or a Python
+  // docstring, so the text is left alone.
   const mayBeInComment = /\/\*|"{3}|'{3}/.test(textBefore);
   if (mayBeInComment) return text;
   if (fenceLines.length > 2) return undefined;
 
+  // Blank lines replace the prose and the opening fence. Without a closing fence, `secondFence` is
+  // undefined, and the code runs to the end.
   const padding = '\n'.repeat(firstFence + 1);
   const code = lines.slice(firstFence + 1, secondFence).join('\n');
   return `${padding}${code}\n`;

@@ -13,7 +13,8 @@ const codeFilePattern = /\.([cm]?[jt]sx?|py|go)(\.txt)?$/i;
  * function that tells whether a path leads through a side folder.
  */
 export function createSideFolderMatcher(allPaths: readonly Path[], sideFolderNames: RegExp) {
-  // A file counts for every folder above it.
+  // Counts the code files in each folder, including its subfolders. For `raft/test/vote.ts`, the
+  // depths 0, 1, and 2 give the root, `raft`, and `raft/test`.
   const codeFileCounts = new Map<string, number>();
   for (const path of allPaths) {
     if (!codeFilePattern.test(path.at(-1) ?? '')) continue;
@@ -31,7 +32,8 @@ export function createSideFolderMatcher(allPaths: readonly Path[], sideFolderNam
 
       const countInParent = codeFileCounts.get(ancestorAt(path, depth)) ?? 0;
       const countInFolder = codeFileCounts.get(ancestorAt(path, depth + 1)) ?? 0;
-      return countInParent > countInFolder;
+      const parentHasOtherCode = countInParent > countInFolder;
+      return parentHasOtherCode;
     });
   };
 }

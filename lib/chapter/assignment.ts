@@ -9,8 +9,8 @@ import type { Chapter } from './scenario.ts';
 
 export interface Assignment extends Chapter {
   /**
-   * Set if the assignment is not a chapter. Its runs are shown as runs of this chapter, and a
-   * submission may import what this chapter's exercise imports.
+   * For a stand-alone task, the chapter that stands in wherever a real one is needed. The task's
+   * runs are shown as that chapter's, and a submission may import what its exercise imports.
    */
   readonly standsIn?: Chapter;
   /** The chapters whose scripted runs the grader replays. The default is the assignment itself. */
@@ -23,11 +23,11 @@ export interface Assignment extends Chapter {
    */
   readonly includes?: readonly Assignment[];
   /**
-   * A note for a student who passes the `safety` test. It names what no run has tried, although the
-   * student may assume so.
+   * Warns a student who passes the `safety` test of a gap in its coverage, as in `Leadership
+   * transfers were not tested`.
    */
   readonly untested?: string;
-  /** More runs to replay, each as a list of acts for freshly started nodes. */
+  /** More runs to replay, on freshly started nodes. An act is one input, such as a crash. */
   readonly schedules?: readonly {
     readonly nodes: readonly NodeId[];
     readonly acts: readonly Act[];

@@ -21,11 +21,11 @@ export interface Attack extends ClusterOptions {
    * reference implementation, so one bug can't mask another.
    */
   readonly targets: readonly NodeId[];
-  /** What the picture has to include, so that the student sees the values that the story names. */
+  /** What the picture of a lost attack must draw, to show the values in its `AttackStory`. */
   readonly shows?: Shows;
   /**
-   * Set this if the rule sees every event and the exercise supplies its conditions. Only a step in
-   * which the rule fires on this node can then be blamed.
+   * Limits the blame for a lost attack to the steps in which the rule fires on this node. Set it if
+   * the student writes only the action of a rule that is checked on every event.
    */
   readonly blamesActionOn?: NodeId;
   /** The script. It returns if the rule survives, and otherwise calls `beaten` or `failsJob`. */
@@ -68,6 +68,7 @@ export interface AttackStory {
 
 /** Ends an attack. Its message is the story, so a script also works as the body of any test. */
 export class AttackLost extends Error {
+  /** Which function below ended the script: `beaten` or `failsJob`. */
   readonly kind: 'beaten' | 'job';
   readonly story: AttackStory;
 

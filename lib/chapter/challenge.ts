@@ -53,9 +53,9 @@ export interface Challenge extends ClusterOptions {
   readonly powers: Powers;
   readonly goals: readonly Goal[];
   /**
-   * Hints, from a nudge to nearly the answer. A hint with `untilMove` is left out once the player
-   * has achieved as much as that many moves of the solution. The game adds a last hint, which gives
-   * the next move.
+   * Hints, from a nudge to nearly the answer. A hint with `untilMove: 3` is about the solution's
+   * first three moves, and is left out once the player has gotten that far. The game adds a last
+   * hint, which gives the next move.
    */
   readonly hints: readonly (string | { readonly says: string; readonly untilMove: number })[];
   /** The moves of the best known solution, such as `timeout A`. Its length is the par. */

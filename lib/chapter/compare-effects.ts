@@ -12,6 +12,8 @@ type EffectDifference = [onlyLeft: Effect[], onlyRight: Effect[]];
 type RankEffect = (effects: readonly Effect[], position: number) => number;
 
 /**
+ * `left` has the expected effects, and `right` the actual ones.
+ *
  * Duplicate messages count, but of the effects on one timer, only the last counts. If the lists
  * differ in nothing else, a message that `right` sends too early is reported on both sides:
  * `[persist, send]` against `[send, persist]` gives `[[send], [send]]`.
@@ -22,10 +24,13 @@ export function compareEffects(
 ): EffectDifference {
   if (sameContent(left, right)) return [[], []];
 
-  const [onlyLeft, onlyRight] = findUnmatched(left, right, () => 0);
+  // First compare the contents alone.
+  const sameRankForAll = () => 0;
+  const [onlyLeft, onlyRight] = findUnmatched(left, right, sameRankForAll);
   if (onlyLeft.length > 0 || onlyRight.length > 0) return [onlyLeft, onlyRight];
-  if (!left.some(isWrite)) return [[], []];
 
+  // The lists differ only in their order, which matters only if there is a write to wait for.
+  if (!left.some(isWrite)) return [[], []];
   return findUnmatched(left, right, rankByPrecedingWrites(left));
 }
 
@@ -64,8 +69,9 @@ function subtractGroups(groups: EffectGroups, toRemove: EffectGroups): Effect[] 
 }
 
 /**
- * Ranks a message by the number of writes before it. The rank is capped at the message's rank in
- * `expected`, because writing sooner than expected is no mistake.
+ * Ranks a message by the number of writes that it waits for, so that a message that leaves too
+ * early gets a lower rank than in `expected`, and finds no match. Waiting for more writes is no
+ * mistake, so the rank is capped at the expected number. All other effects have rank 0.
  */
 function rankByPrecedingWrites(expected: readonly Effect[]): RankEffect {
   const expectedWrites = new Map<string, number>();

@@ -40,8 +40,9 @@ export function justNow(test: (before: NodeState, after: NodeState) => boolean) 
 }
 
 /**
- * Lists the entries that leaders have committed in their own terms. Before chapter 6, a leader may
- * also commit an older entry by counting its replicas, which is not safe (§5.4.2).
+ * Lists the entry at a leader's commitIndex after each step, if it is from that leader's own term.
+ * Older entries are left out: the leaders before chapter 6 commit those by counting replicas, too,
+ * but that is not safe (§5.4.2).
  */
 export function ownCommits(steps: readonly Step[]): { index: number; term: number }[] {
   const commits = [];

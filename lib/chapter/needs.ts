@@ -1,9 +1,14 @@
 // Detects dead ends in challenges, the puzzles in which a player acts as the network. A goal lists
-// its needs, such as `anElection`, and the player has lost once a need can never be met. A need
-// must not give up too early, so each comment says why it doesn't, and what it assumes.
+// its needs, such as `anElection`, and the player has lost once a need can never be met. In each
+// need, `return undefined` means "there is still hope", and a string says why the player has lost.
+// Each comment first states the need, and then why giving up is justified.
 //
-// From prospects.ts: a node is available if it runs or can be restarted. An entry is settled if all
-// future leaders will have it. Its anchor is a settled entry that keeps it from being overwritten.
+// - A node is available if it runs or can be restarted. Otherwise it is "down for good".
+// - The holders of an entry are the nodes that store it. A rival is an entry that can't be in the
+//   same log with it.
+// - An entry is settled if all future leaders will have it. Its anchor is a settled entry, at or
+//   after it in the log, that no current leader or message in flight can overwrite either.
+// - A message is relevant if it is in flight, and its receiver is available and in no newer term.
 
 import { successOf } from '../meaning/messages.ts';
 import type { NodeId, NodeState, Snapshot } from '../node/contract.ts';
@@ -149,15 +154,19 @@ export const aConflict: Need = (position) => {
   const available = listAvailableNodes(position);
   const leaders = listCurrentLeaders(position);
   if (available.length > majoritySizeOf(position.world.nodes)) return undefined;
+  // Two leaders may append different entries.
   if (leaders.length > 1) return undefined;
+  // A candidate that already has votes may win without the votes of all available nodes.
   if (available.some((state) => listVotersSoFar(position, state).length > 0)) return undefined;
 
   const [nodeWithLongestLog] = available.toSorted(
     (one, other) => logOf(other).lastIndex - logOf(one).lastIndex,
   );
-  const leader = leaders[0] ?? nodeWithLongestLog;
-  if (!leader) return `${describeDownNodes(position)}.`;
-  if (!listReachableEntries(position).every((entry) => has(leader, entry))) return undefined;
+  const currentOrNextLeader = leaders[0] ?? nodeWithLongestLog;
+  if (!currentOrNextLeader) return `${describeDownNodes(position)}.`;
+
+  const mayConflict = (entry: IndexedEntry) => !has(currentOrNextLeader, entry);
+  if (listReachableEntries(position).some(mayConflict)) return undefined;
 
   return `${describeDownNodes(position)}, and no conflict can arise among the rest, so no log will be cut short.`;
 };
@@ -203,12 +212,14 @@ export function aRivalCommit(command: string): Need {
     const [holder] = holdersOf(position, entry);
     if (!holder) return undefined;
 
+    // By Log Matching, it is enough to compare the last committed entry up to the command's index.
     const hasCommittedRival = (state: NodeState) => {
       const index = Math.min(state.commitIndex ?? 0, entry.index);
       return logOf(state).termAt(index) !== logOf(holder).termAt(index);
     };
     if (listStatesAfterSteps(position).some(hasCommittedRival)) return undefined;
 
+    // So the command must still be overwritten, and its rival committed. Either may be impossible.
     return aCommit(position) ?? anOverwrite(command)(position);
   };
 }
@@ -257,6 +268,8 @@ export function aMajorityWith(command: string): Need {
       return `No majority will ever store ${command}: ${reason}.`;
     }
 
+    // Enough nodes could take the entry, but it must also reach them: in a message that is already
+    // in flight, or from a leader that has it.
     const isInFlight = filterByCommand(listEntriesInFlight(position), command).length > 0;
     return isInFlight ? undefined : aLeaderWith(command)(position);
   };
@@ -264,9 +277,10 @@ export function aMajorityWith(command: string): Need {
 
 /**
  * Every node has to apply the entry at index 1. This assumes that nodes delete no entries, and that
- * leaders never lower `nextIndex`. Then two different first entries both stay, and only one can be
- * committed. And an empty log is filled only by a leader that starts sending at index 1, which a
- * new leader does only if its own log is empty.
+ * leaders never lower `nextIndex`. That leaves two dead ends:
+ * - Two logs have different first entries. Both stay, and only one can be committed.
+ * - A node has missed a settled first entry. Every new leader has that entry, and so starts sending
+ *   after it.
  */
 export const everyLogInStep: Need = (position) => {
   const [first, rival] = listDistinctEntries(position).filter(({ index }) => index === 1);
@@ -324,9 +338,10 @@ export function aLeaderWithout(entry: IndexedEntry, forgetfulNode: NodeId): Need
 // Needs for stale state
 
 /**
- * A node has to lead without having applied a committed command. Unless it is a leader or a
- * candidate already, it must get the entry first (§5.4.1). And a sender that has applied the entry
- * also says that it is committed. This assumes that nodes don't restart.
+ * A node has to lead while it is behind: it has not applied a command that another node has.
+ * Unless it leads or has votes already, it needs the entry to win (§5.4.1). But a message that
+ * brings the entry with a high enough `leaderCommit` makes the node apply it, too, so only an
+ * earlier message helps. This assumes that nodes don't restart.
  */
 export function aLeaderBehind(command: string): Need {
   return (position) => {
@@ -376,6 +391,8 @@ export function anOldLeaderBehind(command: string): Need {
 export function anOldSnapshot(isNewer: (snapshot: Snapshot) => boolean): Need {
   const maySendOldSnapshot = (state: NodeState) => {
     if (!state.snapshot || !isNewer(state.snapshot)) return true;
+
+    // `sending` has a leader's unfinished transfers, which may be of an earlier snapshot.
     return 'sending' in state && Object.keys(state.sending ?? {}).length > 0;
   };
 
@@ -484,12 +501,16 @@ function findOldestEntry(position: ChallengePosition, command: string): IndexedE
 
 /** Lists the settled entries that can never be in the same log as `entry`. */
 function listSettledRivals(position: ChallengePosition, entry: IndexedEntry): IndexedEntry[] {
-  return listDistinctEntries(position).filter((rival) => {
-    // The terms in a log never decrease, so `entry` can't follow an entry from a later term.
-    const mayPrecedeEntry = rival.index < entry.index && rival.term <= entry.term;
+  return listDistinctEntries(position).filter((other) => {
+    // An entry with a lower index may come before `entry` in a log. That is ruled out only if it
+    // has a later term, because the terms in a log never decrease.
+    const mayPrecedeEntry = other.index < entry.index && other.term <= entry.term;
     if (mayPrecedeEntry) return false;
-    if (holdersOf(position, rival).some((state) => has(state, entry))) return false;
-    return isSettled(position, rival);
+
+    const sharesLogWithEntry = holdersOf(position, other).some((state) => has(state, entry));
+    if (sharesLogWithEntry) return false;
+
+    return isSettled(position, other);
   });
 }
 

@@ -71,7 +71,7 @@ export const listCurrentLeaders = ({ world }: ChallengePosition): NodeState[] =>
 
 /**
  * Lists the messages in flight that can still have an effect, because their receiver is available
- * and is in no newer term. Their sender may be down.
+ * and is in no newer term. Their sender may be down. A message without a term is never stale.
  */
 export function listRelevantMessages(position: ChallengePosition): Rpc[] {
   const available = listAvailableNodes(position);
@@ -118,6 +118,7 @@ function listRivalTerms(position: ChallengePosition, entry: IndexedEntry): numbe
   const holders = holdersOf(position, entry);
   const isRival = (message: Rpc) => {
     const lastEntry = listEntriesInMessage(message).at(-1);
+    // Of the messages without entries, only a snapshot can replace a log.
     if (!lastEntry) return message.type === 'InstallSnapshot';
 
     // If a holder has the message's last entry, the message agrees with that holder's log.
@@ -126,18 +127,21 @@ function listRivalTerms(position: ChallengePosition, entry: IndexedEntry): numbe
 
   const rivalLeaders = listCurrentLeaders(position).filter((leader) => !has(leader, entry));
   const rivalMessages = listRelevantMessages(position).filter(isRival);
-  return [...rivalLeaders.map(termOf), ...rivalMessages.map(({ term }) => term ?? Infinity)];
+  // No receiver can reject a message without a term as stale, so it counts as the newest.
+  const messageTerms = rivalMessages.map(({ term }) => term ?? Infinity);
+  return [...rivalLeaders.map(termOf), ...messageTerms];
 }
 
 /**
  * Whether an entry is settled: the nodes that store it (its holders) will keep it, and every node
  * that wins an election from now on will have it.
  *
- * The argument is that of §5.4.3. The holders reject rivals from terms before the entry's. So if
- * there is no later rival, they keep the entry until the first node without it wins. Until then,
- * that node's log stays as it is, or ends with something older than the entry. So it gets a new
- * vote from a holder only if its log is ahead of the entry now. If its possible votes are no
- * majority, there is no such first node.
+ * The argument is that of §5.4.3:
+ * 1. The holders reject rivals from terms before the entry's. So if no rival has a later term,
+ *    they keep the entry unless a non-holder wins an election.
+ * 2. A holder votes for a non-holder only if the non-holder's log ends in a later term than the
+ *    entry's. Without a rival from such a term, a log that doesn't end so now can't come to.
+ * 3. So the entry is settled if no non-holder has a majority among the votes that are left for it.
  *
  * The nodes must compare logs, count votes, delete entries, and write to disk as Figure 2 says. It
  * does not matter when they commit. `electorates` holds every list of voters among which a
@@ -177,9 +181,12 @@ export function findAnchorEntry(
   electorates = [position.world.nodes],
 ): IndexedEntry | undefined {
   return listDistinctEntries(position).find((anchor) => {
-    if (anchor.index < entry.index) return false;
-    if (!holdersOf(position, anchor).every((state) => has(state, entry))) return false;
-    if (listRivalTerms(position, anchor).length > 0) return false;
-    return isSettled(position, anchor, electorates);
+    const isAtOrAfterEntry =
+      anchor.index >= entry.index &&
+      holdersOf(position, anchor).every((state) => has(state, entry));
+    if (!isAtOrAfterEntry) return false;
+
+    const hasRivals = listRivalTerms(position, anchor).length > 0;
+    return !hasRivals && isSettled(position, anchor, electorates);
   });
 }

@@ -25,10 +25,10 @@ interface Behavior {
 
 /** Returns the options that recreate the cluster in which a recorded run began. */
 export function clusterOptionsOf(header: Trace['header']): ClusterOptions {
-  const { nodes, given, initial, clockRates } = header;
+  const { nodes, given: startsFromGivenStates, initial, clockRates } = header;
   return {
     nodes,
-    ...(given && { start: initial }),
+    ...(startsFromGivenStates && { start: initial }),
     ...(clockRates && { clockRates }),
   };
 }
@@ -79,7 +79,8 @@ export function findReplayMismatch(trace: Trace, node: RaftNode): Mismatch | und
 
   // A step that throws is recorded as a step that does nothing. So if the trace shows a failure, an
   // exception in the replay may be just what happened in the original run.
-  const mayThrow = (header.violation ?? header.findings ?? header.outcome.violates) !== undefined;
+  const recordedFailure = header.violation ?? header.findings ?? header.outcome.violates;
+  const mayHaveThrown = recordedFailure !== undefined;
 
   let stepNumber = 0;
   try {
@@ -98,14 +99,19 @@ export function findReplayMismatch(trace: Trace, node: RaftNode): Mismatch | und
         pickComparedFields(stateBefore, recorded),
         pickComparedFields(stateBefore, replay.steps.at(-1)),
       );
-      if (error !== undefined && (mismatch || !mayThrow)) throw new Error(error);
+      const isErrorAsRecorded = mayHaveThrown && !mismatch;
+      if (error !== undefined && !isErrorAsRecorded) return toErrorMismatch(stepNumber, error);
       if (mismatch) return mismatch;
     }
     return undefined;
   } catch (error) {
-    const replayed = error instanceof Error ? error.message : String(error);
-    return { step: stepNumber, field: 'error', recorded: undefined, replayed };
+    // `run.act` returns a node's own errors, but throws if the recorded act is impossible.
+    return toErrorMismatch(stepNumber, error instanceof Error ? error.message : String(error));
   }
+}
+
+function toErrorMismatch(step: number, message: string): Mismatch {
+  return { step, field: 'error', recorded: undefined, replayed: message };
 }
 
 /** Leaves out times, notes, and the names of rules, because they are not what a node does. */

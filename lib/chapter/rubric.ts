@@ -21,8 +21,8 @@ export interface Feature {
   /** Each goal becomes a test, which is judged only by whether the goal is reached. */
   readonly goals?: readonly Trial[];
   /**
-   * Runs that the quick smoke test leaves out. If a run names a goal of an earlier feature, then
-   * missing the run's target fails that goal.
+   * Extra scripts that the quick smoke test leaves out. A script can be tied to a `goal` of an
+   * earlier feature, whose test then fails if the script does not succeed.
    */
   readonly furtherRuns?: readonly { readonly goal?: Trial; readonly script: ShortRun }[];
   /** Runs that enumerate all cases of a kind, smallest first. Only unsafe behavior counts. */
@@ -54,6 +54,7 @@ export function rubricOf(
   chapterOnly: Feature & Pick<Rubric, 'idea' | 'tolerates'>,
 ): Rubric {
   const { idea, tolerates } = chapterOnly;
+  // The goals of the new idea come first in the rubric's list of goals.
   const allFeatures: Feature[] = [{ goals: idea }, ...features, chapterOnly];
 
   function collectDistinct<T>(pick: (feature: Feature) => readonly T[] | undefined): T[] {
@@ -79,14 +80,17 @@ export function rubricOf(
   };
 }
 
-/** The fields of a chapter that follow from its rubric. */
+/**
+ * The fields of a chapter that follow from its rubric. A chapter calls the checked properties its
+ * obligations, and the goals its trials.
+ */
 export const gradedBy = (rubric: Rubric) => ({
   rubric,
   obligations: rubric.checks.map(({ property }) => property),
   trials: rubric.goals,
 });
 
-/** Lists the safety properties that apply to every node, whatever its design. */
+/** Lists the safety properties that apply to every node, and so have no `appliesTo` filter. */
 export const listSafetyProperties = ({ checks }: Rubric): readonly Property[] =>
   checks
     .filter((check) => isAboutSafety(check) && !check.appliesTo)

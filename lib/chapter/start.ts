@@ -40,8 +40,11 @@ export function withStartOnDisk(start: Start | undefined, node: RaftNode): RaftN
 
   return {
     init(id, peers, saved) {
-      const onDisk = saved ?? diskOf({ ...node.init(id, peers), ...start[id] }).synced;
-      return node.init(id, peers, onDisk);
+      // After a crash, the node boots from what it has really saved.
+      if (saved) return node.init(id, peers, saved);
+
+      const startState = { ...node.init(id, peers), ...start[id] };
+      return node.init(id, peers, diskOf(startState).synced);
     },
     step: (state, event) => node.step(state, event),
   };
@@ -49,7 +52,8 @@ export function withStartOnDisk(start: Start | undefined, node: RaftNode): RaftN
 
 /** Whether `start` has only fields that are kept on disk, so that any node can boot from it. */
 export function isStartPersistent(start: Start): boolean {
-  return Object.values(start).every((fields) =>
-    Object.keys(fields).every((field) => field in diskOf(fields).synced),
-  );
+  return Object.values(start).every((fields) => {
+    const fieldsOnDisk = diskOf(fields).synced;
+    return Object.keys(fields).every((field) => field in fieldsOnDisk);
+  });
 }

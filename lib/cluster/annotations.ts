@@ -24,7 +24,10 @@ export class Annotations {
   private readonly cluster: Cluster;
   private forNextStep: Narration = {};
   private pendingNotes: PendingNote[] = [];
-  /** Reads the true answer to the question about the next step, if the script gave a way to. */
+  /**
+   * Computes the right choice for the pending question from the nodes' states, so that we can catch
+   * a script whose stated answer is wrong. It is used for one step, and then cleared.
+   */
   private readAnswer: ChoiceReader | undefined;
   private readonly wrongAnswers: string[] = [];
 
@@ -56,7 +59,10 @@ export class Annotations {
 
     if (this.inPrologue) Object.assign(step, { prologue: true });
     if (this.pendingNotes.length > 0) this.attachDueNotes(step);
-    if (this.readAnswer) this.checkAnswer(step, this.readAnswer);
+
+    const { readAnswer } = this;
+    this.readAnswer = undefined;
+    if (readAnswer) this.checkAnswer(step, readAnswer);
   }
 
   private attachDueNotes(step: Step): void {
@@ -75,9 +81,8 @@ export class Annotations {
 
   /** The script lists the right choice first. Records the question if the run disagrees. */
   private checkAnswer({ question, choices = [] }: Step, readAnswer: ChoiceReader): void {
-    this.readAnswer = undefined;
-
     const states = new Map(this.cluster.nodes.map((id) => [id, this.cluster.stateOf(id)]));
+    // An undefined answer stands for the choice "None of them".
     const actual = String(readAnswer(states) ?? noNode);
     if (actual !== choices[0]) this.wrongAnswers.push(`${question?.asks} The run says: ${actual}`);
   }

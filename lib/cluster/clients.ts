@@ -13,7 +13,10 @@ import type { ClientAnswer, ClientCommand, NodeId } from '../node/contract.ts';
 export interface ClientWorkload {
   /** The keys that the client reads and writes. */
   readonly keys: readonly string[];
-  /** The ways to read without a log entry that the client uses, besides reads through the log. */
+  /**
+   * The faster ways to read that the client uses, besides reads through the log. The leader
+   * confirms its role with a round of heartbeats ('index'), or trusts its clock ('lease').
+   */
   readonly reads: readonly ('index' | 'lease')[];
   /** The longest pause between an answer and the next command. */
   readonly maxPauseMs: number;
@@ -86,10 +89,11 @@ class Client {
     const node = leader !== null && running.includes(leader) ? leader : this.random.pick(running);
 
     // Sometimes a late copy of an older command arrives first, and the real request follows it.
-    const [older, newer] = this.lastAnswered;
-    if (older && newer && this.random.chance(lateDuplicateChance)) {
+    // The copy is of the second to last answered command, so a newer one has been applied since.
+    const outdatedCommand = this.lastAnswered.at(-2);
+    if (outdatedCommand && this.random.chance(lateDuplicateChance)) {
       this.dueAt = cluster.now + 1;
-      return { type: 'request', node, ...older };
+      return { type: 'request', node, ...outdatedCommand };
     }
 
     // If this node does not answer, the client picks a node at random next time.
@@ -108,7 +112,8 @@ class Client {
   }
 
   /**
-   * Makes this client's latest request among these acts the pending one, even if it was answered.
+   * Takes over the session of an earlier client of the same name, by making its request with the
+   * highest sequence number the pending one. The acts don't show whether that was answered.
    */
   resume(acts: readonly Act[]): void {
     for (const act of acts) {
@@ -171,9 +176,9 @@ class Client {
       return { command: `${key}=${value} if ${key}=${expected}`, client, sequence };
     }
 
-    // The draw can be one past the end of the list, which stands for a read through the log.
-    const { reads } = this.workload;
-    const read = reads[random.between(0, reads.length)];
+    // A request without the field `read` is a read through the log.
+    const readMethods = [...this.workload.reads, undefined];
+    const read = readMethods[random.between(0, readMethods.length - 1)];
     return { command: `${key}?`, client, sequence, ...(read && { read }) };
   }
 }

@@ -244,8 +244,8 @@ export class Cluster {
     if (dueAt === undefined) throw new ImpossibleAct(`${node} has no ${timer} timer running`);
     server.timers.delete(timer);
 
-    // A leader's lease may rest on the timers of a node that hears from that leader, so those
-    // timers never fire early (see expire.ts).
+    // A leader with a lease answers reads on its own, trusting that the nodes that hear from it
+    // will not time out early. So such a node always waits for its timer (see expire.ts).
     const firesEarly = act.alone && !server.state.hearsLeader;
     if (!firesEarly) this.advanceTo(dueAt);
     if (act.alone) this.postponeElections();
@@ -255,8 +255,9 @@ export class Cluster {
   /** Restarts the election timers that are about to run out, or that a script has left overdue. */
   private postponeElections(): void {
     for (const server of this.servers.values()) {
-      const dueAt = server.timers.get('election') ?? Infinity;
-      if (dueAt < this.now + headStartMs) this.startTimer(server, 'election');
+      const dueAt = server.timers.get('election');
+      const isDueSoon = dueAt !== undefined && dueAt < this.now + headStartMs;
+      if (isDueSoon) this.startTimer(server, 'election');
     }
   }
 
@@ -289,7 +290,10 @@ export class Cluster {
     server.disk = afterCrash(server.disk);
   }
 
-  /** Starts a crashed node again. If its `init` throws, the node stays down. */
+  /**
+   * Starts a crashed node again. If its `init` throws, the node stays down. `act.disk` is set if
+   * the disk was wiped ('lost'), or rewritten to make this node the only voter ('forced').
+   */
   private restart(act: RestartAct): Step {
     const server = this.server(act.node);
     if (server.up) throw new ImpossibleAct(`${act.node} is already running`);
@@ -318,10 +322,7 @@ export class Cluster {
     };
   }
 
-  /**
-   * Returns the state in which a node restarts. Normally that comes from its disk. A 'lost' disk is
-   * empty, and on a 'forced' disk an operator has made this node the only voter.
-   */
+  /** Returns the state in which a node restarts. */
   private recoverState({ id, disk }: Server, diskChange: RestartAct['disk']): NodeState {
     const peers = this.peersOf(id);
     if (diskChange === 'lost') {
@@ -341,8 +342,8 @@ export class Cluster {
     const { crashAfter } = act;
     const crashes = crashAfter !== undefined;
 
-    // If the node throws, or asks for an impossible send or write, `result` and `effects` keep
-    // these values, so the node has done nothing.
+    // The node's step is all or nothing. Its own code, the check of the receivers, and its writes
+    // can each throw, so `result` and `effects` are assigned last. Until then, they say "nothing".
     let result: StepResult<NodeState> = { state: before, effects: noEffects };
     let effects = noEffects;
     const error = catchErrorMessage(() => {
@@ -357,8 +358,8 @@ export class Cluster {
 
     const sent = this.sendAndSetTimers(server, effects);
     if (crashes) this.crash(server);
-    const { state, fired } = result;
-    server.state = crashes ? leftByCrash(before, diskBefore, server.disk, effects) : state;
+    const { state: intendedState, fired } = result;
+    server.state = crashes ? leftByCrash(before, diskBefore, server.disk, effects) : intendedState;
 
     const step: Writable<Step> = {
       act,
@@ -375,7 +376,7 @@ export class Cluster {
     // The optional fields are assigned, not spread, because this is the project's hottest path.
     if (envelope) step.envelope = envelope;
     if (fired) step.fired = fired;
-    if (crashes) step.lost = state;
+    if (crashes) step.lost = intendedState;
     if (error !== undefined) step.error = error;
     return step;
   }

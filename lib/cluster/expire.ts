@@ -1,9 +1,10 @@
 // A reader of a lesson can make one node time out at once, while the rest of the cluster stands
-// still: a "lone timeout". That could break a leader's lease, which rests on the followers' promise
-// not to vote for a while after the leader's message (thesis §6.4.1). A node that timed out early
-// would vote for itself. So for a node that hears from a leader, the time really passes first, and
-// the leader's heartbeat timer, which measures the lease, runs with it. Only the other election
-// timers are held back, which breaks no promise.
+// still: a "lone timeout". This file handles the one case in which we can't skip the wait.
+//
+// A leader with a lease relies on its followers not to vote for a while after its last message
+// (thesis §6.4.1), and a follower that timed out early would vote for itself. So if the node has
+// recently heard from a leader, we really let the time pass. Messages and the heartbeat timer,
+// which measures the lease, go on meanwhile. Election timers wait, which can't break a lease.
 
 import type { Run } from './run.ts';
 import { nextActWhileWaiting } from './schedule.ts';
@@ -13,9 +14,8 @@ import type { Act } from './step.ts';
 const maxWaitingSteps = 300;
 
 /**
- * The wait goes this far past the node's timeout. A crashed leader's last heartbeat may have
- * reached the other nodes a little later, and without the margin they would still refuse the
- * pre-vote.
+ * The wait goes this far past the node's timeout. Nodes refuse a pre-vote while they still hear
+ * from a leader, and the leader's last heartbeat may have reached the others a little later.
  */
 const marginMs = 10;
 
@@ -29,7 +29,10 @@ export const isLoneTimeout = (act: Act): act is Extract<Act, { type: 'timeout' }
 export function advanceToLoneTimeout(run: Run, act: Act): void {
   if (!isLoneTimeout(act) || !run.stateOf(act.node).hearsLeader) return;
 
-  const untilMs = (run.cluster.timerDue(act.node, 'election') ?? -Infinity) + marginMs;
+  const timeoutAtMs = run.cluster.timerDue(act.node, 'election');
+  if (timeoutAtMs === undefined) return;
+
+  const untilMs = timeoutAtMs + marginMs;
   for (let count = 0; count < maxWaitingSteps; count++) {
     const next = nextActWhileWaiting(run.cluster, run.random, act.node, untilMs);
     if (!next) return;

@@ -71,9 +71,15 @@ function parseAsk({ nodes, down }: World, args: readonly string[]): FreeMove | u
   const isRunning = nodes.includes(node) && !down.has(node);
   if (!isRunning || text === '') return undefined;
 
+  // `by index` and `by lease` select the two ways to answer a read without a log entry.
   const [command = ''] = tokens;
   const read = (['index', 'lease'] as const).find((mode) => text === `${command} by ${mode}`);
-  const request = read && isRead(command) ? { command, read } : { command: text };
+  if (read && isRead(command)) {
+    return { says: `A client asks ${text}`, acts: [{ type: 'request', node, command, read }] };
+  }
+
+  // Otherwise the whole text is the command, which may have spaces, as in `x=2 if x=1`.
   const suffix = isRead(text) ? ' through the log' : '';
-  return { says: `A client asks ${text}${suffix}`, acts: [{ type: 'request', node, ...request }] };
+  const act: Act = { type: 'request', node, command: text };
+  return { says: `A client asks ${text}${suffix}`, acts: [act] };
 }

@@ -27,13 +27,14 @@ export function inferYesNoChoices(answer: string): readonly string[] {
 const lastChoices = [...yes, 'Both', 'Neither', noNode];
 
 /** Sorts the choices, so that their order does not give away which is right. */
-export const sortChoicesForDisplay = (choices: readonly string[]): string[] =>
-  // `indexOf` is -1 for all other choices, so they come first, and are sorted alphabetically.
-  [...choices].sort(
-    (one, other) =>
-      lastChoices.indexOf(one) - lastChoices.indexOf(other) ||
-      one.localeCompare(other, 'en', { numeric: true }),
-  );
+export const sortChoicesForDisplay = (choices: readonly string[]): string[] => [
+  ...choices
+    .filter((choice) => !lastChoices.includes(choice))
+    .sort((one, other) => one.localeCompare(other, 'en', { numeric: true })),
+  ...choices
+    .filter((choice) => lastChoices.includes(choice))
+    .sort((one, other) => lastChoices.indexOf(one) - lastChoices.indexOf(other)),
+];
 
 /**
  * For each question of a run, in order, a map from a wrong choice to the reason why it is wrong. A
@@ -47,8 +48,11 @@ export function findReasonAgainstChoice(
   steps: readonly Pick<Narration, 'question'>[],
   whyNot: WhyNot = [],
 ): string | undefined {
+  if (choice === undefined) return undefined;
+
   const questionCount = steps.filter(({ question }) => question).length;
-  return choice === undefined ? undefined : whyNot[questionCount - 1]?.[choice];
+  const reasonsForLatestQuestion = whyNot[questionCount - 1];
+  return reasonsForLatestQuestion?.[choice];
 }
 
 /**
@@ -57,6 +61,7 @@ export function findReasonAgainstChoice(
  */
 export type ChoiceReader = (states: ReadonlyMap<NodeId, NodeState>) => string | number | undefined;
 
+/** Reads a field of a node. A null, as in a `votedFor` without a vote, also becomes `noNode`. */
 export const fieldOf =
   (node: NodeId, field: 'role' | 'currentTerm' | 'votedFor' | 'commitIndex'): ChoiceReader =>
   (states) =>

@@ -96,6 +96,7 @@ export class Run {
     this.annotations.attachTo(step);
     this.acts.push(step.act);
 
+    // Only the first violation is kept, so later steps are not checked.
     this.violation ??= this.findViolation(step);
     for (const listener of this.listeners) listener(step);
     return step;
@@ -387,15 +388,17 @@ export function nodeStepOf(number: number, step: Step, cluster?: Cluster): NodeS
   const { act, node, event, after, effects, lost, diskBefore, diskAfter } = step;
   if (node === undefined || !after) return undefined;
 
+  // `lost` is the state that a crash during the step has kept the node from reaching.
+  const crashedMidway = Boolean(lost);
+
   // The result always has the same fields, so that the JIT sees one object shape. Properties read
   // them on the hot path.
   return {
     step: number,
     node,
     state: after,
-    // `lost` is set if the node crashed during the step, and so did not finish handling the event.
-    event: lost ? undefined : event,
-    interrupted: lost ? event : undefined,
+    event: crashedMidway ? undefined : event,
+    interrupted: crashedMidway ? event : undefined,
     effects,
     lost,
     diskBefore,

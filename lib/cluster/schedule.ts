@@ -42,6 +42,9 @@ export interface Load {
   readonly clients?: Clients;
 }
 
+/** Without faults, a due message or timer results in exactly one act. */
+const noFaults: Faults = {};
+
 /** A node that crashes during a step has carried out at most this many effects. */
 const maxEffectsBeforeCrash = 6;
 
@@ -79,7 +82,7 @@ export function runRandomSchedule(
   const { cluster } = run;
   const { clients } = during;
   const endAt = cluster.now + milliseconds;
-  const recurring = recurringActs(cluster, random, during);
+  const recurring = scheduleRecurringActs(cluster, random, during);
 
   while (!run.violation) {
     const due = findNextDue(cluster);
@@ -128,7 +131,10 @@ const drawIntervalMs = (random: Random, averageMs: number) => random.between(1, 
 /** Returns the next message or timeout if there are no faults, or undefined if none is due. */
 export function nextAct(cluster: Cluster, random: Random): Act | undefined {
   const due = findNextDue(cluster);
-  return due && actsFor(cluster, due, random, {})[0];
+  if (!due) return undefined;
+
+  const [act] = actsFor(cluster, due, random, noFaults);
+  return act;
 }
 
 /** Returns when the next message or timer is due, in virtual milliseconds, or Infinity. */
@@ -147,7 +153,7 @@ export function nextActWhileWaiting(
   const due = findNextDue(cluster, ['heartbeat', 'contact']);
   if (!due || due.at > untilMs) return undefined;
 
-  const [act] = actsFor(cluster, due, random, {});
+  const [act] = actsFor(cluster, due, random, noFaults);
   if (act?.type === 'deliver' && act.message.to === node) {
     return { type: 'drop', message: act.message };
   }
@@ -155,7 +161,11 @@ export function nextActWhileWaiting(
 }
 
 /** Schedules the first occurrence of each fault and request that has an interval in `during`. */
-function recurringActs(cluster: Cluster, random: Random, during: Faults & Load): Recurring[] {
+function scheduleRecurringActs(
+  cluster: Cluster,
+  random: Random,
+  during: Faults & Load,
+): Recurring[] {
   const upNodes = () => cluster.nodes.filter((node) => cluster.isUp(node));
   const recurring: Recurring[] = [];
   const repeat = (everyMs: number | undefined, drawAct: Recurring['drawAct']) => {
@@ -210,10 +220,10 @@ function findNextDue(cluster: Cluster, timers: readonly TimerName[] = timerNames
 }
 
 const actsFor = (cluster: Cluster, { cause }: Due, random: Random, faults: Faults) =>
-  'timer' in cause ? [cause] : arrival(cluster, cause, random, faults);
+  'timer' in cause ? [cause] : drawArrivalActs(cluster, cause, random, faults);
 
 /** Decides whether a message that is due is dropped, delivered, or duplicated and delivered. */
-function arrival(
+function drawArrivalActs(
   cluster: Cluster,
   envelope: Envelope,
   random: Random,
@@ -244,8 +254,8 @@ function maybeAddCrash(cluster: Cluster, random: Random, act: Act, crashWithin =
 
 /** True if a majority of all nodes would still be up after one more crash. */
 function mayCrash(cluster: Cluster): boolean {
-  const up = cluster.nodes.filter((node) => cluster.isUp(node)).length;
-  return 2 * (up - 1) > cluster.nodes.length;
+  const upAfterCrash = cluster.nodes.filter((node) => cluster.isUp(node)).length - 1;
+  return upAfterCrash > cluster.nodes.length / 2;
 }
 
 /** Heals the network, cuts one link in one direction, or splits the nodes into two groups. */
@@ -275,14 +285,17 @@ function drawAdministratorAct(
   const node = random.pick(leaders.length > 0 ? leaders : up);
   const target = random.pick(cluster.nodes);
   const roll = random.between(1, 4);
-  if (roll === 1 && transfers) return { type: 'transfer', node, target };
+  const wantsTransfer = roll === 1;
+  const wantsRandomVoters = roll === 2;
+  if (wantsTransfer && transfers) return { type: 'transfer', node, target };
 
+  // During a joint consensus, the last group of the configuration is the new one.
   const current = cluster.stateOf(node).configuration?.at(-1) ?? cluster.nodes;
   const withTargetToggled = current.includes(target)
     ? current.filter((voter) => voter !== target)
     : [...current, target];
   const randomVoters = cluster.nodes.filter(() => random.chance(0.6));
-  const voters = roll === 2 ? randomVoters : withTargetToggled;
+  const voters = wantsRandomVoters ? randomVoters : withTargetToggled;
 
   // A cluster needs at least one voter.
   return { type: 'change', node, voters: voters.length > 0 ? [...voters].sort() : [target] };

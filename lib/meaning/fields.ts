@@ -51,7 +51,8 @@ export function normalizeEffects({
 }: Pick<StepResult<unknown>, 'effects'>): readonly Effect[] {
   if (effects === null) return [];
 
-  // Despite its type, a student's node can return anything here.
+  // Despite its type, a student's node can return anything here. The test is made on an alias, so
+  // that it doesn't narrow `effects` to `any[]`.
   const unchecked: unknown = effects;
   if (!Array.isArray(unchecked)) return effects;
 
@@ -60,8 +61,8 @@ export function normalizeEffects({
 }
 
 /**
- * Whether an effect is an answer that omits `applied`, or spells "no leader" or "no client"
- * differently.
+ * Whether an effect is an answer that departs from the contract's spelling, in which `applied` is
+ * always present, "no leader" is null, and "no client" is an absent field.
  */
 function needsNormalizing(effect: Effect): effect is ClientAnswer {
   if (effect?.type !== 'answer') return false;

@@ -59,16 +59,21 @@ export function isNo(message: HasType): boolean {
  * counts, because Go's `omitempty` leaves out `success: false`. But the node may also answer in a
  * custom field, so the result is good for choosing a message to delay, and is no proof.
  */
-export const mayBeRejection = (message: HasType): boolean =>
-  message.type === 'AppendEntriesReply' ? !successOf(message) : successOf(message) === false;
+export function mayBeRejection(message: HasType): boolean {
+  const success = successOf(message);
+  if (success === undefined) return message.type === 'AppendEntriesReply';
+  return !success;
+}
 
 /**
  * Whether a message can be read as a refusal of any kind. Use this to excuse its sender, not to
- * blame it. Either `success` or `voteGranted` may carry the refusal in a custom type, and also in
- * an InstallSnapshotReply, to which Figure 13 gives neither field.
+ * blame it. In a custom type, either `success` or `voteGranted` may carry the refusal.
  */
 export function mayBeRefusal(message: HasType): boolean {
-  if (message.type === 'RequestVoteReply') return !voteGrantedOf(message);
+  // A missing `voteGranted` counts as false, as with `success` above.
+  if (message.type === 'RequestVoteReply') return voteGrantedOf(message) !== true;
+
+  // Figure 13 gives this reply no flag, so a node without `success` may borrow `voteGranted`.
   if (message.type === 'InstallSnapshotReply') {
     return (successOf(message) ?? messageField(message, 'voteGranted')) === false;
   }
@@ -76,8 +81,11 @@ export function mayBeRefusal(message: HasType): boolean {
 }
 
 /** Whether a message answers a request for a vote or a pre-vote. */
-export const isVoteReply = (message: HasType): boolean =>
-  fieldsByType.get(message.type)?.includes('voteGranted') ?? 'voteGranted' in message;
+export function isVoteReply(message: HasType): boolean {
+  const fieldsOfType = fieldsByType.get(message.type);
+  const isCustomType = fieldsOfType === undefined;
+  return isCustomType ? 'voteGranted' in message : fieldsOfType.includes('voteGranted');
+}
 
 /** True for a PreVote request, and for a vote message or custom message with `preVote: true`. */
 export function isPreVote(message: HasType): boolean {
@@ -97,9 +105,10 @@ export const isGrantedVote = (message: HasType): boolean =>
 
 /**
  * Returns a message's term if that term has really begun. A pre-vote asks about a future term
- * (thesis §9.6), so this is undefined for a pre-vote request, for a reply that grants it, and for a
- * reply with the flag `preVote`, which may echo the request's term. It is also undefined if the
- * message has no term.
+ * (thesis §9.6), so the result is undefined for:
+ * - a pre-vote request, and a reply that grants it;
+ * - any reply with the flag `preVote`, because it may echo the request's term;
+ * - a message without a term.
  */
 export function startedTermOf(message: HasType): number | undefined {
   const term = messageField(message, 'term');
@@ -128,14 +137,20 @@ export function withoutUnusedFields<Shown extends HasType>(message: Shown): Show
   const isForeign = (name: string) => name in message && !belongsIn(message, name);
   if (!isForeign('voteGranted') && !isForeign('success')) return message;
 
-  // An empty custom field may be the very mistake that the reader is looking for. It could be a
-  // follower's `matchIndex: 0` in a reply, or a field of the paper under another name.
+  // A custom field is one that the node's author has invented. Even an empty one may be the very
+  // mistake that the reader is looking for, so it stays in two cases. In a follower's reply, it may
+  // be a `matchIndex: 0`. And if a standard field is missing, it may be that field, renamed.
+  const isFollowerReply = belongsIn(message, 'success');
   const lacksStandardField = fieldsByType.get(message.type)?.some((name) => !(name in message));
-  const keepsCustomFields = belongsIn(message, 'success') || lacksStandardField;
+  const keepsCustomFields = isFollowerReply || lacksStandardField;
 
   const isUnused = (name: string, value: unknown) => {
-    if (name === 'term' || !isZeroValue(value) || !isForeign(name)) return false;
-    return standardFields.has(name) || !keepsCustomFields;
+    // Every message has a term, although `fieldsByType` doesn't list it.
+    if (name === 'term') return false;
+    if (!isZeroValue(value) || !isForeign(name)) return false;
+
+    const isCustomField = !standardFields.has(name);
+    return isCustomField ? !keepsCustomFields : true;
   };
   const used = Object.entries(message).filter(([name, value]) => !isUnused(name, value));
   return Object.fromEntries(used) as Shown;

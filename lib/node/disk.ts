@@ -71,14 +71,15 @@ export function leftByCrash(
   { synced }: Disk,
   effects: readonly Effect[],
 ): NodeState {
-  if (diskBefore.synced === synced) return before;
+  const hasSyncedNothing = diskBefore.synced === synced;
+  if (hasSyncedNothing) return before;
 
   const writtenNames = effects
     .filter((effect) => effect.type === 'persist')
     .flatMap(({ fields }) => Object.keys(fields));
   const durableFields = Object.entries(synced).filter(([name]) => writtenNames.includes(name));
 
-  // A node that wrote a new term but no vote has not voted in that term.
+  // A new term clears the old vote. If the node wrote a vote, too, `durableFields` then sets it.
   const isNewTerm =
     synced.currentTerm !== before.currentTerm && writtenNames.includes('currentTerm');
   return {
@@ -114,6 +115,7 @@ function applyLogWrite(original: Log, write: LogWrite): Log {
     throw new Error(advice === undefined ? problem : `${problem}. ${advice}`);
   }
 
+  // A write overwrites its own range, and keeps any entries after that.
   const laterEntries = log.entriesFrom(from + entries.length);
   return log
     .upTo(from - 1)

@@ -10,8 +10,11 @@ import type { RaftNode } from './contract.ts';
  */
 export function nodeIn(module: unknown, preferred?: string): RaftNode {
   const nodes = findExportedNodes(module);
-  const chosen = nodes.get('default') ?? (preferred && nodes.get(preferred));
-  if (chosen) return chosen;
+  const defaultNode = nodes.get('default');
+  if (defaultNode) return defaultNode;
+
+  const preferredNode = preferred ? nodes.get(preferred) : undefined;
+  if (preferredNode) return preferredNode;
 
   // The same node may be exported under several names.
   const [node, ...others] = new Set(nodes.values());
@@ -34,20 +37,20 @@ export function nodeIn(module: unknown, preferred?: string): RaftNode {
 function findExportedNodes(module: unknown): Map<string, RaftNode> {
   const nodesByName = new Map<string, RaftNode>();
 
-  const collect = (exports: unknown, depth: number) => {
+  const collect = (exports: unknown, { isTopLevel }: { isTopLevel: boolean }) => {
     if (typeof exports !== 'object' || exports === null) return;
 
     for (const [name, value] of Object.entries(exports)) {
       if (isNode(value)) {
         nodesByName.set(name, value);
-      } else if (name === 'default' && depth === 0) {
+      } else if (name === 'default' && isTopLevel) {
         // For a CommonJS module, `import()` returns all exports again as the default export.
-        collect(value, 1);
+        collect(value, { isTopLevel: false });
       }
     }
   };
 
-  collect(module, 0);
+  collect(module, { isTopLevel: true });
   return nodesByName;
 }
 

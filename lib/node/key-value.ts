@@ -41,6 +41,7 @@ export const isRead = (command: string): boolean => /^[^=+?]+\?$/.test(command);
  * `no`. An unknown command changes nothing.
  */
 export function execute(store: KeyValues, command: string): Executed {
+  // `halves` splits at the first `=`. If the command has none, `right` is undefined.
   const [left, right] = halves(command, '=');
   if (right === undefined && isRead(command)) {
     return { store, result: valueOf(store, command.slice(0, -1)) ?? null };

@@ -61,8 +61,10 @@ const withSlots = (keys: string[]) => ({
 
 /** Converts a plain record to a table. A table is returned as it is. */
 export function tableOf(record: StringRecord): StringRecord {
-  const existing = dataByTable.has(record) ? record : tableByRecord.get(record);
-  if (existing) return existing;
+  if (dataByTable.has(record)) return record;
+
+  const cached = tableByRecord.get(record);
+  if (cached) return cached;
 
   const keys = Object.keys(record);
   const chunks = Array.from({ length: Math.ceil(keys.length / chunkSize) }, (_, chunkNumber) => {
@@ -80,10 +82,13 @@ export function withValue(record: StringRecord, key: string, value: string): Str
   const data = dataByTable.get(record);
   if (!data) return { ...record, [key]: value };
 
-  // A new key gets the next slot. If another table that shares `keys` has already given that slot
-  // to a different key, the result needs its own copy of the keys.
+  // An existing key keeps its slot, and a new key gets the next one.
   const slot = slotOf(data, key) ?? data.size;
-  const isTaken = (data.keys[slot] ?? key) !== key;
+
+  // If another table that shares `keys` has already given that slot to a different key, the result
+  // needs its own copy. Otherwise, we can write to the shared `keys` without disturbing any table.
+  const keyInSlot = data.keys[slot];
+  const isTaken = keyInSlot !== undefined && keyInSlot !== key;
   const { keys, slots } = isTaken ? withSlots(data.keys.slice(0, slot)) : data;
   keys[slot] = key;
   slots.set(key, slot);
@@ -120,6 +125,7 @@ export function changesSince(
   earlier: StringRecord,
   table: StringRecord,
 ): [string, string][] | undefined {
+  // `earlier` may be a plain record, which is then represented by the table that was made from it.
   const before = dataByTable.get(tableByRecord.get(earlier) ?? earlier);
   const after = dataByTable.get(table);
   if (!before || !after) return undefined;

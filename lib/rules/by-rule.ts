@@ -24,18 +24,22 @@ export function byRule(node: RaftNode): ByRule | undefined {
 
   const rulesNamed = (wanted: string) => node.rules.filter(({ name }) => name === wanted);
 
-  // `asPartOf(rules, run, ...args)` calls `run(...args)`. It needs the whole list of rules to
-  // recognize nodes that were written for earlier releases.
+  // `asPartOf(allRules, run, ...args)` just calls `run(...args)`. It is a compatibility shim, which
+  // needs all rules to recognize a node that was written for an earlier release.
+  const stepBy: ByRule['stepBy'] = (rule, state, event) =>
+    asPartOf(node.rules, runRules, rulesNamed(rule), withLog(state), event);
+
+  const conditionsOf: ByRule['conditionsOf'] = (rule, state, event) => {
+    const conditions = rulesNamed(rule).flatMap((each) => each.conditions);
+    return conditions.map((condition) =>
+      asPartOf(node.rules, explainCondition, condition, withLog(state), event),
+    );
+  };
+
   return {
     rules: node.rules.map(({ name, paper, on, last }) => ({ name, paper, on, last })),
-    stepBy: (rule, state, event) =>
-      asPartOf(node.rules, runRules, rulesNamed(rule), withLog(state), event),
-    conditionsOf: (rule, state, event) =>
-      rulesNamed(rule)
-        .flatMap(({ conditions }) => conditions)
-        .map((condition) =>
-          asPartOf(node.rules, explainCondition, condition, withLog(state), event),
-        ),
+    stepBy,
+    conditionsOf,
   };
 }
 

@@ -2,7 +2,10 @@
 // `npm run hint --`, and a user of the installed package types `npx raft-notebook hint`, so we
 // follow the way in which the current process was started.
 
-/** Whether an npm script of a checkout has started this process. */
+/**
+ * Whether an npm script of a checkout has started this process. `npx` sets the package's name, too,
+ * but its `npm_command` is `exec`.
+ */
 export const isRunByNpmScript = (): boolean =>
   process.env.npm_package_name === 'raft-notebook' && process.env.npm_command !== 'exec';
 

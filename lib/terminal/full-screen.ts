@@ -70,8 +70,11 @@ export function openFullScreen(
     } else if (name === 'paste-end') {
       onPaste?.(pastedText ?? '');
       pastedText = undefined;
-    } else if (pastedText !== undefined && name !== 'ctrl-c') {
-      // A longer name stands for a key such as `return`, which is dropped.
+    } else if (name === 'ctrl-c') {
+      // Ctrl-C has to work even in a paste that never ends.
+      onKey(name);
+    } else if (pastedText !== undefined) {
+      // A paste arrives key by key. Keep its characters, and drop named keys such as `return`.
       if (name.length === 1) pastedText += name;
     } else if (name === 'ctrl-z' && process.platform !== 'win32') {
       suspend();
@@ -86,13 +89,14 @@ export function openFullScreen(
     input.setRawMode(false);
 
     // The shell waits for the whole process group, which may include npm, so the signal goes to the
-    // group. This call returns after `fg`.
-    process.kill(0, 'SIGTSTP');
+    // group. This call returns when the user resumes the program with `fg`.
+    const ownProcessGroup = 0;
+    process.kill(ownProcessGroup, 'SIGTSTP');
 
     input.setRawMode(true);
     output.write(enterFullScreen);
     clearAndDraw();
-    // If the window was resized meanwhile, only the shell has heard of it.
+    // If the window was resized meanwhile, only the shell has heard of it, so send the signal now.
     process.kill(process.pid, 'SIGWINCH');
   }
 

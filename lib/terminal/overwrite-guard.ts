@@ -19,6 +19,7 @@ const patternsByKind = {
     // such as `7.5 of 10 points: 3 passed, 1 failed, 0 never ran.`
     /\n[\d.]+ of [\d.]+ points: \d+ passed, \d+ failed, \d+ never ran\.\s+(Graded with --seed \d+\.\s+)?$/,
     /^.*\n\nIt was not graded:\n/,
+    // A report in HTML or Markdown has a mark.
     endsWithMark('result'),
     unmarked.result,
     // These formats are TAP, JUnit XML, and Classroom 50's JSON.
@@ -64,7 +65,8 @@ export function assertReplaceable(
 
   // Comparing inodes also catches an input that is named by a link or by another path.
   const isInput = inputs
-    .map((input) => tryStat(input ?? ''))
+    .filter((input) => input !== undefined)
+    .map((input) => tryStat(input))
     .some((input) => input?.ino === stats.ino && input.dev === stats.dev);
   if (isInput) {
     throw new UsageError(
@@ -72,6 +74,7 @@ export function assertReplaceable(
     );
   }
 
+  // A folder can't be overwritten, and the attempt to write will say so.
   if (!stats.isFile()) return;
   if (isOutputOfKind(file, kind)) return;
   if (readRegularFile(file)?.trim() === '') return;

@@ -15,8 +15,8 @@ export type LabeledLine = readonly [label: string, text: string, onPage?: LinePa
 export interface LinePageOptions {
   /** Set if the page has a diagram that says the same as the line. */
   readonly isDrawn?: true;
-  /** Makes the line a link with this caption. By default, the line's text is the link's URL. */
+  /** If set, the page shows a link with this caption instead of the line's text. */
   readonly linkText?: string;
-  /** The link's URL, if the line's text is not a URL but a command for the terminal. */
+  /** The link's URL. It defaults to the line's text, so set it if that text is a shell command. */
   readonly address?: string;
 }

@@ -62,6 +62,7 @@ export const padToWidth = (text: string, width: number): string =>
 /**
  * Matches a word of at least 5,200 characters, and captures the first 200. A value from a real
  * database can fill thousands of lines, and take seconds to wrap. No path or URL is this long.
+ * `[^\s\p{Cc}]` is a character of a word, and the lookbehind makes a match start with the word.
  */
 const hugeWordPattern = /(?<![^\s\p{Cc}])([^\s\p{Cc}]{200})[^\s\p{Cc}]{5000,}/gu;
 
@@ -86,8 +87,9 @@ export function wrapBesideLabel(label: string, text: string, width: number): str
 export function packIntoLines(items: readonly string[], width: number, gap = 2): string[] {
   const lines: string[] = [];
   for (const item of items.filter(Boolean)) {
-    const extendedLine = `${lines.at(-1)}${' '.repeat(gap)}${item}`;
-    if (lines.length > 0 && displayWidthOf(extendedLine) <= width) {
+    const lastLine = lines.at(-1);
+    const extendedLine = lastLine === undefined ? undefined : lastLine + ' '.repeat(gap) + item;
+    if (extendedLine !== undefined && displayWidthOf(extendedLine) <= width) {
       lines[lines.length - 1] = extendedLine;
     } else if (displayWidthOf(item) <= width) {
       lines.push(item);
@@ -119,5 +121,6 @@ export function fitToWidth(line: string, width: number): string {
   return `${firstLine}…`;
 }
 
+/** Returns a line as plain text. `fitToWidth` only makes it safe here, and cuts nothing. */
 export const stripStyles = (line: string): string =>
   stripVTControlCharacters(fitToWidth(line, Infinity)).trimEnd();

@@ -25,6 +25,7 @@ export function resolveWorkingFolder(
   return hasAnyPath(root) ? root : userFolder;
 }
 
+/** Lists the arguments that may name an existing file. Flags may stay in, as they match no file. */
 function listPossiblePaths(args: readonly string[]): string[] {
   const tokens = args.flatMap(splitFlagFromValue);
 

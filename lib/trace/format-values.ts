@@ -81,10 +81,12 @@ function formatDiscardedRange({ lastIncludedIndex }: CompactedLog): string {
 /** Shows an entry's term only where it changes: `t1 x=1`, `y=2`, `t2 z=3 (Ann #1)`. */
 function formatEntries(entries: readonly Entry[]): string[] {
   return entries.map((entry, position) => {
+    // An entry of a joint consensus is shown by its two groups of voters, not by its command.
     const configuration = configurationOf(entry) ?? [];
     const isJoint = configuration.length > 1;
     const text = isJoint ? `voters ${formatVoters(configuration)}` : formatClientCommand(entry);
-    return entries[position - 1]?.term === entry.term ? text : `t${entry.term} ${text}`;
+    const continuesTerm = entries[position - 1]?.term === entry.term;
+    return continuesTerm ? text : `t${entry.term} ${text}`;
   });
 }
 
@@ -210,8 +212,9 @@ function describeUninterruptedAct(
       return `${act.node} crashes`;
     case 'restart':
       if (act.disk === 'forced') return `An operator restarts ${act.node} as the only voter`;
-      return `${act.node} restarts${act.disk ? ' with an empty disk' : ''}`;
+      return act.disk ? `${act.node} restarts with an empty disk` : `${act.node} restarts`;
     case 'observed':
+      // This act comes from the log of a real system, and brings its own description.
       return act.says;
   }
 }
@@ -263,6 +266,7 @@ export const hasInformativeResult = (command: string): boolean => /\+=| if /.tes
 
 /** Describes the result of a command: `x is 1`, `x+=a gave a`, or `x=1 is done`. */
 export function describeCommandResult(command: string, result: string | null | undefined): string {
+  // Undefined means that the answer has no result, while null is the result for a missing key.
   if (result === undefined) return `${command} is done`;
   if (command.endsWith('?')) {
     const key = command.slice(0, -1);

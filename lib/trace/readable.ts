@@ -69,6 +69,8 @@ const keepBoolean = keepIf((value) => typeof value === 'boolean');
 
 /** Go has no null for a string, so an empty string stands for a missing value. */
 const keepNonEmptyString = keepIf((value) => typeof value === 'string' && value !== '');
+
+/** "No node", as in a `votedFor` without a vote, is spelled null, so the field stays. */
 const normalizeNodeId: Normalizer = (value) => keepNonEmptyString(value) ?? null;
 
 /** A configuration has one list of voters, or two during joint consensus. */
@@ -80,6 +82,7 @@ const keepConfiguration = keepIf(
 
 const entrySchema = {
   client: keepNonEmptyString,
+  // Clients count from 1, so a 0 is Go's default for a field that was never set.
   sequence: keepIf((value) => Number.isSafeInteger(value) && value !== 0),
   configuration: keepConfiguration,
 };
@@ -99,6 +102,7 @@ const normalizeEntries: Normalizer = (value) =>
 
 const normalizeEntriesOrEmpty: Normalizer = (value) => normalizeEntries(value) ?? [];
 
+/** True for a snapshot or a compacted log, which both name the last entry that was discarded. */
 const hasSnapshotBoundary = (value: unknown): value is Fields =>
   isRecord(value) && [value.lastIncludedIndex, value.lastIncludedTerm].every(Number.isSafeInteger);
 
@@ -163,6 +167,7 @@ const normalizeMessage: Normalizer = (value) =>
 
 const effectSchema: Schema = {
   message: normalizeMessage,
+  // A write to disk has the fields of a state, except that its `log` is a change to the log.
   fields: objectWith({ ...stateSchema, log: normalizeLogWrite }),
 };
 

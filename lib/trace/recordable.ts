@@ -28,7 +28,9 @@ function toRecordableAnswer(effect: Answer): Answer {
 
   let answer: Answer = { type, command, applied, leaderId: leaderId ? toText(leaderId) : null };
   if (client) answer = { ...answer, client: toText(client) };
+  // Clients count from 1, so a sequence number of 0 means that there is none.
   if (sequence && Number.isSafeInteger(sequence)) answer = { ...answer, sequence };
+  // A null result has a meaning, such as a read of a missing key, so it is kept.
   if (result !== undefined) answer = { ...answer, result: result === null ? null : toText(result) };
   return answer;
 }

@@ -81,7 +81,7 @@ function applyChanges(states: StatesByNode, node: string, changed: object): Stat
 /** Counts the steps that only lead up to the point of a run. It is 0 if no other step follows. */
 export function countPrologueSteps({ steps }: Pick<Trace, 'steps'>): number {
   const firstMainStep = steps.findIndex(({ prologue }) => !prologue);
-  return Math.max(0, firstMainStep);
+  return firstMainStep === -1 ? 0 : firstMainStep;
 }
 
 export function computeDownNodesByStep({ steps }: Trace): ReadonlySet<string>[] {
@@ -90,6 +90,7 @@ export function computeDownNodesByStep({ steps }: Trace): ReadonlySet<string>[] 
   const downByStep = [down];
   for (const step of steps) {
     const { act } = step;
+    // Most acts name their node. For a delivery, only the step does.
     const node = 'node' in act ? act.node : step.node;
     if (act.type === 'restart') {
       down = new Set([...down].filter((each) => each !== node));
@@ -146,6 +147,7 @@ export function computeInFlightByStep({ steps }: Trace): (readonly InFlightRecor
 
   const inFlightByStep = [inFlight];
   for (const { step, act, message: messageId, copy: copyId, effects = [] } of steps) {
+    // `target` is the message that the act delivers, drops, or duplicates, if any.
     const target = inFlight.find(({ id }) => id === messageId);
     if (act.type === 'deliver' || act.type === 'drop') {
       inFlight = inFlight.filter((each) => each !== target);
@@ -168,13 +170,13 @@ export function computeInFlightByStep({ steps }: Trace): (readonly InFlightRecor
 export function listActiveCutSteps({ steps }: Trace, stepCount: number): TraceStep[] {
   const history = steps.slice(0, stepCount);
 
-  // Healing the network, or a new partition, undoes all earlier cuts.
+  // Healing the network, or a new partition, undoes all earlier cuts. The reset itself stays in the
+  // list, because it may be a partition.
   const lastReset = history.findLastIndex(
     ({ act }) => act.type === 'heal' || act.type === 'partition',
   );
-  return history
-    .slice(Math.max(0, lastReset))
-    .filter(({ act }) => act.type === 'partition' || act.type === 'cut');
+  const sinceReset = lastReset === -1 ? history : history.slice(lastReset);
+  return sinceReset.filter(({ act }) => act.type === 'partition' || act.type === 'cut');
 }
 
 /** True for a step in the middle of which its node crashed. */
@@ -244,6 +246,7 @@ export function buildLogRows(
     if (state.log === undefined) continue;
 
     const log = Log.of(state.log);
+    // A node without an earlier log is compared with itself, and so shows no changes.
     const oldLog = Log.of(before[node]?.log ?? state.log);
     const firstChangedIndex = oldLog.firstDifference(log);
 

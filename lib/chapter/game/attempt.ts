@@ -49,8 +49,9 @@ interface Loss {
 }
 
 /**
- * Makes the moves, and skips those that are not possible. With `realRules`, the nodes run
- * `chapter.node`, without the challenge's flaw.
+ * Makes the moves, and skips those that are not possible. A challenge's nodes usually have a flaw,
+ * such as a missing rule. With `realRules`, they run `chapter.node` instead, and no loss is
+ * reported, because the tests for dead ends are written for the challenge's own nodes.
  */
 export function playAttempt(
   chapter: Chapter,
@@ -76,7 +77,10 @@ export function playAttempt(
   function watchGoals(run: Run): void {
     run.listen((step) => {
       playerSteps.push(step);
-      for (const goal of goals.slice(reachedAt.length)) {
+
+      // Goals count only in their order, but one step may reach several.
+      const remainingGoals = goals.slice(reachedAt.length);
+      for (const goal of remainingGoals) {
         if (!isReached(goal, run, playerSteps)) break;
         reachedAt.push(run.steps);
       }
@@ -102,6 +106,7 @@ export function playAttempt(
   const node = resolveChapterNode(chapter, flaw);
   const properties = goals.filter((goal) => 'breaks' in goal).map((goal) => goal.breaks);
   const { trace, run } = recordRun(header, node, { ...challenge, properties }, (freshRun) => {
+    // Goals are watched only after the setup, so that only the player's steps can reach them.
     playSetup(freshRun);
     watchGoals(freshRun);
     playMoves(freshRun);
@@ -112,6 +117,7 @@ export function playAttempt(
   return lost && wonAt === undefined ? { ...attempt, lost } : attempt;
 }
 
+/** A goal is either a condition on the world (`holds`), or a property to violate (`breaks`). */
 function isReached(goal: Goal, run: Run, playerSteps: readonly Step[]): boolean {
   if (!('breaks' in goal)) return goal.holds(worldOf(run.cluster), playerSteps);
   if (run.violation?.property !== goal.breaks.name) return false;
@@ -128,9 +134,11 @@ function describeDeadEnd(
   const position = { world: worldOf(run.cluster), steps: playerSteps, powers };
 
   for (const goal of goals.slice(reachedCount)) {
-    // A violated property stays violated, so such a goal only waits for the goals before it.
+    // This goal's property is already violated, and stays so. The goal will count as soon as the
+    // goals before it do, so it needs nothing more.
     if ('breaks' in goal && isReached(goal, run, playerSteps)) continue;
 
+    // A need is a precondition of the goal. It returns a reason if it can never be met.
     for (const need of goal.needs ?? []) {
       const reason = need(position);
       if (reason) return reason;

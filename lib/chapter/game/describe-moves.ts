@@ -7,11 +7,13 @@ import type { Attempt } from './attempt.ts';
 
 /** Returns a sentence for each move, such as `A's election timer runs out.` or `A and B talk.` */
 export function describeAttemptMoves({ moves, trace }: Attempt): string[] {
-  return moves.map(({ name, ends }) => {
+  return moves.map(({ name, ends: stepCountAfterMove }) => {
     const [verb, ...nodes] = name.split(' ');
-    const lastStep = trace.steps[ends - 1];
+    const lastStep = trace.steps[stepCountAfterMove - 1];
+    // In a solution, each move takes a step, so the test of `lastStep` only narrows its type.
     if (verb === 'talk' || !lastStep) return `${list(nodes)} talk.`;
 
+    // `nth` counts the messages of the same type, sender, and receiver. The oldest is number 1.
     const { act } = lastStep;
     const skipsOlderMessage = 'message' in act && (act.message.nth ?? 1) > 1;
     const remark = skipsOlderMessage ? ', while an older one waits' : '';

@@ -30,7 +30,7 @@ export interface Prevention {
 
 /**
  * Finds the step at which the real rules prevent the win. Returns undefined if the moves win
- * against the real rules, too.
+ * against the real rules, too. `realAttempt` is the replay of the winning moves with those rules.
  *
  * The first difference need not be the decisive one: the two versions may differ in many steps,
  * such as in each write to disk. So this corrects one kind of difference after another in the
@@ -54,18 +54,26 @@ export function findPrevention(
       flawedNode.step(state, event),
     );
 
-  // A kind of difference is identified by the sentence that describes it.
-  const corrected = new Set<string | undefined>();
+  // A kind of difference is identified by the sentence that describes it. The loop below adds to
+  // this set, and so makes `partlyCorrectedNode` more and more like the real node.
+  const corrected = new Set<string>();
   const partlyCorrectedNode: RuleNode = {
     ...flawedNode,
     step(state, event) {
-      const isCorrected = corrected.has(describeDifference(state, event));
+      const difference = describeDifference(state, event);
+      const isCorrected = difference !== undefined && corrected.has(difference);
       return isCorrected ? realNode.step(state, event) : flawedNode.step(state, event);
     },
   };
-  const partlyCorrectedChapter = { ...chapter, node: partlyCorrectedNode };
 
   const moveNames = realAttempt.moves.map(({ name }) => name);
+  function movesStillWin(): boolean {
+    const partlyCorrectedChapter = { ...chapter, node: partlyCorrectedNode };
+    const useChapterNode = true;
+    const { wonAt } = playAttempt(partlyCorrectedChapter, challenge, moveNames, useChapterNode);
+    return wonAt !== undefined;
+  }
+
   const playerSteps = realAttempt.trace.steps.slice(realAttempt.setupStepCount);
   for (const { step, node: nodeId = '', event } of playerSteps) {
     const state = realAttempt.worlds[step - 1]?.states[nodeId];
@@ -75,8 +83,7 @@ export function findPrevention(
     if (difference === undefined || corrected.has(difference)) continue;
 
     corrected.add(difference);
-    const { wonAt } = playAttempt(partlyCorrectedChapter, challenge, moveNames, true);
-    if (wonAt !== undefined) continue;
+    if (movesStillWin()) continue;
 
     const because = describeDecidingRule(realNode, flaw, state, event);
     return { step, says: difference, because, marks: [{ node: nodeId }] };
@@ -95,6 +102,7 @@ function describeDecidingRule(
   const failedCondition = explanation?.refused;
   if (failedCondition === undefined) return `The rule ${flaw.rule} says: ${rule?.says}`;
 
+  // If the flaw is one missing condition, name it. Otherwise, name the first one that failed.
   const condition = flaw.condition ?? failedCondition;
   return `The rule ${flaw.rule} has the condition “${condition}”, and here it is not met.`;
 }
@@ -148,7 +156,7 @@ function listOverwrittenCommands({ worlds, setupStepCount, trace }: Attempt): st
     }
   }
 
-  // A client may have sent the same command again, with more luck.
+  // Leave out a command that a client sent again, and that was applied from another entry.
   const isApplied = (command: string) =>
     trace.steps.some(({ effects = [] }) =>
       effects.some((effect) => effect.type === 'apply' && effect.command === command),

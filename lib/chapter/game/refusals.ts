@@ -5,7 +5,7 @@
 // because only its last step is shown. A moment is a step with the cluster's states around it.
 
 import { startedTermOf } from '../../meaning/messages.ts';
-import type { Message, NodeId, RuleOutcome } from '../../node/contract.ts';
+import type { Message, NodeId, NodeState, RuleOutcome } from '../../node/contract.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { Moment } from '../../presentation/moment/moment.ts';
 import { formatVerbPhrases } from '../../presentation/narrator/changes.ts';
@@ -27,12 +27,15 @@ const maxReasons = 2;
 
 /** Returns the moments of the talk that ends at this step, or none if no talk ends there. */
 function listMomentsOfTalk(attempt: Attempt, step: number): readonly Moment[] {
-  const { moves, setupStepCount, wonAt = Infinity } = attempt;
+  const { moves, setupStepCount, wonAt } = attempt;
 
-  // A talk that wins the challenge counts as ending at the winning step.
-  const index = moves.findIndex(({ ends }) => Math.min(ends, wonAt) === step);
-  if (!moves[index]?.name.startsWith('talk')) return [];
+  // `ends` is the number of a move's last step, but a winning move is cut off at the winning step.
+  const lastStepOf = ({ ends }: Attempt['moves'][number]) => Math.min(ends, wonAt ?? Infinity);
+  const index = moves.findIndex((move) => lastStepOf(move) === step);
+  const isTalk = moves[index]?.name.startsWith('talk');
+  if (!isTalk) return [];
 
+  // The list of moments is indexed by step number. The first move follows the scripted setup.
   const stepsBefore = moves[index - 1]?.ends ?? setupStepCount;
   return listAttemptMoments(attempt).slice(stepsBefore + 1, step + 1);
 }
@@ -45,9 +48,10 @@ function findDelivery({ lastStep, world }: Moment): Delivery | undefined {
   return receiver && { request, refusal: findStepRefusal(lastStep, receiver) };
 }
 
-function describeDecidingRule({ rule, refused }: RuleOutcome): string {
-  if (refused === undefined) return `That is the rule ${rule}.`;
-  return `The condition “${refused}” of ${rule} is not met.`;
+/** A node refuses either because a rule's condition fails, or because a rule fires and says no. */
+function describeDecidingRule({ rule, refused: failedCondition }: RuleOutcome): string {
+  if (failedCondition === undefined) return `That is the rule ${rule}.`;
+  return `The condition “${failedCondition}” of ${rule} is not met.`;
 }
 
 /**
@@ -60,15 +64,14 @@ export function describeRefusalCondition(moment: Moment): string {
 }
 
 /**
- * Returns the refusals that are worth telling when a talk is over. Their reasons are worded in the
- * present tense. So if the talk has changed a node, we keep only those that still hold.
+ * Returns the refusals to report when a talk is over. If the talk has changed no node, they all
+ * still hold. Otherwise, a reason such as "it has already voted" may be out of date, so we keep
+ * only the refused votes that `isStillRefused` confirms.
  */
 function findLastingRefusals(moments: readonly Moment[]): Delivery[] {
   const before = moments[0]?.before.states ?? {};
   const after = moments.at(-1)?.world.states ?? {};
-  const hasChanged = Object.keys(after).some(
-    (id) => describeNodeChanges(before[id], after[id]) !== '',
-  );
+  const hasChanged = Object.keys(after).some((id) => hasNodeChanged(before[id], after[id]));
 
   // Of several refusals of the same kind of request between two nodes, the latest one counts.
   const latest = new Map<string, Delivery>();
@@ -89,10 +92,19 @@ type States = Moment['world']['states'];
 function isStillRefused(request: Message, atRefusal: States, atEnd: States): boolean {
   const { type, from, to } = request;
   const candidate = atEnd[from];
-  if (!type.endsWith('Vote') || !candidate?.role.endsWith('candidate')) return false;
+  const asksForVoteOrPreVote = type.endsWith('Vote');
+  const isCampaigning = candidate?.role.endsWith('candidate');
+  if (!asksForVoteOrPreVote || !candidate || !isCampaigning) return false;
 
-  const term = startedTermOf(request) ?? atRefusal[from]?.currentTerm;
-  return term === candidate.currentTerm && describeNodeChanges(atRefusal[to], atEnd[to]) === '';
+  // A pre-vote request names a term that has not started, so take its sender's term at the time.
+  const campaignTerm = startedTermOf(request) ?? atRefusal[from]?.currentTerm;
+  const isSameCampaign = campaignTerm === candidate.currentTerm;
+  return isSameCampaign && !hasNodeChanged(atRefusal[to], atEnd[to]);
+}
+
+/** Only the changes that a caption would mention count. */
+function hasNodeChanged(before: NodeState | undefined, after: NodeState | undefined): boolean {
+  return describeNodeChanges(before, after) !== '';
 }
 
 /**

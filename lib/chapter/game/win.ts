@@ -21,6 +21,7 @@ export function findWinEvidence(attempt: Attempt): WinEvidence | undefined {
   const moment = listAttemptMoments(attempt)[attempt.wonAt];
   if (!moment) return undefined;
 
+  // The strongest evidence comes first. A contradiction is a broken guarantee.
   return (
     moment.contradiction ??
     findRollback(moment) ??
@@ -56,9 +57,9 @@ function findDeletedEntry(moment: Moment): WinEvidence | undefined {
   const { old: oldLog, from: firstChangedIndex } = diffNodeLogs(before, after);
   const deleted = oldLog.entriesFrom(firstChangedIndex);
 
-  // Prefer a client's command to a no-op.
+  // Show the first deleted command of a client, or the first deleted entry if all are no-ops.
   const firstCommandOffset = deleted.findIndex(({ command }) => command !== noOp);
-  const offset = Math.max(0, firstCommandOffset);
+  const offset = firstCommandOffset === -1 ? 0 : firstCommandOffset;
   const entry = deleted[offset];
   if (!entry) return undefined;
 
