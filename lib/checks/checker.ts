@@ -76,6 +76,8 @@ function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeS
   const contacts = new LeaderContactTracker();
 
   return (step, before) => {
+    // If the node crashed during the step, `interrupted` is the event that it was handling, and
+    // `lost` is the state that it would have reached. It may have sent messages before the crash.
     const handled = step.interrupted ?? step.event;
     const received = handled && origins.get(handled);
 
@@ -83,6 +85,7 @@ function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeS
       sender: step.lost ?? step.state,
       handled,
       senderBefore: before?.state,
+      // For a reply, `asked` is the requester's state when it sent the request.
       ...(received && { asked: received.sender }),
     };
     for (const effect of step.effects ?? []) {
@@ -94,14 +97,19 @@ function trackHistory(): (step: NodeStep, before: NodeStep | undefined) => NodeS
   };
 }
 
-/** Infers from each node's messages and timers whether it has recently heard from a leader. */
+/** The leader's term of a step without a leader's message. It is older than every real term. */
+const noLeaderTerm = -1;
+
+/**
+ * Infers from each node's messages and timers whether it has recently heard from a leader. A node
+ * may measure "recently" by its election timer, or by a separate contact timer.
+ */
 class LeaderContactTracker {
   /**
    * The term of the leader that each node has heard from. A node without contact has no key. The
-   * value is undefined if we can't tell whether the node counts the contact: after a restart, if
-   * its election timer fires before its contact timer, or if the run doesn't begin with new nodes.
+   * value is `uncertain` if we can't tell whether the node believes that it has contact.
    */
-  private readonly heardTerm = new Map<NodeId, number | undefined>();
+  private readonly heardTerm = new Map<NodeId, number | 'uncertain'>();
   /** The nodes that have heard from the leader again without restarting their contact timers. */
   private readonly staleTimers = new Set<NodeId>();
   private readonly seenNodes = new Set<NodeId>();
@@ -110,11 +118,16 @@ class LeaderContactTracker {
   see(now: NodeStep, before: NodeState, received: MessageOrigin | undefined): LeaderContact {
     const { node, restarted, effects = [] } = now;
     const term = before.currentTerm ?? 0;
-    if (!this.seenNodes.has(node) && term > 0) this.heardTerm.set(node, undefined);
+
+    // A node that enters the run with a term may have heard from a leader before the run.
+    if (!this.seenNodes.has(node) && term > 0) this.heardTerm.set(node, 'uncertain');
     this.seenNodes.add(node);
+
+    // `hears` means that contact is possible, and `follows` that it is certain, in the node's term.
     const contact = { hears: this.heardTerm.has(node), follows: this.heardTerm.get(node) === term };
 
-    if (restarted) this.heardTerm.set(node, undefined);
+    // A restarted node may assume that there is a leader, to be safe.
+    if (restarted) this.heardTerm.set(node, 'uncertain');
     this.recordTimeout(now);
     this.recordMessage(now, received, term);
 
@@ -128,7 +141,7 @@ class LeaderContactTracker {
   private recordTimeout({ node, event, isRunning }: NodeStep): void {
     if (event?.type === 'ElectionTimeout') {
       const mayStillCountContact = isRunning?.('contact') === true && this.heardTerm.has(node);
-      if (mayStillCountContact) this.heardTerm.set(node, undefined);
+      if (mayStillCountContact) this.heardTerm.set(node, 'uncertain');
       else this.heardTerm.delete(node);
     } else if (event?.type === 'ContactTimeout') {
       // A timer that began before the leader's latest message doesn't show that the leader has gone
@@ -143,13 +156,17 @@ class LeaderContactTracker {
     received: MessageOrigin | undefined,
     receiverTerm: number,
   ): void {
+    // Only a message from a leader whose term is not stale counts as contact.
     const isLeaderMessage = received && isFromLeader({ event, received });
-    const leaderTerm = isLeaderMessage ? (received.sender.currentTerm ?? 0) : -1;
-    if (leaderTerm >= receiverTerm) {
-      // We can't tell whether the node counts any other message as a heartbeat.
-      const isHeartbeat = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
-      this.heardTerm.set(node, isHeartbeat ? leaderTerm : undefined);
-      if (isRunning?.('contact')) this.staleTimers.add(node);
-    }
+    const leaderTerm = isLeaderMessage ? (received.sender.currentTerm ?? 0) : noLeaderTerm;
+    const isCurrentLeader = leaderTerm >= receiverTerm;
+    if (!isCurrentLeader) return;
+
+    // We can't tell whether the node counts any other message as a heartbeat.
+    const isHeartbeat = event?.type === 'AppendEntries' || event?.type === 'InstallSnapshot';
+    this.heardTerm.set(node, isHeartbeat ? leaderTerm : 'uncertain');
+
+    // `see` takes this back if the step also restarts the timer.
+    if (isRunning?.('contact')) this.staleTimers.add(node);
   }
 }

@@ -18,8 +18,13 @@ export class CommittedEntries {
   readonly initialSnapshots: Snapshot[] = [];
   private readonly entries = new Map<number, Entry>();
 
-  /** Records the entries that a step commits. Call it for every step of the run. */
+  /**
+   * Records the entries that a step commits. Call it for every step of the run. `before` is the
+   * same node's previous step, and is absent at the start of the run.
+   */
   see(now: NodeStep, before?: NodeStep): void {
+    // If the node crashed during the step, `now.lost` is the state that it would have reached, and
+    // `now.state` is what survived.
     const state = now.lost ?? now.state;
     if (!before && state.snapshot) this.initialSnapshots.push(state.snapshot);
 
@@ -34,9 +39,10 @@ export class CommittedEntries {
 
       // A leader may compact an entry in the step that commits it, and a sole voter may even do so
       // in the step that appends it. Then only the previous log or a disk write shows the entry.
-      const leaderLog = before && isOrWasLeader ? logOf(before.state) : undefined;
+      // A follower's previous log is no evidence, because this step may have replaced the entry.
+      const previousLog = before && isOrWasLeader ? logOf(before.state) : undefined;
       const entry =
-        log.entryAt(index) ?? leaderLog?.entryAt(index) ?? findPersistedEntry(index, now.effects);
+        log.entryAt(index) ?? previousLog?.entryAt(index) ?? findPersistedEntry(index, now.effects);
       if (entry) this.entries.set(index, entry);
     }
   }
@@ -53,6 +59,7 @@ export class CommittedEntries {
   }
 }
 
+/** Looks for an entry in a step's disk writes. A write stores `entries` from index `from` on. */
 function findPersistedEntry(index: number, effects: NodeStep['effects'] = []): Entry | undefined {
   for (const effect of effects) {
     if (effect.type !== 'persist') continue;

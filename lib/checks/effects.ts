@@ -1,6 +1,8 @@
 // A node's step returns effects, such as "send this message" or "write that to disk". These helpers
 // let checks ask what a step sent, what was durable at each send, and which client requests the
-// nodes have seen so far.
+// nodes have seen so far. If a node crashes during a step, `interrupted` is the event that it was
+// handling, and `lost` is the state that it would have reached. `before` is the same node's
+// previous step, and is absent at the start of the run.
 
 import type { Effect, Message, NodeState, Saved } from '../node/contract.ts';
 import { afterWrite } from '../node/disk.ts';
@@ -20,8 +22,9 @@ export const resetsElectionTimer = (effects: readonly Effect[] = []): boolean =>
   effects.some((effect) => effect.type === 'restartTimer' && effect.timer === 'election');
 
 /**
- * Returns what the disk holds instead, if something that the message relies on is not `saved`.
- * `memory` is the sender's state after the step, and `stateBefore` is its state before the step.
+ * Returns undefined if all that the message relies on is in `saved`, the durable part of the disk.
+ * Otherwise, returns a phrase such as `term 1` that completes "A has … on its disk". `memory` is
+ * the sender's state after the step, and `stateBefore` is its state before the step.
  */
 type FindMissingWrite = (
   message: Message,
@@ -56,9 +59,10 @@ export function watchWritesBeforeSends(findMissingWrite: FindMissingWrite): Watc
 }
 
 /**
- * Creates a function that returns the ID of the lease read that a node receives in a step, unless
- * the read is a retry. Only an answer in that same step certainly relies on the lease. A later
- * answer may have been confirmed earlier, and only have waited for an entry to be applied.
+ * Creates a function that must see every step. If a lease read reaches a node for the first time in
+ * the step, the function returns the read's ID. Callers look for an answer in that same step, since
+ * only such an answer certainly relies on the lease. A later answer, as to a retry, may have been
+ * confirmed earlier, and only have waited for an entry to be applied.
  */
 export function trackNewLeaseReads(): (now: NodeStep) => string | undefined {
   const seen = new Set<string>();
@@ -84,14 +88,13 @@ export function trackLoggedCommands(): (now: NodeStep, before?: NodeStep) => Rea
     const oldLog = before && logOf(before.state);
     if (oldLog === log) return ids;
 
-    const firstNewIndex = oldLog?.firstDifference(log) ?? log.lastIncludedIndex + 1;
+    const firstNewIndex = oldLog ? oldLog.firstDifference(log) : log.lastIncludedIndex + 1;
     for (const entry of log.entriesFrom(firstNewIndex)) ids.add(operationIdOf(entry));
 
     // A sole voter may discard an entry in the step that appends it, so use the request's ID.
     const request = clientRequestIn(interrupted ?? event);
-    if (request && oldLog && log.lastIncludedIndex > oldLog.lastIndex) {
-      ids.add(operationIdOf(request));
-    }
+    const hasDiscardedNewEntry = oldLog && log.lastIncludedIndex > oldLog.lastIndex;
+    if (request && hasDiscardedNewEntry) ids.add(operationIdOf(request));
 
     // A snapshot that the run begins with stands for commands that were logged before the run.
     if (!before) {

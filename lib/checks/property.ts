@@ -1,7 +1,7 @@
 // Defines a property: a condition that is checked after every step of a simulated run. Most state a
 // safety invariant or a rule of the paper. There are two ways to write one:
-// - `everyStep` checks each step as it comes. An exhaustive search restarts it for each step of a
-//   node, so in such a search it knows nothing of the rest of the run.
+// - `everyStep` checks each step as it comes. An exhaustive search, which explores every reachable
+//   state instead of one run, starts such a property anew for each step, so it remembers nothing.
 // - `claimsAgree` lists what each step claims ("A leads term 2"), and no two claims may contradict
 //   each other. An exhaustive search remembers claims, so use this across nodes or a whole run.
 //
@@ -21,7 +21,10 @@ export interface NodeStep {
   readonly state: NodeState;
   /** The event that the node handled. Absent if it crashed during the step. */
   readonly event?: NodeEvent | undefined;
-  /** Where the handled message came from, if it was sent during the run. See `needsHistory`. */
+  /**
+   * Where the handled message came from, if it was sent during the run. A property that reads this
+   * or `contact` must set `needsHistory`.
+   */
   readonly received?: MessageOrigin | undefined;
   /** Whether the node had recently heard from a leader, before the step. See `needsHistory`. */
   readonly contact?: LeaderContact | undefined;
@@ -58,8 +61,9 @@ export interface LeaderContact {
 }
 
 /**
- * Something that was true at a step. A faulty node may send other values than it holds, so a
- * sentence must attribute a value from `received.sender` to the sender, never to the message.
+ * Something that was true at a step, as a sentence. A faulty node may send other values than it
+ * holds. So for a value from `received.sender`, write "B was in term 2 when it sent this", and not
+ * "the message has term 2".
  */
 export interface Fact {
   readonly step: number;
@@ -159,10 +163,10 @@ function watchClaims<F extends Claim>({ shows, contradicted, contrast }: ClaimIn
       return contradicted(claims, claim);
     }
 
-    const by = known.get(claim.about)?.claim;
-    if (!by || by.is === claim.is) return undefined;
-    const [earlier, later] = contrast?.(by, claim) ?? [by.says, claim.says];
-    return { by, earlier, later };
+    const knownClaim = known.get(claim.about)?.claim;
+    if (!knownClaim || knownClaim.is === claim.is) return undefined;
+    const [earlier, later] = contrast?.(knownClaim, claim) ?? [knownClaim.says, claim.says];
+    return { by: knownClaim, earlier, later };
   };
 
   return (now, before) => {
@@ -203,8 +207,8 @@ export const everyStep = ({
 });
 
 /**
- * Checks only completed steps and restarts. It skips crashes and the start of the run, so `judge`
- * always gets a previous state.
+ * Checks only restarts and completed steps, which have an `event`. It skips crashes and the start
+ * of the run. Unlike a `Watch`, `judge` gets the node's previous state, and not its previous step.
  */
 export const unlessCrashed =
   (judge: (now: NodeStep, before: NodeState) => Contradiction | undefined): Watch =>

@@ -56,6 +56,7 @@ export const isSameConfiguration = (one: Configuration, other: Configuration): b
  * removes at most one voter. Then every old quorum intersects every new one (§6, thesis §4.1).
  */
 export function isSafeTransition(before: Configuration, next: Configuration): boolean {
+  // A joint configuration is [old, new]. It must be followed by [new], and must follow [old].
   if (before.length > 1) return isSameConfiguration(before.slice(-1), next);
   if (next.length > 1) return isSameConfiguration(before, next.slice(0, 1));
 
@@ -67,12 +68,12 @@ export function isSafeTransition(before: Configuration, next: Configuration): bo
 }
 
 /**
- * Lists the configurations by which a leader may have counted during a step: the first, the last,
- * and any that it appended in between.
+ * Lists the configurations by which a leader may have counted during a step: those before and after
+ * the step, and any that it appended in between. `before` is its previous step.
  *
- * So a sole voter that adds a node may commit the joint configuration alone. §6 asks for both
- * majorities, but this is safe, because every quorum of the old or the joint configuration includes
- * that voter.
+ * Accepting the configuration before the step is slightly more lenient than §6. A sole voter that
+ * adds a node may append the joint configuration and commit it alone, in one step. That is safe,
+ * because every quorum of the old or the joint configuration includes that voter.
  */
 export function listStepConfigurations({ state }: NodeStep, before?: NodeStep): Configuration[] {
   const oldState = before?.state ?? state;
@@ -84,6 +85,8 @@ export function listStepConfigurations({ state }: NodeStep, before?: NodeStep): 
   const appended = [...log.entriesFrom(firstNewIndex), newSnapshot]
     .map(configurationOf)
     .filter((configuration) => configuration !== undefined);
+
+  // A node without a configuration has fixed members, whatever its entries say.
   return [groupsOf(state), groupsOf(oldState), ...(state.configuration ? appended : [])];
 }
 
@@ -102,8 +105,8 @@ let orListFormat: Intl.ListFormat | undefined;
 /**
  * Reports that a node did `action` with the support of only `supporters`, which are no quorum:
  * `A needs a majority of A B C, and has received no vote from B or C`. It names the first group
- * that lacks a majority. `describeLack` turns `B or C` into the end of that sentence, which should
- * be about what has reached the node, because the other nodes may have sent more.
+ * that lacks a majority. `describeLack` turns `B or C` into the end of that sentence. It should say
+ * what the node has received, and not what the others have sent, since a message may be in flight.
  */
 export function reportMissingQuorum(
   supporters: ReadonlySet<NodeId>,

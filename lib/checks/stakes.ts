@@ -5,6 +5,7 @@ import type { RaftNode } from '../node/contract.ts';
 import type { Property } from './property.ts';
 
 /**
+ * How serious a violation is, from the most to the least:
  * - `guarantee`: a safety property itself (Fig. 3, linearizability). A violation costs the points
  *   for safety.
  * - `unsafe`: an invariant that a guarantee rests on. A violation costs those points, too. A run in

@@ -1,6 +1,9 @@
 // Questions that many checks ask about one step of a node (a `NodeStep`, see property.ts), and the
 // phrases that they share. They concern terms, votes, whose log is more up to date, and leadership
-// transfers. The nodes may be a student's, so their messages and fields can differ from ours.
+// transfers. The nodes may be a student's, so their messages and fields can differ from ours. In a
+// step, `received.sender` is the sender's state at the time of sending. If the node crashes during
+// the step, `interrupted` is the event that it was handling, and `lost` is the state that it would
+// have reached.
 
 import { messageField, isPreVote, voteGrantedOf } from '../meaning/messages.ts';
 import type { Effect, Message, NodeId, NodeState } from '../node/contract.ts';
@@ -22,9 +25,14 @@ export const isLeaderInSameTerm = (before: NodeState | undefined, state: NodeSta
  */
 export function hasResigned(before: NodeState, state: NodeState): boolean {
   const { id, role, votedFor, currentTerm, configuration } = state;
+
+  // A follower that has voted for itself was a candidate in this term, and may have won.
   const mayHaveLedTerm = role === 'follower' && votedFor === id;
-  const hasJustChanged = before.role !== role || before.currentTerm !== currentTerm;
-  return mayHaveLedTerm && hasJustChanged && configuration?.flat().includes(id) === false;
+  const hasNewRoleOrTerm = before.role !== role || before.currentTerm !== currentTerm;
+  if (!mayHaveLedTerm || !hasNewRoleOrTerm) return false;
+
+  // Without a configuration, every node is a member.
+  return configuration?.flat().includes(id) === false;
 }
 
 /** ` in term 2`, or nothing for a node that has no terms. */
@@ -42,9 +50,13 @@ export const isFromLeader = ({ event, received }: Pick<NodeStep, 'event' | 'rece
  * resigns in the same step (§6). It is still in its term then, so no other leader can have told it
  * of the commit.
  */
-export const commitsAsLeader = (now: NodeStep, before: NodeStep | undefined): boolean =>
-  now.state.role === 'leader' ||
-  (now.event !== undefined && isLeaderInSameTerm(before?.state, now.state) && !isFromLeader(now));
+export function commitsAsLeader(now: NodeStep, before: NodeStep | undefined): boolean {
+  if (now.state.role === 'leader') return true;
+
+  // A leader that has crashed or restarted has no event, and has not resigned.
+  if (now.event === undefined) return false;
+  return isLeaderInSameTerm(before?.state, now.state) && !isFromLeader(now);
+}
 
 /**
  * The election restriction (§5.4.1): whether the candidate's log is at least as up to date as the

@@ -75,8 +75,10 @@ function findContradictoryPart(
   const recent = newestFirst.slice(0, recentCount);
 
   // The order of the candidates decides which minimal subset is found, so try both orders.
-  const preferringNewest = findMinimalSubset(contradicts, [], false, recent);
-  const preferringOldest = findMinimalSubset(contradicts, [], false, recent.toReversed());
+  const preferringNewest = findMinimalSubset(contradicts, recent, { isKeptTooFew: true });
+  const preferringOldest = findMinimalSubset(contradicts, recent.toReversed(), {
+    isKeptTooFew: true,
+  });
   const smallest =
     preferringOldest.length < preferringNewest.length ? preferringOldest : preferringNewest;
   return history.filter((operation) => smallest.includes(operation));
@@ -84,23 +86,26 @@ function findContradictoryPart(
 
 /** Finds by binary search the time of the first answer that makes a history nonlinearizable. */
 function findFirstViolation(operations: readonly Operation[], budget: LinearizationBudget): number {
-  const answers = operations.flatMap(({ answered }) => answered ?? []).sort((a, b) => a - b);
+  const answerTimes = operations
+    .map(({ answered }) => answered)
+    .filter((time) => time !== undefined)
+    .sort((a, b) => a - b);
   let low = 0;
-  let high = answers.length - 1;
+  let high = answerTimes.length - 1;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    const prefix = historyUpTo(operations, answers[middle] ?? 0);
+    const prefix = historyUpTo(operations, answerTimes[middle] ?? 0);
     if (findLinearization(prefix, [], budget)) low = middle + 1;
     else high = middle;
   }
-  return answers[low] ?? 0;
+  return answerTimes[low] ?? 0;
 }
 
-/** A history as it was known at a position. */
-const historyUpTo = (operations: readonly Operation[], position: number): readonly Operation[] =>
+/** A history as it was known at a time: an operation that is answered later is still pending. */
+const historyUpTo = (operations: readonly Operation[], time: number): readonly Operation[] =>
   operations
-    .filter(({ invoked }) => invoked <= position)
-    .map((operation) => ((operation.answered ?? 0) <= position ? operation : asPending(operation)));
+    .filter(({ invoked }) => invoked <= time)
+    .map((operation) => (latestTimeOf(operation) > time ? asPending(operation) : operation));
 
 const latestTimeOf = ({ invoked, answered }: Operation) => answered ?? invoked;
 
@@ -114,18 +119,23 @@ export const isContradictory = (
   budget = unlimitedBudget,
 ): boolean => !findLinearization(operations, others, budget);
 
+interface SubsetOptions {
+  /** The operations that count in addition to the subset. There are none by default. */
+  readonly kept?: readonly Operation[];
+  /** True if `kept` alone is known not to be enough, which saves a test. */
+  readonly isKeptTooFew?: boolean;
+}
+
 /**
  * Finds a minimal subset of the candidates that is enough together with `kept` (QuickXplain, Junker
- * 2004). `isEnough` must be monotonic, and true for `kept` plus all candidates. Pass false for
- * `mayBeEnough` to save a test if `kept` alone is known not to be enough.
+ * 2004). `isEnough` must be monotonic, and true for `kept` plus all candidates.
  */
 function findMinimalSubset(
-  isEnough: (kept: readonly Operation[]) => boolean,
-  kept: readonly Operation[],
-  mayBeEnough: boolean,
+  isEnough: (operations: readonly Operation[]) => boolean,
   candidates: readonly Operation[],
+  { kept = [], isKeptTooFew = false }: SubsetOptions = {},
 ): readonly Operation[] {
-  if (mayBeEnough && isEnough(kept)) return [];
+  if (!isKeptTooFew && isEnough(kept)) return [];
   if (candidates.length <= 1) return candidates;
 
   const half = Math.floor(candidates.length / 2);
@@ -133,9 +143,12 @@ function findMinimalSubset(
   const second = candidates.slice(half);
 
   // Minimize the second half while keeping all of the first, and then minimize the first half.
-  const fromSecond = findMinimalSubset(isEnough, [...kept, ...first], true, second);
-  const keptMore = [...kept, ...fromSecond];
-  const fromFirst = findMinimalSubset(isEnough, keptMore, fromSecond.length > 0, first);
+  const fromSecond = findMinimalSubset(isEnough, second, { kept: [...kept, ...first] });
+  const fromFirst = findMinimalSubset(isEnough, first, {
+    kept: [...kept, ...fromSecond],
+    // If nothing was added, this is the same `kept` that was not enough above.
+    isKeptTooFew: fromSecond.length === 0,
+  });
   return [...fromFirst, ...fromSecond];
 }
 
@@ -154,12 +167,20 @@ function findContext(
       !isContradictory(rest, [operation, ...some], budget);
     const order = findLinearization(rest, [operation, ...others], budget) ?? [];
     const used = others.filter((other) => order.includes(other));
-    return findMinimalSubset(explains, [], true, used);
+    return findMinimalSubset(explains, used);
   });
   return others.filter((other) => needed.includes(other));
 }
 
-/** For each operation of a part, the weakest fact about it that still gives the contradiction. */
+/**
+ * For each operation of a part, finds the weakest fact about it that still gives the contradiction,
+ * so that the explanation says no more than it must. `known` is one of four levels, each of which
+ * adds to those before it:
+ * - `once`: the operation took effect at most once.
+ * - `invoked`: it took no effect before its invocation.
+ * - `answered`: it took effect before its answer.
+ * - `result`: it returned its recorded result. Every fact starts at this level.
+ */
 function findWeakestFacts(
   part: readonly Operation[],
   others: readonly Operation[],
@@ -181,7 +202,14 @@ function findWeakestFacts(
 function reduceToFact({ operation, known }: OperationFact): Operation {
   const { answered } = operation;
   const pending = asPending(operation);
-  if (known === 'once') return { ...pending, invoked: -Infinity };
-  if (known === 'invoked' || answered === undefined) return pending;
-  return known === 'answered' ? { ...pending, answered } : operation;
+  switch (known) {
+    case 'once':
+      return { ...pending, invoked: -Infinity };
+    case 'invoked':
+      return pending;
+    case 'answered':
+      return answered === undefined ? pending : { ...pending, answered };
+    case 'result':
+      return answered === undefined ? pending : operation;
+  }
 }

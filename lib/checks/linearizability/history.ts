@@ -37,6 +37,7 @@ export class KeyHistory {
     const id = operationIdOf(operation);
     this.operations.set(id, operation);
 
+    // Nothing changes if the linearization already has the operation, with this very result.
     const assumedResult = this.assumedResults.get(id);
     if (assumedResult === operation.result) return true;
 
@@ -48,17 +49,19 @@ export class KeyHistory {
         return true;
       }
     }
-    return this.search(budget);
+    return this.relinearize(budget);
   }
 
   /** Removes an operation that never took effect. False if the rest is not linearizable. */
   withdraw(operation: Operation, budget = unlimitedBudget): boolean {
     const id = operationIdOf(operation);
     this.operations.delete(id);
-    return !this.assumedResults.has(id) || this.search(budget);
+    const isInLinearization = this.assumedResults.has(id);
+    return isInLinearization ? this.relinearize(budget) : true;
   }
 
-  private search(budget: LinearizationBudget): boolean {
+  /** Searches for a new linearization of all operations, and adopts it. False if there is none. */
+  private relinearize(budget: LinearizationBudget): boolean {
     const order = findLinearization([...this.operations.values()], [], budget);
     if (order) this.adopt(order);
     return order !== undefined;

@@ -11,6 +11,7 @@ import { historyKeyOf, operationIdOf, clientRequestIn } from '../operation.ts';
 import type { MinimalCounterexample } from './counterexample.ts';
 import { findCounterexample } from './counterexample.ts';
 
+/** If the node crashed during the step, the event that it was handling is in `interrupted`. */
 type ClientStep = Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>;
 
 /**
@@ -20,11 +21,15 @@ type ClientStep = Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>;
 export class LinearizabilityMonitor {
   private readonly historyByKey = new Map<string, KeyHistory>();
   private readonly historyByOperationId = new Map<string, KeyHistory>();
+  /** The commands that were applied before the run. Their retries are no new operations. */
+  private readonly idsFromBeforeRun = new Set<string>();
+  /** Numbers the requests that have no sequence number. */
   private anonymousCount = 0;
   private highestLastApplied = 0;
 
   /** Accounts for a node's initial state, which comes from operations before the run. */
   start(state: NodeState): void {
+    // The node that has applied the most has the newest values.
     const { lastApplied = 0 } = state;
     if (lastApplied > this.highestLastApplied) {
       this.highestLastApplied = lastApplied;
@@ -50,6 +55,7 @@ export class LinearizabilityMonitor {
     }
 
     for (const effect of effects) {
+      // An answer that is not `applied` only turns the client away, so its operation stays pending.
       if (effect.type !== 'answer' || !effect.applied || effect.result === undefined) continue;
       const history = this.historyByOperationId.get(operationIdOf(effect));
       const operation = history?.operations.get(operationIdOf(effect));
@@ -78,11 +84,11 @@ export class LinearizabilityMonitor {
       this.historyByKey.set(key, new KeyHistory({ ...initialWrite, result: value }));
     }
 
-    // A retry of a command from before the run is not a new operation. Filing its ID under a
-    // placeholder history makes the monitor ignore both the retry and its answer.
     for (const [client, { sequence }] of Object.entries(sessions)) {
       const id = operationIdOf({ client, sequence });
-      this.historyByOperationId.set(id, this.getOrCreateHistory(''));
+      this.idsFromBeforeRun.add(id);
+      // Another node's initial log may have shown this command as pending. Ignore its answer, too.
+      this.historyByOperationId.delete(id);
     }
   }
 
@@ -94,7 +100,7 @@ export class LinearizabilityMonitor {
 
   private invokeUnlessKnown(operation: Operation): void {
     const id = operationIdOf(operation);
-    if (this.historyByOperationId.has(id)) return;
+    if (this.historyByOperationId.has(id) || this.idsFromBeforeRun.has(id)) return;
 
     const history = this.getOrCreateHistory(historyKeyOf(operation.command));
     this.historyByOperationId.set(id, history);

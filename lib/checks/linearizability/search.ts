@@ -59,7 +59,9 @@ class LinearizationSearch {
   private readonly operations: readonly Operation[];
   private readonly answeredCount: number;
   private readonly firstFree: number;
+  /** For each answer, the operations that may come next while it is the first unexplained one. */
   private readonly candidatesByAnswer: readonly (readonly number[])[];
+  /** For each pending operation, the previous pending operation with the same command. */
   private readonly equivalents: readonly (number | undefined)[];
   private readonly states: KeyStates;
   /** For each situation that the search has reached, each `assumed` with which it got there. */
@@ -139,8 +141,11 @@ class LinearizationSearch {
     const equivalent = this.equivalents[number];
     if (equivalent !== undefined && !parent.assumed.includes(equivalent)) return false;
 
-    const hasEnded = (operation.answered ?? Infinity) < parent.latestInvocation;
-    return number < this.firstFree || !hasEnded;
+    const isFree = number >= this.firstFree;
+    if (!isFree) return true;
+
+    // A free operation can't follow an operation that was invoked after it had ended.
+    return (operation.answered ?? Infinity) >= parent.latestInvocation;
   }
 
   private extend(
@@ -211,7 +216,9 @@ function listCandidates(
   byInvocation.sort((a, b) => a.operation.invoked - b.operation.invoked);
 
   let invokedCount = 0;
+  // The operations that were invoked by the current answer's time, and not answered before it.
   let open: readonly number[] = [];
+  // The latest invocation of the operations with earlier answers, which are linearized by then.
   let latestInvocation = -Infinity;
   return answered.map(({ invoked, answered: answerTime = 0 }, answerNumber) => {
     const newlyInvoked: number[] = [];
@@ -220,12 +227,15 @@ function listCandidates(
       if (!next || next.operation.invoked > answerTime) break;
       newlyInvoked.push(next.number);
     }
+
+    // Answered operations are numbered by time of answer, so a lower number was answered earlier.
     const stillOpen = open.filter((number) => number >= answerNumber);
     open = [...stillOpen, ...newlyInvoked].sort((a, b) => a - b);
 
     const freePositions = listInProgress(free, latestInvocation, answerTime);
     latestInvocation = Math.max(latestInvocation, invoked);
-    return [...open, ...freePositions.map((position) => byInvocation.length + position)];
+    const firstFree = byInvocation.length;
+    return [...open, ...freePositions.map((position) => firstFree + position)];
   });
 }
 
@@ -300,6 +310,7 @@ class KeyStates {
   /** The state after an operation; undefined if its recorded result is impossible in this state. */
   after(state: number, operation: number): number | undefined {
     const key = state * this.operations.length + operation;
+    // The cache also holds undefined, for an impossible result. Only then is `has` needed.
     const cached = this.successors.get(key);
     if (cached !== undefined || this.successors.has(key)) return cached;
 
@@ -313,12 +324,13 @@ class KeyStates {
   }
 
   private numberOf(state: KeyValues): number {
+    // The store has at most the one key that these operations use.
     const [value] = Object.values(state);
     const cached = this.numbers.get(value);
     if (cached !== undefined) return cached;
 
-    // Appending can't turn a value into one of `values` unless it is a prefix of it, so all other
-    // values are equivalent.
+    // A value is "unobserved" if it is no prefix of any of `values`. No append can then make it
+    // match an answer or a compare-and-set, so all unobserved values share one number.
     const isUnobserved = value !== undefined && !this.values.some((each) => each.startsWith(value));
     const representative = isUnobserved ? null : value;
     let number = this.numbers.get(representative);

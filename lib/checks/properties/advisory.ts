@@ -1,7 +1,8 @@
 // Checks habits of the reference solutions that Raft doesn't require. A node that does otherwise is
 // safe, so it only gets a note. A check returns two sentences that contradict each other, or
 // undefined if all is well (see ../property.ts). On a simulated disk, `synced` is what survives a
-// crash, and `latest` also has the writes that are not yet durable.
+// crash, and `latest` also has the writes that are not yet durable. A check gets one step of a
+// node, and under `unlessCrashed` also its state `before` that step.
 
 import { voteOf } from '../../meaning/fields.ts';
 import { messageField } from '../../meaning/messages.ts';
@@ -53,6 +54,7 @@ export const leaderWritesBeforeSending = everyStep({
   paper: 'thesis §10.2.1 allows either order; our own addition',
   says: 'A leader has an entry on its disk before it sends the entry to a follower.',
   isAboutDisks: true,
+  // For each message, this gets the sender's state in memory, and what is durable at the send.
   breaks: watchWritesBeforeSends((message, memory, saved) => {
     const { lastIndex } = logOf(saved);
     const lastIndexSent = lastIndexSentIn(message);

@@ -51,6 +51,8 @@ export const replicationHasNoLivelock = everyStep({
       if (event?.type !== 'AppendEntriesReply' || !isMessage(event) || !received) return undefined;
 
       // Skip rejections. If they never end, the leader fails a liveness goal that needs log repair.
+      // A design may omit `success: false`, so once any reply has had that field, a reply without
+      // it counts as a rejection.
       if (successOf(event) !== undefined) usesSuccess = true;
       if (usesSuccess && mayBeRejection(event)) return undefined;
 
@@ -59,6 +61,8 @@ export const replicationHasNoLivelock = everyStep({
       const nextRequest = findAppendEntriesTo(follower.id, effects);
       if (!nextRequest) return undefined;
 
+      // `previous` exists if the request was itself sent in answer to a reply. This round trip is
+      // fruitless if both nodes are no further now than they were at that reply.
       const previous = request && followUps.get(request);
       const isFruitless =
         previous &&
@@ -132,17 +136,19 @@ export const nextIndexIsInRange = everyStep({
       const range = `the next entry of ${node} has index ${logOf(state).lastIndex + 1}, and the first has index 1`;
       const has = `${node} has nextIndex ${nextIndex} for ${peer}`;
 
-      // Only this follower's reply may move nextIndex out of range. The leader then gets time to
-      // recover.
+      // If this follower's reply has moved nextIndex out of range, the leader gets time to recover.
+      // If any other event has, that is a violation at once.
       const isPeerReply = event?.type === 'AppendEntriesReply' && received?.sender.id === peer;
-      if (!isPeerReply && before.nextIndex?.[peer] !== nextIndex) return [range, has];
+      const hasJustChanged = before.nextIndex?.[peer] !== nextIndex;
+      if (hasJustChanged && !isPeerReply) return [range, has];
 
       const key = `${node} ${peer}`;
       const recovery: Recovery = recoveries.get(key) ?? { trips: 0, tripsAtSend: new WeakMap() };
       recoveries.set(key, recovery);
 
       const request = isPeerReply ? received.handled : undefined;
-      if (request && recovery.tripsAtSend.get(request) === recovery.trips) recovery.trips++;
+      const endsCurrentTrip = request && recovery.tripsAtSend.get(request) === recovery.trips;
+      if (endsCurrentTrip) recovery.trips++;
       for (const message of listSentMessages(effects)) {
         recovery.tripsAtSend.set(message, recovery.trips);
       }
@@ -161,6 +167,7 @@ export const nextIndexIsInRange = everyStep({
           const contradiction = checkOutOfRangeIndex(now, before, peer, nextIndex);
           if (contradiction) return contradiction;
         } else if (recoveries.size > 0) {
+          // nextIndex is in range, which ends any recovery. The size test only saves making a key.
           recoveries.delete(`${node} ${peer}`);
         }
       }

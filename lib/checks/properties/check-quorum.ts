@@ -1,6 +1,8 @@
 // Checks that a leader with CheckQuorum steps down if it stops hearing from a quorum. A property
 // has no clock, so it measures the silence by counting how often the leader's timers fire. A
-// configuration is a list of groups of voters: one group, or two during joint consensus.
+// configuration is a list of groups of voters: one group, or two during joint consensus. A check
+// gets a node's step (`now`) and its previous step (`before`), and returns two sentences that
+// contradict each other, or undefined if all is well.
 
 import type { NodeId, TimerName } from '../../node/contract.ts';
 import { isMessage, timeoutEvent, timerNames } from '../../node/contract.ts';
@@ -82,7 +84,8 @@ function checkRecentQuorum(
   firedTimer: TimerName,
 ): Contradiction | undefined {
   // The leader may measure time by any running timer, and a scripted run may delay some timers. So
-  // a voter is silent only if all of them have reached their limits.
+  // a voter is silent only if all of them have reached their limits. A step without `isRunning`
+  // doesn't show its timers, and then each of them may be running.
   const activeTimers = timerNames.filter(
     (timer) => timer === firedTimer || (isRunning?.(timer) ?? true),
   );
@@ -99,9 +102,14 @@ function checkRecentQuorum(
   if (!silentGroup) return undefined;
 
   const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
+
+  // Cite the step in which the leader should have stepped down: its last election timeout, if it
+  // runs that timer, and otherwise this step.
+  const runsElectionTimer = activeTimers.includes('election');
+  const dueStep = runsElectionTimer ? (leadership.lastElectionTimeoutStep ?? step) : step;
   return [
     {
-      step: activeTimers.includes('election') ? (leadership.lastElectionTimeoutStep ?? step) : step,
+      step: dueStep,
       says: `${node} has heard from no majority of the voters ${formatVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
     },
     `${node} has not stepped down in all that time`,

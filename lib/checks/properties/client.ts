@@ -36,7 +36,7 @@ export const linearizability = everyStep({
     const monitor = new LinearizabilityMonitor();
     let newestLeader: NodeState | undefined;
     /** The latest state of each node in which no read was waiting. */
-    const idleStates = new Map<NodeId, NodeState>();
+    const statesWithoutReads = new Map<NodeId, NodeState>();
 
     return (now, before) => {
       const { step, node, state } = now;
@@ -45,16 +45,20 @@ export const linearizability = everyStep({
       const isNewestLeader =
         state.role === 'leader' && (!newestLeader || termOf(state) > termOf(newestLeader));
       if (isNewestLeader) newestLeader = state;
-      const beforeReads = idleStates.get(node);
-      if (!hasWaitingReads(state)) idleStates.set(node, state);
+
+      // Look this up first, because a step that answers the last waiting read replaces it.
+      const stateBeforeReads = statesWithoutReads.get(node);
+      if (!hasWaitingReads(state)) statesWithoutReads.set(node, state);
 
       const counterexample = monitor.see(now);
       if (!counterexample) return undefined;
 
+      // `part` is a few operations that contradict each other. `unexplained` is the one among them
+      // whose result the others rule out.
       const { part: operations, unexplained, reason } = counterexample;
       const otherOperations = operations.filter((each) => each !== unexplained);
       const hasWaited = before && hasWaitingReads(before.state) && isRead(unexplained.command);
-      const staleRound = hasWaited ? describeStaleRound(now, beforeReads) : '';
+      const staleRound = hasWaited ? describeStaleRound(now, stateBeforeReads) : '';
       const reasonWithoutPeriod = reason.replace(/\.$/, '');
       return [
         describeLatestOperation(otherOperations),
@@ -84,13 +88,17 @@ const hasWaitingReads = (state: NodeState): boolean =>
  * A sentence to append if a read is answered on a reply to a round of heartbeats that is older than
  * the read. It needs the fields `waitingReads` and `round`, which not every node has.
  */
-function describeStaleRound({ node, event }: NodeStep, beforeReads: NodeState | undefined): string {
+function describeStaleRound(
+  { node, event }: NodeStep,
+  stateBeforeReads: NodeState | undefined,
+): string {
   if (!event || !isMessage(event)) return '';
-  if (!beforeReads || !('round' in beforeReads)) return '';
+  if (!stateBeforeReads || !('round' in stateBeforeReads)) return '';
 
   const round = Number(Reflect.get(event, 'round'));
   const isStale =
-    Reflect.get(event, 'term') === termOf(beforeReads) && round <= Number(beforeReads.round);
+    Reflect.get(event, 'term') === termOf(stateBeforeReads) &&
+    round <= Number(stateBeforeReads.round);
   if (!isStale) return '';
   return `. ${node} answered on ${event.from}'s reply to round ${round}, which began before the read arrived`;
 }
@@ -135,6 +143,7 @@ class ReferenceStateMachine {
    * entry was compacted before the run began, this first restores the snapshot that covers it.
    */
   nextEntry(state: NodeState, upTo: number): Entry | undefined {
+    // Look for a snapshot that is ahead of the model, and whose entries this node has discarded.
     const snapshot = this.committed.initialSnapshots.find(
       ({ lastIncludedIndex: end }) => end > this.index && end <= logOf(state).lastIncludedIndex,
     );
@@ -212,6 +221,7 @@ export const machineFollowsLog = everyStep({
       if (restarted || lost) models.delete(node);
       if (lost || !('machine' in state)) return undefined;
 
+      // Skip the comparison if neither lastApplied nor the machine has changed.
       const { lastApplied = 0 } = state;
       let model = models.get(node);
       const isSameMachine = before && Reflect.get(before.state, 'machine') === state.machine;
@@ -346,7 +356,8 @@ export const readsAreFresh = everyStep({
       for (const effect of effects) {
         if (effect.type !== 'answer' || !effect.applied || !isRead(effect.command)) continue;
 
-        const required = commitAtRequest.get(operationIdIn(effect) ?? '');
+        const id = operationIdIn(effect);
+        const required = id === undefined ? undefined : commitAtRequest.get(id);
         if (!required || lastApplied >= required.index) continue;
         return [required.fact, `${node} answers ${effect.command} with lastApplied ${lastApplied}`];
       }
@@ -371,7 +382,7 @@ export const votersHonorLeases = everyStep({
   needsHistory: true,
   watch() {
     /** Each node's latest reply to a leader, which is a promise not to vote for a while. */
-    const promises = new Map<NodeId, Fact & { readonly term: number }>();
+    const promisesNotToVote = new Map<NodeId, Fact & { readonly term: number }>();
     const successors = new TransferTargets();
 
     return (now, before) => {
@@ -381,28 +392,30 @@ export const votersHonorLeases = everyStep({
       const event = now.interrupted ?? now.event;
 
       // A node may measure the lease by any of its timers, and TimeoutNow counts as a timeout.
-      if (event?.type.includes('Timeout')) promises.delete(node);
+      if (event?.type.includes('Timeout')) promisesNotToVote.delete(node);
 
       for (const message of listSentMessages(now.effects)) {
-        const promise = promises.get(node);
+        const promise = promisesNotToVote.get(node);
         const term = messageTermOf(message, state);
 
         // A late vote in the leader's own term is allowed, because it can't elect anybody else.
         if (promise && isGrantedVote(message) && term !== promise.term) {
-          // A leadership transfer releases the voter from its promise.
+          // A leadership transfer releases the voter from its promise. The candidate may have been
+          // chosen by the leader that got the promise, or by the leader just before this election.
           const isForSuccessor =
             successors.has(message.to, promise.term) || successors.has(message.to, term - 1);
           if (!isForSuccessor) {
             return [{ step: promise.step, says: promise.says }, describeSentVote(message, state)];
           }
-          promises.delete(node);
+          promisesNotToVote.delete(node);
         }
 
-        // A reply to AppendEntries makes a new promise, unless its term differs from the request's.
+        // A reply to AppendEntries makes a new promise, unless it rejects a leader of another term.
         if (message.type !== 'AppendEntriesReply' || !event || !isMessage(event)) continue;
-        if (term !== messageTermOf(event, now.received?.sender ?? state)) continue;
+        const leaderTerm = messageTermOf(event, now.received?.sender ?? state);
+        if (term !== leaderTerm) continue;
         const says = `${node} answers ${message.to}, the leader of term ${term}`;
-        promises.set(node, { step, says, term });
+        promisesNotToVote.set(node, { step, says, term });
       }
       return undefined;
     };

@@ -3,6 +3,7 @@
 // if all is well (see ../property.ts). `received.sender` is the sender's state at the time of
 // sending, and `lost` is the state that a node would have reached, had it not crashed during the
 // step. A node "resigns" if it stops leading because it is outside its own configuration (§6).
+// `before` is the node's previous step; `unlessCrashed` passes only that step's state.
 
 import type { NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
@@ -50,6 +51,7 @@ export const followersNeverCommitAhead = everyStep({
       const highestAllowed = Math.max(oldCommitIndex, heardIndex, lastSnapshotIndex(before));
       if (commitIndex <= highestAllowed) return undefined;
 
+      // This is a violation. The rest only chooses its wording.
       const commitsSnapshot =
         event.type === 'InstallSnapshot' && lastSnapshotIndex(state) === commitIndex;
       if (received && commitsSnapshot) {
@@ -84,6 +86,7 @@ export const allowBufferedEntries = (check: Watch) => (): Watch => {
 
     const log = logOf(state);
     const leaderLog = leaderLogsByTerm.get(termOf(state));
+    // `firstDifference` is past the end of a log exactly if that log is a prefix of the other.
     const hasNewEntries = log.firstDifference(logOf(before.state)) <= log.lastIndex;
     const isPrefixOfLeaderLog = leaderLog && log.firstDifference(leaderLog) > log.lastIndex;
     return hasNewEntries && isPrefixOfLeaderLog ? undefined : contradiction;
@@ -110,7 +113,8 @@ export const onlyLeadersCreateEntries = everyStep({
     if (before.state.role === 'leader' && termOf(before.state) >= lastTerm) return undefined;
     if (hasResigned(before.state, state)) return undefined;
 
-    // A candidate may have won and stepped down at once, which neither of its two states shows.
+    // This is a violation, and the rest only chooses its wording. A candidate may have won and
+    // stepped down at once, which neither of its two states shows.
     const term = termOf(state);
     const mayHaveLedBriefly =
       before.state.role === 'candidate' &&
@@ -167,6 +171,7 @@ export const entriesComeFromLeaders = everyStep({
       const hasLed = state.role === 'leader' || (before && hasResigned(before.state, state));
       if (hasLed) leaders.add(`${node} ${term}`);
 
+      // A leader may send entries, and then step down into a newer term in the same step.
       if (!before || before.state.role === 'leader') return undefined;
       if (leaders.has(`${node} ${term}`)) return undefined;
 

@@ -27,6 +27,7 @@ export const onlyMatchingEntriesCommit = everyStep({
     if (commitIndex <= (before.commitIndex ?? 0)) return undefined;
     if (!received || !isFromLeader(now)) return undefined;
 
+    // Only the log of a leader that is not stale says which entries are right.
     const { sender } = received;
     if (sender.role !== 'leader' || termOf(sender) < termOf(before)) return undefined;
 
@@ -72,6 +73,7 @@ export const heartbeatsGetConsistencyCheck = everyStep({
       // A message that omits `entries` counts as a heartbeat. If it has entries under another name,
       // they are an extra field, which excuses it below.
       const entries = 'entries' in event ? messageEntriesOf(event) : [];
+      // If `entries` is not a list, we can't tell whether this is a heartbeat.
       if (!entries) return undefined;
       if (entries.length > 0) {
         for (const extra of listExtraFields(event)) extrasSeenWithEntries.add(extra);
@@ -81,8 +83,10 @@ export const heartbeatsGetConsistencyCheck = everyStep({
       const index = messageField(event, 'prevLogIndex');
       const term = messageField(event, 'prevLogTerm');
       if (typeof index !== 'number' || typeof term !== 'number') return undefined;
-      if (logOf(before).mayHold(index, term)) return undefined;
+      const passesConsistencyCheck = logOf(before).mayHold(index, term);
+      if (passesConsistencyCheck) return undefined;
 
+      // Excuse a heartbeat that has a field that may mark it as needing no check.
       const mayBeExempt = listExtraFields(event).some((extra) => !extrasSeenWithEntries.has(extra));
       if (mayBeExempt) return undefined;
 

@@ -35,7 +35,10 @@ export const matchIndexIsReplicated = everyStep({
      */
     const initialMatchIndex = new Map<NodeId, NodeState['matchIndex']>();
 
-    /** Checks one leader against one follower. `now` is the step that changed one of the two. */
+    /**
+     * Checks a leader's latest step against a follower's. `now` is the step that has just changed
+     * one of the two nodes, and `before` is the previous step of that node.
+     */
     const checkPair = (leader: NodeStep, followerId: NodeId, now: NodeStep, before?: NodeStep) => {
       const matchIndex = leader.state.matchIndex?.[followerId] ?? 0;
       if (matchIndex === 0) return undefined;
@@ -48,13 +51,16 @@ export const matchIndexIsReplicated = everyStep({
       if ((follower.state.currentTerm ?? 0) > (leader.state.currentTerm ?? 0)) return undefined;
       if (mayMatchUpTo(matchIndex, logOf(leader.state), logOf(follower.state))) return undefined;
 
-      const followerBefore = followerId === now.node && now.event ? before?.state : undefined;
+      const isFollowerStep = followerId === now.node && now.event !== undefined;
+      const followerBefore = isFollowerStep ? before?.state : undefined;
       return reportFalseMatchIndex(matchIndex, leader, follower, followerBefore);
     };
 
     return (now, before) => {
       const { node, state } = now;
       latestSteps.set(node, now);
+
+      // Every step overwrites this until the node leads, so the step that elects it is the last.
       if (before && !isLeaderInSameTerm(before.state, state)) {
         initialMatchIndex.set(node, state.matchIndex);
       }
@@ -86,10 +92,9 @@ export const matchIndexIsReplicated = everyStep({
  * can't be compared, so it is assumed to match.
  */
 function mayMatchUpTo(index: number, leaderLog: Log, followerLog: Log): boolean {
-  const isCompacted =
-    index < Math.max(leaderLog.lastIncludedIndex, followerLog.lastIncludedIndex) &&
-    index <= Math.min(leaderLog.lastIndex, followerLog.lastIndex);
-  if (isCompacted) return true;
+  const isCompacted = index < Math.max(leaderLog.lastIncludedIndex, followerLog.lastIncludedIndex);
+  const doBothReachIndex = index <= Math.min(leaderLog.lastIndex, followerLog.lastIndex);
+  if (isCompacted && doBothReachIndex) return true;
 
   const term = followerLog.termAt(index);
   return term !== undefined && leaderLog.termAt(index) === term;
@@ -137,6 +142,7 @@ export const nextIndexAfterMatchIndex = everyStep({
   breaks({ node, state: { role, peers, nextIndex, matchIndex } }) {
     if (role !== 'leader' || !nextIndex || !matchIndex) return undefined;
 
+    // A peer without a nextIndex passes, and a missing matchIndex counts as 0.
     const peer = peers.find((id) => (nextIndex[id] ?? Infinity) <= (matchIndex[id] ?? 0));
     if (peer === undefined) return undefined;
 
@@ -158,7 +164,9 @@ export const acknowledgmentsAdvanceNextIndex = everyStep({
 
     const peer = peers.find((id) => {
       const index = matchIndex[id] ?? 0;
-      return index > (oldMatchIndex?.[id] ?? 0) && (nextIndex[id] ?? Infinity) <= index;
+      const hasMatchIndexRisen = index > (oldMatchIndex?.[id] ?? 0);
+      // A peer without a nextIndex passes.
+      return hasMatchIndexRisen && (nextIndex[id] ?? Infinity) <= index;
     });
     if (peer === undefined) return undefined;
 
@@ -311,6 +319,7 @@ export const commitNeedsOwnTerm = everyStep({
   paper: '§5.4.2, Fig. 2 Leaders 4',
   says: 'Entries of older terms are committed only together with one of the current term.',
   watch() {
+    /** The current commitIndex of each node. */
     const commitIndexes = new Map<NodeId, number>();
     /**
      * The highest commitIndex of the leaders that each node has heard from. It may commit that far

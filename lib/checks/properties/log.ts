@@ -2,7 +2,9 @@
 // stored, committed, or applied. They look only at what a step changed, so the cost of a typical
 // step doesn't grow with the log. With `claimsAgree`, each step `shows` claims such as "the command
 // applied at 3 is x=1". Two claims contradict each other if they have the same `about` and a
-// different `is`, unless `contradicted` decides otherwise. See ../property.ts.
+// different `is`, unless `contradicted` decides otherwise. See ../property.ts. `before` is the same
+// node's previous step. With `everyStep`, `breaks` returns two sentences that contradict each
+// other, or undefined if all is well.
 
 import { configurationOf } from '../../meaning/fields.ts';
 import { Log, logOf } from '../../node/log.ts';
@@ -117,16 +119,21 @@ export const leaderCompleteness = claimsAgree<LeaderClaim>({
     );
     if (!knownClaim) return undefined;
 
-    // The new claim is either the election or the commit.
-    const later = claim.logAtElection
-      ? `${claim.says} without the entry at index ${knownClaim.lastCommit?.index}${describeConflictingConfiguration(claim, knownClaim)}`
-      : `${claim.says}, which the leader of term ${knownClaim.term} lacked when it was elected`;
+    // One of the two claims is the election, and the other is the commit. Either may be the new
+    // one. The report shows the known claim (`by`) first, and then the sentence `later`.
+    if (claim.logAtElection) {
+      const configuration = describeConflictingConfiguration(claim, knownClaim);
+      const later = `${claim.says} without the entry at index ${knownClaim.lastCommit?.index}${configuration}`;
+      return { by: knownClaim, later };
+    }
+    const later = `${claim.says}, which the leader of term ${knownClaim.term} lacked when it was elected`;
     return { by: knownClaim, later };
   },
 });
 
 function buildElectionClaim(leader: string, term: number, log: Log): LeaderClaim {
   const { lastIncludedIndex } = log;
+  // These are the entries that the log still has, so the first is at lastIncludedIndex + 1.
   const entries = log.entriesFrom(1);
   const terms = entries.map((entry) => entry.term);
   const configPosition = entries.findLastIndex(configurationOf);
@@ -181,7 +188,8 @@ export function describeLogBehindSnapshot({
   const { lastApplied = 0, snapshot } = state;
   const { lastIndex } = logOf(state);
   const snapshotIndex = snapshot?.lastIncludedIndex ?? 0;
-  if (Math.min(lastApplied, snapshotIndex) <= lastIndex) return undefined;
+  const lastAppliedOfSnapshot = Math.min(lastApplied, snapshotIndex);
+  if (lastAppliedOfSnapshot <= lastIndex) return undefined;
 
   let verb = 'has';
   if (restarted) verb = 'restarts with';

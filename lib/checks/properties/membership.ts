@@ -31,9 +31,8 @@ import {
 } from '../steps.ts';
 
 /**
- * The latest configuration in a log up to `upTo`, or else the snapshot's, with its index. A log may
- * keep entries that its snapshot covers. If such an entry after `upTo` is a configuration, the
- * snapshot's configuration is too new, and none is returned.
+ * Finds the latest configuration entry up to index `upTo`. If the log has none, this falls back on
+ * the snapshot's configuration, and gives the last discarded index as its index.
  */
 function findLatestConfiguration(
   log: Log,
@@ -45,8 +44,10 @@ function findLatestConfiguration(
     if (configuration) return { index, configuration };
   }
 
-  const coveredCount = (snapshot?.lastIncludedIndex ?? 0) - upTo;
-  const isSnapshotTooNew = log.entriesFrom(upTo + 1, coveredCount).some(configurationOf);
+  // A log may keep entries that its snapshot covers, so the snapshot may reach past `upTo`. If an
+  // entry in that stretch changes the voters, the snapshot doesn't show the voters at `upTo`.
+  const countPastUpTo = (snapshot?.lastIncludedIndex ?? 0) - upTo;
+  const isSnapshotTooNew = log.entriesFrom(upTo + 1, countPastUpTo).some(configurationOf);
   return {
     index: log.lastIncludedIndex,
     configuration: isSnapshotTooNew ? undefined : configurationOf(snapshot),
@@ -143,6 +144,7 @@ export const oneChangeAtATime = everyStep({
   breaks: checkAppendedConfigurations(({ leader, index, next, previous }) => {
     const log = logOf(leader);
     const { id, commitIndex = 0, currentTerm, snapshot } = leader;
+    // The step may have committed the new entry as well, but only the entries before it count.
     const lastCommit = Math.min(commitIndex, index - 1);
     const previousChange = findLatestConfiguration(log, snapshot, index - 1);
     if (previousChange.index > lastCommit) {
@@ -207,14 +209,15 @@ export const leaderStaysUntilRemoved = everyStep({
 
       const { configuration, commitIndex = 0 } = state;
       const stepsDown = state.role !== 'leader';
-      const mustExplain =
+      // Decide this first, because a heartbeat makes us forget the older interval.
+      const stepsDownDespiteQuorum =
         stepsDown && configuration && !mayHaveLostQuorum(event, configuration, contacts);
 
       if (event.type === 'HeartbeatTimeout') {
         contacts.inIntervalBefore = contacts.sinceHeartbeat;
         contacts.sinceHeartbeat = new Set();
       }
-      if (!mustExplain) return undefined;
+      if (!stepsDownDespiteQuorum) return undefined;
 
       // A leader that is a voter may step down at any time.
       if (configuration.flat().includes(node)) return undefined;
@@ -302,10 +305,13 @@ export const snapshotHoldsMembers = everyStep({
       const { lastIncludedIndex: upTo, lastIncludedTerm, configuration } = snapshot;
       const log = logOf(before.state);
       const end = `${upTo} ${lastIncludedTerm}`;
-      const expected =
-        log.termAt(upTo) === lastIncludedTerm
-          ? findLatestConfiguration(log, before.state.snapshot, upTo).configuration
-          : votersByEnd.get(end);
+
+      // If the node had the snapshot's last entry, its old log shows the right voters. Otherwise,
+      // it has received the snapshot, and we use what the log of the snapshot's maker showed.
+      const hadLastEntry = log.termAt(upTo) === lastIncludedTerm;
+      const expected = hadLastEntry
+        ? findLatestConfiguration(log, before.state.snapshot, upTo).configuration
+        : votersByEnd.get(end);
       if (!state.configuration || !expected) return undefined;
       votersByEnd.set(end, expected);
 
@@ -359,6 +365,7 @@ export const newVotersHaveCaughtUp = everyStep({
       const { node, state, event } = now;
       logs.set(node, logOf(state));
 
+      // An event with `voters` asks the node to change the membership to those voters.
       if (before && event && 'voters' in event) {
         for (const voter of event.voters) {
           const key = `${node} ${state.currentTerm} ${voter}`;
@@ -394,8 +401,9 @@ export const candidatesDoNotDisruptLeader = everyStep({
       const previous = before.state;
       if (previous.currentTerm === state.currentTerm) return undefined;
 
-      // If the node has no field `hearsLeader`, we infer the contact from its timers, unless it may
-      // be measuring the time with a heartbeat timer.
+      // Trust the node's own field `hearsLeader`, if it has one. Otherwise, use `contact.follows`,
+      // which is inferred from its election and contact timeouts. That inference may be wrong for a
+      // node that runs a heartbeat timer, since it could measure the leader's silence by that.
       const hearsLeader = previous.hearsLeader ?? (contact?.follows && !isRunning?.('heartbeat'));
       if (!hearsLeader && previous.role !== 'leader') return undefined;
 
@@ -477,13 +485,13 @@ function checkQuorumByMatchIndex(
   // The step that commits a joint configuration may also end it, but both groups have to store it
   // first.
   const { configuration: oldConfiguration = [], commitIndex: oldCommitIndex = 0 } = before.state;
-  const jointIndex =
-    oldConfiguration.length > 1
-      ? findLatestConfiguration(logOf(before.state), before.state.snapshot).index
-      : 0;
-  const commitsJointEntry = oldCommitIndex < jointIndex && jointIndex <= commitIndex;
-  if (commitsJointEntry && !isMajority(oldConfiguration, findReplicas(jointIndex))) {
-    return reportTooFewReplicas(jointIndex, before.state);
+  const wasJoint = oldConfiguration.length > 1;
+  if (wasJoint) {
+    const jointIndex = findLatestConfiguration(logOf(before.state), before.state.snapshot).index;
+    const commitsJointEntry = oldCommitIndex < jointIndex && jointIndex <= commitIndex;
+    if (commitsJointEntry && !isMajority(oldConfiguration, findReplicas(jointIndex))) {
+      return reportTooFewReplicas(jointIndex, before.state);
+    }
   }
 
   if (isQuorumInStep(findReplicas(commitIndex), now, before)) return undefined;

@@ -48,8 +48,8 @@ export const persistedBeforePromised = everyStep({
   paper: '§5, Fig. 2 Persistent state',
   says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
   isAboutDisks: true,
-  breaks: watchWritesBeforeSends((message, memory, saved, before) => {
-    if (promisesNothing(message, memory, before ?? memory)) return undefined;
+  breaks: watchWritesBeforeSends((message, memory, saved, stateBefore) => {
+    if (promisesNothing(message, memory, stateBefore ?? memory)) return undefined;
     return describeMissingState(message, memory, saved);
   }),
 });
@@ -136,6 +136,8 @@ function describeMissingVote(
   memory: NodeState,
   saved: Saved,
 ): string | undefined {
+  // A candidate's request and a leader's AppendEntries rely on the sender's vote for itself, and a
+  // granted vote relies on its vote for the recipient.
   const { type, from, to } = message;
   const reliesOnVoteForItself =
     type === 'RequestVote' || (type === 'AppendEntries' && memory.votedFor === from);
@@ -151,12 +153,11 @@ function describeMissingVote(
 
 function describeMissingLog(message: Message, memory: NodeState, saved: Saved): string | undefined {
   const { type } = message;
-  const acknowledges =
-    (type === 'AppendEntriesReply' && successOf(message)) ||
-    // A leader only ever refuses a snapshot, and may still be writing its own entries (thesis
-    // §10.2.1).
-    (type === 'InstallSnapshotReply' && memory.role !== 'leader');
-  if (!acknowledges) return undefined;
+  const acknowledgesEntries = type === 'AppendEntriesReply' && successOf(message);
+  // Figure 13's reply has no `success`, so any reply counts, except a leader's. A leader only ever
+  // refuses a snapshot, and may still be writing its own entries (thesis §10.2.1).
+  const acknowledgesSnapshot = type === 'InstallSnapshotReply' && memory.role !== 'leader';
+  if (!acknowledgesEntries && !acknowledgesSnapshot) return undefined;
 
   const inMemory = logOf(memory);
   const onDisk = recoverLog(saved);
@@ -245,7 +246,8 @@ export const startsFromDisk = everyStep({
 function checkRecoveredLog(node: NodeId, log: Log, saved: Saved): Contradiction | undefined {
   const savedLog = logOf(saved);
   const index = log.firstDifference(savedLog);
-  if (log.lastIndex === savedLog.lastIndex && index > log.lastIndex) return undefined;
+  const areLogsEqual = log.lastIndex === savedLog.lastIndex && index > log.lastIndex;
+  if (areLogsEqual) return undefined;
 
   // The logs may differ if the node crashed after it wrote a snapshot, and before it discarded the
   // log that the snapshot replaces.
@@ -303,6 +305,7 @@ export const entriesStayOnDisk = everyStep({
     if (!diskBefore || diskBefore === diskAfter) return undefined;
 
     const log = logOf(now.lost ?? now.state);
+    // The step keeps the durable entries that its final log still has. Compaction may remove them.
     const lastKeptIndex = logOf(diskBefore.synced).firstDifference(log) - 1;
     if (lastKeptIndex <= log.lastIncludedIndex) return undefined;
 
@@ -336,6 +339,7 @@ export const voteStaysOnDisk = everyStep({
     if (now.diskBefore?.latest.votedFor !== votedFor) return undefined;
 
     for (const { disk } of listSyncedWrites(now)) {
+      // Once the next term is durable, the old vote may go.
       if (disk.currentTerm !== currentTerm) return undefined;
       if (disk.votedFor === votedFor) continue;
       return [
@@ -388,6 +392,7 @@ export const logOnDiskIsInOrder = everyStep({
       const log = logOf(disk);
       const lastWrittenIndex = from + entries.length - 1;
       const term = log.termAt(lastWrittenIndex) ?? 0;
+      // If no entry follows the written ones, the two terms are taken to be equal.
       const nextTerm = log.termAt(lastWrittenIndex + 1) ?? term;
       if (nextTerm >= term) continue;
 

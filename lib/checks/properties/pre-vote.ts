@@ -67,6 +67,7 @@ export const preVotesPredictVotes = everyStep({
   watch() {
     const successors = new TransferTargets();
 
+    // `voter` is the node's state before it handles the request.
     const checkReply = unlessCrashed(({ event, received, effects, state, contact }, voter) => {
       if (!received || !event || !isPreVote(event)) return undefined;
 
@@ -79,7 +80,8 @@ export const preVotesPredictVotes = everyStep({
       if (isGranted === undefined) return undefined;
       if (!isGranted) return checkRefusal(voter, candidate, contact);
 
-      // A newer term or a leadership transfer means that the leader needs no protection.
+      // The voter's leader needs no protection if the voter has just adopted a newer term, or if a
+      // leadership transfer has chosen either the candidate or the voter as the successor.
       const isLeaderOutgoing =
         termOf(state) > termOf(voter) ||
         successors.has(candidate.id, termOf(candidate)) ||
@@ -161,7 +163,7 @@ export const stalePreVotesAreRefused = everyStep({
     const asks = `${sender.id} was in term ${termOf(sender)} when it asked, and ${before.id} is in term ${termOf(before)}`;
     if (findVoteGranted(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
 
-    // A node that hears from a leader leaves it to the leader to tell the candidate.
+    // A node that leads or hears from a leader leaves it to the leader's messages to tell the term.
     if (contact?.hears || before.role === 'leader') return undefined;
 
     if (sendsCurrentTerm(before, sender, effects)) return undefined;
@@ -196,6 +198,7 @@ export const electionsNeedPreVotes = everyStep({
      */
     let usesPreVote = false;
 
+    /** Ends, begins, or adds a grant to the node's round. `term` is its term before the step. */
     const trackRound = (
       { step, node, event, received, state, effects }: NodeStep,
       term: number,
@@ -217,7 +220,8 @@ export const electionsNeedPreVotes = everyStep({
 
       const grants = grantsByNode.get(node);
       if (grants && received?.asked && isGrantedPreVote(event)) {
-        // `asked` is this node's own state when it sent the request.
+        // `asked` is this node's own state when it sent the request. Replies may arrive out of
+        // order, so keep the newest term.
         grants.set(event.from, Math.max(grants.get(event.from) ?? 0, termOf(received.asked)));
       }
     };
@@ -235,6 +239,7 @@ export const electionsNeedPreVotes = everyStep({
       const needsPreVotes = event?.type === 'ElectionTimeout' || isGrantedPreVote(event);
       if (!needsPreVotes) return undefined;
 
+      // Only a grant to a request from the term that the node is now leaving counts.
       const grants = grantsByNode.get(node);
       const voters = new Set<NodeId>();
       for (const [voter, requestTerm] of grants ?? []) {

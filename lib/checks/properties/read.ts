@@ -29,8 +29,8 @@ export const readsAreConfirmed = everyStep({
     const unconfirmedReads = new Map<string, { readonly node: NodeId; readonly since: number }>();
     const confirmedReads = new Set<string>();
     const replies = new ReplyTracker();
-    const loggedIdsAt = trackLoggedCommands();
-    const leaseReadIn = trackNewLeaseReads();
+    const updateLoggedIds = trackLoggedCommands();
+    const recordNewLeaseRead = trackNewLeaseReads();
 
     /**
      * The node itself, and the voters that have replied to what it sent in step `since` or later.
@@ -42,6 +42,7 @@ export const readsAreConfirmed = everyStep({
 
     const recordNewRead = ({ step, node, event }: NodeStep) => {
       const request = clientRequestIn(event);
+      // A request's `read` names the method that it asks for: 'index' (ReadIndex) or 'lease'.
       if (request?.read !== 'index' || !isRead(request.command)) return;
 
       const key = `${node} ${operationIdOf(request)}`;
@@ -76,7 +77,8 @@ export const readsAreConfirmed = everyStep({
       const read = unconfirmedReads.get(`${node} ${operationIdOf(answer)}`);
       if (!read) return undefined;
 
-      // A sole voter lacks nobody's reply, but it has to lead.
+      // Answering an unconfirmed read is a violation, so the rest only chooses its wording. A sole
+      // voter has a quorum without any reply. Its read is unconfirmed only if it was not leading.
       const confirmers = findConfirmers(read.since, now, before);
       if (isQuorumInStep(confirmers, now, before)) {
         return [`${node} did not lead before this step`, `${node} answers ${answer.command}`];
@@ -93,8 +95,11 @@ export const readsAreConfirmed = everyStep({
     };
 
     return (now, before) => {
-      const loggedIds = loggedIdsAt(now, before);
-      const leaseReadId = leaseReadIn(now);
+      // These are the commands that have entered any log, and the lease read that arrives now.
+      const loggedIds = updateLoggedIds(now, before);
+      const leaseReadId = recordNewLeaseRead(now);
+
+      // Confirm before looking at answers: a reply may confirm a read that this same step answers.
       replies.recordArrival(now);
       recordNewRead(now);
       confirmReads(now, before);
@@ -136,8 +141,12 @@ interface MessageTiming {
  */
 class ReplyTracker {
   private readonly timings = new WeakMap<Message, MessageTiming>();
-  /** The highest `sentIn` and `acknowledges` of the messages that arrived, by `receiver sender`. */
+  /**
+   * The highest `sentIn` of the messages that have arrived, by `receiver sender`. The default is
+   * step 0, the start of the run, which is before any read.
+   */
   private readonly latestSentIn = new Map<string, number>();
+  /** The same for `acknowledges`. */
   private readonly latestAcknowledged = new Map<string, number>();
 
   recordSend({ step, node }: NodeStep, message: Message): void {
@@ -175,15 +184,15 @@ export const waitingReadsAreRefused = everyStep({
   watch() {
     /** By node and client: the latest unanswered read that the node received as the leader. */
     const waiting = new Map<NodeId, Map<string | undefined, WaitingRead>>();
-    const loggedIdsAt = trackLoggedCommands();
+    const updateLoggedIds = trackLoggedCommands();
 
     return (now, before) => {
-      const loggedIds = loggedIdsAt(now, before);
+      const loggedIds = updateLoggedIds(now, before);
       const { step, node, state, event, effects = [] } = now;
       const reads = waiting.get(node) ?? new Map<string | undefined, WaitingRead>();
       waiting.set(node, reads);
 
-      // A crash excuses a node from answering.
+      // A step without an event is a crash or a start, which excuses the node from answering.
       if (!event) reads.clear();
 
       const request = clientRequestIn(event);

@@ -120,6 +120,7 @@ export const snapshotIsApplied = everyStep({
       const { step, node, state, effects = [], restarted } = now;
       const { snapshot, lastApplied = 0 } = state;
 
+      // A node that has yet to load its snapshot must not apply the entries that it has discarded.
       const earlierLoad = pendingLoads.get(node);
       const discardedApply = effects
         .filter((each) => each.type === 'apply')
@@ -128,6 +129,7 @@ export const snapshotIsApplied = everyStep({
         return [earlierLoad.since, `${node} applies the discarded entry ${discardedApply.index}`];
       }
 
+      // A pending load ends when the node catches up. After a restart, its count begins anew.
       const isBehind = snapshot && lastApplied < snapshot.lastIncludedIndex;
       if (!isBehind || restarted) pendingLoads.delete(node);
       if (!isBehind) return undefined;
@@ -195,6 +197,7 @@ export const snapshotMatchesAppliedState = claimsAgree({
   paper: '§7, §8, thesis §6.3',
   says: 'Nodes that have applied the same entries, one by one or with a snapshot, have the same state and the same sessions.',
   shows({ node, state, lost }, before) {
+    // `lost` is set if the node crashed during the step.
     if (lost) return [];
 
     const claims: ValueClaim[] = [];
@@ -291,8 +294,8 @@ export const snapshotsReplaceConflicts = everyStep({
     const hasLaterEntries = lastIndex !== lastIncludedIndex;
     if (!hasLaterEntries) return undefined;
 
-    // Excuse entries that the leader sent with its snapshot. By Log Matching, the old log has none
-    // of them.
+    // Excuse entries that the leader sent with its snapshot. They are in the sender's log, and by
+    // Log Matching, the old log has none of them.
     const areNew = oldLog.termAt(lastIncludedIndex + 1) !== log.termAt(lastIncludedIndex + 1);
     if (areNew && received && logOf(received.sender).mayHold(lastIndex, log.lastTerm)) {
       return undefined;
@@ -327,8 +330,8 @@ export const repliesDoNotMultiplyChunks = everyStep({
         const isSameChunk = previous?.chunk === chunk;
 
         if (event?.type !== 'InstallSnapshotReply') {
-          // A leader that has sent another chunk in between, as when it starts over, has to send
-          // the recorded chunk again.
+          // Only a chunk that answers a reply is checked or recorded. But if the leader sends a
+          // different chunk unasked, as when it starts over, it may later repeat the recorded one.
           if (!isSameChunk) latestChunks.delete(link);
           continue;
         }
@@ -355,8 +358,8 @@ export const oldSnapshotsChangeNothing = everyStep({
   says: 'A node that has applied more than a snapshot holds keeps the state of its state machine if the snapshot arrives again.',
   watch() {
     /**
-     * The fields that hold the state machine, recognized by being equal to a snapshot that was just
-     * taken or installed.
+     * A design may keep its state machine in a field of any name. So these are the fields that were
+     * equal to a snapshot's machine when a node had just taken or installed that snapshot.
      */
     let machineFields: readonly string[] = [];
 
@@ -374,6 +377,7 @@ export const oldSnapshotsChangeNothing = everyStep({
           .map(([name]) => name);
       }
 
+      // Only a node that had applied more than the snapshot holds can be rolled back by it.
       const { lastApplied = 0 } = before;
       if (event?.type !== 'InstallSnapshot' || lastApplied <= lastIncludedIndex) return undefined;
 

@@ -82,17 +82,20 @@ export const appliesInOrder = everyStep({
       const isExternal = !('machine' in state);
       const snapshotIndex = lastSnapshotIndex(state);
 
-      // After a restart, an external state machine starts from the snapshot, or empty.
+      // A state machine starts at lastApplied. But after a restart, an external one starts from the
+      // snapshot, or empty.
       if (restarted || step === 0) {
-        positions.set(node, { step, index: restarted && isExternal ? snapshotIndex : lastApplied });
+        const startIndex = restarted && isExternal ? snapshotIndex : lastApplied;
+        positions.set(node, { step, index: startIndex });
       }
 
       const contradiction = checkApplies(now, state);
       if (contradiction) return contradiction;
 
-      // Installing a snapshot counts as applying what it covers. A node that keeps those entries
-      // may apply them instead.
-      const installedIndex = Math.max(log.lastIncludedIndex, Math.min(snapshotIndex, lastApplied));
+      // Installing a snapshot counts as applying the entries that the log has discarded. A node
+      // that keeps covered entries may apply them one by one, so those count only to lastApplied.
+      const appliedOfSnapshot = Math.min(snapshotIndex, lastApplied);
+      const installedIndex = Math.max(log.lastIncludedIndex, appliedOfSnapshot);
       if ((positions.get(node)?.index ?? 0) < installedIndex) {
         positions.set(node, { step, index: installedIndex });
       }
@@ -146,8 +149,12 @@ function checkOrder(
   if (!previous) return undefined;
 
   // A node may install a snapshot, and go on from there in the same step.
-  const appliedIndex = Math.max(previous.index, Math.min(lastSnapshotIndex(state), index - 1));
-  if (index === findNextToApply(logOf(state), appliedIndex, index)) return undefined;
+  const coveredBySnapshot = Math.min(lastSnapshotIndex(state), index - 1);
+  const appliedIndex = Math.max(previous.index, coveredBySnapshot);
+
+  // The expected index is higher for a repeated entry, and lower if an entry was skipped.
+  const expectedIndex = findNextToApply(logOf(state), appliedIndex, index);
+  if (index === expectedIndex) return undefined;
 
   return [
     { step: previous.step, says: `the state machine of ${node} is at index ${previous.index}` },
@@ -184,8 +191,10 @@ function isAdminRequestDone(
   committed: CommittedEntries,
 ): boolean {
   const [verb, ...voters] = command.split(' ');
-  if (keyOf(command) !== undefined || !state.configuration) return false;
-  if (verb !== 'voters') return verb === 'leader';
+  const isKeyValueCommand = keyOf(command) !== undefined;
+  if (isKeyValueCommand || !state.configuration) return false;
+  if (verb === 'leader') return true;
+  if (verb !== 'voters') return false;
 
   // The requested voters have to be those of some committed configuration.
   const { commitIndex = 0, snapshot, configuration } = state;
@@ -265,7 +274,8 @@ function isInSnapshot(
   answer: ClientAnswer,
   committed: CommittedEntries,
 ): boolean {
-  // These defaults match no session, so an answer without one is recognized only by its command.
+  // An answer without a session is recognized only by its command: no entry has the client '', and
+  // none reaches the sequence number Infinity.
   const { command, client = '', sequence = Infinity } = answer;
 
   for (let index = lastSnapshotIndex(state); index > 0; index--) {
@@ -361,10 +371,12 @@ export const clientsAreSentToLeaders = everyStep({
       const { node, state, event, contact, effects = [] } = now;
       const isLeader = state.role === 'leader' || before?.state.role === 'leader';
       for (const effect of effects) {
+        // An answer that is not `applied` turns the client away.
         if (effect.type !== 'answer' || effect.applied) continue;
 
         const { leaderId } = effect;
         if (!leaderId) {
+          // `contact.follows` means that the node has certainly heard from its leader recently.
           const mustNameLeader = contact?.follows && event?.type === 'ClientRequest' && !isLeader;
           if (!mustNameLeader) continue;
           return [

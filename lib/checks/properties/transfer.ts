@@ -77,14 +77,17 @@ export const noLeaseAfterTransfer = everyStep({
   says: 'A leader that has told another node to start an election answers no read from a lease for the rest of its term, even if it gives the transfer up.',
   watch() {
     const timeoutNowSent = new Map<NodeId, { step: number; term: number; to: NodeId }>();
-    const loggedIdsAt = trackLoggedCommands();
-    const leaseReadIn = trackNewLeaseReads();
+    const updateLoggedIds = trackLoggedCommands();
+    const recordNewLeaseRead = trackNewLeaseReads();
 
     return (now, before) => {
       const { step, node, state, effects = [] } = now;
-      const loggedIds = loggedIdsAt(now, before);
-      const leaseReadId = leaseReadIn(now);
+      // These are the commands that have entered any log, and the lease read that arrives now. Only
+      // a read that is answered in the step in which it arrives certainly relies on the lease.
+      const loggedIds = updateLoggedIds(now, before);
+      const leaseReadId = recordNewLeaseRead(now);
       const { currentTerm: term = 0 } = state;
+      // This is read before the loop, so only a TimeoutNow from an earlier step counts.
       const transfer = timeoutNowSent.get(node);
 
       for (const effect of effects) {
@@ -135,11 +138,13 @@ export const successorGetsVotes = everyStep({
   says: 'A node votes for a candidate whom the leader has told to start an election, even while it leads or hears from that leader.',
   needsHistory: true,
   watch() {
-    const isTransfer = trackTransferElections();
+    const recordAndTestTransfer = trackTransferElections();
 
     return (now, before) => {
       const { node, state, received, effects } = now;
-      if (!isTransfer(now, before) || !before || !received) return undefined;
+      // This is true if the step handles the RequestVote of an election that TimeoutNow started.
+      const isTransferVoteRequest = recordAndTestTransfer(now, before);
+      if (!isTransferVoteRequest || !before || !received) return undefined;
 
       const { sender } = received;
       // Skip a sender that already leads, because its log may have grown since it asked for the
@@ -148,6 +153,7 @@ export const successorGetsVotes = everyStep({
         sender.role !== 'leader' &&
         termOf(sender) > termOf(before.state) &&
         isUpToDate(sender, before.state);
+      // A node that doesn't even adopt the candidate's term has refused, with or without a reply.
       const refuses =
         termOf(state) < termOf(sender) || findVoteGranted(effects, 'RequestVoteReply') === false;
       if (!deservesVote || !refuses) return undefined;
@@ -164,11 +170,10 @@ export const successorIsVoter = everyStep({
   paper: 'thesis §3.10, §4.2.1; our own addition',
   says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
   watch() {
-    /**
-     * For each `leader term target`, the first request to hand over to a nonvoter. A later request
-     * at a time when the target is a voter erases that fact for the rest of the term.
-     */
-    const requests = new Map<string, Fact | undefined>();
+    /** For each `leader term target`, the first request to hand over to a nonvoter. */
+    const requests = new Map<string, Fact>();
+    /** The transfers that were also requested while the target was a voter, by the same key. */
+    const validTransfers = new Set<string>();
 
     return ({ step, node, state, event, effects = [] }, before) => {
       const voters = groupsOf(before?.state ?? state);
@@ -178,7 +183,7 @@ export const successorIsVoter = everyStep({
         const { target } = event;
         const key = transferKey(target);
         if (voters.flat().includes(target)) {
-          requests.set(key, undefined);
+          validTransfers.add(key);
         } else if (!requests.has(key)) {
           const says = `${node} is asked to hand over to ${target}, and the voters are ${formatVoters(voters)}`;
           requests.set(key, { step, says });
@@ -188,6 +193,8 @@ export const successorIsVoter = everyStep({
       for (const effect of effects) {
         if (effect.type !== 'send' || effect.message.type !== 'TimeoutNow') continue;
         const { to } = effect.message;
+        if (validTransfers.has(transferKey(to))) continue;
+
         const fact = requests.get(transferKey(to));
         const isVoter = [...voters, ...groupsOf(state)].flat().includes(to);
         if (fact && !isVoter) return [fact, `${node} tells ${to} to start an election`];

@@ -37,6 +37,7 @@ export const leadersAreElected = everyStep({
 
       const event = now.interrupted ?? now.event;
       if (event && isMessage(event) && isGrantedVote(event)) {
+        // A vote counts in the term that its message names, or else in the term of its sender.
         const voteTerm = messageTermOf(event, now.received?.sender ?? state);
         votersOf(node, voteTerm).add(event.from);
       }
@@ -83,8 +84,10 @@ export const voteCountsOnce = everyStep({
     const findCountableVote = (voter: NodeState, term: number): Vote | undefined => {
       const key = `${voter.id} ${term}`;
       const vote = votes.get(key);
-      if (vote?.candidate !== voter.id) return vote;
+      const isOwnVote = vote?.candidate === voter.id;
+      if (!isOwnVote) return vote;
 
+      // A vote for itself counts while the node campaigns, and for good once it has led the term.
       const isStillCandidate = voter.role === 'candidate' && termOf(voter) === term;
       return isStillCandidate || leaders.has(key) ? vote : undefined;
     };

@@ -1,7 +1,9 @@
 // A durability check fails when a node sends or commits something that is not on its disk, but the
 // mistake is often older. The properties here wrap such a check, and trace its violation back to
 // the step in which memory and disk came apart. A disk has two views: `latest` includes every
-// write, and `synced` includes only the writes that are sure to survive a crash.
+// write, and `synced` includes only the writes that are sure to survive a crash. A violation is a
+// pair: an earlier fact, and a sentence about the current step. If a node crashes during a step,
+// `lost` is the state that it would have reached.
 
 import type { NodeId, NodeState, Saved } from '../../node/contract.ts';
 import type { Disk } from '../../node/disk.ts';
@@ -14,7 +16,10 @@ import { findReplySuccess } from './requests.ts';
 
 export type PersistentField = 'currentTerm' | 'votedFor' | 'log';
 
-/** Whether a field differs in `other`. Always false if it is term 0 or no vote in `state`. */
+/**
+ * Whether a field of `state` has another value in `other`, which is a disk or an earlier state.
+ * Term 0 and an empty vote never count as different, because they promise nothing.
+ */
 export function persistentFieldDiffers(
   name: PersistentField,
   state: NodeState,
@@ -44,11 +49,11 @@ function describeUnpersistedChange(name: PersistentField, now: NodeStep, saved: 
   }
 
   const index = logOf(state).firstDifference(logOf(saved));
-  const deletedEntry =
-    name === 'log' && index > logOf(state).lastIndex && logOf(saved).entryAt(index);
-  return deletedEntry
-    ? `deletes ${deletedEntry.command ?? 'the entry'} (term ${deletedEntry.term}) at index ${index} only in memory, so a restart brings it back`
-    : `${change}, and does not get that onto its disk`;
+  const isDiskLogLonger = name === 'log' && index > logOf(state).lastIndex;
+  const deletedEntry = isDiskLogLonger ? logOf(saved).entryAt(index) : undefined;
+  if (!deletedEntry) return `${change}, and does not get that onto its disk`;
+
+  return `deletes ${deletedEntry.command ?? 'the entry'} (term ${deletedEntry.term}) at index ${index} only in memory, so a restart brings it back`;
 }
 
 /**
@@ -79,6 +84,8 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
           const change = describeUnpersistedChange(name, now, diskAfter.synced);
           dirtySince.set(node, { step, says: `${node} ${change}` });
         }
+
+        // Read the record before clearing it: a write in this step may have come after a send.
         const since = dirtySince.get(node);
         const isWritten = !persistentFieldDiffers(name, state, diskAfter.synced);
         if (isWritten) dirtySince.delete(node);
@@ -88,13 +95,14 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
         const { synced } = diskAtFirstSend(diskBefore, now);
         if (!persistentFieldDiffers(name, state, synced)) return undefined;
 
-        // The reply to a later request may be meant for fewer entries, but only the node's own
-        // fields could tell.
+        // A follower that accepts a later request may mean only that request's entries, and not the
+        // unwritten ones. We can't tell from its reply, so the report states our reading.
         const mayMeanLess = name === 'log' && since.step < step && findReplySuccess(now);
         const meaning = mayMeanLess
           ? ', and our protocol takes success to mean that the whole log is on disk'
           : '';
-        return [since, contradiction[1] + meaning];
+        const [, violatingAction] = contradiction;
+        return [since, violatingAction + meaning];
       };
     },
   });
@@ -130,6 +138,7 @@ export const writeMatchesMemory = (name: PersistentField, durability: Property):
     isAboutDisks: true,
     watch() {
       const checkDurability = durability.watch();
+      /** For each node, the write that replaced the right value on its disk with a wrong one. */
       const spoiledSince = new Map<NodeId, Fact>();
 
       return (now, before) => {
@@ -141,12 +150,16 @@ export const writeMatchesMemory = (name: PersistentField, durability: Property):
         if (!persistentFieldDiffers(name, state, diskAfter.latest)) {
           spoiledSince.delete(node);
         } else if (now.event && !persistentFieldDiffers(name, state, diskBefore.latest)) {
+          // The disk had the right value before this step, so a write in this step spoiled it.
           const difference = describeDifference(name, state, diskAfter.latest);
           spoiledSince.set(node, { step, says: `a write leaves ${node} with ${difference}` });
         }
 
         const since = spoiledSince.get(node);
-        return contradiction && since && [since, contradiction[1]];
+        if (!contradiction || !since) return undefined;
+
+        const [, violatingAction] = contradiction;
+        return [since, violatingAction];
       };
     },
   });

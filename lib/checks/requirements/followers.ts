@@ -1,6 +1,9 @@
 // Figure 2's requirements for the receiver of AppendEntries. Like all properties in this folder,
 // they only explain a run that has already failed, by pointing to the step with the mistake.
-// A request is read against its sender's log at the time of sending (see requests.ts).
+// A request is read against its sender's log at the time of sending (see requests.ts). That gives
+// its `entries` and its `end`, the index of its last entry. `received.sender` is the sender's state
+// at that time. A property returns two sentences that show the mistake, or undefined if the step is
+// fine.
 
 import { messageField } from '../../meaning/messages.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -96,6 +99,7 @@ export const conflictIsDeleted = everyStep({
       return `accepts it and keeps ${describeEntryAt(oldLog, index)}, where the leader's log has term ${leaderTerm}`;
     }
 
+    // The conflicting entry was replaced, but the old entries after the request must go, too.
     const keepsTail = log.lastIndex > end && log.termAt(end + 1) === oldLog.termAt(end + 1);
     if (!keepsTail) return undefined;
     return `has a conflict at index ${index} and keeps ${describeEntryAt(oldLog, end + 1)}`;
@@ -155,6 +159,7 @@ export const entriesKeepTheirIndex = everyStep({
   paper: '§5.3, §7, Fig. 2 AppendEntries 4',
   says: "A request may begin before the end of the follower's snapshot. Its first entry still belongs at prevLogIndex + 1, so the entries that the snapshot covers must not be appended again.",
   needsHistory: true,
+  // The wrapper excuses a follower that appends entries that it had buffered from earlier requests.
   watch: allowBufferedEntries(
     unlessCrashed(({ node, state, event, received }, before) => {
       const request = parseAppendEntries(event, received?.sender);
@@ -201,6 +206,8 @@ export const requestsGetReplies = everyStep({
   paper: '§5.2, Fig. 2 Followers 1',
   says: 'A follower replies to AppendEntries, whether it accepts or rejects it.',
   needsHistory: true,
+  // Every request with entries counts as an omission, and any message from the follower resets the
+  // count. So only a follower that stays silent reaches the limit.
   watch: reportIfRepeated(
     onRequest(({ entries }) => (entries.length > 0 ? 'once again does not reply' : undefined)),
     ({ effects }) => listSentMessages(effects).length > 0,
@@ -233,6 +240,7 @@ export const commitsAreApplied = everyStep({
   watch: reportIfRepeated(
     (now) => {
       const { id, role, commitIndex = 0, lastApplied = 0 } = now.state;
+      // A leader gets a chance at each heartbeat, and a follower with each request that it accepts.
       const isChanceToApply =
         role === 'leader' ? now.event?.type === 'HeartbeatTimeout' : findReplySuccess(now);
       if (!isChanceToApply || lastApplied >= commitIndex) return undefined;

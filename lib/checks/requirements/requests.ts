@@ -24,7 +24,7 @@ import { termOf } from '../steps.ts';
  */
 export interface AppendRequest {
   readonly message: Message;
-  /** How many entries the message has. */
+  /** How many entries the message has. `entries` has fewer if the sender's log ends sooner. */
   readonly count: number;
   readonly prevLogIndex: number;
   readonly prevLogTerm: number;
@@ -39,8 +39,10 @@ export interface AppendRequest {
  */
 export function findPrevLogIndex(message: Message): number | undefined {
   const index = messageField(message, 'prevLogIndex');
-  const isNested = Object.values(message).some(isRecord);
-  return typeof index === 'number' && !(index === 0 && isNested) ? index : undefined;
+  if (typeof index !== 'number') return undefined;
+
+  const mayBeUnusedDefault = index === 0 && Object.values(message).some(isRecord);
+  return mayBeUnusedDefault ? undefined : index;
 }
 
 /**
@@ -54,6 +56,9 @@ export function parseAppendEntries(
   if (message?.type !== 'AppendEntries' || !isMessage(message) || !sender) return undefined;
 
   const log = logOf(sender);
+
+  // The entries are in the field `entries`, or else in an array of any name. Failing both,
+  // `messageEntriesOf` reads `entries: null`, which is how Go writes an empty list, as no entries.
   const sentEntries =
     messageField(message, 'entries') ??
     Object.values(message).find(Array.isArray) ??
@@ -119,10 +124,13 @@ export function misstatesSender(now: NodeStep): boolean {
   const { event, received } = now;
   if (!event || !isMessage(event) || !received) return false;
 
-  // An accepted request was understood. For example, both sides may use prevLogTerm -1 at index 0.
+  // If the receiver accepts, the two sides agree on what the values mean, even if we read them
+  // differently. For example, both may use prevLogTerm -1 at index 0.
   if (findReplySuccess(now)) return false;
 
   const { sender } = received;
+  // lastLogIndex and lastLogTerm are compared only in a request for a pre-vote. For any other
+  // message, `preVoteLog` is undefined, and `differs` is false if either value is missing.
   const preVoteLog = isPreVote(event) && !isReply(event) ? logOf(sender) : undefined;
   const differs = (stated: unknown, held: unknown) =>
     stated !== undefined && held !== undefined && stated !== held;
@@ -157,6 +165,7 @@ export function exchangeIn({ state, event, received }: NodeStep): Exchange | und
     return undefined;
   }
 
+  // `asked` is the leader's own state when it sent the request that the follower `handled`.
   const { sender: follower, asked: requester, handled: sent } = received ?? {};
   if (!follower || !requester || !sent) return undefined;
   if (termOf(requester) !== termOf(state)) return undefined;

@@ -1,6 +1,7 @@
 // When a run fails, the grader looks for the mistake behind the failure. A requirement is a demand
-// of the paper, such as one item of Figure 2, that it can cite for this. It pairs a property with
-// the named rules of a node that are responsible for keeping that property.
+// of the paper, such as one item of Figure 2, that it can cite for this. It pairs a property (a
+// condition that is checked after every step) with the rules that are responsible for keeping it.
+// A rule is a named handler in the code of a node, and an assignment is a task that is graded.
 
 import type { NodeState } from '../../node/contract.ts';
 import type { NodeStep, Property } from '../property.ts';
@@ -21,20 +22,28 @@ export interface Requirement {
    * in an earlier step, and then no cause is named.
    */
   readonly rules: (breach: Breach) => readonly string[];
-  /** The requirement applies only where this property is graded, and may explain its violation. */
+  /**
+   * A property that the assignment must grade, or else the requirement doesn't apply. A breach may
+   * then explain a violation of that property.
+   */
   readonly needs?: Property;
   /**
-   * Which failures a breach may explain besides a liveness failure: safety violations (`unsafety`),
-   * or any. A requirement about timers, for example, never explains a lost entry. With
-   * `only throws`, a breach explains an exception, but not a liveness failure.
+   * Which failures a breach may explain. By default, it explains a liveness failure, and a
+   * violation by way of `needs`. So a requirement about timers never explains a lost entry.
+   * - `unsafety`: it also explains any safety violation.
+   * - `anything`: it explains every failure.
+   * - `only throws`: it explains an exception that the node throws, and nothing else.
    */
   readonly explains?: 'unsafety' | 'anything' | 'only throws';
-  /** True if the mistake is in the step of the earlier fact, and the later step only proves it. */
+  /**
+   * A violation is reported as two facts, an earlier and a later one, and the step of the later
+   * fact is normally blamed. This is true if the mistake is in the step of the earlier fact.
+   */
   readonly isEarlier?: true;
   /**
-   * Whether the blame may lie with the sender of the reply that the node handles. An implementation
-   * defines its own reply fields, so we can't tell whether the follower wrote a wrong value or the
-   * leader misread it.
+   * Whether the blame is shared with the sender of the reply that the node handles. An
+   * implementation defines its own reply fields, so we can't tell whether the follower wrote a
+   * wrong value or the leader misread it.
    */
   readonly isShared?: (breach: Breach) => boolean;
 }

@@ -1,6 +1,9 @@
 // The paper's requirements for terms, votes, RPC arguments, and restarts. Like all properties in
 // this folder, they only explain a run that has already failed, by pointing to the step with the
 // mistake. Each returns two sentences that show the mistake, or undefined if the step is fine.
+// Under `unlessCrashed`, `before` is the node's state before the step. If the node crashes during a
+// step, `lost` is the state that it would have reached. `startedTermOf` is a message's term, unless
+// a pre-vote only proposes that term.
 
 import { voteOf } from '../../meaning/fields.ts';
 import {
@@ -71,7 +74,12 @@ export const newerTermFreesVote = everyStep({
 
     // A request may get its sender a new vote, but a reply can't.
     if (votedFor === event.from && !isReply(event)) return undefined;
-    if (votedFor !== before.votedFor || startedTermOf(event) !== termOf(state)) return undefined;
+
+    const keepsOldVote = votedFor === before.votedFor;
+    if (!keepsOldVote) return undefined;
+    const isTermFromMessage = startedTermOf(event) === termOf(state);
+    if (!isTermFromMessage) return undefined;
+
     return [
       `${node} has voted for ${votedFor} in term ${termOf(before)}`,
       `${node} adopts term ${termOf(state)}, and still has votedFor ${votedFor}`,
@@ -180,7 +188,10 @@ export const requestVoteDescribesLog = everyStep({
     const state = now.lost ?? now.state;
     const { lastIndex, lastTerm } = logOf(state);
     const request = listSentMessages(effects).find(({ type }) => type === 'RequestVote');
-    if (!request || state.role === 'leader') return undefined;
+    if (!request) return undefined;
+
+    // A sole voter wins in the step in which it asks, so its log may have grown since the request.
+    if (state.role === 'leader') return undefined;
 
     const wrongField =
       describeWrongField(request, 'lastLogIndex', lastIndex) ??
@@ -212,6 +223,7 @@ function findWrongArgument(
   state: NodeState,
 ): Contradiction | undefined {
   const sends = `${node} sends ${message.to}`;
+  // Without a field of this name, the value is NaN, and the comparison is false.
   const leaderCommit = Number(messageField(message, 'leaderCommit'));
   if (leaderCommit > (state.commitIndex ?? 0)) {
     return [
@@ -262,8 +274,11 @@ export const prevLogIndexIsNotNegative = everyStep({
       const { type, from } = event;
 
       // As a leader, the node may lower its nextIndex for the sender too far.
-      const next = state.nextIndex?.[from] ?? 1;
-      if (next < 1 && (before.nextIndex?.[from] ?? 0) >= 1) {
+      const oldNext = before.nextIndex?.[from];
+      const next = state.nextIndex?.[from];
+      // The defaults make this false if either value is missing.
+      const fallsBelowOne = (next ?? 1) < 1 && (oldNext ?? 0) >= 1;
+      if (fallsBelowOne) {
         underflows.set(`${node} ${from}`, {
           step,
           says: `${node} lowers its nextIndex for ${from} to ${next}`,
@@ -289,6 +304,7 @@ export const restartCommitsNothing = everyStep({
     let highestCommitIndex = 0;
     return ({ step, node, state, lost, restarted }) => {
       const { commitIndex = 0 } = lost ?? state;
+      // What a snapshot covers is committed, even if no step of this run has shown that.
       highestCommitIndex = Math.max(highestCommitIndex, state.snapshot?.lastIncludedIndex ?? 0);
       if ((restarted || step === 0) && commitIndex > highestCommitIndex) {
         return [

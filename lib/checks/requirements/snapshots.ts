@@ -2,7 +2,9 @@
 // needs.
 //
 // A follower has many good reasons not to: the snapshot is stale, a chunk is missing or out of
-// order, or the work is deferred. So the check objects only if the run rules all of those out.
+// order, or the work is deferred. So the check objects only if the run rules all of those out. It
+// gets a node's step (`now`) and its previous step (`before`). `received.sender` is the sender's
+// state at the time of sending, and `received.handled` is the event that made it send.
 
 import { snapshotOf } from '../../meaning/fields.ts';
 import { messageField, startedTermOf } from '../../meaning/messages.ts';
@@ -43,6 +45,7 @@ export const neededSnapshotsAreInstalled = everyStep({
 
     return (now, before) => {
       const { node, state, event } = now;
+      // A step without an event is a crash or a start.
       if (!event || !before || termOf(state) !== termOf(before.state)) {
         receptions.delete(node);
       }
@@ -50,10 +53,12 @@ export const neededSnapshotsAreInstalled = everyStep({
       const reception = receptions.get(node) ?? { newestIndex: 0 };
       receptions.set(node, reception);
 
+      // While a complete snapshot waits to be installed, count the chances that the node misses.
+      // Otherwise, watch for the next snapshot to arrive.
       if (reception.uninstalled && needs(state, reception.uninstalled.snapshot)) {
         return countMissedChance(reception.uninstalled, now);
       }
-      reception.uninstalled = before && findUninstalled(reception, now, before.state);
+      reception.uninstalled = before && recordArrival(reception, now, before.state);
       return undefined;
     };
   },
@@ -68,7 +73,7 @@ function needs(state: NodeState, { lastIncludedIndex, lastIncludedTerm }: Snapsh
 }
 
 /** The InstallSnapshot that the node handles in this step, if the leader of its term sent it. */
-function installFromLeader({ state, event, received }: NodeStep): Message | undefined {
+function findInstallFromLeader({ state, event, received }: NodeStep): Message | undefined {
   if (event?.type !== 'InstallSnapshot' || !isMessage(event) || !received) {
     return undefined;
   }
@@ -79,15 +84,16 @@ function installFromLeader({ state, event, received }: NodeStep): Message | unde
 }
 
 /** Notes what arrives in this step. Returns a snapshot if it is now complete, but still needed. */
-function findUninstalled(
+function recordArrival(
   reception: Reception,
   now: NodeStep,
   before: NodeState,
 ): UninstalledSnapshot | undefined {
   const { step, node, state, event, received } = now;
-  const message = installFromLeader(now);
+  const message = findInstallFromLeader(now);
   const snapshot = received && snapshotOf(received.sender);
 
+  // Skip any step that doesn't bring a part of the current leader's newest snapshot.
   if (!message || !snapshot || snapshot.lastIncludedIndex < reception.newestIndex) {
     // A follower may throw its chunks away when it loses its leader, or gets a stray chunk.
     if (event && /^(InstallSnapshot|ElectionTimeout|ContactTimeout)$/.test(event.type)) {
@@ -102,7 +108,8 @@ function findUninstalled(
     reception.nextOffset = undefined;
   }
 
-  // A leader sends chunks again. One that leaves the follower's state as it was breaks no series.
+  // A leader may resend a chunk. If the follower ignores that duplicate, it still has the chunks so
+  // far, so we keep expecting the same offset.
   const { nextOffset } = reception;
   const isOutOfOrder = nextOffset !== undefined && messageField(message, 'offset') !== nextOffset;
   if (isOutOfOrder && sameContent(state, before)) {
@@ -178,9 +185,10 @@ function countMissedChance(
     uninstalled.hasTimerFired = true;
   }
 
-  const message = installFromLeader(now);
+  const message = findInstallFromLeader(now);
   const mayBeDeferring = isRunning?.('heartbeat') && !uninstalled.hasTimerFired;
-  if (!message || received?.handled?.type !== 'HeartbeatTimeout' || mayBeDeferring) {
+  const isSentAsHeartbeat = received?.handled?.type === 'HeartbeatTimeout';
+  if (!message || !isSentAsHeartbeat || mayBeDeferring) {
     return undefined;
   }
 
