@@ -27,7 +27,8 @@ export function buildApiReference(
   isFinished: (part: ts.Node) => boolean,
 ): ApiEntry[] {
   const entries: ApiEntry[] = [];
-  const eventName = declarations.map(findEventParameter).at(-1);
+  const rule = declarations.at(-1);
+  const eventName = rule && findEventParameter(rule);
   const prefixOf = (object: ts.Node) => findPrefix(checker, object, eventName);
   const add = (name: string, symbol: ts.Symbol | undefined, call?: ts.Node) => {
     if (symbol) entries.push(buildEntry(checker, name, symbol, call));
@@ -45,6 +46,7 @@ export function buildApiReference(
   const addDestructuredField = (element: ts.BindingElement) => {
     const pattern = element.parent;
     const declaration = pattern.parent;
+    // The fields come from `x` in `const { term } = x`, or from the parameter in `({ term }) =>`.
     const object = ts.isVariableDeclaration(declaration) ? declaration.initializer : declaration;
     const prefix = object && prefixOf(object);
     if (prefix === undefined) return;
@@ -103,6 +105,7 @@ function findPrefix(
 ): string | undefined {
   if (checker.getTypeAtLocation(object).getSymbol()?.name === 'Log') return 'me.log.';
 
+  // `object` is either a use of a name, or the declaration of a destructured parameter.
   const declaration = ts.isIdentifier(object) ? declarationOf(checker, object) : object;
   if (!declaration) return undefined;
   if (ts.isNamespaceImport(declaration)) return `${declaration.name.text}.`;
@@ -114,7 +117,8 @@ function findPrefix(
   if (ts.isIdentifier(declaration.name)) return `${declaration.name.text}.`;
 
   // A destructured parameter has no name, so its position tells what it is.
-  return owner.parameters[0] === declaration ? 'me.' : `${eventName ?? 'message'}.`;
+  const isState = owner.parameters[0] === declaration;
+  return isState ? 'me.' : `${eventName ?? 'message'}.`;
 }
 
 function buildEntry(
@@ -185,7 +189,10 @@ function formatParameter(
   );
   const isDestructured = !ts.isIdentifier(declaration.name);
   if (isDestructured) {
-    return typeText ?? (type.getProperty('from') ? 'message' : formatFields(checker, type));
+    // The parameter has no name to show, so its type has to describe it.
+    if (typeText !== undefined) return typeText;
+    const isMessage = type.getProperty('from') !== undefined;
+    return isMessage ? 'message' : formatFields(checker, type);
   }
 
   const label = isOptional ? `${name}?` : name;
@@ -253,11 +260,11 @@ function formatType(checker: ts.TypeChecker, type: ts.Type, declaration?: ts.Nod
     return members.map((member) => formatType(checker, member)).join(' | ');
   }
 
-  const elementType = type.getNumberIndexType();
   const valueType = type.getStringIndexType();
   if (valueType) return `Readonly<Record<string, ${formatType(checker, valueType)}>>`;
-  if (!elementType) return formatFields(checker, type);
 
+  const elementType = type.getNumberIndexType();
+  if (!elementType) return formatFields(checker, type);
   const element = formatType(checker, elementType);
   return elementType.isUnion() ? `readonly (${element})[]` : `readonly ${element}[]`;
 }

@@ -94,19 +94,19 @@ export function measureAuthorship(
 function findReferenceUses(source: SourceModule): ResolvedDefinition[] {
   const uses = new Map<SyntaxTreeNode, ResolvedDefinition>();
 
-  // A loop over a Map also visits what is added during the loop.
+  // This map is a work list: the loop also visits the declarations that it adds.
   const moduleByCode = new Map([[parseSyntaxTree(source.text), source]]);
-  for (const [code, user] of moduleByCode) {
+  for (const [code, usingModule] of moduleByCode) {
     for (const reference of listVariableReferences(code)) {
-      const definition = resolveDefinition(reference, user);
+      const definition = resolveDefinition(reference, usingModule);
       if (!definition) continue;
-      const { module, declared } = definition;
-      moduleByCode.set(declared.statement, module);
+      const { module: declaringModule, declared } = definition;
+      moduleByCode.set(declared.statement, declaringModule);
 
-      const chapter = module.referenceChapter;
-      if (chapter !== undefined && chapter !== user.referenceChapter) {
-        uses.set(declared.target, definition);
-      }
+      // `referenceChapter` is undefined for a student's file.
+      const isReferenceCode = declaringModule.referenceChapter !== undefined;
+      const isUsedFromOutside = declaringModule.referenceChapter !== usingModule.referenceChapter;
+      if (isReferenceCode && isUsedFromOutside) uses.set(declared.target, definition);
     }
   }
   return [...uses.values()];
@@ -114,7 +114,8 @@ function findReferenceUses(source: SourceModule): ResolvedDefinition[] {
 
 /**
  * Lists what is borrowed from one chapter. What students are given anyway doesn't count: the file
- * that defines the state, and the finished rules that they haven't rewritten.
+ * that defines the state, and the rules that come `finished` with the exercise, unless the student
+ * has rewritten them.
  */
 function listBorrowed(
   { name: chapter, finished = [] }: EarlierChapter,
@@ -141,14 +142,16 @@ function listPartialStandIns(
   borrowed: readonly Borrowed[],
 ): StandIn[] {
   const rulesWithTodos = [...findTodoLines(written).keys()];
-  const others = borrowed.filter(({ name }) => !rulesWithTodos.includes(name));
+  const otherBorrowed = borrowed.filter(({ name }) => !rulesWithTodos.includes(name));
 
-  // If our code replaces a name that the student does export, then that helper has a todo, or it
-  // shares a statement with a todo.
+  // Any other declaration is borrowed for one of two reasons. If the exercise has todos and does
+  // export the name, the declaration has a todo, or shares a statement with one. Otherwise, the
+  // export is missing.
   const isUnfinished = ({ exported }: Borrowed) =>
     rulesWithTodos.length > 0 && parseModuleOutline(written).exports.has(exported);
-  const unfinished = [...rulesWithTodos, ...others.filter(isUnfinished).map(({ name }) => name)];
-  const unexported = others.filter((each) => !isUnfinished(each));
+  const unfinishedHelpers = otherBorrowed.filter(isUnfinished).map(({ name }) => name);
+  const unfinished = [...rulesWithTodos, ...unfinishedHelpers];
+  const unexported = otherBorrowed.filter((each) => !isUnfinished(each));
 
   const standIns: StandIn[] = [];
   if (unfinished.length > 0) standIns.push({ chapter, why: 'unfinished', names: unfinished });

@@ -37,6 +37,7 @@ export function replaceWithTodos(
   context: GapContext,
 ): SourceText {
   const { statements } = parseTypeScript(file);
+  // A statement that declares nothing gets '', which matches no rule and no helper.
   const nameOf = (statement: ts.Statement) => listDeclaredNames(statement)[0] ?? '';
 
   // The todo in a helper names the first rule that needs the helper.
@@ -45,6 +46,7 @@ export function replaceWithTodos(
     const rule = rules.get(nameOf(statement));
     if (!rule) continue;
     const task = context.tasks[rule.name];
+    // A task lists the helpers to write. Without a task, they are all that the rule uses.
     const helpers = task ? (task.writes ?? []) : collectUsedNames(statement);
     for (const helper of helpers) {
       if (!ruleNameByHelper.has(helper)) ruleNameByHelper.set(helper, rule.name);
@@ -120,7 +122,8 @@ function blankBlock(body: ts.Node, blanking: Blanking): string {
     ? copyEarlierStatements(owner, earlierStatements?.(owner.name.getText()) ?? [])
     : [];
 
-  // This is a set, so that a single todo stands for all the statements that are left to write.
+  // Ready-made statements stay. The first of the others becomes the todo, and the rest are dropped,
+  // because the set ignores a repeated todo. An empty body gets a todo, too.
   const lines = new Set<string>();
   const todo = `todo('${ruleName}');`;
   const statements = ts.isBlock(body) ? body.statements : [];
@@ -144,19 +147,22 @@ function printRuleWithTask(
   const eventName = findEventParameter(statement);
   const parameters = eventName === undefined ? 'me' : `me, ${eventName}`;
 
-  // The conditions and actions that the task names, and that have not been found in the rule yet.
+  // The conditions and actions that the student is to write. Printing crosses each off, so any that
+  // remain at the end are missing from the rule.
   const pending = new Set([...Object.values(when).flat(), ...writes.filter(isActionName)]);
 
   // A task may replace several of our conditions with one, whose name gives nothing away. The todo
-  // takes the place of the first condition that the task lists, and the others are dropped.
+  // takes the place of the first condition that the task lists, and the others are dropped. So
+  // `when: { 'may vote': ['a', 'b'] }` turns `a` into a todo named `may vote`, and drops `b`.
   const printCondition = (condition: ts.ObjectLiteralElementLike): string | undefined => {
     const key = keyOf(condition);
     if (!pending.has(key)) return printWithoutComments(condition);
     pending.delete(key);
 
-    const [neutralName, replaced] =
-      Object.entries(when).find(([, keys]) => keys.includes(key)) ?? [];
-    if (replaced?.[0] !== key) return undefined;
+    const replacement = Object.entries(when).find(([, keys]) => keys.includes(key));
+    if (!replacement) return undefined;
+    const [neutralName, [firstReplacedKey]] = replacement;
+    if (key !== firstReplacedKey) return undefined;
     return `${JSON.stringify(neutralName)}: (${parameters}) => todo('${ruleName}')`;
   };
 

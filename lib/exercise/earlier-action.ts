@@ -25,8 +25,9 @@ export function copyEarlierStatements(
 ): string[] {
   if (earlier.length === 0) return [];
 
-  const solution = action.body?.statements.map(normalizedCodeOf) ?? [];
-  const isInSolution = (statement: ts.Statement) => solution.includes(normalizedCodeOf(statement));
+  const solutionStatements = action.body?.statements.map(normalizedCodeOf) ?? [];
+  const isInSolution = (statement: ts.Statement) =>
+    solutionStatements.includes(normalizedCodeOf(statement));
   const isCompleteRewrite = !earlier.some(isInSolution);
   const namesInScope = new Set([
     ...collectUsedNames(action),
@@ -35,12 +36,14 @@ export function copyEarlierStatements(
 
   const isKept = (statement: ts.Statement) => {
     if (isInSolution(statement)) return true;
+    // If the solution keeps none of the earlier statements, all of them would mislead.
     if (isCompleteRewrite) return false;
 
     // A reply or broadcast that differs from the solution's lacks the new fields of its message.
     const code = statement.getText();
     if (/\bact\.(reply|broadcast)\(/.test(code)) return false;
 
+    // Any other statement stays if it compiles here, that is, if all its names are still defined.
     const isCallbackParameter = (name: string) => code.includes(`(${name}) =>`);
     return [...collectUsedNames(statement)].every(
       (name) => namesInScope.has(name) || name in globalThis || isCallbackParameter(name),
@@ -53,7 +56,7 @@ export function copyEarlierStatements(
     return isKept(statement) ? codeLines : codeLines.map((line) => `// ${line}`);
   });
 
-  const isUnchanged = earlier.map(normalizedCodeOf).join() === solution.join();
+  const isUnchanged = earlier.map(normalizedCodeOf).join() === solutionStatements.join();
   return [...lines, '', `// ${chooseInstruction(isUnchanged, earlier.every(isKept))}`];
 }
 

@@ -31,7 +31,7 @@ export function listPrerequisiteChapters(chapter: Chapter, all: readonly Chapter
   );
 }
 
-/** Whether every rule of an exercise still has a todo. */
+/** Whether every rule that the student has to write still has a todo. */
 export function isBlankExercise(chapter: Chapter, written: string): boolean {
   const todos = findTodoLines(written);
   return listGaps(chapter, written).every(({ rule }) => todos.has(rule.name));
@@ -54,6 +54,7 @@ export async function selectCompatibleExercises<Exercise extends EarlierExercise
   // If the node doesn't load on our solutions either, no earlier exercise is to blame.
   if (!(await loadsWith([]))) return withRules;
 
+  // Some exercise breaks the node. Add them one by one, and skip each with which it fails to load.
   const selected: Exercise[] = [];
   for (const exercise of withRules) {
     if (await loadsWith([...selected, exercise])) selected.push(exercise);
@@ -67,7 +68,10 @@ type FindFile = (modulePath: string) => NamedSourceFile | undefined;
 /** Returns the module path that an import refers to, if any. */
 type ResolveImport = (path: string, importer: string) => string | undefined;
 
-/** Blanks out the declarations that have a todo. All other lines keep their numbers. */
+/**
+ * Takes the text that the student has `written`, and blanks out the declarations that have a todo.
+ * All other lines keep their numbers.
+ */
 function eraseUnfinished({ name, written }: EarlierExerciseSource): string {
   const lines = written.split('\n');
   const declarations = listTopLevelDeclarations(
@@ -97,8 +101,10 @@ function createModuleFinder(
       const resolved = resolve(path, modulePath);
       return resolved === undefined ? undefined : findModule(resolved);
     };
+    // In an exercise, the declarations with a todo are erased. Their names are then looked up in
+    // `fallbackModule`, which is our solution of the same chapter.
     const exercise = exercises.find((each) => each === file);
-    const isUnfinished = exercise && countTodos(exercise.written) > 0;
+    const isUnfinished = exercise !== undefined && countTodos(exercise.written) > 0;
     const module = {
       file: file.name,
       text: exercise ? eraseUnfinished(exercise) : file.text,

@@ -47,6 +47,7 @@ function executablePartsOf(syntax: SyntaxTreeNode): readonly SyntaxTreeNode[] {
   if (isRuleCall(syntax)) return executablePartsOfRule(syntax);
 
   if (isFunction(syntax)) {
+    // Of a signature, only default values run. The parser lists `(a = 1)` flat, as `a`, `=`, `1`.
     const parameters = childOf(syntax, 'ParamList')?.children ?? [];
     const defaultValues = parameters.filter(
       (_, position) => parameters[position - 1]?.kind === 'Equals',
@@ -55,9 +56,12 @@ function executablePartsOf(syntax: SyntaxTreeNode): readonly SyntaxTreeNode[] {
     return [...defaultValues, ...body];
   }
 
-  // The name of a function or a rule is part of its signature.
-  const value = ['Property', 'VariableDeclaration'].includes(kind) && propertyValueOf(syntax);
-  return value && (isFunction(value) || isRuleCall(value)) ? [value] : children;
+  // In `const name = () => …` or `name: rule(…)`, the name is part of the signature, so it is
+  // skipped. With any other value, the whole declaration counts.
+  const namesAValue = kind === 'Property' || kind === 'VariableDeclaration';
+  const value = namesAValue ? propertyValueOf(syntax) : undefined;
+  if (value && (isFunction(value) || isRuleCall(value))) return [value];
+  return children;
 }
 
 /** Returns the line numbers, counted from 1. */

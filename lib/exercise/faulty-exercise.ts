@@ -1,6 +1,9 @@
 // A node that builds on a student's earlier exercises may fail because of any of them. One rule can
 // have parts from five chapters, so the failing rule's name doesn't tell which. This file finds the
 // faulty exercise by grading the node again, with our solutions in place of some of the exercises.
+//
+// Each grading that fails gives a `Problem`, whose `code` quotes the lines that the grader
+// suspects. Those lines aren't always in the faulty exercise.
 
 import { parseChapterNumber } from '../chapter/files.ts';
 import type { Chapter } from '../chapter/scenario.ts';
@@ -26,12 +29,18 @@ export async function findFaultyExercise<Exercise extends EarlierExerciseSource>
   problemWithAll: Problem,
   gradeWith: (carried: readonly Exercise[]) => Promise<Problem | undefined>,
 ): Promise<Fault<Exercise>> {
-  let passingCount = -1;
+  if (all.length === 0) return { exercise: undefined, carried: [], problem: problemWithAll };
+
+  // Most mistakes are in the current chapter, so the first try uses no earlier exercise.
+  const problemWithNone = await gradeWith([]);
+  if (problemWithNone) return { exercise: undefined, carried: [], problem: problemWithNone };
+
+  // The node passes with the first `passingCount` exercises, and fails with `failingCount`.
+  let passingCount = 0;
   let failingCount = all.length;
   let problem = problemWithAll;
   while (failingCount - passingCount > 1) {
-    // Most mistakes are in the current chapter, so the first try uses no earlier exercise.
-    const count = passingCount < 0 ? 0 : Math.floor((passingCount + failingCount) / 2);
+    const count = Math.floor((passingCount + failingCount) / 2);
     const result = await gradeWith(all.slice(0, count));
     if (result) {
       failingCount = count;
@@ -43,11 +52,14 @@ export async function findFaultyExercise<Exercise extends EarlierExerciseSource>
 
   const carried = all.slice(0, failingCount);
   const exercise = carried.at(-1);
-  if (exercise && showsCodeFromExercises(carried.slice(0, -1), problem)) {
-    // The diagnosis points to an exercise that passed, perhaps at a correct rule that merely
-    // differs from ours. Grading with the faulty exercise alone avoids that.
-    const alone = await gradeWith([exercise]);
-    if (alone) return { exercise, carried: [exercise], problem: alone };
+  const passedExercises = carried.slice(0, -1);
+
+  // The problem may quote an exercise that passed, perhaps a correct rule that merely differs from
+  // ours. If the node also fails with the faulty exercise alone, report that problem instead: our
+  // solutions replace the other exercises there, so it can't quote them.
+  if (exercise && showsCodeFromExercises(passedExercises, problem)) {
+    const problemAlone = await gradeWith([exercise]);
+    if (problemAlone) return { exercise, carried: [exercise], problem: problemAlone };
   }
   return { exercise, carried, problem };
 }
@@ -75,14 +87,15 @@ export const findChapterAtFault = (
     : chapters.find(({ name }) => name === exercise?.chapter);
 
 /**
- * Names the faulty exercise in a problem and puts its code first, unless the diagnosis points only
- * to the current exercise.
+ * Names the faulty exercise in a problem and puts its code first, unless the problem quotes only
+ * the current exercise.
  */
 export function blameExercise(
   { chapter, name }: EarlierExerciseSource,
   original: Problem,
   source: StudentSource,
 ): Problem {
+  // The cause may be an `if` in an action that a later chapter has replaced. If so, say that.
   const problem = explainLostGuard(original, source, name);
   if (showsOnlyCurrentExercise(problem, source)) return problem;
 

@@ -15,10 +15,10 @@ export interface ShownHint {
 }
 
 /**
- * Returns the hints of the lost attack (a scripted test of one rule), or else the hints of the
- * rules at fault. Without either, the answer is the only hint. A rule's hints were written for the
- * task of writing that rule, so next to a failure (when `isTask` is false), they are labeled as
- * general.
+ * Returns three hints for each rule at fault. If the problem comes from an attack (a scripted test
+ * of one rule), the attack's hints replace the rule's. If there are no hints at all, the answer is
+ * the only hint. `isTask` is true if the student has yet to write the rule, and false after a
+ * failure.
  */
 export function chooseHints(
   { rules = [], hints: attackHints, answer = [] }: Pick<Problem, 'rules' | 'hints' | 'answer'>,
@@ -37,13 +37,22 @@ export function chooseHints(
     return text === undefined ? [] : [{ heading: 'Hint.', text, answer: rest }];
   }
 
+  // A rule's hints were written for the task of writing it, and may not fit a particular failure.
+  const isSpecific = Boolean(attackHints) || isTask;
+  const label = isSpecific ? 'Hint' : 'General hint';
+
   // With several rules, each rule's question comes before any hint that gives more away.
-  const label = attackHints || isTask ? 'Hint' : 'General hint';
-  return ([0, 1, 2] as const).flatMap((level) =>
-    topics.map(({ rule, hints }, position) => ({
-      heading: `${label} ${level + 1} of ${hints.length} for ${rule}.`,
-      text: hints[level],
-      answer: level === 1 && position === 0 ? answer : [],
-    })),
-  );
+  const shown: ShownHint[] = [];
+  for (const level of [0, 1, 2] as const) {
+    for (const [position, { rule, hints }] of topics.entries()) {
+      // The answer appears once, with the first rule's second hint.
+      const revealsAnswer = position === 0 && level === 1;
+      shown.push({
+        heading: `${label} ${level + 1} of ${hints.length} for ${rule}.`,
+        text: hints[level],
+        answer: revealsAnswer ? answer : [],
+      });
+    }
+  }
+  return shown;
 }

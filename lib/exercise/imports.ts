@@ -35,8 +35,8 @@ const bridgeSuffix = '.own';
 
 /**
  * A namesake is a student's file with the same name as one of our files, such as `storing.ts`. It
- * gets a separate module path, because our `replication.ts` still needs our `storing.ts`. No other
- * file can have that path, because `resolveImportPath` returns only lowercase.
+ * gets a separate module path, because our `replication.ts` still needs our `storing.ts`. The
+ * capital N keeps that path from clashing with any from `resolveImportPath`, which are lowercase.
  */
 export const toNamesakePath = (modulePath: string): string => `${modulePath}.Namesake`;
 
@@ -78,7 +78,9 @@ export function resolveImportPath(
   if (modulePath === undefined) return undefined;
 
   const [chapter, file = ''] = splitChapterPath(modulePath);
-  if (!earlierExercises.some((each) => each.chapter === chapter)) return modulePath;
+  const isSolvedByStudent = earlierExercises.some((each) => each.chapter === chapter);
+  if (!isSolvedByStudent) return modulePath;
+  // The exercise is the student's already, and state.ts is given to students as it is.
   if (file === 'exercise' || file === 'state') return modulePath;
   // If imports within a chapter were redirected, an exercise would import itself via finished.ts.
   if (importer.startsWith(`chapters/${chapter}/`)) return modulePath;
@@ -95,13 +97,15 @@ function listExportedNames({ chapter, text, files }: EarlierExerciseSource): str
   for (const [importer, importerText] of textByPath) {
     for (const path of parseModuleOutline(importerText).exportsAllOf) {
       const target = resolveImportPath(path, importer);
-      if (target === undefined || splitChapterPath(target)[1] === 'exercise') continue;
+      if (target === undefined) continue;
+      const [, targetFile] = splitChapterPath(target);
+      if (targetFile === 'exercise') continue;
 
-      const candidates = [target, `${target}/index`].flatMap((each) => [
-        each,
-        toNamesakePath(each),
-      ]);
-      const modulePath = candidates.find((candidate) => files?.has(candidate)) ?? target;
+      // The import may mean a file or a folder's index, and either may be stored as a namesake.
+      const index = `${target}/index`;
+      const candidates = [target, toNamesakePath(target), index, toNamesakePath(index)];
+      const modulePath = candidates.find((candidate) => files?.has(candidate));
+      if (modulePath === undefined) continue;
       const file = files?.get(modulePath);
       if (file) textByPath.set(modulePath, file.text);
     }
@@ -120,7 +124,8 @@ export function findEarlierExerciseFile(
 ): NamedSourceFile | undefined {
   const [chapter, file = ''] = splitChapterPath(modulePath);
   const exercise = earlierExercises.find((each) => each.chapter === chapter);
-  if (!exercise || file === 'exercise') return exercise;
+  if (!exercise) return undefined;
+  if (file === 'exercise') return exercise;
   if (!file.endsWith(bridgeSuffix)) return undefined;
 
   // An explicit export takes precedence over the same name in an `export *`.

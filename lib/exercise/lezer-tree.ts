@@ -47,6 +47,7 @@ function parseWithinLimit(text: string) {
     const tree = parsing.advance();
     if (tree) return tree;
     for (const { stack } of parsing.stacks ?? []) workLeft -= stack?.length ?? 0;
+    // After `stopAt`, the parser still needs to advance in order to finish the partial tree.
     if (workLeft < 0 && parsing.stoppedAt === null) parsing.stopAt(parsing.parsedPos);
   }
 }
@@ -58,11 +59,15 @@ function buildTree(text: string): SyntaxTreeNode {
 
   // Lezer can't parse the type predicate in `(x): x is Entry =>`. We turn it into the union
   // `x |  Entry`, which has the same length, so that all offsets stay valid.
+  // The pattern matches `is`, and only then looks behind to check that `): name` precedes it.
   const parsableText = text.replace(/is(?<=\)\s*:\s*[\w$]+\s+is)(?=\s)/g, '| ');
   parseWithinLimit(parsableText).iterate({
     enter({ type, name: kind, from: start, to: end }) {
+      // Returning false skips a node, and Lezer then doesn't call `leave` for it.
       if (kind.endsWith('Comment')) return false;
+      // The root's children go straight into `statements`.
       if (type.isTop) return true;
+
       const children: SyntaxTreeNode[] = [];
       openChildLists.at(-1)?.push({ kind, start, end, text: text.slice(start, end), children });
       openChildLists.push(children);

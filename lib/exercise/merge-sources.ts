@@ -39,7 +39,10 @@ interface Import {
   readonly from: string;
 }
 
-/** Matches the left side of `const { rule, refine } = rulesFor<…>`. */
+/**
+ * Matches the left side of `const { rule, refine } = rulesFor<…>`, the statement by which a file
+ * gets the functions that define rules.
+ */
 const rulesForPattern = /^const \{.*\}(?= = rulesFor<)/;
 
 const callsRulesFor = (statement: ts.Statement) => rulesForPattern.test(statement.getText());
@@ -117,7 +120,10 @@ function printStatements(statements: readonly ts.Statement[], usedNames: Readonl
     .join('\n\n');
 }
 
-/** Turns `transfer.abortTransfer` into `abortTransfer` once `transfer` is part of the same text. */
+/**
+ * Turns `transfer.abortTransfer` into `abortTransfer`, if `transfer` is an internal import: one of
+ * a file that has been merged into the same text.
+ */
 function removeNamespaces(text: string, internalImports: readonly Import[]): string {
   if (internalImports.length === 0) return text;
 
@@ -162,6 +168,7 @@ export function reorderDeclarations(source: SourceText, order: readonly string[]
     statements.filter((statement) => listDeclaredNames(statement).includes(name));
   const toMove = new Set(order.flatMap(declarationsOf));
 
+  // `toMove` is in the wanted order. Each position of such a statement gets the next one in line.
   const queue = [...toMove];
   const reordered = statements.map((statement) => {
     if (!toMove.has(statement)) return statement;
@@ -184,26 +191,29 @@ export function fillTodos(exercise: SourceText, solution: SourceText): string {
   ]);
 
   // Our call of `rulesFor` is always taken, because the student's may lack a name that we use.
-  const isMissing = (statement: ts.Statement) =>
+  const isTakenFromSolution = (statement: ts.Statement) =>
     callsRulesFor(statement) ||
     !listDeclaredNames(statement).some((name) => studentNames.has(name));
-  const missing = parseTypeScript(solution).statements.filter(isMissing);
+  const ourStatements = parseTypeScript(solution).statements.filter(isTakenFromSolution);
 
-  // Merging keeps only declarations, so it drops a list such as `export { mine as vote }`. We
-  // append those exports again below. Our own `vote` must then not be exported a second time.
+  // Merging keeps only declarations, so it drops a list such as `export { mine as vote }`. That
+  // takes three repairs. First, our `vote` loses its `export`, so that it isn't exported twice.
   const listedExports = findListedExports(finished);
-  const ourTexts = missing.map((statement) => {
+  const ourTexts = ourStatements.map((statement) => {
     const isListed = listedExports.some(([name]) => listDeclaredNames(statement).includes(name));
     const text = statement.getFullText();
     return isListed ? text.replace(/^export /m, '') : text;
   });
+
+  // Second, the merge must keep `mine`, although nothing else may use it.
   const listedLocalNames = listedExports
     .filter(([, binding]) => binding.from === undefined)
     .map(([, binding]) => binding.name);
-
   const ourPart = { file: exercise.file, text: ourTexts.join('') };
   const studentPart = { file: exercise.file, text: fullTextOf(finished) };
   const merged = mergeSources([ourPart, studentPart], new Set(), new Set(listedLocalNames));
+
+  // Third, the listed exports are appended again.
   return merged.text + listedExports.map(([name, binding]) => printExport(name, binding)).join('');
 }
 

@@ -52,7 +52,7 @@ export function parseModuleOutline(text: string): ModuleOutline {
 }
 
 function buildOutline(statements: readonly SyntaxTreeNode[]): ModuleOutline {
-  // `import type` and `export type` are left out.
+  // `import type` and `export type` are left out. A keyword's kind is its text, such as 'type'.
   const statementsOfKind = (kind: string) =>
     statements.filter((statement) => statement.kind === kind && !childOf(statement, 'type'));
 
@@ -68,8 +68,10 @@ function buildOutline(statements: readonly SyntaxTreeNode[]): ModuleOutline {
     exports.set(name, { name, from: undefined });
   }
   for (const [alias, binding] of exportStatements.flatMap(listBindings)) {
-    // In `export { Entry }`, a name that is not a known value may be a type.
-    if (binding.from !== undefined || valueNames.has(binding.name)) exports.set(alias, binding);
+    // `export { Entry }` may export a type, so a local name counts only if it is a known value. A
+    // name from another module can't be checked, and always counts.
+    const isReexport = binding.from !== undefined;
+    if (isReexport || valueNames.has(binding.name)) exports.set(alias, binding);
   }
 
   const exportsAllOf = exportStatements
@@ -90,6 +92,7 @@ function listDeclarations(statement: SyntaxTreeNode): TopLevelName[] {
   // and so on.
   const declared: TopLevelName[] = [];
   for (const [position, target] of parts.entries()) {
+    // A `Pattern` destructures, as in `{ a, b }`. A `Definition` is a single declared name.
     if (target.kind.endsWith('Pattern')) {
       for (const name of listNamesInPattern(target)) {
         declared.push({ name, target, statement, value: undefined });

@@ -35,14 +35,18 @@ export function explainLostGuard(problem: Problem, source: StudentSource, file: 
   if (!exercise) return problem;
 
   for (const name of problem.rules ?? []) {
-    const rule = findRuleInModule(name, exercise);
-    const later = findRuleSource(name, source);
-    if (!rule || !later) continue;
+    const earlierVersion = findRuleInModule(name, exercise);
+    const currentVersion = findRuleSource(name, source);
+    if (!earlierVersion || !currentVersion) continue;
 
-    for (const action of findReplacedActions(rule, later)) {
-      const isThenInFile = action.file === file && action !== rule.otherwise;
-      const markedLine = isThenInFile ? findGuardLine(action, exercise) : undefined;
+    for (const action of findReplacedActions(earlierVersion, currentVersion)) {
+      // The rule may have inherited this action from another file.
+      if (action.file !== file) continue;
+      // The advice is about `then`. An `otherwise` is the action for when the conditions fail.
+      if (action === earlierVersion.otherwise) continue;
+      const markedLine = findGuardLine(action, exercise);
       if (markedLine === undefined) continue;
+
       return {
         ...problem,
         says: `${problem.says} A later chapter replaces the \`then\` of ${name}, so your \`if\` on line ${markedLine} no longer runs. A guard belongs in \`when\`.`,

@@ -19,6 +19,7 @@ export function findRuleAtLine(
 ): string | undefined {
   const { declared } = parseModuleOutline(text);
   const statements = parseSyntaxTree(text).children;
+  // This finds the first statement that ends on the line or below it.
   const findStatementAt = (lineNumber: number) =>
     statements.find(({ end }) => lineNumber <= lineAtOffset(end, text));
 
@@ -28,22 +29,26 @@ export function findRuleAtLine(
     if (ruleLine !== undefined) ruleByStatement.set(findStatementAt(ruleLine), rule);
   }
 
+  // The student may have replaced a helper's todo, but the blank exercise still has it.
   const findRuleInTodos = (statement: SyntaxTreeNode, name: string) => {
     const original = parseModuleOutline(blankExercise).declared.find((each) => each.name === name);
     const versions = original ? [statement, original.statement] : [statement];
     return versions.flatMap(listTodoCalls).find(({ rule }) => rules.includes(rule))?.rule;
   };
 
-  // Helpers may call each other in a cycle.
+  // Each statement is examined only once, because helpers may call each other in a cycle.
   const visited = new Set<SyntaxTreeNode>();
   const findOwningRule = (statement: SyntaxTreeNode | undefined): string | undefined => {
     const name = declared.find((each) => each.statement === statement)?.name;
-    if (!statement || name === undefined || visited.has(statement)) return undefined;
+    // A statement that declares nothing, such as an import, belongs to no rule.
+    if (!statement || name === undefined) return undefined;
+    if (visited.has(statement)) return undefined;
     visited.add(statement);
 
     const directOwner = ruleByStatement.get(statement) ?? findRuleInTodos(statement, name);
     if (directOwner !== undefined) return directOwner;
 
+    // This is a helper that the student added, so ask the statements that use it.
     const ownersOfUsers = statements
       .filter((user) => listVariableReferences(user).some(([used]) => used === name))
       .map(findOwningRule);

@@ -12,6 +12,7 @@ const countsUp = (numbers: Terms) =>
 /** Takes the typed text and the analysis of its logs. Returns a hint, or '' if none is needed. */
 export function describeAmbiguousLogs(text: string, { logs, possible }: LogAnalysis): string {
   const { indexes, rows } = parsePastedRows(text);
+  // A row of indexes already shows what each number means.
   if (indexes.length > 0) return '';
 
   // In "11, 11, 1", the reader has probably left out the spaces.
@@ -21,15 +22,17 @@ export function describeAmbiguousLogs(text: string, { logs, possible }: LogAnaly
     return `If ${twoDigitTerm} means two entries, write "${spaced}".`;
   }
 
+  // The other hints are about numbers that may be labels, so they apply only if no row has a name.
   if (rows.some(({ name }) => name !== undefined)) return '';
 
   const [firstRow = []] = logs;
   if (countsUp(firstRow) && logs.every(({ length }) => length <= firstRow.length)) {
-    // A cluster usually has an odd size, so a row of indexes makes the number of lines even.
+    // The first row may be the indexes, but 1 2 3 is also a common log. So the hint needs more
+    // evidence: the logs are impossible as they stand, or there is a line too many. A cluster
+    // usually has an odd size, so a row of indexes makes the number of lines even.
     const hasSpareLine = logs.length % 2 === 0 && text.trim().includes('\n');
-    return possible.answer === 'impossible' || hasSpareLine
-      ? 'If the first row has the indexes, begin it with the word "index".'
-      : '';
+    const isSuspicious = possible.answer === 'impossible' || hasSpareLine;
+    return isSuspicious ? 'If the first row has the indexes, begin it with the word "index".' : '';
   }
 
   const firstColumn = logs.map((log) => log[0] ?? 0);

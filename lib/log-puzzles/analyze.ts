@@ -36,21 +36,28 @@ export function analyzeLogPuzzle(logs: Logs, budgetSteps = 50_000): LogAnalysis 
 
   // The next election must be in a later term than any election that led to these logs.
   const history = possible.answer === 'possible' ? possible.history : [];
-  const term = history.findLast((move) => move.type === 'elect')?.term ?? highestTerm(logs);
+  const lastElection = history.findLast((move) => move.type === 'elect');
+  const latestTerm = lastElection?.term ?? highestTerm(logs);
   const votes = logs.map((log, node) => ({
     voters: votersFor(logs, log),
     canWin: canWin(logs, log),
-    history: canWin(logs, log) ? [buildElectionMove(logs, node, term + 1)] : [],
+    history: canWin(logs, log) ? [buildElectionMove(logs, node, latestTerm + 1)] : [],
   }));
   if (possible.answer === 'impossible') {
     return { logs, possible, votes, entries: [], safeUpTo: undefined };
   }
 
-  const entries = decideEntrySafety(logs, term, budgetSteps);
+  const entries = decideEntrySafety(logs, latestTerm, budgetSteps);
+  return { logs, possible, votes, entries, safeUpTo: findLastSafeIndex(logs, entries) };
+}
+
+/** Looks only at the most up-to-date log, because it can win, and so has every safe entry. */
+function findLastSafeIndex(logs: Logs, entries: readonly EntrySafetyResult[]): number | undefined {
   const mostUpToDate = findMostUpToDateLog(logs);
-  const answers = entries
-    .filter((entry) => mostUpToDate[entry.index - 1] === entry.term)
-    .map(({ safety }) => safety.answer);
-  const safeUpTo = answers.includes('undecided') ? undefined : answers.lastIndexOf('safe') + 1;
-  return { logs, possible, votes, entries, safeUpTo };
+  const itsEntries = entries.filter(({ index, term }) => mostUpToDate[index - 1] === term);
+  if (itsEntries.some(({ safety }) => safety.answer === 'undecided')) return undefined;
+
+  // The entries are sorted by index.
+  const lastSafeEntry = itsEntries.findLast(({ safety }) => safety.answer === 'safe');
+  return lastSafeEntry?.index ?? 0;
 }

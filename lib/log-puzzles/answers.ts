@@ -1,7 +1,8 @@
 // Puts the analysis of a log puzzle (see analyze.ts) into sentences: can these logs occur, who can
 // win the next election, and which entries are safe? Each answer has a short verdict, a reason, and
 // perhaps a run that proves it. The terminal, Markdown, and the browser all show these answers, and
-// they are plain data, so that a worker can send them.
+// they are plain data, so that a worker can send them. An entry is "safe" if every future leader
+// has it. A `Grid` holds the logs, with the reader's names for the nodes.
 
 import { sameContent } from '../node/canonical.ts';
 import { list } from '../trace/format-values.ts';
@@ -71,7 +72,9 @@ const undecidedReason = 'The search found neither a run nor a proof that there i
 function explainImpossibility(grid: Grid, why: ImpossibilityReason): string {
   const { logs } = grid;
   if (why.kind === 'terms-decrease') {
-    const [earlier, later] = logs[why.node]?.slice(why.index - 2) ?? [];
+    // Log indexes start at 1, so the entry at `why.index` is at array position `why.index - 1`.
+    const earlier = logs[why.node]?.[why.index - 2];
+    const later = logs[why.node]?.[why.index - 1];
     return `${nameIn(grid, why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has none of a later one.`;
   }
   if (why.kind === 'log-matching') {
@@ -85,6 +88,7 @@ function explainImpossibility(grid: Grid, why: ImpossibilityReason): string {
   }
 
   // The two remaining reasons are about an election that the leader of a term can't have won.
+  // `candidate` is the log with which it was elected.
   const log =
     why.candidate.length > 0 ? `the log ${formatGridLog(grid, why.candidate)}` : 'an empty log';
   const elected = `The entries of term ${why.term} start at index ${why.candidate.length + 1}, so its leader was elected with ${log}.`;
@@ -92,6 +96,7 @@ function explainImpossibility(grid: Grid, why: ImpossibilityReason): string {
     return `${elected} A search through every choice of later leaders and voters finds no run in which it wins that election, and the logs still end up like this.`;
   }
 
+  // The `rivals` are logs that were more up to date than the candidate's at that time.
   const survivors = list(why.rivals.map((rival) => formatGridLog(grid, rival)));
   const holders =
     why.rivals.length === 1
@@ -164,6 +169,10 @@ export function sayVotes(grid: Grid, node: number): string {
   return tally + refusalsByTerm + refusalsByLength;
 }
 
+/**
+ * The `holders` are the nodes that have the entry. The `keepers` are the holders whose logs are at
+ * least as up to date as the log `floor`. Only a keeper can win (see safety.ts).
+ */
 function explainSafety(
   grid: Grid,
   holders: readonly number[],
@@ -258,7 +267,8 @@ function answerInGroups(grid: Grid, entries: readonly EntrySafetyResult[]): Puzz
       continue;
     }
 
-    // If an entry is safe, so are those before it. If an entry is lost, so are those after it.
+    // One entry speaks for its group, and the others are skipped. If an entry is safe, so are those
+    // before it, so the last one speaks. If it is lost, so are those after it, so the first does.
     const isSafe = entry.safety.answer === 'safe';
     const representative = isSafe ? group.at(-1) : group[0];
     if (entry !== representative) continue;
@@ -290,6 +300,7 @@ export function buildPuzzleAnswers(grid: Grid, analysis: LogAnalysis): PuzzleAns
     return { possible, elections: [], entries: [], groups: [], winners: moot, safety: moot };
   }
 
+  // Each node that can win has a history with its election, and all of these are in the same term.
   const nextElection = votes
     .flatMap(({ history }) => history)
     .find((move) => move.type === 'elect');
@@ -323,15 +334,14 @@ export interface AnswerSubject {
 export function findAnswerAbout(
   { logs }: Grid,
   answers: PuzzleAnswers,
-  { node = -1, index }: AnswerSubject,
+  { node, index }: AnswerSubject,
 ): PuzzleAnswer {
-  const answer =
-    index === undefined
-      ? answers.elections[node]
-      : answers.entries.find(
-          (each) => each.index === index && each.term === logs[node]?.[index - 1],
-        );
-  return answer ?? answers.possible;
+  if (node === undefined) return answers.possible;
+  if (index === undefined) return answers.elections[node] ?? answers.possible;
+
+  const term = logs[node]?.[index - 1];
+  const aboutEntry = answers.entries.find((each) => each.index === index && each.term === term);
+  return aboutEntry ?? answers.possible;
 }
 
 export const listProofs = ({ possible, elections, entries }: PuzzleAnswers): Proof[] =>

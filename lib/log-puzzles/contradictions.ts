@@ -1,6 +1,8 @@
 // Finds a direct argument that Raft can't produce a given set of logs, such as a violation of Log
 // Matching. These arguments are short enough for a reader to check. Logs that pass them may still
 // be impossible, which takes the search in rewind.ts to prove.
+//
+// A log is the term of each entry, such as [1, 1, 2], and a node is a position in the list of logs.
 
 import type { Logs, Terms } from './logs.ts';
 import {
@@ -34,9 +36,9 @@ export type ImpossibilityReason =
       readonly indexes: Pair;
     }
   /**
-   * The leader of `term` was elected with the log `candidate`. Each of the `rivals` is from an
-   * earlier term and has survived, so some node's log started with it. No log starts with two
-   * rivals, each is more up to date than the candidate, and the other nodes are not a majority.
+   * The leader of `term` was elected with the log `candidate`, but too many nodes must have refused
+   * it. The `rivals` are logs from earlier terms that are more up to date than the candidate's.
+   * None is a prefix of another, so each was on a different node. The rest are not a majority.
    */
   | {
       readonly kind: 'no-majority';
@@ -68,6 +70,7 @@ export function findLogContradiction(logs: Logs): ImpossibilityReason | undefine
 
 /** Finds a reason why two logs can't both exist. */
 function findMismatch(a: Terms, b: Terms, nodes: Pair): ImpossibilityReason | undefined {
+  // The logs first differ at position `shared`. They must not agree again after it (§5.3).
   const shared = sharedLength(a, b);
   for (const [position, term] of a.entries()) {
     if (position > shared && b[position] === term) {
@@ -75,6 +78,7 @@ function findMismatch(a: Terms, b: Terms, nodes: Pair): ImpossibilityReason | un
     }
   }
 
+  // Look for a term that is in both logs, but starts at different indexes.
   const term = a.find((each) => b.includes(each) && a.indexOf(each) !== b.indexOf(each));
   if (term === undefined) return undefined;
   return {
@@ -86,15 +90,16 @@ function findMismatch(a: Terms, b: Terms, nodes: Pair): ImpossibilityReason | un
 }
 
 /**
- * Finds a term whose leader can't have won. For example, in `1, 2, 3, 4, -`, the leader of term 4
- * had an empty log, but the entries of terms 1, 2, and 3 show that three nodes would have refused.
+ * Finds a term whose leader can't have won. For example, with the five logs [1], [2], [3], [4], and
+ * [], the leader of term 4 had an empty log, so the nodes with [1], [2], and [3] would refuse.
  */
 function findUnwinnableElection(logs: Logs): ImpossibilityReason | undefined {
-  const entries = listEntryPrefixes(logs);
-  for (const entry of entries) {
-    const term = lastTerm(entry);
-    const candidate = logBeforeTerm(entry, term);
-    const ahead = entries.filter(
+  // Each nonempty prefix of a log was once the whole log of the leader of its last term.
+  const prefixes = listEntryPrefixes(logs);
+  for (const leaderLog of prefixes) {
+    const term = lastTerm(leaderLog);
+    const candidate = logBeforeTerm(leaderLog, term);
+    const ahead = prefixes.filter(
       (other) => lastTerm(other) < term && compareUpToDate(other, candidate) > 0,
     );
     // One node can account for a log and all its prefixes, so count only the longest logs.

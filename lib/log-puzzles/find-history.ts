@@ -47,7 +47,8 @@ export function decidePossibility(logs: Logs, budgetSteps: number): Possibility 
   const reason = findLogContradiction(logs);
   if (reason) return { answer: 'impossible', reason };
 
-  // This term stands for any number of terms after the last entry.
+  // Leaders after the goal's last entry wrote nothing that remains, but may have overwritten logs.
+  // `finalTerm` stands for any number of such terms.
   const finalTerm = highestTerm(logs) + 1;
   const { mayOccur, obstacle } = createRewinder(logs, budgetSteps);
   if (!mayOccur(finalTerm, logs)) return { answer: 'impossible', reason: obstacle() };
@@ -70,13 +71,10 @@ function findLeaderships(
   const seen = new Set<string>();
   let stepsLeft = budgetSteps;
 
-  /** Remembers a state, with a letter for each log. Which node has which options doesn't matter. */
-  function recordIfNew(term: number, options: readonly Options[]): boolean {
+  /** Identifies a state, with a letter per log. Which node has which options doesn't matter. */
+  function stateKeyOf(term: number, options: readonly Options[]): string {
     const nodeKeys = options.map((logs) => logs.map((log) => letters.get(log)).join(''));
-    const key = `${term} ${nodeKeys.toSorted().join()}`;
-    if (seen.has(key)) return false;
-    seen.add(key);
-    return true;
+    return `${term} ${nodeKeys.toSorted().join()}`;
   }
 
   /** Finds leaderships up to `term` that leave each node with one of its options. */
@@ -84,17 +82,24 @@ function findLeaderships(
     if (term === 0) return [];
     if (stepsLeft <= 0) return undefined;
     stepsLeft -= 1;
-    if (!recordIfNew(term, options)) return undefined;
 
+    const key = stateKeyOf(term, options);
+    if (seen.has(key)) return undefined;
+    seen.add(key);
+
+    // A node with a single option must have that log, which may already rule out this state.
     const certainLogs = options.filter((logs) => logs.length === 1).flat();
     if (!mayOccur(term, certainLogs)) return undefined;
 
     // A term that has no entries in the goal may have had no leader.
     const writtenLog = allLogs.findLast((log) => lastTerm(log) === term);
-    const withoutLeader = writtenLog ? undefined : search(term - 1, options);
-    if (withoutLeader) return withoutLeader;
+    if (!writtenLog) {
+      const withoutLeader = search(term - 1, options);
+      if (withoutLeader) return withoutLeader;
+    }
 
     const olderLogs = allLogs.filter((log) => lastTerm(log) < term);
+    // The final term may have several leaders, so the search stays in it after undoing one.
     const previousTerm = term === finalTerm ? term : term - 1;
     for (const leadership of listLeaderships(term, options, writtenLog)) {
       for (const earlierOptions of undoTerm(leadership, olderLogs)) {
@@ -113,6 +118,7 @@ function findLeaderships(
 /**
  * Yields the leaders to try for a term, the nodes with the fewest options first. If the goal has
  * entries of the term, `writtenLog` ends with the last of them, and the leader must have that log.
+ * Otherwise, a leader is tried only if it could have copied a log that another node must have.
  */
 function* listLeaderships(
   term: number,
@@ -122,16 +128,17 @@ function* listLeaderships(
   const nodes = [...options.entries()].sort(([, a], [, b]) => a.length - b.length);
   for (const [node, leaderOptions] of nodes) {
     for (const log of leaderOptions) {
-      // A leader without entries of its own is tried only if it can explain another node's log.
-      const isExplained = (other: Options) =>
-        other !== leaderOptions &&
-        other.length === 1 &&
-        other.some((otherLog) => otherLog.length > 0 && logStartsWith(log, otherLog));
-      const isWorthTrying = writtenLog ? log === writtenLog : options.some(isExplained);
+      const isWorthTrying = writtenLog
+        ? log === writtenLog
+        : options.some((other) => other !== leaderOptions && mustHavePrefixOf(log, other));
       if (isWorthTrying) yield { term, node, log, options };
     }
   }
 }
+
+/** Whether a node has only one option, and that is a nonempty prefix of `leaderLog`. */
+const mustHavePrefixOf = (leaderLog: Terms, options: Options): boolean =>
+  options.length === 1 && options.some((log) => log.length > 0 && logStartsWith(leaderLog, log));
 
 /**
  * Yields every node's options before a term, once for each choice of voters. `olderLogs` has all
@@ -143,8 +150,8 @@ function* undoTerm(leadership: Leadership, olderLogs: Options): Generator<Option
   const earlier = options.map((logs, node) => {
     if (node === leader) return olderLogs.filter((log) => compareUpToDate(log, candidate) === 0);
 
-    // The leader can replace any log that doesn't start with `copied`. A log that does start with
-    // it stays as it is, so that log must already be an option.
+    // A follower can end the term with an option in two ways. The leader overwrites its log with
+    // `copied`, which works unless the log already starts with that. Or its log is an option as is.
     const copied = findLongestCopy(logs, leaderLog);
     return olderLogs.filter((log) => !logStartsWith(log, copied) || logs.includes(log));
   });

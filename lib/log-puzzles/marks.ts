@@ -4,7 +4,7 @@
 
 import type { LogAnalysis } from './analyze.ts';
 import type { ImpossibilityReason } from './contradictions.ts';
-import type { Logs } from './logs.ts';
+import type { Logs, Terms } from './logs.ts';
 import { logStartsWith } from './logs.ts';
 
 export type EntryMark = 'safe' | 'undecided' | 'contradiction';
@@ -19,14 +19,16 @@ function isCitedBy(logs: Logs, reason: ImpossibilityReason, node: number, index:
     return reason.nodes.includes(node) && [reason.differAt, reason.index].includes(index);
   }
   if (reason.kind === 'term-starts-twice') {
-    return reason.indexes[reason.nodes.indexOf(node)] === index;
+    // The term starts at `indexes[0]` on `nodes[0]`, and at `indexes[1]` on `nodes[1]`.
+    return reason.nodes.some((cited, side) => cited === node && reason.indexes[side] === index);
   }
 
-  // The other reasons cite the first entry of the leader that can't have won, and the last entry of
-  // each log that would have refused it. Each entry is given as the log that ends with it.
+  // The other reasons say that the leader of `term` can't have won with the log `candidate`. They
+  // cite its first entry as leader, and the last entry of each rival (a log that would refuse it).
   const rivals = reason.kind === 'no-majority' ? reason.rivals : [];
-  const entries = [[...reason.candidate, reason.term], ...rivals];
-  return entries.some((entry) => entry.length === index && logStartsWith(log, entry));
+  const leaderLog = [...reason.candidate, reason.term];
+  const endsAtThisEntry = (cited: Terms) => cited.length === index && logStartsWith(log, cited);
+  return [leaderLog, ...rivals].some(endsAtThisEntry);
 }
 
 /** An entry that can be lost has no mark. */

@@ -24,6 +24,7 @@ export function parseLogs(text: string): Grid {
   }
 
   const { indexes, rows } = parsePastedRows(text);
+  // Among rows without names, a blank line could be a node with an empty log.
   if (rows[0]?.name === undefined && blankLineBetweenLogs.test(text)) {
     throw new UnclearLogsError(
       'Is the blank line a node? Write - for an empty log, or remove the line.',
@@ -42,6 +43,7 @@ function orderRows(rows: readonly PastedRow[]): readonly PastedRow[] {
   if (rows.every(({ name }) => name === undefined)) return rows;
   assertClearNames(rows);
 
+  // Pick the rows named A, B, and so on, in that order. Use that order only if it covers all rows.
   const byLetter = rows.flatMap((_, node) => rows.filter(({ name }) => name === nodeLetter(node)));
   return byLetter.length === rows.length ? byLetter : rows;
 }
@@ -60,7 +62,8 @@ function assertClearNames(rows: readonly PastedRow[]): void {
   const duplicate = rows.find((row) => row !== findFirstNamed(row.name));
   if (duplicate) throw new UnclearLogsError(`There are two logs for ${duplicate.name}.`);
 
-  // A title, such as "Logs:", would pass for a node with an empty log.
+  // A title, such as "Logs:", would pass for a node with an empty log. A name of up to two
+  // characters, such as "A" or "S1", is taken for a node.
   const title = rows.find(({ name = '', entries }) => !entries && name.length > 2);
   if (title) {
     throw new UnclearLogsError(
@@ -81,6 +84,7 @@ function parseTerms(row: PastedRow, hasIndexes: boolean): number[] {
   const terms = words.slice(0, words.findLastIndex((word) => !isBlank(word)) + 1);
 
   // Two separators in a row enclose an empty cell: at the start in ",,3", or later in "1,,3".
+  // Empty cells at the start count only below a row of indexes, where they stand for entries.
   const startsLate = hasIndexes && /^ *([,;|\t] *){2,}\d/.test(entries);
   const skipsCell = /\d *([,;|\t] *){2,}\d/.test(entries);
   if (startsLate || skipsCell || terms.some(isBlank)) {

@@ -58,6 +58,7 @@ export function generatePracticeProblem(seed: number): PracticeProblem {
   const kind = random.pick(['possible', 'winners', 'winners', 'safe', 'safe'] as const);
   // If the shortcuts were always wrong, that would be a shortcut, too.
   const hasTrap = random.chance(kind === 'possible' ? 0.5 : 0.75);
+  // In a question about whether logs can occur, the trap is that they look real, but are not.
   const isImpossible = kind === 'possible' && hasTrap;
 
   for (;;) {
@@ -95,7 +96,8 @@ export function listWrongChoices(
   const wrong = choices.filter(({ isRight }, position) => isRight !== picked.includes(position));
   const chosen = wrong.filter((choice) => !choice.isRight);
   const missed = wrong.filter((choice) => choice.isRight);
-  return isMultiple || picked.length === 0 ? [...chosen, ...missed] : chosen;
+  const isSinglePick = !isMultiple && picked.length > 0;
+  return isSinglePick ? chosen : [...chosen, ...missed];
 }
 
 /** What a few leaders leave behind if each reaches only some nodes. */
@@ -128,11 +130,14 @@ function changeOneTerm(logs: Logs, random: Random): Logs {
   const node = random.pick(nodesWhere(logs, (log) => log.length > 0));
   const log = logs[node] ?? [];
   const position = random.between(0, log.length - 1);
-  const term = random.between(1, log[position + 1] ?? highestTerm(logs) + 1);
+  // The new term is no later than the next entry's. The last entry may get a term that is new.
+  const maxTerm = log[position + 1] ?? highestTerm(logs) + 1;
+  const term = random.between(1, maxTerm);
   return logs.with(node, log.with(position, term));
 }
 
 const isLongest = (logs: Logs, log: Terms) => logs.every(({ length }) => length <= log.length);
+/** An entry is given as the log that ends with it, as in the result of `listEntryPrefixes`. */
 const isOnMajority = (logs: Logs, entry: Terms) =>
   logs.filter((log) => logStartsWith(log, entry)).length >= majoritySize(logs.length);
 
@@ -181,15 +186,23 @@ function findElectionTrap(logs: Logs, log: Terms): string | undefined {
     : undefined;
 }
 
+/** Finds the entry that shows whether "safe up to `claimedIndex`" is the right answer. */
+function findDecidingIndex(claimedIndex: number, safeUpTo: number): number {
+  // The answer "None" depends on the first entry.
+  if (claimedIndex === 0) return 1;
+  // A claim that is too low is refuted by the first entry that it leaves out.
+  if (claimedIndex < safeUpTo) return claimedIndex + 1;
+  // Any other claim stands or falls with its last entry.
+  return claimedIndex;
+}
+
 function askWhatIsSafe({ logs, safeUpTo = 0 }: LogAnalysis): Question {
   const mostUpToDate = findMostUpToDateLog(logs);
   const node = logs.findIndex((log) => compareUpToDate(log, mostUpToDate) === 0);
   const choices = Array.from({ length: mostUpToDate.length + 1 }, (_, index) => ({
     label: index === 0 ? 'None' : `Up to index ${index}`,
     isRight: index === safeUpTo,
-    // An answer that is too low is refuted by the first entry that it leaves out, and an answer
-    // that is too high by its last entry.
-    subject: { node, index: index < safeUpTo || index === 0 ? index + 1 : index },
+    subject: { node, index: findDecidingIndex(index, safeUpTo) },
   }));
   return {
     question: `Which entries of ${nodeLetter(node)}'s log are safe? Pick the answer that has every safe entry, and no other.`,

@@ -65,6 +65,7 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
   /** For each term with surviving entries, its leader's log up to the last of them. */
   const leaderLogs = new Map(entries.map((log) => [lastTerm(log), log]));
   const cache = new Map<string, boolean>();
+  /** The lowest term with surviving entries that any search has got back to, for `obstacle`. */
   let earliestElection = finalTerm;
   let stepsLeft = budgetSteps;
 
@@ -77,7 +78,8 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
     const cached = cache.get(key);
     if (cached !== undefined) return cached;
 
-    // The final term can be undone repeatedly, so there, this map grows while the loop reads it.
+    // In most terms, `states` holds only `start`. But the final term stands for several terms, so
+    // each state before it is added here, and the outer loop undoes the final term from there.
     const states = new Map([[key, start]]);
     for (const known of states.values()) {
       for (const earlier of listEarlierStates(term, known)) {
@@ -114,7 +116,8 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
     for (const hasTail of [false, true]) {
       for (const log of olderLogs) {
         const earlier = undoTerm(term, known, { log, hasTail });
-        // A leader that explains no log only adds to what is known, so it is no better than none.
+        // Undoing a term adds the leader's log. Unless it also forgets a log, it only adds a
+        // constraint, and is no better than a term without a leader.
         if (earlier && earlier.length <= known.length) yield earlier;
       }
     }
@@ -127,20 +130,28 @@ export function createRewinder(goal: Logs, budgetSteps: number): Rewinder {
     leader: KnownLog,
   ): KnownLog[] | undefined {
     const { log, hasTail } = leader;
-    // By point 4, a term with surviving entries can't account for a tail.
-    const matchesLeader = (other: KnownLog) =>
-      compareUpToDate(other.log, log) === 0 && !(other.hasTail && leaderLogs.has(term));
+    const hasSurvivingEntries = leaderLogs.has(term);
 
-    // If every node's log is known, the leader must be one of those nodes.
+    // Whether a known log may be the leader's log, or a full copy of it.
+    const matchesLeader = (other: KnownLog) => {
+      // By point 4, a term with surviving entries can't account for a tail.
+      if (other.hasTail && hasSurvivingEntries) return false;
+      return compareUpToDate(other.log, log) === 0;
+    };
+
+    // If every node's log is known, the leader must be one of those nodes. A leader that is elected
+    // with a tail keeps it, so that node must have a tail, too.
     const mayBeLeader = (other: KnownLog) => matchesLeader(other) && (other.hasTail || !hasTail);
     if (known.length === goal.length && !known.some(mayBeLeader)) return undefined;
 
     // Forget the logs that the leader could have written or copied (point 2).
     const remaining = known.filter((other) => {
       if (other.hasTail) return !matchesLeader(other);
-      return other.log.length === 0 || !logStartsWith(log, other.log);
+      const mayBeCopy = other.log.length > 0 && logStartsWith(log, other.log);
+      return !mayBeCopy;
     });
 
+    // The remaining logs were there at the election. A leader with a tail wins anyway (point 4).
     const candidate = logBeforeTerm(log, term);
     const refusals = remaining.filter((other) => compareUpToDate(other.log, candidate) > 0).length;
     if (!hasTail && goal.length - refusals < majoritySize(goal.length)) return undefined;

@@ -11,6 +11,7 @@ import { logPuzzleLimits, onlyTermsHint, UnclearLogsError } from './limits.ts';
 const isDecoration = (line: string) => /^(#(?!(\W+\d+){2,}\W*$)|\/\/|```|sep=|,+$)/i.test(line);
 
 const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Number);
+/** Whether the numbers are `first`, `first + 1`, and so on. */
 const countsFrom = (first: number | undefined, numbers: readonly number[]) =>
   numbers.every((each, position) => each - position === first);
 
@@ -69,6 +70,7 @@ function stripFormatting(text: string): string {
 function refuseIfAmbiguous(line: string): void {
   // "1,1,2 1,1" is either the logs 1 1 2 and 1 1, or the logs 1, 1, 2 1, and 1.
   const groups = line.split(/\s+/).map(numbersIn);
+  // The first reading makes sense only if the terms in each group never decrease.
   const areLogs = groups.every((log) => log.every((term, i) => term >= (log[i - 1] ?? 0)));
   const mixesSeparators = /^\d+([, ]\d+)+$/.test(line) && line.includes(',') && groups.length > 1;
   if (mixesSeparators && areLogs) {
@@ -79,7 +81,8 @@ function refuseIfAmbiguous(line: string): void {
     );
   }
 
-  // "(1,1) (1,2)" is either two logs, or two entries with their indexes, since a side counts 1, 2.
+  // "(1,1) (1,2)" is either two logs, or two entries with their indexes. The second reading
+  // makes sense only if the pairs' left numbers, or their right numbers, count 1, 2, and so on.
   if (!/^(\(\d+, ?\d+\)[\s,]*){2,}$/.test(line)) return;
   const pairs = (line.match(/\(.*?\)/g) ?? []).map(numbersIn);
   const sides = [0, 1].map((side) => pairs.map((pair) => pair[side] ?? 0));
@@ -121,8 +124,10 @@ function parseRow(piece: string): PastedRow {
   // Drop the left border of a table, or the bullet of a list item.
   const content = text.replace(/^(\||[-•] (?=[a-z]))\s*/i, '');
   const match = namePatterns.map((pattern) => pattern.exec(content)).find((each) => each !== null);
-  const name = match?.[1] && normalizeName(match[1]);
-  return { text, name, entries: content.slice(match?.[0].length) };
+  if (!match) return { text, name: undefined, entries: content };
+
+  const [label, name = ''] = match;
+  return { text, name: normalizeName(name), entries: content.slice(label.length) };
 }
 
 /** Turns a name into a valid ID for a simulated node: letters and digits, with a capital first. */
@@ -155,6 +160,7 @@ const indexLabel =
 /** Splits a text into the rows of the nodes, and the indexes in its header, if it has one. */
 export function parsePastedRows(text: string): { indexes: number[]; rows: PastedRow[] } {
   const pieces = splitIntoPieces(text);
+  // A piece with an index label is never a node's row. Without any numbers, it is ignored.
   const headers = pieces.filter((piece) => indexLabel.test(piece) && /\d/.test(piece));
   const rows = pieces.filter((piece) => !indexLabel.test(piece)).map(parseRow);
 

@@ -60,6 +60,8 @@ function buildSafetyArgument(logs: Logs): SafetyArgument {
     // entry.
     const [floor = []] = keeperLogs.map((log) => log.slice(0, upTo + 1)).sort(compareUpToDate);
     const reachesFloor = (log: Terms) => compareUpToDate(log, floor) >= 0;
+
+    // Every keeper reaches the floor, so an equal count means that no other node does.
     const keepers = nodesWhere(logs, reachesFloor);
     if (keepers.length === keeperLogs.length) return { keepers, upTo, floor };
     keeperLogs = logs.filter(reachesFloor);
@@ -75,8 +77,8 @@ interface Future {
 
 /** The future after one more move, and the election that it may need. */
 function extendFuture({ logs, term, history }: Future, move: Move): Future {
-  const elections =
-    history.at(-1)?.node === move.node ? [] : [buildElectionMove(logs, move.node, term + 1)];
+  const isLeaderAlready = history.at(-1)?.node === move.node;
+  const elections = isLeaderAlready ? [] : [buildElectionMove(logs, move.node, term + 1)];
   return {
     logs: afterMove(logs, move),
     term: term + elections.length,
@@ -129,14 +131,15 @@ function listOverwrites(logs: Logs): Move[] {
 /** If a node without the entry can win in this future, lets it win and overwrite every copy. */
 function findLoss(entry: Terms, { logs, term, history }: Future): EntrySafety | undefined {
   const winners = logs.filter((log) => !logStartsWith(log, entry) && canWin(logs, log));
-  const log = winners.sort((a, b) => compareUpToDate(b, a))[0];
-  if (!log) return undefined;
+  const [winnerLog] = winners.sort((a, b) => compareUpToDate(b, a));
+  if (!winnerLog) return undefined;
 
-  const node = logs.indexOf(log);
-  const upTo = sharedLength(log, entry) + 1;
+  // The winner copies its log up to the first index at which it differs from the entry's log.
+  const node = logs.indexOf(winnerLog);
+  const upTo = sharedLength(winnerLog, entry) + 1;
   const moves = [...history, buildElectionMove(logs, node, term + 1)];
   // If the winner's log is a prefix of the entry's, it needs a new entry to cause a conflict.
-  if (upTo > log.length) moves.push({ type: 'append', node, term: term + 1 });
+  if (upTo > winnerLog.length) moves.push({ type: 'append', node, term: term + 1 });
   for (const to of nodesWhere(logs, (other) => logStartsWith(other, entry))) {
     moves.push({ type: 'copy', node, to, upTo });
   }
@@ -151,6 +154,8 @@ export function decideEntrySafety(
 ): EntrySafetyResult[] {
   const reason = buildSafetyArgument(logs);
   const entries = listEntryPrefixes(logs).sort((a, b) => a.length - b.length);
+
+  // The argument covers the keepers' common prefix, which is the start of `floor`.
   const answers = new Map<Terms, EntrySafety>();
   for (const entry of entries) {
     if (entry.length <= reason.upTo && logStartsWith(reason.floor, entry)) {
@@ -160,8 +165,9 @@ export function decideEntrySafety(
 
   for (const future of exploreFutures({ logs, term, history: [] }, budgetSteps)) {
     for (const entry of entries) {
-      const answer = answers.get(entry) ?? findLoss(entry, future);
-      if (answer) answers.set(entry, answer);
+      if (answers.has(entry)) continue;
+      const loss = findLoss(entry, future);
+      if (loss) answers.set(entry, loss);
     }
     if (answers.size === entries.length) break;
   }

@@ -62,6 +62,7 @@ export function buildNodesForMissingPart(
   missing: MissingPart,
 ): { node: RuleNode; whole: RuleNode } {
   const { besides: rule } = missing;
+  // `asBefore` puts back an earlier chapter's version of a rule, instead of removing the rule.
   const whole = rule === undefined ? node : lacking(node, { rule, asBefore: true });
   return { node: lacking(whole, missing), whole };
 }
@@ -100,6 +101,7 @@ export function listNewParts(chapters: readonly Chapter[], chapter: Chapter): Pa
   const newNames = newRules.map(({ name }) => name);
   const removals = partsOf(node).filter(({ rule }) => newNames.includes(rule));
 
+  // A rule that has an `earlier` version can also be reverted to it.
   const changedRules = beside ? [] : newRules.filter((rule) => rule.earlier);
   const reversions = changedRules
     .map(({ name }): Part => ({ rule: name, asBefore: true }))
@@ -138,24 +140,29 @@ export function investigateMissingPart(
 
 class Search {
   private readonly chapter: Chapter;
+  /** The node that lacks the part. */
   private readonly node: RuleNode;
-  private readonly completeNode: RuleNode;
+  private readonly wholeNode: RuleNode;
 
   constructor(chapter: Chapter, missing: MissingPart) {
     this.chapter = chapter;
     const { node, whole } = buildNodesForMissingPart(chapter, missing);
     this.node = node;
-    this.completeNode = whole;
+    this.wholeNode = whole;
   }
 
   /** Brings an earlier result up to date. Returns undefined if it does not hold anymore. */
   recheck(known: MissingPartResult): ViolatingRun | FailedTrial | NothingFound | undefined {
+    // A search that found nothing is not repeated.
     if ('searched' in known) return { searched: known.searched };
     if ('acts' in known) {
       return this.toCounterexample(known, listPropertiesForViolation(this.chapter, known.violates));
     }
+
+    // If the trial is gone, or passes with that seed, another trial or seed may still fail.
     const trial = this.chapter.trials.find(({ name }) => name === known.trial);
-    return (trial && this.findTrialFailure(trial, known.seed)) ?? this.searchTrials();
+    const sameFailure = trial && this.findTrialFailure(trial, known.seed);
+    return sameFailure ?? this.searchTrials();
   }
 
   /**
@@ -184,6 +191,8 @@ class Search {
     const bounds = {
       terms: 3,
       log: 2,
+      // With `Infinity`, all requests carry the same command. A chapter about another protocol
+      // (`beside`) gets two distinct commands instead.
       requests: beside ? 2 : Infinity,
       restarts: restarts ? 1 : 0,
       changes: changes ? 1 : 0,
@@ -251,17 +260,17 @@ class Search {
     return playTrial(trial, node, seed, properties, rubric.abilities);
   }
 
-  /** Returns a failure only if the complete node passes the same trial with the same seed. */
+  /** Returns a failure only if the whole node passes the same trial with the same seed. */
   private findTrialFailure(trial: Trial, seed: number): FailedTrial | undefined {
     const { problem, harm } = this.runTrial(trial, this.node, seed);
     if (problem === undefined) return undefined;
-    if (this.runTrial(trial, this.completeNode, seed).problem !== undefined) return undefined;
+    if (this.runTrial(trial, this.wholeNode, seed).problem !== undefined) return undefined;
     return { trial: trial.name, seed, problem, ...(harm !== undefined && { harm }) };
   }
 
   /**
    * Shortens a run to a counterexample. Returns undefined if the run violates nothing, or if the
-   * complete node also fails the shortened run.
+   * whole node also fails the shortened run.
    */
   private toCounterexample(
     { nodes, start, acts, violates }: Omit<ViolatingRun, 'violates'> & { violates?: string },
@@ -271,12 +280,13 @@ class Search {
     const { violation, steps } = runActs(setup, acts);
     if (!violation) return undefined;
 
-    // An earlier result has been shortened already, and can stay if it still fails at its last act.
+    // Only an earlier result comes with `violates`. It has been shortened already, and can stay if
+    // it still violates that property at its last act.
     const { property } = violation;
     const isAlreadyShort = property === violates && steps === acts.length;
     const short = isAlreadyShort ? { nodes, acts } : shortenViolatingRun(setup, acts, property);
 
-    const comparison = runActs({ ...setup, ...short, node: this.completeNode }, short.acts);
+    const comparison = runActs({ ...setup, ...short, node: this.wholeNode }, short.acts);
     if (comparison.violation) return undefined;
     return { violates: property, nodes: short.nodes, ...(start && { start }), acts: short.acts };
   }

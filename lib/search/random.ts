@@ -60,9 +60,10 @@ export function* searchRandomly(
     const seed = firstSeed + runs;
     const { acts, violation, cluster } = playSeed(options, seed);
 
-    const wantedProperty = best ? best.violation.property : violation?.property;
-    if (violation && violation.property === wantedProperty) {
-      if (!best) maxRuns = Math.min(options.runs, 2 * runs + 300);
+    // The first violation decides which property the search is about.
+    const isFirstViolation = best === undefined;
+    if (violation && (isFirstViolation || violation.property === best?.violation.property)) {
+      if (isFirstViolation) maxRuns = Math.min(options.runs, 2 * runs + 300);
       const setup = { node, nodes: cluster.nodes, properties };
       const shortened = shortenViolatingRun(setup, acts, violation.property);
       if (!best || shortened.acts.length < best.acts.length) best = { ...shortened, seed };

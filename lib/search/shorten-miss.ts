@@ -35,15 +35,17 @@ interface ShorteningSetup {
 export function shortenMissedRun(
   { start, node, correct, isSpent = () => false }: ShorteningSetup,
   acts: readonly Act[],
-  { symptom, after, check }: Expectation,
+  expectation: Expectation,
 ): MissedRun | undefined {
+  // `check` waits for the goal, and throws if it is missed. `symptom` names that kind of failure.
+  const { symptom, after: actsBeforeWait, check } = expectation;
   const play = (implementation: RaftNode, actsToPlay: readonly Act[]) => {
     const run = start(implementation);
     for (const act of actsToPlay) run.attempt(act);
     return run;
   };
 
-  let kept = acts.slice(0, after);
+  let kept = acts.slice(0, actsBeforeWait);
   const originalFaults = faultKeyOf(play(node, kept).cluster);
   let best: MissedRun | undefined;
   let stepsUsed = 0;
@@ -52,15 +54,20 @@ export function shortenMissedRun(
   const tryActs = (candidate: readonly Act[]): boolean => {
     if (isSpent()) return false;
     const run = play(node, candidate);
+    // Copy the acts now, because the wait below adds more to the run.
     const leadUp = [...run.acts];
 
     // The goal may depend on which nodes are down or cut off, so those faults must stay the same.
-    const hasSameFaults = faultKeyOf(run.cluster) === originalFaults;
-    const missed = hasSameFaults
-      ? catchMissedGoal(() => expectGoal(run, symptom, check))
-      : undefined;
+    if (faultKeyOf(run.cluster) !== originalFaults) {
+      stepsUsed += run.steps;
+      return false;
+    }
+
+    const missed = catchMissedGoal(() => expectGoal(run, symptom, check));
     stepsUsed += run.steps;
-    if (missed?.symptom !== symptom || run.violation) return false;
+    if (!missed) return false;
+    const failsDifferently = missed.symptom !== symptom || run.violation;
+    if (failsDifferently) return false;
 
     const missedByCorrectNode = catchMissedGoal(() => check(play(correct, leadUp)));
     if (missedByCorrectNode || isSpent()) return false;
@@ -73,7 +80,8 @@ export function shortenMissedRun(
   // Try the boldest cuts first: no acts at all, and then only the faults.
   if (!tryActs([])) tryActs(kept.filter(isFault));
 
-  // Then remove ever smaller chunks, from back to front. Chunks of over two keep their faults.
+  // Then remove ever smaller chunks, from back to front. Removing a fault tends to change which
+  // nodes are up or connected at the end, so a chunk of more than two acts leaves its faults in.
   for (let size = Math.ceil(kept.length / 2); size > 0; size >>= 1) {
     let end = kept.length;
     while (end > 0 && stepsUsed < maxSteps) {
@@ -83,6 +91,7 @@ export function shortenMissedRun(
         (act, position) => isOutsideChunk(position) || (keepsFaults && isFault(act)),
       );
       if (fewer.length < kept.length) tryActs(fewer);
+      // A successful try has shortened `kept`, perhaps by more than the chunk.
       end = Math.min(end - size, kept.length);
     }
   }
@@ -124,6 +133,7 @@ export function countActsUntilRepeat(
 /** Returns a key for what happens in a step, which ignores the node's name and all numbers. */
 function kindOf({ act, event, before, after, effects = [] }: Step): string {
   const changes = changedFields(before ?? {}, after ?? {});
+  // `$private` holds data that only the node reads, and that a reader never sees.
   const fields = Object.keys(changes).filter((field) => field !== '$private');
   const effectTypes = new Set(
     effects.map((effect) => (effect.type === 'send' ? effect.message.type : effect.type)),

@@ -77,15 +77,21 @@ function replayTraced(
   const run = new Run(setup.node, setup);
   const { cluster } = run;
   const replayed: TracedAct[] = [];
+  // The replay makes a new `TracedAct` for each given one. The given acts' sources still point to
+  // given acts, so this map translates them.
   const replayedByOriginal = new Map<TracedAct, TracedAct>();
+  // For each message in this run, the replayed act that sent or duplicated it.
   const sourceByMessageId = new Map<number, TracedAct>();
 
   const attempt = ({ act, source }: TracedAct): Step | undefined => {
     if (!source || !('message' in act)) return run.attempt(act);
+
+    // Find the message that the same act has sent in this run. If there is none, skip the act.
+    const replayedSource = replayedByOriginal.get(source);
     const { type, from, to } = act.message;
     const envelope = cluster.inFlight.find(
       ({ id, message }) =>
-        sourceByMessageId.get(id) === replayedByOriginal.get(source) &&
+        sourceByMessageId.get(id) === replayedSource &&
         message.type === type &&
         message.from === from &&
         message.to === to,
@@ -97,6 +103,7 @@ function replayTraced(
     const step = attempt(traced);
     if (!step) continue;
 
+    // `envelope` is the message that the step delivered, dropped, or duplicated (as `copy`).
     const source = step.envelope && sourceByMessageId.get(step.envelope.id);
     const current: TracedAct = { act: step.act, ...(source && { source }) };
     replayed.push(current);
@@ -154,11 +161,12 @@ class Shortening {
   private adoptIfViolating(setup: ReplaySetup, tracedActs: readonly TracedAct[]): boolean {
     this.replayedActCount += tracedActs.length;
 
-    // Most candidates are rejected, and checking one property takes a third of the time of all.
+    // Most candidates are rejected, so first replay with only the wanted property. That takes a
+    // third of the time.
     const properties = setup.properties?.filter(({ name }) => name === this.property) ?? [];
     if (!replayTraced({ ...setup, properties }, tracedActs).violation) return false;
 
-    // Another property may be violated first.
+    // Then replay with all properties, because another one may be violated first.
     const { tracedActs: replayed, violation } = replayTraced(setup, tracedActs);
     if (violation?.property !== this.property) return false;
 
@@ -245,7 +253,13 @@ function withoutNode(traced: TracedAct, node: NodeId): TracedAct[] {
     return [{ act: { ...act, groups } }];
   }
 
-  const { from, to } = 'message' in act ? act.message : { from: undefined, to: undefined, ...act };
-  const involvesNode = from === node || to === node || ('node' in act && act.node === node);
-  return involvesNode ? [] : [traced];
+  return involvesNode(act, node) ? [] : [traced];
+}
+
+function involvesNode(act: Act, node: NodeId): boolean {
+  if ('node' in act && act.node === node) return true;
+  if ('message' in act) return act.message.from === node || act.message.to === node;
+
+  // An act on a link, such as cutting it, names the link's two ends itself.
+  return ('from' in act && act.from === node) || ('to' in act && act.to === node);
 }

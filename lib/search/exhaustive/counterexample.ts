@@ -35,6 +35,10 @@ export function reconstructSearchSteps(
   const takeStep = (isWanted: (violated?: string) => boolean): SearchStep => {
     let step: SearchStep | undefined;
     const after = Int32Array.from(current);
+
+    // `expand` calls this for every possible step, with a property's name if the step violates it.
+    // Otherwise, `space.reached` holds the new state, and `space.next` its canonical form, but only
+    // during the call.
     const consider = (position: number, eventId: number, violated?: string) => {
       if (step || !isWanted(violated)) return;
       const event = space.localSteps.nodeSteps.events.value(eventId);
@@ -79,6 +83,8 @@ function tryReplay(
 ): number | undefined {
   const lastDeliveries = new Map<string, number>();
   for (const [position, { node, event }] of steps.entries()) {
+    // The node handles a message or a local event, and may crash after `crashAfter` of its effects.
+    // A step that handles nothing is just a crash. A restart follows every crash.
     const { handles, crashAfter } = event;
     if (handles && isMessage(handles)) {
       const key = canonical(handles);

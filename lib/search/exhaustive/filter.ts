@@ -1,14 +1,18 @@
 // Shrinks the exhaustive search by forgetting sent messages that no longer seem to matter, so that
-// states which differ only in such messages become one. `MessageFilterMode` describes the modes.
+// states which differ only in such messages become one. There are two modes:
+// - `stale` forgets each reply that would change nothing now, and each request of an older term.
+// - `dead` forgets only replies that should never matter again, and verifies that afterward.
 //
-// A state holds one local state for each node, and then a history (see state-space.ts). A "server"
-// is a node's state, disk, and timers. Servers, messages, and sets of messages are integer ids.
+// A state is an array with a "local state" at each node's position, and one last element that is
+// no node's. A local state is a "server" (a node's state, disk, and timers) and the messages that
+// it has sent. Local states, servers, messages, and sets of messages are all integer ids.
 
 import { isVoteReply } from '../../meaning/messages.ts';
 import { isMessage, isReply } from '../../node/contract.ts';
 import type { LocalSteps } from './local-steps.ts';
+import { outOfBoundsId } from './node-steps.ts';
 import type { MessageFilterMode } from './problem.ts';
-import { IntPairMemo } from './tables.ts';
+import { emptySetId, IntPairMemo } from './tables.ts';
 
 export class MessageFilter {
   private readonly mode: MessageFilterMode;
@@ -16,8 +20,12 @@ export class MessageFilter {
   /** Maps a set of messages and their receiver to the subset that is worth keeping. */
   private readonly keptMessages = new IntPairMemo((messageSetId, serverId) => {
     const { eventSets } = this.localSteps.nodeSteps;
-    const messageIds = eventSets.membersOf(messageSetId);
-    return eventSets.of(messageIds.filter((messageId) => !this.tryToForget(messageId, serverId)));
+    const keptIds: number[] = [];
+    for (const messageId of eventSets.membersOf(messageSetId)) {
+      if (!this.mayForget(messageId, serverId)) keptIds.push(messageId);
+      else if (this.mode === 'dead') this.recordForgottenReply(messageId, serverId);
+    }
+    return eventSets.of(keptIds);
   });
   /** For each reply that the `dead` mode has forgotten, its receivers at those times. */
   private readonly receiversByForgottenReply = new Map<number, Set<number>>();
@@ -28,28 +36,32 @@ export class MessageFilter {
   }
 
   /** Filters the messages to and from the node at `position`, which has just taken a step. */
-  apply(state: Int32Array, position: number, localBefore: number): void {
+  apply(state: Int32Array, position: number, localIdBefore: number): void {
     const { localSteps } = this;
-    const localNow = state[position] ?? 0;
-    const hasChanged = localSteps.serverOf(localNow) !== localSteps.serverOf(localBefore);
+    const nodeCount = state.length - 1;
+    const localIdNow = state[position] ?? 0;
+    const hasChanged = localSteps.serverOf(localIdNow) !== localSteps.serverOf(localIdBefore);
 
-    for (let other = 0; other < state.length - 1; other++) {
+    for (let other = 0; other < nodeCount; other++) {
+      // Messages to this node were filtered before, so they need another look only if it changed.
       if (hasChanged) this.filterLink(state, other, position);
       const hasSent =
-        localSteps.messagesTo(localNow, other) !== localSteps.messagesTo(localBefore, other);
+        localSteps.messagesTo(localIdNow, other) !== localSteps.messagesTo(localIdBefore, other);
       if (hasSent) this.filterLink(state, position, other);
     }
   }
 
   applyToAll(state: Int32Array): void {
-    for (let from = 0; from < state.length - 1; from++) {
-      for (let to = 0; to < state.length - 1; to++) this.filterLink(state, from, to);
+    const nodeCount = state.length - 1;
+    for (let from = 0; from < nodeCount; from++) {
+      for (let to = 0; to < nodeCount; to++) this.filterLink(state, from, to);
     }
   }
 
   /**
    * Verifies, after a search, that each forgotten reply would have changed nothing, either at the
-   * time or in any later state of its receiver. `listRenamed` lists a server's symmetric versions.
+   * time or in any later state of its receiver. `listRenamed` returns a server's version under each
+   * permutation of the nodes' names, with the permutations always in the same order.
    */
   forgotOnlyDeadReplies(listRenamed: (serverId: number) => readonly number[]): boolean {
     const successors = this.buildSuccessorGraph(listRenamed);
@@ -74,11 +86,15 @@ export class MessageFilter {
     };
 
     for (const [from, to] of this.localSteps.nodeSteps.allSteps()) {
-      const isOutOfBounds = to < 0;
-      if (from === to || isOutOfBounds) continue;
+      if (from === to || to === outOfBoundsId) continue;
       addEdge(from, to);
+
+      // The search visits just one naming of each state, so add the step under the other namings.
       const renamedTargets = listRenamed(to);
-      listRenamed(from).forEach((source, nth) => addEdge(source, renamedTargets[nth] ?? source));
+      for (const [permutation, renamedSource] of listRenamed(from).entries()) {
+        const renamedTarget = renamedTargets[permutation];
+        if (renamedTarget !== undefined) addEdge(renamedSource, renamedTarget);
+      }
     }
     return successors;
   }
@@ -88,14 +104,13 @@ export class MessageFilter {
     const { localSteps } = this;
     const sender = state[from] ?? 0;
     const messageSetId = localSteps.messagesTo(sender, to);
-    if (messageSetId === 0) return;
+    if (messageSetId === emptySetId) return;
 
     const keptSetId = this.keptMessages.of(messageSetId, localSteps.serverOf(state[to] ?? 0));
     if (keptSetId !== messageSetId) state[from] = localSteps.withMessages(sender, to, keptSetId);
   }
 
-  /** Returns whether to forget a message. The `dead` mode also records it, to verify it later. */
-  private tryToForget(messageId: number, receiverId: number): boolean {
+  private mayForget(messageId: number, receiverId: number): boolean {
     const { nodeSteps } = this.localSteps;
     const { handles: message } = nodeSteps.events.value(messageId);
     if (!message || !isMessage(message)) return false;
@@ -112,12 +127,14 @@ export class MessageFilter {
     // A reply of a later term may matter once the receiver gets there.
     if (ageInTerms < 0) return false;
     // A leader that has more to send may still act on a reply of its current term.
-    if (ageInTerms === 0 && role === 'leader' && !isVoteReply(message)) return false;
+    const mayPromptLeader = ageInTerms === 0 && role === 'leader' && !isVoteReply(message);
+    return !mayPromptLeader;
+  }
 
+  private recordForgottenReply(messageId: number, receiverId: number): void {
     const receivers = this.receiversByForgottenReply.get(messageId) ?? new Set<number>();
     receivers.add(receiverId);
     this.receiversByForgottenReply.set(messageId, receivers);
-    return true;
   }
 
   private doesNothing(messageId: number, serverId: number): boolean {

@@ -7,7 +7,10 @@
 import type { Claim, NodeStep, Property } from '../../checks/property.ts';
 import { Interner, IntPairMemo, SetTable, TupleTable } from './tables.ts';
 
-/** A claim with an empty `says`, and the position of its property in the search's list. */
+/**
+ * A claim says that a subject (`about`) has a value (`is`). Here, its sentence (`says`) is left
+ * empty, so that equal claims get one id. `property` is a position in the list of properties.
+ */
 type RememberedClaim = Claim & { readonly property: number };
 
 /** What one step contributes to the checking of properties. */
@@ -29,6 +32,9 @@ export const countedEventBits = { request: 1, restart: 2, change: 4 };
  */
 export const toStepMark = (claimsId: number, countedBits: number): number =>
   (claimsId << 3) | countedBits;
+
+/** Violated properties get the codes -2, -3, and so on, because `IntPairMemo` can't cache -1. */
+const firstViolationCode = -2;
 
 export class ClaimHistory {
   readonly claims = new Interner<RememberedClaim>();
@@ -63,14 +69,17 @@ export class ClaimHistory {
     return [table.at(historyId, 1), table.at(historyId, 2), table.at(historyId, 3)];
   }
 
-  /** Returns the history after a step, or a negative code if the step violates a property. */
+  /**
+   * Returns the id of the history after a step. If the step violates a property, it returns a
+   * negative code instead, which `violatedAt` turns into the property's name.
+   */
   after(historyId: number, mark: number): number {
     return mark === 0 ? historyId : this.successors.of(historyId, mark);
   }
 
   /** Returns the name of the property that a negative code from `after` stands for. */
   violatedAt(code: number): string {
-    return this.violatedProperties[-2 - code] ?? '';
+    return this.violatedProperties[firstViolationCode - code] ?? '';
   }
 
   /** Returns the id of the `StepClaims` of a step that violates a property. */
@@ -98,12 +107,14 @@ export class ClaimHistory {
 
     this.properties.forEach(({ remembers }, property) => {
       if (!remembers) return;
+      // `shows` lists the claims of a step. Without a step before it, it lists those of the state.
       const { shows, forgets } = remembers;
       const toRemembered = (claim: Claim) => ({ ...claim, says: '', property });
 
       steps.forEach((now, position) => {
         const before = steps[position - 1];
-        if (!before && steps.length > 1) return;
+        const onlyGivesStartingState = !before && steps.length > 1;
+        if (onlyGivesStartingState) return;
 
         const shown = shows(now, before).map(toRemembered);
         if (!forgets) {
@@ -111,10 +122,14 @@ export class ClaimHistory {
           return;
         }
 
-        // With `forgets`, the node's state itself shows the claims. So the history needs a claim
-        // only once the state has stopped showing it, and only if it may not be forgotten.
+        // A property with `forgets` has claims that the node's state keeps showing, such as its
+        // vote. While the state shows a claim, the history doesn't have to remember it.
         transient.push(...shown);
-        if (!before || forgets(now, before)) return;
+        if (!before) return;
+
+        // A claim that has just left the state must be remembered, unless `forgets` says that
+        // nothing can contradict it anymore, as with a vote once the node is in a later term.
+        if (forgets(now, before)) return;
         const stillShown = shows(now, undefined);
         const isGone = ({ about, is }: Claim) =>
           !stillShown.some((claim) => claim.about === about && claim.is === is);
@@ -140,11 +155,14 @@ export class ClaimHistory {
     if (violates !== undefined) return this.encodeViolation(violates);
 
     let knownIds = this.claimsOf(historyId);
-    for (const [position, claimId] of [...claims, ...transient].entries()) {
-      const result = this.addClaim(knownIds, claimId);
-      if (typeof result === 'string') return this.encodeViolation(result);
-      const isTransient = position >= claims.length;
-      if (!isTransient) knownIds = result;
+    for (const claimId of claims) {
+      const violated = this.findViolatedProperty(knownIds, claimId);
+      if (violated !== undefined) return this.encodeViolation(violated);
+      knownIds = this.withClaim(knownIds, claimId);
+    }
+    for (const claimId of transient) {
+      const violated = this.findViolatedProperty(knownIds, claimId);
+      if (violated !== undefined) return this.encodeViolation(violated);
     }
 
     // The counts are in the same order as the bits of `countedEventBits`.
@@ -152,33 +170,38 @@ export class ClaimHistory {
     return this.intern(knownIds, counts);
   }
 
-  /**
-   * Returns the known claims with a new claim, which replaces any older claim about the same
-   * subject. If it contradicts a known claim, returns the name of the violated property instead.
-   */
-  private addClaim(knownIds: readonly number[], claimId: number): readonly number[] | string {
-    if (knownIds.includes(claimId)) return knownIds;
+  /** If a new claim contradicts a known claim, returns the name of their property. */
+  private findViolatedProperty(knownIds: readonly number[], claimId: number): string | undefined {
+    if (knownIds.includes(claimId)) return undefined;
 
     const added = this.claims.value(claimId);
     const property = this.properties[added.property];
-    const relatedIds = knownIds.filter((id) => this.claims.value(id).property === added.property);
-    const olderId = relatedIds.find((id) => this.claims.value(id).about === added.about);
+    const related = knownIds
+      .map((id) => this.claims.value(id))
+      .filter((known) => known.property === added.property);
 
-    // By default, two different claims about the same subject contradict each other.
-    let isContradicted = olderId !== undefined;
+    // Unless the property has its own test, two different claims about one subject conflict.
     const findConflict = property?.remembers?.contradicted;
-    if (findConflict) {
-      const related = relatedIds.map((id) => this.claims.value(id));
-      isContradicted = findConflict(related, added) !== undefined;
-    }
-    if (isContradicted) return property?.name ?? '';
+    const conflict = findConflict
+      ? findConflict(related, added)
+      : related.find(({ about }) => about === added.about);
+    return conflict === undefined ? undefined : property?.name;
+  }
 
+  /** Adds a claim, which replaces any older claim of its property about the same subject. */
+  private withClaim(knownIds: readonly number[], claimId: number): readonly number[] {
+    if (knownIds.includes(claimId)) return knownIds;
+
+    const added = this.claims.value(claimId);
+    const olderId = knownIds.find((id) => {
+      const known = this.claims.value(id);
+      return known.property === added.property && known.about === added.about;
+    });
     return [...knownIds.filter((id) => id !== olderId), claimId];
   }
 
-  /** Gives each violated property a code: -2, -3, and so on. `IntPairMemo` can't store -1. */
   private encodeViolation(property: string): number {
     if (!this.violatedProperties.includes(property)) this.violatedProperties.push(property);
-    return -2 - this.violatedProperties.indexOf(property);
+    return firstViolationCode - this.violatedProperties.indexOf(property);
   }
 }

@@ -10,7 +10,10 @@ import { outOfBoundsId } from './node-steps.ts';
 import type { SearchProblem } from './problem.ts';
 import { Ints, IntPairMemo, TupleTable } from './tables.ts';
 
-/** A step is stored as the local state after it, its event, and its mark. */
+/**
+ * A step is stored as the local state after it, its event, and its "mark". The mark packs what the
+ * search must remember of the step: its claims, such as who leads a term, and what it counts as.
+ */
 const intsPerStep = 3;
 
 export class LocalSteps {
@@ -20,10 +23,12 @@ export class LocalSteps {
   readonly nodeSteps: NodeSteps;
   /** All lists, end to end: a length, and then the steps. A list's id is its offset here. */
   private readonly pool = new Ints();
-  /** The key packs the last two arguments of `listSteps` into one integer. */
-  private readonly lists = new IntPairMemo((localId, key) =>
-    this.buildList(localId, key >> 1, (key & 1) === 1),
-  );
+  /** Caches `listSteps`. The memo takes only two integers, so `key` packs two of the arguments. */
+  private readonly lists = new IntPairMemo((localId, key) => {
+    const eventSetId = key >> 1;
+    const mayCrash = (key & 1) === 1;
+    return this.buildList(localId, eventSetId, mayCrash);
+  });
   /** A reusable buffer for building a local state. */
   private readonly tuple: Int32Array;
 
@@ -101,9 +106,12 @@ export class LocalSteps {
     );
     if (server === outOfBoundsId) return;
 
+    // Build the next local state in `tuple`. An idle step leaves the node as it is, so it matters
+    // only if it sends a new message.
     this.locals.read(localId, this.tuple);
     let hasChanged = !isIdle;
     for (const message of sends) {
+      // A sent message is stored as the event in which its receiver handles it, so it has a `to`.
       const { handles } = events.value(message);
       const receiver = handles && 'to' in handles ? handles.to : '';
       const column = 1 + this.problem.nodes.indexOf(receiver);
@@ -123,6 +131,7 @@ export class LocalSteps {
 
   /** Returns which of the search's bounds an event counts against. */
   private countedBitsOf({ handles, crashAfter }: SearchEvent): number {
+    // A node restarts after a crash between two steps (nothing is handled), or within a step.
     const restarts = !handles || crashAfter !== undefined;
     // Unlimited requests aren't counted, or each one would lead to a new state.
     const requests = handles?.type === 'ClientRequest' && this.problem.bounds.requests < Infinity;

@@ -1,6 +1,9 @@
-// Runs the exhaustive search several times, with ever more aggressive message filters (see
-// `MessageFilterMode`). Each such search is a "pass". The first passes keep every message that
-// matters, so they find a shortest counterexample. The last ones forget more, and so reach deeper.
+// Runs the exhaustive search several times. Each such search is a "pass", and has a filter that
+// says which sent messages it forgets, in order to visit fewer states:
+// - `none` forgets nothing, so it finds a shortest counterexample.
+// - `dead` forgets replies that should never matter again. If a check afterward confirms that, its
+//   result is as good as with `none` (`isProof`).
+// - `stale` forgets more, and so reaches deeper, but it can miss a violation.
 
 import type {
   SearchBounds,
@@ -29,6 +32,7 @@ function planPasses({ bounds, limit = Infinity }: SearchProblem): Pass[] {
 
   // The last passes raise the bound on the log one by one, because short logs have the fewest
   // states. For a bound of 3, they use 1, 2, and 3.
+  // For a bound of 0, there is a single such pass, with 0.
   const firstLogBound = Math.min(1, bounds.log);
   const passCount = bounds.log - firstLogBound + 1;
   const logBounds = Array.from({ length: passCount }, (_, offset) => firstLogBound + offset);
@@ -66,7 +70,8 @@ export function* searchInPasses(
     const { outcome, isProof, filter } = result;
     if (outcome === 'violation' || (outcome === 'exhausted' && isProof)) break;
 
-    // This is no proof, so the filter may have forgotten a reply that matters. Retry without it.
+    // A `dead` pass that visited every state, and still is no proof, has forgotten a reply that may
+    // matter. So the next pass repeats it without a filter, and without `maxStrictStates`.
     if (outcome === 'exhausted' && filter === 'dead') {
       passes.unshift({ ...pass, filter: 'none', limit: problem.limit ?? Infinity });
     }

@@ -30,7 +30,10 @@ export function describeViolatingRun(violation: Violation, { steps }: Trace): st
   return [describeViolation(violation), '', ...lines].join('\n');
 }
 
-/** Says what a search has shown, and whether forgetting messages has weakened that result. */
+/**
+ * Says what a search has shown. To save states, a search may forget messages. `isProof` is false if
+ * that may have hidden some runs.
+ */
 export function describeSearchResult(result: SearchResult): string {
   const { outcome, states, depth, bounds, isProof } = result;
   const scope = `${formatCount(states)} states (${formatSearchBounds(bounds)})`;

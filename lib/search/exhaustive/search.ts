@@ -1,11 +1,12 @@
 // Visits every state of a small cluster within the given bounds, and looks for a violated property.
 // The search is breadth first, so the first violation that it finds takes the fewest steps. It is
 // deterministic, so it finds the same run on every machine. state-space.ts defines states and
-// steps.
+// steps. With "symmetry", states that differ only in the names of the nodes count as one.
 
 import { runSearchToEnd } from '../run-to-end.ts';
 import { replaySearchSteps, reconstructSearchSteps } from './counterexample.ts';
 import type {
+  MessageFilterMode,
   SearchCounterexample,
   SearchProblem,
   ExhaustiveProgress,
@@ -61,7 +62,7 @@ class Search implements StateSpaceVisitor {
     this.state = Int32Array.from(this.space.start);
     this.space.canonicalize(this.state);
     this.states.intern(this.state);
-    this.parentIds.push(-1);
+    this.parentIds.push(-1); // The start state has no parent.
   }
 
   *run(): Generator<ExhaustiveProgress, SearchResult, boolean | void> {
@@ -87,7 +88,7 @@ class Search implements StateSpaceVisitor {
     return this.result(this.counterexample ? 'violation' : 'exhausted');
   }
 
-  /** Called by `expand` for each successor of the current state. */
+  /** Called by `expand` for each successor of the current state, which it has put in `next`. */
   reach(): void {
     const nextFreeId = this.states.count;
     const isNew = this.states.intern(this.space.next) === nextFreeId;
@@ -120,13 +121,21 @@ class Search implements StateSpaceVisitor {
     };
   }
 
+  /** Whether the filter, which forgets messages to save states, can't have hidden a violation. */
+  private hasMissedNothing(filter: MessageFilterMode, outcome: SearchResult['outcome']): boolean {
+    if (filter === 'none') return true;
+    // This filter forgets messages that may matter later.
+    if (filter === 'stale') return false;
+    // The `dead` filter guesses which replies will never matter. Its guesses can't be verified if
+    // the search was cut short.
+    return outcome !== 'stopped' && this.space.filterHolds();
+  }
+
   private result(outcome: SearchResult['outcome']): SearchResult {
     const { bounds, filter = 'none' } = this.problem;
     const { counterexample, symmetry } = this;
 
-    // The guesses of the `dead` filter can't be verified if the search was cut short.
-    const isProof =
-      filter === 'none' || (filter === 'dead' && outcome !== 'stopped' && this.space.filterHolds());
+    const isProof = this.hasMissedNothing(filter, outcome);
     return {
       ...this.progress(),
       outcome,

@@ -13,7 +13,7 @@ import type { SearchEvent } from './node-steps.ts';
 import { NodeSteps } from './node-steps.ts';
 import type { SearchProblem } from './problem.ts';
 import { SymmetryReducer } from './symmetry.ts';
-import { IntMemo } from './tables.ts';
+import { emptySetId, IntMemo } from './tables.ts';
 
 /** Receives each step from a state: which node takes it, and on which event. */
 export interface StateSpaceVisitor {
@@ -26,7 +26,10 @@ export class StateSpace {
   readonly start: Int32Array;
   /** The state after the latest step. The array is reused, so copy it in order to keep it. */
   readonly reached: Int32Array;
-  /** The canonical form of `reached` (see symmetry.ts). Without symmetry, it is the same array. */
+  /**
+   * The canonical form of `reached`: the one that stands for all states that differ from it only in
+   * the names of the nodes (see symmetry.ts). Without symmetry, this is the same array.
+   */
   readonly next: Int32Array;
   readonly localSteps: LocalSteps;
   private readonly problem: SearchProblem;
@@ -37,8 +40,8 @@ export class StateSpace {
   private readonly externalEvents = new IntMemo((historyId) =>
     this.internExternalEvents(historyId),
   );
-  /** For each history, 1 if the bounds allow another restart, and 0 otherwise. */
-  private readonly mayRestart = new IntMemo((historyId) => {
+  /** For each history, 1 if the bounds allow another crash and restart, and 0 otherwise. */
+  private readonly mayCrash = new IntMemo((historyId) => {
     const [, restarts] = this.history.countsOf(historyId);
     return restarts < this.problem.bounds.restarts ? 1 : 0;
   });
@@ -64,8 +67,9 @@ export class StateSpace {
     const nodeCount = state.length - 1;
     const historyId = state[nodeCount] ?? 0;
     const external = this.externalEvents.of(historyId);
-    const mayCrash = this.mayRestart.of(historyId);
+    const mayCrash = this.mayCrash.of(historyId);
 
+    // Each node may handle a timeout, an external event, or a message from any node.
     for (let position = 0; position < nodeCount; position++) {
       const localId = state[position] ?? 0;
       const timeouts = localSteps.nodeSteps.timeoutsOf(localSteps.serverOf(localId));
@@ -73,7 +77,7 @@ export class StateSpace {
       this.takeSteps(state, position, localSteps.listSteps(localId, external, mayCrash), visitor);
       for (let from = 0; from < nodeCount; from++) {
         const messages = localSteps.messagesTo(state[from] ?? 0, position);
-        if (messages === 0) continue;
+        if (messages === emptySetId) continue;
         this.takeSteps(state, position, localSteps.listSteps(localId, messages, mayCrash), visitor);
       }
     }
@@ -104,6 +108,7 @@ export class StateSpace {
     const historyColumn = reached.length - 1;
     for (let nth = 0; nth < length; nth++) {
       const historyId = this.history.after(state[historyColumn] ?? 0, localSteps.markOf(list, nth));
+      // For a step that violates a property, `after` returns a negative code instead of an id.
       if (historyId < 0) {
         visitor.violate(
           position,
@@ -127,13 +132,14 @@ export class StateSpace {
   private buildStartState(): Int32Array {
     const { history, localSteps, problem } = this;
     const { cluster } = new Run(problem.node, problem);
-    const emptyMessageSets = problem.nodes.map(() => 0);
+    const emptyMessageSets = problem.nodes.map(() => emptySetId);
 
+    // Begin with the empty history, whose id is 0, and add what each node's first state shows.
     let historyId = 0;
     const locals = problem.nodes.map((id) => {
       const state = cluster.stateOf(id);
       const claimsId = history.internStepClaims([{ step: 0, node: id, state }]);
-      historyId = history.after(historyId, toStepMark(claimsId, 0));
+      historyId = history.after(historyId, toStepMark(claimsId, /* countedBits */ 0));
 
       const server = localSteps.nodeSteps.serverIdInCluster(cluster, id);
       return localSteps.locals.intern(Int32Array.of(server, ...emptyMessageSets));

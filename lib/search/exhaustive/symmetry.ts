@@ -2,13 +2,16 @@
 // The exhaustive search visits just one of them, the "canonical" state. A faulty node might depend
 // on names, so each newly computed step is also repeated under other names, and compared.
 //
-// A state is an array of ids: a local state for each node, and a history (see state-space.ts).
+// A state is an array of ids: a "local state" for each node, and then a "history" of claims such as
+// "A leads term 2". A local state is a "server" (the node's state, disk, and timers) and the
+// messages that it has sent to each node.
 
 import { Log } from '../../node/log.ts';
 import type { NodeId } from '../../node/contract.ts';
 import type { ClaimHistory } from './history.ts';
 import type { LocalSteps } from './local-steps.ts';
 import type { NodeSteps, StepOutcome } from './node-steps.ts';
+import { outOfBoundsId } from './node-steps.ts';
 import { IntMemo } from './tables.ts';
 
 /** Thrown if a node acts differently under other names, so that symmetry can't be used. */
@@ -41,6 +44,7 @@ class Renaming {
   readonly history: IntMemo;
   readonly server: IntMemo;
   readonly event: IntMemo;
+  /** Maps each node's old name to its new name. */
   private readonly names: ReadonlyMap<string, NodeId>;
   /** Matches a name, or several with spaces between them: `B`, or `A B C`. */
   private readonly namesInText: RegExp;
@@ -52,7 +56,8 @@ class Renaming {
     history: ClaimHistory,
   ) {
     this.from = to.map((_, position) => to.indexOf(position));
-    this.names = new Map(nodes.map((id, position) => [id, nodes[to[position] ?? position] ?? id]));
+    const newNames = to.map((position) => nodes[position]);
+    this.names = new Map(nodes.map((id, position) => [id, newNames[position] ?? id]));
     const anyName = nodes.join('|');
     this.namesInText = new RegExp(`\\b(${anyName})( (${anyName}))*\\b`, 'g');
 
@@ -67,6 +72,7 @@ class Renaming {
       eventSets.of(eventSets.membersOf(set).map((event) => this.event.of(event))),
     );
     this.local = new IntMemo((local) => {
+      // The sets of messages are in the order of their receivers, so they move with the receivers.
       const sent = this.from.map((position) => messages.of(localSteps.messagesTo(local, position)));
       return locals.intern(Int32Array.of(this.server.of(localSteps.serverOf(local)), ...sent));
     });
@@ -132,6 +138,7 @@ export class SymmetryReducer {
   private checkCount = 0;
 
   constructor(nodes: readonly NodeId[], localSteps: LocalSteps, history: ClaimHistory) {
+    // The first permutation changes nothing, so it needs no renaming.
     const [, ...others] = listPermutations(nodes.length);
     this.renamings = others.map((to) => new Renaming(nodes, to, localSteps, history));
     this.nodeSteps = localSteps.nodeSteps;
@@ -144,7 +151,8 @@ export class SymmetryReducer {
   canonicalize(state: Int32Array, result: Int32Array): void {
     copy(state, this.best);
     for (const renaming of this.renamings) {
-      if (this.renameIfSmaller(renaming, state)) {
+      const isCandidateSmaller = this.fillCandidate(renaming, state);
+      if (isCandidateSmaller) {
         [this.best, this.candidate] = [this.candidate, this.best];
       }
     }
@@ -160,7 +168,7 @@ export class SymmetryReducer {
    * Writes the renamed state into `candidate`, and returns whether it is smaller than `best`. It
    * stops early if the state turns out to be larger.
    */
-  private renameIfSmaller({ from, local, history }: Renaming, state: Int32Array): boolean {
+  private fillCandidate({ from, local, history }: Renaming, state: Int32Array): boolean {
     const { best, candidate } = this;
     const nodeCount = from.length;
 
@@ -168,6 +176,7 @@ export class SymmetryReducer {
     for (let position = 0; position < nodeCount; position++) {
       const renamed = local.of(state[from[position] ?? 0] ?? 0);
       candidate[position] = renamed;
+      // The first difference decides the comparison. After that, the loop only fills `candidate`.
       if (isSmaller) continue;
       const bestSoFar = best[position] ?? 0;
       if (renamed > bestSoFar) return false;
@@ -186,6 +195,7 @@ export class SymmetryReducer {
   private checkStep(serverId: number, eventId: number, outcome: StepOutcome): void {
     const renaming = this.renamings[this.checkCount % this.renamings.length];
     this.checkCount += 1;
+    // A cluster of one node has no renamings.
     if (!renaming) return;
 
     const { nodeSteps } = this;
@@ -195,7 +205,7 @@ export class SymmetryReducer {
       renaming.event.of(eventId),
     );
     const expectedSends = eventSets.of(outcome.sends.map((sentId) => renaming.event.of(sentId)));
-    const isOutOfBounds = outcome.server < 0;
+    const isOutOfBounds = outcome.server === outOfBoundsId;
     const expectedServer = isOutOfBounds ? outcome.server : renaming.server.of(outcome.server);
 
     if (actual.server !== expectedServer || eventSets.of(actual.sends) !== expectedSends) {

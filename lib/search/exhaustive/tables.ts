@@ -91,7 +91,7 @@ export class TupleTable {
   }
 }
 
-/** Memoizes a function of one id. A result of -1 would look like a missing value. */
+/** Memoizes a function of one id. It stores each result plus one, so it can't cache a -1. */
 export class IntMemo {
   private readonly compute: (argument: number) => number;
   /** For each argument, the result plus one, or 0 if it has not been computed. */
@@ -128,6 +128,9 @@ export class IntPairMemo {
   }
 }
 
+/** The id of the empty set in every `SetTable`. */
+export const emptySetId = 0;
+
 /**
  * Interns sets of integers. A set is stored as a pair: the id of the set without its largest
  * member, and that member. So {2, 5} is (the id of {2}, 5), and sets share their storage.
@@ -137,27 +140,29 @@ export class SetTable {
   private readonly pair = new Int32Array(2);
 
   constructor() {
-    // This placeholder reserves id 0 for the empty set.
+    // This placeholder takes the first id, which is `emptySetId`.
     this.internPair(-1, -1);
   }
 
   /** Returns the id of the set with these members. */
   of(members: readonly number[]): number {
-    return members.reduce((set, member) => this.with(set, member), 0);
+    return members.reduce((set, member) => this.with(set, member), emptySetId);
   }
 
   /** Returns the id of the set with `member` added. */
   with(set: number, member: number): number {
     const largest = this.pairs.at(set, 1);
-    if (set === 0 || member > largest) return this.internPair(set, member);
+    if (set === emptySetId || member > largest) return this.internPair(set, member);
     if (member === largest) return set;
-    return this.internPair(this.with(this.pairs.at(set, 0), member), largest);
+
+    const smallerMembers = this.pairs.at(set, 0);
+    return this.internPair(this.with(smallerMembers, member), largest);
   }
 
   /** Lists the members in ascending order. */
   membersOf(set: number): readonly number[] {
     const members: number[] = [];
-    for (let rest = set; rest !== 0; rest = this.pairs.at(rest, 0)) {
+    for (let rest = set; rest !== emptySetId; rest = this.pairs.at(rest, 0)) {
       members.push(this.pairs.at(rest, 1));
     }
     return members.reverse();
