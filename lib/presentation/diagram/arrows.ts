@@ -2,6 +2,9 @@
 // lifeline and time runs downward. An arrow leads from the step that sent a message to the step
 // that received it. A lost message ends in a cross, and an undelivered message is dashed. Arrows
 // try to avoid "marks", the dots on a lifeline that stand for steps. All lengths are in pixels.
+// A row of steps is 'told' if it has a caption, 'quiet' if it is routine, or a 'fold' that hides
+// its steps. A message's `sentAt` and `endsAt` are step numbers. `endsAt` is its arrival or loss,
+// and is undefined if it is still in flight when the run ends.
 
 import { isNo } from '../../meaning/messages.ts';
 import { linkKey } from '../../cluster/network.ts';
@@ -44,9 +47,11 @@ export function layOutArrows(
   layout: DiagramLayout,
   marks: readonly Box[],
 ): MessageArrow[] {
-  // A message needs a visible step at one end. Steps of the setup have no row, and a fold is a row
-  // that hides its steps.
-  const isVisible = (step = 0) => (layout.rowOf(step)?.kind ?? 'fold') !== 'fold';
+  // A message needs a visible step at one end. Steps before the diagram begins have no row.
+  const isVisible = (step: number | undefined) => {
+    const row = step === undefined ? undefined : layout.rowOf(step);
+    return row !== undefined && row.kind !== 'fold';
+  };
   const drawn = messages.filter(({ sentAt, endsAt }) => isVisible(sentAt) || isVisible(endsAt));
 
   const arrows = drawn.map((sent) => {
@@ -92,7 +97,9 @@ function findEndPoint(
     .map(distanceAhead)
     .filter((length) => length > 0);
   const length = Math.min(distanceAhead(message.to), ...distancesToUnreachable);
-  const shortfall = isDelivered(sent) ? 0 : layout.column / (isLost ? 2 : 3);
+  // A lost message stops half a column early, and a message still in flight a third of a column.
+  const undeliveredShortfall = layout.column / (isLost ? 2 : 3);
+  const shortfall = isDelivered(sent) ? 0 : undeliveredShortfall;
 
   // An arrow that ends in the step that sent it still slopes down, by 8 plus 6 for each column.
   const drop = endsAt === sentAt ? 8 + Math.min(18, (6 * length) / layout.column) : 0;
@@ -135,7 +142,7 @@ function dropDuplicateLosses(arrows: readonly MessageArrow[]): MessageArrow[] {
 /** The distance that other arrows should keep from the middle of a lost message's cross. */
 export const crossClearancePx = 8;
 
-/** The offsets to try for a loose end: back toward the sender, and down. */
+/** The offsets to try for a loose end: back toward the sender (negative is ahead), and down. */
 const looseEndShifts = [0, 12, 24, -12, 36, -24, 48, -36, 60, 72].flatMap((back) =>
   [0, -4, 4, 8, -7, -11, 12, 16, -16, -22, 24, 32].map((down) => ({ back, down })),
 );
@@ -163,10 +170,14 @@ function spreadLooseEnds(
 function listShiftedCurves({ sent, curve }: MessageArrow, layout: DiagramLayout): Curve[] {
   const { isLost, sentAt, endsAt, message } = sent;
   const { from, to } = curve;
-  // An undelivered message must end near its receiver, or nobody could tell whom it is for.
+  // Moving back must leave 18 pixels of the arrow. A message still in flight must also end near its
+  // receiver, or nobody could tell whom it is for.
   const maxBack = Math.min(Math.abs(to.x - from.x) - 18, isLost ? Infinity : layout.column / 2);
-  // A message that is sent over a cut link must end near the line that shows the partition.
-  const maxAhead = endsAt === sentAt ? 12 : Math.abs(layout.x(message.to) - to.x) - 12;
+  // A message that is lost as it is sent (over a cut link) must end near the partition's line. Any
+  // other may move ahead until it is 12 pixels from its receiver.
+  const isLostAtOnce = endsAt === sentAt;
+  const maxAhead = isLostAtOnce ? 12 : Math.abs(layout.x(message.to) - to.x) - 12;
+  // The end must stay below the arrow's start, and at most 8 pixels above the middle of its row.
   const minY = Math.max(from.y + 1, layout.y(endsAt ?? sentAt) - 8);
 
   return looseEndShifts
@@ -212,7 +223,10 @@ function createLooseEndCost(
     let cost = missingClearance(end, neighborPoints);
     if (marks.some((mark) => overlapsBoxOrPoint(mark, endBox))) cost += 10;
     if (layout.nodes.some((node) => Math.abs(layout.x(node) - end.x) < 9)) cost += 1;
-    if (end.y > rowBottom) cost += (isLost ? 1 : 0) + (end.y - rowBottom) / 40;
+    if (end.y > rowBottom) {
+      const leavingRowCost = isLost ? 1 : 0;
+      cost += leavingRowCost + (end.y - rowBottom) / 40;
+    }
 
     const points = sampleCurve(candidate);
     for (const looseEnd of otherLooseEnds) cost += missingClearance(looseEnd, points);

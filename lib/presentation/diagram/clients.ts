@@ -30,6 +30,7 @@ const unnamedClient = 'client';
 
 /** Lists the requests and answers after the step `start`, in order. */
 export function listClientMessages(trace: Trace, start: number): ClientMessage[] {
+  // A moment is the cluster after a step. The first is here just to be the second's `previous`.
   const moments = listTraceMoments(trace).slice(start);
   const messages: ClientMessage[] = [];
   for (const [position, moment] of moments.entries()) {
@@ -60,14 +61,15 @@ function labelRequest({ lastStep }: Moment, earlier: readonly Exchange[]): Clien
   }
   if (act.type !== 'request') return undefined;
 
-  // Without a sequence number, a repeated command is a retry only if an earlier attempt failed, or
-  // is still waiting at another node.
   const { client, sequence, command } = act;
+  // The client has given up on an attempt that is still waiting if it now asks another node.
   const hasFailed = (attempt: Exchange) =>
     attempt.status === 'waiting' ? attempt.node !== node : attempt.status !== 'done';
   const attempts = earlier.filter(
     (other) => other.client === client && other.command === command && other.sequence === sequence,
   );
+  // A repeated sequence number proves a retry. Without one, the client may simply want the same
+  // command again, so it counts as a retry only after a failed attempt.
   const isRetry = sequence === undefined ? attempts.some(hasFailed) : attempts.length > 0;
 
   // The command `x?` is labeled `read x`.
@@ -83,6 +85,7 @@ function labelAnswer(answer: ClientAnswer, node: NodeId): ClientLabel | undefine
   const isAdministrative = /^(voters|leader) /.test(command);
   const client = answer.client ?? (isAdministrative ? administrator : unnamedClient);
   if (!applied) {
+    // A refusal names the leader to ask instead, unless the leader itself refuses.
     return { client, says: leaderId === node ? 'no' : `ask ${leaderId ?? 'another node'}` };
   }
   if (isAdministrative) return { client, says: 'done' };

@@ -2,6 +2,8 @@
 // node is a vertical lifeline, time runs downward in rows of steps, and messages are arrows.
 // From left to right, a row has its step numbers, its time, the lifelines, and a caption. A "fold"
 // is a row that hides many steps, and faint, "quiet" arrows are messages that decide nothing.
+// A "mark" is a step's dot on a lifeline. A shaded "band" shows that links are cut, and a dashed
+// "wall" stands between the sides of a partition. `worlds[n]` is the cluster after step n.
 // If `header.log` is set, the trace comes from a real system's log, and its times are line numbers.
 
 import type { World } from '../../cluster/world.ts';
@@ -109,25 +111,33 @@ export function layOutDiagram(trace: Trace, facts: readonly FactRecord[] = [], s
   const layout = computeDiagramLayout(trace, outline, rows, screenPx);
   const marks = placeLifelineMarks(worlds, layout, outline.features.disks === true);
 
-  // The diagram of a log omits the steps without a caption, and the messages that end in them.
-  const messages = [...collectSentMessages(trace).values()].filter(
-    ({ endsAt = 0 }) => !trace.header.log || layout.rowOf(endsAt),
-  );
+  const messages = listDrawnMessages(trace, layout);
   const arrows = layOutArrows(messages, worlds, layout, marks);
   const clientArrows = layOutClientArrows(layout, marks);
 
-  // Labels avoid `occupied` in both passes, and `bars` in the second, with a smaller penalty.
+  // Labels are placed roughly, and then refined. They avoid `occupied` both times. Refining also
+  // moves them off `bars`: the wide parts of lifelines, the walls, and the clients' arrows.
   const occupied = [...marks, ...clientArrows.map(({ label }) => label)];
   const clientArrowPoints = clientArrows
     .flatMap(({ curve }) => sampleCurve(curve))
     .map((point) => ({ ...point, width: 0, height: 0 }));
   const bars = [...listBarAndWallBoxes(worlds, layout), ...clientArrowPoints];
   const roughLabels = placeArrowLabels(arrows, layout, occupied);
-  // The diagram of a log has so few arrows that the first pass is enough.
+  // The diagram of a log has so few arrows that the rough positions are enough.
   const labels = trace.header.log
     ? roughLabels
     : refineLabelPositions(roughLabels, arrows, layout, occupied, bars);
   return { layout, marks, bars, arrows, clientArrows, labels };
+}
+
+function listDrawnMessages(trace: Trace, layout: DiagramLayout) {
+  const messages = [...collectSentMessages(trace).values()];
+  if (!trace.header.log) return messages;
+
+  // The diagram of a log has rows for just some steps, and keeps the messages that end in those.
+  return messages.filter(
+    ({ endsAt }) => endsAt !== undefined && layout.rowOf(endsAt) !== undefined,
+  );
 }
 
 function describeForScreenReaders({ layout, marks }: Diagram): string {
@@ -201,7 +211,8 @@ function drawGutter(
 ): string[] {
   const numbers = textElement('text', { class: 'time end', x: layout.stepsEnd, y }, stepNumbers);
   // A phone has no space for the times.
-  if (layout.viewPx < layout.width) return [numbers];
+  const isPhone = layout.viewPx < layout.width;
+  if (isPhone) return [numbers];
 
   const times = timeLines.map((time, position) => {
     const offset = (position - (timeLines.length - 1) / 2) * diagramLineHeightPx;
@@ -285,10 +296,13 @@ function listArrowLegendItems({ arrows, clientArrows }: Diagram): LegendItem[] {
   if (clientArrows.some(({ isAnswer }) => isAnswer)) {
     addArrow('answer to a client', 'client', textColor, 'open');
   }
-  if (notLost.some(({ isQuiet, sent }) => isQuiet && sent.endsAt)) {
+  // A message has no `endsAt` if it is still in flight when the run ends.
+  if (notLost.some(({ isQuiet, sent }) => isQuiet && sent.endsAt !== undefined)) {
     addFaintLine('routine message', 'thin');
   }
-  if (arrows.some(({ sent }) => !sent.endsAt)) addFaintLine('not delivered in this run', 'delayed');
+  if (arrows.some(({ sent }) => sent.endsAt === undefined)) {
+    addFaintLine('not delivered in this run', 'delayed');
+  }
   if (notLost.length < arrows.length) {
     items.push(legendItem('lost', 10, (x, y) => drawLossCross({ x: x + 5, y })));
   }

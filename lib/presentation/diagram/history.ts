@@ -37,6 +37,8 @@ const beginOf = ({ invoked }: Operation) => 2 * invoked;
 const endOf = ({ answered = Infinity }: Operation) => 2 * answered + 1;
 
 export function renderHistorySvg(counterexample: MinimalCounterexample): string {
+  // The `part` is the operations on one key that contradict each other, and `unexplained` is the
+  // one to blame. The `context` operations, drawn in gray, show where values came from.
   const { key, part, context, unexplained, reason } = counterexample;
   const operations = [...part, ...context].sort((one, other) => one.invoked - other.invoked);
 

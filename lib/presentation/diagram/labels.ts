@@ -72,6 +72,7 @@ export function placeArrowLabels(
   ]);
 
   const labels: ArrowLabel[] = [];
+  // A Set's iterator skips items that are deleted, so each group is visited once.
   for (const first of unlabeled) {
     const group = findLabelGroup(first, [...unlabeled], layout);
     for (const arrow of group) unlabeled.delete(arrow);
@@ -79,6 +80,7 @@ export function placeArrowLabels(
     const { top, bottom, otherArrows } = findNeighborhood(group, sampled);
     const occupied = [...marks, ...tips, ...labels].filter(({ y }) => y > top && y < bottom);
     const box = chooseRoughBox(first, group, occupied, otherArrows, layout);
+    // A quiet arrow goes without a label rather than cover something.
     if (first.isQuiet && countOverlaps(box, occupied) > 0) continue;
 
     const color = first.isQuiet ? pictureColor('muted') : first.color;
@@ -104,6 +106,7 @@ function findLabelGroup(
   const leavingTogether = withSameText.filter(({ sent }) => sent.sentAt === first.sent.sentAt);
   if (leavingTogether.length > 1) return leavingTogether;
 
+  // `layout.y(0)` is the top of the diagram, so messages that never end count as ending together.
   const arrivalKey = ({ sent }: MessageArrow) =>
     [sent.message.to, layout.y(sent.endsAt ?? 0)].join();
   return withSameText.filter((arrow) => arrivalKey(arrow) === arrivalKey(first));
@@ -123,7 +126,8 @@ function chooseRoughBox(
   const listPointsOn = (arrows: readonly MessageArrow[]) =>
     roughFractions.flatMap((fraction) => arrows.map(({ curve }) => pointOnCurve(curve, fraction)));
 
-  // Earlier candidates win ties, and a reader follows the prominent arrows that arrive.
+  // `first` is prominent if any arrow of its group is, and the label then goes on a prominent one.
+  // Earlier candidates win ties, so the arrows that are not lost come first.
   const strongest = group.filter(({ isQuiet }) => isQuiet === first.isQuiet);
   const onArrow = [
     ...listPointsOn(strongest.filter(({ sent }) => !sent.isLost)),
@@ -160,6 +164,7 @@ export function refineLabelPositions(
     height: 10,
   }));
 
+  // Each label is taken out in turn, and put back where it best avoids the others.
   const labels = new Set(placed);
   for (const label of placed) {
     labels.delete(label);
@@ -167,9 +172,11 @@ export function refineLabelPositions(
     const costs = createLabelCosts(label, sampled, obstacles, layout);
     const best = findBestPosition(label, costs);
 
-    // The legend explains faint routine messages, so their labels are not worth hiding an arrow.
+    // The legend explains faint routine messages, so their label is dropped if it would hide as
+    // much as one quiet arrow.
     const isOptional = label.group.every(({ isQuiet, sent }) => isQuiet && isRoutine(sent.message));
-    if (!isOptional || costs.ofHiding(best) < quietArrowPenalty) labels.add(best);
+    const hidesLittle = () => costs.ofHiding(best) < quietArrowPenalty;
+    if (!isOptional || hidesLittle()) labels.add(best);
   }
   return [...labels];
 }
@@ -235,6 +242,7 @@ function findBestPosition(label: ArrowLabel, costs: LabelCosts): ArrowLabel {
   const tryAlongArrow = (shape: LabelShape, { curve, sent, isQuiet }: MessageArrow) => {
     const { width, height } = shape;
     const isShort = distance(curve.to, curve.from) < width + 24;
+    // One line is better than two, and an arrow that is lost or quiet is a worse place for a label.
     const baseCost = 9 * (shape.lines.length - 1) + (sent.isLost ? 5 : 0) + (isQuiet ? 8 : 0);
 
     for (const [right, down] of sideShifts) {
@@ -250,6 +258,7 @@ function findBestPosition(label: ArrowLabel, costs: LabelCosts): ArrowLabel {
         const x = Math.round(anchor.x + (right * width) / 2);
         const y = Math.round(anchor.y + down * (height / 2 + 2));
         let cost = minCost + costs.ofHiding({ x, y, width, height });
+        // Measuring confusion is slow, so it is skipped for a position that has already lost.
         if (cost < best.cost) cost += costs.ofConfusion({ x, y });
         if (cost < best.cost) best = { label: { ...label, ...shape, x, y }, cost };
       }

@@ -1,6 +1,8 @@
 // Computes the coordinates of a space-time diagram, in pixels. From left to right, it has step
 // numbers, times, the clients' lifelines, the nodes' lifelines, and captions. From top to bottom,
 // it has a description of the setup (the steps before the diagram begins), and then rows of steps.
+// A "lane" is a client's lifeline, and a "turning point" is a step with a title. On a desktop,
+// `screenPx` is Infinity. If `header.log` is set, the trace comes from a real system's log.
 
 import type { Trace } from '../../trace/trace.ts';
 import { listTraceMoments } from '../moment/moment.ts';
@@ -117,8 +119,10 @@ export function computeDiagramLayout(
     clients,
     nodesLeft,
     bottom: bottom + 14,
-    clientX: (client) =>
-      left + Math.min(margin, 30) + lanePx * Math.max(0, clients.indexOf(client)),
+    clientX: (client) => {
+      const lane = columns.isLaneShared ? 0 : Math.max(0, clients.indexOf(client));
+      return left + Math.min(margin, 30) + lanePx * lane;
+    },
     x: (node) => nodesLeft + margin + column * nodes.indexOf(node),
     rowOf: (step) => rowsByStep.get(step),
     y: (step) => rowsByStep.get(step)?.y ?? top,
@@ -150,14 +154,13 @@ function measureGutter(trace: Trace, rows: readonly DiagramRow[], isPhone: boole
   return { stepsEnd, left: Math.ceil(stepsEnd + timesPx) };
 }
 
-/**
- * `margin` is the least space beside the outer nodes, and `clientLabels` lies between the last
- * client and the nodes. Clients share a lifeline if columns would be narrower than `crowdedColumn`.
- */
 const desktopSpacingPx = {
+  /** The least space beside the outer nodes. */
   margin: 36,
+  /** The space between the last client and the nodes, for the labels of the clients' arrows. */
   clientLabels: 92,
   minColumn: 66,
+  /** All clients share one lane if separate lanes would make the columns narrower than this. */
   crowdedColumn: 66,
   maxColumn: 170,
 };
@@ -182,7 +185,8 @@ function layOutColumns(
     Math.max(...nodes.map((node) => estimateDiagramTextWidth(node, 18) + 18)),
   );
   const margin = Math.max(spacing.margin, nameWidth / 2);
-  // GitHub would shrink a wider diagram until its text is too small.
+  // The span is the width for the clients' lanes and the columns between the nodes. It is capped,
+  // because GitHub would shrink a wider diagram until its text is too small.
   const maxSpanPx = log ? 408 : Math.min(408, 504 - left);
   const spanPx = Math.min(maxSpanPx, screenPx - pageMarginsPx - left - 2 * margin);
 
@@ -284,8 +288,9 @@ function placeRows(
 }
 
 /**
- * Merges the answers that one node sends to one lifeline in a row into a single arrow. On a shared
- * lifeline, the label of an unmerged arrow names its client.
+ * Merges the messages of a row that go the same way between one node and one lane into one arrow.
+ * Several are always answers, because a request has a row to itself. On a shared lane, the label
+ * of a single message names its client.
  */
 function mergeClientMessages(
   messages: readonly ClientMessage[],
@@ -297,7 +302,8 @@ function mergeClientMessages(
     const onSameArrow = messages
       .filter((other) => other.node === node && other.isAnswer === isAnswer)
       .filter((other) => isLaneShared || other.client === client);
-    if (onSameArrow[0] !== message) continue;
+    const isFirstOnArrow = onSameArrow[0] === message;
+    if (!isFirstOnArrow) continue;
 
     const label = truncateToLength(isLaneShared ? `${client}: ${says}` : says, 22);
     merged.push({

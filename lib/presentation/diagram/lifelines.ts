@@ -82,8 +82,8 @@ function drawName(
   const x = layout.x(node);
   const role = lifelineStyleOf(world, node);
   // On a phone, the name of the role may not fit. The lifeline's style still shows it.
-  const roleFits =
-    layout.viewPx === layout.width || estimateDiagramTextWidth(role, 11) <= layout.column;
+  const isPhone = layout.viewPx !== layout.width;
+  const roleFits = !isPhone || estimateDiagramTextWidth(role, 11) <= layout.column;
   const term = world?.states[node]?.currentTerm;
   const width = Math.max(32, estimateDiagramTextWidth(node, 18) + 12);
   const text = (cssClass: string, offsetY: number, content: string) =>
@@ -132,8 +132,10 @@ export function placeLifelineMarks(
       const nodeSteps = steps.filter((step) => step.node === node);
       if (!isNewTerm && nodeSteps.length === 0) continue;
 
+      // A fold is one row for many hidden steps, so it shows none of their writes.
       const write = showsWrites && kind !== 'fold' ? findLastWrite(nodeSteps) : undefined;
-      const size = measureMark({ term, isNewTerm, write }, kind === 'told');
+      const hasCaption = kind === 'told';
+      const size = measureMark({ term, isNewTerm, write }, hasCaption);
       marks.push({ x: layout.x(node), y, ...size, term, isNewTerm, write });
     }
     before = after;
@@ -156,13 +158,14 @@ function measureMark(
 
 /** Draws a cylinder, which is hollow until the write is done. */
 function drawDisk({ x, y, width, height, term, isNewTerm, write }: LifelineMark): string {
-  // Each arc is half of an ellipse with a vertical radius of 3, drawn to the right (1) or left.
+  // Each arc is half of an ellipse with a vertical radius of 3.
   const diameter = Math.round(width);
-  const arc = (direction: number, sweep: number) =>
-    `a${diameter / 2},3 0 0 ${sweep} ${direction * diameter},0`;
+  const upperArcToRight = `a${diameter / 2},3 0 0 1 ${diameter},0`;
+  const lowerArcToRight = `a${diameter / 2},3 0 0 0 ${diameter},0`;
+  const lowerArcToLeft = `a${diameter / 2},3 0 0 1 ${-diameter},0`;
   const topLeft = formatSvgPoint({ x: x - diameter / 2, y: y - height / 2 + 3 });
-  const outline = `${arc(1, 1)}v${height - 6}${arc(-1, 1)}z`;
-  const frontRim = arc(1, 0) + arc(-1, 1);
+  const outline = `${upperArcToRight}v${height - 6}${lowerArcToLeft}z`;
+  const frontRim = lowerArcToRight + lowerArcToLeft;
 
   const color = termColor(term);
   const isDone = write === 'done';

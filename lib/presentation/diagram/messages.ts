@@ -18,15 +18,21 @@ export interface SentMessage {
   readonly isLost: boolean;
 }
 
+/** IDs start at 1, so looking up this ID finds nothing. */
+export const noMessageId = 0;
+
 /** Returns all messages of a trace by their IDs. */
 export const collectSentMessages = memoizePerTrace(
   ({ steps }): ReadonlyMap<number, SentMessage> => {
     const messages = new Map<number, SentMessage>();
-    for (const { step, act, message: id = 0, copy, effects = [] } of steps) {
+    for (const { step, act, message: handledId, copy: copyId, effects = [] } of steps) {
       // A step that refers to a message either duplicates, delivers, or drops it.
-      const handled = messages.get(id);
-      if (handled && copy !== undefined) messages.set(copy, { ...handled, id: copy, isCopy: true });
-      else if (handled) messages.set(id, { ...handled, endsAt: step, isLost: act.type === 'drop' });
+      const handled = messages.get(handledId ?? noMessageId);
+      if (handled && copyId !== undefined) {
+        messages.set(copyId, { ...handled, id: copyId, isCopy: true });
+      } else if (handled) {
+        messages.set(handled.id, { ...handled, endsAt: step, isLost: act.type === 'drop' });
+      }
 
       for (const effect of effects) {
         if (effect.type !== 'send') continue;

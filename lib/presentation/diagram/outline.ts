@@ -23,7 +23,7 @@ import {
 } from '../../trace/trace.ts';
 import type { RunFeatures } from '../picture/run-features.ts';
 import { detectRunFeatures } from '../picture/run-features.ts';
-import { collectSentMessages } from './messages.ts';
+import { collectSentMessages, noMessageId } from './messages.ts';
 
 export interface DiagramOutline {
   /** The step after which the diagram begins. */
@@ -46,6 +46,7 @@ type Labeled = readonly { readonly step: number }[];
 export function buildDiagramOutline(trace: Trace, facts: readonly FactRecord[]): DiagramOutline {
   const moments = listTraceMoments(trace);
   const titled = listTurningPoints(trace, moments).filter(({ title }) => title !== runEndTitle);
+  // The first turning point describes the setup, so it does not cut the setup short.
   const start = findSetupEnd(trace, [...titled.slice(1), ...facts]);
   const steps = trace.steps.slice(start);
 
@@ -70,26 +71,33 @@ export function buildDiagramOutline(trace: Trace, facts: readonly FactRecord[]):
 }
 
 /**
- * The setup consists of the prologue (the steps that the run's author marked as leading up to the
- * story), and the cuts of links around it. After the first prologue, a labeled step ends the setup.
+ * Returns the last step of the setup. A prologue is a series of steps that the run's author marked
+ * as leading up to the story. The setup is the prologue that opens the run, if any, plus the
+ * preparations that follow it, up to the first labeled step.
  */
 function findSetupEnd(trace: Trace, labeled: Labeled): number {
   const prologueEnd = countPrologueSteps(trace);
   const firstLabeled = Math.min(
     ...labeled.map(({ step }) => step).filter((step) => step > prologueEnd),
   );
-  const isPreparation = ({ act, prologue }: TraceStep) =>
-    act.type === 'cut' || act.type === 'partition' || (prologueEnd === 0 && prologue);
+  const isPreparation = ({ act, prologue }: TraceStep) => {
+    if (act.type === 'cut' || act.type === 'partition') return true;
+    // A run may cut its links first, and begin its prologue only then.
+    const opensWithPrologue = prologueEnd !== 0;
+    return !opensWithPrologue && prologue;
+  };
 
-  const extraSteps = trace.steps
+  const firstDrawn = trace.steps
     .slice(prologueEnd)
     .findIndex((record) => record.step >= firstLabeled || !isPreparation(record));
-  return prologueEnd + Math.max(0, extraSteps);
+  // If the preparations are all there is, they are drawn, so that the diagram isn't empty.
+  return firstDrawn === -1 ? prologueEnd : prologueEnd + firstDrawn;
 }
 
 /**
  * An author names a turning point once the messages have settled, which may be some steps after
  * the event in its title. This moves it back by `stepsAgo`, or else to the last notable step.
+ * A title never moves as far back as the previous turning point.
  */
 function moveTitlesToEvents(
   trace: Trace,
@@ -109,7 +117,7 @@ function moveTitlesToEvents(
 
 /** Returns the message that a step delivers, drops, or duplicates. */
 const findHandledMessage = (trace: Trace, step: number) =>
-  collectSentMessages(trace).get(trace.steps[step - 1]?.message ?? 0);
+  collectSentMessages(trace).get(trace.steps[step - 1]?.message ?? noMessageId);
 
 /** A title on one heartbeat is about all the heartbeats that were sent with it. */
 function listTitledHeartbeats(trace: Trace, steps: readonly TraceStep[], points: Labeled): Labeled {
@@ -139,7 +147,9 @@ function collectWithCauses(trace: Trace, start: number, labeled: Labeled): Set<n
     let cause = step;
     while (cause > start && !collected.has(cause)) {
       collected.add(cause);
-      cause = findHandledMessage(trace, cause)?.sentAt ?? 0;
+      const sent = findHandledMessage(trace, cause);
+      if (!sent) break;
+      cause = sent.sentAt;
     }
   }
   return collected;
@@ -184,14 +194,16 @@ function isNotable(trace: Trace, record: TraceStep): boolean {
   // A step that stands for many events of a log lists what has changed on the other nodes.
   if (others) return true;
   if (act.type !== 'timeout' && isCommented(record)) return true;
-  if (act.type !== 'deliver' && act.type !== 'timeout') return act.type !== 'drop';
+  if (act.type === 'drop') return false;
+  // Requests and the remaining faults always matter. Deliveries and timeouts depend on the result.
+  if (act.type !== 'deliver' && act.type !== 'timeout') return true;
 
   const [before, after] = statesAround(trace, record);
   if (!before || !after) return false;
   if (listStepPhrases(record, before, after).length > 0) return true;
   if (act.type === 'timeout') return act.timer === 'election';
 
-  const message = collectSentMessages(trace).get(record.message ?? 0)?.message;
+  const message = collectSentMessages(trace).get(record.message ?? noMessageId)?.message;
   if (!message) return false;
   if (isReply(message)) return isNotableReply(message, record, before, after);
   return isRefusalStep(trace, record) && !hasAlreadyVoted(message, before);
@@ -209,20 +221,24 @@ function isNotableReply(
   before: NodeState,
   after: NodeState,
 ): boolean {
+  // A rejection matters if it makes the leader back up in the follower's log.
   if (isNo(reply)) return 'nextIndex' in changed;
-  // A user's node may count its votes in a field that we don't know.
+  // Any other reply in a candidate's term may be a vote, even if no field that we know has grown.
   if (fieldOf(reply, 'term') === before.currentTerm && before.role === 'candidate') return true;
   if (after.role === 'leader' && acknowledgesUncommitted(reply, before, after)) return true;
 
+  // A leader answers reads once a majority has replied to a round of its heartbeats.
   const hasWaitingReads = listFieldEntries(before, 'waitingReads').length > 0;
   if ('roundAnswered' in changed && hasWaitingReads) return true;
   // Once Paxos has chosen a value, further replies decide nothing.
   if (fieldOf(before, 'chosen')) return false;
+  // These fields list the nodes that count toward some majority, such as `votesGranted`.
   return Object.keys(majorityFieldLabels).some((field) => hasFieldGrown(field, before, after));
 }
 
 /** True if a reply newly acknowledges an entry that the leader had not yet committed. */
 function acknowledgesUncommitted(reply: Message, before: NodeState, after: NodeState): boolean {
+  // A leader that keeps no matchIndex is judged by the index in the reply.
   const matchIndex = after.matchIndex?.[reply.from] ?? Number(fieldOf(reply, 'lastIndex'));
   return matchIndex > Math.max(before.matchIndex?.[reply.from] ?? 0, before.commitIndex ?? 0);
 }

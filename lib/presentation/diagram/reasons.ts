@@ -19,9 +19,12 @@ import { truncateToLength } from './text-layout.ts';
  * True if a message's term is older than its receiver's. A reply to a pre-vote is never stale,
  * because it counts whatever the voter's term is.
  */
-const isStale = (message: Message, receiver?: NodeState): boolean =>
-  message.type !== 'PreVoteReply' &&
-  Number(fieldOf(message, 'term') ?? Infinity) < (receiver?.currentTerm ?? 0);
+function isStale(message: Message, receiver?: NodeState): boolean {
+  if (message.type === 'PreVoteReply') return false;
+  const term = fieldOf(message, 'term');
+  if (term === undefined || term === null) return false;
+  return Number(term) < (receiver?.currentTerm ?? 0);
+}
 
 /** Returns a label such as `entries 3–5`, with notes in parentheses, such as `(term 2, copy)`. */
 export function formatArrowLabel(sent: SentMessage, worlds: readonly World[]): string {
@@ -49,11 +52,13 @@ function formatLabelWithIndexes(message: Message): string {
     : label;
 }
 
-/** Notes the term if it is stale on arrival, and the round if the leader has a read waiting. */
+/** Notes the term if it is stale on arrival, and the round of heartbeats if a read waits. */
 function listLabelNotes(sent: SentMessage, worlds: readonly World[]): string[] {
-  const { message, isCopy, isLost, endsAt = 0 } = sent;
-  const statesOnArrival = isLost ? undefined : worlds[endsAt - 1]?.states;
+  const { message, isCopy, isLost, endsAt } = sent;
+  const arrives = !isLost && endsAt !== undefined;
+  const statesOnArrival = arrives ? worlds[endsAt - 1]?.states : undefined;
   const notes: string[] = [];
+  // The label of a Paxos promise names its term anyway.
   if (message.type !== 'PrepareReply' && isStale(message, statesOnArrival?.[message.to])) {
     notes.push(`term ${message.term}`);
   }
@@ -87,6 +92,7 @@ const describeLogEnd = (index: number, term?: number) =>
 
 /** Says that a leader has given new nodes more entries to catch up on (thesis §4.2.1). */
 export function describeNextCatchUpRound(before: NodeState, after: NodeState): string {
+  // Without a pending change this is NaN, so the comparison holds only if both states have one.
   const upTo = (state: NodeState) => Number(fieldOf(fieldOf(state, 'change'), 'upTo'));
   return upTo(after) > upTo(before)
     ? `${after.id} starts another catch-up round, up to entry ${upTo(after)}.`
@@ -95,6 +101,7 @@ export function describeNextCatchUpRound(before: NodeState, after: NodeState): s
 
 /** Says what a node did before it crashed, since its writes decide what it knows on restart. */
 export function describeMidStepCrash({ node, effects = [] }: TraceStep): string {
+  // Of the entries that the node applied, it is enough to name the last.
   const lastApply = effects.findLast(({ type }) => type === 'apply');
   const done = effects.filter((effect) => effect.type === 'persist' || effect === lastApply);
   // A trace doesn't record whether the rest of the step would have written anything.

@@ -2,6 +2,8 @@
 // Consecutive steps share a row if their order makes no difference, as when two followers receive
 // the same broadcast. The outline (outline.ts) has already chosen which steps deserve a caption,
 // and which may be folded away. Most of the wording comes from ../narrator/.
+// A "turning point" is a step with a title. A step's `act` is what happens in it, such as a
+// delivery or a timeout. Its `event` is what the node handles, and its `effects` are the response.
 
 import { isNo } from '../../meaning/messages.ts';
 import { heartbeatInterval } from '../../cluster/random.ts';
@@ -26,7 +28,7 @@ import type { Trace, TraceStep } from '../../trace/trace.ts';
 import { crashesMidStep, computeStatesByStep } from '../../trace/trace.ts';
 import { list } from '../../trace/format-values.ts';
 import type { SentMessage } from './messages.ts';
-import { collectSentMessages } from './messages.ts';
+import { collectSentMessages, noMessageId } from './messages.ts';
 import type { DiagramOutline } from './outline.ts';
 import { isRefusalStep } from './outline.ts';
 import {
@@ -100,9 +102,11 @@ function findFoldedSteps(
   steps: readonly TraceStep[],
   unfolded: ReadonlySet<number>,
 ): Set<TraceStep> {
+  // A step that must stay unfolded ends up in a series by itself, which is too short to fold.
+  const mayFold = ({ step }: TraceStep) => !unfolded.has(step);
   const series = groupConsecutive(
     steps,
-    ([first], next) => !unfolded.has(first?.step ?? 0) && !unfolded.has(next.step),
+    ([first], next) => first !== undefined && mayFold(first) && mayFold(next),
   );
   return new Set(series.filter(({ length }) => length >= minFoldedSteps).flat());
 }
@@ -143,20 +147,24 @@ function createRowJoinTest(trace: Trace, outline: DiagramOutline) {
   };
 
   return (row: readonly TraceStep[], next: TraceStep): boolean => {
-    const nextMessage = messages.get(next.message ?? 0);
+    const nextMessage = messages.get(next.message ?? noMessageId);
     if (!nextMessage || next.act.type === 'duplicate') return false;
     if (measureSilenceMs(trace, next) > 0) return false;
     const hasCaption = [...row, next].some(({ step }) => outline.captioned.has(step));
 
     return row.every((earlier) => {
-      const earlierMessage = messages.get(earlier.message ?? 0);
+      const earlierMessage = messages.get(earlier.message ?? noMessageId);
       if (!earlierMessage || earlier.act.type !== next.act.type) return false;
+
+      // Routine steps may share a row, unless that would hide which of them came first.
       if (!hasCaption) {
         const causesNext = nextMessage.sentAt === earlier.step;
         const sendsBeforeNext = earlier.node === next.node && sendingSteps.has(earlier.step);
         return !causesNext && !sendsBeforeNext;
       }
 
+      // One caption must fit all steps: a broadcast arrives, or like messages reach one node and
+      // the earlier ones make no difference yet.
       if (!canShareCaption(earlier, next)) return false;
       if (earlierMessage.isCopy || nextMessage.isCopy) return false;
       if (isSameBroadcast(earlierMessage, nextMessage)) return true;
@@ -181,13 +189,14 @@ function createCaptionWriter(trace: Trace, outline: DiagramOutline, facts: reado
   const firstBroken = listTraceMoments(trace).find(({ contradiction }) => contradiction);
   const goesWrong = Boolean(firstBroken ?? violation);
 
-  // A mistake may be something that a node fails to do, which only the note on its step can say.
-  // Such a note is quoted by a turning point that is about this very step.
+  // A mistake may be something that a node fails to do, which narration can't see. So in a run that
+  // goes wrong, a step's note replaces its caption if a turning point about that step quotes it.
   const findMistakeNote = (record?: TraceStep) => {
     const note = record?.note;
     if (!goesWrong || log || !note) return undefined;
     const point = findPointAt(outline, record);
-    return point?.stepsAgo === 0 && point.says?.includes(note) ? note : undefined;
+    const isAboutThisStep = point?.stepsAgo === 0;
+    return isAboutThisStep && point.says?.includes(note) ? note : undefined;
   };
 
   return (row: readonly TraceStep[], kind: DiagramRow['kind']): string => {
@@ -200,6 +209,7 @@ function createCaptionWriter(trace: Trace, outline: DiagramOutline, facts: reado
     sentences.push(findMistakeNote(row.at(-1)) ?? caption);
 
     const isInRow = (step?: number) => row.some((record) => record.step === step);
+    // Without facts from the caller, the row of the first broken guarantee says what is wrong.
     if (facts.length === 0 && isInRow(firstBroken?.step)) {
       sentences.push(firstBroken?.contradiction?.says ?? '');
     }
@@ -310,11 +320,14 @@ function describeRow(
 
     const { what } = narrateStep({ lastStep: record, before: worldBefore, world });
     if (act.type === 'drop') return steps.length > 1 ? 'These messages are lost.' : what;
+    // A delivery needs no introduction, because its arrow shows it.
     if (act.type !== 'deliver') draft.sentences.push(what);
 
     const before = worldBefore.states[node];
     const after = world.states[node];
-    if (!before || !after || act.type === 'observed') continue;
+    if (!before || !after) continue;
+    // A step that was observed in a real system's log is fully described by its own words.
+    if (act.type === 'observed') continue;
 
     const nodeStep = { record, before, after, isAlone, isLastRefusal: record === lastRefusal };
     const phrases = listActionPhrases(nodeStep);
@@ -346,7 +359,9 @@ function addAction(draft: CaptionDraft, nodeStep: NodeStep, phrases: VerbPhrase[
 
   const action = formatVerbPhrases(phrases);
   const reason = findStepRefusal(record, after)?.why;
-  if (act.type !== 'deliver' || (reason && isLastRefusal)) {
+  // Receivers that do the same share a sentence, except for the one that gives a refusal's reason.
+  const givesReason = Boolean(reason) && isLastRefusal;
+  if (act.type !== 'deliver' || givesReason) {
     draft.sentences.push(reason ? `${node} ${action}: ${reason}.` : `${node} ${action}.`);
     return;
   }
@@ -372,14 +387,16 @@ function describeInaction(
 
   // An acknowledgment is worth mentioning if its arrival has a caption, too.
   const reply = record.effects?.find((effect) => effect.type === 'send');
-  const replyEndsAt = collectSentMessages(trace).get(reply?.id ?? 0)?.endsAt ?? 0;
-  const acknowledgment = captioned.has(replyEndsAt) ? describeAcknowledgment(record, after) : '';
+  const replyEndsAt = collectSentMessages(trace).get(reply?.id ?? noMessageId)?.endsAt;
+  const isArrivalCaptioned = replyEndsAt !== undefined && captioned.has(replyEndsAt);
+  const acknowledgment = isArrivalCaptioned ? describeAcknowledgment(record, after) : '';
   return acknowledgment || describeStepOutcome(record, before, after);
 }
 
 /** Returns the sentences that follow a node's action. Some of them may be empty. */
 function listDetails({ record, before, after, isAlone, isLastRefusal }: NodeStep): string[] {
   const { act, event, disk } = record;
+  // The logs are compared for one voter at most: the last that refuses, or the row's only voter.
   const isLoneVote = isAlone && event?.type === 'RequestVote';
   const comparesLogs = findStepRefusal(record, after) ? isLastRefusal : isLoneVote;
 

@@ -45,7 +45,8 @@ function formatHoldings(state?: NodeState): string {
   if (isEntry(accepted)) return `accepted ${accepted.command} in term ${accepted.term}`;
 
   const { lastIncludedIndex } = logOf(state);
-  // After a crash between two writes, the snapshot may end before or after the start of the log.
+  // A node without a `snapshot` field is assumed to have one for the entries that it discarded.
+  // Otherwise, a crash between two writes may leave the snapshot ending before or after those.
   const snapshotEnd =
     state.snapshot === undefined ? lastIncludedIndex : (state.snapshot?.lastIncludedIndex ?? 0);
   const entries = formatEntries(state);
@@ -70,7 +71,8 @@ function formatEntries(state: NodeState): string {
 
   const commands = entries.map(({ term, command }, position) => {
     const text = truncateToLength(abbreviateCommand(command), 22);
-    if (entries[position - 1]?.term === term) return `, ${text}`;
+    const continuesTerm = entries[position - 1]?.term === term;
+    if (continuesTerm) return `, ${text}`;
     return `${position > 0 ? '; ' : ''}term ${term}: ${text}`;
   });
   const firstIndex = lastIncludedIndex + 1;
@@ -82,6 +84,7 @@ function formatEntries(state: NodeState): string {
 
 /** Returns a sentence that names the voters, unless every node is a voter. */
 export function describeInitialVoters({ nodes, states }: World): string[] {
+  // The first node that knows a configuration speaks for all. If none does, every node votes.
   const votersByNode = nodes.map((node) => states[node]?.configuration?.flat() ?? []);
   const voters = votersByNode.find(({ length }) => length > 0) ?? nodes;
   if (voters.length >= nodes.length) return [];

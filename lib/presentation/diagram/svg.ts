@@ -80,7 +80,7 @@ export function renderPanelSvg(
 }
 
 /** Formats a number with at most one decimal. */
-export const short = (value: number) => String(Math.round(value * 10) / 10 + 0);
+export const short = (value: number) => String(Math.round(value * 10) / 10);
 
 export const formatCurvePath = ({ from, control, to }: Curve) =>
   `M${formatSvgPoint(from)} Q${formatSvgPoint(control)} ${formatSvgPoint(to)}`;

@@ -1,6 +1,8 @@
 // Draws the clients in a strip above the cluster. An exchange is one request with its answer, if
 // any. Each exchange is a speech bubble beside a person icon, with a line to the node that was
 // asked. At most three bubbles are drawn, so this file also chooses which exchanges matter most.
+// An exchange's `askedAt` and `changedAt` are the steps of its request and its latest change. It is
+// "contradicted" if its answer is part of a broken guarantee, such as a stale read.
 
 import type { Exchange } from '../moment/clients.ts';
 import { administrator, isUnanswered } from '../moment/clients.ts';
@@ -45,9 +47,12 @@ const paddingPx = 8;
 const iconWidthPx = 15;
 
 const statusStyles = {
+  /** No node has been asked yet. */
   planned: { paint: pictureColor('muted'), icon: undefined },
   waiting: { paint: pictureColor('slow'), icon: hourglassIcon },
+  /** The node crashed or stepped down before it answered. */
   abandoned: { paint: pictureColor('muted'), icon: undefined },
+  /** A recording shows an answer, but not whether it means success or refusal. */
   answered: { paint: pictureColor('text'), icon: undefined },
   done: { paint: pictureColor('good'), icon: checkIcon },
   refused: {
@@ -83,7 +88,8 @@ export function selectShownExchanges({ moment, features }: Scene): ShownExchange
     // A leader that has handed over its leadership has nobody to answer.
     if (exchange.status === 'abandoned' && exchange.command.startsWith('leader ')) return false;
     if (isContradicted(exchange, moment)) return true;
-    return exchange.changedAt === latestFirst[0]?.changedAt || !isOutdated(exchange, exchanges);
+    const isLatestChange = exchange.changedAt === latestFirst[0]?.changedAt;
+    return isLatestChange || !isOutdated(exchange, exchanges);
   };
 
   return latestFirst
@@ -104,8 +110,10 @@ const isContradicted = ({ askedAt }: Exchange, { contradiction }: Moment): boole
 
 /** Nameless clients differ only by command, so we take a repeat of a failed one as its retry. */
 function isAnonymousRetry(later: Exchange, first: Exchange): boolean {
-  if ((later.client ?? first.client) !== undefined) return false;
+  const areNameless = (later.client ?? first.client) === undefined;
+  if (!areNameless) return false;
   if (later.command !== first.command || later.askedAt <= first.askedAt) return false;
+  // A client that asks another node has given up on waiting for the first.
   if (first.status === 'waiting') return later.node !== first.node;
   return first.status === 'abandoned' || first.status === 'refused';
 }
@@ -217,12 +225,14 @@ export function drawClients(
     // The icon stands between two bubbles, or else on the side of its bubble that faces the node.
     const hasLeftBubble = person.length > 1 || (nodeOf(person[0])?.at.x ?? 0) >= box.x;
     const leftBubbles = hasLeftBubble ? person.slice(0, 1) : [];
+    // Measured from the box's center, the icon comes after the left edge and the left bubble.
     const iconX = widthScale * measureBubbles(leftBubbles) + (personWidthPx - box.width) / 2;
     const lineStart = { at: { x: box.x + iconX, y: box.y }, boxes: [box] };
 
     const lines = person.map((exchange) => {
       const node = nodeOf(exchange);
-      const route = node && listRoutes(lineStart, node, obstacles, bounds, 0)[0];
+      const preferredBendPx = 0;
+      const route = node && listRoutes(lineStart, node, obstacles, bounds, preferredBendPx)[0];
       const { paint } = chooseBubbleStyle(exchange, scene.moment);
       const dashes = exchange.status === 'done' ? undefined : '1 5';
       return route && path(formatBezierPath(route), stroke(paint, 1.5, dashes));
@@ -253,14 +263,16 @@ function fitPeople(scene: Scene, strip: Box, isSplit: boolean) {
 }
 
 function groupByPerson(exchanges: readonly ShownExchange[], isSplit: boolean): Person[] {
-  // A nameless client has no identity but its exchange. During a partition, two nameless clients of
-  // one node share an icon, because a second icon would be pushed across the partition line.
-  const identityOf = (exchange: ShownExchange) => {
-    const nameless = exchanges.filter(
+  // Exchanges with the same identity share an icon. It is the client's name, or else an exchange.
+  const identityOf = (exchange: ShownExchange): string | ShownExchange | undefined => {
+    const namelessAtNode = exchanges.filter(
       ({ client, node }) => client === undefined && node === exchange.node,
     );
-    const sharesIcon = isSplit && nameless.length === 2;
-    return exchange.client ?? (sharesIcon ? nameless[0] : exchange);
+    // During a partition, two nameless clients of one node both take the first as their identity,
+    // because a second icon would be pushed across the partition line.
+    const sharesIcon = isSplit && namelessAtNode.length === 2;
+    const namelessIdentity = sharesIcon ? namelessAtNode[0] : exchange;
+    return exchange.client ?? namelessIdentity;
   };
 
   return [...new Set(exchanges.map(identityOf))].map((identity) =>

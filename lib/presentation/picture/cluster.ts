@@ -1,6 +1,9 @@
 // Draws the cluster in three bands: the clients at the top, the nodes with the messages between
 // them in the middle, and the tallies (counts toward a majority) at the bottom. Nodes stand in
 // zones, such as the sides of a partition. Each part is placed so that it avoids the earlier parts.
+// An outline is a labeled frame around zones, and `isSplit` means that the network is partitioned.
+// The scene's options matter here: `isCalm` keeps nodes in place for beginners, `sides` fixes them
+// on the sides of a partition even while the network is whole, and `progressOf` animates messages.
 
 import { islandsOf } from '../../cluster/world.ts';
 import type { Tally } from '../moment/tallies.ts';
@@ -33,7 +36,7 @@ export interface DrawnCluster {
   readonly shapes: Shapes;
   readonly nodes: readonly PlacedNode[];
   readonly messageGroups: readonly PlacedMessageGroup[];
-  /** A free spot by the network's damage: on the partition line, or in a corner for cut links. */
+  /** A free spot by the partition line or the cut links. Undefined if the network is whole. */
   readonly damage: Point | undefined;
 }
 
@@ -56,8 +59,10 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], bounds: Box
     : [];
   const damage = findDamageSpot(partitionLines[0], links, bands.network, bounds);
 
+  // Messages keep clear of the spot by the damage, except in a quiet (non-interactive) picture.
+  const damageBoxes = damage && !scene.isQuiet ? [{ ...damage, width: 50, height: 28 }] : [];
   const obstacles = [
-    ...(damage && !scene.isQuiet ? [{ ...damage, width: 50, height: 28 }] : []),
+    ...damageBoxes,
     ...nodes.flatMap(({ boxes }) => boxes),
     ...outlines.boxes,
     ...links.boxes,
@@ -103,8 +108,10 @@ function chooseGrouping(scene: Scene): NodeGrouping {
 function computeMargins(scene: Scene, grouping: NodeGrouping) {
   const { zones, outlines, isSplit } = grouping;
   const { clients, majorities } = scene.features;
-  const hasFixedSides =
-    scene.sides !== undefined && zones.length > 1 && (isSplit || outlines.length === 0);
+  // The fixed sides are in use unless other outlines, such as groups of voters, decide the zones.
+  const hasOtherOutlines = !isSplit && outlines.length > 0;
+  const hasFixedSides = scene.sides !== undefined && zones.length > 1 && !hasOtherOutlines;
+  // During a change of membership, there are overlapping outlines for the old and the new voters.
   const hasTwoVoterGroups = outlines.some(({ look }) => look === 'new');
 
   // Fixed sides keep the space for their labels while the network is whole.
@@ -165,7 +172,7 @@ function divideIntoBands({ features }: Scene, bounds: Box) {
   };
 }
 
-/** In a calm picture, an isolated node gets a jagged ring, and no broken links are drawn. */
+/** Draws the cut links. If a calm picture has isolated nodes, they get jagged rings instead. */
 function drawBrokenLinks(
   scene: Scene,
   grouping: NodeGrouping,
@@ -174,6 +181,7 @@ function drawBrokenLinks(
 ) {
   const { world } = scene.moment;
   const sides = scene.isCalm ? islandsOf(world) : [];
+  // A side with a single node joins to just that node's id.
   const isolated = nodes.filter(({ id }) => sides.some((side) => side.join() === id));
   const [first] = isolated;
   if (!first) return { ...drawLinks(world, grouping, nodes, bounds), besideRing: undefined };
@@ -198,6 +206,8 @@ function findDamageSpot(
     const [start, end] = partitionLine;
     return pointBetween(end, start, 22 / Math.hypot(start.x - end.x, start.y - end.y));
   }
-  if (links.boxes.length === 0) return links.besideRing;
+  const hasCutLinks = links.boxes.length > 0;
+  if (!hasCutLinks) return links.besideRing;
+  // Cut links may be anywhere, so their spot is the top right corner.
   return { x: leftOf(bounds) + bounds.width - 28, y: topOf(networkBand) + 16 };
 }

@@ -33,7 +33,7 @@ export const smallFont = { size: smallestFontPx, isBold: true };
 interface ColumnOptions {
   /** The width that is available for all columns together. */
   readonly roomPx: number;
-  /** The number of indexes at which no more optional ones are added. */
+  /** The most indexes to show. The required indexes are shown even if they are more. */
   readonly most: number;
   /** The indexes that get a double column. */
   readonly doubled?: readonly number[];
@@ -57,6 +57,7 @@ export function chooseLogColumns(
   const rowEnds = rows.map((row) => Math.max(lastIndexOfRow(row), row.deleted.at(-1)?.index ?? 0));
   const highest = Math.max(minColumns, ...required, ...rowEnds);
   const latest = Array.from({ length: Math.min(highest, most) }, (_, back) => highest - back);
+  // Before this index, every row would show nothing but its snapshot.
   const firstUseful = Math.max(1, lastIndexInAllSnapshots(rows));
 
   const shown = [highest, ...required];
@@ -86,9 +87,10 @@ function buildColumns(
   const columns: LogColumn[] = [];
   let firstSkipped = 1;
   for (const index of [...new Set(indexes)].toSorted((a, b) => a - b)) {
-    if (firstSkipped === index - 1) {
+    const skippedCount = index - firstSkipped;
+    if (skippedCount === 1) {
       columns.push(buildIndexColumn(rows, firstSkipped, options));
-    } else if (firstSkipped !== index) {
+    } else if (skippedCount !== 0) {
       const isInSnapshot = firstSkipped <= lastIndexInAllSnapshots(rows);
       const widthPx = isInSnapshot ? snapshotWidthPx - minColumnWidthPx : gapWidthPx;
       columns.push({ first: firstSkipped, last: index - 1, isGap: true, widthPx });

@@ -25,7 +25,8 @@ export function findComparedEntries({ features, moment }: Scene): ComparedEntry[
 
   const event = lastStep?.event;
   const arrived = event && isMessage(event) && previousEntryOf(event) ? event : undefined;
-  const message = arrived ?? world.inFlight.find((sent) => previousEntryOf(sent.message))?.message;
+  const inFlight = world.inFlight.find((sent) => previousEntryOf(sent.message))?.message;
+  const message = arrived ?? inFlight;
   const previous = message && previousEntryOf(message);
   if (!previous) return [];
 
@@ -51,6 +52,7 @@ export function formatConsistencyCheckLabel(
     return `${formatShortLabel(message)} after index ${previous.index}, term ${previous.term}`;
   }
 
+  // A rejection repeats the request's prevLogIndex, but not its term, so we compare the two logs.
   const index = fieldOf(message, 'prevLogIndex');
   if (typeof index !== 'number' || !isNo(message)) return undefined;
 
@@ -60,6 +62,7 @@ export function formatConsistencyCheckLabel(
   return `no: index ${index} differs`;
 }
 
+/** Returns the entry that a request asks the follower to check. Index 0 names no entry. */
 function previousEntryOf(message: Message) {
   const index = fieldOf(message, 'prevLogIndex');
   const term = fieldOf(message, 'prevLogTerm');

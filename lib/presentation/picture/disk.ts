@@ -22,6 +22,7 @@ const lidPath = 'M-27 -23a27 6 0 0 0 54 0';
 export function durableStateOf(id: NodeId, { world, diskFaults }: Moment): Saved | undefined {
   const fault = diskFaults[id];
   if (fault?.type === 'destroyed') return {};
+  // `safe` is what the disk held before the stalled write.
   return fault?.type === 'stalls' ? fault.safe : world.disks?.[id];
 }
 
@@ -32,9 +33,11 @@ export function formatSavedFields(saved: Saved, showsLog: boolean): string[] {
   const lines: string[] = [];
   if (currentTerm > 0) lines.push(`term ${currentTerm}`);
 
-  // Only four lines fit, so the snapshot takes the line of the vote.
+  // Only four lines fit, so the snapshot takes the line of the vote. If the log has discarded
+  // entries but no snapshot is saved, that line points out the missing snapshot.
   const snapshotIndex = saved.snapshot?.lastIncludedIndex ?? 0;
-  if (showsLog && Math.max(lastIncludedIndex, snapshotIndex) > 0) {
+  const hasCompacted = Math.max(lastIncludedIndex, snapshotIndex) > 0;
+  if (showsLog && hasCompacted) {
     lines.push(snapshotIndex ? 'snapshot' : 'no snap.');
   } else if (votedFor) {
     lines.push(`voted ${votedFor}`);

@@ -92,7 +92,10 @@ export const pointOnCurve = ({ from, control, to }: Curve, progress: number): Po
 export const degreesOnCurve = ({ from, control, to }: Curve, progress: number): number =>
   degreesBetween(pointBetween(from, control, progress), pointBetween(control, to, progress));
 
-/** Returns the part of a curve between two values of progress. */
+/**
+ * Returns the part of a curve between two values of progress. Its control point is where the
+ * tangents at its ends meet: De Casteljau's algorithm with `start` first, and then with `end`.
+ */
 export const sliceCurve = (curve: Curve, start: number, end: number): Curve => ({
   from: pointOnCurve(curve, start),
   control: pointBetween(

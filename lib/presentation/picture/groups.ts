@@ -2,6 +2,8 @@
 // are laid out together, and an outline is a labeled frame around neighboring zones: a side of a
 // partition, a group of voters, or a data center. A jagged red line separates a partition's sides.
 // A configuration is a list of voter groups: one normally, and two during joint consensus (§6).
+// A node "counts by" the configuration whose majority it needs. Games set `hasSteadyFrames`, so
+// that outlines keep their sides and colors from move to move.
 
 import { groupsOf, isMajority, isSameConfiguration } from '../../checks/quorums.ts';
 import type { World } from '../../cluster/world.ts';
@@ -131,6 +133,8 @@ function outlineSide(world: World, nodes: readonly NodeId[], isAsking = false): 
 
   const running = new Set(nodes.filter((id) => !world.down.has(id)));
   const withoutMajority = groups.filter((group) => !isMajority([group], running));
+  // If the sides disagree, a second line names the groups that the verdict is about: those in which
+  // this side lacks a majority, or else all of them.
   const decisiveGroups = withoutMajority.length > 0 ? withoutMajority : groups;
   const side = allSidesAgree ? { nodes } : { nodes, voters: `of ${formatGroups(decisiveGroups)}` };
   return withoutMajority.length === 0
@@ -141,7 +145,10 @@ function outlineSide(world: World, nodes: readonly NodeId[], isAsking = false): 
 /** Returns, for example, `ABC and CDE`. */
 const formatGroups = (groups: Configuration) => groups.map((group) => group.join('')).join(' and ');
 
-/** The zones form a Venn diagram: only in the old group, in both, only in the new, and in none. */
+/**
+ * The zones form a Venn diagram: only in the old group, in both, only in the new, and in none. A
+ * single group counts as old. The groups of two rival leaders take the places of old and new.
+ */
 function groupByVoters(world: World, hasSteadyFrames: boolean): NodeGrouping {
   const { nodes } = world;
   const groups = listVoterGroups(world, hasSteadyFrames);
@@ -152,12 +159,14 @@ function groupByVoters(world: World, hasSteadyFrames: boolean): NodeGrouping {
   const onlyNew = nodes.filter((id) => !isOld(id) && isNew(id));
   const nonVoters = nodes.filter((id) => !isOld(id) && !isNew(id));
 
-  // The first node will stand on the left once it has no vote, so a game puts it there early.
+  // If the cluster's first node is only in the new group, a game swaps the groups to put it on the
+  // left. That is where it will stand if it loses its vote, so it doesn't jump across later.
   const voterZones = nonEmptyZones(onlyOld, inBoth, onlyNew);
-  if (hasSteadyFrames && onlyNew[0] === nodes[0]) voterZones.reverse();
+  const isFirstNodeOnlyNew = onlyNew[0] === nodes[0];
+  if (hasSteadyFrames && isFirstNodeOnlyNew) voterZones.reverse();
 
-  // New nodes have the last names. They come from the right, and removed nodes leave to the left,
-  // so that the two never swap sides.
+  // Joining nodes come from the right, and removed nodes leave to the left. New nodes have the last
+  // names, so the non-voters count as joining if they include the last node but not the first.
   const areJoining = nonVoters[0] !== nodes[0] && nonVoters.at(-1) === nodes.at(-1);
   const zones = areJoining
     ? nonEmptyZones(...voterZones, nonVoters)

@@ -78,19 +78,20 @@ export const measureZonesHeight = (zones: Zones, width: number, spacing: ZoneSpa
 /** Puts the zones side by side, unless that is over 15% taller than stacking them. */
 function planZones(zones: Zones, width: number, spacing: ZoneSpacing) {
   const { cell, gap } = spacing;
-  const stacked = zones.map(({ length }) =>
-    planZone(length, Math.min(width, maxZoneWidth(length, cell)), spacing, false),
+  const stacked = zones.map(({ length: nodeCount }) =>
+    planZone(nodeCount, Math.min(width, maxZoneWidth(nodeCount, cell)), spacing, 'stacked'),
   );
   const stackedHeight = sum(stacked.map(({ height }) => height + gap.height)) - gap.height;
 
-  // Each zone gets the width of one cell, and a share of the rest by the further columns that it
-  // wants. Subtracting 0.9 rather than 1 keeps the sum of the weights above zero.
+  // Side by side, each zone gets the width of one cell, and the spare width is shared in proportion
+  // to the extra columns that each wants. Subtracting 0.9, not 1, avoids a total weight of zero.
   const spareWidth = width - gap.width * (zones.length - 1) - cell.width * zones.length;
-  const weights = zones.map(({ length }) => preferredColumns(length) - 0.9);
-  const sideBySide = zones.map(({ length }, zone) => {
-    const maxWidth = maxZoneWidth(length <= 2 ? 1 : length, cell);
+  const weights = zones.map(({ length: nodeCount }) => preferredColumns(nodeCount) - 0.9);
+  const sideBySide = zones.map(({ length: nodeCount }, zone) => {
+    // Two nodes stand one above the other here, so they need no more width than one.
+    const maxWidth = maxZoneWidth(nodeCount <= 2 ? 1 : nodeCount, cell);
     const share = cell.width + (spareWidth * (weights[zone] ?? 0)) / sum(weights);
-    return planZone(length, Math.min(maxWidth, share), spacing, true);
+    return planZone(nodeCount, Math.min(maxWidth, share), spacing, 'side by side');
   });
   const sideBySideHeight = Math.max(...sideBySide.map(({ height }) => height));
 
@@ -99,6 +100,7 @@ function planZones(zones: Zones, width: number, spacing: ZoneSpacing) {
     : { plans: stacked, height: stackedHeight, isSideBySide: false };
 }
 
+/** The result is used as a weight, so it need not be a whole number. */
 function preferredColumns(nodeCount: number): number {
   if (nodeCount <= 2) return 1;
   return nodeCount <= 4 ? 2.3 : 3;
@@ -115,12 +117,12 @@ function planZone(
   count: number,
   width: number,
   spacing: ZoneSpacing,
-  isSideBySide: boolean,
+  arrangement: 'stacked' | 'side by side',
 ): ZonePlan {
   const { cell, isCompact } = spacing;
   const twoRows = isCompact ? [buildGrid(count, Math.ceil(count / 2))] : [];
   const patterns =
-    count === 2 && isSideBySide
+    count === 2 && arrangement === 'side by side'
       ? [buildGrid(2, 1)]
       : [buildRing(count), buildGrid(count, 2), buildGrid(count, 1), ...twoRows];
 
@@ -147,6 +149,8 @@ function measurePatternHeight(pattern: Pattern, width: number, cell: PixelSize):
       // The two nodes will be `dxPx` apart horizontally, and `dy * verticalSpan` vertically.
       const dxPx = Math.abs(one.x - other.x) * horizontalSpan;
       const dy = Math.abs(one.y - other.y);
+      // Cells that overlap horizontally must be a whole cell apart vertically. If they are in the
+      // same row, dividing by a `dy` of 0 gives Infinity.
       if (dxPx < cell.width) verticalSpan = Math.max(verticalSpan, cell.height / dy);
 
       // In a small zone, a message must also fit on the diagonal between them (Pythagoras).

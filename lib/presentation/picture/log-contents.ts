@@ -31,9 +31,12 @@ export function buildNodeLogRows(scene: Scene): NodeLogRow[] {
   const since = scene.since ?? moment.before;
 
   const survivingStates = computeSurvivingStates(scene);
+  // `buildLogRows` takes the states to show, the states to compare with, and the nodes to treat as
+  // crashed, whose entries it never shows as committed. Its rows follow the order of the nodes.
   const rows = buildLogRows(survivingStates, since.states, findNodesWithHiddenCommits(scene));
 
-  // `rows` may treat a crashed node as running, so roles and nextIndex come from the real world.
+  // The call above treats some crashed nodes as running, to keep their commits in sight. So roles
+  // and nextIndex come from a second call, which knows of all crashes.
   const actualRows = buildLogRows(states, states, down);
   const hasSameLeader = leaderTermOf(since) === leaderTermOf(moment.world);
   const earlierRows = hasSameLeader ? buildLogRows(since.states, since.states, since.down) : [];
@@ -50,6 +53,7 @@ export function buildNodeLogRows(scene: Scene): NodeLogRow[] {
       state,
       deleted: listDeletedEntries(row, state, scene),
       lastNextIndex: earlierRows[position]?.nextIndex,
+      // If the disk plays no part in the picture, no entry is shown as unsafe.
       unsafeFrom: findDurableLog(row.node, scene)?.firstDifference(logOf(state)) ?? Infinity,
       arriving: down.has(row.node) ? undefined : findArrivingSnapshot(state, Object.values(states)),
     };
@@ -83,6 +87,7 @@ function findNodesWithHiddenCommits(scene: Scene): Set<string> {
   const { world } = scene.moment;
   const hidden = [...world.down].filter((id) => {
     if (listSceneMarks(scene).some(({ node }) => node === id)) return false;
+    // If disks are drawn, the note says that the node's memory is gone instead.
     return scene.features.disks || !findUnannouncedCommit(world, id);
   });
   return new Set(hidden);
@@ -113,6 +118,7 @@ function listDeletedEntries(row: LogRow, state: NodeState, scene: Scene): LogRow
 
   // With a destroyed disk, everything that the node had when it crashed counts as deleted.
   const isDestroyed = diskFaults[row.node]?.type === 'destroyed';
+  // `state` has the emptied log, and `world.states` still has the log at the time of the crash.
   const destroyedRow = isDestroyed
     ? buildLogRows({ [row.node]: state }, world.states)[0]
     : undefined;

@@ -119,12 +119,12 @@ function drawCell(row: NodeLogRow, column: PlacedColumn, features: Scene['featur
 
   // A gap takes the style of the last entry that it stands for.
   const shownIndex = Math.min(last, lastIndexOfRow(row));
-  const entry =
-    first <= shownIndex ? row.entries[shownIndex - row.lastIncludedIndex - 1] : undefined;
+  const isWithinLog = first <= shownIndex;
+  const entry = isWithinLog ? row.entries[shownIndex - row.lastIncludedIndex - 1] : undefined;
   const deleted = row.deleted.find(({ index }) => index === first);
 
-  // A deleted entry takes the left slot even if nothing replaced it, to line up with the other
-  // rows.
+  // A deleted entry takes the left slot even if nothing replaced it, to line up with other rows.
+  // For a gap, `drawEntry` gets no entry, and so draws "…".
   const struckOut =
     deleted && drawEntry(isGap ? undefined : deleted, slots.replaced, { isDeleted: true, hasTerm });
   if (!entry) return struckOut ?? [drawEmptySlot(boxAround([column]))];
@@ -145,9 +145,7 @@ function drawCell(row: NodeLogRow, column: PlacedColumn, features: Scene['featur
 export const drawReplacedMarker = (at: Point) =>
   circle(at, 3.5, { fill: pictureColor('text'), ...stroke(pictureColor('paper'), 1.2) });
 
-/**
- * Returns a caption like `Ann #1` in a run about sessions, or for a request that is logged twice.
- */
+/** Returns a caption like `Ann #1` if some client retries in this run, or for a repeated entry. */
 function formatClientCaption(
   { client, sequence }: Entry,
   { entries }: NodeLogRow,
@@ -159,13 +157,15 @@ function formatClientCaption(
 }
 
 function drawDiscardedEntries(row: NodeLogRow, box: Box, features: Scene['features']): Shapes {
+  // Null means that the node has no snapshot. If the field is absent, we assume that it has one.
   if (row.state.snapshot === null) return drawMissingEntries(box);
   const caption = formatSnapshotCaption(row, features, box.width);
   return drawSnapshot(box, `snapshot 1–${row.lastIncludedIndex}`, caption);
 }
 
 /**
- * Names the snapshot's voters or its last term, and its key-value store if that matters or fits.
+ * Describes a snapshot by its metadata: its voters in a run about membership, or else its last
+ * term. Its key-value store is added if it fits, and replaces the term in a run about stores.
  */
 function formatSnapshotCaption(
   { state }: NodeLogRow,
@@ -184,9 +184,12 @@ function formatSnapshotCaption(
   return estimatePictureTextWidth(both, { size: smallestFontPx }) <= widthPx - 4 ? both : metadata;
 }
 
+/** Log indexes start at 1. */
+const noIndex = 0;
+
 /** Points at the leader's nextIndex for this node, with a dashed trail if it has just decreased. */
 function drawNextIndex(
-  { nextIndex = 0, lastNextIndex = 0 }: NodeLogRow,
+  { nextIndex = noIndex, lastNextIndex = noIndex }: NodeLogRow,
   columns: readonly PlacedColumn[],
 ): Shapes {
   const [x, previousX] = [nextIndex, lastNextIndex].map((index) => {
@@ -230,6 +233,7 @@ function findMarkedSlots(row: NodeLogRow, column: PlacedColumn, marked: Entry | 
   const deleted = row.deleted.find(({ index }) => index === column.first);
   if (!deleted) return [replaced, current];
 
+  // The mark is on the deleted entry if it names that entry's term, or if nothing has replaced it.
   const meansDeletedEntry = marked?.term === deleted.term || column.first > lastIndexOfRow(row);
   return meansDeletedEntry ? [replaced] : [current];
 }

@@ -1,6 +1,8 @@
 // Draws all logs as a table, as the Raft paper does: a row for each node, under a row of indexes,
 // with a legend below. An optional last column shows each node's store (its key-value state
 // machine). Rows that contradict each other "clash", and are joined by a red bracket with a "≠".
+// `features` are the topics of the whole run: `lastIndex` is its highest index, `conflicts` means
+// that entries get replaced, `members` that voters change, and `retrier` names a retrying client.
 
 import type { Tally } from '../moment/tallies.ts';
 import { pictureColor } from './colors.ts';
@@ -50,7 +52,9 @@ const mutedFont = { size: 11, fill: pictureColor('muted') };
 /** Returns the width that the logs would like. It stays the same throughout a run. */
 export function measureLogsWidth({ features }: Scene): number {
   const { lastIndex = 0, stores, members, conflicts, nextIndex } = features;
-  const columns = clamp(lastIndex + (nextIndex ? 1 : 0), 3, maxColumns) + (conflicts ? 1.5 : 0);
+  // A nextIndex may point past the last entry, and a replaced entry is shown next to the new one.
+  const indexColumns = clamp(lastIndex + (nextIndex ? 1 : 0), 3, maxColumns);
+  const columns = indexColumns + (conflicts ? 1.5 : 0);
   const storePx = stores ? storeWidthPx : 0;
   const configurationPx = members ? 60 : 0;
   return badgeWidthPx + 4 + storePx + columns * preferredColumnWidthPx + configurationPx;
@@ -75,10 +79,10 @@ export function drawLogs(
   const top = bounds.y - measureLogsHeight(scene, rows, bounds.width) / 2;
   const rowY = (position: number) => top + headerHeightPx + position * rowPx + heightPx / 2 + 2;
 
-  // The bracket goes right after what clashes: after the stores, or between the logs and the
-  // stores.
+  // The bracket goes right after what clashes. If that is the logs, the stores move over for it.
   const storesClash = isClashInStores(scene);
-  const storesLeft = storesClash ? right : right + clashWidthPx;
+  const logsClash = listClashingMarks(scene).length > 0 && !storesClash;
+  const storesLeft = logsClash ? right + clashWidthPx : right;
   const bracketX = storesClash && features.stores ? right + storeWidthPx : right;
   const clashingYs = rows.flatMap(({ node }, position) =>
     isClashing(scene, node) ? rowY(position) : [],
@@ -170,7 +174,8 @@ function findNotableIndexes(
   );
 
   const widthPerIndex = width / (scene.features.lastIndex ?? 1);
-  const doubled = [...new Set(replaced)].sort((a, b) => a - b).slice(0, widthPerIndex > 45 ? 2 : 1);
+  const maxDoubled = widthPerIndex > 45 ? 2 : 1;
+  const doubled = [...new Set(replaced)].sort((a, b) => a - b).slice(0, maxDoubled);
 
   const comparedOrCounted = [...findComparedEntries(scene), ...tallies].flatMap(
     ({ index }) => index ?? [],
@@ -240,19 +245,21 @@ const isClashing = (scene: Scene, id: string) =>
   listClashingMarks(scene).some(({ node }) => node === id);
 
 /**
- * Nodes that applied different entries may still have equal stores, if a later write replaced the
- * value. Without any clash this is true, so that no space is left for a bracket before the stores.
+ * True if each clashing mark names an entry, and the marked nodes' stores differ. Nodes that
+ * applied different entries may still have equal stores, if a later write replaced the value.
  */
 function isClashInStores(scene: Scene): boolean {
   const marks = listClashingMarks(scene);
   const stores = new Set(
     marks.map(({ node }) => formatStoreContents(scene.moment.world.states[node] ?? {})),
   );
-  return marks.every(({ entry }) => entry) && stores.size !== 1;
+  const allNameEntries = marks.every(({ entry }) => entry);
+  return allNameEntries && stores.size > 1;
 }
 
 function drawStore({ node, role, state }: NodeLogRow, box: Box, scene: Scene): Shapes {
   const isMarked = isClashInStores(scene) && isClashing(scene, node);
+  // A crashed node has lost its store, which is shown anyway if it is part of the clash.
   const contents = role === 'down' && !isMarked ? undefined : formatStoreContents(state);
   const frame = rect(box, 12, {
     fill: contents ? pictureColor('paper') : undefined,
@@ -338,10 +345,11 @@ function drawLegend(items: readonly LegendItem[], area: Box, preferredLeft: numb
     (_, position) => sum(widths.slice(0, position + 1)) > area.width + overhangPx,
   );
   const left = clamp(preferredLeft, leftOf(area), rightOf(area) - sum(widths));
-  const firstLineY = wrapAt < 0 ? area.y : area.y - 5;
+  const hasTwoLines = wrapAt >= 0;
+  const firstLineY = hasTwoLines ? area.y - 5 : area.y;
 
   return items.map(({ label, draw }, position) => {
-    const isOnSecondLine = wrapAt >= 0 && position >= wrapAt;
+    const isOnSecondLine = hasTwoLines && position >= wrapAt;
     const x = left + sum(widths.slice(isOnSecondLine ? wrapAt : 0, position));
     const y = isOnSecondLine ? area.y + 8 : firstLineY;
     if (x + (widths[position] ?? 0) > rightOf(area) + overhangPx) return undefined;

@@ -3,7 +3,8 @@
 // nodes, and a routine message is a heartbeat or a successful replication reply. A turning point is
 // a step at which a run's story stops: `scene.titled` is set there, and `scene.subjects` has the
 // messages that its text is about. A round is a numbered set of heartbeats that confirms a leader
-// for reads.
+// for reads. `scene.awaited` has the ids of the messages whose fate the story will narrate,
+// `scene.leftover` those that never arrive, and `scene.since` is the previous picture's cluster.
 
 import { isNo } from '../../meaning/messages.ts';
 import { linkKey } from '../../cluster/network.ts';
@@ -54,7 +55,8 @@ const maxLabelsPerLink = 2;
 /** Returns the groups in order of importance, because earlier groups get the better positions. */
 export function listStillMessageGroups(scene: Scene): MessageGroup[] {
   const inFlight = listInFlightGroups(scene);
-  const awaitedRank = ({ id = 0 }: MessageGroup) => (scene.awaited?.has(id) ? 1 : 0);
+  const awaitedRank = ({ id }: MessageGroup) =>
+    id !== undefined && scene.awaited?.has(id) ? 1 : 0;
   return [
     ...listDeliveredGroups(scene),
     ...inFlight.filter(({ label }) => label).sort((a, b) => awaitedRank(b) - awaitedRank(a)),
@@ -91,6 +93,7 @@ function groupLink(
     .sort((a, b) => importanceOf(b) - importanceOf(a))
     .slice(0, maxLabelsPerLink);
   const representatives = labeled.length > 0 ? labeled : messages.slice(-1);
+  // These must be visible, but no label of the link stands for them.
   const omitted = messages.filter(
     (sent) => mustShow(sent.message, scene) && !labeled.some(isLike(sent)),
   );
@@ -107,7 +110,8 @@ function groupLink(
     };
 
     // The last label of a link counts the messages that got none: `heartbeat and 2 more`.
-    if (omitted.length === 0 || position < labeled.length - 1) return group;
+    const isLastLabel = position >= labeled.length - 1;
+    if (omitted.length === 0 || !isLastLabel) return group;
     return { ...group, label: `${group.label} and ${omitted.length} more`, longLabel: undefined };
   });
 }
@@ -137,7 +141,7 @@ function deservesLabel(sent: InFlightMessage, scene: Scene): boolean {
   return isHeld(id, moment) || isNoteworthy(sent, scene);
 }
 
-/** A quiet picture drops a message that never arrives once an earlier picture has had it. */
+/** A quiet (non-interactive) picture labels a leftover message only the first time it appears. */
 function isRepeatedLeftover(id: number, { isQuiet, leftover, since, moment }: Scene): boolean {
   if (!isQuiet || !leftover?.has(id) || isHeld(id, moment)) return false;
   return since?.inFlight.some((sent) => sent.id === id) ?? false;
@@ -148,6 +152,7 @@ function isNoteworthy({ id, message }: InFlightMessage, scene: Scene): boolean {
   const isFresh =
     (moment.lastStep !== undefined && wasSentAt(moment, id)) ||
     (titled !== undefined && wasSentAt(titled, id));
+  // At a turning point, a new refusal is worth a label even if its receiver is down.
   if (titled && isFresh && isNo(message)) return true;
   if (moment.world.down.has(message.to)) return false;
   if (isFresh) return true;
@@ -189,6 +194,7 @@ function formatInFlightLabels(
   const label = copies === 0 ? '' : formatLabel(message, moment.world, copies);
   if (!label) return { label, longLabel: '' };
 
+  // Each of these gives undefined unless it applies, and the most specific comes first.
   const longLabel =
     formatConsistencyCheckLabel(message, scene) ??
     explainRefusedVote(message, moment.world) ??
@@ -282,7 +288,10 @@ function formatLabelWithNumber(
     : formatField('lastIndex', (index) => `ok, up to ${index}`);
 }
 
-/** A turning point shows the deliveries that it is about. Other steps show only an ignored one. */
+/**
+ * Returns groups for messages that have arrived. A turning point shows the deliveries that it is
+ * about (its `subjects`). Any other step shows its delivery only if the receiver ignored it.
+ */
 function listDeliveredGroups(scene: Scene): MessageGroup[] {
   const { moment, subjects, features } = scene;
   const arrivals = subjects?.arrivals ?? [moment];
@@ -292,22 +301,23 @@ function listDeliveredGroups(scene: Scene): MessageGroup[] {
     if (!message) return [];
     if (features.rounds && isTooOldForReads(arrival, message)) {
       const label = `round ${roundOf(message)}: too old`;
-      return { ...buildFinishedGroup(message, 'ignored', false, scene), label };
+      return { ...buildFinishedGroup(message, 'ignored', scene, { hasLabel: false }), label };
     }
 
-    // One arrow stands for all copies that arrived in a row, and the first may have had an effect.
+    // One arrow stands for all copies of a non-routine message that arrived in a row. It counts as
+    // ignored only if every copy was, since the first may have had an effect.
     const repeatedArrivals = isRoutine(message) ? undefined : subjects?.copies[position];
     const copies = repeatedArrivals ?? [arrival];
     const isAwaited = subjects !== undefined || deliversAwaitedMessage(arrival, scene);
     if (copies.every((copy) => wasIgnored(copy, message, isAwaited))) {
-      return buildFinishedGroup(message, 'ignored', true, scene);
+      return buildFinishedGroup(message, 'ignored', scene);
     }
 
     if (!subjects) return [];
     // If the link has been cut since, the message would seem to have crossed the cut.
     if (moment.world.cut.has(linkKey(message.from, message.to))) return [];
 
-    const group = { ...buildFinishedGroup(message, 'arrived', true, scene), needsLabel: true };
+    const group = { ...buildFinishedGroup(message, 'arrived', scene), needsLabel: true };
     // "arrived: no vote" would read as if nothing had arrived.
     if (isRefusedVote(message)) return { ...group, label: 'arrived: refusal' };
     return {
@@ -328,7 +338,10 @@ const deliversAwaitedMessage = ({ before, world }: Moment, { awaited }: Scene): 
 function isTooOldForReads({ before, world }: Moment, reply: Message): boolean {
   const oldestRead = listFieldEntries(before.states[reply.to], 'waitingReads')[0]?.[1];
   const stillWaits = listFieldEntries(world.states[reply.to], 'waitingReads').length > 0;
-  return isReply(reply) && stillWaits && (roundOf(reply) ?? Infinity) < (roundOf(oldestRead) ?? 0);
+  if (!isReply(reply) || !stillWaits) return false;
+
+  const replyRound = roundOf(reply);
+  return replyRound !== undefined && replyRound < (roundOf(oldestRead) ?? 0);
 }
 
 /** Returns true if the message that has just arrived changed nothing, and that is worth showing. */
@@ -354,7 +367,8 @@ function listLostGroups(scene: Scene, inFlight: readonly MessageGroup[]): Messag
   const titled = scene.titled ?? moment;
   const isPartitioned = islandsOf(moment.world).length > 1;
 
-  // A single cut link is drawn as broken, which says enough about the messages lost on it.
+  // A turning point may name the losses to draw. Otherwise, we draw those of this step and of the
+  // title's step, after a drop or at a partition. A cut link is drawn as broken, which says enough.
   const hasDrop = [moment, titled].some(({ lastStep }) => lastStep?.act.type === 'drop');
   const recentlyLost = hasDrop || isPartitioned ? [...titled.lost, ...moment.lost] : [];
   const lost = subjects?.lost ?? recentlyLost;
@@ -364,7 +378,10 @@ function listLostGroups(scene: Scene, inFlight: readonly MessageGroup[]): Messag
 
   return [...lastLostByLink.values()].map((message) => {
     const isNotable = subjects?.lost !== undefined || !(isReply(message) && isRoutine(message));
-    const group = buildFinishedGroup(message, 'lost', lastLostByLink.size <= 2 && isNotable, scene);
+    const hasLabel = lastLostByLink.size <= 2 && isNotable;
+    const group = buildFinishedGroup(message, 'lost', scene, { hasLabel });
+
+    // A bare cross beside a message in flight would seem to be about that message.
     if (inFlight.some(({ shown }) => connectSameNodes(shown, message))) {
       return {
         ...group,
@@ -389,8 +406,8 @@ const connectSameNodes = (one: Message, other: Message) =>
 function buildFinishedGroup(
   shown: Message,
   deliveryStatus: MessageGroup['deliveryStatus'],
-  hasLabel: boolean,
   { features }: Scene,
+  { hasLabel } = { hasLabel: true },
 ): MessageGroup {
   const showsRound = hasLabel && features.rounds && isHeartbeat(shown) && roundOf(shown);
   return {

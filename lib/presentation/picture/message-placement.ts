@@ -2,6 +2,7 @@
 // lies on a route, which is a curve from sender to receiver, at a progress from 0 to 1. In an
 // animation, time dictates the progress. In a still picture, we try many routes and positions for
 // each label, give each flaw a cost, and take the cheapest.
+// A group with the label '' is a bare arrow. A 'held' message waits for its sender's stalled disk.
 
 import { linkKey } from '../../cluster/network.ts';
 import { formatShortLabel, isRoutine } from '../narrator/messages.ts';
@@ -73,6 +74,7 @@ function placeMovingMessages(
 ): PlacedMessageGroup[] {
   const { scene } = canvas;
   const { inFlight } = scene.moment.world;
+  // A calm picture, for beginners, keeps its labels in a crowd, but lets none cover an obstacle.
   const isCrowded = !scene.isCalm && inFlight.length > maxReadableLabels;
   const routesByLink = new Map<string, Curve>();
   const covered = scene.isCalm ? [...canvas.obstacles] : [];
@@ -120,8 +122,11 @@ function formatMovingLabel(message: Message, { from, to }: Curve, scene: Scene):
 
 function placeStillGroups(canvas: Canvas): PlacedMessageGroup[] {
   const { scene } = canvas;
+  // Bare arrows in flight are there to be clicked, so a quiet (non-interactive) picture omits them.
+  const isBareArrow = ({ label, deliveryStatus }: MessageGroup) =>
+    !label && deliveryStatus === 'flying';
   const groups = listStillMessageGroups(scene).filter(
-    ({ label, deliveryStatus }) => !scene.isQuiet || label || deliveryStatus !== 'flying',
+    (group) => !(scene.isQuiet && isBareArrow(group)),
   );
 
   // The first labels are placed before the later lines are known, so each label gets a second turn.
@@ -130,6 +135,7 @@ function placeStillGroups(canvas: Canvas): PlacedMessageGroup[] {
 
   const placements = new Map<MessageGroup, PlacedMessageGroup>();
   for (const group of [...groups, ...secondTurns]) {
+    // On its second turn, a group must not avoid its own first placement.
     const others = [...placements.values()].filter((other) => other !== placements.get(group));
     const obstacles = [...canvas.obstacles, ...others.map(({ box }) => box)];
     const placement = placeStillGroup(group, others, { ...canvas, obstacles });
@@ -144,14 +150,16 @@ function placeStillGroup(
   canvas: Canvas,
 ): PlacedMessageGroup | undefined {
   // On a wide bend, a lost message would seem to be on another link. But it needs the wide bends if
-  // it shares its link with another message, or ends at a partition line.
+  // it ends at a partition line, or shares its link with another message (so that it `needsLabel`).
   const avoidsWideBends =
     group.deliveryStatus === 'lost' && !group.needsLabel && !endsAtPartition(group, canvas);
   const allRoutes = listMessageRoutes(group.shown, canvas);
   const routes = avoidsWideBends ? allRoutes.slice(0, 3) : allRoutes;
 
   const labeled = placeLabel(group, routes, others, canvas);
-  if (labeled || group.needsLabel) return labeled;
+  if (labeled) return labeled;
+  // A bare icon would mislead, so the group is left out.
+  if (group.needsLabel) return undefined;
 
   // Without space for its label, a message is only an arrow.
   const arrows = routes.flatMap((route) => listPlacements({ ...group, label: '' }, route, canvas));
@@ -216,6 +224,7 @@ function listLabelOptions({ label, longLabel }: MessageGroup, routes: readonly C
 function listPlacements(group: MessageGroup, route: Curve, canvas: Canvas): PlacedMessageGroup[] {
   const size = measureGroup(group);
   const maxProgress = findMaxProgress(group, route, canvas);
+  // On a cut link, the last resorts are the two ends of the part that the message can travel.
   const lastResorts = maxProgress < 1 ? [maxProgress, 0] : [];
 
   return [...listPreferredProgresses(group), ...lastResorts].map((preferred) => {

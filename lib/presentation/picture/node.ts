@@ -66,7 +66,9 @@ function countNoteLines({ features, moment, clockRates }: Scene): number {
   const isPaxos = Object.values(moment.world.states).some(
     (state) => fieldOf(state, 'chosen') !== undefined,
   );
-  const lines = members || leases || contact || rounds || isPaxos || clockRates ? 2 : 1;
+  const needsSecondLine = members || leases || contact || rounds || isPaxos || clockRates;
+  const lines = needsSecondLine ? 2 : 1;
+  // `retrier` is a client that retries a command, whose session each node shows.
   return retrier ? lines + 2 : lines;
 }
 
@@ -137,7 +139,10 @@ function placeNote({ says, paint, icon }: NodeNote, at: Point, maxWidthPx: numbe
   return { box: { ...at, width, height: noteHeightPx }, shapes };
 }
 
-/** A leader gets a crown, and the target of a transfer its outline. Other followers get nothing. */
+/**
+ * A leader gets a crown, and a follower that is being handed the leadership gets a hollow crown.
+ * Other followers get nothing, and any other role is spelled out.
+ */
 function drawRole(id: NodeId, { moment: { world } }: Scene) {
   if (world.down.has(id)) return undefined;
 
@@ -145,8 +150,10 @@ function drawRole(id: NodeId, { moment: { world } }: Scene) {
   const isTransferTarget = leadersIn(world).some((leader) =>
     listFieldEntries(leader, 'transfer').some(([, target]) => target === id),
   );
-  if (role === 'leader' || (role === 'follower' && isTransferTarget)) {
-    return { width: 30, shape: crownIcon({ x: 0, y: -outerRadius + 1 }, 1, role !== 'leader') };
+  const isPromisedCrown = role === 'follower' && isTransferTarget;
+  if (role === 'leader' || isPromisedCrown) {
+    const scale = 1;
+    return { width: 30, shape: crownIcon({ x: 0, y: -outerRadius + 1 }, scale, isPromisedCrown) };
   }
   if (role === 'follower') return undefined;
 
@@ -202,8 +209,8 @@ function drawFaceText(
 }
 
 /**
- * A marked node gets only a red ring. Any other running node gets a glow if it has just acted, and
- * rings for its lease and its election timer.
+ * A marked node, which is part of a problem, gets only a red ring. Any other running node gets a
+ * glow if it has just acted, and rings for its lease and its election timer.
  */
 function drawRings(id: NodeId, scene: Scene): Shapes {
   const { world, lastStep } = scene.moment;
@@ -214,7 +221,8 @@ function drawRings(id: NodeId, scene: Scene): Shapes {
   if (world.down.has(id)) return [];
 
   const state = world.states[id];
-  const hasJustActed = lastStep?.node === id && !scene.progressOf;
+  const isAnimated = Boolean(scene.progressOf);
+  const hasJustActed = lastStep?.node === id && !isAnimated;
   const hasTimer = world.due[id]?.election !== undefined && state?.role !== 'leader';
   return [
     hasJustActed &&

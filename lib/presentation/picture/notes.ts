@@ -1,6 +1,8 @@
 // Chooses the short notes below a node, such as "voted for A" or "slow clock". Each kind of note
 // has a finder, which returns the note if it applies. `listNodeNotes` ranks the finders, because
 // only the first few notes fit. The scene's `features` say which topics the run is about.
+// A tally is a node's count toward a majority, and an outline is a frame around a group of nodes.
+// `scene.node` is the Raft implementation that ran, which is asked whether a leader has a lease.
 
 import { groupsOf, isSameConfiguration } from '../../checks/quorums.ts';
 import { electionTimeoutRangeMs } from '../../cluster/random.ts';
@@ -67,6 +69,7 @@ export function listNodeNotes(
 /** Returns two lines on the session of the client that has retried a command, or that will. */
 export function listSessionNotes(state: NodeState, { features, moment }: Scene): NodeNote[] {
   if (!features.retrier || moment.world.down.has(state.id)) return [];
+  // Until the first retry, we show the client that will retry later in the run.
   const client = findRetryingClient(moment) ?? features.retrier;
   if (!moment.exchanges.some((exchange) => exchange.client === client)) return [];
 
@@ -202,7 +205,8 @@ const findDifferentVoters: NoteFinder = (
 ) => {
   if (!features.members || !configuration) return undefined;
 
-  // During a partition, the outline of each side names the voters of that side.
+  // If majorities are shown, each side of a partition has an outline that names its voters.
+  // Otherwise, `side` is undefined, which stands for the whole cluster.
   const side = features.majorities
     ? islandsOf(world).find((members) => members.includes(id))
     : undefined;

@@ -24,7 +24,10 @@ export const overlapPanelHeightPx = 90;
 const voterWidthPx = 25;
 const font = { size: 12 };
 
-/** Returns the scene's own majorities, or else those of two configurations that are both in use. */
+/**
+ * Returns the majorities that the scene (the input of a picture) supplies, or else those of two
+ * configurations that are both in use. Returns undefined if the picture should have no such panel.
+ */
 export function selectShownOverlap(scene: Scene): TwoMajorities | undefined {
   const { features, moment, isAsking, onlyLogs, twoMajorities } = scene;
   if (twoMajorities) return twoMajorities;
@@ -35,7 +38,7 @@ export function selectShownOverlap(scene: Scene): TwoMajorities | undefined {
   const overlap = findMajorityOverlap(moment);
   if (!overlap) return undefined;
 
-  // Disjoint majorities would give away that something is about to go wrong.
+  // Until a guarantee is visibly broken, disjoint majorities would give away what is coming.
   const { majorities, nodes, shared } = overlap;
   if (shared.length === 0 && !moment.contradiction) return undefined;
 

@@ -1,6 +1,7 @@
 // Draws the whole picture of a scene (one moment of a run, plus display options): the cluster, the
 // logs beside or below it, and a red alarm if a guarantee is broken. The result is plain data, so
 // the same code serves the browser and SVG files.
+// Below the logs, there may be an "overlap" panel, which shows whether two majorities share a node.
 
 import type { DrawnCluster } from './cluster.ts';
 import { measureClusterHeight, drawCluster } from './cluster.ts';
@@ -61,6 +62,7 @@ export function drawScenePicture(scene: Scene, width: number, minHeight = 0): Pi
         logs.height - logs.panelPx,
       );
   const visibleTallies = scene.onlyLogs || !scene.features.majorities ? [] : tallies;
+  // `logs.height` includes the panel, so half of it leads from the table's center to the panel's.
   const panelArea = { ...logsArea, y: logsArea.y + logs.height / 2, height: overlapPanelHeightPx };
 
   const shape = group(

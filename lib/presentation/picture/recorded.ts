@@ -26,6 +26,7 @@ export function findFixedPartitionSides(
   trace: Trace,
   moments: readonly Moment[],
 ): PictureSetting['sides'] {
+  // This is done only for three nodes.
   // Three nodes on two sides still form a triangle, but more would look lopsided.
   if (moments.at(-1)?.world.nodes.length !== 3) return undefined;
 
@@ -125,10 +126,11 @@ export function mergeRepeatedPictures(
     }),
   );
 
-  const index = pictures.findIndex((picture, each) => picture === pictures[each + 1]);
+  const index = pictures.findIndex((picture, position) => picture === pictures[position + 1]);
   const first = points[index];
   const second = points[index + 1];
-  if (!first || !second) return points;
+  const hasRepeat = first !== undefined && second !== undefined;
+  if (!hasRepeat) return points;
 
   // A picture depends on the turning point before it, so after a merge we compare them all again.
   const merged = mergePoints(first, second, index === 0);

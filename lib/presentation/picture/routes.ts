@@ -46,8 +46,9 @@ const detourBendsPx = [26, -24, 46, -44, 66, -64, 88, -86];
 const brokenLaneBendPx = 16;
 
 /**
- * Returns the possible routes: first those that stay in bounds and avoid the other nodes, each part
- * from straightest to most bent. The slight default bend keeps opposite directions apart.
+ * Returns the possible routes. Those that stay in bounds and avoid the other nodes come first, and
+ * straighter routes come before more bent ones. The straightest bends by `keepRightPx`, which keeps
+ * opposite directions apart.
  */
 export function listRoutes(
   from: RouteEnd,
@@ -128,8 +129,11 @@ export function drawLinks(
   for (const pair of pairs) {
     // `from` and `to` follow the direction that is cut, if there is one.
     const [from, to] = pair.isForwardCut ? [pair.one, pair.other] : [pair.other, pair.one];
-    const routes = listRoutes(from, to, nodes, bounds, isOneWay(pair) ? brokenLaneBendPx : 0);
+    const bendPx = isOneWay(pair) ? brokenLaneBendPx : 0;
+    const routes = listRoutes(from, to, nodes, bounds, bendPx);
     const bestRoute = routes[0] ?? buildRoute(from, to, 0);
+
+    // In a small group, working links are drawn too, as plain lines.
     if (!isBroken(pair)) {
       shapes.push(path(formatBezierPath(bestRoute), stroke(pictureColor('line'), 2)));
       continue;

@@ -13,6 +13,11 @@ import { logOf } from '../../node/log.ts';
 import type { Shows } from '../../trace/trace.ts';
 import { endsInCrash } from '../../trace/trace.ts';
 
+/**
+ * `Shows` has the features that an author can switch on or off. Among them, `majorities` draws the
+ * counts of votes and copies, `stores` the state machines, `contact` whether each follower hears
+ * from a leader, and `members` who the voters are.
+ */
 export type RunFeatures = Shows & {
   /** The highest index in any log, so that the logs keep their width throughout a run. */
   readonly lastIndex?: number;
@@ -68,6 +73,7 @@ export function detectMomentFeatures(moment: Moment, hasDisks: boolean): RunFeat
     logs: logs.some(hasMoreThanNoOps),
     stores: involvesStores(moment),
     disks: Object.keys(diskFaults).length > 0 || (hasDisks && testsDurability(moment)),
+    // Timers matter in runs that have elections but no logs, and while a slow disk holds a node up.
     timers: hasStalledDisk || states.every(({ log }) => log === undefined),
     contact: isLeaseRead || hasStalledDisk || withholdsVoteForLeader(moment),
     leases: isLeaseRead,
@@ -80,7 +86,7 @@ export function detectMomentFeatures(moment: Moment, hasDisks: boolean): RunFeat
   };
 }
 
-/** Only the first few entries are examined. */
+/** True if the log has a snapshot, or a command other than a no-op among its first few entries. */
 const hasMoreThanNoOps = (log: ReturnType<typeof logOf>): boolean =>
   log.lastIncludedIndex > 0 || log.entriesFrom(1, 4).some(({ command }) => command !== noOp);
 
@@ -93,6 +99,8 @@ function involvesStores({ world, exchanges, contradiction }: Moment): boolean {
   const dependsOnStore = (command: string) =>
     keyOf(command) !== undefined && /\?$|\+=| if /.test(command);
   if (exchanges.some(({ command }) => dependsOnStore(command))) return true;
+
+  // The stores also matter if a guarantee is broken, and all the entries involved touch a key.
   return contradiction?.marks.every(({ entry }) => entry && keyOf(entry.command)) === true;
 }
 

@@ -57,6 +57,7 @@ export const rect = (box: Box, rx: number, style: ShapeAttributes): Shape => ({
   attributes: { x: leftOf(box), y: topOf(box), width: box.width, height: box.height, rx, ...style },
 });
 
+/** A coordinate of 0 is SVG's default, so it is left out, here and in `text`. */
 export const circle = ({ x, y }: Point, r: number, style: ShapeAttributes): Shape => ({
   tag: 'circle',
   attributes: { cx: x || undefined, cy: y || undefined, r, ...style },
@@ -133,6 +134,7 @@ export function truncateToPixels(content: string, font: Font, maxWidthPx: number
   const isTooWide = (candidate: string) => estimatePictureTextWidth(candidate, font) > maxWidthPx;
   if (estimatePictureTextWidth(content, font) <= maxWidthPx) return content;
 
+  // No more letters than this can fit, so a huge text needn't be shortened one letter at a time.
   const maxLetters = Math.ceil(maxWidthPx / (narrowestLetterEms * font.size));
   const letters = [...content].slice(0, maxLetters);
   while (letters.length > 1 && isTooWide(`${letters.join('')}…`)) letters.pop();

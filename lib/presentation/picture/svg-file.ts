@@ -65,10 +65,12 @@ export function fingerprintPicture(scene: Scene): string {
 /** A file shows a single moment, so it reserves no space for clients or tallies that come later. */
 function trimForFile(scene: Scene): Scene {
   const { moment, features } = scene;
+  // A tally is a count toward a majority. The `majorities` feature also labels a partition's sides.
   const tallies = computeTallies(moment, scene.since ?? moment.before);
   const showsCounts = tallies.length > 0 || moment.world.cut.size > 0;
   const clients = features.clients === true && moment.exchanges.length > 0;
   const majorities = features.majorities === true && showsCounts;
+  // A quiet picture leaves out the unlabeled messages, which are only there to be clicked.
   return { ...scene, isQuiet: true, features: { ...features, clients, majorities } };
 }
 

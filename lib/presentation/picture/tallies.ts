@@ -1,6 +1,8 @@
 // Draws the tallies below the cluster. A tally is one node's progress toward a majority, such as a
 // candidate's votes or the copies of a leader's entry. It is drawn as one count for each group of
 // voters (two during joint consensus): a title, a circle for each voter, and a verdict.
+// A tally's `state` is the node that counts, and `of` is what it counts. It is "concluded" once the
+// node has acted on it, for example by becoming leader or by committing the entry at `index`.
 
 import type { Tally } from '../moment/tallies.ts';
 import { findYesesInFlight, isTallyConcluded, computeTallies } from '../moment/tallies.ts';
@@ -95,6 +97,7 @@ function explainCount(
 
   if (count < needed) {
     if (!isConcluded && count + comingCount >= needed) return `${comingCount} on the way`;
+    // "needs 2" would wrongly suggest that more copies could commit an old entry.
     return isOldEntry ? undefined : `needs ${needed}`;
   }
   if (isOldEntry) return 'but an old term';
@@ -132,8 +135,8 @@ function formatCopiesTitle(tally: Tally, moment: Scene['moment']): string {
   const shortCommand = [...abbreviateCommand(entry.command)].slice(0, 12).join('');
   const subject = entry.configuration ? 'the change' : shortCommand;
 
-  // A copy that the leader knows of may be gone, and a leader doesn't count the copies of an entry
-  // from an old term (§5.4.2). In both cases, the title only reports the leader's records.
+  // Before the entry is committed, "counts copies" would mislead in two cases: a recorded copy is
+  // gone, or the entry is from an old term, whose copies a leader doesn't count (§5.4.2).
   if ((state.commitIndex ?? 0) < index) {
     const isCopyGone = [...counted].some(
       (id) => !logOf(moment.world.states[id] ?? {}).mayHold(index, entry.term),
@@ -173,10 +176,11 @@ export function drawTallies(
     const xs = nodes.filter(({ id }) => ids.includes(id)).map(({ at }) => at.x);
     return xs.length > 0 ? sum(xs) / xs.length : strip.x;
   };
-  // A count goes below its voters, unless it must be clear which node is counting.
-  const isUnambiguous = counts.length === 1 && scene.moment.world.cut.size === 0;
+  // A count goes below the node that counts, to show whose it is. It goes below its voters instead
+  // if it is one half of a joint count, or is the only count in an intact network.
+  const isOnlyCount = counts.length === 1 && scene.moment.world.cut.size === 0;
   const slots = counts.map((count) => ({
-    x: averageX(count.age || isUnambiguous ? count.voters : [count.tally.state.id]),
+    x: averageX(count.age !== undefined || isOnlyCount ? count.voters : [count.tally.state.id]),
     width: measureCount(count),
   }));
   const centers = arrangeInRow(slots, leftOf(strip), rightOf(strip));

@@ -1,6 +1,7 @@
 // A walkthrough is a page that explains a recorded run step by step. Explaining every step in full
 // would be tedious, so this file groups the steps into passages that get more or less detail.
 // Steps that only set the scene, or that repeat an earlier step, are shown without their rules.
+// A turning point is a step with a title, and `prologue` marks a step that leads up to the story.
 
 import { isNo } from '../../meaning/messages.ts';
 import { listTraceMoments } from '../moment/moment.ts';
@@ -64,23 +65,27 @@ export function createPassageSplitter(
 
   const seen: SeenStep[] = [];
   const classify = (record: TraceStep): StepPassage => {
+    const oneStep = [record];
     const kind = isPoint(record) ? 'point' : 'plain';
     const isEarly = record.prologue || record.step < openingStep;
-    if (kind === 'plain' && isEarly) return { kind: 'setup', steps: [record], like: [] };
+    if (kind === 'plain' && isEarly) return { kind: 'setup', steps: oneStep, like: [] };
 
     // Apart from a lost message, a fault is worth describing every time.
-    const canRecur =
-      (record.event !== undefined || record.act.type === 'drop') && !endsInCrash(record);
-    if (!canRecur) return { kind, steps: [record], like: [] };
+    const hasEvent = record.event !== undefined;
+    const canRecur = (hasEvent || record.act.type === 'drop') && !endsInCrash(record);
+    if (!canRecur) return { kind, steps: oneStep, like: [] };
 
+    // A point is described in full even if it repeats a step, but later steps may refer to it.
     const behavior = behaviorKeyOf(record);
     const actors = actorsKeyOf(record) ?? '';
     const similar = kind === 'plain' ? seen.filter((other) => other.behavior === behavior) : [];
     const same = similar.find((other) => other.actors === actors);
-    if (same) return { kind: 'again', steps: [record], like: [same.step] };
+    if (same) return { kind: 'again', steps: oneStep, like: [same.step] };
 
     seen.push({ step: record.step, behavior, actors });
-    return { kind, steps: [record], like: record.event && similar[0] ? [similar[0].step] : [] };
+    // If other nodes have done the same, the step refers to their rules. A loss has no rules.
+    const [firstSimilar] = similar;
+    return { kind, steps: oneStep, like: record.event && firstSimilar ? [firstSimilar.step] : [] };
   };
 
   return (from: number, to: number): StepPassage[] =>

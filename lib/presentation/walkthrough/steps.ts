@@ -100,6 +100,10 @@ export function createStepFoldRenderer(
   };
 }
 
+/**
+ * A passage is one step, or several that set the scene (`setup`) or repeat the earlier steps in
+ * `like`. A `point` is a step that the story refers to, and gets the most detail.
+ */
 function renderPassage(context: FoldContext, { kind, steps, like }: StepPassage): string[] {
   const moments = listTraceMoments(context.trace);
   const [step] = steps;
@@ -118,7 +122,9 @@ function renderPassage(context: FoldContext, { kind, steps, like }: StepPassage)
 
   const { what, outcome, isRoutine } = narrateStep(moment);
   const nodeId = step.node ?? '';
-  const showsDisk = context.showsDisks && endsInCrash(step) && !step.disk;
+  // After a crash, we show what has survived, unless the step has a fault of the disk itself.
+  const hasDiskFault = Boolean(step.disk);
+  const showsDisk = context.showsDisks && endsInCrash(step) && !hasDiskFault;
   const disk = showsDisk ? moment.world.disks?.[nodeId] : undefined;
   return joinLineBlocks(
     [`**${numbers}. ${escapeMarkdown(what)}** ${formatTimeAndMessage(context.trace, step)}`],
@@ -145,7 +151,9 @@ function renderBriefStep(
   ];
   const sends = summarizeEffects(step.effects?.filter(({ type }) => type === 'send') ?? []);
   if (sends.length > 0) sentences.push(escapeMarkdown(`${step.node} ${sends.join('; ')}.`));
-  if (similarSteps.length > 0 && step.fired?.some(({ refused }) => !refused)) {
+  // `fired` also lists the rules that refused to fire.
+  const hasFiredRule = step.fired?.some(({ refused }) => !refused);
+  if (similarSteps.length > 0 && hasFiredRule) {
     sentences.push(`The same rules fire as in step ${formatNumberList(similarSteps)}.`);
   }
 
@@ -221,6 +229,7 @@ function formatStepMessage({ message, copy, event }: TraceStep): string | undefi
 /** Lists what each rule did in a step, any other changes, and the effects that a crash stopped. */
 function renderRules(context: FoldContext, step: TraceStep, explainsRefusals: boolean): string[] {
   const { rules, other, prevented } = attributeToRules(context, step);
+  // `fired` is absent if the node is not made of rules.
   if (step.event && step.fired && rules.length === 0) return ['No rule handles this event.'];
 
   const lines = rules
@@ -256,6 +265,7 @@ function renderRule(
   }
 
   if (outcome !== 'refused') return undefined;
+  // A refused rule may do something else instead. Unless it is named, the node gets the credit.
   if (!explainsRefusals) return changes === '' ? undefined : formatNodeItem(step, changes);
   const reason = `- ${formatName()} does not fire: ${escapeMarkdown(describeWhyNotFired(report) ?? '')}.`;
   return changes === '' ? reason : `${reason} Instead, it ${changes}.`;

@@ -40,7 +40,7 @@ export interface Walkthrough {
 export const markdownImage = (altText: string, file: string) =>
   `![${escapeMarkdown(altText)}](${encodeLinkPath(file)})`;
 
-/** Returns the default opening for a page about a run that goes wrong. */
+/** Opens a page about a run that goes wrong with the `harm` that this would do, if it is known. */
 export const stakeLines = (harm: string | undefined): Lines =>
   harm === undefined ? [] : [`**What is at stake:** ${escapeMarkdown(harm)}`];
 
@@ -55,6 +55,7 @@ export function buildWalkthrough(recorded: Trace, options: WalkthroughOptions): 
     const { step, title, scene } = point;
     const previousStep = points[position - 1]?.step ?? 0;
     const { what, outcome } = narrateStep(scene.moment);
+    // The standard title at the end of a run names no event, so the text describes the last step.
     const defaultText = title === runEndTitle ? `${what} ${outcome}`.trim() : '';
     const text = point.says || defaultText;
 
@@ -102,6 +103,7 @@ function renderQuestion(
   if (!question) return [];
 
   const sceneStep = points.findLast((point) => point.step < step)?.step ?? 0;
+  // Step 0 has no anchor to link to.
   const when = sceneStep > 0 ? `After [this scene](#${stepAnchor(sceneStep)})` : 'Early in the run';
   const prompt = `${note} ${question.asks}`.trim();
   return joinLineBlocks(

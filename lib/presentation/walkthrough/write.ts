@@ -26,11 +26,11 @@ export function writeWalkthroughPage(
 ): string[] {
   const { header } = trace;
   const name = basename(file).replace(/\.md$/i, '');
-  const { story, questions, pictures } = buildWalkthrough(trace, { node, name });
+  const { story: sections, questions, pictures } = buildWalkthrough(trace, { node, name });
 
   const lines = joinLineBlocks(
     renderOpening(header, harmOf),
-    story,
+    sections,
     renderConclusion(header),
     questions,
   );
@@ -43,12 +43,16 @@ function renderOpening(
   { title, about, story, outcome, violation, myth }: TraceHeader,
   harmOf?: (property: string) => string | undefined,
 ): string[] {
+  // The property that the run breaks: found by a check, or else declared by the run's author.
   const violated = violation?.property ?? outcome.violates;
   const harm = violated && (harmOf?.(violated) ?? `The nodes must keep “${violated}”.`);
-  // A `story` already says what is at stake, so the harm is left out, except in the run of a myth
-  // (a false claim about Raft).
-  const showsHarm = !story || myth !== undefined;
+
+  // `story` is the author's framing of the run: an introduction (`stake`) and a lesson (`teaches`).
   const introduction = story?.stake ?? about;
+  // The author's introduction replaces our line about the harm. A run that tries out a false claim
+  // about Raft (a `myth`) gets both.
+  const isMyth = myth !== undefined;
+  const showsHarm = !story || isMyth;
 
   return joinLineBlocks(
     [`# ${escapeMarkdown(title)}`],
@@ -68,9 +72,9 @@ function describeResult({ story, outcome, violation, findings }: TraceHeader): s
   if (violation) {
     return `Step ${violation.later.step} breaks “${violation.property}” (${violation.paper}).`;
   }
-  // The turning points have already described the grader's findings.
+  // Findings are what a grader's test found wrong, and each already has a section of the page.
   if (findings !== undefined) return '';
-  // The lesson of a saved challenge already begins with its outcome.
+  // The author's lesson comes next. It may begin with the outcome, as in a saved challenge.
   return story?.teaches.startsWith(outcome.says) ? '' : outcome.says;
 }
 
