@@ -2,7 +2,9 @@
 // such as `me.votesGranted`) and records (plain objects keyed by name, such as `me.nextIndex`).
 // Students treat them as a Set, a Map, or a counter, or change a read-only collection in place.
 // For `me.votesGranted.push(id)`, we suggest `me.votesGranted = [...me.votesGranted, id]`.
-// fix.ts explains fixers and `print`.
+//
+// A fixer returns a fix for a syntax node, or undefined. The fix's `why` explains it, and `write`
+// returns the new code. There, `print` gives the text of an inner node with its own fixes applied.
 
 import ts from 'typescript';
 import type { CheckedFile, Fix, Fixer, PrintFixed } from './fix.ts';
@@ -46,7 +48,8 @@ function fixListMethod(node: ts.Node, code: CheckedFile): Fix | undefined {
   const call = matchMethodCall(node);
   if (!call || !isListField(call.owner, code)) return undefined;
   const { owner: list, name, args } = call;
-  if (code.typeOf(list).getProperty(name)) return undefined;
+  const hasMethod = code.typeOf(list).getProperty(name) !== undefined;
+  if (hasMethod) return undefined;
 
   const items = (print: PrintFixed) => args.map(print).join(', ');
   const writeSorted = (print: PrintFixed) => `${print(list)}.toSorted(${items(print)})`;
@@ -57,6 +60,7 @@ function fixListMethod(node: ts.Node, code: CheckedFile): Fix | undefined {
     return { why: explainReadOnly(list), write: writeSorted };
   }
 
+  // The remaining methods change the list in place, so we suggest assigning a new list instead.
   const newListByMethod = new Map<string, Fix['write']>([
     ['push', (print) => `[...${print(list)}, ${items(print)}]`],
     ['unshift', (print) => `[${items(print)}, ...${print(list)}]`],
@@ -116,7 +120,8 @@ function fixListAssignment(node: ts.Node, code: CheckedFile): Fix | undefined {
 
   const value = matchAssignment(node)?.right;
   if (!value) {
-    // `me.votesGranted++` counts the sender of the rule's message, or else the node itself.
+    // This is an update such as `me.votesGranted++`. The name to add is the sender of the message
+    // that the rule handles. If the rule has no message parameter, it is the node's own name.
     const message = listEnclosingParameters(node).find((parameter) =>
       code.typeOf(parameter).getProperty('from'),
     );
@@ -223,6 +228,7 @@ function fixRecordAssignment(node: ts.Node, code: CheckedFile): Fix | undefined 
   if (call.name !== 'map') return undefined;
   if (!ts.isArrowFunction(argument) || ts.isBlock(argument.body)) return undefined;
 
+  // A list of strings is taken for node names. Any other list can't supply the record's keys.
   const mapsNames = code.typeOf(call.owner).getNumberIndexType() === code.checker.getStringType();
   const parameters = argument.parameters.map(({ name }) => name.getText());
   const names = mapsNames ? call.owner : undefined;
@@ -292,9 +298,12 @@ function fixNullishInRecordWrite(node: ts.Node, code: CheckedFile): Fix | undefi
 
   const type = code.typeOf(node);
   const nonNullType = type.getNonNullableType();
-  if (code.checker.isTypeAssignableTo(type, expected)) return undefined;
-  if (!code.checker.isTypeAssignableTo(nonNullType, expected)) return undefined;
-  if (nonNullType.flags & ts.TypeFlags.Never) return undefined;
+  const fitsAlready = code.checker.isTypeAssignableTo(type, expected);
+  if (fitsAlready) return undefined;
+
+  const fitsIfPresent = code.checker.isTypeAssignableTo(nonNullType, expected);
+  const isAlwaysMissing = (nonNullType.flags & ts.TypeFlags.Never) !== 0;
+  if (!fitsIfPresent || isAlwaysMissing) return undefined;
 
   const text = node.getText();
   const key = ts.isShorthandPropertyAssignment(node.parent) ? `${text}: ` : '';
@@ -319,6 +328,7 @@ function findTypeExpectedByRecord(node: ts.Node, code: CheckedFile): ts.Type | u
     return field && checker.getTypeOfSymbol(field);
   }
 
+  // The key in `record[key] = value` is one level further from the assignment than the value is.
   const write = matchRecordWrite(ts.isElementAccessExpression(parent) ? parent.parent : parent);
   if (!write) return undefined;
   const [indexSignature] = checker.getIndexInfosOfType(typeOf(write.record));
@@ -364,7 +374,9 @@ function formatAssignment(
   const isMember = ts.isElementAccessExpression(target) || ts.isPropertyAccessExpression(target);
   if (!isMember || !needsCopyOfOwner(target, code)) return `${print(target)} = ${value}`;
 
-  const key = 'name' in target ? target.name.text : `[${print(target.argumentExpression)}]`;
+  const key = ts.isPropertyAccessExpression(target)
+    ? target.name.text
+    : `[${print(target.argumentExpression)}]`;
   const copy = `{ ...${print(target.expression)}, ${key}: ${value} }`;
   return formatAssignment(target.expression, copy, print, code);
 }

@@ -9,22 +9,28 @@ import { matchAssignment } from './fix.ts';
 export const conditionFixers: readonly Fixer[] = [fixAssignmentInCondition, fixMissingReturn];
 
 /** Fixes `me.role = 'leader'` as the test of an `if`, or as a value in a rule's condition. */
-export function fixAssignmentInCondition(node: ts.Node, { errorAt }: CheckedFile): Fix | undefined {
+export function fixAssignmentInCondition(node: ts.Node, code: CheckedFile): Fix | undefined {
   const assignment = matchAssignment(node);
   if (!assignment) return undefined;
   const { left, right } = assignment;
   if (!ts.isPropertyAccessExpression(left)) return undefined;
 
-  // A condition gets a read-only state, so the compiler reports an error at the field.
-  const isRejectedValue =
-    !ts.isExpressionStatement(node.parent) && errorAt(left.name) !== undefined;
-  const isValueInCondition = isRejectedValue && ts.findAncestor(node, isCondition) !== undefined;
-  if (!isTestOfIf(node) && !isValueInCondition) return undefined;
+  if (!isTestOfIf(node) && !isValueInCondition(node, left.name, code)) return undefined;
 
   return {
     why: '`=` assigns, and `===` compares.',
     write: (print) => `${print(left)} === ${print(right)}`,
   };
+}
+
+/** Whether a condition uses the value of an assignment to a field of the node's state. */
+function isValueInCondition(assignment: ts.Node, fieldName: ts.Node, { errorAt }: CheckedFile) {
+  const isValueUnused = ts.isExpressionStatement(assignment.parent);
+  if (isValueUnused) return false;
+
+  // A condition gets a read-only state. So without an error, the field is not part of the state.
+  if (!errorAt(fieldName)) return false;
+  return ts.findAncestor(assignment, isCondition) !== undefined;
 }
 
 /** Fixes a condition such as `(me) => { me.role === 'leader'; }`. */
@@ -48,8 +54,8 @@ function isTestOfIf({ parent }: ts.Node): boolean {
 }
 
 /**
- * Conditions that several rules share are defined outside of any `when`. We recognize them by
- * their names, which are phrases in quotes.
+ * Matches the property `when: …`, or a single condition such as `'is the leader': …`. A condition
+ * that several rules share is defined outside of any `when`, so we go by its quoted name alone.
  */
 function isCondition(node: ts.Node): boolean {
   if (!ts.isPropertyAssignment(node)) return false;

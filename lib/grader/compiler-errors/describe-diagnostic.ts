@@ -59,6 +59,7 @@ export function describeCompilerDiagnostic(diagnostic: ts.Diagnostic, code: Chec
 
   const actual = field.actual && describeType(field.actual, code);
   const expected = field.expected && describeType(field.expected, code);
+  // There is nothing to contrast if the compiler names neither type, or if both read alike.
   if (actual === expected) return `${description} The mistake is in the field ${path}.`;
   return `${description} The field ${path} is ${actual}, but it must be ${expected}.`;
 }
@@ -68,6 +69,7 @@ function parseError(diagnostic: ts.Diagnostic, file: ts.SourceFile): ParsedError
   const start = diagnostic.start ?? 0;
   const node = findAstNodeAt(file, start);
 
+  // This captures the first text in single quotes, and the second one if there is any.
   const quotations = /'(.+?)'(?:[^']+'(.+?)'(?=[ .]|$))?/.exec(text);
   const suggestedName = /Did you mean (?:to write )?'(.+)'\?/.exec(text)?.[1];
   const conditions = ts.findAncestor(
@@ -107,6 +109,8 @@ function describeWrongShape(text: string): string | undefined {
     /Property '(\w+)' is missing/.exec(text)?.[1] ??
     /is missing the following properties from .*: (.+)/.exec(text)?.[1];
   if (missingFields === undefined) return undefined;
+
+  // If an array is expected, the compiler lists its members as missing: "length, pop, push, …".
   if (missingFields.startsWith('length, ')) return 'This must be a list.';
 
   // "term, success, and 2 more." becomes "`term`, `success`, and 2 more".
@@ -168,13 +172,14 @@ function describeMissingToken(error: ParsedError, file: ts.SourceFile): string {
 
   // In `isLeader && me.role = 'leader'`, the expression seems to end before the `=`.
   const endsExpression = [',', ';', ')'].includes(token);
+  // The pattern matches `=`, but neither `==` nor `=>`.
   const isAtAssignment = /^=[^=>]/.test(file.text.slice(start, start + 2));
   if (endsExpression && isAtAssignment) {
     return '`=` assigns, which is not possible here. To compare, write `===`.';
   }
 
-  // After `holdsLease(me,`, the next condition seems to be another argument. A call that lacks its
-  // `)` ends where its arguments end.
+  // If a call lacks its `)`, the parser takes the code after it for more arguments, and asks for a
+  // comma. Such a call ends exactly where its arguments end, since no `)` follows them.
   const enclosing = ts.findAncestor(
     node,
     (each) => ts.isCallExpression(each) || ts.isObjectLiteralExpression(each) || ts.isBlock(each),
@@ -241,6 +246,7 @@ function describeWrongType(error: ParsedError, code: CheckedFile): string {
 
 /** If the error is about an argument that has to be an object, lists the fields of that object. */
 function describeExpectedFields({ node, end }: ParsedError, { checker }: CheckedFile): string {
+  // `node` is just the start of the underlined code, so climb to the node that covers all of it.
   const argument = ts.findAncestor(node, (ancestor) => ancestor.end >= end);
   if (!argument || !ts.isExpression(argument) || !ts.isCallExpression(argument.parent)) return '';
 
@@ -273,6 +279,8 @@ function simplifyCompilerText(text: string, code: CheckedFile): string {
   // The lines after the first one follow the mistake into our types.
   const firstLine = text.split('\n')[0] ?? '';
 
+  // This matches a quoted text, along with a noun such as "type" before it. The lookarounds keep
+  // an apostrophe, as in "doesn't", from counting as a quote.
   const quotation = /(?:\b(type|constraint|signature) )?(?<!\w)'(.+?)'(?=[ .,?]|$)/gi;
   const simplified = firstLine.replace(quotation, (_, noun: string | undefined, quoted: string) => {
     const prefix = noun === undefined ? '' : `${noun} `;
@@ -295,7 +303,10 @@ function describeComplexType(type: string, code: CheckedFile): string | undefine
   if (!isHardToRead && !mentionsProvidedType(type, code)) return undefined;
 
   const description = complexTypeDescriptions.find(([pattern]) => pattern.test(type))?.[1];
-  return description ?? simpleTypeDescriptions.get(type) ?? 'an object';
+  if (description !== undefined) return description;
+
+  // `Role` gets here, too, because it is one of our types.
+  return simpleTypeDescriptions.get(type) ?? 'an object';
 }
 
 function mentionsProvidedType(type: string, code: CheckedFile): boolean {

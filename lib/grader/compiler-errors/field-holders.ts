@@ -17,8 +17,9 @@ export interface FieldHolder {
 }
 
 /**
- * Each kind of holder has a field that one of these types in lib/node/contract.ts or
- * lib/rules/rule.ts declares. The disk comes before the state, because it has an `id`, too.
+ * How to recognize each kind of holder: it has `field`, and the declaration of that field is inside
+ * one of the types named by `declaredIn`, in one of the `markerFiles`. The first match decides.
+ * The disk must come before the state, because it has the state's `id`, too.
  */
 const markers = [
   { kind: 'message', field: 'type', declaredIn: ['MessageOf', 'BodyOf', 'LocalEvent'] },
@@ -85,6 +86,7 @@ export const isSameHolder = (one: FieldHolder, other: FieldHolder): boolean =>
  * A protocol is a type that declares a chapter's `state` and `messages`.
  */
 export function isFieldOfProtocol(name: string, holder: FieldHolder, program: ts.Program): boolean {
+  // Protocols add fields to the state, the disk, and messages, but not to a write of the log.
   if (holder.kind === 'logWrite') return false;
 
   const checker = program.getTypeChecker();
@@ -101,7 +103,10 @@ export function isFieldOfProtocol(name: string, holder: FieldHolder, program: ts
   return declaredTypes.some((protocol) => {
     const state = typeOfField(protocol, 'state');
     const messages = typeOfField(protocol, 'messages');
-    if (!state || !messages) return false;
+    const isProtocol = state !== undefined && messages !== undefined;
+    if (!isProtocol) return false;
+
+    // A holder that is no message is the state or the disk, which saves fields of the state.
     if (holder.messageType === undefined) return state.getProperty(name) !== undefined;
 
     const body = typeOfField(messages, holder.messageType);

@@ -158,7 +158,9 @@ function listWritesByValue(node: ts.Node, code: StudentCode): FieldUse[] {
   const { checker, files } = code;
   const type = checker.getTypeAtLocation(node);
 
-  // A literal that spreads an untyped value has no type either, so take its fields as written.
+  // The value's fields come from two sources. Its type leads to the student's literals, even
+  // through a variable. But a literal that spreads an untyped value has no type, so we also read
+  // its syntax.
   const writtenMembers = ts.isObjectLiteralExpression(node) ? node.properties : [];
   const membersOfType = unionMembers(type)
     .flatMap((member) => member.getProperties())
@@ -168,9 +170,11 @@ function listWritesByValue(node: ts.Node, code: StudentCode): FieldUse[] {
   const members = new Set([...writtenMembers, ...membersOfType]);
   if (members.size === 0) return [];
 
-  // We can't follow an untyped literal to its uses, so it may end up anywhere.
-  const isUntypedLiteral = (type.flags & ts.TypeFlags.Any) !== 0;
-  const destination = findDestinationType(node, checker) ?? (isUntypedLiteral ? type : undefined);
+  // A value that goes nowhere writes nothing. But we can't follow an untyped value to its uses, so
+  // its own type, `any`, serves as a destination that may be any holder.
+  const isUntyped = (type.flags & ts.TypeFlags.Any) !== 0;
+  const fallbackDestination = isUntyped ? type : undefined;
+  const destination = findDestinationType(node, checker) ?? fallbackDestination;
   if (!destination) return [];
 
   // Of all the messages that the destination accepts, the value's `type` field selects one.
@@ -184,10 +188,10 @@ function listWritesByValue(node: ts.Node, code: StudentCode): FieldUse[] {
     if (!key) return [];
 
     return namesOf(key, checker).map((name): FieldUse => {
-      // A generic function takes the literal's own type, which says nothing about where it goes.
       const expectedField = declarationOf(name, destination, checker);
-      const isDestinationUnclear =
-        expectedField === member || mayDescribeHolder(expectedField, code);
+      // A generic function takes the literal's own type, which says nothing about where it goes.
+      const expectsLiteralItself = expectedField === member;
+      const isDestinationUnclear = expectsLiteralItself || mayDescribeHolder(expectedField, code);
       const mayBeHolder = holders.length === 0 && isDestinationUnclear;
       return { access: 'write', name, node: key, holders, mayBeHolder, declaration: member };
     });
@@ -212,6 +216,7 @@ function findDestinationType(value: ts.Expression, checker: ts.TypeChecker): ts.
 /** Finds a holder whose fields all go to another object: by `...`, or as in `act.persist(me)`. */
 function listCopiedHolders(node: ts.Node, { checker }: StudentCode): FieldHolder[] {
   const holdersAt = (each: ts.Node) => listFieldHolders(checker.getTypeAtLocation(each), checker);
+  // `const { type, ...rest } = request` copies the request's fields into `rest`.
   if (ts.isBindingElement(node) && node.dotDotDotToken) return holdersAt(node.parent);
   if (!ts.isExpression(node)) return [];
 
@@ -224,10 +229,13 @@ function listCopiedHolders(node: ts.Node, { checker }: StudentCode): FieldHolder
   if (!isSpread && targets.length === 0) return [];
 
   return sources.filter((source) => {
-    // The literal around a message's fields may give them another `type`.
+    // A spread message always counts, because the literal around it may give it another `type`.
     if (isSpread && source.kind === 'message') return true;
-    // `reaches` in unknown-fields.ts already assumes that the disk is copied into the state.
+
+    // Restoring the state from the disk doesn't count, since unknown-fields.ts assumes it anyway.
     if (source.kind === 'disk' && targets.some(({ kind }) => kind === 'state')) return false;
+
+    // Fields that stay in the same holder, as when `me` is passed as a state, go nowhere new.
     return !targets.some((target) => isSameHolder(source, target));
   });
 }
@@ -242,8 +250,10 @@ function namesOf(key: ts.Node, checker: ts.TypeChecker): (string | undefined)[] 
     ts.isBinaryExpression,
     ts.isComputedPropertyName,
   ].some((isKind) => isKind(key.parent));
-  if (ts.isStringLiteralLike(key) || (ts.isMemberName(key) && !isEvaluated)) return [key.text];
+  if (ts.isStringLiteralLike(key)) return [key.text];
+  if (ts.isMemberName(key) && !isEvaluated) return [key.text];
 
+  // The key is computed, so its type tells which names it can have, as in `'term' | 'votedFor'`.
   return unionMembers(checker.getTypeAtLocation(key)).map((type) =>
     type.isStringLiteral() ? type.value : undefined,
   );

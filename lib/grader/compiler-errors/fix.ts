@@ -18,7 +18,10 @@ export interface Fix {
   readonly write: (print: PrintFixed) => string;
   /** An import statement that the new code needs. */
   readonly requiredImport?: string;
-  /** How serious the mistake is at least, whatever the compiler reports. See mistakes.ts. */
+  /**
+   * Makes the mistake at least this serious, whatever the compiler reports. A `misspelling` is a
+   * wrong name for which we know the right one. A `slip` is any other certain mistake.
+   */
   readonly kind?: 'misspelling' | 'slip';
 }
 

@@ -1,7 +1,10 @@
 // Suggests fixes for code that treats a Log (lib/node/log.ts) as an array. A Log is immutable, and
 // its indexes count from 1. It has no `length` and no `[index]` on purpose: with them, code that
 // counts from 0 would compile, and be off by one. We can't be sure how a student counts, so the
-// fixes say which indexes they mean. fix.ts explains fixers and `print`.
+// fixes say which indexes they mean. A "cut" is a position at which a student slices the log.
+//
+// A fixer returns a fix for a syntax node, or undefined. The fix's `why` explains it, and `write`
+// returns the new code. There, `print` gives the text of an inner node with its own fixes applied.
 
 import ts from 'typescript';
 import type { CheckedFile, Fix, Fixer, MethodCall, PrintFixed } from './fix.ts';
@@ -42,9 +45,13 @@ function fixAssignment(node: ts.Node, code: CheckedFile): Fix | undefined {
   }
 
   const entry = matchEntryAccess(left, code);
-  if (!entry) return isLogExpression(left, code) ? fixNewValueOfLog(left, right, code) : undefined;
+  if (entry) return fixEntryWrite(entry, right);
 
-  const { log, index } = entry;
+  return isLogExpression(left, code) ? fixNewValueOfLog(left, right, code) : undefined;
+}
+
+/** Fixes `log[index] = right`. Without an index, the student means to add an entry at the end. */
+function fixEntryWrite({ log, index }: EntryAccess, right: ts.Node): Fix {
   if (!index) return suggestReassignment(log, isImmutable, (print) => `append([${print(right)}])`);
   return suggestReassignment(
     log,
@@ -110,16 +117,23 @@ function fixEntryRead(node: ts.Node, code: CheckedFile): Fix | undefined {
   const access = readsTerm
     ? (matchUncheckedEntryAt(node.expression, code) ?? matchEntryAccess(node.expression, code))
     : matchEntryAccess(node, code);
-  if (!access || matchAssignment(node.parent)?.left === node) return undefined;
+  const isAssignedTo = matchAssignment(node.parent)?.left === node;
+  if (!access || isAssignedTo) return undefined;
 
   const { log, index, why } = access;
   const write = (print: PrintFixed) => {
+    if (!index) {
+      // The student means the last entry.
+      const logText = print(log);
+      if (readsTerm) return `${logText}.lastTerm`;
+      return formatEntryAtCall(logText, `${logText}.lastIndex`, node);
+    }
+
     // `log[0]` means the first entry.
-    const indexText = index && (isZero(index) ? '1' : print(index));
+    const indexText = isZero(index) ? '1' : print(index);
     const logText = print(log);
-    if (!readsTerm) return formatEntryAtCall(logText, indexText ?? `${logText}.lastIndex`, node);
-    if (!indexText) return `${logText}.lastTerm`;
-    return formatWithZeroFallback(`${logText}.termAt(${indexText})`, node);
+    if (readsTerm) return formatWithZeroFallback(`${logText}.termAt(${indexText})`, node);
+    return formatEntryAtCall(logText, indexText, node);
   };
   return { why, write };
 }
@@ -139,9 +153,11 @@ function matchEntryAccess(node: ts.Node, code: CheckedFile): EntryAccess | undef
   const { owner: log, index } = lookup;
 
   const { base, offset } = splitOffset(index);
+  // The end of the log is written as `-1`, `log.length`, or `log.length - 1`.
   const meansEnd = index.getText() === '-1' || (offset <= 0 && isLogLength(base, code));
   if (meansEnd) return { log, why: countsFromOne };
 
+  // In `log[prevLogIndex - 1]`, the `- 1` only converts a log index to an array position.
   if (offset === -1 && namesEndOfPrefix(base)) {
     const why = 'The log counts from 1, as in the paper, so subtract nothing.';
     return { log, index: base, why };
@@ -197,6 +213,7 @@ function fixLoopBounds(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (!test || !ts.isBinaryExpression(test)) return undefined;
   if (test.operatorToken.getText() !== '<' || !isLogLength(test.right, code)) return undefined;
 
+  // The `0` and the test are separate nodes, so each of them gets its own fix.
   const isStartValue = isZero(node) && node.parent.parent === loop.initializer;
   if (isStartValue) return { why: countsFromOne, write: () => '1' };
   if (node !== test) return undefined;
@@ -209,8 +226,8 @@ function fixLength(node: ts.Node, code: CheckedFile): Fix | undefined {
   const { base, offset } = splitOffset(node);
   if (!isLogLength(base, code) || offset > 0) return undefined;
 
-  // `nextIndex[peer] = log.length` assumes an array that begins with a dummy entry. The length of
-  // such an array is the index after the last entry.
+  // `nextIndex` must be the index after the last entry. So in `nextIndex[peer] = log.length`, the
+  // student counts a dummy entry at position 0, and the fix is `lastIndex + 1`.
   const assignedTo = matchAssignment(node.parent)?.left.getText() ?? '';
   const suffix = offset === 0 && /\bnextIndex\[/.test(assignedTo) ? ' + 1' : '';
   return { why: countsFromOne, write: (print) => `${print(base.expression)}.lastIndex${suffix}` };
@@ -248,7 +265,8 @@ function fixAppend(node: ts.Node, call: MethodCall, code: CheckedFile): Fix | un
   // An argument with a `term` is a single entry.
   const isList = (argument: ts.Node) =>
     !ts.isSpreadElement(argument) && !code.typeOf(argument).getProperty('term');
-  if (name === 'append' && isList(first)) return undefined;
+  const isAlreadyRight = name === 'append' && isList(first);
+  if (isAlreadyRight) return undefined;
 
   const writeEntries = (print: PrintFixed) => {
     if (args.length === 1) return isList(first) ? print(first) : formatAsList(args, print);
@@ -299,7 +317,10 @@ function suggestCall(node: ts.Node, log: ts.Node, why: string, writeCall: Fix['w
   if (!isUsedAsStatement(node)) {
     return { why, write: (print) => `${print(log)}.${writeCall(print)}` };
   }
-  return suggestReassignment(log, why === isImmutable ? why : `${isImmutable} ${why}`, writeCall);
+
+  // The explanation must say, exactly once, why the result is assigned.
+  const whyAssigned = why === isImmutable ? why : `${isImmutable} ${why}`;
+  return suggestReassignment(log, whyAssigned, writeCall);
 }
 
 /** Fixes the log in `for (const entry of me.log)`, `...me.log`, or `me.log.filter(…)`. */
@@ -321,9 +342,15 @@ function isIterated(node: ts.Node): boolean {
 }
 
 /**
- * Writes the last log index before a cut, which is a position passed to `slice` or `splice`.
- * `prevLogIndex` and `prevLogIndex + 1` both give `prevLogIndex`. For any other name, `index` and
- * `index - 1` both give `index - 1`, and `index + 1` gives `index`.
+ * Writes the last log index before a cut. A student may count from 0 or from 1, so we guess the
+ * intended entry from the variable's name:
+ *
+ *   cut                                  last index before it   first index after it
+ *   prevLogIndex, or prevLogIndex + 1    prevLogIndex           prevLogIndex + 1
+ *   index, or index - 1                  index - 1              index
+ *   index + 1                            index                  index + 1
+ *
+ * Here, `prevLogIndex` stands for any name that `namesEndOfPrefix` accepts.
  */
 function formatIndexBeforeCut(cut: ts.Expression, print: PrintFixed): string {
   if (isZero(cut)) return '0';

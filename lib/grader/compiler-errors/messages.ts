@@ -1,7 +1,8 @@
 // Suggests fixes for a message that a student sends with the wrong fields, or as a string. Students
 // copy messages from the paper's Figure 2, but ours have a `type`, leave out the sender, and gain
 // fields in later chapters. A builder is a function that we provide to make such a message, as
-// `replyTo` does. fix.ts explains fixers and `print`.
+// `replyTo` does. A fix's `why` explains it, and `write` returns the new code. There, `print` gives
+// the text of an inner node with its own fixes applied.
 
 import ts from 'typescript';
 import {
@@ -78,10 +79,11 @@ function findIntendedMessage(
   const findByName = (name: string | undefined) =>
     soleItemOf(candidates.filter((candidate) => messageTypeOf(candidate, checker) === name));
 
-  // The name is the first quoted word in `type: 'RequestVote'`.
+  // The best clue is the literal's own `type: 'RequestVote'`, of which we take the quoted word.
   const typeField = written.get('type');
   if (typeField) return findByName(/['"](\w+)/.exec(typeField.getText())?.[1]);
 
+  // A reply is named after the message that the rule has received, as in `RequestVoteReply`.
   if (methodName === 'reply') {
     const receivedName = listEnclosingParameters(literal)
       .map((parameter) => messageTypeOf(typeOf(parameter), checker))
@@ -89,6 +91,7 @@ function findIntendedMessage(
     return findByName(`${receivedName}Reply`);
   }
 
+  // Otherwise, take the message that has the most fields in common with the literal.
   const countSharedFields = (candidate: ts.Type) =>
     candidate.getProperties().filter(({ name }) => written.has(name)).length;
   const mostShared = Math.max(...candidates.map(countSharedFields));
@@ -111,10 +114,11 @@ function fixFields(
     .map(({ name }) => name);
   if (unknown.length === 0 && missing.length === 0) return undefined;
 
-  // Unless it names the sender, a dropped field may be the student's name for a missing one, to
-  // which a builder would give a different value.
+  // A builder can fill in the missing fields. But a dropped field may be the student's attempt at
+  // one of them, whose value the builder would replace. The sender is the one safe field to drop.
   const missingData = missing.filter((name) => name !== 'type');
-  if (missingData.length > 0 && dropped.every(namesSender)) {
+  const dropsOnlySender = dropped.every(namesSender);
+  if (missingData.length > 0 && dropsOnlySender) {
     const builderCall = suggestBuilderCall(message, literal, kept, code);
     if (builderCall) return builderCall;
   }
@@ -133,7 +137,10 @@ function fixFields(
   return { why, write };
 }
 
-/** A field that the message doesn't have is `unknown`. It is kept under a synonym, or `dropped`. */
+/**
+ * `unknown` lists the written fields that the message doesn't have. Each of them is also either in
+ * `kept`, renamed to a synonym that the message does have, or else in `dropped`.
+ */
 function classifyFields(written: WrittenFields, message: ts.Type) {
   const kept = new Map<string, Fix['write']>();
   const unknown: string[] = [];
@@ -193,11 +200,15 @@ function suggestBuilderCall(
     },
   };
 
-  const isInScope = code.checker.resolveName(name, literal, ts.SymbolFlags.Value, true);
+  const excludesGlobals = true;
+  const isInScope = code.checker.resolveName(name, literal, ts.SymbolFlags.Value, excludesGlobals);
   return isInScope ? fix : { ...fix, requiredImport: formatImport(builder, code) };
 }
 
-/** Finds the latest version of the message's builder, unless functions of several names fit. */
+/**
+ * Finds the function that returns this message. Several chapters may export one name, and the
+ * latest chapter is listed first. If functions of different names fit, we can't choose one.
+ */
 function findBuilder(message: ts.Type, code: CheckedFile) {
   const { checker } = code;
   const builders = listImportableExports(code).filter(({ symbol }) => {

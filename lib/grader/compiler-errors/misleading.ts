@@ -1,6 +1,9 @@
 // Suggests fixes for lines of a student's code that compile, but don't do what they seem to do.
 // There is no compiler error to go by, so each fixer runs on the lines that match its pattern in
-// suspicious-lines.ts, and has to confirm the mistake itself. fix.ts explains fixers and `print`.
+// suspicious-lines.ts, and has to confirm the mistake itself.
+//
+// A fixer returns a fix for a syntax node, or undefined. The fix's `why` explains it, and `write`
+// returns the new code. There, `print` gives the text of an inner node with its own fixes applied.
 
 import ts from 'typescript';
 import { explainRecordKeys, isListField, isRecordField } from './collections.ts';
@@ -134,7 +137,8 @@ function fixWrongNullish(node: ts.Node, { typeOf }: CheckedFile): Fix | undefine
   const [intended] = possible;
   if (!intended || possible.includes(written)) return undefined;
 
-  // If the function compares the value with both, this test is needless, but not wrong.
+  // If the function also tests for the intended value, as in `x === null || x === undefined`, then
+  // this test is needless, but not wrong.
   const value = parent.left.getText();
   const scope = ts.findAncestor(node, ts.isFunctionLike) ?? node.getSourceFile();
   if (containsComparison(scope, value, intended)) return undefined;

@@ -1,7 +1,10 @@
 // Suggests fixes for wrong names in a student's code: the name that the paper or another Raft has
 // for one of our fields (`me.state` for `me.role`), a field without its owner (`currentTerm` for
 // `me.currentTerm`), and a misspelled constant (`'Leader'`). It also fixes values that are nearly
-// right, such as `me` for `me.id`. fix.ts explains fixers and `print`.
+// right, such as `me` for `me.id`.
+//
+// A fixer returns a fix for a syntax node, or undefined. The fix's `why` explains it, and `write`
+// returns the new code. There, `print` gives the text of an inner node with its own fixes applied.
 
 import ts from 'typescript';
 import { errorCode } from './error-codes.ts';
@@ -47,7 +50,9 @@ const synonyms = new Map(
 
 export const synonymsOf = (name: string): readonly string[] => synonyms.get(name) ?? [];
 
-/** In Figure 2, these names always mean a node's state, although a message has a counterpart. */
+/**
+ * Written without an owner, these names mean a node's state, and not their synonym in a message.
+ */
 const stateOnlyNames = ['currentTerm', 'commitIndex', 'matchIndex'];
 
 const unknownNameCodes = [errorCode.unknownName, errorCode.misspelledName];
@@ -62,7 +67,10 @@ const wrongTypeCodes = [
 export const nameFixers: readonly Fixer[] = [fixConstant, fixFieldName, fixNearlyRightValue];
 
 export const isUndeclaredName = (node: ts.Node, { errorAt }: CheckedFile): node is ts.Identifier =>
-  ts.isIdentifier(node) && unknownNameCodes.includes(errorAt(node)?.code ?? 0);
+  ts.isIdentifier(node) && hasCode(errorAt(node), unknownNameCodes);
+
+const hasCode = (error: ts.Diagnostic | undefined, codes: readonly number[]): boolean =>
+  error !== undefined && codes.includes(error.code);
 
 /** For `me.log.lastIndex`, the owner may be `me`, and the path is then `log.lastIndex`. */
 interface OwnedField {
@@ -103,17 +111,21 @@ export function guessIntendedField(node: ts.Node, code: CheckedFile): OwnedField
 
   const { expression: owner, name } = node;
   const error = code.errorAt(name);
-  const isUnknownField = unknownFieldCodes.includes(error?.code ?? 0);
+  const isUnknownField = hasCode(error, unknownFieldCodes);
+
+  // `this.term` means a field of a parameter, such as `me`. The compiler rejects either word.
   if (owner.kind === ts.SyntaxKind.ThisKeyword) {
-    return isUnknownField || code.errorAt(owner) ? findFieldOfParameters(name, code) : undefined;
+    const isRejected = isUnknownField || code.errorAt(owner) !== undefined;
+    return isRejected ? findFieldOfParameters(name, code) : undefined;
   }
   if (!isUnknownField) return undefined;
 
   const synonym = findFieldAmongOwners([owner], synonymsOf(name.text), code);
   if (synonym) return synonym;
 
-  // A data field of another parameter would mean something else. But a method is the same wherever
-  // a student looks for it, so `me.restartElectionTimer()` means `act.restartElectionTimer()`.
+  // A method may be called on the wrong parameter: `me.restartElectionTimer()` is a method of
+  // `act`. We don't guess that for a data field, whose value on another parameter means something
+  // else.
   const isCalled = ts.isCallExpression(node.parent) && node.parent.expression === node;
   const isMethodOfParameter =
     isCalled && enclosingParameterNames(node).some((each) => each.getText() === owner.getText());
@@ -133,6 +145,8 @@ function findFieldOfParameters(name: ts.MemberName, code: CheckedFile): OwnedFie
 
 /** Fixes a field with the wrong name (`me.state`), the wrong owner (`this.term`), or no owner. */
 function fixFieldName(node: ts.Node, code: CheckedFile): Fix | undefined {
+  // For `me.state`, this fixer is called with the whole reference, and again with just `state`.
+  // Only one of the two calls returns a fix.
   const { parent } = node;
   const isNameAfterDot = ts.isPropertyAccessExpression(parent) && parent.name === node;
   const reference = isNameAfterDot ? parent : node;
@@ -149,8 +163,11 @@ function fixFieldName(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (hasRightOwner) {
     return isNameAfterDot ? { why, write: () => intended.path, kind: 'misspelling' } : undefined;
   }
+
+  // The owner is wrong or missing, so the whole reference is replaced.
   if (isNameAfterDot) return undefined;
 
+  // The shorthand `{ term }` has to become `{ term: me.currentTerm }`.
   const key = ts.isShorthandPropertyAssignment(parent) ? `${node.getText()}: ` : '';
   const name = ts.isPropertyAccessExpression(node) ? node.name : node;
   const meanings = ts.isMemberName(name) ? listMeanings(name, code) : [];
@@ -179,7 +196,7 @@ function fixConstant(node: ts.Node, code: CheckedFile): Fix | undefined {
   const expected = findExpectedType(node, code);
   if (!expected) return undefined;
 
-  const written = 'name' in node ? node.name.text : node.text;
+  const written = ts.isPropertyAccessExpression(node) ? node.name.text : node.text;
   const lettersOf = (text: string) => text.toLowerCase().replace(/[^a-z]/g, '');
   const intended = unionMembers(expected)
     .filter((type) => type.isStringLiteral())
@@ -219,6 +236,7 @@ function fixNearlyRightValue(node: ts.Node, code: CheckedFile): Fix | undefined 
   if (/\.termAt\(.*\)$/.test(text)) {
     return {
       why: '`termAt` is undefined if the log has no such entry.',
+      // `print(node)` would apply this fix again, so the node's children are printed instead.
       write: (print) => formatWithZeroFallback(node.getChildren().map(print).join(''), node),
     };
   }
@@ -256,7 +274,7 @@ function hasWrongType(value: ts.Node, { errorAt }: CheckedFile): boolean {
 
   // The compiler reports an assigned value at the name that receives it.
   const error = errorAt(isAssigned ? parent.getChildAt(0) : value);
-  return wrongTypeCodes.includes(error?.code ?? 0);
+  return hasCode(error, wrongTypeCodes);
 }
 
 /** On the right of `=` or `===`, the expected type is that of the left side, once it is fixed. */

@@ -29,10 +29,10 @@ export function findUnclosedBrace(text: string, errorLine: number) {
       return describeUnclosed(innermost, `before line ${line}`);
     }
 
-    let indent = lineText.search(/\S/);
+    let statementIndent = lineText.search(/\S/);
     for (const { 0: character, index } of lineText.matchAll(/[(){}]/g)) {
       if (character === '(' || character === '{') {
-        openBrackets.push({ character, offset: lineOffset + index, line, indent });
+        openBrackets.push({ character, offset: lineOffset + index, line, indent: statementIndent });
         continue;
       }
 
@@ -40,8 +40,10 @@ export function findUnclosedBrace(text: string, errorLine: number) {
       if (closed?.character === '{' && character === ')') {
         return describeUnclosed(closed, `before the \`)\` in line ${line}`);
       }
-      // After an `if (…)` or parameters of several lines, the block belongs to their first line.
-      indent = Math.min(indent, closed?.indent ?? indent);
+
+      // If the `(…)` of an `if` or a function spans several lines, its statement began on the line
+      // of the `(`. A `{` later in this line has to get that line's indentation.
+      if (closed) statementIndent = Math.min(statementIndent, closed.indent);
     }
     lineOffset += lineText.length + 1;
   }
@@ -58,7 +60,8 @@ function maskCommentsAndStrings(text: string): string {
 /** A block's lines are indented further than its start. Only its `}` may line up with the start. */
 function isIndentedOutside(lineText: string, brace: OpenBracket): boolean {
   const indent = lineText.search(/\S/);
-  if (indent === -1) return false;
+  const isBlank = indent === -1;
+  if (isBlank) return false;
   return lineText[indent] === '}' ? indent < brace.indent : indent <= brace.indent;
 }
 

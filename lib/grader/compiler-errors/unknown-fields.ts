@@ -31,6 +31,7 @@ export function findUnknownFields(
   program: ts.Program,
   files: readonly ts.SourceFile[],
 ): UnknownFields {
+  // `copied` has the holders whose fields are all copied elsewhere, as in `{ ...request }`.
   const { uses, copied } = listFieldUses({ checker: program.getTypeChecker(), files });
   const stray: StrayField[] = [];
   const studentDefined: ts.Node[] = [];
@@ -50,6 +51,7 @@ export function findUnknownFields(
   return { stray, studentDefined };
 }
 
+/** Whether a use certainly names a field of a holder, and none of our types declares that field. */
 function isUnknown({ name, holders, isGuess }: FieldUse, program: ts.Program): boolean {
   if (name === undefined || holders.length === 0 || isGuess) return false;
 
@@ -64,31 +66,44 @@ function isTypo({ name = '', holders }: FieldUse): boolean {
   return knownFields.some((known) => distance(known.name.toLowerCase(), name.toLowerCase()) <= 1);
 }
 
-/** Decides how sure we are that `other` reads what `use` writes, or writes what it reads. */
+/**
+ * `use` is a use of an unknown field, and `counterpart` is any use with the opposite access.
+ * Decides how sure we are that the read among these two gets its value from the write.
+ */
 function classifyPairing(
   use: FieldUse,
-  other: FieldUse,
+  counterpart: FieldUse,
   copied: readonly FieldHolder[],
 ): 'certain' | 'possible' | 'none' {
-  const [write, read] = use.access === 'write' ? [use, other] : [other, use];
+  const [write, read] = use.access === 'write' ? [use, counterpart] : [counterpart, use];
   const isConnected = write.holders.some((from) => read.holders.some((to) => reaches(from, to)));
 
-  // A computed key, as in `me[key]`, could be any field.
-  if (other.name === undefined) return isConnected ? 'possible' : 'none';
-  if (other.name !== use.name) return 'none';
+  // A computed key, as in `me[key]`, has no name, and could be any field.
+  if (counterpart.name === undefined) return isConnected ? 'possible' : 'none';
+  if (counterpart.name !== use.name) return 'none';
+  if (onlySavesFieldThatIsRead(counterpart, use)) return 'none';
 
-  // `act.persist({ vote: me.vote })` can't be where `me.vote` gets its value.
-  const readsState = use === read && read.holders.some(({ kind }) => kind === 'state');
-  if (readsState && persistsFieldOfSameName(write)) return 'none';
-  if (isConnected) return other.isGuess ? 'possible' : 'certain';
+  // A use is a guess if a function merely gets the field's name, as in `lookUp(me, 'seen')`.
+  if (isConnected) return counterpart.isGuess ? 'possible' : 'certain';
 
   // The student sends or persists an object of their own, and reads the field from that object.
   if (write.declaration && write.declaration === read.declaration) return 'certain';
 
-  // A copy such as `{ ...request }` may bring the written field into the holder that is read.
+  // The counterpart's object may be a holder in disguise, such as an untyped parameter.
+  if (counterpart.mayBeHolder) return 'possible';
+  return mayArriveByCopy(write, read, copied) ? 'possible' : 'none';
+}
+
+/** A copy such as `{ ...request }` may bring the written field into the holder that is read. */
+function mayArriveByCopy(write: FieldUse, read: FieldUse, copied: readonly FieldHolder[]): boolean {
   const isCopied = write.holders.some((from) => copied.some((each) => isSameHolder(from, each)));
-  const mayArriveByCopy = isCopied && read.holders.length > 0;
-  return other.mayBeHolder || mayArriveByCopy ? 'possible' : 'none';
+  return isCopied && read.holders.length > 0;
+}
+
+/** `act.persist({ vote: me.vote })` can't be where a read of `me.vote` gets its value. */
+function onlySavesFieldThatIsRead(counterpart: FieldUse, use: FieldUse): boolean {
+  const readsState = use.access === 'read' && use.holders.some(({ kind }) => kind === 'state');
+  return readsState && persistsFieldOfSameName(counterpart);
 }
 
 /** A field stays in its holder, except that a restart brings what is on the disk into the state. */
@@ -111,6 +126,7 @@ const holderNames: Readonly<Record<FieldHolder['kind'], string>> = {
 };
 
 function describeStrayField({ node, name, access, holders }: FieldUse): StrayField {
+  // An unknown field has at least one holder. A union of message types gives it several.
   const kind = holders[0]?.kind ?? 'message';
   const soleHolder = holders.length === 1 ? holders[0] : undefined;
   const subject = soleHolder?.messageType ? `\`${soleHolder.messageType}\`` : holderNames[kind];

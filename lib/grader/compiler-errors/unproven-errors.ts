@@ -77,11 +77,17 @@ function describeMissingValue(error: ts.Diagnostic, value: ts.Node, code: Checke
 
   const type = typeOf(value);
   const nonNullType = type.getNonNullableType();
-  const expected = isNotAssignable ? checker.getContextualType(value) : nonNullType;
 
-  // The error is a real one if the value is never missing, always missing, or wrong when present.
-  if (nonNullType === type || nonNullType.flags & ts.TypeFlags.Never) return undefined;
-  if (!expected || !checker.isTypeAssignableTo(nonNullType, expected)) return undefined;
+  // If the value is never missing, or always missing, the error is a real one.
+  const isNeverMissing = nonNullType === type;
+  const isAlwaysMissing = (nonNullType.flags & ts.TypeFlags.Never) !== 0;
+  if (isNeverMissing || isAlwaysMissing) return undefined;
+
+  // It is also real if the value would not fit where it is assigned or passed, even when present.
+  if (isNotAssignable) {
+    const expected = checker.getContextualType(value);
+    if (!expected || !checker.isTypeAssignableTo(nonNullType, expected)) return undefined;
+  }
 
   // After an expression such as `a ? b : c`, a `!` would apply only to the last part.
   if (!ts.isLeftHandSideExpression(value)) return describeCompilerDiagnostic(error, code);

@@ -48,6 +48,7 @@ export function findFunctionUseByCause(
   cause: Cause,
   source: GradedSource | undefined,
 ): FunctionUse | undefined {
+  // A blamed rule that is not in the submission is a reference rule, with no student's code.
   if (!source || !cause.isInSubmission) return undefined;
   return findUse(chapter, cause.rule, source, (rule) => findPartsAtFault(cause, rule));
 }
@@ -73,6 +74,7 @@ function findUse(
   source: GradedSource,
   pickParts: (rule: RuleSource) => Excerpt[],
 ): FunctionUse | undefined {
+  // With earlier exercises, a rule may be spread over several files. Otherwise, we read just one.
   const rule = hasEarlierExercises(source)
     ? findRuleSource(ruleName, source)
     : findPartialRule(ruleName, createIsolatedModule(source));
@@ -110,6 +112,8 @@ function toAssignedFunction(
   if (chapter !== undefined) return callee.isExported ? { ...callee, chapter } : undefined;
 
   if (callee.file !== source.file) return undefined;
+
+  // A task's `writes` has the names of what it asks the student to write.
   const isAssigned = Object.values(tasks).some(({ writes }) => writes?.includes(callee.name));
   return isAssigned ? { ...callee, chapter } : undefined;
 }
@@ -123,16 +127,28 @@ export function describeSuspectFunctions(
 ): DiagnosticNote[] {
   const use = findFunctionUseByCause(chapter, cause, source);
   const secondUse = cause.alternative && findFunctionUseByCause(chapter, cause.alternative, source);
+
+  // Calling the functions again takes the node's state, which is recorded only by swapping rules.
   const results =
     use && cause.foundBy === 'swapping' && cause.wholeState
       ? describeFunctionResults(use, node, cause.wholeState, cause.conditions ?? [])
       : [];
 
+  // A note's priority decides whether it gets space in the full text that `grade` prints.
   return [
-    // The priority is `none`, because the full verdict has `describeFunctionUseBriefly` instead.
-    ...makeNotes('function', 'none', use && describeFunctionUse(use, source)),
-    ...makeNotes('function', 'required', secondUse && describeFunctionUse(secondUse, source)),
-    ...makeNotes('function', 'high', ...results.map((text) => `In step ${cause.step}, ${text}.`)),
+    // For the blamed rule, the full text has the sentence of `describeFunctionUseBriefly` instead.
+    ...makeNotes(
+      { kind: 'function', priority: 'notInFullText' },
+      use && describeFunctionUse(use, source),
+    ),
+    ...makeNotes(
+      { kind: 'function', priority: 'required' },
+      secondUse && describeFunctionUse(secondUse, source),
+    ),
+    ...makeNotes(
+      { kind: 'function', priority: 'high' },
+      ...results.map((text) => `In step ${cause.step}, ${text}.`),
+    ),
   ];
 }
 
@@ -179,6 +195,7 @@ export function describeFunctionResults(
   state: NodeState,
   conditions: readonly ConditionExplanation[],
 ): string[] {
+  // Calling an export by its name takes a node that is loaded in the sandbox.
   if (!(node instanceof JsonNode)) return [];
 
   // `held` is undefined if the condition threw or ran into a limit, which it would do again.

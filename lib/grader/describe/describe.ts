@@ -4,6 +4,10 @@
 //
 // A "cause" is the step and the rule that the grader blames, and `cause.line` is the requirement
 // that this step violates, if any. A "miss" is a run that doesn't reach its goal in time.
+//
+// A note's priority decides whether it gets space in the full text that `grade` prints. A live
+// screen, such as `watch`, shows the `summary` and `stake` notes instead, so some sentences are
+// made into two notes. A spoiler note may give the repair away, and a live screen holds it back.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import { listViolationFacts } from '../../checks/property.ts';
@@ -43,6 +47,9 @@ import { isStackEnough, summarizeCause } from './summary.ts';
 import { describeNextIndex, describeSavedLog } from './throw-inputs.ts';
 import { describeSharedVariable } from './variables.ts';
 
+/**
+ * `shortest` is the failure, shrunk to a short run. `error` says why the search for a cause broke.
+ */
 type DiagnosedFailure = Pick<Diagnosis, 'shortest' | 'cause' | 'steps' | 'error'>;
 
 /** The node breaks the interface that every node must have. There is a cause, but no run. */
@@ -106,7 +113,11 @@ function describeBreach(
     ...summary,
     headline: breach,
     liveHeadline: clauseToSentence(breach),
-    notes: [...summary.notes, ...makeSpoilerNotes('rule', 'required', ruleText), ...functionNotes],
+    notes: [
+      ...summary.notes,
+      ...makeSpoilerNotes({ kind: 'rule', priority: 'required' }, ruleText),
+      ...functionNotes,
+    ],
   };
 }
 
@@ -115,6 +126,7 @@ function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnos
   const { shortest: failure, cause, error } = subject;
   const diagnosis = addDeliveryRemark(subject);
 
+  // If the stack of a throw already points to the faulty code, no function needs to be suspected.
   const blamed = isStackEnough(stack, cause) ? undefined : cause;
   const functionNotes = blamed ? describeSuspectFunctions(assignment, blamed, source, node) : [];
   const use = blamed && findFunctionUseByCause(assignment, blamed, source);
@@ -138,14 +150,19 @@ function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnos
   const omission = describeOmission(subject);
   const searchError = error && truncateFact(`The search for the cause failed: ${error}`);
   const notes = [
-    ...makeNotes('summary', 'none', sharedVariable, misencodedValue, omission),
-    ...makeNotes('remark', 'required', misencodedValue, omission),
+    ...makeNotes(
+      { kind: 'summary', priority: 'notInFullText' },
+      sharedVariable,
+      misencodedValue,
+      omission,
+    ),
+    ...makeNotes({ kind: 'remark', priority: 'required' }, misencodedValue, omission),
     ...summary.notes,
     ...describeMistake(failure, cause?.line),
     ...caseNotes,
     ...describeMissingCause(diagnosis),
-    ...makeNotes('remark', 'required', sharedVariable, searchError),
-    ...makeNotes('harm run', 'low', harmAdvice),
+    ...makeNotes({ kind: 'remark', priority: 'required' }, sharedVariable, searchError),
+    ...makeNotes({ kind: 'harm run', priority: 'low' }, harmAdvice),
   ];
 
   const ending = describeEnding(failure, harmCommand);
@@ -166,9 +183,10 @@ function findRequirementToName(
   { shortest: failure, cause }: DiagnosedFailure,
 ): ViolatedRequirement | undefined {
   // A chapter's exercise asks for just what the requirement says, so naming it would be a hint.
-  // An assignment with `standsIn` is a milestone or a set of features. It usually grades a whole
-  // Raft, which is written from the paper.
-  if (!assignment.standsIn) return undefined;
+  // Other assignments usually grade a whole Raft, which is written from the paper.
+  const isChapterExercise = !assignment.standsIn;
+  if (isChapterExercise) return undefined;
+
   if (failure.kind === 'throw') return undefined;
   return cause?.line ?? findFailedRequirement(failure);
 }
@@ -200,7 +218,10 @@ function describeMissingCause({ shortest, cause, steps = [] }: DiagnosedFailure)
   const text = step
     ? `The mistake shows in step ${step}, but may have been made earlier.`
     : 'The grader has not found the faulty step.';
-  return [...makeNotes('no cause', 'required', text), ...makeNotes('summary', 'none', text)];
+  return [
+    ...makeNotes({ kind: 'no cause', priority: 'required' }, text),
+    ...makeNotes({ kind: 'summary', priority: 'notInFullText' }, text),
+  ];
 }
 
 function describeByCase(
@@ -210,9 +231,12 @@ function describeByCase(
 ): Wording {
   const { shortest: failure, cause } = diagnosis;
 
-  // A throw is recorded as a violation without a check.
-  const throwsOrCannotStart = !failure.check && (failure.violation || failure.acts.length === 0);
-  if (throwsOrCannotStart) return describeThrow(diagnosis, stack, source);
+  // Without a violated check, a violation is a throw, and a run with no acts has failed to start.
+  if (!failure.check) {
+    const throws = failure.violation !== undefined;
+    const cannotStart = failure.acts.length === 0;
+    if (throws || cannotStart) return describeThrow(diagnosis, stack, source);
+  }
 
   const violated = cause?.line ?? findFailedRequirement(failure);
   if (violated) return describeViolation(diagnosis, violated, source);
@@ -233,11 +257,18 @@ function describeThrow(
   const input = describeSavedLog(failure, stack, source) ?? describeNextIndex(steps?.at(-1));
 
   const notes = [
-    ...makeNotes('symptom', 'required', symptomAtStep),
-    ...makeNotes('remark', 'required', describeThrowSite(failure, stack), input),
-    ...makeSpoilerNotes('requirement', 'required', ...violated),
+    ...makeNotes({ kind: 'symptom', priority: 'required' }, symptomAtStep),
+    ...makeNotes(
+      { kind: 'remark', priority: 'required' },
+      describeThrowSite(failure, stack),
+      input,
+    ),
+    ...makeSpoilerNotes({ kind: 'requirement', priority: 'required' }, ...violated),
     ...(cause ? describeCause(cause, source) : []),
-    ...(blamesRule(cause) ? [] : makeNotes('summary', 'none', symptom, input)),
+    // A blamed rule has its own summary, from `summarizeCause`.
+    ...(blamesRule(cause)
+      ? []
+      : makeNotes({ kind: 'summary', priority: 'notInFullText' }, symptom, input)),
   ];
   return { headline: failure.harm, notes };
 }
@@ -258,13 +289,13 @@ function describeViolation(
   const consequence = hasCircumstances ? `${describeSymptom(failure)} ${harm}` : harm;
 
   const notes = [
-    ...makeSpoilerNotes('requirement', 'required', formatViolated(violated)),
-    ...makeSpoilerNotes('requirement', 'medium', violated.says),
+    ...makeSpoilerNotes({ kind: 'requirement', priority: 'required' }, formatViolated(violated)),
+    ...makeSpoilerNotes({ kind: 'requirement', priority: 'medium' }, violated.says),
     ...(cause ? describeCause(cause, source) : []),
     ...describeSenderOrReceiver(cause),
-    ...makeNotes('harm', 'required', harm),
+    ...makeNotes({ kind: 'harm', priority: 'required' }, harm),
     ...(failedCheck ? describeLaterViolation(failedCheck, violated) : describeWait(failure)),
-    ...makeNotes('stake', 'none', consequence),
+    ...makeNotes({ kind: 'stake', priority: 'notInFullText' }, consequence),
   ];
   return { headline: formatFacts(violated.facts), notes };
 }
@@ -278,9 +309,9 @@ function describeDifferingRule(failure: Failure, cause: Cause, source?: GradedSo
     liveHeadline: describeHarmAndSymptom(failure),
     notes: [
       ...describeCause(cause, source, { isInHeadline: true }),
-      ...makeNotes('harm', 'required', describeHarm(failure)),
+      ...makeNotes({ kind: 'harm', priority: 'required' }, describeHarm(failure)),
       ...describeWait(failure),
-      ...makeNotes('stake', 'none', stallOf(failure)?.says),
+      ...makeNotes({ kind: 'stake', priority: 'notInFullText' }, stallOf(failure)?.says),
     ],
   };
 }
@@ -288,15 +319,16 @@ function describeDifferingRule(failure: Failure, cause: Cause, source?: GradedSo
 /** Case 4. A miss has no known cause, so we can only say what the cluster does instead. */
 function describeStall(failure: Failure): Wording {
   const stall = stallOf(failure);
+  // `stuck` lists the values that don't move. We skip the first, which all others wait for.
   const evidence = stall?.stuck.slice(1) ?? [];
   return {
     headline: stall?.says ?? describeSymptom(failure),
     liveHeadline: describeHarmAndSymptom(failure),
     notes: [
-      ...makeNotes('evidence', 'high', ...evidence),
-      ...makeNotes('harm', 'required', describeHarm(failure)),
+      ...makeNotes({ kind: 'evidence', priority: 'high' }, ...evidence),
+      ...makeNotes({ kind: 'harm', priority: 'required' }, describeHarm(failure)),
       ...describeWait(failure, stall ? 'stall' : 'symptom'),
-      ...makeNotes('summary', 'none', stall?.says, ...evidence),
+      ...makeNotes({ kind: 'summary', priority: 'notInFullText' }, stall?.says, ...evidence),
     ],
   };
 }
@@ -318,13 +350,16 @@ function describeSenderOrReceiver(cause: Cause | undefined): DiagnosticNote[] {
   const sendingStep = Math.min(cause.step, cause.line.otherStep);
   const receivingStep = Math.max(cause.step, cause.line.otherStep);
   const text = `The fault may be in step ${sendingStep}, which sends the message, or in step ${receivingStep}, which receives it.`;
-  return [...makeNotes('doubt', 'required', text), ...makeNotes('summary', 'none', text)];
+  return [
+    ...makeNotes({ kind: 'doubt', priority: 'required' }, text),
+    ...makeNotes({ kind: 'summary', priority: 'notInFullText' }, text),
+  ];
 }
 
 /** Says what a test waited for in vain. `inHeadline` names the note that the headline repeats. */
 function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): DiagnosticNote[] {
-  const symptomPriority = inHeadline === 'symptom' ? 'none' : 'required';
-  const stallPriority = inHeadline === 'stall' ? 'none' : 'lowest';
+  const symptomPriority = inHeadline === 'symptom' ? 'notInFullText' : 'required';
+  const stallPriority = inHeadline === 'stall' ? 'notInFullText' : 'lowest';
 
   // Without this remark, the clock of a run that is cut short would contradict the deadline.
   const cutRemark =
@@ -333,9 +368,9 @@ function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Diagn
       : undefined;
 
   return [
-    ...makeNotes('symptom', symptomPriority, describeSymptom(failure)),
-    ...makeNotes('remark', 'required', cutRemark),
-    ...makeNotes('stall', stallPriority, stallOf(failure)?.says),
+    ...makeNotes({ kind: 'symptom', priority: symptomPriority }, describeSymptom(failure)),
+    ...makeNotes({ kind: 'remark', priority: 'required' }, cutRemark),
+    ...makeNotes({ kind: 'stall', priority: stallPriority }, stallOf(failure)?.says),
   ];
 }
 
@@ -346,8 +381,11 @@ function describeLaterViolation(
 ): DiagnosticNote[] {
   if (sameContent(facts, inHeadline.facts)) return [];
   return [
-    ...makeSpoilerNotes('requirement', 'required', `This run also breaks "${name}" (${paper}).`),
-    ...makeNotes('remark', 'medium', formatFacts(facts)),
+    ...makeSpoilerNotes(
+      { kind: 'requirement', priority: 'required' },
+      `This run also breaks "${name}" (${paper}).`,
+    ),
+    ...makeNotes({ kind: 'remark', priority: 'medium' }, formatFacts(facts)),
   ];
 }
 
@@ -359,12 +397,17 @@ function describeMistake({ violation }: Failure, violated?: ViolatedRequirement)
   if (violation && sameContent(facts, listViolationFacts(violation))) return [];
 
   const lesson = `What must hold (${paper}): ${says}`;
-  return makeSpoilerNotes('mistake', 'none', formatFacts(facts), lesson);
+  return makeSpoilerNotes(
+    { kind: 'mistake', priority: 'notInFullText' },
+    formatFacts(facts),
+    lesson,
+  );
 }
 
 function describeEnding(failure: Failure, harmCommand: string | undefined): RunEnding {
   const { check, violation, plan } = failure;
   if (!check) {
+    // No check is violated, so a node has thrown (recorded as a violation), or a goal was missed.
     const expected = violation ? 'A node never throws.' : plan.goal?.says;
     const lesson = expected === undefined ? '' : `What must hold: ${expected}`;
     const title = violation ? 'A node throws' : 'The test fails';

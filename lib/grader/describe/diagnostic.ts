@@ -37,7 +37,7 @@ export interface RunEnding {
 
 export type NoteKind =
   | 'story' // a sentence about a lost attack (a scripted test of one rule)
-  | 'symptom' // what was thrown, or has not happened in time
+  | 'symptom' // the event at which a node throws, or what has not happened in time
   | 'stall' // what the cluster does instead of making progress
   | 'evidence' // a value that shows the stall
   | 'requirement' // what the paper demands
@@ -63,8 +63,8 @@ export interface DiagnosticNote {
   readonly text: string;
   /** The step of the run that the note belongs to. */
   readonly step?: number;
-  /** `none` if the full text omits the note, for example because the headline says the same. */
-  readonly priority: (typeof notePriorities)[number] | 'none';
+  /** The full text omits a note that is meant for another renderer, or repeats the headline. */
+  readonly priority: (typeof notePriorities)[number] | 'notInFullText';
   /** Whether the note may give the repair away. */
   readonly spoils: boolean;
 }
@@ -73,8 +73,7 @@ type NoteContent = string | { readonly step: number; readonly says: string } | u
 
 /** Makes a note of each content that is defined, so that callers can pass optional ones as is. */
 export function makeNotes(
-  kind: NoteKind,
-  priority: DiagnosticNote['priority'],
+  { kind, priority }: Pick<DiagnosticNote, 'kind' | 'priority'>,
   ...contents: NoteContent[]
 ): DiagnosticNote[] {
   const common = { kind, priority, spoils: false };

@@ -32,9 +32,14 @@ export function describeBlamedEvent({
 }: Pick<Cause, 'step' | 'node' | 'event' | 'crashes' | 'fate'>): Fact {
   if (!event) return { step, says: `${node} starts` };
 
-  // We take the most detailed form that fits. Even a short list in a message may not fit, but the
-  // numbers beside the list still identify the message.
-  const forms = [formatMessage(event), abbreviateMessage(event), abbreviateMessage(event, 0)];
+  // We take the first form that fits: the whole message, then one without long lists, then one
+  // without any lists, whose numbers still identify it. If none fits, the type has to do.
+  const noListItems = 0;
+  const forms = [
+    formatMessage(event),
+    abbreviateMessage(event),
+    abbreviateMessage(event, noListItems),
+  ];
   const text = forms.find(({ length }) => length <= maxCharactersOfEvent) ?? event.type;
 
   const action = isMessage(event) ? `receives ${text} from ${event.from}` : `handles ${text}`;
@@ -72,6 +77,7 @@ function contrastField(field: CauseBySwapping['fields'][number]): string | undef
     name === 'log' ? describeLogDifference(submitted, reference, before) : undefined;
   const contrast = contrastValues(name, submitted, reference);
 
+  // A sentence about the log's entries is easier to read than two logs side by side.
   if (logDifference !== undefined) return logDifference;
   if (!contrast) return undefined;
   return `afterward, ${contrast.name} is ${contrast.first}; with ours, ${contrast.second}`;
@@ -86,7 +92,8 @@ function contrastEffects({ node, extra, missing }: CauseBySwapping): string[] {
     contrastMessages(extra, missing) ??
     contrastWrites(extra, missing) ??
     contrastLookalikes(extra, missing, node);
-  if (specific) return specific;
+  // Undefined means that no wording applies. An empty list means that there is nothing to say.
+  if (specific !== undefined) return specific;
 
   return [
     ...describeFirstEffect('only yours', extra, node),

@@ -86,6 +86,7 @@ export function formatDeliveryRemark(steps: readonly RecordedStep[], step: Recor
   const original = findOriginalDelivery(steps, step);
   if (original) return ` (a copy of step ${original.number})`;
 
+  // A message is overtaken if its sender sent another one later, which reached this node first.
   const isOvertaken = steps.some(
     (other) =>
       other.number < number &&
@@ -96,6 +97,7 @@ export function formatDeliveryRemark(steps: readonly RecordedStep[], step: Recor
   if (isOvertaken) return ` (sent in step ${sentInStep}, and overtaken)`;
 
   // A delay is worth a remark if the receiver's term passed the message's while it was in flight.
+  // Both `termAtSend` and `termAtDelivery` are terms of the receiver, which starts in term 0.
   const stepBeforeSend = steps.findLast(
     (other) => other.node === node && other.number < sentInStep,
   );
@@ -125,6 +127,7 @@ function formatAct(act: RecordedStep['act']): string {
     case 'crash':
       return 'crash';
     case 'restart':
+      // `disk` is set only if the node doesn't restart from what it has saved.
       if (act.disk === 'forced') return 'restart as the only voter';
       return act.disk ? 'restart with an empty disk' : 'restart';
     case 'drop':
@@ -197,7 +200,7 @@ function abbreviate(value: unknown, maxCharacters: number): string {
 export function formatStepFieldChange(
   step: RecordedStep,
   name: string,
-  showsOldValue: boolean,
+  { showsOldValue }: { readonly showsOldValue: boolean },
 ): string[] {
   const texts = tryOr([`${name} …`], () => describeFieldChange(step, name, showsOldValue));
   return texts.map((text) => formatBoundedLine(() => text));
@@ -214,15 +217,17 @@ function describeFieldChange(step: RecordedStep, name: string, showsOldValue: bo
   const changes = listFieldChanges(step.before, { [name]: newValue });
   if (changes.length === 0) return [fullText];
 
-  // A short record with many changes is easier to read whole.
-  const hasManyChanges = changes.length > (showsOldValue ? 2 : 1);
+  // A short record with many changes is easier to read whole. A log has its own wording, below.
+  const maxSeparateChanges = showsOldValue ? 2 : 1;
+  const hasManyChanges = changes.length > maxSeparateChanges;
   if (hasManyChanges && !isLong && name !== 'log') return [fullText];
 
   // If a long object is listed as a single change, we look inside it for the first difference.
   const isListedWhole = changes[0]?.field === name;
   if (isLong && isListedWhole && typeof oldValue === 'object') {
     const contrast = contrastNestedValues(name, oldValue, newValue);
-    if (contrast && contrast.name !== name) {
+    const isInNestedPart = contrast !== undefined && contrast.name !== name;
+    if (isInNestedPart) {
       return [`${contrast.name} ${contrast.second} (its first change)`];
     }
   }
@@ -231,7 +236,10 @@ function describeFieldChange(step: RecordedStep, name: string, showsOldValue: bo
   return changes.map((change) => formatChange(change, showsOldValue));
 }
 
-/** `changes` has the entries that a snapshot replaces, the deleted entries, and the new entries. */
+/**
+ * `changes` has up to three items, in this order: the entries that a snapshot replaces, the deleted
+ * entries, and the new entries. The first two have no `after`, because those entries are gone.
+ */
 function describeLogChanges(
   changes: readonly FieldChange[],
   oldLog: unknown,

@@ -39,9 +39,12 @@ export function hasHarmRun({ node }: Assignment, { stake, property }: Check): bo
   if (stake !== 'unsafe') return false;
 
   const runName = harmRunNameOf(property);
-  return Object.entries(harmRunsByRequiredRule)
+  const requiredRules = Object.entries(harmRunsByRequiredRule)
     .filter(([, runNames]) => runNames.includes(runName))
-    .every(([requiredRule]) => node.rules.some(({ name }) => name === requiredRule));
+    .map(([requiredRule]) => requiredRule);
+
+  // A run that is not in the table requires no rule, so every student can follow it.
+  return requiredRules.every((required) => node.rules.some(({ name }) => name === required));
 }
 
 export function formatHarmRunCommand(

@@ -7,7 +7,7 @@ import { nextIndexIsInRange } from '../../checks/properties/append-replies.ts';
 import type { Step } from '../../cluster/step.ts';
 import { snapshotOf, voteOf } from '../../meaning/fields.ts';
 import type { ClientAnswer, NodeId, Write } from '../../node/contract.ts';
-import { sayDefaultIn } from '../../node/disk.ts';
+import { sayDefaultIn as adviseOnZeroThatDeletesLog } from '../../node/disk.ts';
 import { logOf } from '../../node/log.ts';
 import { previewValue } from '../contract/shapes.ts';
 import type { Failure } from '../judge/verdict.ts';
@@ -17,6 +17,7 @@ type Advice = string | undefined;
 /** Returns advice on the first suspicious value in the run, if there is one. */
 export function describeMisencodedValue(failure: Failure, steps: readonly Step[] = []): Advice {
   // A node that is built from rules needs no advice, because its types already fix the forms.
+  // Only the steps of such a node report which rules `fired`.
   const hasRules = steps.some(({ fired }) => fired);
   if (hasRules) return undefined;
 
@@ -40,6 +41,7 @@ function adviseOnStep({ nodes, check }: Failure, step: Step): Advice[] {
 }
 
 function adviseOnNodeId(field: string, value: unknown, nodes: readonly unknown[]): Advice {
+  // Any falsy value is accepted as "nobody".
   if (!value || nodes.includes(value)) return undefined;
   return `${field} is ${previewValue(value)}, which is no node. For nobody, write null or "".`;
 }
@@ -75,15 +77,20 @@ function adviseOnWrite(fields: Write, { after, lost, diskBefore, diskAfter }: St
 
   const logWrite = fields.log;
   if (!logWrite) return undefined;
-  const extraEntriesOnDisk = logOf(disk).lastIndex - logOf(memory).lastIndex;
-  const oldLogOnDisk = logOf(diskBefore.latest);
+  const logInMemory = logOf(memory);
+  const lastIndexOnDisk = logOf(disk).lastIndex;
+  const logBeforeWrite = logOf(diskBefore.latest);
 
-  // The write may have emptied the log by accident, with a default such as `upTo: 0`. But after a
-  // conflict at the first entry, `upTo: 0` is right.
-  if (extraEntriesOnDisk < 0 && oldLogOnDisk.firstDifference(logOf(memory)) > 1) {
-    return sayDefaultIn(logWrite, oldLogOnDisk);
+  // If the disk is left with too few entries, an unset field that was written as 0, such as
+  // `upTo: 0`, may have emptied it.
+  if (lastIndexOnDisk < logInMemory.lastIndex) {
+    // But deleting everything is right if even the first entry (index 1) had to be replaced.
+    const keepsFirstEntry = logBeforeWrite.firstDifference(logInMemory) > 1;
+    return keepsFirstEntry ? adviseOnZeroThatDeletesLog(logWrite, logBeforeWrite) : undefined;
   }
-  if (extraEntriesOnDisk > 0 && typeof logWrite.upTo !== 'number') {
+
+  // If the disk is left with too many entries, the write may have failed to delete them.
+  if (lastIndexOnDisk > logInMemory.lastIndex && typeof logWrite.upTo !== 'number') {
     return 'A log write without upTo keeps the later entries on disk. To delete them, write upTo, even if it is 0.';
   }
   return undefined;

@@ -19,9 +19,12 @@ export function describeOmission({
   steps = [],
 }: Pick<Diagnosis, 'shortest' | 'cause' | 'steps'>): string | undefined {
   // A node that is built from rules omits nothing, because its types ask for every field.
+  // Only the steps of such a node report which rules `fired`.
   const hasRules = steps.some(({ fired }) => fired);
   if (hasRules) return undefined;
 
+  // The key steps may be at fault, or repeat in a stall. A `cause` is the step known to be at
+  // fault.
   const keyStepNumbers = findKeySteps(steps, failure, cause);
   const keySteps = steps.filter(({ number }) => keyStepNumbers.includes(number));
 
@@ -71,10 +74,11 @@ function describeMissingLogFields(
   const sender = sendingStep?.lost ?? sendingStep?.after;
   if (!sender) return undefined;
 
-  // For an empty log, both fields are 0, and Go's `omitempty` leaves out every zero. So their
-  // absence means nothing, unless the message has some other zero.
+  // For an empty log, both fields are 0, and a serializer such as Go's `omitempty` may just have
+  // dropped them. A zero in another field would prove that this serializer keeps zeros.
   const isLogEmpty = logOf(sender).lastIndex === 0;
-  if (isLogEmpty && !Object.values<unknown>({ ...event }).includes(0)) return undefined;
+  const mayOmitZeros = !Object.values<unknown>({ ...event }).includes(0);
+  if (isLogEmpty && mayOmitZeros) return undefined;
 
   // An unknown field may hold the same information under another name.
   if (Object.keys(event).some((name) => !standardRequestVoteFields.includes(name))) {

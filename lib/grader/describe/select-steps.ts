@@ -3,7 +3,8 @@
 // their meaning to the reader.
 //
 // The "key steps" are the steps that may be at fault, or the request and reply that repeat in a
-// stall. The "anchors" are all steps that the verdict is about; we add the history of their nodes.
+// stall. The "main steps" add their counterparts (the other half of a request and its reply), and
+// the steps that the verdict cites. An "anchor" is a step for whose node we show earlier history.
 
 import { listViolationFacts } from '../../checks/property.ts';
 import type { ToldStep } from '../../exercise/problem.ts';
@@ -24,6 +25,9 @@ import {
 /** No screen has space for more. */
 const maxNarratedSteps = 12;
 
+/** This many steps of each anchor's history rank above the network's faults, and the rest below. */
+const urgentStepsOfHistory = 2;
+
 /** How far we look back in a node's history. Comparing large states takes time. */
 const maxStepsOfHistory = 200;
 
@@ -40,7 +44,7 @@ export function selectStepsToNarrate({
   const citedSteps = findStepsByNumber(steps, listCitedStepNumbers(failure, cause));
   const mainSteps = new Set([...keySteps, ...counterparts, ...citedSteps]);
 
-  // If nothing points at a step, each node's last step shows where the cluster has ended up.
+  // The anchors are the main steps. Without any, each node's last step shows where it has ended up.
   const anchors =
     mainSteps.size > 0
       ? [...mainSteps]
@@ -48,20 +52,23 @@ export function selectStepsToNarrate({
   const histories = anchors.map((step) => listHistory(steps, step));
 
   const sendingStepNumbers = keySteps.map(({ sentInStep }) => sentInStep);
+
+  // These are in order of importance. A step that is listed twice keeps its earlier place.
   const ranked = new Set([
     ...mainSteps,
     ...keySteps.flatMap((step) => findOriginalDelivery(steps, step) ?? []),
-    ...interleave(histories, 0, 2),
+    ...interleave(histories, 0, urgentStepsOfHistory),
     ...keySteps.flatMap((step) => listNetworkFaults(steps, step)),
     ...findStepsByNumber(steps, sendingStepNumbers),
     ...anchors,
-    ...interleave(histories, 2, maxNarratedSteps),
+    ...interleave(histories, urgentStepsOfHistory, maxNarratedSteps),
   ]);
 
   const narrated: ToldStep[] = [];
   for (const step of [...ranked].slice(0, maxNarratedSteps)) {
     const isMain = mainSteps.has(step);
     const isInFull = keySteps.includes(step) || counterparts.includes(step);
+    // A change that counts as evidence is shown even if it takes up another line.
     const isEvidence = (field: string) =>
       isMain || field === 'log' || field === 'role' || mayDecideInAnchor(field, step, anchors);
     const narration: ToldStep = {
@@ -113,9 +120,15 @@ function findCounterpart(
 
 /** Lists the steps that the verdict's facts refer to. */
 function listCitedStepNumbers(failure: Failure, cause: Cause | undefined): number[] {
-  const facts = [...(cause?.line?.facts ?? [])];
-  if (failure.kind !== 'miss') facts.push(...listViolationFacts(failure.violation));
-  else if (!cause) facts.push(...(failure.standstill?.facts ?? []));
+  const violatedRequirement = cause?.line;
+  const facts = [...(violatedRequirement?.facts ?? [])];
+
+  if (failure.kind !== 'miss') {
+    facts.push(...listViolationFacts(failure.violation));
+  } else if (!cause) {
+    // A missed goal with no known cause is explained by what the cluster keeps doing instead.
+    facts.push(...(failure.standstill?.facts ?? []));
+  }
   return facts.map(({ step }) => step);
 }
 

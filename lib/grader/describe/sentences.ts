@@ -44,7 +44,11 @@ export function formatFacts([first, second]: readonly Fact[]): string {
  */
 export function describeHarm(failure: Failure, violated?: ViolatedRequirement): string {
   const { harm, check } = failure;
-  const isRisk = check && (check.stake !== 'guarantee' || hasSameFacts(violated, failure));
+  if (!check) return `The harm: ${harm}`;
+
+  // Only a `guarantee`, such as Election Safety, is a safety property itself. Even its harm is just
+  // a risk if the verdict reports the same facts under `violated`, a more precise requirement.
+  const isRisk = check.stake !== 'guarantee' || hasSameFacts(violated, failure);
   return isRisk ? `The risk: ${toMidSentenceCase(harm, [])}` : `The harm: ${harm}`;
 }
 
@@ -60,9 +64,11 @@ export function findFailedRequirement(failure: Failure): ViolatedRequirement | u
   };
 }
 
-/** Says what a test has waited for in vain, or what a node has thrown. */
+/** Says what a test has waited for in vain, or what a node was handling when it threw. */
 export function describeSymptom(failure: Failure): string {
   if (failure.kind === 'miss') return truncateFact(clauseToSentence(failure.problem));
+
+  // A violation has an earlier and a later fact. For a throw, the earlier one names the event.
   const { step, says } = failure.violation.earlier;
   return `In step ${step}, ${says}.`;
 }
@@ -73,6 +79,8 @@ export function describeUnchargedFailure(failure: Failure): string {
 
   const { harm, violation, check } = failure;
   if (!check) return harm;
+
+  // A `difference` only departs from our lesson, and not from the paper.
   return check.stake === 'difference'
     ? `${harm} We recommend, but don't require, the following (${violation.paper}): ${check.property.says}`
     : `${harm} It breaks "${violation.property}" (${violation.paper}).`;

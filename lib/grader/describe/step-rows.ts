@@ -54,7 +54,7 @@ export function buildFullStepRows(steps: readonly RecordedStep[], step: Recorded
   if (error !== undefined) return [eventRow, makeRow('throws')];
 
   const changes = listFieldsInOrder(step).flatMap((name) =>
-    formatStepFieldChange(step, name, true),
+    formatStepFieldChange(step, name, { showsOldValue: true }),
   );
   const changeParts = makeParts(changes.length > 0 ? changes : ['nothing']);
   const rows = [eventRow, { label: 'sets', parts: fitToRow(changeParts) }];
@@ -83,25 +83,31 @@ export function buildShortStepRow(
   if (node === undefined || act.type === 'crash') return makeRow(label);
 
   const fieldParts = listFieldsInOrder(step).flatMap((name) =>
-    makeParts(formatStepFieldChange(step, name, false), isEvidence(name)),
+    makeParts(formatStepFieldChange(step, name, { showsOldValue: false }), {
+      isEvidence: isEvidence(name),
+    }),
   );
 
   // Writes explain nothing about a node that never reads its disk again.
   const showsWrites = steps.some(
     (other) => other.node === node && other.number > number && other.act.type === 'restart',
   );
-  // A message is normally shown in the step that receives it.
+  // A message is normally shown in the step that receives it. We show it here if the step changes
+  // no field, or if a crash makes it matter which messages got out.
   const showsSends = fieldParts.length === 0 || Boolean(crashesMidway);
   const effectParts = groupEffects(effects).flatMap((group) => {
     const [{ type }] = group;
     if (type === 'apply') return [];
-    if (type === 'send') return showsSends ? makeParts([`sends ${formatSend(group)}`], false) : [];
+    if (type === 'send') {
+      return showsSends ? makeParts([`sends ${formatSend(group)}`], { isEvidence: false }) : [];
+    }
     if (type === 'persist' && !showsWrites) return [];
 
+    // What remains is a write or an answer. Its full row has one part, which we put after the verb.
     const { label: verb, parts } = buildEffectRow(group, step);
     const details = parts[0]?.text;
     if (type === 'persist') return makeParts([`${verb} {${details}}`]);
-    return makeParts([`${verb} ${details}`], isEvidence('answer'));
+    return makeParts([`${verb} ${details}`], { isEvidence: isEvidence('answer') });
   });
 
   const outcome = [
@@ -111,7 +117,7 @@ export function buildShortStepRow(
   if (crashesMidway) outcome.push(...makeParts(['crashes midway']));
   if (error !== undefined) outcome.push(...makeParts(['throws']));
 
-  // The first part of the outcome always counts as evidence.
+  // The first part of the outcome is made anew from its text, so that it always counts as evidence.
   const [first, ...rest] = outcome;
   const remarks = [formatDeliveryRemark(steps, step).trim(), formatSequenceGap(steps, step)];
   return { label, parts: [...makeParts([...remarks, first?.text ?? 'sets nothing']), ...rest] };
@@ -128,7 +134,10 @@ function buildEventRow(steps: readonly RecordedStep[], step: RecordedStep): Step
 function buildEffectRow(group: EffectGroup, { node }: RecordedStep): StepRow {
   const [first] = group;
   if (first.type === 'send') {
-    const contents = makeParts(formatMessageContents(listSentMessages(group)), group.length === 1);
+    const isSingleMessage = group.length === 1;
+    const contents = makeParts(formatMessageContents(listSentMessages(group)), {
+      isEvidence: isSingleMessage,
+    });
     const colon = contents.length > 0 ? ':' : '';
     const heading = `${formatSend(group)}${colon}`;
     return { label: 'sends', parts: [...makeParts([heading]), ...fitToRow(contents)] };
@@ -215,7 +224,8 @@ function fitToRow(parts: readonly StepPart[]): StepPart[] {
   }
 
   const droppedCount = parts.length - kept.size;
-  const remainder = droppedCount > 0 ? makeParts([`and ${droppedCount} more`], false) : [];
+  const remainder =
+    droppedCount > 0 ? makeParts([`and ${droppedCount} more`], { isEvidence: false }) : [];
   return [...parts.filter((part) => kept.has(part)), ...remainder];
 }
 
@@ -226,7 +236,8 @@ function keepLastEffects<T>(items: readonly T[], ellipsis: T): readonly T[] {
   return [ellipsis, ...items.slice(-maxRowsOfEffects)];
 }
 
-const makeParts = (texts: readonly string[], isEvidence = true): StepPart[] =>
+/** Makes a part of each text that is not empty. */
+const makeParts = (texts: readonly string[], { isEvidence = true } = {}): StepPart[] =>
   texts.filter(Boolean).map((text) => ({ text, isEvidence }));
 
 const makeRow = (label: string, ...texts: string[]): StepRow => ({

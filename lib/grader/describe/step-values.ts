@@ -31,6 +31,7 @@ export function describeRuleInputs(cause: CauseBySwapping): string[] {
   const readFields = conditions.flatMap(({ values }) => values.map(({ field }) => field));
   if (fields.every(([name]) => readFields.includes(name))) return describeBlamedConditions(cause);
 
+  // Otherwise, the state gets a line of its own, and the conditions' lines don't repeat its fields.
   const values = fields.map(([name, value]) => `${name} ${abbreviateValue(value)}`);
   const conditionsWithoutState = conditions.map((condition) => ({
     ...condition,
@@ -55,6 +56,7 @@ export function describeWrongChanges(cause: CauseBySwapping): string[] {
     fieldLines.push(truncateFact(`afterward, ${contrast.name} is ${still}${contrast.first}`));
   }
 
+  // Only the student's node has the `extra` effects, and only the reference has the `missing` ones.
   const differingTypes = new Set([...cause.extra, ...cause.missing].map(({ type }) => type));
   const effectLines = [...differingTypes].map((type) => describeEffectsOfType(cause, type));
 
@@ -75,8 +77,9 @@ function describeEffectsOfType(cause: CauseBySwapping, type: Effect['type']): st
   const allOfType = effects.filter((effect) => effect.type === type);
   const wrongOfType = extra.filter((effect) => effect.type === type);
 
-  // A crash can come between two writes, so each write matters. Otherwise, one effect is enough.
+  // One example is enough, preferably a wrong one. With no wrong one, an effect is just missing.
   const examples = wrongOfType.length > 0 ? wrongOfType : allOfType;
+  // Writes are all shown, though, because a crash can come between any two of them.
   const shown = type === 'persist' ? allOfType : examples.slice(0, 1);
 
   const phrase = shown.map((effect) => describeEffect(effect, node)).join(', and then ');

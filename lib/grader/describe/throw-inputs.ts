@@ -19,10 +19,14 @@ export function describeSavedLog(
   [throwSite]: readonly SourceLocation[],
   source: GradedSource | undefined,
 ): string | undefined {
-  // `init` gets a saved state at a restart, or if the run starts with data on disk.
-  const hasSavedState = acts.length === 0 ? start !== undefined : acts.at(-1)?.type === 'restart';
+  // A run without acts has thrown while its nodes started, and `start` is then what was on their
+  // disks. Any other run has thrown in its last act, which calls `init` only if it is a restart.
+  const throwsAtStart = acts.length === 0;
+  const hasSavedState = throwsAtStart ? start !== undefined : acts.at(-1)?.type === 'restart';
   if (!hasSavedState) return undefined;
   if (!source || throwSite?.file !== source.file) return undefined;
+
+  // The advice is for a node that is written from scratch, and not built from our rules.
   if (usesRules(source.text)) return undefined;
 
   const throwingLine = source.text.split('\n')[throwSite.line - 1] ?? '';

@@ -81,8 +81,10 @@ function splitIntoParts(name: string, value: unknown): Map<string, unknown> | un
 
 /**
  * Says how the student's log differs from the reference solution's after a step, which spares the
- * reader comparing two logs. Returns undefined if they differ only in their snapshots, or if the
- * first entries that differ have the same term.
+ * reader comparing two logs. Entries with equal index and term count as the same entry.
+ *
+ * Returns undefined if the logs differ only in their snapshots, or if the first entries that differ
+ * have the same term.
  */
 export function describeLogDifference(
   submittedValue: unknown,
@@ -101,6 +103,7 @@ export function describeLogDifference(
   const formatEntriesUpTo = (lastIndex: number) =>
     lastIndex === index ? `entry ${index}` : `entries ${index} to ${lastIndex}`;
 
+  // The student's log has an entry there. It is an old one that had to go, or a wrong new one.
   if (submitted) {
     if (reference && submitted.term === reference.term) return undefined;
     if (submitted.term === old?.term) {
@@ -113,8 +116,11 @@ export function describeLogDifference(
     return `you appended ${formatEntriesUpTo(submittedLog.lastIndex)}; our log ends at ${index - 1}`;
   }
 
+  // The student's log ends before the index. They have deleted an old entry, or not added a new
+  // one.
   if (!reference) return undefined;
   if (reference.term === old?.term) {
+    // The reference keeps the old entries up to the first index at which it differs from them.
     const deleted = formatEntriesUpTo(oldLog.lastIndex);
     const kept = formatEntriesUpTo(oldLog.firstDifference(referenceLog) - 1);
     return `you deleted ${deleted}; ours keeps ${kept}`;

@@ -63,7 +63,8 @@ function listChangedOuterVariables(
 }
 
 function listSyntaxInFunctions(statement: SyntaxTreeNode): SyntaxTreeNode[] {
-  // The nodes come in source order, so a node is in a function if it starts before one has ended.
+  // The nodes come in source order. A function is a node with a `ParamList`, and `functionEnd` is
+  // the furthest end of any function so far. So a node that starts before it is inside a function.
   const inFunctions: SyntaxTreeNode[] = [];
   let functionEnd = 0;
   for (const syntax of flattenTree(statement)) {

@@ -34,7 +34,10 @@ interface Line {
    * because the fault may be in either.
    */
   readonly excerptOrder: number;
-  /** Breaks further ties: how many lines of this rank away the marked (or else first) line is. */
+  /**
+   * Breaks further ties in favor of lines near the excerpt's focus, which is its marked line, or
+   * else its first. The distance counts only the lines of the same rank on the way there.
+   */
   readonly distance: number;
 }
 
@@ -61,29 +64,33 @@ export function layOutExcerpts(code: readonly ShownCode[], columns: number): Exc
     );
   const countUpToRank = (rank: number) => bestFirst.filter((line) => line.rank <= rank).length;
 
-  const renderBestLines = (count: number, sharesHeadings = false) => {
+  const renderBestLines = (count: number, { sharesHeadings = false } = {}) => {
     const kept = new Set(bestFirst.slice(0, count));
     const sections = groupIntoSections(listings, kept, sharesHeadings);
     return sections.flatMap((section) => renderSection(section, kept, columns));
   };
 
   const show = (rows: number) => {
+    // Try fewer and fewer lines until they fit. Each line takes at least one row.
     for (let count = Math.min(bestFirst.length, rows); count > 0; count--) {
       // An excerpt gets all of its filler or none, because half of a signature is useless.
-      const [lastKept, firstOmitted] = bestFirst.slice(count - 1);
-      if (lastKept?.rank === ranks.filler && lastKept.excerptOrder === firstOmitted?.excerptOrder) {
-        continue;
-      }
+      const lastKept = bestFirst[count - 1];
+      const firstOmitted = bestFirst[count];
+      const splitsFiller =
+        lastKept?.rank === ranks.filler && lastKept.excerptOrder === firstOmitted?.excerptOrder;
+      if (splitsFiller) continue;
 
       const shown = renderBestLines(count);
       if (shown.length <= rows) return shown;
 
       // Before dropping one of the student's lines, try with fewer headings.
       if (count === countUpToRank(ranks.student)) {
-        const compact = renderBestLines(count, true);
+        const compact = renderBestLines(count, { sharesHeadings: true });
         if (compact.length <= rows) return compact;
       }
     }
+
+    // Not even one line fits, so only the headings of error locations remain.
     return renderBestLines(0).slice(0, rows);
   };
 
@@ -117,6 +124,7 @@ function buildListing(code: ShownCode, position: number, columns: number): Listi
 
 /** Formats a line like `> 12 │ return true;`. Its continuation rows are indented by 2 more. */
 function formatLine(text: string, lineNumber: number, code: ShownCode, columns: number): string[] {
+  // Deep indentation is capped at a quarter of the screen, to leave room for the code.
   const indent = ' '.repeat(Math.min(text.search(/\S|$/), columns / 4));
   const mark = lineNumber === code.markedLine ? applyStyle('bad', '>') : ' ';
   const content = text.trim();
@@ -150,12 +158,17 @@ function groupIntoSections(
   for (const listing of listings) {
     const { code, lines } = listing;
     const previous = sections.at(-1);
+    // An excerpt without lines is a stack frame outside the student's files.
     const isErrorLocation = code.lines.length === 0 || code.markedLine !== undefined;
     const isVisible = lines.some((line) => kept.has(line));
     const canShare = sharesHeadings && previous?.first.code.file === code.file;
 
-    if (isErrorLocation || (isVisible && !canShare)) sections.push({ first: listing, others: [] });
-    else previous?.others.push(listing);
+    if (isErrorLocation || (isVisible && !canShare)) {
+      sections.push({ first: listing, others: [] });
+    } else {
+      // A hidden excerpt joins the previous section, too, which counts its lines as omitted.
+      previous?.others.push(listing);
+    }
   }
   return sections;
 }
@@ -194,7 +207,9 @@ function renderKeptLines(
 ): string[] {
   const followsGap = (position: number) => {
     const lastKept = lines.slice(0, position).findLastIndex((line) => kept.has(line));
-    if (lastKept >= 0) return lastKept < position - 1;
+    const isFirstKept = lastKept === -1;
+    if (!isFirstKept) return lastKept < position - 1;
+
     // Omitted filler at the top of an excerpt does not count as a gap.
     return followsExcerpt || lines.slice(0, position).some(({ rank }) => rank < ranks.filler);
   };

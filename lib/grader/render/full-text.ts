@@ -10,7 +10,10 @@ import { countMarkedRows, layOutSteps, wrapWords } from './steps.ts';
 /** What an 80×24 terminal has left after the test's name, suggested commands, and the score. */
 const screen = { columns: 76, rows: 15 };
 
-/** Steps get rows in addition to the screen's, since a reader may need nothing but the notes. */
+/**
+ * The steps don't count against `screen.rows`, since a reader may need nothing but the notes. They
+ * get fewer rows if the notes already name the rule that is to blame.
+ */
 const maxStepRows = { withoutRule: 15, withRule: 8 };
 
 /** The steps are placed before the first note of one of these kinds. */
@@ -35,10 +38,12 @@ export function renderFullText(diagnostic: Diagnostic, omittedKind?: NoteKind) {
   const stepLines = renderSteps(diagnostic, blamesRule);
 
   const firstAfterSteps = notes.findIndex(({ kind }) => kindsAfterSteps.includes(kind));
-  const details = notes
-    .map((note, position) => formatNote(note, position === 0 && stepLines.length === 0))
-    .toSpliced(firstAfterSteps < 0 ? notes.length : firstAfterSteps, 0, ...stepLines)
-    .join('\n');
+  const positionOfSteps = firstAfterSteps === -1 ? notes.length : firstAfterSteps;
+  const noteLines = notes.map((note, position) => {
+    const isFirstLine = position === 0 && stepLines.length === 0;
+    return formatNote(note, isFirstLine);
+  });
+  const details = noteLines.toSpliced(positionOfSteps, 0, ...stepLines).join('\n');
   if (headline.length <= maxCharactersOfHeadline) return { verdict: headline, details };
 
   // Break a long headline between words, and continue it in the details.
@@ -78,6 +83,7 @@ function renderSteps({ notes, steps = [] }: Diagnostic, blamesRule: boolean): st
   if (steps.length > 0) lines.push('');
 
   const budget = blamesRule ? maxStepRows.withRule : maxStepRows.withoutRule;
+  // The steps that are marked as suspects are shown even if they exceed the budget.
   const rows = Math.max(budget, countMarkedRows(steps, screen.columns));
   return [...lines, ...layOutSteps(steps, screen.columns, rows)];
 }

@@ -28,6 +28,7 @@ export function renderProblem(diagnostic: Diagnostic): Problem {
       .filter((note) => note.spoils === spoils)
       .map((note) => note.text);
   const answer = textsOf('summary', { spoils: true });
+  // `stake` notes say why the failure matters, and `story` notes how a scripted test was lost.
   const background = textsOf('stake');
   const story = textsOf('story');
 

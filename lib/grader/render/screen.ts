@@ -69,7 +69,9 @@ function buildSections(
   const headlineRows = wrapWithPrefix(`${mark} `, problem.says, columns);
   const storyRows = problem.story ? wrapWithPrefix('  ', problem.story.join(' '), columns) : [];
   // The last fact of a story says what the code did. As a separate section, it is dropped last.
-  const outcomeStart = problem.story ? -1 : Infinity;
+  const { facts } = problem;
+  const outcomeFacts = problem.story ? facts.slice(-1) : [];
+  const otherFacts = problem.story ? facts.slice(0, -1) : facts;
   const excerpts = layOutExcerpts(problem.code, columns);
 
   return {
@@ -78,8 +80,8 @@ function buildSections(
     story: (maxRows: number) => truncateRows(storyRows, maxRows),
     drawing: (maxRows: number) =>
       cluster.length > maxRows ? [] : cluster.map((row) => `  ${row}`),
-    facts: buildSentenceSection(problem.facts.slice(0, outcomeStart), columns),
-    outcome: buildSentenceSection(problem.facts.slice(outcomeStart), columns),
+    facts: buildSentenceSection(otherFacts, columns),
+    outcome: buildSentenceSection(outcomeFacts, columns),
     code: excerpts.show,
     neededCodeRows: excerpts.neededRows,
     steps: (maxRows: number) => layOutSteps(problem.steps ?? [], columns, maxRows),
@@ -88,7 +90,10 @@ function buildSections(
   };
 }
 
-/** Renders the sections in the available rows. The calls of `grow` are in order of priority. */
+/**
+ * Renders the sections in the available rows. The calls of `grow` are in order of priority. A
+ * section appears in several calls, to get a few rows early, and more if any are left later.
+ */
 function allocateRows(
   sections: Sections,
   problem: Problem,
@@ -112,11 +117,14 @@ function allocateRows(
   grow([requirement, story]);
   grow([code], Math.min(neededCodeRows, initialRows.code));
   grow([outcome]);
+  // Of the run's steps, only those that are marked as suspects are essential.
   grow([steps], countMarkedRows(problem.steps ?? [], columns));
 
   if (problem.story) {
-    // An open hint is about the code, so it takes its rows from the drawing and the facts.
-    if (problem.code[0] && rows >= rowsWithoutHint) {
+    // With the whole screen available, the drawing gets its rows early. With fewer rows, a hint is
+    // probably open below the problem. A hint is about the code, so the drawing then has to wait.
+    const hasWholeScreen = rows >= rowsWithoutHint;
+    if (problem.code.length > 0 && hasWholeScreen) {
       grow([printed], minPrintedRows);
       grow([drawing]);
       grow([code], neededCodeRows);

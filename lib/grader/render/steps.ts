@@ -22,25 +22,34 @@ export function layOutSteps(
   columns: number,
   rows = Infinity,
 ): string[] {
-  const isTight = alignSteps(selectMarked(steps), columns, false).length > rows;
+  // Space is tight if even the marked steps alone don't fit with all of their parts.
+  const isTight = alignSteps(selectMarked(steps), columns, { isTight: false }).length > rows;
   const kept: ToldStep[] = [];
   for (const step of steps) {
-    if (alignSteps([...kept, step], columns, isTight).length <= rows) kept.push(step);
+    if (alignSteps([...kept, step], columns, { isTight }).length <= rows) kept.push(step);
   }
-  return alignSteps(kept, columns, isTight);
+  return alignSteps(kept, columns, { isTight });
 }
 
 /** The fewest rows in which the marked steps can be shown. */
 export const countMarkedRows = (steps: readonly ToldStep[], columns: number): number =>
-  alignSteps(selectMarked(steps), columns, true).length;
+  alignSteps(selectMarked(steps), columns, { isTight: true }).length;
 
 const selectMarked = (steps: readonly ToldStep[]) => steps.filter(({ isSuspect }) => isSuspect);
 
 export const sortInRunOrder = (steps: readonly ToldStep[]): ToldStep[] =>
   steps.toSorted((one, other) => one.step - other.step);
 
-/** A step that `isInFull` shows all of its parts, unless space `isTight`. */
-function alignSteps(steps: readonly ToldStep[], columns: number, isTight: boolean): string[] {
+/**
+ * A full step has a row for each verb, such as `gets` or `sends`, and a brief step has a single
+ * row. A full step shows all of its parts, unless `isTight` limits it to the evidence, like a brief
+ * one.
+ */
+function alignSteps(
+  steps: readonly ToldStep[],
+  columns: number,
+  { isTight }: { readonly isTight: boolean },
+): string[] {
   const numberColumns = maxLength(steps.map(({ step }) => String(step)));
   const nodeColumns = maxLength(steps.map(({ node }) => node));
 

@@ -16,7 +16,8 @@ export function renderFindings(
   const harmSentence = harm.replace(/\.?$/, '.');
   const stake = `${harmSentence} The grader has found this run, in which every node runs the code that was graded.`;
 
-  // An ending with a title is not a check's violation, so a finding has to describe it.
+  // A run ends either in a check's `violation`, which the header holds as it is, or with a `title`,
+  // such as "A node throws". The latter needs a finding, which says what went wrong or got stuck.
   const symptoms = selectNotes(diagnostic, 'symptom', 'stall');
   const says = symptoms.map(({ text }) => text).join(' ');
   const step = symptoms[0]?.step ?? lastStep;
@@ -49,6 +50,9 @@ function renderCause(diagnostic: Diagnostic) {
     .filter(({ length }) => length <= maxCharactersOfDetail)
     .slice(0, maxDetails)
     .map(clauseToSentence);
+
+  // The finding says what the step violates (`mistake`) or which step may be at fault instead
+  // (`doubt`), then names the rule, gives the details, and names a second suspect rule.
   const parts = [textsOf('mistake', 'doubt'), textsOf('rule'), details, textsOf('alternative')];
   return [{ step: event.step, title: 'This step shows the cause', says: parts.flat().join(' ') }];
 }

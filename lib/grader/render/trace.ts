@@ -55,9 +55,10 @@ function recordOrThrow(
   const timing = script.timing ? { timing: script.timing } : {};
   const setup = {
     nodes,
-    // An empty `start` makes the trace say that the nodes do not start fresh.
+    // `start` is what the disks hold at first, and `withStartOnDisk` below gives it to the nodes.
+    // An empty `start` here only makes the trace say that the nodes do not start fresh.
     ...(start && { start: {} }),
-    // A missed deadline only makes sense with the clock of the original run.
+    // A failure without a violation is a missed deadline, which needs the original run's clock.
     ...(!violation && { seed, ...timing }),
   };
 
@@ -68,12 +69,15 @@ function recordOrThrow(
     run.listen(() => onStep?.(run.steps));
     replayActs(run, failure);
   });
-  if (validated.broken !== undefined || validated.limit?.isFinal) return undefined;
+  const returnsInvalidValue = validated.broken !== undefined;
+  const hasStoppedAnswering = validated.limit?.isFinal;
+  if (returnsInvalidValue || hasStoppedAnswering) return undefined;
 
   const { steps } = trace;
   return { header: { ...trace.header, ...renderFindings(diagnostic, steps.length) }, steps };
 }
 
+/** A failure that violates no check counts against its run's goal, or against `paper` if none. */
 function findFailedTest({ check, plan }: Failure) {
   if (!check) return plan.goal ?? paperTest;
   return isAboutSafety(check) ? safetyTest : paperTest;
@@ -84,7 +88,8 @@ function replayActs(run: Run, failure: Failure): void {
   const miss = failure.kind === 'miss' ? failure : undefined;
   for (const [position, act] of failure.acts.entries()) {
     const isLast = position === failure.acts.length - 1;
-    if (!isLast && position === miss?.expectation?.after) run.note('From here on, the test waits.');
+    const startsWait = position === miss?.expectation?.after;
+    if (startsWait && !isLast) run.note('From here on, the test waits.');
     if (isLast && miss?.isCut) {
       run.note('The rest of the wait only repeats itself, and is left out.');
     }
@@ -92,7 +97,10 @@ function replayActs(run: Run, failure: Failure): void {
   }
 }
 
-/** A step that raises `commitIndex` by more than this counts as different, without a comparison. */
+/**
+ * A step that raises `commitIndex` by more than this counts as different, without a comparison.
+ * Given such a jump, the reference node might go on applying entries almost forever.
+ */
 const maxCommitJump = 10_000;
 
 /**

@@ -7,8 +7,9 @@ import { countSurvived } from '../../exercise/attack-progress.ts';
 import type { AttackOutcome } from '../judge/attacks.ts';
 
 /**
- * Returns the share of their points that each goal and `paper` earn while `safety` fails. The extra
- * 1 stands for all other runs, so surviving 6 of 7 attacks earns 6/8, and all 7 earn 7/8.
+ * A node that fails `safety` earns only a share of the points for each goal and for `paper`. This
+ * returns that share. The run that failed `safety` counts like one more attack, which was lost. So
+ * surviving 6 of 7 attacks earns 6/8, and surviving all 7 earns 7/8.
  */
 export const computeAttackCredit = (attacks: readonly Pick<AttackOutcome, 'status'>[]): number =>
   countSurvived(attacks) / (attacks.length + 1);
@@ -22,12 +23,16 @@ export function settleForSafeNode(outcome: AttackOutcome): AttackOutcome {
   if (!loss) return outcome;
   if (!wholeLoss) return { attack, status: 'survived' };
 
-  // If both losses are alike, we keep the isolated loss, which records what the rule was given.
+  // The whole node's loss is the one that counts. But if the isolated loss is of the same kind and
+  // severity, we report it instead, because it records what the rule was given.
   const areLossesAlike =
     loss.kind === wholeLoss.kind && loss.story.isOnlySlower === wholeLoss.story.isOnlySlower;
   return areLossesAlike ? outcome : { ...outcome, loss: wholeLoss };
 }
 
-/** Whether an outcome from `settleForSafeNode` makes a safe node fail `paper`. */
+/**
+ * Whether an outcome from `settleForSafeNode` makes a safe node fail `paper`. It doesn't if the
+ * rule's mistake only makes the cluster slower.
+ */
 export const isHarmfulLoss = ({ loss }: AttackOutcome): boolean =>
   loss !== undefined && !loss.story.isOnlySlower;

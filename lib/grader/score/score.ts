@@ -52,7 +52,10 @@ const floodingReason = `It was not checked to the end, because the nodes send mo
 
 const noGoalReachedReason = 'It reaches no goal, and a node that does nothing breaks nothing.';
 
-/** A node that gets nowhere in the random runs may have memorized the fixed runs. */
+/**
+ * A verdict has `noProgress` if the node stops working in random runs, and that `isTotal` if it
+ * does next to nothing there. Such a node may have memorized the fixed runs, so they don't count.
+ */
 const describeTotalStandstill = ({ says }: LivenessFailure) =>
   `The runs that are the same for everybody count only if it also works in others. ${says}`;
 
@@ -69,14 +72,14 @@ export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict
   if (missed.size === goals.length) return noGoalReachedReason;
   if (noProgress?.isTotal) return describeTotalStandstill(noProgress);
 
-  // The departures from the paper include throws, which always cost points.
+  // With every goal reached, any run that contradicts the paper or throws fails this test.
   if (missed.size === 0) return departures[0];
 
   // A departure from the paper may be why a goal was missed, and one mistake should not cost points
   // twice. So from here on, only a throw fails this test.
   if (!threw) return undefined;
 
-  // If a missed goal already shows the run that throws, we don't show that run twice.
+  // If a missed goal already shows the run that throws, we give just its one-sentence `harm`.
   const isAlreadyShown = [...missed.values()].includes(threw);
   return isAlreadyShown ? threw.harm : threw;
 }

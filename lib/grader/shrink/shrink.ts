@@ -42,6 +42,7 @@ export function shrinkFailure(
       ? shrinkMiss(failure, node, reference, budget)
       : shrinkViolation(failure, node, reference, budget);
   } catch (error) {
+    // A spent budget makes the nodes throw, which just ends the shrinking.
     if (budget.isSpent()) return failure;
     throw error;
   }
@@ -75,7 +76,8 @@ function shrinkViolation(
   reference: RaftNode,
   { isSpent }: StepBudget,
 ) {
-  // Grading plays on after a node throws, but a replay ends there, and may miss the violation.
+  // We can shrink only what a replay reproduces. That may fail: grading plays on after a node
+  // throws, but a replay ends there, and so misses any later violation.
   if (!failsAfterSameActs(node, failure)) return failure;
 
   // Removing acts can make a run unfair, for example by breaking the timing that lease reads rely
@@ -133,7 +135,11 @@ export function failsInOriginalPlan(
     checks: check ? [check] : [],
     maxThrows: 1,
   });
-  if (failure.kind !== 'miss') return check ? broken.size > 0 : threw !== undefined;
+
+  // The run is watched only for the failure's check, so anything in `broken` is that check.
+  if (check) return broken.size > 0;
+  // A violation without a check is a throw, or a stop at a limit.
+  if (failure.kind !== 'miss') return threw !== undefined;
 
   // `stopped` is the error that ended the script early. A missed goal must have the same symptom,
   // but any other kind of error counts as the same failure.

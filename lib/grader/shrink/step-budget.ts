@@ -6,7 +6,7 @@ import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 
-/** Large states cost more: a submission's step on 8,000 characters of JSON costs 1 + 2 steps. */
+/** A submission's step costs 1, plus 1 for each this many characters of JSON in its input. */
 const charactersPerStep = 4000;
 
 /**
@@ -53,7 +53,10 @@ export class StepBudget {
     }
   }
 
-  /** Runs `work` on a separate budget. Its steps are cached, so they are cheap from then on. */
+  /**
+   * Runs `work` with `maxSteps` of its own, and leaves the remaining budget as it was. The inputs
+   * of its steps stay in `seenInputs`, so repeating those steps later is cheap.
+   */
   runOnSeparateBudget<T>(work: () => T, maxSteps = Infinity): T | undefined {
     const { stepsLeft } = this;
     this.stepsLeft = maxSteps;
@@ -89,6 +92,7 @@ export class StepBudget {
 
   /** Returns the cost of a submission's step, and remembers its input. */
   private priceStep(state: NodeState, event: NodeEvent, rule = ''): number {
+    // `charge` is about to throw anyway, so the input must not be remembered as cached.
     if (this.isSpent()) return 0;
 
     const stateJson = this.jsonByState.get(state) ?? toJsonOrEmpty(state);

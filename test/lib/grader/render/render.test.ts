@@ -9,9 +9,9 @@ const diagnostic = (...notes) => ({ headline: 'A votes twice.', code: [], notes:
 test('the last row of the full text goes to the note with the higher priority', (t) => {
   const filler = Array(13).fill('row');
   const crowded = diagnostic(
-    makeNotes('remark', 'lowest', 'minor'),
-    makeNotes('remark', 'required', ...filler),
-    makeNotes('remark', 'high', 'major'),
+    makeNotes({ kind: 'remark', priority: 'lowest' }, 'minor'),
+    makeNotes({ kind: 'remark', priority: 'required' }, ...filler),
+    makeNotes({ kind: 'remark', priority: 'high' }, 'major'),
   );
   t.equal(renderFullText(crowded).details, [...filler, 'major'].join('\n'));
   t.end();
@@ -19,8 +19,8 @@ test('the last row of the full text goes to the note with the higher priority', 
 
 test('omitting a kind keeps another note with the same words', (t) => {
   const twice = diagnostic(
-    makeNotes('value', 'high', 'same'),
-    makeNotes('harm run', 'low', 'same'),
+    makeNotes({ kind: 'value', priority: 'high' }, 'same'),
+    makeNotes({ kind: 'harm run', priority: 'low' }, 'same'),
   );
   t.equal(renderFullText(twice, 'harm run').details, '  same');
   t.end();
@@ -28,8 +28,8 @@ test('omitting a kind keeps another note with the same words', (t) => {
 
 test('a live problem has spoilers only in its answer', (t) => {
   const notes = [
-    makeNotes('summary', 'none', 'yours'),
-    makeSpoilerNotes('summary', 'none', 'ours'),
+    makeNotes({ kind: 'summary', priority: 'notInFullText' }, 'yours'),
+    makeSpoilerNotes({ kind: 'summary', priority: 'notInFullText' }, 'ours'),
   ];
   t.deepEqual(renderProblem(diagnostic(...notes)), {
     says: 'A votes twice.',
