@@ -67,7 +67,9 @@ export function assessNode(
   options: AssessOptions = {},
 ): Assessment {
   const { plans, source } = options;
-  const attacks = options.attacks ?? (plans ? [] : judgeAttacks(assignment, node, source?.text));
+  const isFullGrading = !plans;
+  const playAttacks = () => (isFullGrading ? judgeAttacks(assignment, node, source?.text) : []);
+  const attacks = options.attacks ?? playAttacks();
   const verdict = computeVerdict(assignment, node, seed, options);
 
   // The contract is what every node must do to be simulated at all, such as return a valid state. A
@@ -81,6 +83,7 @@ export function assessNode(
     const context = { ...options, ...explanation, node, notes, causeOfContract };
 
     const results = buildTestResults(assignment, verdict, context);
+    // A timeout fails every test, so also report what the runs had found until then.
     const rubricResults = hasTimedOut
       ? addFindingsBeforeTimeout(assignment, results, verdict, node.crash)
       : results;

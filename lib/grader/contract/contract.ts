@@ -8,7 +8,15 @@ import { normalizeEffects } from '../../meaning/fields.ts';
 import { isPreVote } from '../../meaning/messages.ts';
 import { isRecord } from '../../node/canonical.ts';
 import { GapError } from '../../exercise/todo.ts';
-import type { Effect, Message, NodeId, NodeState, RaftNode } from '../../node/contract.ts';
+import type {
+  Effect,
+  Message,
+  NodeEvent,
+  NodeId,
+  NodeState,
+  RaftNode,
+  StepResult,
+} from '../../node/contract.ts';
 import { publicPart } from '../../node/contract.ts';
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 import type { Chapter } from '../../chapter/scenario.ts';
@@ -93,22 +101,37 @@ export class ValidatingNode implements RaftNode {
   }
 
   init(...args: Parameters<RaftNode['init']>): NodeState {
-    const [id, peers, saved] = args;
-    for (const name of [id, ...peers]) this.nodeIds.add(name);
-
+    // The names are noted first, so that they are known even if `init` throws.
+    this.addNodeIds(args);
     const state = this.recordErrors(() => this.node.init(...args));
-    this.checkState(state, id, 'init');
-
-    const shapeAdvice = this.shapes.checkState(state);
-    const indexAdvice = saved ? undefined : this.firstIndex.checkInitialState(state);
-    // In chapters without a log, it doesn't matter whether a node counts entries from 0 or 1. But
-    // if the state is malformed anyway, a dummy entry may be the reason.
-    if (shapeAdvice || 'log' in this.referenceState) this.failIfAdvised(indexAdvice ?? shapeAdvice);
+    this.validateInit(args, state);
     return state;
   }
 
-  step(...[before, event]: Parameters<RaftNode['step']>): ReturnType<RaftNode['step']> {
+  step(before: NodeState, event: NodeEvent): StepResult<NodeState> {
     const result = this.recordErrors(() => this.node.step(before, event));
+    this.validateStep(before, event, result);
+    return result;
+  }
+
+  /** Throws if the state that `init` has returned for these arguments breaks the contract. */
+  validateInit(args: Parameters<RaftNode['init']>, state: NodeState): void {
+    const [id, , saved] = args;
+    this.addNodeIds(args);
+    this.checkState(state, id, 'init');
+
+    const shapeAdvice = this.shapes.checkState(state);
+    // Only a fresh log, and not a log from the disk, shows how the node numbers its entries.
+    const indexAdvice = saved ? undefined : this.firstIndex.checkInitialState(state);
+
+    // A dummy first entry may be why the state is malformed, so that advice comes first.
+    if (shapeAdvice) this.fail(indexAdvice ?? shapeAdvice);
+    // Otherwise, the numbering matters only in chapters that have a log.
+    if ('log' in this.referenceState) this.failIfAdvised(indexAdvice);
+  }
+
+  /** Throws if the result that `step` has returned breaks the contract. */
+  validateStep(before: NodeState, event: NodeEvent, result: StepResult<NodeState>): void {
     if (!isRecord(result)) this.fail('step must return { state, effects }');
 
     const { state } = result;
@@ -121,13 +144,13 @@ export class ValidatingNode implements RaftNode {
     if (!isList(effects)) this.fail('step must return { state, effects }');
     for (const effect of effects) {
       this.checkEffect(effect, before.id);
+      // Without a log in the chapter, the numbering of entries matters only in a write to disk.
       if (effect.type === 'persist' || 'log' in this.referenceState) {
         this.failIfAdvised(this.firstIndex.checkEffect(effect, state));
       }
     }
 
     this.missingFields.recordStep(before, event, { state, effects: result.effects ?? [] });
-    return result;
   }
 
   /**
@@ -139,9 +162,9 @@ export class ValidatingNode implements RaftNode {
     if (hasFailed) this.broken ??= this.missingFields.advice;
 
     const { node, rubric } = this.chapter;
-    const unknownType = [...this.sentTypes].find(
-      (type) => !node.rules.some(({ on }) => on === type) && !(type in rubric.messages),
-    );
+    const isKnownType = (type: string) =>
+      node.rules.some(({ on }) => on === type) || type in rubric.messages;
+    const unknownType = [...this.sentTypes].find((type) => !isKnownType(type));
     const unsentTypes = Object.keys(rubric.messages).filter((type) => !this.sentTypes.has(type));
     if (unknownType === undefined || unsentTypes.length === 0) return;
 
@@ -154,12 +177,17 @@ export class ValidatingNode implements RaftNode {
    * seem to lack a field.
    */
   get isFaultless(): boolean {
-    return (this.broken ?? this.gap ?? this.limit ?? this.missingFields.advice) === undefined;
+    const firstFault = this.broken ?? this.gap ?? this.limit ?? this.missingFields.advice;
+    return firstFault === undefined;
   }
 
   /** Whether every message type that the chapter prescribes has been sent. */
   get hasSentAll(): boolean {
     return Object.keys(this.chapter.rubric.messages).every((type) => this.sentTypes.has(type));
+  }
+
+  private addNodeIds([id, peers]: Parameters<RaftNode['init']>): void {
+    for (const name of [id, ...peers]) this.nodeIds.add(name);
   }
 
   private recordErrors<T>(call: () => T): T {
@@ -320,6 +348,8 @@ function adviseOnAbsentField(
   );
   if (extraFields.length === 0) return undefined;
 
+  // A field that Figure 2 has for another purpose is no misnaming. If just one other field is left,
+  // it is taken to be the absent field, however different its name.
   const candidates = extraFields.filter((name) => !logFieldPattern.test(name));
   const misnamed = candidates.length === 1 ? candidates[0] : findSimilarName(field, candidates);
   if (misnamed === undefined) return `${message.type} needs the field ${field}`;

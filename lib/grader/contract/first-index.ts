@@ -35,6 +35,7 @@ export class FirstIndexValidator {
 
     const [first] = entries;
     const looksLikeEntry = isRecord(first) && typeof first.term === 'number' && first.term >= 0;
+    // A dummy such as null or { term: -1 } shows at once. Any other dummy shows in later effects.
     if (this.startsWithEntry && !looksLikeEntry) return dummyEntryAdvice;
 
     if (commitIndex === -1 && lastApplied === -1) {
@@ -63,9 +64,14 @@ export class FirstIndexValidator {
   }
 
   private checkWrite(write: Write, state: NodeState): string | undefined {
+    // A write puts `entries` into the log on disk, starting at the index `from`.
     const { from, entries } = write.log ?? {};
-    this.countsFromOne ||= from === 1 && entries?.length === 1 && logOf(state).lastIndex === 1;
-    if (from !== 0 || !entries?.length) return undefined;
+    const writesOnlyEntryAtOne =
+      from === 1 && entries?.length === 1 && logOf(state).lastIndex === 1;
+    if (writesOnlyEntryAtOne) this.countsFromOne = true;
+
+    const writesAtZero = from === 0 && Boolean(entries?.length);
+    if (!writesAtZero) return undefined;
 
     if (this.countsFromOne) {
       return 'persist writes an entry at index 0, but the first entry has index 1; from must be the index of the first entry that is written';
@@ -75,8 +81,8 @@ export class FirstIndexValidator {
   }
 
   /**
-   * In both designs, the first real entry is applied with an index that is one less than ours: 1
-   * instead of 2 after a dummy, or 0 instead of 1.
+   * We read `log[0]` as index 1. So in both designs, the node applies its first real entry with an
+   * index that is one too low for us: 1 instead of 2 after a dummy, or 0 instead of 1.
    */
   private checkApply(
     { index, command }: Extract<Effect, { type: 'apply' }>,

@@ -42,6 +42,11 @@ export class MissingFieldDetector {
     this.abilities = abilities;
   }
 
+  /** Whether some entry has stored the client of its request, so the node supports sessions. */
+  private get storesClients(): boolean {
+    return this.presentPaths.has('entry.client');
+  }
+
   /** How to fix the first missing field, in one sentence. Undefined if none is missing. */
   get advice(): string | undefined {
     for (const [path, advice] of this.adviceByPath) {
@@ -55,6 +60,7 @@ export class MissingFieldDetector {
    * shapes.ts.
    */
   recordStep(before: NodeState, event: NodeEvent, step: Step): void {
+    // The abilities say what the chapter asks for: clients' commands, and membership changes.
     const { commands, changes } = this.abilities;
     if (event.type === 'ElectionTimeout') this.recordPreVote(before, step);
     if (commands) {
@@ -70,7 +76,11 @@ export class MissingFieldDetector {
 
   private recordField(path: string, isPresent: boolean, advice: string): void {
     if (isPresent) this.presentPaths.add(path);
-    else if (!this.adviceByPath.has(path)) this.adviceByPath.set(path, advice);
+    else this.recordMissing(path, advice);
+  }
+
+  private recordMissing(path: string, advice: string): void {
+    if (!this.adviceByPath.has(path)) this.adviceByPath.set(path, advice);
   }
 
   /**
@@ -109,42 +119,66 @@ export class MissingFieldDetector {
     );
     const adviseOn = (name: string) =>
       `the entry for a request needs the field ${name}, as the request has it, but it is ${previewValue(entry)}`;
-    if (entry.command === undefined || entryJson.includes(command)) {
+    // An entry that has some other command, such as a no-op, is not the entry for this request.
+    const isForOtherCommand = entry.command !== undefined && !entryJson.includes(command);
+    if (!isForOtherCommand) {
       this.recordField('entry.command', entry.command === command, adviseOn('command'));
     }
 
+    // The client and its sequence number keep a retried write from being applied twice. They are
+    // needed only in chapters with client sessions, and only for the writes of a named client.
     if (!this.abilities.clients || client === undefined || isRead(command)) return;
-    if (!entryJson.includes(client) && !entry.sequence) return;
+
+    // An entry with no trace of either value has not misnamed them. The node has forgotten to store
+    // them, which is a bug for the runs to show.
+    const storesEitherValue = entryJson.includes(client) || Boolean(entry.sequence);
+    if (!storesEitherValue) return;
+
     this.recordField('entry.client', entry.client === client, adviseOn('client'));
     this.recordField('entry.sequence', entry.sequence === sequence, adviseOn('sequence'));
   }
 
   private recordSnapshot(before: NodeState, event: NodeEvent, state: NodeState): void {
-    const { snapshot, log } = state;
-    const { lastIncludedIndex, lastIndex } = logOf(state);
-    if (lastIncludedIndex > 0) {
+    const { snapshot } = state;
+    const hasDiscardedEntries = logOf(state).lastIncludedIndex > 0;
+    if (hasDiscardedEntries) {
       const advice = 'a state whose log has discarded entries needs the field snapshot';
       this.recordField('state.snapshot', snapshot !== undefined, advice);
     }
 
+    // The rest concerns only a step in which the node gets a newer snapshot.
     const snapshotIndex = snapshot?.lastIncludedIndex ?? 0;
     const previousSnapshotIndex = before.snapshot?.lastIncludedIndex ?? 0;
     if (!snapshot || snapshotIndex <= previousSnapshotIndex) return;
 
-    // If a plain array shrinks when the node takes a snapshot, we would misread all its indexes.
-    const isTakenLocally = event.type !== 'InstallSnapshot';
-    const hasArrayShrunk = Array.isArray(log) && lastIndex < logOf(before).lastIndex;
-    if (lastIncludedIndex > 0 || (isTakenLocally && hasArrayShrunk)) {
-      const advice =
-        'after a snapshot, log must be { lastIncludedIndex, lastIncludedTerm, entries }';
-      this.recordField('log.lastIncludedIndex', lastIncludedIndex > 0, advice);
-    }
+    this.recordCompactedLog(before, event, state);
 
+    // With membership changes, the snapshot's list of voters must be called `configuration`.
     if (!this.abilities.changes) return;
     const votersField = findKey(snapshot, (value) => looksLikeVoters(value, state));
     if (votersField === undefined) return;
     const advice = `rename the field ${votersField} of the snapshot to configuration`;
     this.recordField('snapshot.configuration', Boolean(configurationOf(snapshot)), advice);
+  }
+
+  /**
+   * After a new snapshot, a log that has discarded entries must say how many. If it is a plain
+   * array that has just become shorter, we would misread all its indexes.
+   */
+  private recordCompactedLog(before: NodeState, event: NodeEvent, state: NodeState): void {
+    const path = 'log.lastIncludedIndex';
+    const { lastIncludedIndex, lastIndex } = logOf(state);
+    if (lastIncludedIndex > 0) {
+      this.presentPaths.add(path);
+      return;
+    }
+
+    const isTakenLocally = event.type !== 'InstallSnapshot';
+    const hasArrayShrunk = Array.isArray(state.log) && lastIndex < logOf(before).lastIndex;
+    if (!isTakenLocally || !hasArrayShrunk) return;
+
+    const advice = 'after a snapshot, log must be { lastIncludedIndex, lastIncludedTerm, entries }';
+    this.recordMissing(path, advice);
   }
 
   private recordStateConfiguration(
@@ -159,11 +193,12 @@ export class MissingFieldDetector {
 
     // The field is missing only if a leader has accepted a change and stored it elsewhere.
     if (event.type !== 'ChangeConfiguration' || state.role !== 'leader') return;
+    // An immediate answer is a refusal, because an accepted change has yet to be committed.
     const isRefused = effects.some(({ type }) => type === 'answer');
     if (isRefused || sameContent(publicPart(before), publicPart(state))) return;
 
     const advice = 'with changes of members, the state needs the field configuration';
-    this.recordField('state.configuration', false, advice);
+    this.recordMissing('state.configuration', advice);
   }
 
   /** If a leader's configuration changes, an entry in its log must have the new configuration. */
@@ -173,10 +208,11 @@ export class MissingFieldDetector {
 
     const { role, configuration } = state;
     if (role !== 'leader' || !configuration) return;
-    if (sameContent(configuration, before.configuration ?? configuration)) return;
+    const hasChanged = !sameContent(configuration, before.configuration ?? configuration);
+    if (!hasChanged) return;
 
     const advice = 'an entry that changes the members needs the field configuration';
-    this.recordField('entry.configuration', false, advice);
+    this.recordMissing('entry.configuration', advice);
   }
 
   private recordEffect(effect: Effect, { state, effects }: Step): void {
@@ -206,10 +242,8 @@ export class MissingFieldDetector {
 
     // A refusal may omit `applied`, so the field counts as missing only if the same step applies
     // the command.
-    if (
-      applied !== undefined ||
-      effects.some((each) => each.type === 'apply' && each.command === command)
-    ) {
+    const appliesCommand = (each: Effect) => each.type === 'apply' && each.command === command;
+    if (applied !== undefined || effects.some(appliesCommand)) {
       this.recordField(
         'answer.applied',
         applied !== undefined,
@@ -218,9 +252,10 @@ export class MissingFieldDetector {
     }
 
     // The other fields are needed only in the answer to an applied command of a named client.
-    if (!applied || !this.presentPaths.has('entry.client')) return;
+    if (!applied || !this.storesClients) return;
     const client = clientOf(effect);
-    if (client === undefined && !this.hasClientByCommand.get(command)) return;
+    const isForNamedClient = client !== undefined || this.hasClientByCommand.get(command);
+    if (!isForNamedClient) return;
 
     const adviseOn = (name: string) => `an answer to a named client needs the field ${name}`;
     this.recordField('answer.client', typeof client === 'string', adviseOn('client'));
@@ -228,28 +263,29 @@ export class MissingFieldDetector {
     this.recordField('answer.result', result !== undefined, adviseOn('result'));
 
     // This path is never marked as present, so one result of the wrong type is enough.
-    if (client !== undefined && typeof (result ?? '') !== 'string') {
+    const isResultValid = result === undefined || result === null || typeof result === 'string';
+    if (client !== undefined && !isResultValid) {
       const advice = `the result of an answer must be a string or null, not ${previewValue(result)}`;
-      this.recordField('answer.result as text', false, advice);
+      this.recordMissing('answer.result as text', advice);
     }
   }
 
   private recordWrite(fields: Write, state: NodeState): void {
-    // A write may leave out any field. That is suspicious only if the node has something to save
-    // there (a truthy value below), and writes a field that its state doesn't have.
+    // A write may leave out any field. That suggests a misnaming only if the node has something to
+    // save there, and writes a field that its state doesn't have.
     const unknownField = Object.keys(fields).find((name) => !(name in state));
-    const durableValues = {
-      currentTerm: state.currentTerm,
-      votedFor: state.votedFor,
-      log: logOf(state).lastIndex,
-      snapshot: state.snapshot?.lastIncludedIndex,
+    const hasValueToSave = {
+      currentTerm: Boolean(state.currentTerm),
+      votedFor: Boolean(state.votedFor),
+      log: Boolean(logOf(state).lastIndex),
+      snapshot: Boolean(state.snapshot?.lastIncludedIndex),
     };
-    for (const [name, value] of Object.entries(durableValues)) {
+    for (const [name, hasValue] of Object.entries(hasValueToSave)) {
       if (name in fields) {
         this.presentPaths.add(`persist.${name}`);
-      } else if (value && unknownField !== undefined) {
+      } else if (hasValue && unknownField !== undefined) {
         const advice = `persist must write ${name} under that name; it writes ${unknownField}, which is no field of the state`;
-        this.recordField(`persist.${name}`, false, advice);
+        this.recordMissing(`persist.${name}`, advice);
       }
     }
 
@@ -257,16 +293,16 @@ export class MissingFieldDetector {
     if (fields.lastApplied && !('machine' in state)) {
       const machineField = findKey(fields, looksLikeStateMachine);
       const advice = `a state machine that is on disk must be called machine, not ${machineField}`;
-      if (machineField !== undefined) this.recordField('state.machine', false, advice);
+      if (machineField !== undefined) this.recordMissing('state.machine', advice);
     }
 
-    if (fields.log) this.recordLogWrite(fields.log, Boolean(durableValues.snapshot));
+    if (fields.log) this.recordLogWrite(fields.log, hasValueToSave.snapshot);
   }
 
   private recordLogWrite(log: unknown, hasSnapshot: boolean): void {
     const advice = `in persist, log must say what changes, with the fields ${logWriteFields.join(', ')}`;
     if (!isRecord(log)) {
-      this.recordField('write.entries', false, `${advice}, and not be a list`);
+      this.recordMissing('write.entries', `${advice}, and not be a list`);
       return;
     }
 
@@ -276,7 +312,7 @@ export class MissingFieldDetector {
       if (field in log) {
         this.presentPaths.add(`write.${field}`);
       } else if (isNeeded && unknownField !== undefined) {
-        this.recordField(`write.${field}`, false, `${advice}, and not ${unknownField}`);
+        this.recordMissing(`write.${field}`, `${advice}, and not ${unknownField}`);
       }
     }
   }

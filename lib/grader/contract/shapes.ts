@@ -80,6 +80,7 @@ export class ShapeValidator {
       return mustBe('lastApplied', indexDescription, lastApplied);
     }
 
+    // Each of these checks accepts undefined, so an unchanged field is skipped by passing that.
     const ifChanged = (field: keyof NodeState) =>
       state[field] === before[field] ? undefined : state[field];
     return (
@@ -116,6 +117,7 @@ export class ShapeValidator {
     if (isList(plain)) return this.checkEntries(plain);
 
     // A compacted log is { lastIncludedIndex, lastIncludedTerm, entries }.
+    // Some languages, such as Go, encode an empty list as null.
     if (!isRecord(plain) || !(isList(plain.entries) || plain.entries === null)) {
       return mustBe('log', 'a list of entries', log);
     }
@@ -132,6 +134,7 @@ export class ShapeValidator {
         return mustBe(`${field} of the log`, 'a whole number', log[field]);
       }
     }
+    // A write may omit lastIncludedIndex, so the full check runs only to report a huge value.
     if (Number(log.lastIncludedIndex) > maxIndex) return checkLastIncluded('log', log);
 
     const { entries } = log;
@@ -186,6 +189,7 @@ export class ShapeValidator {
   private checkConfiguration(configuration: unknown): Advice {
     if (isAbsent(configuration)) return undefined;
 
+    // Without membership changes, any list will do. With them, it must be a list of lists of names.
     const isReadable =
       isList(configuration) && (!this.hasMembership || configuration.every(isStringArray));
     if (isReadable) return undefined;

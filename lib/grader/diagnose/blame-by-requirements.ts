@@ -21,7 +21,13 @@ import { isMessage, isReply } from '../../node/contract.ts';
 import type { Cause, BlameInput } from './evidence.ts';
 import { initPseudoRule } from './wrong-start.ts';
 
-/** `'unknown'` ends the search without a cause, because the mistake may lie in an earlier step. */
+/**
+ * What a violated requirement tells us:
+ * - a cause, which ends the search.
+ * - 'unknown': the mistake may lie in an earlier step. The search ends without a cause, because a
+ *   later violation could be a mere consequence.
+ * - undefined: the requirement doesn't apply, and the search goes on.
+ */
 type Finding = Cause | 'unknown' | undefined;
 
 /**
@@ -78,6 +84,7 @@ export function blameByRequirements(
 
 /** Selects the requirements that can explain the violation or, without one, a missed goal. */
 function selectRequirements(rubric: Rubric, node: RaftNode, violation?: Violation): Requirement[] {
+  // A check whose stake is 'difference' only earns the student a note, so it is not graded.
   const gradedChecks = rubric.checks.filter(
     ({ stake, appliesTo }) => stake !== 'difference' && (appliesTo?.(node) ?? true),
   );
@@ -88,8 +95,13 @@ function selectRequirements(rubric: Rubric, node: RaftNode, violation?: Violatio
     const neededCheck = gradedChecks.find(({ property }) => property === needs);
     if (needs && !neededCheck) return false;
 
+    // `explains` says which failures a requirement can account for. One kind explains nothing but
+    // an exception, which a run reports as `nodeError`. All others can explain a missed goal.
     if (explains === 'only throws') return violation?.property === nodeError;
-    if (!violation || explains === 'anything') return true;
+    const isMissedGoal = !violation;
+    if (isMissedGoal || explains === 'anything') return true;
+
+    // A failed check is explained by the requirements that are tied to it.
     if (!failedCheck) return false;
     if (neededCheck === failedCheck) return true;
 
@@ -99,7 +111,7 @@ function selectRequirements(rubric: Rubric, node: RaftNode, violation?: Violatio
   });
 }
 
-/** Turns a violated requirement into a cause. Undefined means that the search should go on. */
+/** Finds the step and the rule behind a violated requirement. */
 function traceViolation(
   assignment: Assignment,
   requirement: Requirement,
@@ -108,6 +120,7 @@ function traceViolation(
   isRuleKnown: boolean,
 ): Finding {
   const { property } = requirement;
+  // A violation cites two steps. For some requirements, the later step only exposes the mistake.
   const { step } = requirement.isEarlier ? violation.earlier : violation.later;
   const blamedStep = steps.findLast((each) => each.step === step);
   if (!blamedStep) return undefined;
@@ -119,16 +132,18 @@ function traceViolation(
   }
 
   const isStart = step === 0 || blamedStep.restarted;
+  // By naming no rule, a requirement says that this step may only suffer from an earlier mistake.
   if (!isStart && ruleNames.length === 0) return 'unknown';
+
   const rule = isStart ? initPseudoRule : findResponsibleRule(assignment, ruleNames);
+  // If the assignment has none of the named rules, it doesn't ask for this requirement.
   if (!rule) return undefined;
 
   const { node, event } = breach;
-  const maySenderBeAtFault =
-    misstatesSender(blamedStep) ||
-    (requirement.isShared?.(breach) && handlesCustomReply(blamedStep));
-  const otherStep = maySenderBeAtFault ? findSendingStep(steps, event) : undefined;
+  const isSenderSuspect = maySenderBeAtFault(requirement, blamedStep, breach);
+  const otherStep = isSenderSuspect ? findSendingStep(steps, event) : undefined;
 
+  // In a cause, the violated requirement is called `line`, as in a line of Figure 2.
   return {
     foundBy: 'line',
     line: {
@@ -140,6 +155,7 @@ function traceViolation(
     },
     rule: rule.name,
     paper: rule.paper,
+    // Every node has an `init`, but we don't know whether it has a rule of this name.
     isInSubmission: rule === initPseudoRule,
     step,
     node,
@@ -150,12 +166,13 @@ function traceViolation(
 
 /**
  * Adds the node's earlier steps to a step. If the node crashed during the step, the breach has the
- * event that was interrupted, and the state that the node would have reached.
+ * event that was `interrupted`, and the state that was `lost` in the crash.
  */
 function buildBreach(step: NodeStep, steps: readonly NodeStep[]): Breach {
   const event = step.event ?? step.interrupted;
   const state = step.lost ?? step.state;
   const history = steps.filter((each) => each.node === step.node && each.step <= step.step);
+  // The history ends with this step. A node's first step has no earlier state.
   const before = history.at(-2)?.state ?? state;
   return { ...step, state, event, before, history };
 }
@@ -193,9 +210,20 @@ function findSendingStep(steps: readonly NodeStep[], event: NodeStep['event']): 
   return steps.find(sendsEvent)?.step;
 }
 
+/** Whether the fault may lie with the node that sent the message which the blamed step handles. */
+function maySenderBeAtFault(requirement: Requirement, step: NodeStep, breach: Breach): boolean {
+  // The message disagrees with its sender's state, for example about the term.
+  if (misstatesSender(step)) return true;
+
+  // `isShared` marks a requirement that depends on both sides of a reply. If the student has
+  // designed that reply, we can't tell whether the sender wrote a wrong value or the receiver
+  // misread it.
+  return Boolean(requirement.isShared?.(breach)) && handlesCustomReply(step);
+}
+
 /**
- * Whether the step handles a reply whose content the implementation may define. Figure 2 fixes all
- * that a vote contains. In any other reply, even a pre-vote's term, the two sides need only agree.
+ * Whether the step handles a reply whose fields the student may design. That is any reply but a
+ * real vote, whose content Figure 2 fixes completely. (`isVoteReply` includes pre-votes.)
  */
 function handlesCustomReply({ event }: NodeStep): boolean {
   if (!event || !isMessage(event) || !isReply(event)) return false;

@@ -2,7 +2,8 @@
 // behaves differently from the reference solution is swapped for its reference version. If the run
 // then passes, the swap "cures" it. The student's rules are put back one at a time, and a rule that
 // can't be put back without failing the run again is to blame. Finally, one step of that rule is
-// picked to show to the student.
+// picked to show to the student. `evidence.ifCheap` runs an optional refinement, and returns
+// undefined if it takes too many steps. A "replay" returns true if a node fails its run.
 
 import { sameContent } from '../../node/canonical.ts';
 import type { RaftNode } from '../../node/contract.ts';
@@ -52,11 +53,13 @@ export function blameBySwapping(
   const [replay] = evidence.replays;
   if (!cause?.lacksCondition || !replay) return cause;
 
-  // The student's rule lacks a condition of the reference rule. If the reference passes this run
-  // without the condition, too, then the condition would only have hidden a wrong action.
+  // The student's rule lacks a condition of the reference rule. But if the reference passes this
+  // run even without that condition, the real mistake is probably in the rule's action. So search
+  // again, against a reference that lacks the condition, too.
   const lenientReference = reference.without(cause.rule, cause.condition);
   const causeInAction = evidence.ifCheap?.(() => {
-    if (replay(lenientReference)) return undefined;
+    const isConditionNeeded = replay(lenientReference);
+    if (isConditionNeeded) return undefined;
     const singleReplay = { ...evidence, replays: [replay] };
     return findCause(lenientReference, node, submittedRules, singleReplay, cause.rule);
   });
@@ -100,8 +103,10 @@ function findCause(
     !usefulReplays.some((fails) => fails(mixer.buildMixedNode(rules)));
 
   const swapped = minimizeSwap(suspects, isCuredBy);
+  // The cure may need several rules. The first of them is blamed, and the others stay swapped.
+  // (`swapped` is never empty.)
   const [blamed = ''] = swapped;
-  // Returns the same swap, with `rule` in the position of `blamed`.
+  // Returns the cure's rules with `rule` instead of `blamed`.
   const swapInstead = (rule: string) => new Set([...swapped].with(0, rule));
   const explainRule = (rule: string) => {
     if (rule === 'init') return wrongStart;
@@ -120,8 +125,8 @@ function findCause(
   const buildCuredNode = (rule: string) => mixer.buildMixedNode(swapInstead(rule));
   const likeliest = narrowSuspects([blamed, ...rivals], buildCuredNode, evidence);
 
-  // Swapping removes a rule that the student has added. Other runs may fail for lack of that rule,
-  // so they can't show it to be innocent.
+  // A rule that the student has added stays a finalist in any case. Swapping it means removing it,
+  // and other runs may fail just for lack of that rule, so they can't show it to be innocent.
   const isAdded = blamed !== 'init' && reference.rules.every(({ name }) => name !== blamed);
   const finalists = [...new Set(isAdded ? [blamed, ...likeliest] : likeliest)].slice(0, 2);
 
@@ -161,7 +166,9 @@ function minimizeSwap(
   const swapped = new Set(suspects);
   for (const rule of suspects) {
     swapped.delete(rule);
-    if (swapped.size === 0 || !isCuredBy(swapped)) swapped.add(rule);
+    // With nothing swapped, the node is the student's, which is known to fail.
+    const isNeeded = swapped.size === 0 || !isCuredBy(swapped);
+    if (isNeeded) swapped.add(rule);
   }
   return swapped;
 }
@@ -179,7 +186,9 @@ function narrowSuspects(
   for (const fails of otherRuns) {
     if (remaining.length <= 1) break;
     const curing = ifCheap?.(() => remaining.filter((rule) => !fails(buildCuredNode(rule))));
-    if (!curing) break;
+    const isTooExpensive = curing === undefined;
+    if (isTooExpensive) break;
+    // A run that no swap cures says nothing about these rules.
     if (curing.length > 0) remaining = curing;
   }
 
@@ -194,6 +203,8 @@ function pickStepToBlame(
   evidence: BlameInput,
 ): CauseBySwapping | undefined {
   const { mixer, swapped } = cure;
+
+  // Each stage narrows the choice, and keeps the wider choice if it finds nothing.
   const substantial = differences.filter((each) => !isOnlyBookkeeping(each, mixer.reference));
   const suspects = substantial.length > 0 ? substantial : differences;
   const harmful = evidence.ifCheap?.(() => keepHarmfulParts(suspects, cure)) ?? suspects;
@@ -201,6 +212,7 @@ function pickStepToBlame(
   if (!blamed) return undefined;
 
   const { step, event } = blamed;
+  // Report how the whole step differs, if that is affordable, and otherwise how the rule differs.
   const { fields, missing, extra } =
     evidence.ifCheap?.(() => compareWholeStep(blamed, mixer.buildMixedNode(swapped))) ?? blamed;
   const cause = {
@@ -255,10 +267,12 @@ function isOnlyBookkeeping(difference: RuleDifference, reference: RuleNode): boo
 
   const referenceState = reference.init('A', ['B', 'C']);
   if (!firesAlike(difference)) return false;
-  return fields.every(
-    ({ name, theirs, ours }) =>
-      !(name in referenceState) || sameContent(sortIfNodeList(theirs), sortIfNodeList(ours)),
-  );
+  return fields.every(({ name, theirs: submittedValue, ours: referenceValue }) => {
+    const isAddedField = !(name in referenceState);
+    return (
+      isAddedField || sameContent(sortIfNodeList(submittedValue), sortIfNodeList(referenceValue))
+    );
+  });
 }
 
 const sortIfNodeList = (value: unknown) =>
@@ -328,7 +342,7 @@ function classifyMistake(mixer: RuleMixer, difference: RuleDifference) {
 
   let mistake: Mistake;
   if (!submittedRule) {
-    // A rule with another name may be meant to do the missing rule's job.
+    // Don't say that the rule is missing if a rule with another name may be meant to do its job.
     const hasSubstitute = listenersTo(event, submittedRules.rules).some(
       ({ name }) => !referenceRules.rules.some((each) => each.name === name),
     );
@@ -359,10 +373,13 @@ function classifyFiring(mixer: RuleMixer, difference: RuleDifference): Mistake {
   if ('error' in submittedResult) {
     // An action often throws because a condition has let the wrong event through.
     const firesWrongly = conditions.every(({ held }) => held) && !referenceResult.isFired;
-    return firesWrongly ? blameCondition(mixer, difference, conditions, true) : {};
+    return firesWrongly
+      ? blameCondition(mixer, difference, conditions, { doesSubmittedFire: true })
+      : {};
   }
   if (!firesAlike(difference)) {
-    return blameCondition(mixer, difference, conditions, submittedResult.isFired);
+    const doesSubmittedFire = submittedResult.isFired;
+    return blameCondition(mixer, difference, conditions, { doesSubmittedFire });
   }
 
   if (submittedResult.isLast === referenceResult.isLast) return {};
@@ -377,12 +394,15 @@ function blameCondition(
   mixer: RuleMixer,
   { rule, state, event }: RuleDifference,
   submittedConditions: readonly ConditionExplanation[],
-  doesSubmittedFire: boolean,
+  { doesSubmittedFire }: { readonly doesSubmittedFire: boolean },
 ): Mistake {
   const refusingConditions = doesSubmittedFire
     ? mixer.referenceRules.conditionsOf(rule, state, event)
     : submittedConditions;
+  // `held` is undefined if a condition throws, which stops the rule, too.
   const condition = refusingConditions.find(({ held }) => held !== true)?.name;
+
+  // If the student's rule has a condition of that name, it is wrong. Otherwise, the rule lacks it.
   const wrongConditions = submittedConditions.filter(({ name }) => name === condition);
   const lacksCondition = condition !== undefined && wrongConditions.length === 0;
 

@@ -2,6 +2,7 @@
 // the rule to blame. There are two methods. Swapping replaces the student's rules with the
 // reference rules until the run passes. The other method looks for the first step that violates a
 // requirement of the paper. Replays are slow, so they are charged to a budget of simulated steps.
+// To "meter" a node is to wrap it so that its steps are charged.
 
 import { blameByRequirements } from './blame-by-requirements.ts';
 import type { Cause, CauseBySwapping, BlameInput, FailsOnReplay } from './evidence.ts';
@@ -87,6 +88,7 @@ export function diagnoseWorstFailure(
     );
     const cause = swap.cause ? addRequirement(swap.cause, byRequirement, shortest) : byRequirement;
 
+    // Show a missed goal only until it repeats itself. Swapping may have cut the run there already.
     const truncated =
       swap.truncated ?? budget.runUnlessSpent(() => truncateStall(meteredNode, shortest, cause));
     const shown = truncated ?? shortest;
@@ -102,8 +104,9 @@ export function diagnoseWorstFailure(
 }
 
 /**
- * Adds the violated requirement to a cause found by swapping, if they are about the same thing. Of
- * two suspect rules, the rule that violates the requirement comes first.
+ * Adds the violated requirement (`line`) to a cause found by swapping, if they are about the same
+ * thing. Swapping may have found two suspects, a primary rule and an `alternative`. The suspect
+ * that violates the requirement then becomes the primary.
  */
 function addRequirement(
   bySwapping: CauseBySwapping,
@@ -114,11 +117,14 @@ function addRequirement(
   const { line, step, rule } = byRequirement;
   const { alternative, ...primary } = bySwapping;
   const isInPrimaryStep = primary.step === step;
+  const isInAlternativeStep = alternative?.step === step;
 
-  // If both suspects ran in the step that violates the requirement, the rule's name decides.
-  if (alternative?.step === step && (!isInPrimaryStep || alternative.rule === rule)) {
+  // The alternative is the violator if only it ran in that step. If both did, the name decides.
+  if (alternative && isInAlternativeStep && (!isInPrimaryStep || alternative.rule === rule)) {
     return { ...alternative, line, alternative: primary };
   }
+
+  // A requirement from another step is still relevant if it describes the failure itself.
   if (isInPrimaryStep || hasSameFacts(line, failure)) return { ...bySwapping, line };
   return bySwapping;
 }
@@ -180,8 +186,9 @@ function swapRules(
   budget.grant(budgetShares.causeInShortRun * maxSteps);
   if (canAffordReplays()) return searchWith([failsShrunkRun]) ?? {};
 
-  // Even the shrunk run is long. But swapping needs only the part before it repeats itself, and a
-  // replay with the right rule, which passes and so is soon over.
+  // Even the shrunk run is too long. So look for suspect rules only in the part before the run
+  // repeats itself. Each swap is still tested on the whole run, but that is cheap for the right
+  // swap: the run then passes, and is soon over.
   const truncated = budget.runOnSeparateBudget(() => {
     // The budget charges little for steps that it has seen, so this replay makes later ones cheap.
     if (shortest.violation) failsShrunkRun(node);
@@ -189,8 +196,9 @@ function swapRules(
   });
   if (!truncated) return {};
 
+  const isShrunk = shortest !== original;
+  const failsWholeRun = meterReplay(isShrunk ? failsShrunkRun : failsOriginalRun);
   // The student's node is known to fail, so it needs no replay.
-  const failsWholeRun = meterReplay(shortest === original ? failsOriginalRun : failsShrunkRun);
   const replays = [(candidate: RaftNode) => candidate === node || failsWholeRun(candidate)];
   const evidence = { ...truncated, replays };
   return {

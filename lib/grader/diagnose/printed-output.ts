@@ -3,6 +3,7 @@
 
 import { withStartOnDisk } from '../../chapter/start.ts';
 import { Run } from '../../cluster/run.ts';
+import type { Act } from '../../cluster/step.ts';
 import type { NodeEvent, NodeId, NodeState } from '../../node/contract.ts';
 import type { Diagnosis } from './diagnose.ts';
 import type { JsonNode } from '../sandbox/json-node.ts';
@@ -70,23 +71,44 @@ export function createPrintCapturer(node: JsonNode, printout: Printout): PrintCa
 
   const inFailure: PrintCapturer['inFailure'] = ({ shortest, cause }, extent) => {
     const { nodes, start, acts, violation } = shortest;
-    const failingStep = cause?.step ?? violation?.later.step ?? acts.length;
 
+    // `run` stays undefined if the nodes throw as they start.
     let run: Run | undefined;
     const linesAtStart = capture(() => {
       run = new Run(withStartOnDisk(start, node), { nodes });
     });
 
-    let output: string[] = [];
-    for (const act of acts) {
-      const step = (run?.steps ?? 0) + 1;
-      if (extent === 'run' && output.length >= maxLines) break;
-      if (extent === 'step' && step > failingStep && output.length > 0) break;
+    const nextStep = () => (run?.steps ?? 0) + 1;
+    const playAct = (act: Act): string[] => {
+      const step = nextStep();
+      return capture(() => run?.attempt(act)).map((line) => `step ${step}, ${line}`);
+    };
 
-      const lines = capture(() => run?.attempt(act));
-      if (extent === 'step' && lines.length > 0) output = [];
-      output.push(...lines.map((line) => `step ${step}, ${line}`));
-    }
+    const captureWholeRun = (): string[] => {
+      const output: string[] = [];
+      for (const act of acts) {
+        if (output.length >= maxLines) break;
+        output.push(...playAct(act));
+      }
+      return output;
+    };
+
+    const captureFailingStep = (): string[] => {
+      // Prefer the blamed step to the step in which the run fails: a violation, or else its end.
+      const finalStep = violation?.later.step ?? acts.length;
+      const failingStep = cause?.step ?? finalStep;
+
+      // Keep the latest output, and go past the failing step only while there is none.
+      let latestOutput: string[] = [];
+      for (const act of acts) {
+        if (nextStep() > failingStep && latestOutput.length > 0) break;
+        const lines = playAct(act);
+        if (lines.length > 0) latestOutput = lines;
+      }
+      return latestOutput;
+    };
+
+    const output = extent === 'run' ? captureWholeRun() : captureFailingStep();
     return output.length > 0 ? output.slice(0, maxLines) : linesAtStart;
   };
 

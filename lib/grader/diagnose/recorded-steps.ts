@@ -23,13 +23,15 @@ export interface RecordedStep extends Step {
 
 /** Replays a run up to its end, or its first exception. */
 export function recordSteps(node: RaftNode, { nodes, start, acts }: Schedule): RecordedStep[] {
+  // A run's steps don't keep the effects as they were returned. So the node's wrapper leaves them
+  // here, and the listener below, which is called right after each step, picks them up.
   let returned: RecordedStep['returned'];
   const recordingNode: RaftNode = {
     init: (...args) => node.init(...args),
     step(state, event) {
       const result = node.step(state, event);
-      // If a program answered with null, `effects` is a list anyway, because users of the API rely
-      // on that. A flag preserves the original answer.
+      // If a program answers with `effects: null`, its adapter substitutes a list and sets this
+      // flag.
       returned = 'hadNullEffects' in result ? null : result.effects;
       return result;
     },
@@ -61,10 +63,14 @@ export function findReceiptOfReply(steps: readonly RecordedStep[], request: Reco
 
 /** Returns the numbers of at most two steps that may be at fault, the likelier step first. */
 export function findSuspectSteps(failure: Failure, cause: Cause | undefined): number[] {
+  // Without a cause, suspect the step that completes the violation. A missed goal has no such step.
   if (!cause) return failure.kind === 'miss' ? [] : [failure.violation.later.step];
+
+  // The diagnosis has found the very code that is wrong, so there is no second suspect.
   if (cause.isInSubmission) return [cause.step];
 
-  // An exception need not follow from the requirement that was violated before it.
+  // 'line' means that the cause is only the first step to violate a requirement of the paper. An
+  // exception need not follow from that, so the step that throws is a suspect, too.
   if (cause.foundBy === 'line' && failure.kind === 'throw') {
     return [cause.step, failure.violation.later.step];
   }
@@ -85,6 +91,7 @@ export function findKeySteps(
 ): number[] {
   if (cause || failure.kind !== 'miss') return findSuspectSteps(failure, cause);
 
+  // The last fact about a standstill is the first delivery of the request that repeats.
   const firstRepeatedStep = failure.standstill?.facts.at(-1)?.step;
   const request = steps.find(({ number }) => number === firstRepeatedStep);
   if (!request) return [];

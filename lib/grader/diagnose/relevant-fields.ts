@@ -42,12 +42,15 @@ function listFieldsReadByAction(
   state: NodeState,
   event: NodeEvent,
 ) {
+  // The student may have added a rule that the reference doesn't have.
   if (!hasPart(reference, { rule })) return [];
 
   const reads = new Map<string, unknown>();
+  // `then` is a rule's action, and `me` its state. `watched` records each field that is read.
+  const noPrefix = '';
   const watchedNode = reference.edited(rule, (each) => ({
     ...each,
-    then: (me, ...rest) => each.then(watched(me, '', reads), ...rest),
+    then: (me, ...rest) => each.then(watched(me, noPrefix, reads), ...rest),
   }));
 
   try {

@@ -56,6 +56,7 @@ export class RuleMixer {
 
     // Insert each missing rule right after the rule that precedes it in the reference.
     this.order = [...new Set(submittedRules.rules.map(({ name }) => name))];
+    // Starting at -1 puts the reference's first rule, if it is missing, at the front.
     let previousPosition = -1;
     for (const { name } of referenceRules.rules) {
       if (!this.order.includes(name)) this.order.splice(previousPosition + 1, 0, name);
@@ -122,6 +123,8 @@ export class RuleMixer {
         effects: [...effects.filter(isWrite), ...effects.filter((each) => !isWrite(each))],
       };
     };
+
+    // The new mixer treats this blend as its reference rules.
     const partlySwapped = { ...this.referenceRules, stepBy };
     return new RuleMixer(this.reference, partlySwapped, this.submittedNode, this.submittedRules);
   }
@@ -181,6 +184,7 @@ function runRule(rules: ByRule, rule: string, state: NodeState, event: NodeEvent
 
   try {
     const result = rules.stepBy(rule, state, event);
+    // `fired` also lists a rule that a condition has `refused`, which did not fire.
     const isFired = result.fired?.some(({ refused }) => refused === undefined) ?? false;
     return { ...result, isFired, isLast: isFired && listener.last };
   } catch (error) {
@@ -198,9 +202,11 @@ function compareResults(
   before: NodeState,
 ): Pick<CauseBySwapping, 'fields' | 'missing' | 'extra'> | undefined {
   if ('error' in actual) {
+    // If both rules throw, they are equivalent. If only the student's does, no parts can be listed.
     return 'error' in expected ? undefined : { fields: [], missing: [], extra: [] };
   }
 
+  // Identical states need no comparison, as when neither rule changes anything.
   const names =
     actual.state === expected.state ? [] : listDifferingFields(expected.state, actual.state);
   const [missing, extra] = compareEffects(expected.effects, actual.effects);

@@ -53,13 +53,15 @@ export function findStall(
 
     const { step, request, reply } = first;
     const answer = reply ? `replies with ${abbreviateMessage(reply)}` : 'sends nothing back';
-    // After a lost reply, the two nodes disagree about what has happened, so a lost reply is
-    // preferred to a lost request.
-    const losses = [...listLosses(steps, step, request), ...listLosses(steps, step, reply)];
+    // Mention at most one lost message. A lost reply matters more than a lost request, because the
+    // two nodes then disagree about what has happened.
+    const lostRequest = listLosses(steps, step, request).at(-1);
+    const lostReply = listLosses(steps, step, reply).at(-1);
+    const loss = lostReply ?? lostRequest;
     return {
       says: `From step ${step} on, ${to} receives ${request.type} from ${from} ${repeats.length} times, but ${stuck[0]}.`,
       facts: [
-        ...losses.slice(-1),
+        ...(loss ? [loss] : []),
         { step, says: `${to} receives ${abbreviateMessage(request)}, and ${answer}` },
       ],
       stuck,
@@ -93,6 +95,7 @@ function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair
 
     const hasLeader = connectedNodes.flatMap(lateStatesOf).some(isLeader);
     if (!hasLeader) {
+      // The election is stuck: pair this node with each peer that could vote for it.
       // A voter with a more up-to-date log is right to refuse.
       const voters = peers.filter((to) => isUpToDate(finalState, cluster.stateOf(to)));
       for (const to of voters) {
@@ -101,6 +104,7 @@ function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair
       continue;
     }
 
+    // There is a leader, so replication may be stuck. Only a steady leader can show that.
     const states = lateStatesOf(from);
     const leadsThroughout = states.every(
       (state) => isLeader(state) && termOf(state) === termOf(finalState),
@@ -117,8 +121,8 @@ function listStuckPairs(cluster: Cluster, lateSteps: readonly Step[]): StuckPair
 }
 
 /**
- * Says that a candidate isn't elected. Names its voters where that matters, because no message
- * shows them.
+ * Says that a candidate isn't elected. No message shows whose votes it needs, so the voters are
+ * named if it has enough votes anyway, or if the cluster's members can change.
  */
 function describeUnelected(state: NodeState, lateSteps: readonly Step[]): string {
   const { id } = state;
@@ -169,6 +173,7 @@ function describeStuckIndexes(
   if (!leader || !follower) return [];
 
   const clauses: string[] = [];
+  // Adds a clause if the index that `read` returns stays at one value below `target`.
   const addIfStuck = (
     states: readonly NodeState[],
     name: string,

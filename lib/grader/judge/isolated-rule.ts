@@ -30,6 +30,7 @@ export function isolateRule(
 ): RaftNode {
   const referenceRules = guardRules(reference);
   const submittedRule = submittedRules.rules.find(({ name }) => name === isolated);
+  // The student's declaration of the rule decides which events it gets.
   const rules = referenceRules.rules
     .map((rule) => (rule.name === isolated ? submittedRule : rule))
     .filter((rule) => rule !== undefined);
@@ -80,7 +81,10 @@ function checkCounter(name: string, value: unknown): void {
   }
 }
 
-/** Returns a `step` that passes an event to each listening rule, until a `last` rule has fired. */
+/**
+ * Returns a `step` that passes an event to each rule that listens to it. `stepBy` runs one rule by
+ * its name. Once a rule that is marked `last` has fired, later rules don't see the event.
+ */
 function createStep(rules: ByRule['rules'], stepBy: ByRule['stepBy']): RaftNode['step'] {
   return (before, event) => {
     let state = before;
@@ -93,7 +97,10 @@ function createStep(rules: ByRule['rules'], stepBy: ByRule['stepBy']): RaftNode[
       state = result.state;
       effects.push(...result.effects);
       fired.push(...outcomes);
-      if (last && outcomes.some(({ refused }) => refused === undefined)) break;
+
+      // `refused` names the condition that kept a rule from firing.
+      const hasFired = outcomes.some(({ refused }) => refused === undefined);
+      if (last && hasFired) break;
     }
     return { state, effects, fired };
   };

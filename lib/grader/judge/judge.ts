@@ -2,6 +2,7 @@
 // clusters miss (such as electing a leader in time), and which checks they break (such as Election
 // Safety). Along the way, the node is validated against the contract for its states and effects. It
 // may also hit a limit on time or memory. After a "final" limit, it no longer answers at all.
+// A plan is the script and the seed of one run. A gap is a rule that is still a `todo`.
 
 import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { Assignment } from '../../chapter/assignment.ts';
@@ -95,7 +96,7 @@ class Judge {
     const postponed = this.playMainRuns();
     node.checkNamesAfterRuns(results.missed.size > 0 || results.unsafe !== undefined);
 
-    // These findings are fixed before the postponed runs, which must not change them.
+    // The postponed runs may use up the node's limits, so the following findings are taken first.
     const canGoOn = this.keepsContract() && !node.limit?.isFinal;
     const isFullGrading = !this.options.plans;
     const noProgress = canGoOn && isFullGrading ? this.findLivenessFailure() : undefined;
@@ -105,15 +106,17 @@ class Judge {
       ...(noProgress && { noProgress }),
     };
 
-    const hadHitLimit = node.limit !== undefined;
+    const hadHitLimitEarlier = node.limit !== undefined;
     if (canGoOn) {
       for (const [position, plan] of postponed) this.playIfNeeded(plan, position);
     }
     this.options.precheck?.end();
 
     // A node that has used up its limits is not known to be safe, or else an endless loop could
-    // evade the remaining checks. It is excused if it hit no limit before the postponed runs.
-    const exhausted = hadHitLimit && node.limit?.isFinal ? node.limit.message : undefined;
+    // evade the remaining checks. But a node that hit its first limit in the postponed runs is
+    // excused: those were then only stress runs, with more load than it is required to handle.
+    const isExhausted = hadHitLimitEarlier && node.limit?.isFinal;
+    const exhausted = isExhausted ? node.limit?.message : undefined;
     return { ...results.verdict, ...findings, ...(exhausted && { exhausted }) };
   }
 
@@ -124,6 +127,8 @@ class Judge {
     const postponed = new Map<number, Plan>();
     for (const [position, plan] of this.plans.entries()) {
       const { isLast, afterLimit } = runPolicies[plan.kind];
+      // Stress runs always wait. Some other runs wait once the node has hit a limit, so that they
+      // can't use up what the runs for the goals need.
       const mustWait = isLast || (this.node.limit && afterLimit === 'postponed');
       if (mustWait) postponed.set(position, plan);
       else if (this.keepsContract()) this.playIfNeeded(plan, position);
@@ -141,15 +146,17 @@ class Judge {
     const hasOpenGoal = plan.goal && !results.missed.has(plan.goal);
     if (checks.length === 0 && !hasOpenGoal) return;
 
+    // If only some plans were picked, `place` is the position among all of the rubric's plans.
     const isAlreadyPassed = precheck?.advanceAndMaySkip(plan.place ?? position);
-    if (isAlreadyPassed && (runPolicies[plan.kind].isLast || this.isInspected())) {
+    if (isAlreadyPassed && !this.isNeededForInspection(plan)) {
       results.countComplete(plan);
       return;
     }
 
     beforeRun?.();
     const startMs = performance.now();
-    const maxThrows = results.throws < throwLimits.throwsInAll ? this.maxThrowsPerRun() : 1;
+    const hasThrownTooOften = results.throws >= throwLimits.throwsInAll;
+    const maxThrows = hasThrownTooOften ? 1 : this.maxThrowsPerRun();
     const outcome = this.lookahead.play(plan, node, this.assignment.rubric, { checks, maxThrows });
     results.add(plan, outcome, performance.now() - startMs, node.limitMessages);
     if (node.broken !== undefined) this.breach ??= buildPlayedSchedule(plan, outcome);
@@ -161,6 +168,7 @@ class Judge {
     return this.allChecks.filter((check) => !this.results.broken.has(check));
   }
 
+  /** Checks that the node also makes progress in random runs, which it can't have memorized. */
   private findLivenessFailure(): LivenessFailure | undefined {
     const { node } = this;
     const hadHitLimit = node.limit !== undefined;
@@ -180,12 +188,14 @@ class Judge {
     return { contract: broken, ...(breach && { breach }) };
   }
 
+  /** A gap counts like a breach here: after either, the node can't be judged. */
   private keepsContract(): boolean {
     return this.node.broken === undefined && this.node.gap === undefined;
   }
 
   /**
-   * Whether many runs were stopped for too many messages, and a goal that `safety` needs is missed.
+   * Whether to give up checking a node whose runs are often stopped for too many messages, which is
+   * slow. It must also have missed a goal in `rubric.idea`, on which the points for safety depend.
    */
   private keepsFlooding(): boolean {
     const { floods, missed } = this.results;
@@ -200,11 +210,13 @@ class Judge {
   }
 
   /**
-   * The first runs also show which messages a node sends, and whether its states are plain data.
-   * They can't be skipped until this inspection is over.
+   * The first runs also inspect the node, so they are played even if they are known to pass. They
+   * show which messages it sends, and a sandboxed node checks in its first ("careful") steps that
+   * its states are plain data. The stress runs at the end are no part of this inspection.
    */
-  private isInspected(): boolean {
-    const { submitted } = this;
-    return this.node.hasSentAll && !(submitted instanceof JsonNode && submitted.isCareful);
+  private isNeededForInspection({ kind }: Plan): boolean {
+    if (runPolicies[kind].isLast) return false;
+    if (!this.node.hasSentAll) return true;
+    return this.submitted instanceof JsonNode && this.submitted.isCareful;
   }
 }

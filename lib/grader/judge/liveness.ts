@@ -25,8 +25,8 @@ const attempts = 4;
 /**
  * No other run lists its nodes in this order, so a node that has memorized the states of the other
  * runs knows no state with these peers. Other names would be unfair to a node that turns a letter
- * into an index. There are five nodes, as in the goals that `safety` requires, so that a quorum
- * that is too strict only in larger clusters doesn't count as stopping.
+ * into an index. There are five nodes, as in the goals on which the points for safety depend. More
+ * nodes would fail a node whose quorum is too strict only in larger clusters.
  */
 const nodes = firstNodeIds(5).toReversed();
 
@@ -41,7 +41,7 @@ type Task = (run: Run) => void;
 
 /**
  * Returns a failure unless the node's clusters elect leaders and commit commands in runs drawn from
- * the seed.
+ * the seed. The failure is "total" if the node does next to nothing, which costs more points.
  */
 export function checkLiveness(
   node: RaftNode,
@@ -51,13 +51,14 @@ export function checkLiveness(
 ): LivenessFailure | undefined {
   const random = randomFrom(seed);
   const runSeeds = Array.from({ length: attempts }, () => random.between(1000, 1_000_000));
-  const nodesThatHaveLed = new Set<RaftNode>();
+  // Whether a cluster of the submitted node has had a leader in any attempt so far.
+  let hasEverLed = false;
 
   // Returns what went wrong in the last attempt, or undefined as soon as an attempt succeeds.
   const attemptTask = (candidate: RaftNode, task: Task): string | undefined => {
     const trial = createTrial((run) => {
       run.listen(({ after }) => {
-        if (after?.role === 'leader') nodesThatHaveLed.add(candidate);
+        if (after?.role === 'leader' && candidate === node) hasEverLed = true;
       });
       task(run);
     });
@@ -67,6 +68,8 @@ export function checkLiveness(
       const plan: Plan = { kind: 'fixed', script: trial, goal: trial, seed: runSeed };
       const { stopped, threw } = playPlan(plan, candidate, rubric, { checks: [], maxThrows });
       if (!stopped) return undefined;
+
+      // `stopped` is the error that ended the run: a missed deadline, or a reason to abandon it.
       const isDueToThrow = threw && !(stopped instanceof MissedGoalError);
       problem = isDueToThrow ? 'a node fails in a step' : stopped.message;
     }
@@ -87,10 +90,11 @@ export function checkLiveness(
   for (const task of tasks) {
     const problem = findProblem(task);
     if (problem === undefined) continue;
-    if (!nodesThatHaveLed.has(node)) return describeFailure(problem, { isTotal: true });
+    if (!hasEverLed) return describeFailure(problem, { isTotal: true });
 
-    // A node that sorts its peers, as nodes with membership do, may have memorized a first election
-    // despite the reversed order. But it can't have memorized a random command.
+    // The node has led, but that election may be memorized: a node that sorts its peers, as nodes
+    // with membership do, undoes the reversed order. It can't have memorized a random command, so
+    // the failure is total after all if it can't append one.
     if (takesCommands && task === replaceLeaders) {
       const appendProblem = findProblem(appendCommand);
       if (appendProblem) return describeFailure(appendProblem, { isTotal: true });
@@ -100,6 +104,7 @@ export function checkLiveness(
   return undefined;
 }
 
+/** Wraps a task as a script that can be played. Its title and other texts are left empty. */
 function createTrial(play: Task): Trial {
   return {
     name: 'at-work',
@@ -159,7 +164,8 @@ function requestUntil(
 
   const withinMs = 2 * leaderWithinMs;
   for (let waitedMs = 0; waitedMs < withinMs; waitedMs += pauseMs) {
-    run.request(leadersIn(run)[0] ?? run.random.pick(run.cluster.nodes), command);
+    const [leader] = leadersIn(run);
+    run.request(leader ?? run.random.pick(run.cluster.nodes), command);
     if (waitFor(run, pauseMs, () => hasSucceeded)) return;
   }
   missGoal(`no node ${expectedAction} in ${withinMs} ms without faults`);

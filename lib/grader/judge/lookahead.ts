@@ -1,12 +1,13 @@
 // Saves time when a grading has several stages that share runs: the capstone's milestones, or a
 // smoke test and the full grading. While a run is played for one stage, it is also checked against
 // the properties and the contract of each later stage that has a "twin" of that run. The later
-// stage may then skip the twin (precheck.ts).
+// stage may then skip the twin (precheck.ts). A plan is the script and the seed of a run, and the
+// contract says what a node's states and effects must look like.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Rubric } from '../../chapter/rubric.ts';
 import type { Property } from '../../checks/property.ts';
-import type { NodeState, RaftNode, StepResult } from '../../node/contract.ts';
+import type { RaftNode } from '../../node/contract.ts';
 import type { Abilities } from '../../trials/trial.ts';
 import { ValidatingNode } from '../contract/contract.ts';
 import type { Plan } from './plans.ts';
@@ -70,9 +71,12 @@ export class Lookahead {
       .filter((twin) => twin !== undefined);
     if (twins.length === 0) return playPlan(plan, node, rubric, options);
 
+    // Each twin's stage adds one wrapper, which sees the node's answers and passes them on.
     let observedNode: RaftNode = node;
     for (const { stage } of twins) observedNode = stage.contract.observe(observedNode);
 
+    // Only the abilities that the script reads can change the run, so those are recorded. A script
+    // that never asks whether nodes restart, for example, plays the same with and without a disk.
     const abilities = plan.abilities ?? rubric.abilities;
     const readAbilities = new Set<keyof Abilities>();
     const outcome = playPlan(
@@ -84,8 +88,7 @@ export class Lookahead {
     if (!hasEndedCleanly(plan, outcome) || !node.isFaultless) return outcome;
 
     for (const twin of twins) {
-      // Only the abilities that the script reads can change the run. For example, a script that
-      // never asks whether nodes restart plays the same run with and without a disk.
+      // The twin has passed only if it would have been the same run.
       const isSameRun = [...readAbilities].every(
         (name) => abilities[name] === twin.abilities[name],
       );
@@ -128,42 +131,40 @@ function trackReads(abilities: Abilities, reads: Set<keyof Abilities>): Abilitie
  */
 class ContractObserver {
   private readonly validator: ValidatingNode;
-  private answer!: StepResult<NodeState>;
-  private hasThrown = false;
+  private hasFoundBreach = false;
 
   constructor(assignment: Assignment) {
-    // The validator wraps a stand-in that repeats the latest answer, so the node runs only once.
-    const echo = { init: () => this.answer.state, step: () => this.answer };
-    this.validator = new ValidatingNode(echo, assignment);
+    // The validator is only handed finished answers, so the node that it wraps never runs.
+    this.validator = new ValidatingNode(assignment.node, assignment);
   }
 
   get isKept(): boolean {
-    return !this.hasThrown && this.validator.isFaultless;
+    return !this.hasFoundBreach && this.validator.isFaultless;
   }
 
   /** Returns a node that behaves like `node`, and shows each of its answers to this observer. */
   observe(node: RaftNode): RaftNode {
-    const { validator } = this;
     return {
       init: (...args) => {
         const state = node.init(...args);
-        this.checkAnswer({ state, effects: [] }, () => validator.init(...args));
+        this.noteBreach(() => this.validator.validateInit(args, state));
         return state;
       },
       step: (state, event) => {
         const answer = node.step(state, event);
-        this.checkAnswer(answer, () => validator.step(state, event));
+        this.noteBreach(() => this.validator.validateStep(state, event, answer));
         return answer;
       },
     };
   }
 
-  private checkAnswer(answer: StepResult<NodeState>, validate: () => unknown): void {
-    this.answer = answer;
+  /** Runs a validation, which throws at a breach. After a breach, nothing more is validated. */
+  private noteBreach(validate: () => void): void {
+    if (this.hasFoundBreach) return;
     try {
-      if (!this.hasThrown) validate();
+      validate();
     } catch {
-      this.hasThrown = true;
+      this.hasFoundBreach = true;
     }
   }
 }

@@ -16,7 +16,10 @@ import { isStartPersistent, withStartOnDisk } from '../../chapter/start.ts';
 import type { Schedule } from '../../search/shorten.ts';
 import type { Abilities, ShortRun, Trial } from '../../trials/trial.ts';
 
-/** run-policies.ts says what counts in each kind of run. */
+/**
+ * run-policies.ts says what counts in each kind of run. A goal is something that the cluster must
+ * get done in time, such as electing a leader.
+ */
 export type RunKind =
   /** One of the small cases of committing, voting, and repair, which are all enumerated. */
   | 'small'
@@ -37,7 +40,7 @@ export interface Plan {
   readonly kind: RunKind;
   readonly script: ShortRun;
   readonly seed: number;
-  /** What the script may ask of the nodes, if less than the rubric says. */
+  /** What the script may ask of the nodes, such as to restart. The default is the rubric's. */
   readonly abilities?: Abilities;
   /** What is on the disks at the start. */
   readonly start?: Start;
@@ -55,6 +58,7 @@ export function planRuns(assignment: Assignment, seed: number): Plan[] {
   const plans = planDirectRuns(assignment, seed);
   for (const included of assignment.includes ?? []) {
     for (const includedPlan of planRuns(included, seed)) {
+      // A plan that has no abilities of its own keeps those of the assignment that it comes from.
       const plan = { abilities: included.rubric.abilities, ...includedPlan };
       const isKnown = plans.some((other) => isSameRun(plan, other, assignment.rubric.abilities));
       if (!isKnown) plans.push(plan);
@@ -74,7 +78,8 @@ function isSameRun(first: Plan, second: Plan, defaultAbilities: Abilities): bool
   if (script !== second.script || seed !== second.seed || goal !== second.goal) return false;
   if (script.ignoresAbilities) return true;
 
-  // `repairs` only affects what a goal demands, so it can't distinguish runs without a goal.
+  // The ability `repairs` (nodes catch up after any fault) affects only what a goal demands.
+  // Without a goal, it gets the same value on both sides, so that the comparison ignores it.
   const relevantAbilitiesOf = (plan: Plan) => {
     const abilities = plan.abilities ?? defaultAbilities;
     return goal ? abilities : { ...abilities, repairs: true };
@@ -88,6 +93,7 @@ function planDirectRuns(assignment: Assignment, seed: number): Plan[] {
   // All scripts share one drawn seed, so that adding a script doesn't change the runs of the
   // others.
   const drawnSeed = randomFrom(seed).between(1000, 1_000_000);
+  // Heavy runs find many of the same mistakes, so beside them, a script may ask for fewer runs.
   const runCountOf = ({ runs, runsBesideHeavy }: ShortRun) =>
     heavyRuns.length > 0 ? (runsBesideHeavy ?? runs) : runs;
 
@@ -114,9 +120,10 @@ function planDirectRuns(assignment: Assignment, seed: number): Plan[] {
  */
 const scenarioPlanCache = new WeakMap<Chapter, Map<Scenario, Plan>>();
 
-/** Lists plans that replay the acts of the lessons' scenarios. */
+/** Lists plans that replay the acts (such as deliveries and timeouts) of the lessons' scenarios. */
 function planScenarios(assignment: Assignment): readonly Plan[] {
   const isUsable = ({ variant, start, outcome }: Scenario) => {
+    // Leave out the scenarios that show a variant of the protocol, or that end in a violation.
     if (variant !== undefined || outcome.violates) return false;
     if (!start) return true;
     // A student's node can be put into a given state only by restarting it from a disk.
@@ -138,6 +145,7 @@ function planScenarios(assignment: Assignment): readonly Plan[] {
 
 function planScenario(chapter: Chapter, scenario: Scenario): Plan {
   const { name, nodes, start } = scenario;
+  // A scenario with a `start` begins in a given state, into which the nodes restart from disk.
   const preparation = start ? timeOutAllNodes(chapter.node, scenario) : [];
   const acts = [...preparation, ...recordScenario(chapter, scenario).run.acts];
   return planReplay(name, { nodes, acts, ...(start && { start }) });

@@ -78,8 +78,8 @@ export const selectChecksForPlan = ({ kind }: Plan, checks: readonly Check[]): r
   runPolicies[kind].checks === 'all' ? checks : checks.filter(isAboutSafety);
 
 /**
- * Whether a run adds nothing to a verdict, apart from its broken checks. A small case must be
- * complete, because a verdict counts the complete small cases.
+ * Whether a run adds nothing to a verdict, apart from its broken checks. More is asked of a `small`
+ * run, which sets up one enumerated case: it must reach its end, because a verdict counts those.
  */
 export const hasEndedCleanly = ({ kind }: Plan, outcome: RunOutcome): boolean =>
   kind === 'small' ? outcome.isComplete : !outcome.threw && !outcome.stopped && !outcome.unread;
@@ -103,13 +103,16 @@ function playMonitored(
     monitor.begin(run, options.alsoWatched);
 
     run.listen(({ error }) => {
+      // A run reports a node's exception as a violation of the pseudo-property `nodeError`.
       const { violation } = run;
       if (violation?.property === nodeError && error !== undefined) {
         throws.push({ violation, error });
       }
 
-      // Scripts stop as soon as `run.violation` is set. An exception only undoes its step, so it is
-      // cleared. A violation of safety ends the run, unless there is a goal to reach.
+      // Scripts stop as soon as `run.violation` is set, so overwriting it decides whether the run
+      // goes on. It goes on after an exception, which only undoes its step. It ends at a violation
+      // of safety, unless there is a goal to reach. (The monitor has already seen this step,
+      // because its listener was added first.)
       run.violation = goal ? undefined : monitor.unsafe;
 
       if (error !== undefined && throws.length >= options.maxThrows) {
@@ -124,15 +127,17 @@ function playMonitored(
   } catch (error) {
     // A missed deadline counts only in a run with a goal, and not after damage that the protocol
     // itself allows.
-    const isExcused = error instanceof MissedGoalError && (monitor.isExcused || !goal);
-    if (!isExcused) stopped = error instanceof Error ? error : new Error(String(error));
+    const deadlinesCount = goal !== undefined && !monitor.isExcused;
+    const isIgnored = error instanceof MissedGoalError && !deadlinesCount;
+    if (!isIgnored) stopped = error instanceof Error ? error : new Error(String(error));
   }
 
   const [threw] = throws;
   return {
     acts,
     broken: monitor.broken,
-    held: monitor.unsafe || monitor.isExcused ? new Set() : monitor.held,
+    // If checking ended early, no property is known to have held up to the last step.
+    held: monitor.hasStopped ? new Set() : monitor.held,
     throws: throws.length,
     isComplete,
     ...(monitor.unread && { unread: monitor.unread }),
@@ -155,6 +160,7 @@ class RunMonitor {
   isExcused = false;
   /** The first safety check that threw on a node's state. */
   unread: Check | undefined;
+  /** The step that first violated `rubric.tolerates`, or Infinity if none has. */
   private firstToleratedStep = Infinity;
   private readonly checks: readonly Check[];
   private readonly rubric: Rubric;
@@ -162,6 +168,11 @@ class RunMonitor {
   constructor(checks: readonly Check[], rubric: Rubric) {
     this.checks = checks;
     this.rubric = rubric;
+  }
+
+  /** Checking stops at the first violation of safety, whether or not it is excused. */
+  get hasStopped(): boolean {
+    return this.unsafe !== undefined || this.isExcused;
   }
 
   begin(run: Run, alsoWatched: readonly Property[] = []): void {
@@ -172,39 +183,38 @@ class RunMonitor {
       ...alsoWatched,
     ]);
 
-    const check = createChecker(
-      [...this.held],
-      (violation, property) => {
-        this.held.delete(property);
-        if (property === tolerates) {
-          this.firstToleratedStep = Math.min(this.firstToleratedStep, run.steps);
-        }
-        for (const each of this.checks) {
-          if (each.property === property) this.recordViolation(each, violation);
-        }
-      },
-      (_error, property) => {
-        this.held.delete(property);
-        this.unread ??= this.checks.find(
-          (each) => each.property === property && isAboutSafety(each),
-        );
-      },
-    );
+    const onViolation = (violation: Violation, property: Property) => {
+      this.held.delete(property);
+      if (property === tolerates) {
+        this.firstToleratedStep = Math.min(this.firstToleratedStep, run.steps);
+      }
+      for (const check of this.checks) {
+        if (check.property === property) this.recordViolation(check, violation);
+      }
+    };
+    const onPropertyThrows = (_error: unknown, property: Property) => {
+      this.held.delete(property);
+      this.unread ??= this.checks.find(
+        (check) => check.property === property && isAboutSafety(check),
+      );
+    };
+    const checkStep = createChecker([...this.held], onViolation, onPropertyThrows);
 
-    for (const node of run.cluster.nodes) check({ step: 0, node, state: run.stateOf(node) });
+    for (const node of run.cluster.nodes) checkStep({ step: 0, node, state: run.stateOf(node) });
     run.listen((step) => {
-      if (this.unsafe || this.isExcused) return;
+      if (this.hasStopped) return;
       if (step.error !== undefined) return;
       const nodeStep = nodeStepOf(run.steps, step, run.cluster);
-      if (nodeStep) check(nodeStep);
+      if (nodeStep) checkStep(nodeStep);
     });
   }
 
   private recordViolation(check: Check, violation: Violation): void {
-    if (this.unsafe || this.isExcused) return;
+    if (this.hasStopped) return;
     if (this.broken.has(check)) return;
 
     if (isAboutSafety(check)) {
+      // `later` is the step that completes the violation.
       this.isExcused = violation.later.step > this.firstToleratedStep;
       if (this.isExcused) return;
       this.unsafe = violation;

@@ -73,8 +73,9 @@ export class Precheck {
   }
 
   /**
-   * Whether the node must be judged again without skipping. A skipped run might have used up a
-   * limit, or shown a field whose absence the verdict reports as a breach of the contract.
+   * Whether the node must be judged again without skipping, for one of two reasons. If it is near a
+   * limit, the skipped runs might have pushed it over. And if the verdict says that it breaks the
+   * `contract`, for example by never sending some field, a skipped run might have had that field.
    */
   mayHaveChangedVerdict({ contract }: Verdict): boolean {
     return this.hasAllowedSkip && (this.isNearLimit || contract !== undefined);
@@ -121,11 +122,14 @@ export class Precheck {
       if (this.isClean(position)) continue;
 
       const outcome = lookahead.play(plan, node, rubric, { checks, maxThrows: 1 });
-      // A node can also fail while a check probes it, which the run's outcome doesn't show.
-      if (node.broken !== undefined || node.gap !== undefined || node.limit) return;
+      // Leave the rest to the judge once the node has broken the contract, or reached a todo or a
+      // limit. That can also happen while a check probes the node, which the outcome doesn't show.
+      const hasNodeFailed = node.broken !== undefined || node.gap !== undefined || node.limit;
+      if (hasNodeFailed) return;
 
       Atomics.store(this.cells, cell.percentUsed, Math.ceil(100 * this.shareUsed()));
-      if (outcome.broken.size === 0 && node.isFaultless && hasEndedCleanly(plan, outcome)) {
+      const hasPassedChecks = outcome.broken.size === 0;
+      if (hasPassedChecks && node.isFaultless && hasEndedCleanly(plan, outcome)) {
         this.markClean(position);
       }
     }

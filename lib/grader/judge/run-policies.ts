@@ -8,8 +8,10 @@ interface RunPolicy {
   /** The checks that watch the run. */
   readonly checks: 'all' | 'safety';
   /**
-   * What happens if a step throws or hits a limit. Only 'charged' costs points, for such a step or
-   * for a flood. With 'ignored', the run goes on.
+   * What happens if a step throws or hits a limit:
+   * - 'charged': it costs points, and so does a flood.
+   * - 'ignored': it costs nothing, and the run goes on.
+   * - 'ends the run': it costs nothing, and the run stops.
    */
   readonly failedStep: 'charged' | 'ignored' | 'ends the run';
   /**
@@ -24,6 +26,10 @@ interface RunPolicy {
   readonly isLast: boolean;
 }
 
+/**
+ * `small` runs enumerate small cases, `fixed` and `further` runs are the same for everybody,
+ * `drawn` runs depend on the grading's seed, and `heavy` runs have more load than is required.
+ */
 export const runPolicies: Readonly<Record<RunKind, RunPolicy>> = {
   small: { checks: 'safety', failedStep: 'ends the run', afterLimit: 'postponed', isLast: false },
   fixed: { checks: 'all', failedStep: 'charged', afterLimit: 'played', isLast: false },

@@ -1,7 +1,7 @@
 // A smoke test gives a student a quick first answer while the full grading takes its time. It plays
-// only the small cases and the shortest other runs, and stops at the first failure. These runs are
-// part of the full grading, so a node that fails here fails there, too. Most mistakes show up in
-// them, but they are not enough to compute points.
+// only the "small" runs, which enumerate tiny cases, and the shortest "fixed" runs, which are the
+// same for everybody. It stops at the first failure. These runs are part of the full grading, so a
+// node that fails here fails there, too. Most mistakes show up in them, but they give no points.
 
 import type { Assignment } from '../../chapter/assignment.ts';
 import type { Verdict } from './verdict.ts';

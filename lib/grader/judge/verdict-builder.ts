@@ -24,8 +24,9 @@ export class VerdictBuilder {
   floods = 0;
   /** For each script of small cases, the number of runs that got to their end. */
   private readonly covered = new Map<ShortRun, number>();
+  /** The time spent on each goal's runs. The key `undefined` stands for runs without a goal. */
   private readonly milliseconds = new Map<Trial | undefined, number>();
-  /** The charged runs in which a step failed, or which had no goal and could not go on. */
+  /** Charged failures: a step threw or hit a limit, or a run without a goal stopped. */
   private readonly charged: Failure[] = [];
   /** The first safety check that threw on a node's state. */
   private unread: Check | undefined;
@@ -41,13 +42,13 @@ export class VerdictBuilder {
 
     const isCharged = runPolicies[kind].failedStep === 'charged';
     // A step that throws is left undone, so a later departure from the paper, such as a timer that
-    // was not restarted, may only be a consequence.
-    const firstThrowStep =
-      isCharged && outcome.threw ? outcome.threw.violation.later.step : Infinity;
+    // was not restarted, may only be a consequence. It is dropped if the exception costs points
+    // already. A violation of safety always counts.
+    const chargedThrow = isCharged ? outcome.threw?.violation : undefined;
     for (const [check, violation] of outcome.broken) {
-      if (isAboutSafety(check) || violation.later.step < firstThrowStep) {
-        this.broken.set(check, describeBrokenCheck(plan, outcome, check, violation));
-      }
+      const mayFollowFromThrow = chargedThrow && violation.later.step >= chargedThrow.later.step;
+      if (mayFollowFromThrow && !isAboutSafety(check)) continue;
+      this.broken.set(check, describeBrokenCheck(plan, outcome, check, violation));
     }
 
     this.throws += outcome.throws;
@@ -57,7 +58,10 @@ export class VerdictBuilder {
     if (!isCharged) return;
     const failure = findRunFailure(plan, outcome, limitMessages);
     if (!failure) return;
+
+    // A run that stops before its end misses its goal.
     if (goal && outcome.stopped && !this.missed.has(goal)) this.missed.set(goal, failure);
+    // An exception counts even if the goal is reached. Without a goal, any failure counts here.
     if (outcome.threw || !goal) this.charged.push(failure);
   }
 
@@ -66,6 +70,7 @@ export class VerdictBuilder {
     if (kind === 'small') this.covered.set(script, (this.covered.get(script) ?? 0) + 1);
   }
 
+  /** The first broken safety check: a guarantee of Raft, or an invariant that one rests on. */
   get unsafe(): Failure | undefined {
     return this.listBrokenChecks('guarantee', 'unsafe')[0];
   }
@@ -80,7 +85,8 @@ export class VerdictBuilder {
 
   get verdict(): Verdict {
     const { missed, unsafe, unread, charged, covered, milliseconds } = this;
-    const threw = charged.find(({ kind }) => kind !== 'miss');
+    const threw = charged.find(({ kind }) => kind === 'throw' || kind === 'limit');
+    // A failure that a missed goal already reports is not reported as a departure, too.
     const chargedOutsideGoals = charged.filter((each) => ![...missed.values()].includes(each));
     return {
       ...(unread && { exhausted: `our check "${unread.property.name}" cannot read its state` }),
@@ -94,6 +100,10 @@ export class VerdictBuilder {
     };
   }
 
+  /**
+   * A check's stake says how serious it is. A 'departure' contradicts the paper, while a
+   * 'difference' only differs from the lesson, and costs nothing.
+   */
   private listBrokenChecks(...stakes: Stake[]): Failure[] {
     return [...this.broken]
       .filter(([check]) => stakes.includes(check.stake))
@@ -111,6 +121,7 @@ export const buildPlayedSchedule = (
   ...(start && { start }),
 });
 
+/** Keeps a run up to `violation.later`, the step that completes the violation. */
 const cutAtViolation = (violation: Violation, plan: Plan, outcome: RunOutcome) => ({
   ...buildPlayedSchedule(plan, outcome),
   acts: outcome.acts.slice(0, violation.later.step),

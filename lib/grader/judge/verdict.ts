@@ -27,12 +27,13 @@ export interface Verdict {
   readonly unsafe?: Failure;
   /** The first step that threw or hit a limit, in the runs where that costs points. */
   readonly threw?: Failure;
+  /** Set if the cluster stops working in random runs. */
   readonly noProgress?: LivenessFailure;
   /** The runs in which the node departs from the paper, or throws. */
   readonly departures: readonly Failure[];
   /** The checks in which the node only differs from the lesson. They cost no points. */
   readonly differences: readonly Failure[];
-  /** For each kind of small cases, the number of runs that got to their case. */
+  /** For each script that enumerates small cases, how many of its runs got to their end. */
   readonly covered: ReadonlyMap<ShortRun, number>;
   /** How long the runs of each goal took. The key `undefined` stands for runs without a goal. */
   readonly milliseconds: ReadonlyMap<Trial | undefined, number>;
@@ -110,6 +111,6 @@ export interface Stall {
   readonly facts: readonly Fact[];
   /** Clauses about the values that don't move. The value that the others wait for comes first. */
   readonly stuck: readonly string[];
-  /** The number of the step in which the exchange occurs for the second time. */
+  /** The number of the step that first repeats the exchange, and so shows the stall. */
   readonly shownBy: number;
 }
