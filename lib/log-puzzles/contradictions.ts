@@ -38,7 +38,8 @@ export type ImpossibilityReason =
   /**
    * The leader of `term` was elected with the log `candidate`, but too many nodes must have refused
    * it. The `rivals` are logs from earlier terms that are more up to date than the candidate's.
-   * None is a prefix of another, so each was on a different node. The rest are not a majority.
+   * Each has survived, so some node's log started with it at that election. None is a prefix of
+   * another, so each was on a different node. The remaining nodes are not a majority.
    */
   | {
       readonly kind: 'no-majority';

@@ -133,7 +133,7 @@ export function countActsUntilRepeat(
 /** Returns a key for what happens in a step, which ignores the node's name and all numbers. */
 function kindOf({ act, event, before, after, effects = [] }: Step): string {
   const changes = changedFields(before ?? {}, after ?? {});
-  // `$private` holds data that only the node reads, and that a reader never sees.
+  // `$private` holds a node's internal data, which the grader doesn't judge.
   const fields = Object.keys(changes).filter((field) => field !== '$private');
   const effectTypes = new Set(
     effects.map((effect) => (effect.type === 'send' ? effect.message.type : effect.type)),

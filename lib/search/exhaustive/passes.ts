@@ -31,8 +31,7 @@ function planPasses({ bounds, limit = Infinity }: SearchProblem): Pass[] {
   const strict = { bounds, limit: Math.min(limit, maxStrictStates) };
 
   // The last passes raise the bound on the log one by one, because short logs have the fewest
-  // states. For a bound of 3, they use 1, 2, and 3.
-  // For a bound of 0, there is a single such pass, with 0.
+  // states. For a bound of 3, they use 1, 2, and 3. For a bound of 0, a single pass uses 0.
   const firstLogBound = Math.min(1, bounds.log);
   const passCount = bounds.log - firstLogBound + 1;
   const logBounds = Array.from({ length: passCount }, (_, offset) => firstLogBound + offset);
