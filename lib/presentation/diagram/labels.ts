@@ -127,7 +127,7 @@ function chooseRoughBox(
     roughFractions.flatMap((fraction) => arrows.map(({ curve }) => pointOnCurve(curve, fraction)));
 
   // `first` is prominent if any arrow of its group is, and the label then goes on a prominent one.
-  // Earlier candidates win ties, so the arrows that are not lost come first.
+  // A reader follows the arrows that aren't lost. They come first, as earlier candidates win ties.
   const strongest = group.filter(({ isQuiet }) => isQuiet === first.isQuiet);
   const onArrow = [
     ...listPointsOn(strongest.filter(({ sent }) => !sent.isLost)),

@@ -223,7 +223,8 @@ function isNotableReply(
 ): boolean {
   // A rejection matters if it makes the leader back up in the follower's log.
   if (isNo(reply)) return 'nextIndex' in changed;
-  // Any other reply in a candidate's term may be a vote, even if no field that we know has grown.
+  // Any other reply in a candidate's term may be a vote, which a user's node may count in a field
+  // that we don't know.
   if (fieldOf(reply, 'term') === before.currentTerm && before.role === 'candidate') return true;
   if (after.role === 'leader' && acknowledgesUncommitted(reply, before, after)) return true;
 

@@ -33,7 +33,7 @@ export const smallFont = { size: smallestFontPx, isBold: true };
 interface ColumnOptions {
   /** The width that is available for all columns together. */
   readonly roomPx: number;
-  /** The most indexes to show. The required indexes are shown even if they are more. */
+  /** Optional indexes are added only while fewer than this many indexes are chosen. */
   readonly most: number;
   /** The indexes that get a double column. */
   readonly doubled?: readonly number[];

@@ -25,8 +25,8 @@ export function findComparedEntries({ features, moment }: Scene): ComparedEntry[
 
   const event = lastStep?.event;
   const arrived = event && isMessage(event) && previousEntryOf(event) ? event : undefined;
-  const inFlight = world.inFlight.find((sent) => previousEntryOf(sent.message))?.message;
-  const message = arrived ?? inFlight;
+  const findInFlight = () => world.inFlight.find((sent) => previousEntryOf(sent.message))?.message;
+  const message = arrived ?? findInFlight();
   const previous = message && previousEntryOf(message);
   if (!previous) return [];
 

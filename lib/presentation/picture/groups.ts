@@ -165,8 +165,9 @@ function groupByVoters(world: World, hasSteadyFrames: boolean): NodeGrouping {
   const isFirstNodeOnlyNew = onlyNew[0] === nodes[0];
   if (hasSteadyFrames && isFirstNodeOnlyNew) voterZones.reverse();
 
-  // Joining nodes come from the right, and removed nodes leave to the left. New nodes have the last
-  // names, so the non-voters count as joining if they include the last node but not the first.
+  // Joining nodes come from the right, and removed nodes leave to the left, so that the two never
+  // swap sides. New nodes have the last names, so the non-voters count as joining if they include
+  // the last node but not the first.
   const areJoining = nonVoters[0] !== nodes[0] && nonVoters.at(-1) === nodes.at(-1);
   const zones = areJoining
     ? nonEmptyZones(...voterZones, nonVoters)

@@ -26,8 +26,7 @@ export function findFixedPartitionSides(
   trace: Trace,
   moments: readonly Moment[],
 ): PictureSetting['sides'] {
-  // This is done only for three nodes.
-  // Three nodes on two sides still form a triangle, but more would look lopsided.
+  // Only three nodes get fixed sides. They still form a triangle, but more would look lopsided.
   if (moments.at(-1)?.world.nodes.length !== 3) return undefined;
 
   const partitions = moments

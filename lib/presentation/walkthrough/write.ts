@@ -49,8 +49,8 @@ function renderOpening(
 
   // `story` is the author's framing of the run: an introduction (`stake`) and a lesson (`teaches`).
   const introduction = story?.stake ?? about;
-  // The author's introduction replaces our line about the harm. A run that tries out a false claim
-  // about Raft (a `myth`) gets both.
+  // The author's introduction already says what is at stake, so it replaces our line about the
+  // harm. A run that tries out a false claim about Raft (a `myth`) gets both.
   const isMyth = myth !== undefined;
   const showsHarm = !story || isMyth;
 
@@ -72,7 +72,7 @@ function describeResult({ story, outcome, violation, findings }: TraceHeader): s
   if (violation) {
     return `Step ${violation.later.step} breaks “${violation.property}” (${violation.paper}).`;
   }
-  // Findings are what a grader's test found wrong, and each already has a section of the page.
+  // Findings are what a grader's test found wrong. The sections above already describe them.
   if (findings !== undefined) return '';
   // The author's lesson comes next. It may begin with the outcome, as in a saved challenge.
   return story?.teaches.startsWith(outcome.says) ? '' : outcome.says;
