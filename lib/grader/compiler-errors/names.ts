@@ -51,7 +51,8 @@ const synonyms = new Map(
 export const synonymsOf = (name: string): readonly string[] => synonyms.get(name) ?? [];
 
 /**
- * Written without an owner, these names mean a node's state, and not their synonym in a message.
+ * In Figure 2, these names always mean a node's state. So when one is written without an owner, we
+ * don't suggest its synonym in a message.
  */
 const stateOnlyNames = ['currentTerm', 'commitIndex', 'matchIndex'];
 

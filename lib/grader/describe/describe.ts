@@ -319,7 +319,7 @@ function describeDifferingRule(failure: Failure, cause: Cause, source?: GradedSo
 /** Case 4. A miss has no known cause, so we can only say what the cluster does instead. */
 function describeStall(failure: Failure): Wording {
   const stall = stallOf(failure);
-  // `stuck` lists the values that don't move. We skip the first, which all others wait for.
+  // `stuck` lists the values that don't move. The headline already has the first.
   const evidence = stall?.stuck.slice(1) ?? [];
   return {
     headline: stall?.says ?? describeSymptom(failure),

@@ -23,8 +23,7 @@ export function describeOmission({
   const hasRules = steps.some(({ fired }) => fired);
   if (hasRules) return undefined;
 
-  // The key steps may be at fault, or repeat in a stall. A `cause` is the step known to be at
-  // fault.
+  // The key steps may be at fault, or repeat in a stall. A `cause` has the blamed step.
   const keyStepNumbers = findKeySteps(steps, failure, cause);
   const keySteps = steps.filter(({ number }) => keyStepNumbers.includes(number));
 

@@ -116,8 +116,7 @@ export function describeLogDifference(
     return `you appended ${formatEntriesUpTo(submittedLog.lastIndex)}; our log ends at ${index - 1}`;
   }
 
-  // The student's log ends before the index. They have deleted an old entry, or not added a new
-  // one.
+  // The student's log ends before the index. An old entry was deleted, or a new one is missing.
   if (!reference) return undefined;
   if (reference.term === old?.term) {
     // The reference keeps the old entries up to the first index at which it differs from them.

@@ -8,7 +8,7 @@ import type { AttackOutcome } from '../judge/attacks.ts';
 
 /**
  * A node that fails `safety` earns only a share of the points for each goal and for `paper`. This
- * returns that share. The run that failed `safety` counts like one more attack, which was lost. So
+ * returns that share. The failure of `safety` counts like one more attack, which was lost. So
  * surviving 6 of 7 attacks earns 6/8, and surviving all 7 earns 7/8.
  */
 export const computeAttackCredit = (attacks: readonly Pick<AttackOutcome, 'status'>[]): number =>

@@ -6,7 +6,7 @@ import type { NodeEvent, NodeState, RaftNode } from '../../node/contract.ts';
 import type { ByRule } from '../../rules/by-rule.ts';
 import { ContractError, LimitError } from '../sandbox/errors.ts';
 
-/** A submission's step costs 1, plus 1 for each this many characters of JSON in its input. */
+/** Large inputs cost more: a submission's step on 8,000 characters of JSON costs 1 + 2 steps. */
 const charactersPerStep = 4000;
 
 /**
