@@ -223,7 +223,8 @@ function maySenderBeAtFault(requirement: Requirement, step: NodeStep, breach: Br
 
 /**
  * Whether the step handles a reply whose fields the student may design. That is any reply but a
- * real vote, whose content Figure 2 fixes completely. (`isVoteReply` includes pre-votes.)
+ * real vote, whose content Figure 2 fixes completely. In any other reply, even in a pre-vote's
+ * term, the two sides need only agree. (`isVoteReply` includes pre-votes.)
  */
 function handlesCustomReply({ event }: NodeStep): boolean {
   if (!event || !isMessage(event) || !isReply(event)) return false;

@@ -30,8 +30,8 @@ export function recordSteps(node: RaftNode, { nodes, start, acts }: Schedule): R
     init: (...args) => node.init(...args),
     step(state, event) {
       const result = node.step(state, event);
-      // If a program answers with `effects: null`, its adapter substitutes a list and sets this
-      // flag.
+      // If a program answers with `effects: null`, its adapter substitutes a list, on which users
+      // of the API rely. This flag preserves the original answer.
       returned = 'hadNullEffects' in result ? null : result.effects;
       return result;
     },

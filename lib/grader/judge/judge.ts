@@ -96,7 +96,8 @@ class Judge {
     const postponed = this.playMainRuns();
     node.checkNamesAfterRuns(results.missed.size > 0 || results.unsafe !== undefined);
 
-    // The postponed runs may use up the node's limits, so the following findings are taken first.
+    // The postponed runs must not change the following findings, for example by using up the node's
+    // limits, so the findings are taken first.
     const canGoOn = this.keepsContract() && !node.limit?.isFinal;
     const isFullGrading = !this.options.plans;
     const noProgress = canGoOn && isFullGrading ? this.findLivenessFailure() : undefined;
