@@ -35,6 +35,7 @@ export function addFindingsBeforeTimeout(
     const facts = finding ? [...crashFacts, finding.says] : crashFacts;
     if (facts.length === 0) return result;
 
+    // The worst finding becomes the main failure, which reports show first.
     const isWorst = finding !== undefined && finding === findings[0];
     return {
       ...result,
@@ -50,6 +51,8 @@ function listFindingsWorstFirst(
   assignment: Assignment,
   { unsafe, missed, departures }: Verdict,
 ): Finding[] {
+  // First a safety violation, then each missed goal (a test of its own, such as electing a leader),
+  // and last a departure from the Raft paper.
   const worstFirst: [GradedTest, Failure | undefined][] = [
     [safetyTest, unsafe],
     ...missed,
@@ -69,9 +72,11 @@ function listFindingsWorstFirst(
   return findings;
 }
 
-/**
- * Accepts a broken check, or a missed goal with a known symptom. Any other failure may be the
- * timeout itself, which a run records as an exception in a step or at a node's start.
- */
-const isUnrelatedToTimeout = (failure: Failure): boolean =>
-  failure.kind === 'check' || (failure.kind === 'miss' && failure.symptom !== undefined);
+function isUnrelatedToTimeout(failure: Failure): boolean {
+  // A violated property, such as Election Safety, comes from answers that the program did give.
+  if (failure.kind === 'check') return true;
+  // A missed goal has a symptom if its simulated deadline passed, and none if an error ended it.
+  if (failure.kind === 'miss') return failure.symptom !== undefined;
+  // What is left is a failed step, which is also how a run records the timeout itself.
+  return false;
+}

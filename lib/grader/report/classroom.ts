@@ -7,9 +7,12 @@ import { explainTest, sanitizeLine } from './sanitize.ts';
 
 /**
  * The reporter gets the result in base64, in an environment variable, which Linux limits to
- * 128 KiB. In base64, this many bytes become 120,000.
+ * 128 KiB. Our JSON has one byte for each character, and 90,000 bytes become 120,000 in base64.
  */
 const maxCharacters = 90_000;
+
+/** The last resort for `detailsLimit`: no explanations at all, and shorter verdicts. */
+const noDetails = 0;
 
 /** Returns JSON in ASCII. Each test's details are shortened, or dropped, to make it fit. */
 export function formatClassroomReport(report: Report): string {
@@ -17,7 +20,7 @@ export function formatClassroomReport(report: Report): string {
     const text = formatJson(report, detailsLimit);
     if (text.length <= maxCharacters) return text;
   }
-  return formatJson(report, 0);
+  return formatJson(report, noDetails);
 }
 
 /** Returns the line to append to `$GITHUB_OUTPUT`, which sets the step's output `result`. */
@@ -35,6 +38,7 @@ function formatJson(report: Report, detailsLimit: number): string {
     version: 1,
     status: overallStatusOf(report),
     max_score: computeScore(tests).maxPoints,
+    // An error that kept the submission from running has no field here, so every test shows it.
     tests: tests.map((test) =>
       toClassroomTest(error === undefined ? test : { ...test, details: error }, detailsLimit),
     ),
@@ -56,9 +60,10 @@ const toClassroomTest = (test: TestResult, detailsLimit: number) => ({
   name: sanitizeLine(test.name) + (test.wasTooSlow ? ' (the clock decided)' : ''),
   status: statuses[test.status],
   score: test.points,
-  message: sanitizeLine(test.verdict, detailsLimit > 0 ? 300 : 60),
+  message: sanitizeLine(test.verdict, detailsLimit === noDetails ? 60 : 300),
   // test_code is the only explanation that the reporter prints for a failed test.
-  test_code: test.status === 'passed' || detailsLimit === 0 ? '' : explainTest(test, detailsLimit),
+  test_code:
+    test.status === 'passed' || detailsLimit === noDetails ? '' : explainTest(test, detailsLimit),
   filename: sanitizeLine(test.file ?? ''),
   line_no: test.line ?? 0,
   duration: test.milliseconds,

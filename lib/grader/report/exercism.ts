@@ -8,14 +8,12 @@ import { explainTest, sanitizeLine, sanitizeLines } from './sanitize.ts';
 /** The tests have no `task_id`, because our exercises are not divided into Exercism's tasks. */
 export function formatExercismReport(report: Report): string {
   const { tests } = report;
-  const problem = findWhyNothingRan(report);
-  const results = {
-    version: 3,
-    ...(problem === undefined
+  const whyNothingRan = findWhyNothingRan(report);
+  const outcome =
+    whyNothingRan === undefined
       ? { status: tests.every(isPassed) ? 'pass' : 'fail', tests: listTests(report) }
-      : { status: 'error', message: [problem, ...listTimeLimitNotes(tests)].join('\n\n') }),
-  };
-  return JSON.stringify(results, null, 2) + '\n';
+      : { status: 'error', message: [whyNothingRan, ...listTimeLimitNotes(tests)].join('\n\n') };
+  return JSON.stringify({ version: 3, ...outcome }, null, 2) + '\n';
 }
 
 /**
@@ -34,14 +32,15 @@ function findWhyNothingRan({ error, tests }: Report): string | undefined {
 
 /**
  * Exercism shows a student only the first failure, which may be a mere consequence of another. So
- * its message also explains the main failure.
+ * its message also explains the main failure, the one that the grader advises to fix first.
  */
 function listTests(report: Report) {
   const firstFailure = report.tests.find((test) => !isPassed(test));
   const main = findMainFailureInReport(report);
 
   return report.tests.map((test) => {
-    if (test !== firstFailure || !main || main === test) return toExercismTest(test);
+    if (test !== firstFailure) return toExercismTest(test);
+    if (!main || main === firstFailure) return toExercismTest(test);
 
     const pointer = `Start with this failure: ${sanitizeLine(main.name)}`;
     return {

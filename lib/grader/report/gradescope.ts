@@ -27,6 +27,7 @@ export function formatGradescopeReport(report: Report): string {
     visibility: 'visible',
     // Only instructors see what a submission prints.
     stdout_visibility: 'hidden',
+    // A hidden test that is worth points appears in both lists; `hasHiddenPoints` says why.
     tests: [...listStudentTests(report), ...tests.filter(hasHiddenPoints).map(toInstructorTest)],
   };
   return JSON.stringify(results, null, 2) + '\n';
@@ -42,15 +43,17 @@ function summarize(report: Report): string | undefined {
 }
 
 /**
- * Gradescope's `hidden` suits only tests without points, because it leaves the total in view, which
- * gives their result away. So a hidden test with points is written twice. A redacted copy carries
- * the points, and conceals the total until the grades are published. A `hidden` copy without points
- * has the name and the details, for the instructor.
+ * Gradescope counts a `hidden` test in the total that students see, which would give its result
+ * away. So a hidden test that is worth points is written twice:
+ * - For students, a redacted copy carries the points. Its visibility is `after_published`, for
+ *   which Gradescope conceals the total until the grades are published.
+ * - For the instructor, a `hidden` copy has the name and the details, but no points.
  */
 const hasHiddenPoints = ({ visibility, maxPoints }: TestResult) =>
   visibility === 'hidden' && maxPoints > 0;
 
 function listStudentTests(report: Report) {
+  // Redaction keeps the order of the tests, so a test and its redacted copy have the same position.
   const redacted = redactHiddenTests(report).tests;
   const tests = report.tests.map((test, position): TestResult => {
     if (!hasHiddenPoints(test)) return test;
@@ -62,7 +65,9 @@ function listStudentTests(report: Report) {
 }
 
 function toInstructorTest(test: TestResult) {
-  const { number: _, ...unnumbered } = toGradescopeTest({ ...test, points: 0, maxPoints: 0 }, 0);
+  const withoutPoints = { ...test, points: 0, maxPoints: 0 };
+  // Only the students' copy is numbered, so the position that we pass doesn't matter.
+  const { number: _, ...unnumbered } = toGradescopeTest(withoutPoints, 0);
   return unnumbered;
 }
 

@@ -54,6 +54,7 @@ export function formatHtmlReport(report: Report): string {
   if (files.length > 0) lines.push(`<p>Graded: ${files.join(', ')}</p>`);
   if (error !== undefined) lines.push(`<pre>${escapeXml(sanitizeLines(error))}</pre>`);
   if (!isUngraded) lines.push(...renderResults(report, onlyChapter !== undefined));
+  // The mark identifies the file as one that the grader wrote.
   lines.push(formatFileMark('result'));
   return `${lines.join('\n')}\n`;
 }
@@ -61,6 +62,7 @@ export function formatHtmlReport(report: Report): string {
 /** Renders the chapters that ran, the most urgent first, then those that didn't, and the seed. */
 function renderResults(report: Report, hasOneChapter: boolean): string[] {
   const { ran, neverRan } = splitChaptersByWhetherRan(report);
+  // A chapter gets a point for having a failure, and a point for being the one to look at first.
   const urgencyOf = (chapter: string, tests: readonly TestResult[]) =>
     Number(chapter === report.mainChapter) + Number(hasFailure(tests));
   const mostUrgentFirst = ran.toSorted((a, b) => urgencyOf(...b) - urgencyOf(...a));
@@ -95,6 +97,7 @@ type FailureGroup = [TestResult, ...TestResult[]];
 /** The group of the main failure comes first. */
 function groupFailuresByReason(tests: readonly TestResult[]): FailureGroup[] {
   const main = findMainFailure(tests);
+  // A note that only repeats the main failure's verdict is dropped.
   const otherFailures = tests
     .filter((test) => test !== main && !isPassed(test))
     .map((test) => ({
@@ -105,8 +108,8 @@ function groupFailuresByReason(tests: readonly TestResult[]): FailureGroup[] {
 
   const groups = new Map<string, FailureGroup>();
   for (const test of failures) {
-    const explained = main && repeatsMainFailure(test, main) ? main : test;
-    const reason = [explained.verdict, explained.details, explained.trace].join('\n');
+    const joinsMainGroup = main !== undefined && repeatsMainFailure(test, main);
+    const reason = formatReason(joinsMainGroup ? main : test);
     const group = groups.get(reason);
     if (group) group.push(test);
     else groups.set(reason, [test]);
@@ -114,12 +117,20 @@ function groupFailuresByReason(tests: readonly TestResult[]): FailureGroup[] {
   return [...groups.values()];
 }
 
-/** An example of a repetition is the same exception from the same line, at another step. */
-function repeatsMainFailure(test: TestResult, main: TestResult): boolean {
-  if (test.verdict !== main.verdict || test.trace !== undefined) return false;
+/** Failures that agree in this text would be explained identically, so they form one group. */
+const formatReason = ({ verdict, details, trace }: TestResult): string =>
+  [verdict, details, trace].join('\n');
 
+/** Whether the main failure's explanation also serves for this test, even if their texts differ. */
+function repeatsMainFailure(test: TestResult, main: TestResult): boolean {
+  if (test.verdict !== main.verdict) return false;
+  // A group links only to the run of its first test, so this test's run would be lost.
+  if (test.trace !== undefined) return false;
+
+  // The details may differ only in the step at which the same line throws the same exception.
   const isSameLine = test.line !== undefined && test.line === main.line && test.file === main.file;
-  return isSameLine || main.details.includes(test.details);
+  const addsNoDetails = main.details.includes(test.details);
+  return isSameLine || addsNoDetails;
 }
 
 function renderFailureGroup(group: FailureGroup): string[] {

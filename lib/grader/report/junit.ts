@@ -62,6 +62,7 @@ function renderTestCase(test: TestResult): string[] {
 }
 
 function renderOutcome(test: TestResult): string[] {
+  // A failure's type is the Raft rule that the grader blames for it, or else just its status.
   const typeAttribute = { type: test.finding ? sanitizeLine(test.finding.rule) : test.status };
   const message = sanitizeLine(test.verdict);
   switch (test.status) {

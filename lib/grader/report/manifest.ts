@@ -91,7 +91,10 @@ export function assignPoints(
 /** In floating point, 1 - 4/5 is a little less than 0.2, which must not cost a hundredth. */
 const roundingError = 1e-6;
 
-/** Partial credit is rounded down to hundredths: 2/3 of 1 point is 0.66. */
+/**
+ * A test earns all or nothing, unless it has a `share`, the fraction that it earns as partial
+ * credit. That is rounded down to hundredths: 2/3 of 1 point is 0.66.
+ */
 function computeEarnedPoints(result: UnscoredResult, maxPoints: number): number {
   if (result.share === undefined) return isPassed(result) ? maxPoints : 0;
   return Math.floor(100 * result.share * maxPoints + roundingError) / 100;

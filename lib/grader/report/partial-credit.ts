@@ -17,21 +17,29 @@ export function describePartialCredit(attacks: readonly AttackResult[]): string 
   return `The node survives ${survived} of ${attacks.length} attacks. The safety test counts as one more; until it passes, every other built-in test earns ${survived}/${attacks.length + 1} of its points, pass or fail.`;
 }
 
+const isSafetyResult = ({ attacks }: TestResult) => Boolean(attacks);
+
+/** A test has a `visibility` only if a course hides it. */
+const isHidden = ({ visibility }: TestResult) => Boolean(visibility);
+
+const getsPartialCredit = ({ share }: TestResult) => share !== undefined;
+
+/** Notes are plain strings, so the note is recognized by wording it again. */
+const listCreditNotes = ({ attacks, notes = [] }: TestResult): string[] =>
+  attacks ? notes.filter((note) => note === describePartialCredit(attacks)) : [];
+
 /** If a course hides `safety`, copies the note to a visible test that gets partial credit. */
 export function copyPartialCreditToVisibleTest(
   tests: readonly TestResult[],
 ): readonly TestResult[] {
   const notesByCarrier = new Map<TestResult, readonly string[]>();
-  const hiddenSafetyTests = tests.filter(({ attacks, visibility }) => attacks && visibility);
-  for (const safety of hiddenSafetyTests) {
-    // A test has a `visibility` only if it is hidden.
+  for (const safety of tests.filter(isSafetyResult).filter(isHidden)) {
     const candidates = tests.filter(
-      ({ chapter, share, visibility }) =>
-        chapter === safety.chapter && share !== undefined && !visibility,
+      (test) => test.chapter === safety.chapter && getsPartialCredit(test) && !isHidden(test),
     );
-    // Some formats show notes only on failures.
+    // A failed test is preferred, because some formats show notes only on failures.
     const carrier = candidates.find((test) => !isPassed(test)) ?? candidates[0];
-    if (carrier) notesByCarrier.set(carrier, splitOffPartialCredit([safety]).credit);
+    if (carrier) notesByCarrier.set(carrier, listCreditNotes(safety));
   }
 
   return tests.map((test) => {
@@ -45,9 +53,7 @@ export function splitOffPartialCredit(tests: readonly TestResult[]): {
   readonly credit: readonly string[];
   readonly tests: readonly TestResult[];
 } {
-  const credit = tests.flatMap(({ attacks, notes = [] }) =>
-    attacks ? notes.filter((note) => note === describePartialCredit(attacks)) : [],
-  );
+  const credit = tests.flatMap(listCreditNotes);
   return {
     credit,
     tests: tests.map((test) =>

@@ -11,6 +11,7 @@ export interface BlamedRule {
   readonly rule: string;
   /** Where the paper or the dissertation states the rule. */
   readonly paper: string;
+  /** The name of the rule's condition that is at fault, if the diagnosis has found one. */
   readonly condition?: string | undefined;
   /** The step of the failing run, from 1; 0 is its start. */
   readonly step: number;
@@ -40,12 +41,13 @@ export interface TestResult {
   readonly details: string;
   /** Whether this is the failure to look at first in its chapter. */
   readonly isMain?: true;
+  /** The rule that the diagnosis blames for this failure. */
   readonly finding?: BlamedRule;
   /** The short form of the verdict, for the failure to look at first. */
   readonly problem?: Problem;
   /**
    * Set on `safety`: the attacks (scripted runs against one rule) that an exercise has faced. If
-   * `safety` passes, none is left disputed.
+   * `safety` passes, each is decided as survived or lost.
    */
   readonly attacks?: readonly AttackResult[];
   /** Set on `safety` if a safe, finished exercise has a function that returns a wrong result. */
@@ -79,7 +81,7 @@ export interface TestResult {
   readonly command?: string;
   /** The command that debugs a step of the failing run, if one file is graded in a terminal. */
   readonly debug?: DebugCommand & {
-    /** The other side of the exchange, if the fault can be there, too. */
+    /** A step of the node at the other end of a message, if the fault can be there, too. */
     readonly other?: DebugCommand;
   };
   /** An SVG of the run that went wrong. */
@@ -169,18 +171,19 @@ export function tryParseChapterNumber(chapter: string): number | undefined {
   return digits === undefined ? undefined : Number(digits);
 }
 
-/**
- * Prefers a failure that is marked as main or blames a rule, then any failure, and then a test
- * that never ran and says why.
- */
-export const findMainFailure = <
+/** Returns the failure to look at first among these tests, or undefined if none has any to show. */
+export function findMainFailure<
   Test extends Pick<TestResult, 'isMain' | 'finding' | 'status' | 'details'>,
->(
-  tests: readonly Test[],
-): Test | undefined =>
-  tests.find(({ isMain, finding }) => isMain ?? finding) ??
-  tests.find(({ status }) => status === 'failed') ??
-  tests.find(({ status, details }) => status === 'missing' && details !== '');
+>(tests: readonly Test[]): Test | undefined {
+  const diagnosed = tests.find(({ isMain, finding }) => isMain ?? finding);
+  if (diagnosed) return diagnosed;
+
+  const failed = tests.find(({ status }) => status === 'failed');
+  if (failed) return failed;
+
+  // A test that never ran is worth showing only if it says why.
+  return tests.find(({ status, details }) => status === 'missing' && details !== '');
+}
 
 /** The failure to look at first in a whole report, preferably from its `mainChapter`. */
 export const findMainFailureInReport = ({ tests, mainChapter }: Report): TestResult | undefined =>
@@ -204,6 +207,7 @@ export function splitChaptersByWhetherRan(report: Report): {
     const names = chapters
       .filter((_, position) => reasons[position] === reason)
       .map(([name]) => name);
+    // Three or more chapters in a row are written as a range, such as `04-log to 07-snapshots`.
     const areAdjacent = reasons.lastIndexOf(reason) - reasons.indexOf(reason) === names.length - 1;
     const isRange = areAdjacent && names.length > 2;
     const label = isRange ? `${names[0]} to ${names.at(-1)}` : names.join(', ');

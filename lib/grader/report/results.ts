@@ -51,7 +51,9 @@ export const failAllTests = (
 export interface ResultContext {
   /** The worst failure, with its shortened run and its cause. */
   readonly diagnosis?: Diagnosis | undefined;
-  /** The rule that makes the node break the contract, which is the interface of a node. */
+  /**
+   * If the node's states or effects have the wrong shape (break the contract): the rule to blame.
+   */
   readonly causeOfContract?: Cause | undefined;
   /** The diagnosed failure's run, in the forms in which a student can open it. */
   readonly shown?:
@@ -73,29 +75,32 @@ export function buildTestResults(
   verdict: Verdict,
   context: ResultContext = {},
 ): UnscoredResult[] {
-  const { contract, gap, milliseconds } = verdict;
-  if (gap !== undefined) {
-    return failAllTests(assignment, `The rule ${gap} is still to be written.`, {
+  const { contract: contractBreach, gap: unwrittenRule, milliseconds } = verdict;
+  if (unwrittenRule !== undefined) {
+    return failAllTests(assignment, `The rule ${unwrittenRule} is still to be written.`, {
       waitsForTodo: true,
     });
   }
-  if (contract !== undefined) return failForBrokenContract(assignment, contract, context);
+  if (contractBreach !== undefined) {
+    return failForBrokenContract(assignment, contractBreach, context);
+  }
 
-  const outcomes = scoreVerdict(assignment, verdict, context.waived);
+  const failures = scoreVerdict(assignment, verdict, context.waived);
   const buildResult = (test: GradedTest, elapsedMs = 0): UnscoredResult => {
     const passing = {
       ...buildPassingResult(assignment, test),
       code: formatAsTapeCode(assignment, test),
       milliseconds: Math.round(elapsedMs),
     };
-    const failure = outcomes.get(test);
+    const failure = failures.get(test);
     if (failure === undefined) return passing;
     return { ...passing, status: 'failed', ...reportFailure(assignment, failure, context) };
   };
 
-  // If `paper` passes only because a missed goal has cost points already, the departures from the
-  // paper are listed under that goal.
-  const paperFailure = outcomes.get(paperTest);
+  // A departure contradicts the paper, and the first normally fails `paper`. But it may also be why
+  // a goal is missed, and no mistake should cost twice. Then `paper` passes, and the departures are
+  // listed under `chargedGoal`, the missed goal that has cost the points.
+  const paperFailure = failures.get(paperTest);
   const departureNotes = verdict.departures
     .filter((departure) => departure !== paperFailure)
     .map(describeUnchargedFailure);
@@ -104,6 +109,7 @@ export function buildTestResults(
   const paperNotes = [
     ...(context.notes ?? []),
     ...(chargedGoal ? [] : departureNotes),
+    // A difference is only from our lesson, and not from the paper, so it is never charged.
     ...verdict.differences.map(describeUnchargedFailure),
   ];
 
@@ -114,7 +120,7 @@ export function buildTestResults(
   const paper = appendResultNotes(buildResult(paperTest), paperNotes);
   // The time of the runs that have no goal is stored under `undefined`.
   const safety = buildResult(safetyTest, milliseconds.get(undefined));
-  const isSafe = outcomes.get(safetyTest) === undefined;
+  const isSafe = failures.get(safetyTest) === undefined;
   return [
     ...goalResults,
     chargedGoal ? { ...paper, details: describeUncountedDepartures(chargedGoal) } : paper,
@@ -147,6 +153,7 @@ function findChargedGoal({ missed }: Verdict, { waived }: ResultContext): Graded
 /** Says what a pass of `safety` covers. Small cases are runs for every case up to some size. */
 function describeCoverage({ rubric, untested }: Assignment, { covered }: Verdict): string {
   const kinds = rubric.smallCases.map((kind) => {
+    // A run counts only if the node got as far as the case that the run is about.
     const count = covered.get(kind) ?? 0;
     return count === kind.runs
       ? `every small case of ${kind.covers}`
@@ -183,8 +190,10 @@ function reportFailure(
   failure: Failure | string,
   { diagnosis, shown, source, node, traced }: ResultContext,
 ): Partial<UnscoredResult> {
+  // A failure that no single run shows is just a sentence.
   if (typeof failure === 'string') return { verdict: failure };
 
+  // Only one failure was diagnosed, and it becomes the main failure, which reports show first.
   const isMain = diagnosis?.original === failure;
   const explainedRun = isMain ? diagnosis.shortest : failure;
   const throwStack = traced ? findThrowStack(traced, explainedRun) : [];
@@ -223,7 +232,8 @@ export const markWaitingForTodo = (
 
 /**
  * Adjusts the results of an exercise in which reference rules ran in place of unwritten ones.
- * Unless attacks have set a test's share already, a pass earns the share of the written rules.
+ * A passed test earns only the fraction (`share`) of its points that matches the written rules,
+ * unless attack-results.ts has given it partial credit already. A passed `safety` earns nothing.
  */
 export function markResultsUnfinished(
   results: readonly UnscoredResult[],

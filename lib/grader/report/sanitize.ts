@@ -40,8 +40,9 @@ const escapeWorkflowCommands = (text: string): string =>
 export function explainTest(test: TestResult, limit?: number): string {
   const { verdict, finding, details } = test;
   // The details of a blamed rule or an exception already give the location.
-  const hasLocation = finding !== undefined || details.includes(`${test.file}:${test.line}`);
-  const locationLines = hasLocation ? [] : formatLocationLines(test);
+  const blamesRule = finding !== undefined;
+  const isLocationInDetails = blamesRule || details.includes(`${test.file}:${test.line}`);
+  const locationLines = isLocationInDetails ? [] : formatLocationLines(test);
   const head = [sanitizeLine(verdict), ...locationLines].join('\n');
   return [head, sanitizeLines(details, limit), ...formatTestNotes(test)]
     .filter((part) => part !== '')

@@ -48,12 +48,14 @@ export function formatTextReport(
     return [sanitizeLine(submission), '', 'It was not graded:', ...reason, ''].join('\n');
   }
 
+  // If the submission could not run, the error is explained instead of a failure.
   const main = error === undefined ? findMainFailureInReport(report) : undefined;
   const { ran, neverRan } = splitChaptersByWhetherRan(report);
   const shownChapters = ran.filter(([chapter]) => only === undefined || chapter === only);
   const sections = [formatHeading(report)];
 
-  // The list doesn't repeat a text, and leaves the main failure's verdict to its explanation.
+  // The lists show each verdict once, across all chapters. The main failure's verdict counts as
+  // seen from the start, because its full explanation follows below.
   const seenTexts = new Set(main ? [main.verdict] : []);
   for (const [chapter, tests] of shownChapters) {
     const title = applyStyle('strong', `${sanitizeLine(chapter)}: ${formatScore(tests)}`);
@@ -63,7 +65,7 @@ export function formatTextReport(
   if (!isList) {
     const shownTests = shownChapters.flatMap(([, tests]) => tests);
     for (const test of selectFailuresToExplain(shownTests, main, report)) {
-      sections.push(formatFailureLines(test, color));
+      sections.push(formatFailureLines(test, { isTerminal: color }));
     }
     if (error !== undefined) {
       sections.push([applyStyle('bad', 'It could not run:'), ...quoteBehindBar(error)]);
@@ -86,8 +88,9 @@ function formatHeading(report: Report): string[] {
 }
 
 /**
- * Returns the failures that have a run to open, once for each mistake, and then the main failure.
- * The main failure alone would not cover a course's own tests.
+ * Returns the failures to explain in full, with the report's main failure last. The others are
+ * those that have a `command` to open their run, such as a course's own tests. A mistake that fails
+ * several chapters is explained only once.
  */
 function selectFailuresToExplain(
   tests: readonly TestResult[],
@@ -97,16 +100,19 @@ function selectFailuresToExplain(
   const mainFailures = main ? [main] : [];
   const withRuns = tests.filter((test) => test !== main && test.command !== undefined);
   const distinct = withRuns.filter((test, position) => {
-    const preferred = [...mainFailures, ...withRuns.slice(0, position)];
-    return !preferred.some((other) => isSameMistake(test, other, report));
+    const mainAndEarlier = [...mainFailures, ...withRuns.slice(0, position)];
+    return !mainAndEarlier.some((other) => isSameMistake(test, other, report));
   });
   return [...distinct, ...mainFailures];
 }
 
 /** Whether two chapters' main failures are one bug in one file, even if their steps differ. */
 function isSameMistake(one: TestResult, other: TestResult, { files }: Report): boolean {
+  // `isMain` marks the main failure of each chapter, so a report can have several.
   if (!one.isMain || !other.isMain) return false;
   if (files?.get(one.chapter) !== files?.get(other.chapter)) return false;
+
+  // A `finding` names the Raft rule that the diagnosis blames.
   if (one.finding?.rule !== other.finding?.rule) return false;
   // If no rule is blamed, only the verdicts can be compared.
   return one.finding !== undefined || one.verdict === other.verdict;
@@ -150,9 +156,9 @@ function formatListEntry(test: TestResult, seenTexts: Set<string>): string[] {
 
 /** Formats one failure in full: its name, its explanation, and the commands that open its run. */
 export const formatTestFailure = (test: TestResult, color: boolean): string =>
-  joinLines(formatFailureLines(test, color), color);
+  joinLines(formatFailureLines(test, { isTerminal: color }), color);
 
-function formatFailureLines(test: TestResult, isTerminal: boolean): string[] {
+function formatFailureLines(test: TestResult, { isTerminal }: { isTerminal: boolean }): string[] {
   const { mark, style } = marks[test.status];
   const printed = test.problem?.printed ?? [];
   return [
@@ -216,6 +222,7 @@ export const quoteBehindBar = (text: string): string[] =>
 function wrapInMargin(line: string, margin: string): string[] {
   if (displayWidthOf(margin + line) <= maxColumns) return [(margin + line).trimEnd()];
 
+  // The first row keeps the line's `▶ `, or up to eight of its leading spaces.
   const firstIndent = /^(?:▶ | {0,8})/.exec(line)?.[0] ?? '';
   const laterIndent = firstIndent ? ' '.repeat(firstIndent.length + 2) : '';
   const width = maxColumns - margin.length - laterIndent.length;

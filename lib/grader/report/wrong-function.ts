@@ -19,6 +19,7 @@ export function findWrongFunction(
   node: RaftNode,
   source: GradedSource | undefined,
 ): Problem | undefined {
+  // Only a loaded submission lets us call its exports.
   if (!(node instanceof JsonNode)) return undefined;
 
   for (const [rule, { exactResults }] of Object.entries(tasks)) {
@@ -26,6 +27,7 @@ export function findWrongFunction(
     const description = describeWrongResult(exactResults, node);
     if (!description) continue;
 
+    // The report quotes the function's declaration, if the source is at hand.
     const declarations = source ? listTopLevelDeclarations(createIsolatedModule(source)) : [];
     const code = declarations
       .filter(({ name }) => name === exactResults.function)
@@ -36,6 +38,7 @@ export function findWrongFunction(
 }
 
 function describeWrongResult({ function: name, meaning, bySize }: ExactResults, node: JsonNode) {
+  // `bySize` lists the expected results for clusters of 1, 2, 3, … nodes.
   const calls = bySize.map((expected, position) => {
     const size = position + 1;
     return { size, expected, outcome: callInCluster(node, name, size) };
@@ -73,6 +76,7 @@ function callInCluster(node: JsonNode, name: string, size: number): string | und
   );
   try {
     const returned = node.callExport(name, node.init('A', peers));
+    // The result arrives as text, so a function that returns 0 gives the truthy '0'.
     return returned && `returns ${returned.slice(0, maxCharactersShown)}`;
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);

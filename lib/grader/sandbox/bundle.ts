@@ -23,21 +23,23 @@ const maxBundlingMs = 20_000;
 
 /** Throws a ProgramError if the code does not compile, and a LimitError if bundling hangs. */
 export const bundleSubmission = async (submitted: SubmittedProgram): Promise<string> =>
-  (await runBundler(submitted, false)).program;
+  (await runBundler(submitted, { withMap: false })).program;
 
 /**
  * Also returns a source map. If reference rules were filled into the exercise, `writtenExercise` is
  * its text before that, so that errors can cite the student's own line numbers.
  */
 export async function bundleWithSourceMap(submitted: SubmittedProgram, writtenExercise?: string) {
-  const { program, map } = await runBundler(submitted, true);
+  const { program, map } = await runBundler(submitted, { withMap: true });
   const { mappings, sources } = JSON.parse(map) as { mappings: string; sources: string[] };
   const files = sources.map((source): MappedFile | undefined => {
     const file = findFileByBundlerPath(submitted, source);
     if (!file) return undefined;
 
+    // `text` is what was bundled, and `written` is what the student wrote, if that is different.
     const { name, text } = file;
-    const isExercise = file === submitted.files.get(submitted.place);
+    const exercisePath = submitted.place;
+    const isExercise = file === submitted.files.get(exercisePath);
     const written = (isExercise ? writtenExercise : file.written) ?? text;
     return written === text ? { name } : { name, filledIn: { text, written } };
   });
@@ -48,7 +50,7 @@ export async function bundleWithSourceMap(submitted: SubmittedProgram, writtenEx
 const findFileByBundlerPath = (submitted: SubmittedProgram, path: string) =>
   findSubmittedFile(submitted, path.replace('submission:', ''));
 
-async function runBundler(submitted: SubmittedProgram, withMap: boolean) {
+async function runBundler(submitted: SubmittedProgram, { withMap }: { withMap: boolean }) {
   const runtimePath = join(submitted.root, 'lib/grader/sandbox/guest-runtime.ts');
   const entry =
     `import { inside } from ${JSON.stringify(runtimePath)};\n` +
@@ -82,9 +84,9 @@ async function runBundler(submitted: SubmittedProgram, withMap: boolean) {
     });
     const { outputFiles } = await Promise.race([building, timeout]);
 
-    const findOutput = (isMap: boolean) =>
-      outputFiles.find(({ path }) => path.endsWith('.map') === isMap)?.text ?? '';
-    return { program: findOutput(false), map: findOutput(true) };
+    const script = outputFiles.find(({ path }) => !path.endsWith('.map'));
+    const map = outputFiles.find(({ path }) => path.endsWith('.map'));
+    return { program: script?.text ?? '', map: map?.text ?? '' };
   } catch (error) {
     throw (
       explainUnclosedBrace(error, submitted) ??
@@ -101,7 +103,9 @@ function explainUnclosedBrace(
   submitted: SubmittedProgram,
 ): ProgramError | undefined {
   const { location, pluginName } = (error as Partial<BuildFailure>).errors?.[0] ?? {};
+  // An error from our plugin is about an import, and not about syntax.
   if (!location || pluginName) return undefined;
+
   const file = findFileByBundlerPath(submitted, location.file);
   const brace = file && findUnclosedBrace(file.text, location.line);
   return brace && new ProgramError(brace.message, { file: file.name, line: brace.line });
@@ -119,6 +123,8 @@ export function restrictImports(submitted: SubmittedProgram): Plugin {
       builder.onResolve({ filter: /^submission:$/ }, () => ({ path: submitted.place, namespace }));
       builder.onResolve({ filter: /.*/, namespace }, ({ path, importer }) => {
         const resolved = resolveSubmissionImport(submitted, path, importer);
+        // An `own` file stays in our namespace, and is loaded below. esbuild reads `ours` from
+        // disk.
         return 'own' in resolved ? { path: resolved.own, namespace } : { path: resolved.ours };
       });
       builder.onLoad({ filter: /.*/, namespace }, ({ path }) => {

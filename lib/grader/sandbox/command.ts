@@ -25,10 +25,12 @@ export function runCommandSync(
   options: SpawnSyncOptionsWithStringEncoding,
 ): SpawnSyncReturns<string> {
   const [file, ...args] = process.platform === 'win32' ? splitCommand(command) : [];
-  const result = file === undefined ? undefined : spawnSync(file, args, options);
-
-  // Without a process ID, nothing has started, so the shell gets the command.
-  return result?.pid ? result : spawnSync(command, { ...options, shell: true });
+  if (file !== undefined) {
+    const result = spawnSync(file, args, options);
+    // Without a process ID, nothing has started. The command may be a built-in of the shell.
+    if (result.pid) return result;
+  }
+  return spawnSync(command, { ...options, shell: true });
 }
 
 /** Kills a process and its descendants. Except on Windows, it must lead a process group. */
@@ -42,6 +44,7 @@ export function killProcessTree(pid: number): void {
   }
 
   try {
+    // A negative ID names the whole process group. On Windows, this is a fallback for one process.
     process.kill(isWindows ? pid : -pid, 'SIGKILL');
   } catch {
     // The process has already ended.

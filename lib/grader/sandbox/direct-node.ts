@@ -22,6 +22,7 @@ import { consoleShim, buildSandboxScript } from './script.ts';
  */
 type CallGuard = <T>(call: () => T) => T;
 
+/** This many steps at the start are all sampled. While they last, `isCareful` is true. */
 const carefulSteps = 100;
 
 /** Hidden state shows in the first steps, or in one of many later steps, so we sample both. */
@@ -48,6 +49,7 @@ export class DirectNode extends JsonNode {
   /** The answers that `isPure` checks, by request, in the text format of guest-runtime.ts. */
   private readonly recordedAnswers = new Map<string, string>();
   private steps = 0;
+  /** The node whose request is running, so that `print` can say who printed a line. */
   private currentNodeId: NodeId | undefined;
   /**
    * Set once the program has reached a limit of V8, such as the stack size. Reaching it again would
@@ -100,6 +102,7 @@ export class DirectNode extends JsonNode {
     if (this.fatalError) throw this.fatalError;
     this.currentNodeId = state.id;
 
+    // `state` and `after` are the grader's objects. `before` and `result.state` are their twins.
     const knownState = this.programStates.get(state);
     const before = knownState ?? this.program.parseState(this.textOf(state));
     if (!knownState) this.programStates.set(state, before);
@@ -116,12 +119,14 @@ export class DirectNode extends JsonNode {
       }
       if (result.state === before) return { ...result, state };
 
+      // The grader's copy of the new state needs a log of the grader's `Log` class.
       const { log } = result.state;
       const after = log ? { ...result.state, log: logOf({ log }) } : { ...result.state };
       this.programStates.set(after, result.state);
       return { ...result, state: after };
     } catch (error) {
       // The program has its own copy of each error class, so `instanceof` would not work.
+      // `gap` is set if the step has reached a part of the exercise that is still to be written.
       const { message, gap, name } = error as Partial<GapError>;
       if (name === 'RangeError') {
         this.fatalError = new LimitError(message ?? name, { isFinal: true });
@@ -135,6 +140,7 @@ export class DirectNode extends JsonNode {
     }
   }
 
+  /** Sends every request other than an ordinary step, such as a node's start, as JSON. */
   protected ask(nodeRequest: NodeRequest): NodeOutput {
     this.currentNodeId = nodeRequest.id;
     const request = this.formatGuestRequest(nodeRequest);

@@ -41,6 +41,7 @@ interface InitArguments {
 /** Takes the exports of the student's module, and returns the function that the host calls. */
 export function inside(submission: unknown): JsonStepFunction {
   const node = nodeIn(submission);
+  // Any cluster will do, since we only look at the class of the initial log.
   const usesLogClass = startsWithLogClass(() => node.init('A', ['B', 'C']));
 
   const init = (text: string) => {
@@ -57,6 +58,7 @@ export function inside(submission: unknown): JsonStepFunction {
   };
 
   const step = (stateText: string, eventText: string, mode: StepMode | undefined) => {
+    // `byRule` gives access to a node's rules one by one, or undefined if it isn't a list of rules.
     if (mode && 'rules' in mode) return { rules: byRule(node)?.rules };
 
     const before = parseState(stateText);
@@ -68,6 +70,7 @@ export function inside(submission: unknown): JsonStepFunction {
       return { conditions: byRule(node)?.conditionsOf(mode.conditionsOf, before, event) };
     }
 
+    // The only mode that is left is `careful`.
     const result = node.step(before, event);
     assertPlainState(result.state);
     assertPlain(result.effects, 'the effects');
@@ -81,13 +84,15 @@ export function inside(submission: unknown): JsonStepFunction {
     const mode = modeText ? (JSON.parse(modeText) as StepMode) : undefined;
 
     try {
-      if (event === '') return JSON.stringify(init(firstLine));
+      const isInit = event === '';
+      if (isInit) return JSON.stringify(init(firstLine));
       return JSON.stringify(step(firstLine, event, mode));
     } catch (error) {
       // The step has reached a gap, a part of the exercise that is still to be written.
       if (error instanceof GapError) return JSON.stringify({ gap: error.gap });
 
       // assertPlain and the forbidden globals of script.ts mark their errors this way.
+      // `refused` then names the global, such as `Date`.
       if (error instanceof Error && 'breaksContract' in error) {
         return JSON.stringify({
           broken: error.message,
@@ -126,6 +131,8 @@ function startsWithLogClass(init: () => NodeState): boolean {
 }
 
 function assertPlainState(state: NodeState): void {
+  // The fields are checked one by one, so that a message names the field. The state as a whole
+  // needs a check only if it may be an instance of a class.
   for (const [field, value] of Object.entries(state)) assertPlain(value, field);
   if (Object.getPrototypeOf(state) !== Object.prototype) assertPlain(state, 'the state');
 }

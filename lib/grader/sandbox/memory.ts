@@ -2,12 +2,18 @@
 // anything behind. Copying only the pages that were in use takes less time than the step itself.
 //
 // The layout is: the engine's static data, its stack (mostly zeros), its heap, and free pages.
+//
+// Only the static data, the part of the stack that held data at first, and the heap are saved.
+// A step may leave bytes in the rest of the stack, or beyond the saved heap. That does no harm: the
+// allocator's records are restored too, so the engine takes that memory for free again, and it
+// initializes memory before a program can read it.
 
 /** Our pages are a quarter of the size of WebAssembly's, so that little unused memory is copied. */
 const pageBytes = 16_384;
 
 /**
- * Fills the free pages. Zeros would not do, because a program may fill a page with zeros itself.
+ * We fill the free pages with this value, so that `save` can see how far the heap has grown. Zeros
+ * would not do, because a program may fill a page with zeros itself.
  */
 const unusedMarker = 0xa5a5a5a5;
 
@@ -26,6 +32,7 @@ export class ResettableMemory {
   constructor(memory: WebAssembly.Memory) {
     this.memory = memory;
     const lastUsedPage = this.findLastPageNotFilledWith(0);
+    // The engine doesn't say where its stack is, so we take the longest stretch of zeros for it.
     this.unusedStack = this.findLongestZeroRange(lastUsedPage);
     new Uint32Array(memory.buffer, (lastUsedPage + 1) * pageBytes).fill(unusedMarker);
   }
@@ -40,11 +47,9 @@ export class ResettableMemory {
       offset: from * pageBytes,
       bytes: new Uint8Array(this.memory.buffer).slice(from * pageBytes, to * pageBytes),
     });
-    const { start, end } = this.unusedStack;
-    this.savedRanges = [
-      copyPages(0, start),
-      copyPages(end, this.findLastPageNotFilledWith(unusedMarker) + 1),
-    ];
+    const { unusedStack } = this;
+    const heapEnd = this.findLastPageNotFilledWith(unusedMarker) + 1;
+    this.savedRanges = [copyPages(0, unusedStack.start), copyPages(unusedStack.end, heapEnd)];
   }
 
   reset(): void {

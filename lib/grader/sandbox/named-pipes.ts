@@ -21,7 +21,7 @@ import { maxOutputBytes } from './pipes.ts';
 /**
  * Shell code that goes before the command. It waits in the background until our end of the pipe at
  * descriptor 3 is closed, and then kills the process group. So no process is left behind, even if
- * the grader itself is killed.
+ * the grader itself is killed. The final `exec` closes descriptor 3 for the command itself.
  */
 const killOnClosePrefix = '(read -r line <&3; kill -9 0) >/dev/null 2>&1 & exec 3<&-\n';
 

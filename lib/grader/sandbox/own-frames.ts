@@ -44,11 +44,14 @@ export function withErrorLocations(node: RaftNode): RaftNode {
 
       const frames = parseJavaScriptFrames(error.stack ?? '');
       // From this file on, the frames are those of the grader and of its caller.
-      const end = frames.findIndex(({ file }) => /own-frames\.[jt]s$/.test(file));
-      const locations = (end < 0 ? frames : frames.slice(0, end))
+      const wrapperIndex = frames.findIndex(({ file }) => /own-frames\.[jt]s$/.test(file));
+      const innerFrames = wrapperIndex < 0 ? frames : frames.slice(0, wrapperIndex);
+
+      // The frames of Node.js itself, such as `node:internal/…`, have no absolute path.
+      const locations = innerFrames
         .filter(({ file }) => isAbsolute(file) && !libraryPath.test(file))
         .filter(({ file }) => !notebookPath.test(relative(packageRoot, file)))
-        .map(({ file, line }) => ({ file: relative('', file), line }));
+        .map(({ file, line }) => ({ file: relative(process.cwd(), file), line }));
       throw new ThrownError(error.message, locations);
     }
   };

@@ -43,10 +43,11 @@ export class PrintingProcess extends JsonNode {
       print(process.takeStderr());
       return { effects: [], ...answer };
     } catch (error) {
-      this.isBroken = !(error instanceof ProgramEnded);
-      const errors = process.takeStderr();
+      const hasCrashed = error instanceof ProgramEnded;
+      this.isBroken = !hasCrashed;
+      const stderr = process.takeStderr();
       // We cut off the report of a crash, because the verdict already shows it with its location.
-      print(this.isBroken ? errors : errors.slice(0, parseCrash(errors).start));
+      print(hasCrashed ? stderr.slice(0, parseCrash(stderr).start) : stderr);
       this.stop();
       throw error;
     }

@@ -68,6 +68,7 @@ export class ProgramProcess {
     // Standard error may be a file, and a program that logs each step must not hit its size limit.
     this.pipes.dropErrorsOver(maxOutputBytes);
 
+    // No output yet (undefined) is normal, and an ended output (0) is reported by `read` below.
     const earlyBytes = this.readSome(0);
     if (earlyBytes) {
       throw new StrayOutput(
@@ -77,7 +78,8 @@ export class ProgramProcess {
 
     this.write(Buffer.from(`${line}\n`), backoff);
     const length = this.read(backoff);
-    if (readBuffer.indexOf(newline) < length - 1) {
+    const hasSeveralLines = readBuffer.indexOf(newline) < length - 1;
+    if (hasSeveralLines) {
       const lines = readBuffer.subarray(0, length).filter((byte) => byte === newline).length;
       throw new StrayOutput(
         `expected one line, but it printed ${lines}: ${formatStrayOutput(length)}`,
@@ -100,7 +102,11 @@ export class ProgramProcess {
     if (!this.hasReadRestartMarker) return false;
     this.hasReadRestartMarker = false;
     this.pipes.dropErrorsOver(0);
-    return this.pipes.write(Buffer.from(`\n${restartLoopMarker}\n`), 0) !== undefined;
+
+    // The loop waits for the marker on a line of its own, and the input may end in half a request.
+    const written = this.pipes.write(Buffer.from(`\n${restartLoopMarker}\n`), 0);
+    const isPipeFull = written === undefined;
+    return !isPipeFull;
   }
 
   /** Ends the program, and everything that it has started. */
@@ -117,12 +123,16 @@ export class ProgramProcess {
     }
   }
 
-  /** Like `Pipes.read`, but a restart loop's marker counts as the end of the output. */
+  /**
+   * Reads into the buffer at `start`. Returns the number of bytes, undefined if there are none yet,
+   * or 0 if the output has ended. A restart loop's marker counts as the end of the output.
+   */
   private readSome(start: number): number | undefined {
     if (this.hasReadRestartMarker) return 0;
     const count = this.pipes.read(readBuffer, start);
     if (!count || !this.isRestartLoop) return count;
 
+    // The loop waits after it prints the marker, so the marker can only be the last byte.
     this.hasReadRestartMarker = readBuffer[start + count - 1] === restartLoopMarker.charCodeAt(0);
     return this.hasReadRestartMarker ? count - 1 : count;
   }
@@ -136,9 +146,9 @@ export class ProgramProcess {
       }
 
       const count = this.readSome(length);
-      if (count) length += count;
-      else if (count === 0) throw this.explainEnd();
-      else backoff.pause();
+      if (count === 0) throw this.explainEnd();
+      if (count === undefined) backoff.pause();
+      else length += count;
     }
     return length;
   }

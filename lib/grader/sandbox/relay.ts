@@ -12,7 +12,7 @@ import type { LaunchOptions } from './pipes.ts';
 import { maxOutputBytes } from './pipes.ts';
 import type { RelayedOutput, SpawnRequest } from './relayed-pipes.ts';
 
-/** A program that hasn't answered after this time may hang. */
+/** A program that hasn't answered after this time is "late": we assume that it may be hanging. */
 const lateMs = 500;
 
 /**
@@ -33,8 +33,11 @@ function setWatchdogTarget(pid: number | undefined): void {
       detached: true,
       stdio: ['pipe', 'ignore', 'ignore'],
     });
-    watchdog = child.on('error', () => undefined).stdin.on('error', () => undefined);
+    // Grading works without the watchdog, so its errors are ignored.
+    child.on('error', () => undefined);
+    watchdog = child.stdin.on('error', () => undefined);
   }
+  // The watchdog reads 0 as "no program".
   watchdog.write(`${pid ?? 0}\n`);
 }
 
@@ -43,16 +46,20 @@ function startProgram({ command, folder, env }: LaunchOptions): ChildProcessWith
   // needs a process group.
   const options = { cwd: folder, env, detached: process.platform !== 'win32' };
   const [file, ...args] = splitCommand(command);
-  const child = file === undefined ? undefined : spawn(file, args, options);
-  if (child?.pid !== undefined) return child;
+  if (file !== undefined) {
+    const child = spawn(file, args, options);
+    if (child.pid !== undefined) return child;
+    // The failed start is also emitted as an error, which would end this thread if unhandled.
+    child.on('error', () => undefined);
+  }
 
-  child?.on('error', () => undefined);
   // The command needs a shell, or failed to start: it may be a batch file or a shell built-in.
   return spawn(command, { ...options, shell: true });
 }
 
 /** Starts one program, and connects it to the port until the grader stops it. */
 function relayProgram({ launch, port, sent }: SpawnRequest): void {
+  /** What the program has printed to standard error since the last message. */
   let errors = '';
   // Sending is deferred, because standard error is another pipe, which may be read later in the
   // same turn of the event loop.
@@ -60,18 +67,22 @@ function relayProgram({ launch, port, sent }: SpawnRequest): void {
     setImmediate(() => {
       port.postMessage({ output, errors } satisfies RelayedOutput);
       errors = '';
+      // The grader's thread sleeps on this counter, so this wakes it.
       Atomics.add(sent, 0, 1);
       Atomics.notify(sent, 0);
     });
   };
+
+  const sendEndOfOutput = () => send(null);
 
   const child = startProgram(launch);
   const { stdin, stdout, stderr, pid } = child;
 
   let bytesSinceRequest = 0;
   let lateTimer: NodeJS.Timeout | undefined;
+  /** While the program is late, the watchdog has it as its target. */
   let isLate = false;
-  const stopWaiting = () => {
+  const clearLateness = () => {
     clearTimeout(lateTimer);
     if (isLate) setWatchdogTarget(undefined);
     isLate = false;
@@ -87,9 +98,9 @@ function relayProgram({ launch, port, sent }: SpawnRequest): void {
   child
     .on('error', ({ message }) => {
       errors = message;
-      send(null);
+      sendEndOfOutput();
     })
-    .on('exit', stopWaiting);
+    .on('exit', clearLateness);
   // A write fails if the program has ended, which the end of its output reports anyway.
   stdin.on('error', () => undefined);
   stderr.setEncoding('utf8').on('data', (text: string) => {
@@ -99,23 +110,26 @@ function relayProgram({ launch, port, sent }: SpawnRequest): void {
   stdout.on('data', (bytes: Buffer) => {
     // We copy the bytes, because a message would take along the whole pool that holds the buffer.
     send(new Uint8Array(bytes));
-    if (bytes.includes('\n')) stopWaiting();
+    if (bytes.includes('\n')) clearLateness();
 
+    // The grader rejects an answer of this size, so we stop reading before it fills our memory.
     bytesSinceRequest += bytes.length;
     if (bytesSinceRequest > maxOutputBytes) stdout.pause();
   });
   stdout.on('end', () => {
-    if (stderr.readableEnded) return send(null);
+    if (stderr.readableEnded) return sendEndOfOutput();
 
     // Standard error may still bring the report of a crash.
-    stderr.on('end', () => send(null));
+    stderr.on('end', sendEndOfOutput);
     // The program may have closed only its standard output, so we limit the wait.
-    setTimeout(() => send(null), lateMs);
+    setTimeout(sendEndOfOutput, lateMs);
   });
 
   port.on('message', (request: string | null) => {
+    // The grader sends null to stop the program, which the port's `close` handler does.
     if (request === null) return port.close();
-    stopWaiting();
+
+    clearLateness();
     bytesSinceRequest = 0;
     stdin.write(request);
     lateTimer = setTimeout(() => {
@@ -125,7 +139,7 @@ function relayProgram({ launch, port, sent }: SpawnRequest): void {
   });
   port.on('close', () => {
     if (isLate) kill();
-    stopWaiting();
+    clearLateness();
     // We let the program end by itself first. On Windows, killing a process tree takes a process of
     // its own, and grading one submission ends hundreds of programs.
     stdin.end();

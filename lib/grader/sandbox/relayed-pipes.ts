@@ -53,7 +53,8 @@ export class RelayedPipes implements Pipes {
   }
 
   read(bytes: Buffer, start: number): number | undefined {
-    if (this.unread?.length === 0) {
+    const needsNextChunk = this.unread !== null && this.unread.length === 0;
+    if (needsNextChunk) {
       const next = receiveMessageOnPort(this.port);
       if (!next) return undefined;
       this.receivedCount++;
@@ -70,7 +71,9 @@ export class RelayedPipes implements Pipes {
   }
 
   wait(ms: number): void {
-    // The relay wakes us when there is output, so a shorter sleep would only cost a system timer.
+    // This returns at once if the relay has sent more messages than we have received. Otherwise,
+    // the relay wakes us when there is output, so a sleep under 50 ms would only cost a system
+    // timer.
     Atomics.wait(this.sent, 0, this.receivedCount, Math.max(ms, 50));
   }
 

@@ -155,7 +155,9 @@ export class Sandbox extends JsonNode {
   private exceeded: Limit | undefined;
   /** The number of steps that each limit has stopped. */
   private readonly stoppedSteps = { work: 0, memory: 0, clock: 0 };
+  /** Set once the node has used up its limits for good. Every later request throws it. */
   private fatalError: LimitError | undefined;
+  /** The node whose request is running, so that `print` can say who printed a line. */
   private currentNodeId: NodeId | undefined;
 
   /**
@@ -182,7 +184,7 @@ export class Sandbox extends JsonNode {
     const runtime = engine.newRuntime({
       memoryLimitBytes: limits.bytesToLoad,
       maxStackSizeBytes: limits.stackBytes,
-      interruptHandler: () => this.mustStop(),
+      interruptHandler: () => this.handleInterrupt(),
     });
     this.context = runtime.newContext();
     this.memory = new ResettableMemory(engine.getWasmMemory());
@@ -196,6 +198,7 @@ export class Sandbox extends JsonNode {
       context.setProp(context.global, 'print', context.newFunction('print', onPrint));
     }
 
+    // Stripping the debug information loses the line numbers, which a traced node needs.
     const script = buildSandboxScript(print ? consoleShim + program : program);
     this.program = this.callWithinBudget(loadBudget, () =>
       this.context.evalCode(script, 'submission.js', { type: 'global', strip: !map }),
@@ -211,6 +214,7 @@ export class Sandbox extends JsonNode {
     const { context } = this;
     const readGlobal = (name: string) => context.getString(context.getProp(context.global, name));
 
+    // The global `refused` names a forbidden global that was used, such as `Date`, or is empty.
     const [location] = this.findLocations(readGlobal('stack'));
     const message = appendLimit(context.getString(this.program), limits.bytesToLoad);
     return new ProgramError(message, location, readGlobal('refused') || undefined);
@@ -220,8 +224,9 @@ export class Sandbox extends JsonNode {
     return this.fatalError ? undefined : super.byRule();
   }
 
+  /** How much the node has used of its limits on all steps together: 0 at first, 1 at a limit. */
   override shareUsed(): number {
-    // After a few stopped steps, the limits of the other steps change.
+    // One stopped step counts as all, because a few of them change the limits of the later steps.
     if (Object.values(this.stoppedSteps).some((steps) => steps > 0)) return 1;
     return Math.max(super.shareUsed(), this.totalInterrupts / limits.interruptsInAll);
   }
@@ -274,10 +279,13 @@ export class Sandbox extends JsonNode {
     const locateThrown = (thrown: QuickJSHandle) =>
       this.findLocations(context.getString(context.getProp(thrown, 'stack')));
     const first = locateThrown(error);
+    // The correction below repeats the call. Only the limit on work stops it at a repeatable point,
+    // and loading can't be repeated, because no memory has been saved yet.
     if (exceeded !== 'work' || this.currentCall.budget === loadBudget) return first;
 
     // QuickJS reports a jump back to a loop's start at the line before the loop. So we run the step
-    // again, and stop it one jump sooner, by spending a call on `0` first.
+    // again, and stop it one jump sooner: evaluating `0` first advances the engine's count by one.
+    // The second call overwrites `exceeded`, which our caller still needs, so we put it back.
     this.memory.reset();
     context.evalCode('0');
     this.currentCall = { ...this.currentCall, interrupts: 0, elapsedMs: startStopwatch() };
@@ -286,9 +294,12 @@ export class Sandbox extends JsonNode {
     this.exceeded = exceeded;
     const second = secondError ? locateThrown(secondError) : [];
 
-    // Take the later line, compared in the innermost frame that both stacks are deep enough for.
+    // Either stop may be the misreported one, so the later line wins. One stack may be a call
+    // deeper than the other, so we compare frames that are equally far from the outermost frame.
     const depth = Math.min(first.length, second.length);
-    return (second.at(-depth)?.line ?? 0) > (first.at(-depth)?.line ?? 0) ? second : first;
+    const firstLine = first.at(-depth)?.line ?? 0;
+    const secondLine = second.at(-depth)?.line ?? 0;
+    return secondLine > firstLine ? second : first;
   }
 
   /** Makes a call into the engine. Throws LimitError if the program was stopped. */
@@ -300,6 +311,8 @@ export class Sandbox extends JsonNode {
     try {
       result = call();
     } catch {
+      // The program's errors come back in the result. If the engine itself throws, we take that for
+      // an overflow of its stack.
       const message = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
       throw this.recordFatalError(message);
     }
@@ -320,8 +333,8 @@ export class Sandbox extends JsonNode {
     return this.fatalError;
   }
 
-  /** The interrupt handler. The engine aborts the call if this returns true. */
-  private mustStop(): boolean {
+  /** Counts an interrupt, and notes any exceeded limit. Returning true aborts the engine's call. */
+  private handleInterrupt(): boolean {
     const { budget, elapsedMs } = this.currentCall;
     this.currentCall.interrupts += 1;
     if (this.currentCall.interrupts > budget.interrupts) this.exceeded ??= 'work';

@@ -23,6 +23,8 @@ export const forbiddenGlobals: ReadonlyMap<string, string> = new Map(
  * work, so that the counter stops a loop of such calls before the clock has to.
  *
  * `charge` spins once for every `perTurn` elements, and `count` wraps methods so that they call it.
+ * The elements are those of the result, unless a `sizeOf(result, receiver)` is given. A method that
+ * is cheap for each element has a high `perTurn`.
  * For example, `'x'.repeat(2000)` costs about 2000 / 200 = 10 turns of the loop.
  */
 const chargeForBuiltIns = `
@@ -50,7 +52,11 @@ const chargeForBuiltIns = `
   });
 `;
 
-/** One assignment for each forbidden global. `refusing` is defined in the prelude below. */
+/**
+ * One assignment for each forbidden global. `refusing`, from the prelude below, returns a function
+ * that throws when it or its `now` (as in `Date.now()`) is called. The error's `breaksContract`
+ * tells guest-runtime.ts that it is no ordinary bug.
+ */
 const replaceForbiddenGlobals = [...forbiddenGlobals]
   .map(([name, message]) => `globalThis.${name} = refusing('${name}', ${JSON.stringify(message)});`)
   .join('\n');
@@ -107,7 +113,10 @@ export const consoleShim = `{
 
 const errorMessageCode = `typeof error === 'object' && error ? String(error.message) : String(error)`;
 
+/** `buildSandboxScript` closes the function and the `try` that this opens. */
 const scriptStart = `${prelude} (() => { try {\n`;
+
+const linesBeforeBundle = scriptStart.split('\n').length - 1;
 
 /**
  * Returns the positions in a stack trace, such as `submission.js:80:12`, the innermost first. The
@@ -115,7 +124,7 @@ const scriptStart = `${prelude} (() => { try {\n`;
  */
 export const parseStackPositions = (stack: string) =>
   [...stack.matchAll(/\.js:(\d+):(\d+)/g)].map(([, line, column]) => ({
-    line: Number(line) - (scriptStart.split('\n').length - 1),
+    line: Number(line) - linesBeforeBundle,
     column: Number(column),
   }));
 

@@ -57,7 +57,8 @@ function findWrittenLine(
   const filledLines = splitLines(text);
   const writtenLines = splitLines(written);
 
-  const countEqualLines = (candidate: number, direction: number) => {
+  /** Walks up (-1) or down (1) from `candidate` and from `line`, while both texts agree. */
+  const countEqualLines = (candidate: number, direction: -1 | 1) => {
     let count = 0;
     const nextWritten = () => writtenLines[candidate + count * direction];
     while (nextWritten() !== undefined && nextWritten() === filledLines[line + count * direction]) {
@@ -117,6 +118,7 @@ function parseJavaException(errors: string): CrashReport | undefined {
   const start = errors.lastIndexOf('Exception in thread "');
   if (start < 0) return undefined;
 
+  // Java prints the outermost exception first, and then a `Caused by:` for each that it wraps.
   const causes = errors.slice(start).split(/^(?:Exception in thread ".*?"|Caused by:) /m);
   const trace = causes.reverse().join('\n');
 
@@ -127,7 +129,8 @@ function parseJavaException(errors: string): CrashReport | undefined {
       return javaSourceFolders.map((folder) => ({ file: folder + path, line: Number(line) }));
     },
   );
-  return { says: trace.split('\n', 1).join(), start, frames };
+  const [firstLine = ''] = trace.split('\n');
+  return { says: firstLine, start, frames };
 }
 
 /**
@@ -137,7 +140,8 @@ function parseJavaException(errors: string): CrashReport | undefined {
 export function parseCrash(errors: string): CrashReport {
   const lastLine = errors.trimEnd().split('\n').at(-1) ?? '';
 
-  // A Python traceback wins over another language's report that comes before it.
+  // Another language's report counts only if no Python traceback follows it. Without a traceback,
+  // `tracebackStart` is -1, which is before any report.
   const tracebackStart = errors.lastIndexOf('Traceback (most recent call last):');
   const go = parseGoPanic(errors);
   if (go && tracebackStart < go.start) return go;
@@ -146,7 +150,7 @@ export function parseCrash(errors: string): CrashReport {
   if (rustOrJava && tracebackStart < rustOrJava.start) return rustOrJava;
 
   // Python prints `  File "raft.py", line 7`, the outermost first. A syntax error has such a
-  // frame, but no heading.
+  // frame, but no `Traceback` heading, so without a heading we search from the start.
   const pythonStart = Math.max(0, tracebackStart);
   const pythonFrames = matchFrames(errors.slice(pythonStart), /^ {2}File "(.+)", line (\d+)/gm);
   if (pythonFrames.length > 0) {

@@ -15,7 +15,10 @@ export const restartLoopMarker = '\x1e';
 export const buildPythonRestartLoop = (python: string, file: string): string =>
   `${python} ${quoteForShell(join(packageRoot, 'lib/grader/sandbox/start-over.py'))} ${file}`;
 
-/** The loop for a compiled program, which a shell starts much faster than Node.js can. */
+/**
+ * The loop for a compiled program, which a shell starts much faster than Node.js can. The inner
+ * `while` skips lines up to the marker, and exits if the input ends first.
+ */
 export const buildShellRestartLoop = (command: string): string => `while :; do
   (${command}
   )

@@ -37,18 +37,21 @@ function readCurrentCpuMs(): number {
   // Node.js 20 lacks this function.
   const { threadCpuUsage } = process as { threadCpuUsage?: () => NodeJS.CpuUsage };
   if (threadCpuUsage) return totalCpuMs(threadCpuUsage());
+
+  // Linux still reports this thread's time. Elsewhere, we take the time of all threads together.
   return readThreadUsage()?.cpuMs ?? totalCpuMs(process.cpuUsage());
 }
 
-/** This error in a measurement is small beside the seconds that a step may take. */
+/** A reading may be this old, which is little beside the seconds that a step may take. */
 const readEveryMs = 100;
 
-let lastReading = { tick: -1, cpuMs: 0 };
+/** `period` numbers the spans of `readEveryMs`. It starts at -1, so that the first call reads. */
+let lastReading = { period: -1, cpuMs: 0 };
 
 /** Asks the system only now and then, because asking in every step would slow grading down. */
 function recentCpuMs(): number {
-  const tick = Math.floor(performance.now() / readEveryMs);
-  if (tick !== lastReading.tick) lastReading = { tick, cpuMs: readCurrentCpuMs() };
+  const period = Math.floor(performance.now() / readEveryMs);
+  if (period !== lastReading.period) lastReading = { period, cpuMs: readCurrentCpuMs() };
   return lastReading.cpuMs;
 }
 

@@ -47,14 +47,26 @@ export const isJavaScript = ({ name }: SubmissionFile): boolean =>
   /\.[cm]?jsx?(\.txt)?$/i.test(name);
 
 /** Finds a file that the student wrote, in this submission or in an earlier exercise. */
-export const findSubmittedFile = (
+export function findSubmittedFile(
   { files, carried = [] }: SubmittedProgram,
   modulePath: string,
-): SubmissionFile | undefined =>
-  carried.find(({ chapter }) => modulePath === `chapters/${chapter}/exercise`) ??
-  files.get(modulePath) ??
-  carried.find((each) => each.files.has(modulePath))?.files.get(modulePath);
+): SubmissionFile | undefined {
+  const earlierExercise = carried.find(
+    ({ chapter }) => modulePath === `chapters/${chapter}/exercise`,
+  );
+  if (earlierExercise) return earlierExercise;
 
+  const fileOfSubmission = files.get(modulePath);
+  if (fileOfSubmission) return fileOfSubmission;
+
+  // An earlier exercise brings along the student's other files that it needs.
+  return carried.find((each) => each.files.has(modulePath))?.files.get(modulePath);
+}
+
+/**
+ * Looks for a student's file, then for a generated module that puts an earlier exercise in place of
+ * our solution, and last for a file of our chapters on disk.
+ */
 function findStudentOrChapterFile(
   submitted: SubmittedProgram,
   modulePath: string,
@@ -116,8 +128,9 @@ function findNamesake(
     .find((each) => findSubmittedFile(submitted, each));
   if (namesake === undefined) return undefined;
 
-  // If chapter 5 builds on the student's chapter 4, that brings its `storing.ts` along. Chapter 5
-  // itself may import our `../04-replication/storing.ts`, and still gets that.
+  // From another chapter, an import of a file that we offer means our file. For example, the
+  // student's chapter 4 may have its own `storing.ts`, but `../04-replication/storing.ts` in
+  // chapter 5 still means ours. The chapter is the second part of a module path.
   const isWithinChapter = modulePath.split('/')[1] === importer.split('/')[1];
   const meansPackageFile =
     !isWithinChapter &&
@@ -158,6 +171,8 @@ export function resolveSubmissionImport(
   }
 
   const hasEarlierExercises = carried.length > 0;
+  // With earlier exercises, the imports of our own chapters are resolved here too (see below). The
+  // list of allowed files applies only to the student's imports.
   const isImportedByPackage = hasEarlierExercises && !findSubmittedFile(submitted, importer);
   if (!isImportAllowed(allowed, file) && !isImportedByPackage) {
     throw new ProgramError(
@@ -165,7 +180,9 @@ export function resolveSubmissionImport(
     );
   }
 
-  // Our chapters build on the student's exercises too, so their imports must come through here.
+  // Our chapters must build on the student's earlier exercises too. So a chapter's file is returned
+  // as `own`, which sends its imports through this function. Given `carried`, `resolveImportPath`
+  // redirects an import of our solution to the student's version.
   if (hasEarlierExercises && file.startsWith('chapters/')) {
     return { own: resolveImportPath(`raft-notebook/${file}`, importer, carried) ?? modulePath };
   }

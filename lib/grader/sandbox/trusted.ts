@@ -30,7 +30,9 @@ const latestModules = new Map<string, Module>();
  * otherwise whatever the file throws.
  */
 export const loadTrusted = async (path: string): Promise<unknown> =>
-  (await compileTrusted(path))({});
+  (await compileTrusted(path))(noStandIns);
+
+const noStandIns = {};
 
 /**
  * Returns a function that runs the file anew, and returns its exports. That function takes
@@ -38,7 +40,7 @@ export const loadTrusted = async (path: string): Promise<unknown> =>
  */
 export async function compileTrusted(
   path: string,
-): Promise<(packages: Readonly<Record<string, unknown>>) => unknown> {
+): Promise<(standIns: Readonly<Record<string, unknown>>) => unknown> {
   const file = resolve(path);
   const { outputFiles } = await bundle(file);
 
@@ -46,14 +48,14 @@ export async function compileTrusted(
   process.setSourceMapsEnabled(true);
   const requireFromFile = createRequire(file);
 
-  return (packages) => {
+  return (standIns) => {
     const module = new Module(file) as Module & CompilableModule;
     latestModules.set(file, module);
     module.filename = file;
     module.require = (id): unknown => {
       // The test library tape comes from our package, so that a course need not install it.
       const load = id === 'tape' ? require : requireFromFile;
-      return packages[id] ?? load(id);
+      return standIns[id] ?? load(id);
     };
     module._compile(outputFiles[0]?.text ?? '', file);
     return module.exports as unknown;
@@ -78,8 +80,9 @@ export async function listImportedFiles(path: string): Promise<string[]> {
     }
   }
 
-  // Add what the packages import. The loop also visits the files that it adds. It skips the imports
-  // of our own modules, because which are loaded depends on what this process has done so far.
+  // Add what the packages import. Iterating over a Set also visits the files that the loop adds, so
+  // this follows imports to any depth. It skips the imports of our own modules (the notebook),
+  // because those depend on what this process happens to have loaded so far.
   const isNotebookFile = (each: string) =>
     !/^(\.\.|node_modules)/.test(relative(packageRoot, each));
   for (const each of unbundled) {
@@ -145,13 +148,17 @@ const shareModulesPlugin: Plugin = {
     builder.onResolve({ filter: /.*/ }, ({ path, resolveDir, kind }) => {
       if (kind === 'entry-point') return undefined;
 
+      // `packagePath` is set if the import names our package, as in `raft-notebook/lib/…`.
       const packagePath =
         path === 'raft-notebook' ? 'apps/api/index.ts' : resolvePackageImport(path);
-      if (packagePath === undefined && !path.startsWith('.')) return { path, external: true };
+      const isOtherPackage = packagePath === undefined && !path.startsWith('.');
+      if (isOtherPackage) return { path, external: true };
 
       const sourcePath = resolvePackageSource(
         packagePath ?? relative(packageRoot, join(resolveDir, path)),
       );
+      // A module is shared if it is inside our package, and this process has a version to load.
+      // Returning undefined leaves any other file for esbuild to bundle.
       const isShared =
         !sourcePath.startsWith('..') &&
         !/(exercise|course)\.ts$/.test(sourcePath) &&

@@ -30,7 +30,8 @@ export const submissionGlobalsPath = (root: string): string =>
 
 /**
  * A type error may quote a file's contents. So a submission must not make the compiler read
- * anything but our source and the compiler's own library, and no `course.ts` even there.
+ * anything but our source and the compiler's own library. Even there, it may not read a file named
+ * `course.ts`, which holds a course's tests, including the hidden ones.
  */
 export function mayCompilerRead(path: string, root: string, libraryFolder: string): boolean {
   if (!path.endsWith('.ts') || path.endsWith('/course.ts')) return false;
@@ -52,8 +53,10 @@ export function resolveAllowedImport(
   toCompilerPath: (modulePath: string) => string,
 ): string | undefined {
   try {
-    // An earlier exercise has its types checked in its own chapter.
+    // `carried` lists the student's earlier exercises. They have their types checked in their own
+    // chapters, so we leave them out, and imports of earlier chapters resolve to our solutions.
     const resolved = resolveSubmissionImport({ ...submitted, carried: [] }, path, importer);
+    // `own` is the module path of a student's file, and `ours` the absolute path of one of ours.
     return 'own' in resolved ? toCompilerPath(resolved.own) : toForwardSlashes(resolved.ours);
   } catch (error) {
     if (error instanceof ProgramError) return undefined;

@@ -12,6 +12,7 @@ interface Resource {
   readonly unref?: () => void;
 }
 
+/** Follows asynchronous calls, and says which suite started the running code, if any did. */
 const origins = new AsyncLocalStorage<{ work: BackgroundWork; onError: ErrorHandler }>();
 
 /** The unfinished resources of all suites, by their async ID. */
@@ -28,17 +29,23 @@ const tracker = createHook({
   destroy: (id) => void pending.delete(id),
 });
 
-/** Gets an uncaught error that no suite is known to have caused. Set by the first suite. */
+/** Gets an uncaught error that no suite is known to have caused. */
 let onOtherError: ErrorHandler | undefined;
 
 /** Takes over the process's uncaught errors, and passes on those that come from no suite. */
 function catchUncaughtErrors(): void {
   const earlierListeners = process.listeners('uncaughtException');
-  const dispatch = (error: Error) => (origins.getStore()?.onError ?? onOtherError)?.(error);
+  const dispatch = (error: Error) => {
+    const handler = origins.getStore()?.onError ?? onOtherError;
+    handler?.(error);
+  };
 
   onOtherError = (error) => {
     for (const listener of earlierListeners) listener(error as Error, 'uncaughtException');
-    if (earlierListeners.length > 0 || process.listenerCount('uncaughtException') > 1) return;
+    if (earlierListeners.length > 0) return;
+    // Besides `dispatch`, a listener was added later, and Node.js calls that one itself.
+    if (process.listenerCount('uncaughtException') > 1) return;
+
     // Nobody else listens, so let Node.js end the process or the thread, as it would without us.
     process.off('uncaughtException', dispatch);
     process.nextTick(() => {
@@ -71,7 +78,9 @@ export class BackgroundWork {
   isAbandoned = false;
 
   constructor() {
-    if (!onOtherError) {
+    // The handlers are installed once for the process. Installing them sets `onOtherError`.
+    const isFirstSuite = onOtherError === undefined;
+    if (isFirstSuite) {
       catchUncaughtErrors();
       catchErrorsOfMicrotasks();
     }
@@ -95,6 +104,7 @@ export class BackgroundWork {
 
   /** Whether the suite has started something that can still call it back. */
   isPending(): boolean {
+    // A resource without `hasRef`, such as a file request, counts. An unreferenced timer doesn't.
     return [...pending.values()].some(
       ({ work, resource }) => work === this && resource.hasRef?.() !== false,
     );

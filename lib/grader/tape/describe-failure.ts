@@ -18,9 +18,17 @@ export function describeFailedAssertion(
   diagnosis?: string,
 ) {
   const { name = '', operator, expected, actual, error } = failed;
+  // tape reports an exception in a test as a failed assertion with the operator `error`.
   const thrown = operator === 'error' && error instanceof Error ? error : undefined;
-  const message =
-    error instanceof UnmetExpectation ? error.message : (diagnosis ?? thrown?.message ?? name);
+
+  const chooseMessage = () => {
+    // Our own assertions, such as `reaches`, bring their full explanation along.
+    if (error instanceof UnmetExpectation) return error.message;
+    if (diagnosis !== undefined) return diagnosis;
+    // An ordinary assertion, such as `t.equal`, has only the name that the suite gave it.
+    return thrown?.message ?? name;
+  };
+  const message = chooseMessage();
   const [verdict = '', ...details] = message.split('\n');
 
   if (!thrown && 'actual' in failed) {

@@ -20,6 +20,7 @@ const isPatternWithEndOrPlan = (pattern: SyntaxTreeNode | undefined) =>
 
 /** `source` is the text of the test's function. */
 export function endsExplicitly(source: string): boolean {
+  // The parentheses make a function parse as an expression. The first parameter list is the test's.
   const nodes = flattenTree(parseSyntaxTree(`(${source})`));
   const [parameter] = itemsOf(nodes.find(({ kind }) => kind === 'ParamList'));
   const callsEndOrPlan = nodes.some((node) => isEndOrPlan(calleeNameOf(node)));
@@ -44,6 +45,7 @@ export function endsExplicitly(source: string): boolean {
   if (nodes.some(destructuresEndOrPlan)) return true;
 
   // Once `t` is passed on, it may come back under another name: `later(t, (same) => same.end())`.
+  // It is passed on if it occurs more often than as the object of `t.something`.
   const isPassedOn = nodes.filter(isTestObject).length > memberAccesses.length;
   return isPassedOn && callsEndOrPlan;
 }

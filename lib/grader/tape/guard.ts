@@ -13,6 +13,9 @@ import type { TapeAssertion, TapeTest, TestLog } from './test-log.ts';
 /** An unfinished test counts as hung after 5 idle seconds. Simulations are synchronous. */
 const idleLimit = { ticks: 50, tickMs: 100 };
 
+/** A time in the past, so that a test without a timeout gets no extra time from the watchdog. */
+const noDeadline = 0;
+
 export interface LateTestEvent {
   /** The top-level test, and its title. */
   readonly t: TapeTest;
@@ -30,13 +33,14 @@ export class TestGuard {
   hasHungTest = false;
   /**
    * The tests that have started but not ended, innermost last. Each maps to the time at which its
-   * timeout expires, by `performance.now()`, or to 0 if it has no timeout.
+   * timeout expires, by `performance.now()`, or to `noDeadline`.
    */
   private readonly open = new Map<TapeTest, number>();
   private readonly log: TestLog;
   private readonly work: BackgroundWork;
   private readonly onLate: (event: LateTestEvent) => void;
-  private isReporting = false;
+  /** True during `withoutLateEvents`. */
+  private ignoresLateEvents = false;
   private idleTicks = 0;
   private watchdog: NodeJS.Timeout | undefined;
 
@@ -52,7 +56,8 @@ export class TestGuard {
       const { name, body, skip, timeout } = parseTestArgs(args);
       const guarded = args.map((arg) => {
         if (body && arg === body) return this.guard(body, timeout);
-        // `guard` starts the timeout instead, so that its timer doesn't count as the suite's work.
+        // The object is the test's options. We turn tape's timeout off, and `guard` starts it
+        // instead, so that its timer doesn't count as something that the test is waiting for.
         if (body && timeout && typeof arg === 'object') return { ...arg, timeout: 0 };
         return arg;
       });
@@ -67,33 +72,39 @@ export class TestGuard {
     };
   }
 
-  /** Lets the grader add a failure to an ended test, without that counting as a late event. */
-  report(addFailure: () => void): void {
-    const wasReporting = this.isReporting;
-    this.isReporting = true;
+  /** Lets our own code add a failure to an ended test, without that counting as a late event. */
+  withoutLateEvents(addFailure: () => void): void {
+    const wasIgnoring = this.ignoresLateEvents;
+    this.ignoresLateEvents = true;
     try {
       addFailure();
     } finally {
-      this.isReporting = wasReporting;
+      this.ignoresLateEvents = wasIgnoring;
     }
   }
 
   private watchForLateEvents(t: TapeTest, name: string): void {
     const reportLate = (what: Pick<LateTestEvent, 'assertion' | 'error'>) => {
-      if (!this.isReporting) this.report(() => this.onLate({ t, name, ...what }));
+      if (this.ignoresLateEvents) return;
+      // `onLate` may itself fail the ended test, which must not call `onLate` again.
+      this.withoutLateEvents(() => this.onLate({ t, name, ...what }));
     };
 
+    // tape emits `test` for each subtest, and `result` for each assertion or comment (a string).
     const watchAssertions = (test: TapeTest) => {
       test.on('test', watchAssertions);
-      // This listener comes before tape's, so that a comment can precede the assertion.
+      // This listener comes before tape's, so that `onLate` can print above the assertion.
       test.prependListener('result', (assertion: TapeAssertion | string) => {
         if (t.ended && typeof assertion !== 'string') reportLate({ assertion });
       });
     };
     watchAssertions(t);
 
+    // An uncaught error in anything that this test has started comes here, such as in a timer.
     const onError = (error: unknown) => {
-      if (t.ended || !this.failOpenTest(error)) reportLate({ error });
+      if (t.ended) return reportLate({ error });
+      const hasFailedTest = this.failOpenTest(error);
+      if (!hasFailedTest) reportLate({ error });
     };
     const run = t.run.bind(t);
     t.run = () => this.work.trace(run, onError);
@@ -115,18 +126,21 @@ export class TestGuard {
   private guard(body: TestCase, timeoutMs?: number): TestCase {
     return (given) => {
       const t = given as TapeTest;
-      this.open.set(t, 0);
+      this.open.set(t, noDeadline);
       this.idleTicks = 0;
       this.watchdog ??= this.work.exclude(() =>
-        setInterval(() => this.failHungTest(), idleLimit.tickMs),
+        setInterval(() => this.onWatchdogTick(), idleLimit.tickMs),
       );
       t.on('result', () => {
         this.idleTicks = 0;
       });
       t.once('end', () => this.close(t));
 
-      const timeoutAfter = t.timeoutAfter.bind(t);
+      // Subtests are guarded, too.
       t.test = this.wrap(t.test as DefineTest) as Test['test'];
+
+      // The watchdog must know the deadline, and must not take its timer for the suite's work.
+      const timeoutAfter = t.timeoutAfter.bind(t);
       t.timeoutAfter = (ms) => {
         if (this.open.has(t)) this.open.set(t, performance.now() + ms);
         this.work.exclude(() => timeoutAfter(ms));
@@ -154,7 +168,8 @@ export class TestGuard {
     this.watchdog = undefined;
   }
 
-  private failHungTest(): void {
+  /** One tick of the watchdog. After enough idle ticks, it fails the innermost open test. */
+  private onWatchdogTick(): void {
     const innermost = [...this.open.keys()].at(-1);
     const hasTimeLeft = Math.max(...this.open.values()) > performance.now();
     // A timeout lets a test wait, but only while there is something to wait for.

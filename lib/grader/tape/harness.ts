@@ -33,6 +33,7 @@ export async function runScoredTests(
   const harness = createHarness();
   const work = new BackgroundWork();
   const guard = new TestGuard(log, work, ({ name }) => onLate(name));
+  /** The tests that were added and must run, but haven't started yet. */
   const unstarted = new Set<{ readonly name: string }>();
   let isOver = false;
 
@@ -66,13 +67,19 @@ export async function runScoredTests(
     };
   }
 
+  // The log records the results. This stream only starts the tests, and tells us when they end.
   const rows = harness.createStream({ objectMode: true });
   const ended = new Promise((resolve) => rows.on('end', resolve));
 
-  const skip = (...args: TestArgs) => onSkipped?.(parseTestArgs(args).name);
-  const add = withChecks(guard.wrap(harness as DefineTest));
-  const test: DefineTest = (...args) => (parseTestArgs(args).skip ? skip(...args) : add(...args));
-  const tapeModule = mimicTapeModule(test, { ...createIgnoredHooks(onDifference), skip });
+  // `test.skip(…)` and `test(…, { skip: true })` are only reported, and never reach the harness.
+  const reportSkip = (...args: TestArgs) => onSkipped?.(parseTestArgs(args).name);
+  const addToHarness = withChecks(guard.wrap(harness as DefineTest));
+  const defineTest: DefineTest = (...args) =>
+    parseTestArgs(args).skip ? reportSkip(...args) : addToHarness(...args);
+  const tapeModule = mimicTapeModule(defineTest, {
+    ...createIgnoredHooks(onDifference),
+    skip: reportSkip,
+  });
 
   try {
     work.trace(() => define(tapeModule), onStrayError);
@@ -86,7 +93,7 @@ export async function runScoredTests(
   isOver = true;
 }
 
-/** A working hook could change the points of an existing course, or print into a report. */
+/** These hooks only warn. A working hook could change a course's points, or print into a report. */
 function createIgnoredHooks(warn: (says: string) => void): Record<string, () => void> {
   const hooks: Record<string, () => void> = {};
   for (const name of ['onFinish', 'onFailure', 'wait', 'run']) {

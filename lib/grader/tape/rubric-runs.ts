@@ -23,6 +23,7 @@ import type { TestSubject } from './test-run.ts';
 /** A run that misses a goal, breaks a check, or has a node that throws. */
 export interface FailingRun {
   readonly plan: Plan;
+  /** What the simulator did, such as delivering a message, from which the run can be replayed. */
   readonly acts: RunOutcome['acts'];
   readonly says: string;
   /** The broken check. Absent for a missed goal or an exception. */
@@ -36,7 +37,10 @@ interface CheckResults {
   cutShort?: string | undefined;
 }
 
-/** Returns how much of its sandbox limits a node has used, which is 1 once a step was stopped. */
+/**
+ * Returns how much of its sandbox limits a node has used, from 0 to 1. It is 1 as soon as the
+ * sandbox has stopped a step, such as an endless loop. A node outside a sandbox has no limits.
+ */
 export const shareOfLimitsUsedBy = (node: RaftNode): number =>
   node instanceof JsonNode ? node.shareUsed() : 0;
 
@@ -72,9 +76,9 @@ export class RubricRuns {
 
   /**
    * A run is checked only up to its first safety violation, which can hide a later one. This
-   * replays the unsafe runs with only the given guarantee (a safety property itself, such as
-   * Election Safety). Finding nothing proves nothing. Other checks aren't replayed, because most of
-   * them would only echo the first violation.
+   * replays the unsafe runs, and checks only the given property. Finding nothing proves nothing.
+   * It does so only for a `guarantee`, a safety property itself, such as Election Safety. Most
+   * other checks would only echo the first violation.
    */
   findLaterBreach(property: Check['property']): FailingRun | undefined {
     const check = this.checks.find(
@@ -107,9 +111,13 @@ export class RubricRuns {
 
   private findMissedRun(goal: Trial): FailingRun | undefined {
     for (const plan of this.plans) {
-      if (plan.goal !== goal || this.playChecked(plan).isComplete) continue;
+      if (plan.goal !== goal) continue;
+      const { isComplete: hasReachedGoal } = this.playChecked(plan);
+      if (hasReachedGoal) continue;
 
       // A checked run ends at the first exception, but the nodes may still reach the goal after it.
+      // So we play it again, tolerating exceptions. `stopped` says why it still didn't get to its
+      // end.
       const { acts, stopped } = playPlan(plan, this.node, this.rubric, {
         checks: [],
         maxThrows: 100,
@@ -148,6 +156,7 @@ function toFailingRun(
 function findWhyCutShort({ broken, unread, stopped }: RunOutcome): string | undefined {
   const unsafe = [...broken.keys()].find(isAboutSafety);
   if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
+  // `unread` is a safety check that has thrown on the node's state.
   if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
   // A run that misses its goal has been checked up to the deadline.
   if (!stopped || stopped instanceof MissedGoalError) return undefined;

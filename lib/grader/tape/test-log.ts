@@ -53,8 +53,9 @@ interface Listeners {
 }
 
 /**
- * tape takes any value as a message. `t.fail(error)`, which tape also calls if a teardown throws,
- * counts as throwing that error.
+ * An assertion's `name` is its message, for which tape takes any value. After `t.fail(error)`,
+ * which tape also calls if a teardown throws, it is an Error. We record that as if the test had
+ * thrown it.
  */
 const toFailedAssertion = ({ name, ...row }: TapeAssertion): FailedAssertion => ({
   ...row,
@@ -82,6 +83,7 @@ export class TestLog {
       this.listeners.onStart?.(test);
     });
 
+    // tape emits `test` for each subtest, whose assertions count toward the top-level test `t`.
     const watchAssertions = (each: TapeTest) => {
       each.on('test', watchAssertions);
       each.on('result', (row: TapeAssertion | string) => {

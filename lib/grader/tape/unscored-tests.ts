@@ -25,6 +25,7 @@ interface Listeners {
 
 /** What tape's types leave out of its harness. */
 interface HarnessInternals {
+  /** The code with which tape will exit. It becomes 1 when a test fails. */
   _exitCode?: number;
   readonly _results?: { readonly closed?: boolean };
 }
@@ -65,7 +66,7 @@ class TapeRun {
   private hasOwnStream = false;
   private hasBailedOut = false;
   /** These two callbacks settle the promise that `load` waits for. */
-  private stopWaiting = () => {};
+  private finishLoading = () => {};
   private failLoading: (error: unknown) => void = () => {};
 
   constructor(log: TestLog, listeners: Listeners) {
@@ -74,7 +75,8 @@ class TapeRun {
   }
 
   async start(define: (tape: DefineTest) => void): Promise<boolean> {
-    // A suite that throws while it loads, or has no tests, must not print `# ok`.
+    // We hold tape back until `tape.run()` below. Otherwise, a suite that throws while it loads, or
+    // has no tests, would print `# ok`.
     tape.wait();
     tape.getHarness({ stream: createTapStream((text) => this.print(text)) });
     tape.onFinish(() => this.finish());
@@ -83,6 +85,7 @@ class TapeRun {
     try {
       await this.load(define);
     } finally {
+      // The phase is still `loading` if the suite has thrown, or has no tests. Nothing will run.
       if (this.phase === 'loading') this.work.abandon();
     }
     if (this.firstTest) tape.run();
@@ -96,7 +99,7 @@ class TapeRun {
     this.work.trace(() => define(this.createTapeModule()), onError);
 
     await new Promise<void>((resolve, reject) => {
-      this.stopWaiting = resolve;
+      this.finishLoading = resolve;
       this.failLoading = reject;
       // Once the process has nothing left to do, no call of `test.run()` can come.
       process.once('beforeExit', () => {
@@ -104,8 +107,9 @@ class TapeRun {
         else resolve();
       });
 
+      // A suite that has called `test.wait()` finishes loading when it calls `test.run()`. Any
+      // other is done now, or, if it has no tests yet, gets one turn to add them after an `await`.
       if (this.firstTest && !this.isWaiting) return resolve();
-      // A suite may add its tests after an `await`.
       setImmediate(() => {
         if (!this.isWaiting) resolve();
       });
@@ -132,7 +136,7 @@ class TapeRun {
       },
       run: () => {
         this.isWaiting = false;
-        this.stopWaiting();
+        this.finishLoading();
       },
     });
   }
@@ -146,7 +150,7 @@ class TapeRun {
       this.firstTest ??= added;
       this.bailOutIfAfterTotals(`"${name}" is added too late to run.`);
       // A suite's own stream starts the tests even without `test.run()`.
-      return added.once('prerun', () => this.stopWaiting());
+      return added.once('prerun', () => this.finishLoading());
     });
   }
 
@@ -159,8 +163,10 @@ class TapeRun {
     this.phase = 'finished';
     this.guard.stop();
     const { firstTest } = this;
-    this.guard.report(() => this.listeners.onFinish(firstTest));
-    // tape prints its totals only when the process exits, which a timer or a socket can prevent.
+    this.guard.withoutLateEvents(() => this.listeners.onFinish(firstTest));
+
+    // tape prints its totals only when the process exits, which a timer or a socket can prevent. If
+    // the process is still alive later, we print them, or exit if a hung test may hold it forever.
     setTimeout(
       () => (this.guard.hasHungTest ? process.exit() : printTotals()),
       hooksTimeoutMs,
@@ -171,7 +177,9 @@ class TapeRun {
   private failLate({ t, name, assertion, error }: LateTestEvent): void {
     this.print(`# ${describeLateTest(`"${sanitizeLine(name)}"`)}\n`);
     if (!assertion) return this.failWith(t, error);
-    // tape itself fails most late assertions, but not after a test that ended with its subtests.
+
+    // tape fails most late assertions itself, but lets one pass after a test that ended with its
+    // subtests. So we add a failure for any that has passed.
     if (assertion.ok) t.fail(`too late: ${String(assertion.name)}`);
     if (!assertion.todo) this.bailOutIfAfterTotals(String(assertion.name));
   }
@@ -179,14 +187,19 @@ class TapeRun {
   /** Handles an error that comes from no test, such as an error in a hook. */
   private failSuite(error: unknown): void {
     if (this.phase === 'loading' || !this.firstTest) return this.failLoading(error);
-    if (this.phase === 'running' && this.guard.failOpenTest(error)) return;
+
+    // The running test takes the blame. If there is none, the first test does.
+    if (this.phase === 'running') {
+      const hasFailedTest = this.guard.failOpenTest(error);
+      if (hasFailedTest) return;
+    }
     this.failWith(this.firstTest, error);
   }
 
   private failWith(t: Test, error: unknown): void {
     // tape prints the stack of `error`, although its types don't know that option.
     const extra = { error, todo: false };
-    this.guard.report(() => t.fail(String(error), extra));
+    this.guard.withoutLateEvents(() => t.fail(String(error), extra));
     this.bailOutIfAfterTotals(String(error));
     if (this.phase === 'finished') process.exit();
   }
@@ -210,9 +223,10 @@ class TapeRun {
     } else if (code === 0) {
       this.finish();
     } else if (harness._exitCode) {
-      // With an exit code other than 0, tape would leave out its totals.
+      // A test has failed. With an exit code other than 0, tape would leave out its totals.
       printTotals();
     } else if (!this.hasBailedOut) {
+      // No test has failed, so any totals that were printed claim a success.
       this.bailOutIfAfterTotals(`it exits with code ${code}.`);
     }
   }
