@@ -140,7 +140,8 @@ function listRivalTerms(position: ChallengePosition, entry: IndexedEntry): numbe
  * 1. The holders reject rivals from terms before the entry's. So if no rival has a later term,
  *    they keep the entry unless a non-holder wins an election.
  * 2. A holder votes for a non-holder only if the non-holder's log ends in a later term than the
- *    entry's. Without a rival from such a term, a log that doesn't end so now can't come to.
+ *    entry's. Until a non-holder wins, each non-holder's log stays as it is, or ends with
+ *    something older than the entry. So only a log that is ahead of the entry now gets that vote.
  * 3. So the entry is settled if no non-holder has a majority among the votes that are left for it.
  *
  * The nodes must compare logs, count votes, delete entries, and write to disk as Figure 2 says. It

@@ -145,12 +145,12 @@ export function withoutUnusedFields<Shown extends HasType>(message: Shown): Show
   const keepsCustomFields = isFollowerReply || lacksStandardField;
 
   const isUnused = (name: string, value: unknown) => {
-    // Every message has a term, although `fieldsByType` doesn't list it.
+    // The term belongs in every type of message, although `fieldsByType` doesn't list it.
     if (name === 'term') return false;
     if (!isZeroValue(value) || !isForeign(name)) return false;
 
     const isCustomField = !standardFields.has(name);
-    return isCustomField ? !keepsCustomFields : true;
+    return !isCustomField || !keepsCustomFields;
   };
   const used = Object.entries(message).filter(([name, value]) => !isUnused(name, value));
   return Object.fromEntries(used) as Shown;

@@ -19,7 +19,7 @@ const patternsByKind = {
     // such as `7.5 of 10 points: 3 passed, 1 failed, 0 never ran.`
     /\n[\d.]+ of [\d.]+ points: \d+ passed, \d+ failed, \d+ never ran\.\s+(Graded with --seed \d+\.\s+)?$/,
     /^.*\n\nIt was not graded:\n/,
-    // A report in HTML or Markdown has a mark.
+    // An HTML report has a mark.
     endsWithMark('result'),
     unmarked.result,
     // These formats are TAP, JUnit XML, and Classroom 50's JSON.

@@ -170,8 +170,8 @@ export function computeInFlightByStep({ steps }: Trace): (readonly InFlightRecor
 export function listActiveCutSteps({ steps }: Trace, stepCount: number): TraceStep[] {
   const history = steps.slice(0, stepCount);
 
-  // Healing the network, or a new partition, undoes all earlier cuts. The reset itself stays in the
-  // list, because it may be a partition.
+  // Healing the network, or a new partition, undoes all earlier cuts. The slice includes the reset
+  // itself, because it may be a partition.
   const lastReset = history.findLastIndex(
     ({ act }) => act.type === 'heal' || act.type === 'partition',
   );

@@ -10,7 +10,7 @@ export function describeAttemptMoves({ moves, trace }: Attempt): string[] {
   return moves.map(({ name, ends: stepCountAfterMove }) => {
     const [verb, ...nodes] = name.split(' ');
     const lastStep = trace.steps[stepCountAfterMove - 1];
-    // In a solution, each move takes a step, so the test of `lastStep` only narrows its type.
+    // `lastStep` is missing only if the run has no step yet, so this move did nothing.
     if (verb === 'talk' || !lastStep) return `${list(nodes)} talk.`;
 
     // `nth` counts the messages of the same type, sender, and receiver. The oldest is number 1.
