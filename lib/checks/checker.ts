@@ -140,6 +140,7 @@ class LeaderContactTracker {
 
   private recordTimeout({ node, event, isRunning }: NodeStep): void {
     if (event?.type === 'ElectionTimeout') {
+      // If the contact timer is still running, the node may go by that timer instead.
       const mayStillCountContact = isRunning?.('contact') === true && this.heardTerm.has(node);
       if (mayStillCountContact) this.heardTerm.set(node, 'uncertain');
       else this.heardTerm.delete(node);

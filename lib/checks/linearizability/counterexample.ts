@@ -105,7 +105,7 @@ function findFirstViolation(operations: readonly Operation[], budget: Linearizat
 const historyUpTo = (operations: readonly Operation[], time: number): readonly Operation[] =>
   operations
     .filter(({ invoked }) => invoked <= time)
-    .map((operation) => (latestTimeOf(operation) > time ? asPending(operation) : operation));
+    .map((operation) => ((operation.answered ?? 0) <= time ? operation : asPending(operation)));
 
 const latestTimeOf = ({ invoked, answered }: Operation) => answered ?? invoked;
 

@@ -21,8 +21,6 @@ type ClientStep = Pick<NodeStep, 'step' | 'event' | 'interrupted' | 'effects'>;
 export class LinearizabilityMonitor {
   private readonly historyByKey = new Map<string, KeyHistory>();
   private readonly historyByOperationId = new Map<string, KeyHistory>();
-  /** The commands that were applied before the run. Their retries are no new operations. */
-  private readonly idsFromBeforeRun = new Set<string>();
   /** Numbers the requests that have no sequence number. */
   private anonymousCount = 0;
   private highestLastApplied = 0;
@@ -84,11 +82,12 @@ export class LinearizabilityMonitor {
       this.historyByKey.set(key, new KeyHistory({ ...initialWrite, result: value }));
     }
 
+    // A retry of a command from before the run is not a new operation. So its ID is filed under a
+    // placeholder history, but the operation is not added there. `invokeUnlessKnown` then skips the
+    // retry as known, and `see` ignores the answer, because it finds no such operation.
     for (const [client, { sequence }] of Object.entries(sessions)) {
       const id = operationIdOf({ client, sequence });
-      this.idsFromBeforeRun.add(id);
-      // Another node's initial log may have shown this command as pending. Ignore its answer, too.
-      this.historyByOperationId.delete(id);
+      this.historyByOperationId.set(id, this.getOrCreateHistory(''));
     }
   }
 
@@ -100,7 +99,7 @@ export class LinearizabilityMonitor {
 
   private invokeUnlessKnown(operation: Operation): void {
     const id = operationIdOf(operation);
-    if (this.historyByOperationId.has(id) || this.idsFromBeforeRun.has(id)) return;
+    if (this.historyByOperationId.has(id)) return;
 
     const history = this.getOrCreateHistory(historyKeyOf(operation.command));
     this.historyByOperationId.set(id, history);

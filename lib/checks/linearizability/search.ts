@@ -145,7 +145,8 @@ class LinearizationSearch {
     if (!isFree) return true;
 
     // A free operation can't follow an operation that was invoked after it had ended.
-    return (operation.answered ?? Infinity) >= parent.latestInvocation;
+    const hasEnded = (operation.answered ?? Infinity) < parent.latestInvocation;
+    return !hasEnded;
   }
 
   private extend(

@@ -486,12 +486,12 @@ function checkQuorumByMatchIndex(
   // first.
   const { configuration: oldConfiguration = [], commitIndex: oldCommitIndex = 0 } = before.state;
   const wasJoint = oldConfiguration.length > 1;
-  if (wasJoint) {
-    const jointIndex = findLatestConfiguration(logOf(before.state), before.state.snapshot).index;
-    const commitsJointEntry = oldCommitIndex < jointIndex && jointIndex <= commitIndex;
-    if (commitsJointEntry && !isMajority(oldConfiguration, findReplicas(jointIndex))) {
-      return reportTooFewReplicas(jointIndex, before.state);
-    }
+  const jointIndex = wasJoint
+    ? findLatestConfiguration(logOf(before.state), before.state.snapshot).index
+    : 0;
+  const commitsJointEntry = oldCommitIndex < jointIndex && jointIndex <= commitIndex;
+  if (commitsJointEntry && !isMajority(oldConfiguration, findReplicas(jointIndex))) {
+    return reportTooFewReplicas(jointIndex, before.state);
   }
 
   if (isQuorumInStep(findReplicas(commitIndex), now, before)) return undefined;

@@ -18,7 +18,7 @@ export type PersistentField = 'currentTerm' | 'votedFor' | 'log';
 
 /**
  * Whether a field of `state` has another value in `other`, which is a disk or an earlier state.
- * Term 0 and an empty vote never count as different, because they promise nothing.
+ * Term 0 or an empty vote in `state` never counts as different, because it promises nothing.
  */
 export function persistentFieldDiffers(
   name: PersistentField,

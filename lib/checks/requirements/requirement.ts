@@ -28,8 +28,9 @@ export interface Requirement {
    */
   readonly needs?: Property;
   /**
-   * Which failures a breach may explain. By default, it explains a liveness failure, and a
-   * violation by way of `needs`. So a requirement about timers never explains a lost entry.
+   * Which failures a breach may explain. By default, it explains a liveness failure, a violation
+   * of `needs`, and any safety violation if `needs` is about safety. So a requirement about timers
+   * never explains a lost entry.
    * - `unsafety`: it also explains any safety violation.
    * - `anything`: it explains every failure.
    * - `only throws`: it explains an exception that the node throws, and nothing else.
