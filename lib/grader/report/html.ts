@@ -127,7 +127,7 @@ function repeatsMainFailure(test: TestResult, main: TestResult): boolean {
   // A group links only to the run of its first test, so this test's run would be lost.
   if (test.trace !== undefined) return false;
 
-  // The details may differ only in the step at which the same line throws the same exception.
+  // The same verdict at the same line is one mistake, such as one exception at different steps.
   const isSameLine = test.line !== undefined && test.line === main.line && test.file === main.file;
   const addsNoDetails = main.details.includes(test.details);
   return isSameLine || addsNoDetails;

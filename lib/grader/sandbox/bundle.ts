@@ -123,8 +123,7 @@ export function restrictImports(submitted: SubmittedProgram): Plugin {
       builder.onResolve({ filter: /^submission:$/ }, () => ({ path: submitted.place, namespace }));
       builder.onResolve({ filter: /.*/, namespace }, ({ path, importer }) => {
         const resolved = resolveSubmissionImport(submitted, path, importer);
-        // An `own` file stays in our namespace, and is loaded below. esbuild reads `ours` from
-        // disk.
+        // An `own` file is loaded below, through the namespace. esbuild reads `ours` from disk.
         return 'own' in resolved ? { path: resolved.own, namespace } : { path: resolved.ours };
       });
       builder.onLoad({ filter: /.*/, namespace }, ({ path }) => {

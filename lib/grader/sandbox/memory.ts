@@ -1,12 +1,12 @@
-// Saves the memory of a WebAssembly engine, and restores it later, so that no step of a node leaves
-// anything behind. Copying only the pages that were in use takes less time than the step itself.
+// Saves the memory of a WebAssembly engine, and restores it later, so that no step of a node can
+// affect the next. Copying only the pages that were in use takes less time than the step itself.
 //
 // The layout is: the engine's static data, its stack (mostly zeros), its heap, and free pages.
 //
 // Only the static data, the part of the stack that held data at first, and the heap are saved.
-// A step may leave bytes in the rest of the stack, or beyond the saved heap. That does no harm: the
-// allocator's records are restored too, so the engine takes that memory for free again, and it
-// initializes memory before a program can read it.
+// A step may leave bytes in the rest of the stack, or beyond the saved heap. The allocator's
+// records are restored, so the engine treats that memory as free again. We assume that the engine
+// never lets a program read memory that it hasn't initialized. Nothing here enforces that.
 
 /** Our pages are a quarter of the size of WebAssembly's, so that little unused memory is copied. */
 const pageBytes = 16_384;

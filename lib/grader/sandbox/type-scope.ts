@@ -54,7 +54,7 @@ export function resolveAllowedImport(
 ): string | undefined {
   try {
     // `carried` lists the student's earlier exercises. They have their types checked in their own
-    // chapters, so we leave them out, and imports of earlier chapters resolve to our solutions.
+    // chapters, so we leave them out, and an import of our solution isn't redirected to them.
     const resolved = resolveSubmissionImport({ ...submitted, carried: [] }, path, importer);
     // `own` is the module path of a student's file, and `ours` the absolute path of one of ours.
     return 'own' in resolved ? toCompilerPath(resolved.own) : toForwardSlashes(resolved.ours);

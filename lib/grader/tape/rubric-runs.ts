@@ -38,8 +38,8 @@ interface CheckResults {
 }
 
 /**
- * Returns how much of its sandbox limits a node has used, from 0 to 1. It is 1 as soon as the
- * sandbox has stopped a step, such as an endless loop. A node outside a sandbox has no limits.
+ * Returns how much of its limits a node has used: 0 at first, and 1 at a limit, or once the sandbox
+ * has stopped a step, such as an endless loop. Only a JsonNode keeps count of that.
  */
 export const shareOfLimitsUsedBy = (node: RaftNode): number =>
   node instanceof JsonNode ? node.shareUsed() : 0;
@@ -112,12 +112,10 @@ export class RubricRuns {
   private findMissedRun(goal: Trial): FailingRun | undefined {
     for (const plan of this.plans) {
       if (plan.goal !== goal) continue;
-      const { isComplete: hasReachedGoal } = this.playChecked(plan);
-      if (hasReachedGoal) continue;
+      if (this.playChecked(plan).isComplete) continue;
 
       // A checked run ends at the first exception, but the nodes may still reach the goal after it.
-      // So we play it again, tolerating exceptions. `stopped` says why it still didn't get to its
-      // end.
+      // So we play it again, tolerating exceptions. If it still can't finish, `stopped` says why.
       const { acts, stopped } = playPlan(plan, this.node, this.rubric, {
         checks: [],
         maxThrows: 100,
