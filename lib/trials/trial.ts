@@ -4,6 +4,7 @@
 // - nemesis/ injects faults: partitions, crashes, and lost, duplicated, or delayed messages.
 // - safety/ has scripts that provoke unsafe behavior, which the properties in lib/checks detect.
 // - liveness/ has scripts that also demand progress by a deadline.
+// A run is a list of acts, such as a delivery, a timeout, or a crash. Each act makes one step.
 
 import type { Property } from '../checks/property.ts';
 import { describeViolation } from '../checks/property.ts';
@@ -59,8 +60,8 @@ export interface ShortRun extends Pick<
   'name' | 'runs' | 'ignoresAbilities' | 'nodes' | 'timing' | 'play'
 > {
   /**
-   * A smaller value of `runs`, for chapters that are also graded with heavy runs (demanding
-   * runs in which only unsafe behavior counts), because those find many of the same mistakes.
+   * Replaces `runs` in chapters that are also graded with "heavy runs": demanding runs in which
+   * only unsafe behavior counts. It is smaller, because heavy runs find many of the same mistakes.
    */
   readonly runsBesideHeavy?: number;
   /**
@@ -87,7 +88,7 @@ export interface SmallCases extends ShortRun {
  */
 export interface Expectation {
   readonly symptom: Symptom;
-  /** The number of acts in the run when the check began. */
+  /** The check began after this many steps of the run. */
   readonly after: number;
   readonly check: (run: Run) => unknown;
 }
@@ -171,8 +172,8 @@ export const describeTooManySteps = (limit = maxTrialSteps): string =>
   describeFlood(`after ${limit.toLocaleString('en-US')} steps`);
 
 /**
- * Plays one run of a trial. The same seed gives the same run. `problem` describes a violated
- * property, or else a missed goal, in which case `harm` says what that means for a cluster.
+ * Plays one run of a trial. The same seed gives the same run. `problem` describes the violated
+ * property or the missed goal, if any. A missed goal also has a `harm`: its effect on a cluster.
  */
 export function playTrial(
   trial: ShortRun,

@@ -7,6 +7,7 @@ import type { Step } from '../../cluster/step.ts';
 import type { NodeId } from '../../node/contract.ts';
 import { logOf } from '../../node/log.ts';
 import { list } from '../../trace/format-values.ts';
+import type { ElectedLeader } from './expectations.ts';
 import {
   findOrWaitForLeader,
   findAgreedLeader,
@@ -83,7 +84,8 @@ export function requestRandomChange(run: Run): void {
 
     const voters = new Set(votersOf(run, id));
     for (const node of [random.pick(cluster.nodes), random.pick(cluster.nodes)]) {
-      if (!voters.delete(node)) voters.add(node);
+      if (voters.has(node)) voters.delete(node);
+      else voters.add(node);
     }
     if (voters.size > 0) run.change(id, ...voters);
   }
@@ -100,7 +102,7 @@ export function changeVotersTo(
 ): void {
   expectGoal(run, symptoms.changeNeverEnds, (run) => {
     let refusals = 0;
-    let isRefused = false;
+    let wasLastRefused = false;
 
     for (let requests = 0; requests < maxChangeRequests; requests++) {
       const oldVoters = prepareForChange(run, voters);
@@ -111,39 +113,58 @@ export function changeVotersTo(
       const nextVoters =
         refusals < 2 ? voters : nextSingleServerChange(votersOf(run, leader.id), voters);
       for (const node of nextVoters) run.attempt({ type: 'restart', node });
-      isRefused = refuses(run.change(leader.id, ...nextVoters));
+      wasLastRefused = refuses(run.change(leader.id, ...nextVoters));
 
-      if (isRefused) {
+      if (wasLastRefused) {
         refusals += 1;
+        // From the third refusal on, a single-server change was refused, so the leader may be busy.
         if (refusals > 2) run.runFor(afterRefusalMs);
       } else {
-        const isChangeLost = () => !stillLeads(run, leader) && allAgreeOnVoters(run, oldVoters);
-        // A leader that removes itself is meant to step down.
-        const isDeposed = () => nextVoters.includes(leader.id) && !stillLeads(run, leader);
-        const isOver = () => hasSettledOnVoters(run, nextVoters) || isDeposed() || isChangeLost();
-        waitFor(run, changeTimeoutMs, () => isOver() || isFarEnough(run));
+        const change = { leader, oldVoters, nextVoters };
+        waitFor(run, changeTimeoutMs, () => hasChangeEnded(run, change) || isFarEnough(run));
         if (isFarEnough(run)) return;
 
-        // A joining node may have deposed the leader with its higher term. Crash it, or it could
-        // depose the next leader, too.
-        if (isChangeLost()) crashAllExcept(run, oldVoters);
+        // A joining node may have deposed the leader with its higher term. Crash that node, or it
+        // could depose the next leader, too.
+        if (isChangeLost(run, change)) crashAllExcept(run, oldVoters);
       }
       if (hasSettledOnVoters(run, voters)) return;
     }
 
-    const refusalNote = isRefused ? ', and refuses the change' : '';
+    const refusalNote = wasLastRefused ? ', and refuses the change' : '';
     missGoal(
       `the voters should be ${list(voters)}, but ${describeLeaderVoters(run)}${refusalNote}`,
     );
   });
 }
 
+/** A request that `leader` has not refused. */
+interface PendingChange {
+  readonly leader: ElectedLeader;
+  readonly oldVoters: readonly NodeId[];
+  readonly nextVoters: readonly NodeId[];
+}
+
+/** Whether the change is done, or the administrator has to ask another leader. */
+function hasChangeEnded(run: Run, change: PendingChange): boolean {
+  const { leader, nextVoters } = change;
+  if (hasSettledOnVoters(run, nextVoters)) return true;
+  if (nextVoters.includes(leader.id)) return !stillLeads(run, leader);
+
+  // A leader that removes itself is meant to step down, so that alone doesn't end the wait.
+  return isChangeLost(run, change);
+}
+
+/** Whether the leader is gone, and has left no trace of the change on the running old voters. */
+const isChangeLost = (run: Run, { leader, oldVoters }: PendingChange): boolean =>
+  !stillLeads(run, leader) && allAgreeOnVoters(run, oldVoters);
+
 /** Crashes the nodes that are not needed, and commits a write. Returns the current voters. */
 function prepareForChange(run: Run, newVoters: readonly NodeId[]): readonly NodeId[] {
   const oldVoters = votersOf(run, findOrWaitForLeader(run).id);
 
-  // Until all voters have a configuration, a new leader may truncate it, and then the former voters
-  // are needed again.
+  // Crash the non-members only once all voters store the current configuration. Until then, a new
+  // leader may truncate it, which would make removed nodes voters again.
   if (allAgreeOnVoters(run, oldVoters)) crashAllExcept(run, [...oldVoters, ...newVoters]);
 
   // A leader may change the members only after it has committed an entry of its own term.
@@ -168,6 +189,8 @@ export function nextSingleServerChange(
   goal: readonly NodeId[],
 ): readonly NodeId[] {
   const missing = goal.find((id) => !current.includes(id));
+  if (missing !== undefined) return [...current, missing];
+
   const extra = current.find((id) => !goal.includes(id));
-  return missing === undefined ? current.filter((id) => id !== extra) : [...current, missing];
+  return current.filter((id) => id !== extra);
 }

@@ -18,6 +18,7 @@ export function measureBatchSize(node: RaftNode): number | undefined {
   if (batchSizes.has(node)) return batchSizes.get(node);
 
   // Measure with a short log first, because long logs are slow to grade.
+  // The long log has room for a probe of one entry, a full batch, and one entry after it.
   const batchSize =
     findBatchLimit(measureBatches(node, 12)) ??
     findBatchLimit(measureBatches(node, maxMeasurableBatch + 2));
@@ -44,6 +45,7 @@ function measureBatches(node: RaftNode, logLength: number): number[] {
     lastSeenIndex = steer.lastIndex('B');
   });
 
+  // A move of `steer` throws a missed goal if the nodes don't cooperate. Keep what was measured.
   catchMissedGoal(() => {
     steer.elect('A', 'B');
     // Go on with a shorter log if the leader refuses commands while many are uncommitted.

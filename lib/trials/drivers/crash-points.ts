@@ -73,12 +73,14 @@ export function crashBetweenWrites(run: Run, lostCount: number, keptCount: numbe
 
 /**
  * Returns a function that runs the cluster for a while, and crashes a node at each kind of crash
- * point that it has not tried yet. The node restarts at once. It may never take the same step
- * again, so `from` chooses which point of a step to try first.
+ * point that it has not tried yet. The node restarts at once.
+ *
+ * A step may have several untried points, but a node can crash at only one, and may never take such
+ * a step again. `preferredPoint` picks the first of them, or the last one that loses data.
  */
 export function createCrashingRunner(
   run: Run,
-  from: 'first' | 'last' = 'first',
+  preferredPoint: 'first' | 'last' = 'first',
 ): (forMs: number) => void {
   const { cluster } = run;
   const triedKinds = new Set<string>();
@@ -88,7 +90,7 @@ export function createCrashingRunner(
       ({ kind }) => !triedKinds.has(kind),
     );
     const point =
-      from === 'first'
+      preferredPoint === 'first'
         ? untried[0]
         : untried.findLast((each) => losesData(cluster, node, event, each));
     if (!point) {

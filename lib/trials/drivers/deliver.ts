@@ -1,6 +1,7 @@
 // Lets a test script decide what happens next in a simulated cluster, instead of the clock. It can
 // fire timers by hand, and deliver the messages within a group of nodes, in order or at random.
-// A "late" message is one that a script holds back, so that it can be delivered when it is stale.
+// A script delays a message by putting its id in a set, `lateIds`, and delivers it once stale.
+// `run.attempt` skips an act that is impossible, such as firing a timer that is not running.
 
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -21,7 +22,8 @@ export function startElection(run: Run, group: readonly NodeId[], candidate: Nod
   // candidate.
   for (let tries = 0; tries < 3; tries++) {
     run.attempt({ type: 'timeout', node: candidate, timer: 'election' });
-    if (run.stateOf(candidate).role.endsWith('candidate')) return;
+    const isCandidateOrPreCandidate = run.stateOf(candidate).role.endsWith('candidate');
+    if (isCandidateOrPreCandidate) return;
   }
 }
 
@@ -43,7 +45,7 @@ export function winElection(
 ): void {
   for (let tries = 0; tries < maxElectionAttempts && !run.violation; tries++) {
     // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness,
-    // thesis §4.2.3).
+    // thesis §4.2.3). So after two failed elections, let the voters' timers run out.
     if (tries === 2) timeOutAndDropRequests(run, voters);
     startElection(run, [candidate, ...voters], candidate);
     deliver();
@@ -96,7 +98,8 @@ export function deliverAtRandom(
   options: RandomDeliveryOptions,
 ): void {
   const { lateIds, until } = options;
-  // A small limit leaves some requests and replies in flight.
+  // By default, the limit is usually generous. Sometimes it is small, so that delivery stops while
+  // requests and replies are still in flight.
   const limit = options.maxMessages ?? (random.chance(0.7) ? 60 : random.between(1, 12));
 
   const consideredIds = new Set<number>();

@@ -63,7 +63,9 @@ export interface ElectedLeader {
 function listRunningMembers({ cluster }: Run, among = cluster.nodes): NodeState[] {
   const up = among.filter((id) => cluster.isUp(id)).map((id) => cluster.stateOf(id));
   const leaders = up.filter(({ role }) => role === 'leader');
-  if (leaders.length === 0 || leaders.some(({ configuration }) => !configuration)) return up;
+  if (leaders.length === 0) return up;
+  // To a leader without a configuration, every node is a member.
+  if (leaders.some(({ configuration }) => !configuration)) return up;
 
   const members = leaders.flatMap(({ id, configuration = [] }) => [id, ...configuration.flat()]);
   return up.filter(({ id }) => members.includes(id));
@@ -109,15 +111,20 @@ export const waitForLeader = (
     let leader = findAgreedLeader(run, among);
     let leaderSinceMs = 0;
 
+    // `waitedMs` is the time at the end of the round. The loop goes past the deadline only to watch
+    // a leader that appeared before it.
     for (let waitedMs = 10; leader || waitedMs <= withinMs; waitedMs += 10) {
       run.runFor(10);
       const current = findAgreedLeader(run, among);
       if (leader && current?.id === leader.id && current.term === leader.term) {
         if (waitedMs - leaderSinceMs >= settlesWithinMs) return leader;
-      } else {
-        leader = waitedMs <= withinMs ? current : undefined;
-        leaderSinceMs = waitedMs;
+        continue;
       }
+
+      // The leader has changed, or there is none. A new leader after the deadline is too late.
+      if (waitedMs > withinMs) break;
+      leader = current;
+      leaderSinceMs = waitedMs;
     }
 
     return missGoal(`after ${withinMs} ms without a new fault, ${describeRoles(run, among)}`);
@@ -191,11 +198,13 @@ export class TrackedCommand {
   private observeEffects(effects: NonNullable<Step['effects']>): void {
     const { command, client } = this.request;
     for (const effect of effects) {
+      // The log may never show the entry, if one step appends, applies, and compacts it.
       if (effect.type === 'apply' && effect.command === command) this.index ??= effect.index;
       if (effect.type !== 'answer' || effect.command !== command) continue;
 
       // If the request or the answer names no client, the command alone has to identify it.
-      const isSameClient = client === undefined || (effect.client ?? client) === client;
+      const answeredClient = effect.client ?? client;
+      const isSameClient = client === undefined || answeredClient === client;
       if (isSameClient) this.answer = effect;
     }
   }
@@ -216,7 +225,8 @@ export class TrackedCommand {
     const { index, answer, request } = this;
     const subject = `after ${waitedMs} ms, the leader ${id}`;
     if (answer) return missGoal(`${subject} refuses ${request.command}`);
-    // Other clients may have sent the same command, so the log can't show what became of this one.
+    // Clients that retry only if refused send their requests together, and two named ones may send
+    // the same command. So `index` may belong to another client, and can't explain this failure.
     if (this.retriesOnlyIfRefused && request.client !== undefined) {
       return missGoal(
         `${subject} has not answered ${request.client}, who has sent ${request.command}`,
@@ -231,6 +241,7 @@ export class TrackedCommand {
 
   /** Waits until every running member has applied the command. */
   untilApplied(among?: readonly NodeId[]): void {
+    // As long as the command has no index, every node counts as lagging.
     const findLaggard = () =>
       listRunningMembers(this.run, among).find(
         ({ lastApplied = 0 }) => lastApplied < (this.index ?? Infinity),
@@ -303,8 +314,13 @@ export class TrackedCommand {
    */
   private shouldRetry(): boolean {
     const waitedMs = this.run.cluster.now - (this.lastAttempt?.atMs ?? 0);
-    if (this.answer) return !this.answer.applied && waitedMs >= 100;
-    return this.request.client !== undefined && !this.retriesOnlyIfRefused && waitedMs >= 300;
+    if (this.answer?.applied) return false;
+
+    const isRefused = this.answer !== undefined;
+    if (isRefused) return waitedMs >= 100;
+
+    const hasSession = this.request.client !== undefined;
+    return hasSession && !this.retriesOnlyIfRefused && waitedMs >= 300;
   }
 }
 

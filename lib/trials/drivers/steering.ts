@@ -66,6 +66,7 @@ export class Steering {
     const position = writePositions[nthWrite - 1] ?? missGoal(`${message.to} makes too few writes`);
 
     const copy = this.copy(envelope);
+    // This arms a crash for the next act, after the effects up to and including the write.
     run.crashAfter(position + 1);
     this.act('deliver', copy);
     run.restart(message.to);
@@ -76,9 +77,10 @@ export class Steering {
   }
 
   /**
-   * Empties the queue of waiting messages in order, including those that are sent meanwhile. A
-   * message within the group is delivered if `arrives` returns true. Any other message is dropped,
-   * unless `arrives` has just delayed it.
+   * Empties the queue of waiting messages in order, including those that are sent meanwhile.
+   * A message that leaves or enters the group is dropped. For one within the group, `arrives`
+   * decides: it returns true to deliver it, returns false to drop it, or calls `delay` and returns
+   * false to keep it in flight.
    */
   deliverWithin(
     group: readonly NodeId[],
@@ -118,6 +120,7 @@ export class Steering {
     const requests: Envelope[] = [];
     startElection(run, group, candidate);
     this.deliverWithin(group, (envelope) => {
+      // Until the term begins, the messages are pre-votes, which arrive.
       if (!hasBegunTerm()) return true;
 
       if (envelope.message.type === 'RequestVote') requests.push(this.delay(envelope));
@@ -187,11 +190,12 @@ export class Steering {
     }
   }
 
+  /** Unlike the imported `fireHeartbeat`, this ends the script if no heartbeat can be fired. */
   fireHeartbeat(leader: NodeId): void {
     this.checkLimits();
-    if (!leads(this.run, leader) || !fireHeartbeat(this.run, leader)) {
-      missGoal(`${leader} sends no heartbeat`);
-    }
+    // There is no step if the leader has stepped down, or its heartbeat timer is not running.
+    const step = leads(this.run, leader) ? fireHeartbeat(this.run, leader) : undefined;
+    if (!step) missGoal(`${leader} sends no heartbeat`);
   }
 
   private isCaughtUp(leader: NodeId, follower: NodeId): boolean {

@@ -67,9 +67,9 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
     this.hasEqualTimeouts = options.seed === undefined && options.timing === undefined;
   }
 
-  // The type parameter `Any` is `never`, so it adds nothing to the result. But TypeScript treats it
-  // as `any` when it compares two run types. That lets one variable hold runs of different nodes,
-  // which code written for version 0.1.0 relies on.
+  // Code written for version 0.1.0 may keep runs of different nodes in one variable, although their
+  // `State` types differ. The type parameter `Any` keeps that code compiling: TypeScript treats it
+  // as `any` when it compares two run types. In a call, it is `never`, so the result is `State`.
   override stateOf<Any extends never = never>(id: NodeId): State | Any {
     // The cast is safe, because every state was made by the node that `State` was inferred from.
     return super.stateOf(id) as State;
@@ -106,8 +106,9 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
    * doesn't.
    */
   leader<Any extends never = never>(): NodeId | Any;
-  // This overload lets a subclass written for 0.1.0 keep its own `leader()`, whatever it returns:
-  // TypeScript compares `Any` as `any` only if a method has overloads.
+  // A subclass written for 0.1.0 may have its own `leader()` with any return type. `Any` permits
+  // that, as in `stateOf`. But TypeScript treats it as `any` in an override only if the method has
+  // overloads, which is the sole purpose of this second signature.
   leader<Any extends never = never>(...none: []): NodeId | Any;
   leader(): NodeId {
     return this.waitOrExplain(() => findOrWaitForLeader(this, findLargestGroup(this)).id);
@@ -150,7 +151,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
       return wait();
     } catch (error) {
       // A violation stops the clock, so it is the real reason for a failed wait. Report it, unless
-      // a listener has already thrown an error for it.
+      // a listener has already thrown an error whose cause is that violation.
       const isReported = error instanceof Error && error.cause === this.violation;
       if (this.violation && !isReported) {
         throw new Error(describeViolation(this.violation), { cause: error });

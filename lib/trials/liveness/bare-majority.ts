@@ -39,9 +39,9 @@ import {
 const roundTripMs = 20;
 
 /**
- * A timing that is the same for every seed, so that runs differ only in their fault. Node A times
- * out first. All later election timeouts are long, because a correct leader may wait a few
- * heartbeats before it repeats a request.
+ * A timing that is the same for every seed, so that runs differ only in their fault. The first
+ * election timer to be started, which is A's, is short. All later ones are long, because a correct
+ * leader may wait a few heartbeats before it repeats a request.
  */
 function longElectionTimeouts(): Timing {
   const { low, high } = electionTimeoutRangeMs;
@@ -76,7 +76,8 @@ function waitBrieflyForLeader(run: Run): void {
  */
 function crashMinority(run: Run, survivor: NodeId): void {
   const followersNeeded = Math.floor(run.cluster.nodes.length / 2);
-  for (const id of nodesExcept(run, survivor).slice(0, -followersNeeded)) run.crash(id);
+  const allButLastFollowers = nodesExcept(run, survivor).slice(0, -followersNeeded);
+  for (const id of allButLastFollowers) run.crash(id);
 }
 
 function electWithoutC(run: Run): void {
@@ -133,6 +134,7 @@ export const electionQuorums: ShortRun = {
   play(run) {
     crashMinority(run, 'A');
     expectWithCircumstances(run, (run) => {
+      // The first wait stops as soon as there is a leader, but never fails. The second one does.
       waitFor(run, leaderWithinMs, () => findAgreedLeader(run));
       findOrWaitForLeader(run);
     });
@@ -148,6 +150,7 @@ export const electionQuorums: ShortRun = {
  */
 const stepsDownWithinMs = 5 * electionTimeoutRangeMs.high;
 
+/** A read by ReadIndex or from a lease. Each kind has its own client, which is named after it. */
 const buildReadRequest = (read: 'index' | 'lease', sequence: number) =>
   ({ client: read, sequence, command: 'x?', read }) as const;
 
@@ -165,6 +168,7 @@ export const leaderQuorums: ShortRun = {
     crashMinority(run, leader.id);
 
     expectWithCircumstances(run, (run) => {
+      // Look the leader up again, because the grader may repeat this check on a shortened run.
       const leader = findOrWaitForLeader(run);
       expectAnswered(run, 'x=1');
       if (clients) {
@@ -244,6 +248,8 @@ export const singleFaults: ShortRun = {
       command.sendTo(leader);
 
       const envelope = waitFor(run, appliedWithinMs, () => writeMessages[position]);
+      // The run has no fault if that message is never sent, has already arrived, or the leader is
+      // gone.
       if (envelope && run.cluster.inFlight.includes(envelope) && stillLeads(run, leader)) {
         const { type, from, to } = envelope.message;
         circumstances.push(`one ${type} from ${from} to ${to} ${fault.says}`);

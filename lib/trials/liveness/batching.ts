@@ -47,6 +47,7 @@ function expectBatching(
       run.request(leader.id, buildRequest(number));
       run.runFor(pauseMs);
     }
+    // The answer to the last request marks the end of the burst.
     new TrackedCommand(run, buildRequest(requestCount)).untilAnswered();
 
     if (messageCount() <= maxMessagesPerBurst) return;
@@ -106,6 +107,7 @@ export const largeMessages: Trial = {
 
       run.heal();
       const messageCount = countMessagesTo(run, follower);
+      // The log also has x=0. This trial limits only the messages, so a timeout is no failure.
       waitFor(run, 3000, () => (run.stateOf(follower).lastApplied ?? 0) > missedEntries);
       if (messageCount() > maxCatchUpMessages) {
         missGoal(

@@ -18,8 +18,10 @@ const maxBusyMs = 2600;
  * After `minBusyMs`, the administrators stop as soon as a change is in progress, so that a minimal
  * quorum has to finish it. At `maxBusyMs`, they stop in any case.
  */
-const isBusyPhaseOver = (run: Run) =>
-  run.cluster.now >= (isChangeInProgress(run) ? minBusyMs : maxBusyMs);
+function isBusyPhaseOver(run: Run): boolean {
+  const endMs = isChangeInProgress(run) ? minBusyMs : maxBusyMs;
+  return run.cluster.now >= endMs;
+}
 
 export const constantChanges: Trial = {
   name: 'constant-changes',
@@ -46,6 +48,7 @@ export const constantChanges: Trial = {
       disturbLeader(run, random, abilities);
     }
 
+    // All nodes but a smallest possible quorum crash. The leader either crashes, too, or stays.
     const leaderOutcome = seed % 2 === 0 ? 'goes' : 'stays';
     expectMinimalQuorumServes(run, leaderOutcome, abilities);
   },
@@ -61,6 +64,7 @@ function disturbLeader(run: Run, random: Random, { clients, transfers }: Abiliti
   if (random.chance(0.05)) run.heal();
   if (leader === undefined) return;
 
+  // A client also reads during a joint configuration, by ReadIndex or from the leader's lease.
   const read = random.pick(['index', 'lease'] as const);
   if (isJoint(run, leader) && clients) {
     run.request(leader, { client: 'Ben', sequence: run.steps, command: 'x?', read });
@@ -75,8 +79,9 @@ function disturbLeader(run: Run, random: Random, { clients, transfers }: Abiliti
     const stillReachable = random.pick(nodes);
     for (const id of nodes) if (id !== leader && id !== stillReachable) run.cut(leader, id);
   } else {
-    const members = votersOf(run, leader);
-    const voters = nodes.filter((id) => random.chance(members.includes(id) ? 0.2 : 0.9));
-    if (voters.length > 1) run.change(leader, ...voters);
+    // Few of the old voters stay, and most of the other nodes join.
+    const oldVoters = votersOf(run, leader);
+    const newVoters = nodes.filter((id) => random.chance(oldVoters.includes(id) ? 0.2 : 0.9));
+    if (newVoters.length > 1) run.change(leader, ...newVoters);
   }
 }

@@ -36,7 +36,7 @@ interface Operation {
 /** When and why A steps down. */
 type Interruption =
   /** Messages arrive until this holds. Then another node is elected, and A learns of its term. */
-  | { readonly once: (run: Run) => boolean }
+  | { readonly when: (run: Run) => boolean }
   /** A is cut off before the request, until it steps down within its term (thesis §6.2). */
   | 'cut off';
 
@@ -46,13 +46,16 @@ const initialVoters = firstNodeIds(3);
 /** A leader may advance an operation only with its heartbeats, and a change has several phases. */
 const maxHeartbeats = 6;
 
-/** Less than an election timeout. This head start lets A step down before a transfer expires. */
+/**
+ * How long A is cut off before it gets the request. It is less than an election timeout, so A still
+ * leads. But A then steps down for lack of a quorum before it would give up on a transfer.
+ */
 const silenceBeforeRequestMs = 120;
 
 /** How often the administrator asks for a transfer. The leader may give one up (thesis §3.10). */
 const maxTransferRequests = 5;
 
-const atOnce = () => true;
+const immediately = () => true;
 
 const isTimeoutNowInFlight = ({ cluster }: Run) =>
   cluster.inFlight.some(({ message }) => message.type === 'TimeoutNow');
@@ -70,9 +73,9 @@ export const deposedDuringTransfer = interruptAtEachStage({
   },
   expectAnother: expectTransfer,
   interruptions: [
-    { once: atOnce },
-    { once: isTimeoutNowInFlight },
-    { once: (run) => leads(run, 'B') },
+    { when: immediately },
+    { when: isTimeoutNowInFlight },
+    { when: (run) => leads(run, 'B') },
     'cut off',
   ],
 });
@@ -82,25 +85,27 @@ export const deposedDuringChange = interruptAtEachStage({
   request: 'change the voters',
   nodeCount: 4,
   prepare(steer) {
+    // All four nodes start as voters. Remove D, so that the change can add it.
     steer.run.change('A', ...initialVoters);
     deliverUntil(steer, (run) => !hasDAsVoter(run, 'A'));
     steer.commitWrite('A', initialVoters);
   },
   begin(run) {
     // Replacing C takes a joint configuration. A node that changes one voter at a time refuses it.
-    const { effects = [] } = run.change('A', 'A', 'B', 'D');
-    if (effects.some((effect) => effect.type === 'answer' && !effect.applied)) {
-      run.change('A', ...initialVoters, 'D');
-    }
+    const votersWithoutC = ['A', 'B', 'D'];
+    const { effects = [] } = run.change('A', ...votersWithoutC);
+    const isRefused = effects.some((effect) => effect.type === 'answer' && !effect.applied);
+    if (isRefused) run.change('A', ...initialVoters, 'D');
   },
   expectAnother: expectRemoval,
   interruptions: [
     // D is catching up.
-    { once: atOnce },
+    { when: immediately },
     // Only A has the first entry of the change, so the next leader overwrites it.
-    { once: (run) => hasDAsVoter(run, 'A') },
-    // B has the first entry, and A has the last one. The next leader finishes the change.
-    { once: (run) => hasDAsVoter(run, 'B') && !isJoint(run, 'A') },
+    { when: (run) => hasDAsVoter(run, 'A') },
+    // B has the change's first configuration, and A has appended the final one, which is not joint.
+    // The next leader finishes the change.
+    { when: (run) => hasDAsVoter(run, 'B') && !isJoint(run, 'A') },
     'cut off',
   ],
 });
@@ -135,13 +140,16 @@ function expectRecovery(run: Run, operation: Operation, interruption: Interrupti
   let askedInStep = 0;
   let steppedDownInStep = 0;
   run.listen(({ act, node, before, after }) => {
-    if (node !== 'A' || steppedDownInStep > 0) return;
+    const hasSteppedDown = steppedDownInStep > 0;
+    if (node !== 'A' || hasSteppedDown) return;
     if (act.type === 'transfer' || act.type === 'change') askedInStep = run.steps;
     if (before?.role === 'leader' && after?.role !== 'leader') steppedDownInStep = run.steps;
   });
 
   // Nodes that can't be steered into the situation have done nothing wrong.
-  if (catchMissedGoal(() => deposeAndReelect(new Steering(run), operation, interruption))) return;
+  const steer = new Steering(run);
+  const setupFailure = catchMissedGoal(() => deposeAndReelect(steer, operation, interruption));
+  if (setupFailure) return;
 
   const missed = catchMissedGoal(() => {
     expectAnswered(run, 'y=1');
@@ -174,7 +182,7 @@ function deposeAndReelect(steer: Steering, operation: Operation, interruption: I
     run.heal();
   } else {
     operation.begin(run);
-    deliverUntil(steer, interruption.once);
+    deliverUntil(steer, interruption.when);
   }
 
   // Another node leads for a while, and repairs A's log, so that A can win again.

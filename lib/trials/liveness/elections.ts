@@ -49,6 +49,7 @@ function waitForStableLeader(run: Run): ElectedLeader {
     const missed = catchMissedGoal(() => expectStableLeader(run, 500));
     if (!missed) return leader;
   }
+  // The fifth try is the one whose failure counts.
   return expectStableLeader(run, 500);
 }
 
@@ -157,7 +158,8 @@ export const scatteredTerms: Trial = {
 
     run.crash(first);
     isolate(run, isolatedNode);
-    run.crash(waitForLeader(run, nodesExcept(run, isolatedNode)).id);
+    const second = waitForLeader(run, nodesExcept(run, isolatedNode)).id;
+    run.crash(second);
 
     run.heal();
     waitForLeader(run, undefined, 2 * leaderWithinMs);

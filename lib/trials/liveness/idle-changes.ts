@@ -73,7 +73,10 @@ const removeTwoInARow = (run: Run) =>
 
     for (const voter of listRunningFollowers(run, leader.id).slice(0, 2)) {
       const voters = votersOf(run, leader.id).filter((id) => id !== voter);
-      for (let attempts = 1; requestVoters(run, leader.id, voters) !== 'done'; attempts++) {
+      for (let attempts = 1; ; attempts++) {
+        const outcome = requestVoters(run, leader.id, voters);
+        if (outcome === 'done') break;
+        // A new leader may first need a write of its own term, so the check no longer applies.
         if (!stillLeads(run, leader)) return;
         if (attempts === retries.max) {
           missGoal(`${leader.id} is asked ${attempts} times to remove ${voter}, and does not`);
@@ -86,7 +89,7 @@ const removeTwoInARow = (run: Run) =>
 
 /**
  * Exposes a leader that waits for a crashed voter, although only the new node has to catch up
- * (thesis §4.2.1). It may refuse instead.
+ * (thesis §4.2.1). The leader may refuse the change, but must not leave it unanswered.
  */
 const addWhileVoterIsDown = (run: Run) =>
   expectGoal(run, symptoms.changeNeedsSpareNode, (run) => {
@@ -121,10 +124,13 @@ const transferToCrashedNode = (run: Run) =>
     if (target === undefined) return;
 
     run.crash(target);
-    const isOver = () => !stillLeads(run, leader);
-    if (
-      submitAndWait(run, { type: 'transfer', node: leader.id, target }, isOver) === 'unanswered'
-    ) {
+    const hasSteppedDown = () => !stillLeads(run, leader);
+    const outcome = submitAndWait(
+      run,
+      { type: 'transfer', node: leader.id, target },
+      hasSteppedDown,
+    );
+    if (outcome === 'unanswered') {
       missGoal(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
     }
 

@@ -57,10 +57,12 @@ export const removeAndAdd: Trial = {
     changeVotersTo(run, nodesExcept(run, first));
     changeVotersTo(run, nodesExcept(run, first, second));
 
+    // Three voters remain. With one of them down, the other two must still commit.
     crashAllExcept(run, nodesExcept(run, first, second, third));
     expectReplicated(run, 'x=1');
 
     run.restart(third);
+    // This adds `second` again.
     changeVotersTo(run, nodesExcept(run, first));
     expectReplicated(run, 'x=2');
   },
@@ -69,8 +71,9 @@ export const removeAndAdd: Trial = {
 const hasConstantWrites = (seed: number) => seed % 4 === 2;
 
 /**
- * Exposes changes that never finish. The seed picks the conditions: constant writes, an idle
- * cluster, crashes, or lost messages.
+ * Exposes changes that never finish. The seed picks the conditions: lost messages (seed 0), crashes
+ * (1), constant writes (2), or an idle cluster (3). Later seeds repeat this cycle, except that
+ * crashes take the place of every other idle run.
  */
 export const changesOfMembers: Trial = {
   name: 'changes-of-members',
@@ -165,6 +168,7 @@ export const unreachableNode: Trial = {
     crashAllExcept(run, nodesExcept(run, newNode));
     expectAnswered(run, 'x=1');
 
+    // With `member` down, too, a vote for the new node would leave only two of four voters up.
     crashAllExcept(run, nodesExcept(run, member, newNode));
     run.change(waitForLeaderId(run), ...firstNodeIds(4));
     run.runFor(200);
@@ -236,8 +240,10 @@ export const twoNodeChanges: Trial = {
   runs: 1,
   nodes: () => firstNodeIds(2),
   play(run) {
+    // First, the leader removes itself.
     crashAfterEachConfiguration(run, listNonLeaders(run));
 
+    // Then a leader becomes the only voter, and adds the other node.
     changeVotersTo(run, firstNodeIds(2));
     changeVotersTo(run, [waitForLeaderId(run)]);
     crashAllExcept(run, [waitForLeaderId(run)]);
@@ -258,15 +264,21 @@ function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void 
   const leader = waitForLeaderId(run);
   const seenConfigurations = [groupsOf(run.stateOf(leader))];
 
-  // A leader may step down in the step in which it appends its removal.
-  const hasNewConfiguration = (id: NodeId) =>
-    (id === leader || leads(run, id)) &&
-    !seenConfigurations.some((groups) => isSameConfiguration(groups, groupsOf(run.stateOf(id))));
+  const hasNewConfiguration = (id: NodeId) => {
+    // The first leader counts in any role: it may step down in the step that appends its removal.
+    const mayHaveAppended = id === leader || leads(run, id);
+    if (!mayHaveAppended) return false;
+
+    const configuration = groupsOf(run.stateOf(id));
+    return !seenConfigurations.some((seen) => isSameConfiguration(seen, configuration));
+  };
+
   restartAll(run);
   run.change(leader, ...voters);
 
-  let isOver = false;
-  while (!isOver) {
+  let expectsConfiguration = true;
+  while (expectsConfiguration) {
+    // Advance by single milliseconds, to catch the entry before it reaches the other node.
     for (let waitedMs = 0; waitedMs < appliedWithinMs; waitedMs++) {
       if (nodes.some(hasNewConfiguration)) break;
       run.runFor(1);
@@ -275,7 +287,7 @@ function crashAfterEachConfiguration(run: Run, voters: readonly NodeId[]): void 
     const appender = nodes.find(hasNewConfiguration);
     if (appender !== undefined) seenConfigurations.push(groupsOf(run.stateOf(appender)));
     // After a joint configuration, go around again for the final configuration.
-    isOver = appender === undefined || !isJoint(run, appender);
+    expectsConfiguration = appender !== undefined && isJoint(run, appender);
 
     run.dropAll();
     for (const id of nodes) run.crash(id);

@@ -1,6 +1,7 @@
 // Trials (graded tests of a simulated cluster) of network partitions. A leader that hears from no
 // quorum must step down (CheckQuorum), and a node that rejoins must not depose a healthy leader
-// (PreVote). A "deaf" node can still send messages, but receives few or none.
+// (PreVote). A "deaf" node can still send messages, but receives few or none. A "learner" is a new
+// node that has no vote until it has caught up.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -41,13 +42,15 @@ export const deafLeader: Trial = {
   play(run, seed, { changes, clients }) {
     const withWrites = seed % 2 === 1;
     const withReads = withWrites && clients === true;
-    const withNewNodes = withWrites && changes === true;
-    if (withNewNodes) changeVotersTo(run, firstNodeIds(3));
+    const withLearner = withWrites && changes === true;
+    if (withLearner) changeVotersTo(run, firstNodeIds(3));
 
     const oldLeader = expectGoal(run, symptoms.leaderBlocks, (run) =>
-      expectDeafLeaderReplaced(run, { withWrites, withReads, withNewNodes }),
+      expectDeafLeaderReplaced(run, { withWrites, withReads, withLearner }),
     );
-    if (withNewNodes) return;
+
+    // Only the runs that still have all five voters go on to test a write.
+    if (withLearner) return;
 
     // Isolate the old leader in both directions. Without PreVote, it would keep disrupting the
     // others with new terms.
@@ -62,20 +65,20 @@ interface DeafLeaderOptions {
   /** Clients keep reading, which must not put it off either. */
   readonly withReads: boolean;
   /** The one node that the leader still hears is a learner, which has no vote. */
-  readonly withNewNodes: boolean;
+  readonly withLearner: boolean;
 }
 
 /** Lets the leader hear only one node, and expects another to take over. Returns the old leader. */
 function expectDeafLeaderReplaced(
   run: Run,
-  { withWrites, withReads, withNewNodes }: DeafLeaderOptions,
+  { withWrites, withReads, withLearner }: DeafLeaderOptions,
 ): NodeId {
   const { id } = waitForLeader(run);
   // A leader serves a read without the log only once it has committed an entry of its term (§8).
   if (withReads) waitFor(run, requestEveryMs, () => (run.stateOf(id).commitIndex ?? 0) > 0);
 
   const voters = run.stateOf(id).configuration?.flat() ?? run.cluster.nodes;
-  const heardNodes = withNewNodes
+  const heardNodes = withLearner
     ? addStuckLearner(run, id, voters)
     : nodesExcept(run, id).slice(0, 1);
   for (const unheard of nodesExcept(run, id, ...heardNodes)) run.cut(unheard, id);
@@ -89,13 +92,13 @@ function expectDeafLeaderReplaced(
   }
 
   // The leader may have stepped down as it should. Without PreVote, it may then ask for votes so
-  // often that the nodes that grant them never time out.
+  // often that the nodes that grant them never time out. So silence it, and wait once more.
   if (run.stateOf(id).role === 'candidate') {
     isolate(run, id);
     if (waitFor(run, leaderWithinMs, isReplaced)) return id;
   }
 
-  const heard = withNewNodes ? 'a node that is not a voter' : 'one of four others';
+  const heard = withLearner ? 'a node that is not a voter' : 'one of four others';
   return missGoal(
     `${id} has heard only from ${heard} for ${leaderWithinMs} ms, but nobody has replaced it`,
   );
@@ -107,8 +110,8 @@ function askToRead(run: Run, leader: NodeId, sequence: number): void {
 }
 
 /**
- * Asks the leader to add two nodes. One stays down, so the other remains a learner. Returns that
- * learner.
+ * Asks the leader to add two nodes in one change. One is down and never catches up, so the other
+ * remains a learner. Returns a list of that learner, which is empty if every node is a voter.
  */
 function addStuckLearner(run: Run, leader: NodeId, voters: readonly NodeId[]): NodeId[] {
   restartAll(run);
@@ -130,7 +133,8 @@ export const rejoinWithoutDisruption: Trial = {
   runs: 3,
   nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
   play(run, seed) {
-    // A node whose log has fallen behind could not win anyway, so some runs have no requests.
+    // Only one run in three has writes. In the others, the rejoining node's log stays up to date,
+    // so the voters can't refuse it merely for its log.
     const load = seed % 3 === 1 ? { requestEveryMs: 100 } : {};
     for (let round = 0; round < 2; round++) {
       expectGoal(run, symptoms.leaderDeposed, (run) => {
@@ -146,7 +150,9 @@ export const rejoinWithoutDisruption: Trial = {
         run.runFor(Math.max(0, dueAtMs - cluster.now - 1), load);
         run.heal();
 
-        if (!waitFor(run, 200, () => !stillLeads(run, leader))) return;
+        const isDeposed = waitFor(run, 200, () => !stillLeads(run, leader));
+        if (!isDeposed) return;
+
         const { currentTerm } = run.stateOf(leader.id);
         missGoal(
           `${leader.id} led term ${leader.term} until ${follower} came back, and is now in term ${currentTerm}`,

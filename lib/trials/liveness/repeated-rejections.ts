@@ -14,7 +14,7 @@ import { symptoms } from '../symptoms.ts';
 
 /**
  * Replays a stale rejection in a cluster of three. The leader may back off as far as it likes, but
- * must commit the next command.
+ * must commit the next command. `repair` sets up the logs, and returns the rejection to replay.
  */
 export function repeatRejections(run: Run, repair = repairAndCommit): void {
   const batchSize = measureBatchSize(run.cluster.node);
@@ -78,6 +78,7 @@ function repairAndCommit(steer: Steering, batchSize: number): Envelope {
  * stale rejection looks current.
  */
 export function repairUpToRejection(steer: Steering, batchSize: number): Envelope {
+  // A gets one batch that C lacks, so C will reject a request that follows index `batchSize`.
   steer.elect('B', 'A', 'C');
   steer.appendUpTo('B', batchSize);
   steer.replicateWithoutLastAck('B', 'A');
@@ -89,6 +90,7 @@ export function repairUpToRejection(steer: Steering, batchSize: number): Envelop
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C'], (envelope) => {
       if (mayBeRejection(envelope.message)) rejection ??= steer.copy(envelope);
+      // Replies always arrive. Requests arrive only until C has the rejected index.
       return envelope.message.to === 'A' || steer.lastIndex('C') < batchSize;
     });
   }

@@ -67,7 +67,7 @@ function electNewerLog(run: Run): void {
   expectReplicated(run, 'kept=1', nodesExcept(run, first));
   const second = findOrWaitForLeader(run, nodesExcept(run, first)).id;
 
-  // Isolate every node for several election timeouts.
+  // Isolate every node for several election timeouts, so that their terms may drift apart.
   const [third = second] = nodesExcept(run, first, second);
   run.partition([first], [second], [third]);
   run.runFor(1000);
@@ -84,9 +84,10 @@ function electNewerLog(run: Run): void {
   run.heal();
   expectGoal(run, symptoms.staleLogWins, (run) => {
     const lastTermOf = (id: NodeId) => logAt(run, id).lastTerm;
-    const isOlder = lastTermOf(first) < lastTermOf(second);
+    // Compare the logs before the election, after which the winner repairs the other log.
+    const isFirstLogOlder = lastTermOf(first) < lastTermOf(second);
     const { id } = waitForLeader(run, undefined, 2 * leaderWithinMs);
-    if (isOlder && id === first) {
+    if (isFirstLogOlder && id === first) {
       missGoal(`${first} leads, although the log of ${second} was newer`);
     }
   });
@@ -123,6 +124,7 @@ export function crashBeforeCommit(run: Run, command: TrackedCommand): void {
 
   for (const id of followers) run.cut(id, leader.id);
   command.sendTo(leader);
+  // The command has no index until the leader appends it, and until then no follower has it.
   const hasEntry = (id: NodeId) => logAt(run, id).lastIndex >= (command.index ?? Infinity);
   waitFor(run, 100, () => followers.every(hasEntry));
 

@@ -30,15 +30,19 @@ import {
 import { symptoms } from '../symptoms.ts';
 
 /**
- * Isolates `laggard` while the others commit `count` commands that write `keys` different keys.
- * Returns the leader.
+ * Isolates `laggard` while the others commit commands, which write the keys k0, k1, ... in turn.
+ * Then heals the network, and returns the leader.
  */
-function commitWithout(run: Run, laggard: NodeId, count: number, keys: number): NodeId {
+function commitWithout(
+  run: Run,
+  laggard: NodeId,
+  { commandCount, keyCount }: { commandCount: number; keyCount: number },
+): NodeId {
   const connected = nodesExcept(run, laggard);
   isolate(run, laggard);
   const leader = findOrWaitForLeader(run, connected).id;
-  for (let number = 1; number < count; number++) {
-    run.request(leader, `k${number % keys}=${run.steps}`);
+  for (let number = 1; number < commandCount; number++) {
+    run.request(leader, `k${number % keyCount}=${run.steps}`);
     run.runFor(5);
   }
   expectReplicated(run, `k0=${run.steps}`, connected);
@@ -61,7 +65,7 @@ export const catchUpBySnapshot: Trial = {
   nodes: () => firstNodeIds(3),
   play(run, seed) {
     const [laggard = 'A', other = 'B'] = nodesExcept(run, waitForLeader(run).id);
-    commitWithout(run, laggard, 24, 3);
+    commitWithout(run, laggard, { commandCount: 24, keyCount: 3 });
 
     // In odd seeds, the other follower crashes, so the quorum needs the lagging one.
     if (seed % 2 === 1) run.crash(other);
@@ -106,8 +110,8 @@ interface TransferNodes {
 const snapshotWithinMs = 600;
 
 /**
- * Lets the first chunk and its reply arrive. The other follower is cut off from the leader's
- * messages, so its commitIndex may lag.
+ * Waits until the leader has the reply to its first chunk. Meanwhile, the other follower gets no
+ * messages from the leader, so its commitIndex may lag.
  */
 function beginSnapshot(run: Run, { leader, other }: TransferNodes): void {
   let hasBegun = false;
@@ -159,7 +163,9 @@ const manyKeys = 24;
 const buildTransferRound =
   (keys: number, interrupt: (run: Run, nodes: TransferNodes) => void) => (run: Run) => {
     const [laggard = 'B'] = nodesExcept(run, findOrWaitForLeader(run).id);
-    const leader = commitWithout(run, laggard, Math.max(12, keys), keys);
+    // Write every key, and enough commands for a leader to compact its log.
+    const commandCount = Math.max(12, keys);
+    const leader = commitWithout(run, laggard, { commandCount, keyCount: keys });
     const [other = 'C'] = nodesExcept(run, leader, laggard);
 
     interrupt(run, { leader, laggard, other });
@@ -174,7 +180,8 @@ const buildTransferRound =
  */
 function catchUpUnderWrites(run: Run): void {
   const [laggard = 'B'] = nodesExcept(run, findOrWaitForLeader(run).id);
-  commitWithout(run, laggard, 20, 12);
+  const keyCount = 12;
+  commitWithout(run, laggard, { commandCount: 20, keyCount });
 
   expectGoal(run, symptoms.neverCatchesUp, (run) => {
     const targetIndex = Math.max(
@@ -184,7 +191,7 @@ function catchUpUnderWrites(run: Run): void {
     // Allow five seconds, because the follower may need two snapshots, each in many small chunks.
     for (let count = 0; count < 250 && applied() < targetIndex; count++) {
       const leader = findAgreedLeader(run, nodesExcept(run, laggard));
-      if (leader) run.request(leader.id, `k${count % 12}=${count}`);
+      if (leader) run.request(leader.id, `k${count % keyCount}=${count}`);
       run.runFor(20);
     }
 
@@ -227,8 +234,8 @@ const roundsByRun: readonly (readonly Round[])[] = [
   [buildTransferRound(manyKeys, interruptions.otherCrashes)],
   [buildTransferRound(manyKeys, interruptions.leaderIsCutOff)],
   [catchUpUnderWrites],
-  // This repeats a round of the first run with a new leader. In the first run, a leader that keeps
-  // its log after one transfer may never need to send a second snapshot.
+  // The first run has `receiverRestarts`, too, but only after another transfer. By then, a leader
+  // may be keeping its log, and send no second snapshot. Here, it is the leader's first transfer.
   [electFromSnapshot, buildTransferRound(fewKeys, interruptions.receiverRestarts)],
 ];
 
@@ -319,16 +326,18 @@ export const logCompaction: Trial = {
         run.cluster.nodes.find((id) => logAt(run, id).lastIncludedIndex === 0);
       for (let value = 1; value <= maxCommands && findUncompacted(); value++) {
         run.request(findOrWaitForLeader(run).id, `x=${value}`);
-        // No follower falls behind, so none gets the leader's snapshot in place of taking its own.
+        // Deliver everything at once. A follower that fell behind could get the leader's snapshot,
+        // which would hide that it takes none of its own.
         for (let hops = 0; hops < hopsPerCommand; hops++) run.deliverAll();
         run.runFor(1);
       }
 
       const lastIndex = Math.max(...run.cluster.nodes.map((id) => logAt(run, id).lastIndex));
       // Raft sets no minimum speed, so nodes that are still applying these commands get more time.
-      let appliedSum = -1;
-      while (appliedSum < sumOfLastApplied(run, lastIndex)) {
-        appliedSum = sumOfLastApplied(run, lastIndex);
+      // Each wait is repeated if the sum has grown during it. The initial -1 forces the first wait.
+      let appliedBeforeWait = -1;
+      while (appliedBeforeWait < sumOfLastApplied(run, lastIndex)) {
+        appliedBeforeWait = sumOfLastApplied(run, lastIndex);
         waitFor(run, appliedWithinMs, () => !findUncompacted());
       }
 

@@ -36,8 +36,8 @@ export function stallChanges(run: Run, { transfers }: Abilities): void {
   crashAllExcept(run, voters);
   addUnderWrites(run);
 
-  // The last part needs CheckQuorum. `transfers` implies it, whereas membership changes can be
-  // graded without it.
+  // The last part needs CheckQuorum, which an assignment on membership changes may not require.
+  // One that includes leadership transfers does require it.
   if (!transfers) return;
   const isAdded = waitFor(run, appliedWithinMs, () => hasSettledOnVoters(run, run.cluster.nodes));
   if (isAdded) removeDeafLeader(run);
@@ -61,7 +61,8 @@ class BusyClient {
   private readonly run: Run;
   private readonly leader: NodeId;
   private readonly followers: readonly NodeId[];
-  private lastIndexAtWrite = -1;
+  /** Where the leader's log ended at the last write; undefined before the first write. */
+  private lastIndexAtWrite: number | undefined;
 
   constructor(run: Run, leader: NodeId, followers: readonly NodeId[]) {
     this.run = run;
@@ -91,6 +92,7 @@ const addUnderWrites = (run: Run): void =>
     if (learner === undefined) return;
 
     run.attempt({ type: 'restart', node: learner });
+    // The administrator asks once, and again after each refusal.
     let mustRequest = true;
     onRefusal(run, () => {
       mustRequest = true;
@@ -109,10 +111,11 @@ const addUnderWrites = (run: Run): void =>
       client.writeIfCaughtUp();
     }
 
-    // Raft sets no minimum speed, so the leader fails only if it promotes the learner as soon as
-    // the writes stop.
+    // The learner is not promoted, but Raft sets no minimum speed. So the leader fails only if the
+    // writes were the obstacle: there were many, and it promotes the learner as soon as they stop.
     if (client.writes < catchUpAllowance.writes) return;
-    if (!waitFor(run, 2 * heartbeatInterval, isVoter)) return;
+    const isPromotedOnceIdle = waitFor(run, 2 * heartbeatInterval, isVoter);
+    if (!isPromotedOnceIdle) return;
 
     missGoal(
       `in ${catchUpAllowance.waitMs} ms, ${learner} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
@@ -172,12 +175,15 @@ export const removalUnderWrites: ShortRun = {
         if (!requestedVoters) continue;
         const isRequestDone = !isChangeInProgress(run) && hasSettledOnVoters(run, requestedVoters);
         if (!isRequestDone) continue;
-        if (requestedVoters.length === finalVoters.length) return;
+        const areBothRemoved = requestedVoters.length === finalVoters.length;
+        if (areBothRemoved) return;
+        // Only one voter is gone, so the administrator has to ask for the next change.
         requestedVoters = undefined;
       }
 
       const groups = run.stateOf(leader.id).configuration?.map((group) => group.join(' '));
       const currentVoters = groups?.join(' and ') ?? 'unknown';
+      // A correct leader that changes one voter at a time may refuse a request or two.
       const refusalNote = refusals > 2 ? `it has refused ${refusals} times, and ` : '';
       missGoal(
         `${list(nodesExcept(run, ...finalVoters))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
@@ -213,8 +219,8 @@ const removeDeafLeader = (run: Run): void =>
     const hasSteppedDown = () => !stillLeads(run, leader);
     // Wait until the leader appends its removal. It may instead refuse, or transfer leadership
     // first.
-    const hasBegunRemoval = () => hasSteppedDown() || !votersOf(run, id).includes(id);
-    if (!waitFor(run, appliedWithinMs, hasBegunRemoval)) return;
+    const hasAppendedRemoval = () => !votersOf(run, id).includes(id);
+    if (!waitFor(run, appliedWithinMs, () => hasSteppedDown() || hasAppendedRemoval())) return;
 
     const heardVoters = voters.slice(0, Math.floor(voters.length / 2));
     for (const each of nodesExcept(run, id, ...heardVoters)) run.cut(each, id);

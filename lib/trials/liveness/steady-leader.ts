@@ -40,7 +40,9 @@ export const steadyLeader: Trial = {
       const firstRequests = requestsOfEveryKind(1);
       expectAllServed(run, firstRequests);
       // The first client retries its last request, as if the answer had been lost.
-      expectAllServed(run, [...firstRequests.slice(0, 1), ...requestsOfEveryKind(2).slice(1)]);
+      const retry = firstRequests.slice(0, 1);
+      const nextRequestsOfOthers = requestsOfEveryKind(2).slice(1);
+      expectAllServed(run, [...retry, ...nextRequestsOfOthers]);
     }
 
     // First the leader's requests are lost, and then the followers' replies.
@@ -53,8 +55,8 @@ export const steadyLeader: Trial = {
 };
 
 /**
- * One request of each kind, each from its own client. Reads come twice, because a leader may handle
- * them as a batch.
+ * One request of each kind, each from its own client. The reads that bypass the log, by ReadIndex
+ * or from a lease, come twice, because a leader may handle them as a batch.
  */
 function requestsOfEveryKind(sequence: number): ClientCommand[] {
   const reads = (['index', 'lease'] as const).map((read) => ({ command: 'y?', read }));
@@ -112,8 +114,8 @@ const expectServedDespiteLoss = (
   });
 
 /**
- * Exposes a follower that ignores clients. It must refuse or forward a request (thesis §6.2). A
- * property checks its leader hint.
+ * Exposes a follower that ignores clients. It must refuse or forward a request (thesis §6.2), so
+ * any answer will do here. A safety check verifies which leader a refusal points the client to.
  */
 const expectFollowersAnswer = (run: Run, requests: readonly ClientCommand[]) =>
   expectGoal(run, symptoms.followerIgnoresClient, (run) => {

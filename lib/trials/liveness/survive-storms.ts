@@ -14,7 +14,10 @@ import { Storm } from '../nemesis/storm.ts';
 import type { Abilities, ShortRun, Trial } from '../trial.ts';
 import { firstNodeIds } from '../trial.ts';
 
-/** Scripts for the cases that no random mix of faults reaches. */
+/**
+ * Scripts for the cases that no random mix of faults reaches. The two numbers of
+ * `crashBetweenWrites` are the entries that a cut-off leader appends, and those that replace them.
+ */
 const scriptedCases: readonly { size: number; play: (run: Run, abilities: Abilities) => void }[] = [
   { size: 1, play: serveAsSingleNode },
   { size: 3, play: (run) => crashBetweenWrites(run, 2, 1) },
@@ -23,8 +26,8 @@ const scriptedCases: readonly { size: number; play: (run: Run, abilities: Abilit
 ];
 
 /**
- * The scripted cases, and then storms with these workloads. The first `runs` seeds cover every pair
- * of choices in a fault mix.
+ * The first seeds play the scripted cases, and all later ones play storms with these workloads. A
+ * "mix" is a storm's parameters. The seeds below `runs` cover every pair of parameter values.
  */
 export function buildStormRuns(workloads: readonly StormWorkload[]): Omit<ShortRun, 'name'> {
   const mixes = buildFaultMixes(workloads);
@@ -65,23 +68,33 @@ function serveAsSingleNode(run: Run, { clients }: Abilities): void {
 const storms = buildStormRuns(gradedWorkloads);
 
 /**
- * Returns the storms, followed by `count` runs of big moves. Each count below makes grading about a
- * tenth longer. The storms use only `stormAbilities`, or all abilities if that is omitted.
+ * Returns the storms, followed by `count` runs of big moves. The counts of the trials below make
+ * grading about a tenth longer. `stormAbilities` limits the features that the storms exercise: `{}`
+ * means no optional ones. If it is omitted, they exercise all that the nodes have.
  */
 function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun, 'name'> {
   const runs = storms.runs + count;
   // Seeds beyond the graded ones are storms, too.
   const isStorm = (seed: number) => seed < storms.runs || seed >= runs;
 
-  // A chapter may be graded with several of these trials. Only the trial that uses the most of the
-  // nodes' abilities plays its big moves.
-  const isMostDemanding = ({ clients, changes }: Abilities) =>
-    !stormAbilities || (stormAbilities.clients === clients && !changes);
+  // A chapter may be graded with several of the three trials below. Big moves always use all of the
+  // nodes' abilities, so only the chapter's most demanding trial plays them.
+  const isMostDemanding = ({ clients, changes }: Abilities) => {
+    // This is stormsWithChanges, which has no limits.
+    if (!stormAbilities) return true;
+    // Nodes that support changes play their big moves in stormsWithChanges.
+    if (changes) return false;
+    // That leaves stormsWithClients for nodes with sessions, and stormsWithRestarts for the rest.
+    return stormAbilities.clients === clients;
+  };
 
   return {
     runs,
-    nodes: (seed) =>
-      isStorm(seed) ? storms.nodes(seed) : firstNodeIds(3 + ((seed - storms.runs) % 3)),
+    nodes(seed) {
+      if (isStorm(seed)) return storms.nodes(seed);
+      // The runs of big moves have 3, 4, and 5 nodes in turn.
+      return firstNodeIds(3 + ((seed - storms.runs) % 3));
+    },
     timing(random, seed) {
       const stormTiming = isStorm(seed) ? storms.timing?.(random, seed) : undefined;
       return stormTiming ?? createSeededTiming(random);

@@ -62,18 +62,18 @@ const transferDuringWrites = (run: Run) =>
     const lastIndexOf = (id: NodeId) => logAt(run, id).lastIndex;
     // Once the leader has stepped down, the target gets a moment to win its election.
     const waitForTakeover = () => {
-      const withinMs = stillLeads(run, leader) ? 0 : 100;
-      return waitFor(run, withinMs, () => leads(run, target));
+      if (stillLeads(run, leader)) return leads(run, target);
+      return waitFor(run, 100, () => leads(run, target));
     };
 
     sendWrites(10);
     run.transfer(leader.id, target);
     const indexAtTransfer = lastIndexOf(leader.id);
 
-    // Write for two heartbeat intervals, and then see whether the leader has stopped appending
-    // while the target still lags.
+    // Write for 300 ms in all. After the first 100 ms (two heartbeat intervals), note whether the
+    // leader has stopped appending, so that the lagging target can catch up.
     sendWrites(33);
-    const isCatchingUp =
+    const hasPausedForTarget =
       lastIndexOf(leader.id) === indexAtTransfer && lastIndexOf(target) < indexAtTransfer;
     sendWrites(67);
     if (waitForTakeover()) return;
@@ -81,7 +81,7 @@ const transferDuringWrites = (run: Run) =>
     // A leader that stops taking commands, and gives up on a target that takes too long to catch
     // up, does what it should (thesis §3.10). So it is asked again when the target is only one
     // entry behind.
-    if (isCatchingUp && stillLeads(run, leader)) {
+    if (hasPausedForTarget && stillLeads(run, leader)) {
       waitFor(run, catchUpMs, () => lastIndexOf(target) === lastIndexOf(leader.id));
       sendWrites(1);
       run.attempt({ type: 'transfer', node: leader.id, target });
@@ -106,8 +106,8 @@ function failTransfer(
   injectFault(run, target);
   expectAnswered(run, command);
 
-  // Send a lease read, so that a property can check whether the leader was right to use its lease
-  // again.
+  // A transfer suspends the leader's lease. Ask for a read from that lease, so that a safety check
+  // can see whether the leader has gone back to using it too early.
   run.request(leader, { client: 'Ann', sequence: run.steps, command: 'y?', read: 'lease' });
 }
 

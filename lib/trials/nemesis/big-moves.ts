@@ -48,8 +48,8 @@ export class BigMovesNemesis {
 
   /**
    * In each round, the leader gets commands, a fault strikes, and another leader is elected. After
-   * the last fault, only a minimal quorum is repaired, and must serve clients. Then all nodes
-   * return, and must catch up.
+   * the last fault, only a smallest possible quorum is repaired, and must serve clients. Then all
+   * nodes return, and must catch up.
    */
   play(): void {
     const { run, abilities } = this;
@@ -69,6 +69,7 @@ export class BigMovesNemesis {
       run.runFor(random.pick([0, 0, 10, 60]));
       const injectFault = random.pick(faults);
       injectFault();
+      // The last round's fault stays for the check below.
       if (round === rounds) break;
 
       this.waitForCheckQuorum();
@@ -78,6 +79,7 @@ export class BigMovesNemesis {
       run.runFor(random.pick([0, 60, 120]));
     }
 
+    // The repaired quorum includes the current leader ('stays'), or leaves it out ('goes').
     expectAnswersDespiteFaults(run, random.pick(['stays', 'goes']), abilities);
     this.waitForCheckQuorum();
     healAndRestartAll(run);
@@ -130,8 +132,8 @@ export class BigMovesNemesis {
   }
 
   /**
-   * Exposes a leader that miscounts a majority: cuts links until it hears as many nodes as it can
-   * without a quorum.
+   * Exposes a leader that miscounts a majority. It goes through the other nodes in random order,
+   * and cuts off each one that would complete the leader's quorum.
    */
   private cutLeaderJustBelowQuorum(): void {
     const { run, leader } = this;
@@ -230,8 +232,8 @@ export class BigMovesNemesis {
   }
 
   /**
-   * With CheckQuorum, waits until each leader without a quorum has stepped down, or is late enough
-   * to violate a property.
+   * With CheckQuorum, waits until each leader without a quorum has stepped down. The wait itself
+   * never fails, but it is long enough for a safety check to catch a leader that stays.
    */
   private waitForCheckQuorum(): void {
     const { run } = this;

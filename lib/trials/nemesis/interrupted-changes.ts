@@ -22,6 +22,7 @@ import type { Abilities } from '../trial.ts';
 import { expectGoal, missGoal, nodesExcept } from '../trial.ts';
 import { symptoms } from '../symptoms.ts';
 
+/** A change to interrupt. `leader` says if the leader survives ('stays') or crashes ('goes'). */
 interface Interruption extends Pick<Outage, 'leader'> {
   /**
    * The new voters, as indexes into [leader, ...other voters, ...non-voters]. If A leads A B C,
@@ -59,11 +60,16 @@ function interruptChange(run: Run, interruption: Interruption, abilities: Abilit
   const leaderFirst = [...new Set([id, ...oldVoters, ...nodesExcept(run, id)])];
   const voters = leaderFirst.filter((_, index) => interruption.voterIndexes.includes(index));
 
-  changeVotersTo(run, voters, (run) => {
-    const hasChanged = (node: NodeId) =>
-      !isSameConfiguration(run.stateOf(node).configuration ?? [oldVoters], [oldVoters]);
-    return isMajority([oldVoters], new Set(oldVoters.filter(hasChanged)));
-  });
+  const isStoredByOldMajority = (run: Run) => {
+    const oldConfiguration = [oldVoters];
+    const hasChanged = (node: NodeId) => {
+      const configuration = run.stateOf(node).configuration ?? oldConfiguration;
+      return !isSameConfiguration(configuration, oldConfiguration);
+    };
+    return isMajority(oldConfiguration, new Set(oldVoters.filter(hasChanged)));
+  };
+  // The last argument makes the administrator stop early, in the middle of the change.
+  changeVotersTo(run, voters, isStoredByOldMajority);
 
   run.dropAll();
   expectMinimalQuorumServes(run, interruption.leader, abilities);
@@ -123,6 +129,8 @@ const expectJointEnds = (run: Run, among: readonly NodeId[]): void =>
       const leader = findOrWaitForLeader(run, among);
       const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
       if (!waitFor(run, appliedWithinMs, isOver)) missGoal(`${leader.id} leads, but never ends it`);
+
+      // If the leader was deposed, this write lets its successor commit an entry of its own term.
       expectAnswered(run, `after-change=${run.steps}`, among);
       if (!isJoint(run, leader.id)) return;
     }

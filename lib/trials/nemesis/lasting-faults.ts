@@ -16,7 +16,8 @@ const retryEveryMs = 300;
 
 /**
  * Repairs only a minimal quorum. Then a new command must be answered, and so must a retry of each
- * client's latest request.
+ * client's latest request. `leader` says whether that quorum should include a current leader
+ * ('stays') or not ('goes').
  */
 export function expectAnswersDespiteFaults(
   run: Run,
@@ -61,8 +62,8 @@ export function repairOnlyQuorum(run: Run, quorum: readonly NodeId[], abilities:
 }
 
 /**
- * The latest request of each named client. They are read from the acts, so that a failing run can
- * be shortened.
+ * The latest request of each named client. They are read from the run's history (its acts), because
+ * the grader may repeat the check on a shortened run, which has other requests.
  */
 function listLatestRequests({ acts }: Run): ClientCommand[] {
   const requests = new Map<string, ClientCommand>();
@@ -75,9 +76,9 @@ function listLatestRequests({ acts }: Run): ClientCommand[] {
 }
 
 /**
- * Keeps sending a request to every leader until one has applied it. Any answer counts: a node
- * outside the repaired quorum may lead another majority, and then the nodes never all agree on a
- * leader.
+ * Keeps sending a request to every leader until one answers that it was applied. We can't wait for
+ * a single leader that all nodes follow: a node outside the repaired quorum may lead another
+ * majority, and then they never agree.
  */
 function retryAtEveryLeader(run: Run, request: ClientCommand): void {
   const { cluster } = run;
@@ -97,11 +98,15 @@ function retryAtEveryLeader(run: Run, request: ClientCommand): void {
   const sentAtMs = new Map<NodeId, number>();
   for (let waitedMs = 0; waitedMs < withinMs; waitedMs += 5) {
     for (const id of listRunningLeaders(run)) {
-      if (waitedMs - (sentAtMs.get(id) ?? -Infinity) < retryEveryMs) continue;
+      const lastSentMs = sentAtMs.get(id);
+      if (lastSentMs !== undefined && waitedMs - lastSentMs < retryEveryMs) continue;
       sentAtMs.set(id, waitedMs);
       run.request(id, request);
     }
-    if (!isAnswered) run.runFor(5);
+
+    // The listener sets `isAnswered`, either during a request above or while the clock runs.
+    if (isAnswered) return;
+    run.runFor(5);
     if (isAnswered) return;
   }
 

@@ -28,19 +28,25 @@ const heartbeatsToAbortTransfer = 7;
 /** Of the delayed messages on each route, this many oldest and this many newest are delivered. */
 const deliveredPerEnd = 3;
 
+/** An empty group, within which no message is delivered, so that all of them are delayed. */
+const nobody: readonly NodeId[] = [];
+
 /** A message's route is its type, sender, and receiver. */
 const routeOf = ({ message: { type, from, to } }: Envelope) => `${type} ${from} ${to}`;
 
 /**
- * A run of three nodes with stale messages of all types. No client reads, because timers that fire
- * in any order break leases.
+ * A run of three nodes with stale messages of all types. It has no reads, because it fires timers
+ * early, and a leader's lease is safe only if timers keep time.
  */
 export class LateMessagesNemesis {
   private readonly run: Run;
   private readonly abilities: Abilities;
   /** The ids of the delayed messages, which stay in flight. */
   private readonly lateIds = new Set<number>();
-  /** Whether the network keeps a delayed duplicate of each message that it delivers. */
+  /**
+   * Whether the network keeps a delayed duplicate of each message that it delivers. It does so for
+   * the first election and the first writes, until `play` switches this off.
+   */
   private isCopying = true;
 
   constructor(run: Run, abilities: Abilities) {
@@ -59,7 +65,7 @@ export class LateMessagesNemesis {
     this.isCopying = false;
 
     if (leaderFault === 'stays') {
-      this.transferToUnreachable(second, first);
+      this.goOnWithout(second, first);
     } else {
       if (leaderFault === 'restarts') this.restart(first);
       else this.depose(first, second);
@@ -70,10 +76,10 @@ export class LateMessagesNemesis {
   }
 
   /**
-   * The leader commits more entries without `target`, after a failed transfer to `target` if it
-   * supports transfers.
+   * All messages to and from `target` are delayed. If the nodes support transfers, the leader tries
+   * in vain to hand over to `target`. In any case, it then commits more entries.
    */
-  private transferToUnreachable(target: NodeId, leader: NodeId): void {
+  private goOnWithout(target: NodeId, leader: NodeId): void {
     const { run } = this;
     const rest = nodesExcept(run, target);
     if (this.abilities.transfers) {
@@ -100,8 +106,9 @@ export class LateMessagesNemesis {
 
     // `first` starts an election, but its requests are delayed.
     const { currentTerm } = run.stateOf(first);
-    this.elect(first, [first, third], () => run.stateOf(first).currentTerm !== currentTerm);
-    this.heartbeatWithin(first, []);
+    const hasBegunTerm = () => run.stateOf(first).currentTerm !== currentTerm;
+    this.elect(first, [first, third], hasBegunTerm);
+    this.heartbeatWithin(first, nobody);
 
     // The third node wins instead.
     this.restart(second);
@@ -117,8 +124,9 @@ export class LateMessagesNemesis {
   private deliverStaleMessages(leader: NodeId): void {
     const { run, lateIds } = this;
     const staleMessages = [...run.cluster.inFlight];
-    this.writeAndReplicate(leader, [], 3);
+    this.writeAndReplicate(leader, nobody, 3);
 
+    // Taking a message out of `lateIds` releases it for the delivery below.
     for (const route of new Set(staleMessages.map(routeOf))) {
       const onRoute = staleMessages.filter((envelope) => routeOf(envelope) === route);
       const oldest = onRoute.slice(0, deliveredPerEnd);
@@ -137,10 +145,12 @@ export class LateMessagesNemesis {
     const { run, lateIds } = this;
     for (let tries = 0; tries < 3 && !until() && !run.violation; tries++) {
       // Some nodes ignore RequestVote until their own election timer runs out (leader stickiness,
-      // thesis §4.2.3).
-      const voters = tries === 1 ? group.filter((id) => id !== node) : [];
-      for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
-      delayAllInFlight(this.run, this.lateIds);
+      // thesis §4.2.3). So before the second try, let the voters' timers run out.
+      if (tries === 1) {
+        const voters = group.filter((id) => id !== node);
+        for (const id of voters) run.attempt({ type: 'timeout', node: id, timer: 'election' });
+      }
+      delayAllInFlight(run, lateIds);
       startElection(run, group, node);
       deliverInOrder(run, group, { lateIds, keepsCopyOf: () => this.isCopying, until });
     }

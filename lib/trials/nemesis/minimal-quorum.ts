@@ -38,12 +38,18 @@ export function withMinimalQuorum(
   outage: Outage,
   check: (run: Run, quorum: readonly NodeId[]) => void,
 ): void {
-  let quorum: readonly NodeId[] = [];
+  // This starts out empty, which is no quorum, so the first round chooses among all nodes.
+  let lastQuorum: readonly NodeId[] = [];
   for (let choices = 0; choices < maxQuorumChoices; choices++) {
-    const isStillQuorum = findQuorumWitness(run, quorum) !== undefined;
-    if (!isStillQuorum) healAndRestartAll(run);
-    const smallest = findMinimalQuorum(run, isStillQuorum ? quorum : run.cluster.nodes, outage);
-    if (smallest.length === quorum.length && isStillQuorum) break;
+    let smallest: readonly NodeId[];
+    if (findQuorumWitness(run, lastQuorum) !== undefined) {
+      // The last round's nodes are still enough. Go on only if even fewer of them will do.
+      smallest = findMinimalQuorum(run, lastQuorum, outage);
+      if (smallest.length === lastQuorum.length) break;
+    } else {
+      healAndRestartAll(run);
+      smallest = findMinimalQuorum(run, run.cluster.nodes, outage);
+    }
 
     const rest = nodesExcept(run, ...smallest);
     if (outage.rest === 'down') {
@@ -53,7 +59,7 @@ export function withMinimalQuorum(
     }
 
     expectAsOneCheck(run, (run) => whileQuorumHolds(run, smallest, () => check(run, smallest)));
-    quorum = smallest;
+    lastQuorum = smallest;
   }
   healAndRestartAll(run);
 }
@@ -80,18 +86,19 @@ export function canWinElectionWith(run: Run, id: NodeId, nodes: readonly NodeId[
 }
 
 /**
- * Returns a "witness": a node in whose configuration these nodes are a quorum. Returns undefined if
- * a correct Raft may stop with only these nodes.
- *
- * Each node goes by the latest configuration in its own log (§6). A leader needs a majority of each
- * of its groups, even if it has no vote itself. A leader without that majority may keep the others
- * from voting (thesis §4.2.3), so every running leader must have one. Without a leader, some voter
- * must be able to win. Nothing is expected of a node without a vote, which may be a learner or know
- * that it was removed.
+ * Decides whether a correct Raft must make progress with only these nodes. If so, it returns a
+ * "witness": a node in whose configuration they are a quorum. Otherwise, it returns undefined.
+ * Each node goes by the latest configuration in its own log (§6).
  */
 function findQuorumWitness(run: Run, nodes: readonly NodeId[]): NodeId | undefined {
   const leaders = listRunningLeaders(run, nodes);
+
+  // Without a leader, some voter must be able to win. Nothing is expected of a node without a vote,
+  // which may be a learner or know that it was removed.
   if (leaders.length === 0) return nodes.find((id) => canWinElectionWith(run, id, nodes));
+
+  // A leader needs a majority of each of its groups, even if it has no vote itself. One that lacks
+  // it may keep the others from voting (thesis §4.2.3), so every running leader must have one.
   return leaders.every((id) => hasMajority(run, id, nodes)) ? leaders[0] : undefined;
 }
 
@@ -140,14 +147,20 @@ class QuorumLostError extends Error {}
  * too few for a quorum.
  */
 export function whileQuorumHolds(run: Run, quorum: readonly NodeId[], check: () => void): void {
+  // No change can need more than all nodes.
   if (nodesExcept(run, ...quorum).length === 0) return check();
+
+  // The listener keeps this current, so that a failure can cite the witness's configuration.
   let witness = findQuorumWitness(run, quorum);
   if (witness === undefined) return;
 
   // A listener can't be removed from a run, so this flag switches it off.
   let isWatching = true;
   run.listen(({ node }) => {
-    if (!isWatching || node === undefined) return;
+    if (!isWatching) return;
+    // A step of the network alone changes no node's log or role.
+    if (node === undefined) return;
+
     witness = findQuorumWitness(run, quorum);
     if (witness === undefined) throw new QuorumLostError();
   });

@@ -35,7 +35,9 @@ export class PairwiseCombinations<Choice extends object> {
 
     const choices: Choice[] = [];
     for (let seed = 0; coveredPairs.size < pairCount; seed += candidatesPerChoice) {
-      const candidates = Array.from({ length: candidatesPerChoice }, (_, i) => this.draw(seed + i));
+      const candidates = Array.from({ length: candidatesPerChoice }, (_, i) =>
+        this.drawValueIndexes(seed + i),
+      );
       const gains = candidates.map(countNewPairs);
       const best = candidates[gains.indexOf(Math.max(...gains))] ?? [];
 
@@ -49,11 +51,11 @@ export class PairwiseCombinations<Choice extends object> {
    * The choice for a seed: a row of the covering array, or a random choice for a seed beyond it.
    */
   of(seed: number): Choice {
-    return this.covering[seed] ?? this.choiceOf(this.draw(seed));
+    return this.covering[seed] ?? this.choiceOf(this.drawValueIndexes(seed));
   }
 
   /** For each factor, the index of a random value. */
-  private draw(seed: number): number[] {
+  private drawValueIndexes(seed: number): number[] {
     // Scrambles the seed, because the generator begins with similar numbers for similar seeds.
     const random = randomFrom(Math.imul(seed + 1, 0x9e3779b1));
     return this.factors.map(([, values]) => random.between(0, values.length - 1));
@@ -81,6 +83,7 @@ function countPairs(valueCounts: readonly number[]): number {
  * factor, and other value index. Value 2 of factor 0 with value 1 of factor 3 is 0x00_02_03_01.
  */
 function encodePairs(indexes: readonly number[]): number[] {
+  // Each value gets two bytes. `one < other` then lists each pair once, the earlier factor first.
   const values = indexes.map((index, factor) => (factor << 8) | index);
   const pairs: number[] = [];
   for (const one of values) {

@@ -65,6 +65,7 @@ export class Storm {
     const firstRequest = this.preloadStore();
     this.injectFaults();
 
+    // The quorum includes the current leader ('stays'), or leaves it out ('goes').
     const leader = this.seed % 2 === 0 ? 'stays' : 'goes';
     withMinimalQuorum(run, { rest: mix.minority, leader }, (run, quorum) =>
       this.underLoad(run, () => expectQuorumProgress(run, quorum, abilities)),
@@ -72,6 +73,7 @@ export class Storm {
 
     this.expectUnderLoad((run) => expectReplicated(run, 'everybody=1'));
     if (abilities.changes) {
+      // A storm without administrators has made no change yet, so it gets scripted ones.
       if (!mix.hasAdminRequests) this.removeMembers();
       // Making every node a voter also ends any change that is left over from the faults.
       this.expectUnderLoad((run) => changeVotersTo(run, run.cluster.nodes));
@@ -109,6 +111,7 @@ export class Storm {
     const clients = this.createClients(run, clientFaults);
     const hasAdminRequests = changes && mix.hasAdminRequests;
     const adminRequests = hasAdminRequests ? { administerEveryMs: 150, transfers } : {};
+    // A deaf node receives no messages, and so falls behind.
     const deafNode =
       mix.hasDeafNode && mix.size > 2 ? run.random.pick(run.cluster.nodes) : undefined;
 
@@ -154,6 +157,10 @@ export class Storm {
     }
   }
 
+  /**
+   * If a check fails, the grader repeats it on shortened copies of the run. That is why every check
+   * gets its `run` as a parameter, and must not use `this.run`.
+   */
   private expectUnderLoad(expectation: (run: Run, clients: Clients) => unknown): void {
     expectAsOneCheck(this.run, (run) =>
       this.underLoad(run, (clients) => expectation(run, clients)),
@@ -161,8 +168,8 @@ export class Storm {
   }
 
   /**
-   * Runs `play` under client load. The clients are rebuilt from the acts, so that the shrinker can
-   * replay a failing run.
+   * Runs `play` under client load. The clients resume from the requests in the history (the acts)
+   * of `run`, so that they also fit a shortened copy.
    */
   private underLoad(run: Run, play: (clients: Clients) => unknown): void {
     const clients = this.createClients(run, slowRedirects).resume(run.acts);
@@ -196,6 +203,7 @@ function faultsOf({ isLossy, crashes, partitions }: FaultMix): Faults {
 const expectAllAnswered = (run: Run, clients: Clients) =>
   expectGoal(run, symptoms.neverAnswered, (run) => {
     const startMs = run.cluster.now;
-    if (waitFor(run, answeredWithinMs, () => !clients.unansweredSince(startMs))) return;
-    missGoal(`${clients.unansweredSince(startMs)} asks again and again, but gets no answer`);
+    const findWaitingClient = () => clients.unansweredSince(startMs);
+    if (waitFor(run, answeredWithinMs, () => !findWaitingClient())) return;
+    missGoal(`${findWaitingClient()} asks again and again, but gets no answer`);
   });

@@ -1,7 +1,8 @@
 // A leader may limit how many entries one AppendEntries carries: its batch size. Some bugs do harm
 // only if a request ends at just the right index, so these scripts measure the batch size of the
 // node under test, and build logs to fit it. A `Steering` plays the network and the timers, and
-// drops each message that a script neither delivers nor delays.
+// drops each message that a script neither delivers nor delays. In its calls, the first node is the
+// one that acts: `elect('C', 'A', 'B')` elects C with the votes of A and B.
 
 import { mayBeRejection, successOf } from '../../meaning/messages.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -14,8 +15,8 @@ import { defineSteeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
 /**
- * Defines a run whose script is given the node's batch size. For a node without a limit, any small
- * number will do, because only its heartbeats end before its log does.
+ * Defines a run whose script is given the node's batch size. A node without a limit sends all of
+ * its remaining entries at once, so no log length is special, and we use 2.
  */
 const defineBatchRun = (
   name: string,
@@ -45,7 +46,7 @@ export const backoffByHint = defineBatchRun('back-by-a-hint', 3, (steer, batchSi
   steer.replicateWithoutLastAck('B', 'A');
 
   steer.elect('A', 'B', 'C');
-  endBeforeConflict(steer, ['B'], []);
+  endBeforeConflict(steer, { quorumFollowers: ['B'], oldRequests: [] });
 });
 
 /**
@@ -58,6 +59,7 @@ export const backoffByOldRequests = defineBatchRun(
   5,
   (steer, batchSize) => {
     const requestsByLastIndex = new Map<number, Envelope>();
+    // Lets every message arrive, and copies the first request to C at each length of C's log.
     const keepCopy = (envelope: Envelope) => {
       const lastIndex = steer.lastIndex('C');
       if (envelope.message.to === 'C' && !requestsByLastIndex.has(lastIndex)) {
@@ -91,7 +93,8 @@ export const backoffByOldRequests = defineBatchRun(
     steer.appendUpTo('C', batchSize + 2);
     steer.elect('A', 'B', 'C', 'D');
     steer.depose('C', 'A');
-    endBeforeConflict(steer, ['B', 'D'], [...requestsByLastIndex.values()].reverse());
+    const oldRequests = [...requestsByLastIndex.values()].reverse();
+    endBeforeConflict(steer, { quorumFollowers: ['B', 'D'], oldRequests });
   },
 );
 
@@ -120,22 +123,25 @@ function keepQuorumAlive(steer: Steering): () => void {
   };
 }
 
+interface ConflictSetup {
+  /** The followers with which A has a bare majority. */
+  readonly quorumFollowers: readonly NodeId[];
+  /** Delayed requests from an earlier term of A, which C will reject. */
+  readonly oldRequests: readonly Envelope[];
+}
+
 /**
  * A leads, and C's log ends with conflicting entries. Every request that would truncate them is
  * lost, so C accepts only those that end earlier. C must neither commit its conflicting entries nor
- * be counted as storing A's (Fig. 2 AppendEntries 5, Leaders 3). `quorumFollowers` lists the
- * followers with which A has a bare majority.
+ * be counted as storing A's (Fig. 2 AppendEntries 5, Leaders 3).
  */
-function endBeforeConflict(
-  steer: Steering,
-  quorumFollowers: readonly NodeId[],
-  oldRequests: readonly Envelope[],
-): void {
+function endBeforeConflict(steer: Steering, { quorumFollowers, oldRequests }: ConflictSetup): void {
   const { run } = steer;
   const conflictingLog = logAt(run, 'C');
   const acknowledgments: Envelope[] = [];
   let rejection: Envelope | undefined;
 
+  // Whether C would still have its last conflicting entry after this message. `ask` is a dry run.
   const keepsConflict = ({ message }: Envelope) => {
     if (message.to !== 'C') return true;
     const after = run.cluster.ask(run.stateOf('C'), message)?.state;
@@ -165,27 +171,29 @@ function endBeforeConflict(
   }
   probe();
   probe();
+  // If C has only rejected so far, duplicates of its rejection may push A further back.
   if (rejection && acknowledgments.length === 0) {
     repeatRejection(steer, rejection, conflictingLog.lastIndex);
     probe();
   }
 
-  // A commits one index at which C has a conflicting entry, and is one replica short of committing
-  // the next.
+  // A commits an index at which C has a conflicting entry, and sends C its new commitIndex.
   for (const follower of quorumFollowers) steer.replicate('A', follower);
   probe();
+
+  // The next entry misses one follower of the quorum, so A is one replica short of committing it.
   steer.appendUpTo('A', conflictingLog.lastIndex);
   for (const follower of quorumFollowers.slice(1)) steer.replicate('A', follower);
 
-  // A must not count C's acknowledgments for that next index.
+  // C's delayed acknowledgments arrive. A must not count C as the missing replica.
   for (const envelope of acknowledgments) steer.act('deliver', envelope);
   steer.fireHeartbeat('A');
   steer.deliverWithin(['A', 'C'], keepsConflict);
 }
 
 /**
- * Delivers copies of a rejection to A, because some leaders decrement nextIndex for each copy. At
- * every eighth copy, it stops if that copy has not changed the heartbeats that A would send.
+ * Delivers copies of a rejection to A, because some leaders decrement nextIndex for each copy.
+ * Other leaders ignore copies, so it stops early once a copy leaves A's next heartbeats unchanged.
  */
 function repeatRejection(steer: Steering, rejection: Envelope, maxCopies: number): void {
   const { run } = steer;
@@ -193,6 +201,7 @@ function repeatRejection(steer: Steering, rejection: Envelope, maxCopies: number
     run.cluster.ask(run.stateOf('A'), { type: 'HeartbeatTimeout' })?.effects;
 
   for (let remaining = maxCopies; remaining > 0; remaining--) {
+    // A preview costs an extra step of the node, so only every eighth copy is checked.
     const heartbeatsBefore = remaining % 8 === 0 ? previewHeartbeats() : undefined;
     steer.act('deliver', steer.copy(rejection));
     steer.dropWaiting();

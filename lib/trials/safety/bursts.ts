@@ -31,7 +31,10 @@ const maxSteps = 1500;
 const burstCaseOf = (seed: number): BurstCase =>
   burstCases[seed % burstCases.length] ?? burstCases[0];
 
-/** Undefined for the seeds that play a burst case. */
+/**
+ * The seeds right after the burst cases play a script of nemesis/late-messages.ts instead, one for
+ * each thing that may happen to its leader. For every other seed, this is undefined.
+ */
 const leaderFaultOf = (seed: number) => leaderFaults[seed - burstCases.length];
 
 /**
@@ -42,6 +45,7 @@ function createTiming(random: Random, { hasRandomFaults }: BurstCase): Timing {
   const base = createSeededTiming(random);
   const seenMessages = new WeakSet<Message>();
   const latency = (message: Message) => {
+    // A duplicate is the same message object, sent for a second time.
     if (seenMessages.has(message)) return 2 * heartbeatInterval + base.latency(message);
     seenMessages.add(message);
     return hasRandomFaults && random.chance(0.1) ? random.between(15, 400) : base.latency(message);
@@ -51,14 +55,14 @@ function createTiming(random: Random, { hasRandomFaults }: BurstCase): Timing {
 
 const entryCountOf = ({ message }: Envelope): number => messageEntriesOf(message)?.length ?? 0;
 
-/**
- * The first seeds play the burst cases, and the rest play the scripts of
- * nemesis/late-messages.ts.
- */
 export const bursts: ShortRun = {
   name: 'bursts',
   runs: burstCases.length + leaderFaults.length,
-  nodes: (seed) => firstNodeIds(!leaderFaultOf(seed) && burstCaseOf(seed).secondAbsentNode ? 5 : 3),
+  nodes(seed) {
+    if (leaderFaultOf(seed)) return firstNodeIds(3);
+    // A majority can do without two nodes only in a cluster of five.
+    return firstNodeIds(burstCaseOf(seed).secondAbsentNode ? 5 : 3);
+  },
   timing: (random, seed) => createTiming(random, burstCaseOf(seed)),
   play(run, seed, abilities) {
     const leaderFault = leaderFaultOf(seed);
@@ -86,6 +90,8 @@ class BurstScript {
     const { committedFirst, committedNext, appendedBeforeDeposed, secondAbsentNode } =
       this.burstCase;
 
+    // In some cases, a second node is absent, too: from the start ('misses all'), or together with
+    // the first leader ('follows it').
     if (secondAbsentNode === 'misses all') this.partitionAway(run.random.pick(run.cluster.nodes));
     const firstLeader = this.electAndCommit(committedFirst);
     if (firstLeader === undefined) return;
@@ -97,11 +103,12 @@ class BurstScript {
       if (leader === undefined) break;
       this.toggleVoter(leader, firstLeader);
       this.depose(leader, size);
+      // Later leaders commit a few writes, or just one in a case that keeps the logs short.
       leader = this.electAndCommit(committedNext === 'one' ? 'one' : 'few');
     }
 
-    // Wait for the leader to apply its committed entries, because only applied entries get into a
-    // snapshot.
+    // A torn write is a crash between two disk writes, such as those that install a snapshot. Wait
+    // for the leader to apply its committed entries, because only those get into a snapshot.
     if (this.burstCase.hasTornWrites) this.wait(maxWaitMs, () => this.hasAppliedAll());
     this.rejoin(firstLeader);
   }
@@ -136,11 +143,12 @@ class BurstScript {
     const leader = this.findLeader();
     if (leader === undefined) return undefined;
 
-    // The followers miss the burst, and have to catch up when a few more writes follow.
+    // In a flood, all messages of a long burst are in flight at once. Otherwise, the followers miss
+    // the burst, and have to catch up when a few more writes follow.
     if (size === 'many' && !this.burstCase.isFlood) {
-      this.split([leader]);
+      this.isolateLeader(leader);
       this.sendBurst(leader, size);
-      this.split();
+      this.reconnectMajority();
       this.sendBurst(leader, 'few');
     } else {
       this.sendBurst(leader, size);
@@ -160,14 +168,20 @@ class BurstScript {
     const { cluster } = run;
     const copies = new Set<Envelope | undefined>();
     let mostEntries = 1;
-    this.wait(maxWaitMs, () => {
+    const duplicateLargerRequest = () => {
       const envelope = cluster.inFlight.find((each) => entryCountOf(each) > mostEntries);
-      if (envelope) {
-        mostEntries = entryCountOf(envelope);
-        const { copy } = run.act({ type: 'duplicate', message: cluster.addressOf(envelope) });
-        copies.add(copy);
-      }
-      return this.hasConverged() && !cluster.inFlight.some((each) => copies.has(each));
+      if (!envelope) return;
+
+      mostEntries = entryCountOf(envelope);
+      const { copy } = run.act({ type: 'duplicate', message: cluster.addressOf(envelope) });
+      copies.add(copy);
+    };
+    const isCopyInFlight = () => cluster.inFlight.some((each) => copies.has(each));
+
+    // `wait` calls this before each tick of the clock, so it also serves to watch the network.
+    this.wait(maxWaitMs, () => {
+      duplicateLargerRequest();
+      return this.hasConverged() && !isCopyInFlight();
     });
   }
 
@@ -183,12 +197,13 @@ class BurstScript {
     const isDeposed = () =>
       this.findLeader() !== leader || run.stateOf(leader).currentTerm !== term;
 
-    this.split([leader]);
+    this.isolateLeader(leader);
     this.sendBurst(leader, size);
 
+    // A transfer would first replicate the burst, so it is tried only after a short one.
     if (this.burstCase.hasAdminRequests && abilities.transfers && size !== 'many') {
-      this.split();
-      this.inject(() => run.transfer(leader, run.random.pick(otherNodes)), leader);
+      this.reconnectMajority();
+      this.injectIfUp(leader, () => run.transfer(leader, run.random.pick(otherNodes)));
       this.wait(2 * heartbeatInterval, isDeposed);
       if (isDeposed()) return;
     }
@@ -204,7 +219,7 @@ class BurstScript {
       this.wait(maxWaitMs, () => !hasPreCandidate() || isDeposed());
     }
 
-    this.split();
+    this.reconnectMajority();
     this.wait(maxWaitMs, isDeposed);
   }
 
@@ -214,7 +229,8 @@ class BurstScript {
    */
   private rejoin(firstLeader: NodeId): void {
     const { run } = this;
-    this.partitionAway();
+    this.minority = [];
+    this.reconnectMajority();
     this.inject(() => restartAll(run));
 
     const leader = this.findLeader() ?? firstLeader;
@@ -271,10 +287,10 @@ class BurstScript {
       const request = hasSession
         ? this.createClientRequest(`y+=${this.requestCount}`)
         : this.createPlainWrite();
-      this.inject(() => run.request(node, request), node);
+      this.injectIfUp(node, () => run.request(node, request));
 
       if (!hasSession) continue;
-      if (run.random.chance(0.3)) this.inject(() => run.request(node, request), node);
+      if (run.random.chance(0.3)) this.injectIfUp(node, () => run.request(node, request));
       this.sendReads(node);
     }
   }
@@ -282,7 +298,9 @@ class BurstScript {
   private sendReads(node: NodeId): void {
     if (!this.abilities.clients) return;
     for (const read of ['index', 'lease'] as const) {
-      this.inject(() => this.run.request(node, { ...this.createClientRequest('y?'), read }), node);
+      this.injectIfUp(node, () =>
+        this.run.request(node, { ...this.createClientRequest('y?'), read }),
+      );
     }
   }
 
@@ -307,7 +325,7 @@ class BurstScript {
     const voters = current.includes(node)
       ? current.filter((id) => id !== node)
       : [...current, node];
-    if (voters.length > 0) this.inject(() => this.run.change(leader, ...voters), leader);
+    if (voters.length > 0) this.injectIfUp(leader, () => this.run.change(leader, ...voters));
   }
 
   /**
@@ -317,18 +335,25 @@ class BurstScript {
     return this.run.stateOf(id).configuration?.at(-1) ?? this.run.cluster.nodes;
   }
 
-  /** Replaces the minority. Without arguments, it heals the network. */
+  /** Makes these nodes the minority, and connects all others with each other. */
   private partitionAway(...minority: NodeId[]): void {
     this.minority = minority;
-    this.split();
+    this.reconnectMajority();
   }
 
-  /**
-   * Partitions the network into `groups`, the minority, and the rest. If the first two are
-   * empty, the network heals.
-   */
-  private split(...groups: NodeId[][]): void {
-    const sides = [...groups, [...this.minority]].filter(({ length }) => length > 0);
+  /** Cuts a leader off from all other nodes. The minority stays partitioned away. */
+  private isolateLeader(leader: NodeId): void {
+    this.partitionFromRest([[leader], [...this.minority]]);
+  }
+
+  /** Restores every link, except those between the minority and the rest. */
+  private reconnectMajority(): void {
+    this.partitionFromRest([[...this.minority]]);
+  }
+
+  /** Separates these groups from each other and from the remaining nodes, and heals other cuts. */
+  private partitionFromRest(groups: NodeId[][]): void {
+    const sides = groups.filter(({ length }) => length > 0);
     const { run } = this;
     this.inject(() =>
       sides.length > 0 ? run.partition(...sides, nodesExcept(run, ...sides.flat())) : run.heal(),
@@ -336,7 +361,7 @@ class BurstScript {
   }
 
   private crash(node: NodeId): void {
-    this.inject(() => this.run.crash(node), node);
+    this.injectIfUp(node, () => this.run.crash(node));
   }
 
   /** The running leader with the highest term outside the minority. */
@@ -367,10 +392,12 @@ class BurstScript {
     };
 
     // A leader can't commit a last entry of an earlier term by counting replicas (§5.4.2).
-    const isCommitted = state.commitIndex === lastIndex || lastTerm !== state.currentTerm;
-    return isCommitted && this.votersOf(leader).every(hasLeaderLog);
+    const canCommitLastEntry = lastTerm === state.currentTerm;
+    if (canCommitLastEntry && state.commitIndex !== lastIndex) return false;
+    return this.votersOf(leader).every(hasLeaderLog);
   }
 
+  /** Also true if there is nothing to wait for: no leader, or one that has no lastApplied. */
   private hasAppliedAll(): boolean {
     const leader = this.findLeader();
     if (leader === undefined) return true;
@@ -395,9 +422,14 @@ class BurstScript {
     return mayCrash ? { ...networkFaults, crashWithin: 0.02, restartEveryMs: 5 } : networkFaults;
   }
 
-  /** Injects a fault or a request, unless the run is over or `node` is down. */
-  private inject(action: () => unknown, node?: NodeId): void {
-    if (!this.isOver && (node === undefined || this.run.cluster.isUp(node))) action();
+  /** Injects a fault or a request, unless the run is over. */
+  private inject(action: () => unknown): void {
+    if (!this.isOver) action();
+  }
+
+  /** Like `inject`, for an action that needs `node` to be up. */
+  private injectIfUp(node: NodeId, action: () => unknown): void {
+    if (!this.isOver && this.run.cluster.isUp(node)) action();
   }
 
   private get isOver(): boolean {

@@ -34,8 +34,8 @@ interface SnapshotCase {
 }
 
 /**
- * Most chunk sizes divide one of these numbers, so the older snapshot ends exactly at a chunk
- * boundary of the newer one.
+ * The older snapshot has 2 or 12 keys. Most chunk sizes, counted in keys, divide one of the two, so
+ * that the older snapshot ends exactly at a chunk boundary of the newer one.
  */
 const cases: readonly SnapshotCase[] = [2, 12].flatMap((keyCount) =>
   [true, false].map((getsDelayedEntries) => ({ keyCount, getsDelayedEntries })),
@@ -57,10 +57,13 @@ const listKeys = (length: number) => Array.from({ length }, (_, number) => `k${n
 
 function interleaveChunks(steer: Steering, { keyCount, getsDelayedEntries }: SnapshotCase): void {
   steer.elect('A', 'B', 'C');
-  const delayedRequests = writeUntilCompacted(steer, listKeys(keyCount), getsDelayedEntries);
+  const delayedRequests = writeUntilCompacted(steer, listKeys(keyCount), {
+    deliversToC: getsDelayedEntries,
+  });
   const oldChunks = sendAllButLastChunk(steer);
 
-  // C doesn't learn that these entries are committed, so it still has a use for the older snapshot.
+  // C may now get the entries that it lacks, which makes A abandon the older snapshot. These old
+  // requests don't tell C that the entries are committed, so C could still install that snapshot.
   if (getsDelayedEntries) {
     for (const request of delayedRequests) steer.act('deliver', request);
   }
@@ -68,7 +71,7 @@ function interleaveChunks(steer: Steering, { keyCount, getsDelayedEntries }: Sna
 
   // Overwrite the last key, and add two more. So the next snapshot is longer, and differs in the
   // last chunk of the older snapshot.
-  writeUntilCompacted(steer, listKeys(keyCount + 2).slice(-3), false);
+  writeUntilCompacted(steer, listKeys(keyCount + 2).slice(-3), { deliversToC: false });
 
   // A sends the newer snapshot. The old chunks arrive before each new chunk from the second up to
   // `maxInterleavedChunks`.
@@ -95,10 +98,11 @@ function interleaveChunks(steer: Steering, { keyCount, getsDelayedEntries }: Sna
 function writeUntilCompacted(
   steer: Steering,
   keys: readonly string[],
-  deliversToC: boolean,
+  { deliversToC }: { deliversToC: boolean },
 ): Envelope[] {
   const { run } = steer;
   for (let count = 0; count < maxWrites; count++) {
+    // We wait for a snapshot that this write causes, and that goes beyond the end of C's log.
     const indexToCompactPast = Math.max(logAt(run, 'A').lastIncludedIndex, steer.lastIndex('C'));
     run.request('A', `${keys[count % keys.length]}=${run.steps}`);
     steer.fireHeartbeat('A');

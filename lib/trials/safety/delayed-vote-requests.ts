@@ -2,7 +2,7 @@
 // grant it while its log is being repaired, because it doesn't count a rejected AppendEntries as
 // contact with the leader. A is elected and repairs B's log, and in each run, the delayed requests
 // of a rival, C, arrive after a different step. These runs fire timers early, which would break a
-// leader's lease, so they have no reads.
+// leader's lease, so they have no reads. Messages whose IDs are in `lateIds` are held back.
 
 import type { Run } from '../../cluster/run.ts';
 import type { Envelope } from '../../cluster/step.ts';
@@ -53,6 +53,7 @@ function divergeLogs(run: Run): void {
   electWithEntry(run, 'B', 'C');
   const lateIds = electWithEntry(run, 'C', 'A');
   deliverInOrder(run, ['C', 'A'], { lateIds });
+  // If A doesn't have C's entry yet, C is a leader that sends entries only at a heartbeat.
   if (logAt(run, 'A').lastIndex === 0) sendHeartbeat(run, 'C', 'A');
 
   // A's replies depose both leaders: first B, and then C, once A has begun a later term.
@@ -70,6 +71,7 @@ function electWithEntry(run: Run, leader: NodeId, voter: NodeId): Set<number> {
   const until = () => leads(run, leader);
   winElection(run, leader, [voter], () => deliverInOrder(run, [leader, voter], { lateIds, until }));
 
+  // A leader that has appended a no-op needs no write.
   if (logAt(run, leader).lastIndex === 0) sendUniqueWrite(run, leader);
   return lateIds;
 }
@@ -93,6 +95,8 @@ function beginTermWithB(run: Run, candidate: NodeId): Envelope[] {
   const { currentTerm } = run.stateOf(candidate);
 
   startElection(run, [candidate, 'B'], candidate);
+  // The pre-vote request has to reach B, so a copy of it stays in flight. `deliverInOrder` adds
+  // such copies to `lateIds`, which therefore must not be `earlierIds` itself.
   deliverInOrder(run, [candidate, 'B'], {
     lateIds: new Set(earlierIds),
     keepsCopyOf: (message) => !isReply(message),

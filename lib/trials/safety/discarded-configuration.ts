@@ -1,6 +1,7 @@
 // Exposes a follower that installs a snapshot, but goes on using a configuration from the log that
 // it discards (Fig. 13, steps 7 and 8). That configuration was never committed, although its index
-// may be higher than any in the snapshot.
+// may be higher than any in the snapshot. A `Steering` plays the network and the timers, and drops
+// each message that the script doesn't deliver.
 
 import type { Steering } from '../drivers/steering.ts';
 import { defineSteeredRun } from '../drivers/steering.ts';
@@ -41,7 +42,8 @@ function replaceLogBySnapshot(steer: Steering): void {
   // The configuration comes after all that B's snapshot covers.
   steer.appendUpTo('A', steer.lastIndex('B'));
   const endOfTail = steer.lastIndex('A');
-  run.change('A', 'A', 'B');
+  const votersWithoutC = ['A', 'B'];
+  run.change('A', ...votersWithoutC);
   // A leader may wait for its next heartbeat before it appends the configuration.
   if (steer.lastIndex('A') === endOfTail) steer.fireHeartbeat('A');
   steer.dropWaiting();

@@ -36,6 +36,7 @@ function repairDivergentTail(run: Run): void {
   const firstLeader = random.pick(nodes);
   const others = nodes.filter((id) => id !== firstLeader);
   const secondLeader = random.pick(others);
+  // This may be the second leader again.
   const lastLeader = random.pick(others);
 
   startElection(run, nodes, firstLeader);
@@ -87,6 +88,7 @@ function electLastLeader(run: Run, leader: NodeId, group: readonly NodeId[]): vo
   const { random } = run;
   startElection(run, group, leader);
   const entriesArrive = random.chance(0.5);
+  // To lose the entries, stop delivering as soon as the leader has won.
   const until = () => !entriesArrive && leads(run, leader);
   deliverAtRandom(run, random, group, { ...lossless, until });
 

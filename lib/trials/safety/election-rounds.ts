@@ -116,9 +116,10 @@ function playRounds(run: Run, count: number, abilities: Abilities): void {
   const { arrive, duplicate, crashes } = settings;
   // The last leader and the nodes that it replicated to. The next group tends to exclude them.
   let lastReplicas: readonly NodeId[] = [];
-  let candidate: NodeId = '';
+  let lastCandidate: NodeId | undefined;
 
   for (let round = 0; round < count && !run.violation; round++) {
+    const isEarlyRound = round < count - 2;
     const isNextToLast = round === count - 2;
     const isLast = round === count - 1;
 
@@ -126,12 +127,16 @@ function playRounds(run: Run, count: number, abilities: Abilities): void {
     const group = drawGroup(run, lastReplicas, isLast);
     // About half of the old messages are held back during the election.
     const lateIds = new Set(cluster.inFlight.filter(() => random.chance(0.5)).map(({ id }) => id));
-    if (settings.nextRequest) expireLeases(run);
+    // Clients with sessions may read from a lease, which must expire before the next election.
+    const hasSessions = settings.nextRequest !== undefined;
+    if (hasSessions) expireLeases(run);
     if (random.chance(0.3)) makeLeaderStepDown(run, { arrive, duplicate });
 
-    candidate = drawCandidate(run, group, candidate);
+    const candidate = drawCandidate(run, group, lastCandidate);
+    lastCandidate = candidate;
     startElection(run, group, candidate);
-    const isIsolated = !isLast && (isNextToLast || random.chance(settings.isolationChance));
+
+    const isIsolated = isEarlyRound ? random.chance(settings.isolationChance) : isNextToLast;
     // To delay a new leader's first AppendEntries, stop delivering as soon as it has won.
     const delaysFirstAppend = isIsolated || random.chance(0.5);
     const until = () => delaysFirstAppend && leads(run, candidate);
@@ -183,15 +188,17 @@ function drawGroup(
 }
 
 /**
- * The same candidate may lose several times in a row. It can win only if its log is up to date, so
- * we favor the best log.
+ * Usually picks the node with the best log, because only an up-to-date log can win. Otherwise, it
+ * picks a random node, or the previous candidate, which may thus lose several times in a row.
  */
-function drawCandidate(run: Run, group: readonly NodeId[], previous: NodeId): NodeId {
+function drawCandidate(run: Run, group: readonly NodeId[], previous: NodeId | undefined): NodeId {
   const { random } = run;
-  const needsAnother = !group.includes(previous) || random.chance(0.5);
-  const candidate = needsAnother ? random.pick(group) : previous;
-  if (random.chance(0.7)) return findMostUpToDateNode(group.map((id) => run.stateOf(id)));
-  return candidate;
+  const canRepeat = previous !== undefined && group.includes(previous);
+  const repeats = canRepeat && !random.chance(0.5);
+  const fallback = repeats ? previous : random.pick(group);
+
+  const prefersBestLog = random.chance(0.7);
+  return prefersBestLog ? findMostUpToDateNode(group.map((id) => run.stateOf(id))) : fallback;
 }
 
 function dropAtRandom(run: Run, keepChance: number): void {
@@ -291,6 +298,7 @@ function appendAndReplicate(
   const writeCount = random.pick(isIsolated ? [1, 4, 9] : [0, 1, 4, 9]);
   if (takesCommands) {
     for (let count = 0; count < writeCount; count++) {
+      // Send a plain write if the run has no sessions, or no client has a request to send.
       run.attempt(nextRequest?.(leader) ?? createWrite());
     }
   }

@@ -41,6 +41,7 @@ function drawTiming(random: Random): Timing {
       random.chance(fastChance) ? random.between(1, 10) : random.between(1, maxLatencyMs),
     election: () => random.between(10, maxTimeoutMs),
     heartbeat: () => random.between(10, maxTimeoutMs),
+    // The contact timer tells a node whether it has heard from a leader recently.
     contact: () => random.between(10, maxTimeoutMs),
   };
 }
@@ -74,6 +75,7 @@ function drawFaultsAndLoad(random: Random, abilities: Abilities): Faults & Load 
 
   if (restarts) {
     conditions.restartEveryMs = random.pick([100, 300]);
+    // The chance of a crash in the middle of a step.
     conditions.crashWithin = random.pick([0, 0.02, 0.1]);
   }
   if (changes) {

@@ -1,5 +1,6 @@
 // A leader may limit the entries in one AppendEntries to a batch. This run exposes a follower that
-// adopts leaderCommit even if the request brings only some of the committed entries.
+// adopts leaderCommit even if the request brings only some of the committed entries. `steer` plays
+// the network and the timers, and drops each message that the script doesn't deliver.
 
 import { measureBatchSize } from '../drivers/batch-size.ts';
 import { defineSteeredRun } from '../drivers/steering.ts';
@@ -12,7 +13,8 @@ const heartbeatsToCatchUp = 3;
  * AppendEntries 5). No logs conflict.
  */
 export const farBehind = defineSteeredRun('far-behind', 3, (steer) => {
-  // Without a batch limit, only a heartbeat ends before the log does, and a short log is enough.
+  // A leader without a batch limit omits committed entries only in an empty heartbeat. Any short
+  // log is enough for that case.
   const batchSize = measureBatchSize(steer.run.cluster.node) ?? 2;
 
   steer.elect('A', 'B', 'C');

@@ -39,9 +39,9 @@ export const readsAfterRestart: ShortRun = {
 };
 
 /**
- * The first term lasts longer than a client's timeout. A node may number its heartbeats, and let a
- * pending read wait for a certain number. If such a read survives into a term in which the count
- * starts over, it blocks later reads for so long that they fail.
+ * A leader may number its heartbeats, and hold a read until a certain number is acknowledged. If
+ * the read wrongly survives into a term in which the count starts over, it blocks later reads until
+ * the count is that high again. So the first term lasts longer than a client is willing to wait.
  */
 const firstTermMs = 3000;
 

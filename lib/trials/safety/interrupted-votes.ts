@@ -2,7 +2,7 @@
 // currentTerm and votedFor separately. After a crash between the two writes, its vote from the old
 // term looks like a vote in the new one. That is harmless as long as the node compares logs for
 // every request. But if it repeats "its" vote without comparing them, it breaks the election
-// restriction (§5.4.1).
+// restriction (§5.4.1). A `Steering` plays the network and the timers.
 
 import type { Envelope } from '../../cluster/step.ts';
 import { Steering } from '../drivers/steering.ts';
@@ -37,13 +37,14 @@ function askAcrossCrash(steer: Steering, nthWrite: number): void {
   steer.appendUpTo('C', 1);
   steer.replicate('C', 'B');
 
-  const staleRequest = findRequestToB(steer.campaignWithDelay('A', ['B', ...emptyVoters]));
-  forgetLeader(steer, staleRequest);
-  steer.deliverAndCrash(staleRequest, nthWrite);
+  // A campaigns in the next term. B crashes while it handles the request, and then gets it again.
+  const secondRequest = findRequestToB(steer.campaignWithDelay('A', ['B', ...emptyVoters]));
+  forgetLeader(steer, secondRequest);
+  steer.deliverAndCrash(secondRequest, nthWrite);
 
   // B may also disregard candidates right after a restart.
   steer.run.attempt({ type: 'timeout', node: 'B', timer: 'contact' });
-  steer.act('deliver', staleRequest);
+  steer.act('deliver', secondRequest);
 }
 
 /**
@@ -54,6 +55,7 @@ function forgetLeader(steer: Steering, { message }: Envelope): void {
   const { run } = steer;
 
   for (const timer of ['contact', 'election'] as const) {
+    // A dry run of the request shows whether B would heed it, and so adopt A's term.
     const afterRequest = run.cluster.ask(run.stateOf('B'), message)?.state;
     if (afterRequest?.currentTerm === run.stateOf('A').currentTerm) return;
 

@@ -1,6 +1,7 @@
 // When a follower rejects an AppendEntries, the leader backs off: it lowers nextIndex and tries
 // again. In these scripts, the rejection is stale, because it or its request was delayed. Messages
-// whose IDs are in `lateIds` stay in flight until a delivery leaves that option out.
+// whose IDs are in `lateIds` stay in flight until `deliverInOrder` is called without that set. Its
+// option `keepsCopyOf` duplicates the matching messages, and adds the copies to the set.
 
 import { nextIndexesOf } from '../../meaning/fields.ts';
 import { mayBeRejection } from '../../meaning/messages.ts';
@@ -70,8 +71,8 @@ export const lateRejections: ShortRun = {
 
     startElection(run, nodes, 'A');
     deliverInOrder(run, nodes);
-    // In even seeds, C's log has none of the commands, so the leader backs off to the start of the
-    // log.
+    // In odd seeds, C gets the first command. In even seeds, it gets none, so the leader backs off
+    // to the start of the log.
     if (seed % 2 === 1) append('A', nodes);
     append('A', ['A', 'B']);
     append('A', ['A', 'B']);
@@ -137,13 +138,14 @@ export const excessiveBackoff: ShortRun = {
     sendWrite('A');
     deliverInOrder(run, ['A', 'B'], { lateIds });
 
-    // Each old message arrives, and so does the reply to it.
+    // The old messages arrive, the newest first, and so does the reply to each.
     for (const envelope of oldMessages.reverse()) {
       if (run.violation) break;
       const replies = deliver(envelope)?.sent ?? [];
       for (const reply of replies) deliver(reply);
     }
 
+    // Only A's next heartbeat arrives, which starts wherever A has backed off to.
     delayAllInFlight(run, lateIds);
     fireHeartbeat(run, 'A');
     deliverInOrder(run, cluster.nodes, { lateIds });

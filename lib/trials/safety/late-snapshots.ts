@@ -1,6 +1,6 @@
 // Scripts that expose mistakes with snapshots (Fig. 13): a snapshot arrives after a newer snapshot,
 // arrives twice, or holds a voter's whole log. Messages whose IDs are in `lateIds` stay in flight
-// until a delivery leaves that option out.
+// until they are taken out of that set, or a delivery is called without it.
 
 import type { Random } from '../../cluster/random.ts';
 import type { Run } from '../../cluster/run.ts';
@@ -41,8 +41,8 @@ function delaySnapshots(run: Run, random: Random, abilities: Abilities): void {
   startElection(run, nodes, leader);
   deliverAtRandom(run, random, nodes, { arrive: 1, duplicate: 0, maxMessages: 100 });
 
-  const { sendWrite, retryOldCommand } = createWriters(run, abilities);
-  retryOldCommand(leader);
+  const { sendWrite, sendBensCommand } = createWriters(run, abilities);
+  sendBensCommand(leader);
 
   for (let round = 0; round < 10 && !run.violation; round++) {
     const laggard = random.pick(nodes.filter((id) => id !== leader));
@@ -63,7 +63,7 @@ function delaySnapshots(run: Run, random: Random, abilities: Abilities): void {
       }
       startElection(run, nodes, leader);
       deliverAmong(connected);
-      retryOldCommand(leader);
+      sendBensCommand(leader);
     }
 
     // Sometimes the delayed chunks are released, and may arrive in the next round.
@@ -89,11 +89,15 @@ function startCatchingUp(run: Run, leader: NodeId, lateIds: Set<number>): void {
   }
 }
 
-/** Creates a client that sends new writes, and a client that keeps retrying its first command. */
+/**
+ * Creates two clients. Ann sends a new write each time. Ben always sends the same command, so every
+ * call after the first is a retry. In a run without sessions, Ann is anonymous, and Ben is silent.
+ */
 function createWriters(run: Run, { clients }: Abilities) {
   // With one key and without sessions, a snapshot fits in one message.
   const keys = run.random.pick([['x'], ['x', 'y', 'z']]);
   const hasSession = clients && run.random.chance(0.5);
+  // Unlike an assignment, an append changes the state if it is wrongly executed twice.
   const operator = clients ? '+=' : '=';
   let sequence = 0;
 
@@ -105,13 +109,13 @@ function createWriters(run: Run, { clients }: Abilities) {
   };
 
   // Copies of an old command may arrive late, and must not be executed again (§8).
-  const retryOldCommand = (node: NodeId) => {
+  const sendBensCommand = (node: NodeId) => {
     if (hasSession) {
       run.attempt({ type: 'request', node, client: 'Ben', sequence: 1, command: 'x+=0' });
     }
   };
 
-  return { sendWrite, retryOldCommand };
+  return { sendWrite, sendBensCommand };
 }
 
 /**

@@ -31,6 +31,7 @@ function readAfterElection(run: Run, mustReelect: boolean): void {
   const { nodes } = run.cluster;
   const firstLeader = random.pick(nodes);
   const others = nodes.filter((id) => id !== firstLeader);
+  // A bare majority gets the first leader's commands.
   const upToDate = [firstLeader, ...others.slice(0, others.length / 2)];
   const lagging = others.filter((id) => !upToDate.includes(id));
   const lateIds = new Set<number>();
@@ -46,11 +47,15 @@ function readAfterElection(run: Run, mustReelect: boolean): void {
 
   commitCommands(run, firstLeader, upToDate, lateIds);
 
-  // Only a reelected leader gets replies to its heartbeats of an earlier term, so `mustReelect`
-  // doesn't leave that case to chance.
-  const nextLeader = random.pick(upToDate.slice(0, mustReelect ? 1 : 2));
+  // The next leader is the first leader again, or one of its up-to-date followers. `mustReelect`
+  // forces the former, because only a reelected leader gets replies to its earlier heartbeats.
+  const contenders = mustReelect ? [firstLeader] : upToDate.slice(0, 2);
+  const nextLeader = random.pick(contenders);
   const quorum = [nextLeader, ...lagging];
-  startElection(run, nextLeader === firstLeader ? nodes : quorum, nextLeader);
+
+  // If another node takes over, the first leader is left out, so it still believes that it leads.
+  const nodesThatLoseContact = nextLeader === firstLeader ? nodes : quorum;
+  startElection(run, nodesThatLoseContact, nextLeader);
   const until = () => leads(run, nextLeader);
   deliverAtRandom(run, random, quorum, { ...lossless, lateIds, until });
 
@@ -116,15 +121,14 @@ function readTwice(
   for (let heartbeats = 0; heartbeats < 3; heartbeats++) fireHeartbeat(run, leader);
   deliverAmong(run, quorum, lateIds);
 
-  // The old term's delayed heartbeats arrive first. Their replies must not confirm the second read.
+  // Ben reads again. Release the old term's delayed heartbeats, and hold back everything else in
+  // flight. The replies to those old heartbeats must not confirm this read.
   const oldHeartbeatIds = new Set(lateIds);
-  lateIds.clear();
   sendRequest(run, leader, 'Ben', 2, 'x?');
-  for (const { id } of run.cluster.inFlight) {
-    if (!oldHeartbeatIds.has(id)) lateIds.add(id);
-  }
-  deliverAmong(run, quorum, lateIds);
+  const newMessages = run.cluster.inFlight.filter(({ id }) => !oldHeartbeatIds.has(id));
+  deliverAmong(run, quorum, new Set(newMessages.map(({ id }) => id)));
 
+  // From here on, no message is held back.
   lateIds.clear();
   deliverAmong(run, quorum, lateIds);
 }

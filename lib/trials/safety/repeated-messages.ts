@@ -4,6 +4,7 @@
 //
 // The network keeps a copy of every message. After a follower installs a snapshot, and again after
 // the followers restart, each node gets the oldest and the newest message of each kind once more.
+// A `Steering` plays the network and the timers. `missGoal` ends the script without a failure.
 
 import type { Envelope } from '../../cluster/step.ts';
 import { messageEntriesOf, mayBeRejection } from '../../meaning/messages.ts';
@@ -78,7 +79,10 @@ function sendSnapshotToC(steer: Steering, copies: Envelope[]): void {
   }
 }
 
-/** Delivers the messages that `arrives` allows. Adds a delayed copy of each message to `copies`. */
+/**
+ * Delivers the messages that `arrives` allows. Every message is also kept in flight and added to
+ * `copies`: a delivered one as a duplicate, and an undelivered one as the original.
+ */
 function deliverAndKeep(
   steer: Steering,
   copies: Envelope[],

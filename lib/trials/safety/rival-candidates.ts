@@ -1,6 +1,6 @@
 // Exposes a node that votes twice in one term (§5.2). In each script, two candidates of the same
-// term ask the same voters. Messages whose IDs are in `lateIds` stay in flight until a delivery
-// leaves that option out.
+// term ask the same voters. Messages whose IDs are in `lateIds` stay in flight until
+// `deliverInOrder` is called without that set.
 
 import type { Run } from '../../cluster/run.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -19,11 +19,11 @@ export const rivalCandidates: ShortRun = {
   nodes: () => firstNodeIds(5),
   play(run, seed) {
     const requestIdsOfA = becomeCandidate(run, 'A');
-    const lateIds = becomeCandidate(run, 'B', requestIdsOfA);
+    const requestIdsOfBoth = becomeCandidate(run, 'B', requestIdsOfA);
 
     if (seed % 2 === 1) {
-      for (const id of requestIdsOfA) lateIds.delete(id);
-      deliverInOrder(run, run.cluster.nodes, { lateIds });
+      const requestIdsOfB = [...requestIdsOfBoth].filter((id) => !requestIdsOfA.has(id));
+      deliverInOrder(run, run.cluster.nodes, { lateIds: new Set(requestIdsOfB) });
     }
 
     deliverVoteRequests(run);
@@ -47,6 +47,7 @@ export const rivalOfTransferTarget: ShortRun = {
 
     const deliverTimeoutNow = () =>
       run.attempt({ type: 'deliver', message: { type: 'TimeoutNow', from: 'A', to: 'B' } });
+    // In odd seeds, B campaigns before C. The second call does nothing if no TimeoutNow is left.
     if (seed % 2 === 1) deliverTimeoutNow();
     becomeCandidate(run, 'C', delayAllInFlight(run));
     deliverTimeoutNow();

@@ -68,7 +68,7 @@ function elect(run: Run, candidate: NodeId, voters: readonly NodeId[], lateIds: 
   if (hasWon()) return;
 
   winElection(run, candidate, voters, () => {
-    // The second round is for the votes that follow pre-votes.
+    // Go through the voters twice: with PreVote, the real requests follow the pre-votes.
     for (const voter of [...voters, ...voters]) {
       deliverInOrder(run, [candidate, voter], { lateIds, until: hasWon });
     }
@@ -120,9 +120,9 @@ function replicateTo(
 
 /**
  * The cases of committing: `withFirstEntry` followers get entry 1, and `withAllEntries` of those
- * also get 2 and 3. Followers are interchangeable and get an entry one at a time, so a run also
- * passes through the cases in which fewer have the last entry. Clusters of three come first,
- * because a failure with two nodes tells a reader less.
+ * also get entries 2 and 3. No case is needed in which fewer followers have entry 3 than entry 2:
+ * followers get entry 3 one at a time, so a run passes through those states anyway. Clusters of
+ * three come first, because a failure with two nodes tells a reader less.
  */
 const commitCases = [3, 2, 4, 5].flatMap((size) =>
   zeroTo(size - 1).flatMap((withFirstEntry) =>
@@ -143,7 +143,8 @@ export const smallCommits = defineSmallCases(
   (run, { withFirstEntry, withAllEntries }) => {
     const followers = nodesExcept(run, 'A');
     const lateIds = new Set<number>();
-    // Some leaders advance commitIndex only at a heartbeat.
+    // Some leaders advance commitIndex only at a heartbeat. Its messages are held back, so that no
+    // follower gets more entries than the case says.
     const letLeaderCommit = () => {
       const heartbeats = fireHeartbeat(run, 'A')?.sent ?? [];
       for (const { id } of heartbeats) lateIds.add(id);
@@ -154,6 +155,7 @@ export const smallCommits = defineSmallCases(
       fillLog(run, 'A', length);
       const receiverCount = length === 1 ? withFirstEntry : withAllEntries;
       for (const follower of followers.slice(0, receiverCount)) {
+        // Each follower that gets the last entry makes a new case, so test the case before it.
         if (length === maxEntries) letLeaderCommit();
         replicateTo(run, 'A', follower, lateIds);
       }
@@ -243,6 +245,7 @@ function depose(run: Run, leader: NodeId, rival: NodeId, lateIds: Set<number>): 
   }
   if (!hasLaterTerm()) missGoal(`${rival} begins no later term`);
 
+  // The rival's delayed RequestVote tells the leader of the later term.
   const request = run.cluster.inFlight.findLast(
     ({ message: { type, from, to } }) => type === 'RequestVote' && from === rival && to === leader,
   );
@@ -283,11 +286,14 @@ function buildLogsAndVote(
     delayAllInFlight(run, lateIds);
   }
 
+  // Nobody may lead when the election begins. `depose` skips a node that doesn't lead.
   depose(run, 'A', 'B', lateIds);
   depose(run, 'B', 'A', lateIds);
 
   const voterTerm = run.stateOf(voter).currentTerm;
   elect(run, candidate, [voter, 'C'], lateIds);
+  // The case tests the comparison of logs only if the term is new to the voter. Otherwise, it may
+  // have refused because it had voted for itself.
   if (run.stateOf(candidate).currentTerm === voterTerm) missGoal(`${voter} may have voted already`);
   return voter;
 }

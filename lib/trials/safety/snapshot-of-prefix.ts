@@ -39,13 +39,17 @@ export const snapshotOfPrefix: ShortRun = {
 function sendSnapshotOfPrefix(steer: Steering, { changes }: Abilities): void {
   steer.elect('A', 'B', 'C', 'D');
   const { compactsAtIndex, discardsUpTo } = predictCompaction(steer);
+
+  // B acknowledges everything before the last entry that A will discard. Then A goes on without B,
+  // until it is one entry short of compacting.
   commitUpTo(steer, discardsUpTo - 1, everyone);
   commitUpTo(steer, compactsAtIndex - 1, withoutB);
 
   // The next entry makes A compact once it is committed, so the replies of C and D have to wait
   // until B has stored one more entry: a new configuration, if the nodes support that.
   const acknowledgments = writeWithDelayedAcks(steer);
-  if (changes) steer.run.change('A', 'A', 'B', 'C');
+  const votersWithoutD = ['A', 'B', 'C'];
+  if (changes) steer.run.change('A', ...votersWithoutD);
   else steer.append('A');
   steer.fireHeartbeat('A');
   steer.replicateWithoutLastAck('A', 'B');
@@ -112,7 +116,10 @@ function writeWithDelayedAcks(steer: Steering): Envelope[] {
   steer.fireHeartbeat('A');
   steer.deliverWithin(withoutB, (envelope) => {
     const { from } = envelope.message;
-    if (from === 'A' || steer.lastIndex(from) < steer.lastIndex('A')) return true;
+    if (from === 'A') return true;
+    // A reply from a follower that still lacks the entry can't commit it, so it may arrive.
+    if (steer.lastIndex(from) < steer.lastIndex('A')) return true;
+
     replies.push(steer.delay(envelope));
     return false;
   });

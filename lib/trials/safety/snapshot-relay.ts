@@ -16,8 +16,8 @@ import { logAt } from '../trial.ts';
 const entriesPerRound = 10;
 
 /**
- * The snapshot goes from A to D to E. D and E reach no quorum while they repair a log, so they
- * apply no entry of their own first.
+ * The snapshot goes from A to D to E. While D or E leads, its entries reach one follower, which
+ * is no quorum of five. So it commits nothing, and must pass on the snapshot that it installed.
  */
 export const snapshotRelay = defineSteeredRun('relay', 5, (steer) => {
   steer.elect('A', 'B', 'C');
@@ -42,7 +42,7 @@ export const snapshotRelay = defineSteeredRun('relay', 5, (steer) => {
  * it can append until its log is longer than any snapshot of A.
  */
 function replaceLongerLog(steer: Steering): void {
-  // If E had no entry to send to A, then A still leads its old term until this heartbeat.
+  // Make sure that A has stepped down. If its log needed no repair, it has not heard from E yet.
   steer.fireHeartbeat('E');
   steer.deliverWithin(['E', 'A']);
 
@@ -71,8 +71,10 @@ function replicateWithCrash(steer: Steering, leader: NodeId, follower: NodeId): 
     if (!point) return true;
 
     hasCrashed = true;
-    // Marking the message as delayed keeps `replicate` from dropping it after we have delivered it.
-    const address = cluster.addressOf(steer.delay(envelope));
+    // We deliver the message ourselves, with a crash, so `replicate` must leave it alone. Returning
+    // false keeps `replicate` from delivering it, and marking it as delayed from dropping it.
+    steer.delay(envelope);
+    const address = cluster.addressOf(envelope);
     run.act({ type: 'deliver', message: address, crashAfter: point.crashAfter });
     run.attempt({ type: 'restart', node: follower });
     return false;

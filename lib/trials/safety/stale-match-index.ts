@@ -1,6 +1,7 @@
 // Exposes a leader that keeps matchIndex from an earlier term, or counts that term's
 // acknowledgments. The script reads no such field, so it works whatever a node calls it. It shows
-// the bug by tempting the leader to commit entries that only two of five nodes store.
+// the bug by tempting the leader to commit entries that only two of five nodes store. `steer` plays
+// the network and the timers, and drops each message that the script neither delivers nor copies.
 
 import type { Envelope } from '../../cluster/step.ts';
 import { defineSteeredRun } from '../drivers/steering.ts';

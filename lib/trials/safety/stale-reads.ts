@@ -43,8 +43,9 @@ function readAtOldLeader(run: Run, oldLeader: NodeId): void {
 }
 
 /**
- * Waits until just after the leader's next CheckQuorum, which its election timer triggers, and one
- * more heartbeat's replies. CheckQuorum then needs two more checks to depose the leader.
+ * Picks the moment at which a partition leaves the leader in office for longest. With CheckQuorum,
+ * a leader checks at each election timeout that it has heard from a quorum. This waits for the next
+ * check, and then for one heartbeat's replies, so that the leader passes the following check, too.
  */
 function passQuorumCheck(run: Run, leader: NodeId): void {
   const untilCheckMs = (run.cluster.timerDue(leader, 'election') ?? 0) - run.cluster.now;
@@ -56,8 +57,8 @@ const clusterSizes = [3, 3, 3, 4, 5, 6, 7];
 
 /**
  * Exposes a deposed leader that serves a stale read, because it skips the quorum round or its lease
- * is too long. It is partitioned away with the largest possible minority: two followers, in a
- * cluster of seven.
+ * is too long. It is partitioned away with the largest possible minority. In a cluster of seven,
+ * that is the leader and two followers.
  */
 export const readsAtOldLeader: ShortRun = {
   name: 'reads-at-old-leader',

@@ -7,7 +7,10 @@ import { logOf } from '../../node/log.ts';
 import type { Steering } from '../drivers/steering.ts';
 import { defineSteeredRun } from '../drivers/steering.ts';
 
-/** Whether a message is for A, or leaves the length of its receiver's log unchanged. */
+/**
+ * Selects the messages that can arrive without giving a follower of A an entry: all that are for A,
+ * and those that leave the receiver's log as long as it is, according to a dry run.
+ */
 function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
   if (message.to === 'A') return true;
   const before = run.stateOf(message.to);
@@ -18,13 +21,13 @@ function bringsNoEntry({ run }: Steering, { message }: Envelope): boolean {
 const voters = ['C', 'E'];
 
 /**
- * The voters elect A, hear from it, and are then asked by B in the same term (§5.2). If they took
- * A's no-op, they would refuse B for its log alone. So they lack an earlier entry, and reject what
- * A sends.
+ * The voters elect A, hear from it, and are then asked by B in the same term (§5.2). Only votedFor
+ * must keep them from voting for B, so they must not get A's no-op, which B lacks.
  */
-function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
+function requestVotesAfterElection(steer: Steering, { restarts }: { restarts: boolean }): void {
   const { run } = steer;
 
+  // A and B get an entry that the voters lack, so the voters will reject A's no-op.
   steer.elect('D', 'A', 'B', ...voters);
   steer.appendUpTo('D', 1);
   steer.replicateWithoutLastAck('D', 'A');
@@ -56,12 +59,12 @@ function requestVotesAfterElection(steer: Steering, restarts: boolean): void {
 
 /** Exposes a voter that clears votedFor when it hears from the leader of its term. */
 export const lateRival = defineSteeredRun('late-rival', 5, (steer) =>
-  requestVotesAfterElection(steer, false),
+  requestVotesAfterElection(steer, { restarts: false }),
 );
 
 /** Exposes a voter that doesn't restore votedFor after a restart. */
 export const rivalAfterRestart = defineSteeredRun('rival-after-restart', 5, (steer) =>
-  requestVotesAfterElection(steer, true),
+  requestVotesAfterElection(steer, { restarts: true }),
 );
 
 /**

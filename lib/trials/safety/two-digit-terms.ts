@@ -22,6 +22,7 @@ export const twoDigitTerms: ShortRun = {
   runs: 1,
   nodes: () => firstNodeIds(3),
   play(run, seed, { commands }) {
+    // Messages whose IDs are in this set are held back.
     const lateIds = new Set<number>();
     const elect = (leader: NodeId, ...voters: NodeId[]) =>
       winElection(run, leader, voters, () => deliverInOrder(run, [leader, ...voters], { lateIds }));
@@ -31,7 +32,8 @@ export const twoDigitTerms: ShortRun = {
       deliverInOrder(run, [leader, ...followers], { lateIds });
     };
 
-    // After each election, the roles rotate, so that `oldLeader` names the winner.
+    // After each election, the roles rotate, so that `oldLeader` names the winner. An election may
+    // use up several terms. The limit on turns stops the loop if a faulty node's term doesn't grow.
     let [oldLeader, nextLeader, voter] = ['C', 'A', 'B'];
     for (let turn = 0; turn < 9 && (run.stateOf(oldLeader).currentTerm ?? 0) < 9; turn++) {
       elect(nextLeader, voter, oldLeader);
