@@ -82,12 +82,12 @@ async function drawStep(command: string): Promise<string> {
     command,
   );
   const file = `traces/${name}/${scenario}.trace.jsonl`;
-  const scene = buildLoadedRun(
+  const loaded = buildLoadedRun(
     await loadChapterByName(parseChapterName(name)),
     parseTrace(readPackageFile(file), file),
   );
-  const view = createStepperView(0, findStopOfStep(scene.moments, Number(step)));
-  const { lines } = drawStepperScreen(scene, view, 1, { columns: 80, rows: 24 });
+  const view = createStepperView(0, findStopOfStep(loaded.stops, Number(step)));
+  const { lines } = drawStepperScreen(loaded, view, 1, { columns: 80, rows: 24 });
   return lines
     .slice(2, -2)
     .map((line) => stripStyles(line).trimEnd())

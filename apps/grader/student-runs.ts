@@ -84,12 +84,12 @@ export async function buildSubmissionOpening(
     const title = `${header.title}, with your node`;
     return { header: { ...header, title, about: [...notes, header.about].join(' ') }, steps };
   };
-  const sayChanges = () => describeChangedRuns(chapter.scenarios.map(rerunOf));
+  const describeChanges = () => describeChangedRuns(chapter.scenarios.map(rerunOf));
   const submitted = submission.exercises.get(chapter)?.submitted;
   const module = submitted && 'files' in submitted ? linkSubmittedSource(submitted) : undefined;
   const printer = bundle && (await loadPrintCapturer(bundle.program));
-  const own = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
-  return { record: recordOwn, sayChanges, exercise: { module, hidden: unwritten, own } };
+  const student = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
+  return { record: recordOwn, describeChanges, exercise: { module, hidden: unwritten, student } };
 }
 
 /** Adds the file and the line to an error, which only the slower, `traced` copy of the node knows. Also refuses a faulty `init`. */

@@ -15,6 +15,7 @@ import { describeRefusalsInTalk } from '../chapter/game/refusals.ts';
 import { refusesForLog } from '../presentation/narrator/refusals.ts';
 import type { Chapter } from '../chapter/scenario.ts';
 import { findWinEvidence } from '../chapter/game/win.ts';
+import type { World } from '../cluster/world.ts';
 import { wrapBesideLabel, applyStyle, wrapToColumns } from '../terminal/text.ts';
 import type { Trace, TurningPoint } from '../trace/trace.ts';
 import { joinLineBlocks } from '../trace/format-values.ts';
@@ -23,6 +24,7 @@ import { labelParagraph, labelLines, labelWidth } from './stop-text.ts';
 import { buildLoadedRun } from './loaded-run.ts';
 import type { StepperGame, InteractiveRun, PlayerTurn } from './interactive-run.ts';
 
+/** A game `shows` the player's own run, its replay with the real rules, or the known solution. */
 export const isWon = ({ played, shows }: StepperGame): boolean =>
   shows === 'own run' && played.wonAt !== undefined;
 
@@ -37,6 +39,7 @@ export function buildChallengeRun(
   const played = playAttempt(chapter, challenge, moveNames);
   const game: StepperGame = { challenge, played, shows: 'own run' };
 
+  // Returns the player's turn, or a sentence about why there is none. A move `ends` at a step.
   const turnAt = (stepInView: number): PlayerTurn | string => {
     // A move such as `talk A B` takes several steps. The player can't interrupt it, or the setup,
     // so the turn comes after the last complete move, or else after the setup.
@@ -49,18 +52,21 @@ export function buildChallengeRun(
       buildChallengeRun(chapter, challenge, [...namesOf(keptMoves), name]);
     return { step, world, powers: challenge.powers, make };
   };
-  return { scene: loadChallengeTrace(chapter, played.trace), turnAt, game };
+  return { loaded: loadChallengeTrace(chapter, played.trace), turnAt, game };
 }
 
 /** Replays the player's moves against nodes without the flaw. */
 export function buildRealRulesRun(chapter: Chapter, playerGame: StepperGame): InteractiveRun {
   const { challenge } = playerGame;
-  const played = playAttempt(chapter, challenge, namesOf(playerGame.played.moves), true);
+  const withRealRules = true;
+  const played = playAttempt(chapter, challenge, namesOf(playerGame.played.moves), withRealRules);
+
+  // The prevention is the step at which the real rules stop what the player had achieved.
   const prevention = findPrevention(chapter, challenge, played);
 
   const game: StepperGame = { challenge, played, shows: 'real rules', prevention };
   const turnAt = () => 'These are your moves against the real rules. r goes back to your run.';
-  return { scene: loadChallengeTrace(chapter, played.trace), turnAt, game };
+  return { loaded: loadChallengeTrace(chapter, played.trace), turnAt, game };
 }
 
 /** Plays the known solution. The last step of each move is a turning point, which has a title. */
@@ -76,7 +82,7 @@ export function buildSolutionRun(chapter: Chapter, challenge: Challenge): Intera
 
   const game: StepperGame = { challenge, played, shows: 'solution' };
   const turnAt = () => 'This is a solution to watch. v goes back to your run.';
-  return { scene: loadChallengeTrace(chapter, played.trace, [start, ...points]), turnAt, game };
+  return { loaded: loadChallengeTrace(chapter, played.trace, [start, ...points]), turnAt, game };
 }
 
 function loadChallengeTrace(
@@ -86,10 +92,12 @@ function loadChallengeTrace(
 ): LoadedRun {
   const { header, steps } = trace;
 
-  // The player decides who times out, so timers would explain nothing, and we pass none.
-  const run = buildLoadedRun(chapter, trace, points, []);
+  // The player decides who times out, so timers would explain nothing.
+  const noTimers: World['due'][] = [];
+  const run = buildLoadedRun(chapter, trace, points, noTimers);
 
-  // Logs with only no-ops are usually left out, but a no-op can cost a candidate a vote.
+  // Drawings usually leave out logs with only no-ops. But if a vote is refused because of a log,
+  // the player needs to see them.
   const features = { ...run.setting.features, ...(steps.some(refusesForLog) && { logs: true }) };
   const setting = { ...run.setting, features, showsEveryMessage: true, hasSteadyFrames: true };
 
@@ -177,6 +185,8 @@ function describeFlaw({ challenge, shows }: StepperGame): Notice {
     return ['Missing', 'Nothing. These are the real rules of this chapter.'];
   }
 
+  // A challenge either leaves something out (`without`), or uses a rewritten rule. What it leaves
+  // out is this chapter's change to a rule (`asBefore`), a whole rule, or one condition.
   const { rule, condition, asBefore } = flaw;
   if (!challenge.without) return ['Changed', `The rule ${rule}`];
   if (asBefore) return ['Missing', `This chapter's change to the rule ${rule}`];

@@ -31,6 +31,7 @@ export interface BookExits {
 
 /** The flags that choose a part of a chapter. */
 interface PartFlags {
+  /** A challenge's name, or `true` for the chapter's first. */
   readonly challenge?: string | true;
   readonly scenario?: string;
   readonly trace?: string;
@@ -46,16 +47,21 @@ export function buildBookExits(
   if (!book || flags.trace !== undefined) return {};
 
   const { name, scenarios, challenges = [], rulesFrom } = chapter;
+
+  // A chapter that takes its rules from another chapter (`rulesFrom`) has no exercise.
   const exerciseAdvice = rulesFrom ? undefined : describeExerciseToDo(chapter);
   const farewell = [exerciseAdvice, chapter.edits?.warning].filter(Boolean).join('\n\n');
 
   const open = book.openNextChapter;
   const nextChapter = open && { name: `chapter ${parseChapterNumber(name) + 1}`, open };
+
+  // From the runs, the way leads on to the challenges, if there are any.
   if (flags.challenge === undefined) {
     const toChallenges = { name: 'challenges', open: () => openPart({ challenge: true }) };
     return { next: challenges.length > 0 ? toChallenges : nextChapter, farewell };
   }
 
+  // From the challenges, it leads on to the next chapter, or back to the last run.
   const lastRun = scenarios.at(-1);
   const previous = lastRun && { name: 'runs', open: () => openPart({ scenario: lastRun.name }) };
   return { next: nextChapter, previous, farewell };

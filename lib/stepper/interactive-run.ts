@@ -33,7 +33,7 @@ import { buildLoadedRun } from './loaded-run.ts';
 /** A run in which the reader may be able to make a move. It is immutable. */
 export interface InteractiveRun {
   /** The steps so far. */
-  readonly scene: LoadedRun;
+  readonly loaded: LoadedRun;
   /** Returns the reader's turn after this many steps, or a sentence about why there is none. */
   readonly turnAt: (step: number) => PlayerTurn | string;
   /** Set if the run belongs to a challenge. */
@@ -49,7 +49,7 @@ export interface Continuation {
   /** Adds up to this many steps. It stops early if nothing is due, or if a node throws. */
   readonly play: (steps: number) => {
     /** The longer run. */
-    readonly stage: InteractiveRun;
+    readonly interactive: InteractiveRun;
     /** A sentence about the exception, if a node threw one. */
     readonly thrown: string | undefined;
   };
@@ -86,14 +86,15 @@ export interface InteractiveRuns extends BookExits {
 
 /** Lets the reader take over at any step, provided that we can replay the run. */
 export function makeRunInteractive(run: LoadedRun): InteractiveRun {
-  return { scene: run, turnAt: (step) => findReasonAgainstMoves(run) ?? buildTurn(run, step) };
+  return { loaded: run, turnAt: (step) => findReasonAgainstMoves(run) ?? buildTurn(run, step) };
 }
 
 function findReasonAgainstMoves({ trace, node, exercise }: LoadedRun): string | undefined {
   if (trace.header.log) return 'This is the log of a real system, so you cannot continue it.';
 
-  // The student's node takes the steps, so it doesn't matter what the chapter's rules would do.
-  if (exercise?.own) return undefined;
+  // A move begins with a replay. A student's run is replayed by the student's own node. Any other
+  // run is replayed by the chapter's rules, which must therefore reproduce it.
+  if (exercise?.student) return undefined;
 
   if (findMismatchStep(trace, node) === undefined) return undefined;
   return "You cannot continue this run, because the chapter's rules do not reproduce it.";
@@ -103,8 +104,11 @@ function findReasonAgainstMoves({ trace, node, exercise }: LoadedRun): string | 
 function buildTurn(run: LoadedRun, step: number, takeoverStep = step): PlayerTurn {
   const { live, replayedSteps } = replayUpTo(run, step);
   const requestCount = replayedSteps.filter(({ act }) => act.type === 'request').length;
+
+  // The client's command is `x=N` with this number, so that it differs from the earlier ones.
+  const nextRequestNumber = requestCount + 1;
   const powers = {
-    ...buildAllPowers(run.node.rules, requestCount + 1),
+    ...buildAllPowers(run.node.rules, nextRequestNumber),
     ...detectDiskPowers(run.chapter.node),
   };
 
@@ -122,17 +126,17 @@ const timing = (random: Random): Timing => ({
 });
 
 /** Replays a run's first steps in a live simulator, with the timers that the reader has seen. */
-function replayUpTo({ chapter, node, exercise, recorded, known }: LoadedRun, step: number) {
+function replayUpTo({ chapter, node, exercise, recorded, momentsByStep }: LoadedRun, step: number) {
   const { header, steps } = recorded;
   const replayedSteps = steps.slice(0, step);
   const options = { ...clusterOptionsOf(header), properties: chapter.properties, timing };
-  const shownTimers = known.slice(0, step + 1).map(({ world }) => world.due);
+  const shownTimers = momentsByStep.slice(0, step + 1).map(({ world }) => world.due);
 
-  const recording = recordRun(header, exercise?.own?.node ?? node, options, (live) => {
+  const recording = recordRun(header, exercise?.student?.node ?? node, options, (live) => {
     const { cluster } = live;
     cluster.setElectionTimers(shownTimers[0]);
     for (const { act, time } of replayedSteps) {
-      // A seeded run had other delays than this replay, and the clock must read as it was recorded.
+      // The original may have had random delays. Make the message due just when it arrived there.
       const envelope = act.type === 'deliver' && cluster.find(act.message);
       if (envelope) cluster.delay(envelope, time - envelope.dueAt);
 
@@ -171,7 +175,7 @@ function branchOff(original: LoadedRun, step: number, drive: (live: Run) => void
   return hideExerciseSpoilers(branch, original.exercise);
 }
 
-const listPointsOf = ({ moments: stops }: LoadedRun): TurningPoint[] => [
+const listPointsOf = ({ stops }: LoadedRun): TurningPoint[] => [
   ...new Set(stops.flatMap(({ point }) => point ?? [])),
 ];
 
@@ -179,11 +183,11 @@ const listPointsOf = ({ moments: stops }: LoadedRun): TurningPoint[] => [
  * Whatever a run's drawings show, such as the logs, stays in sight after a move. But nothing stays
  * switched off, because the move may be about exactly that.
  */
-function computeFeaturesToKeep({ trace, known }: LoadedRun): Shows {
-  const afterPrologue = known.slice(countPrologueSteps(trace));
+function computeFeaturesToKeep({ trace, momentsByStep }: LoadedRun): Shows {
+  const afterPrologue = momentsByStep.slice(countPrologueSteps(trace));
   const features = detectRunFeatures(afterPrologue, hasDisks(trace), trace.header.shows);
 
-  // A trace's header has no fields for these features.
+  // The result goes into a trace's header, which has no fields for the following features.
   const {
     lastIndex: _lastIndex,
     conflicts: _conflicts,
@@ -195,7 +199,10 @@ function computeFeaturesToKeep({ trace, known }: LoadedRun): Shows {
   return Object.fromEntries(Object.entries(storable).filter(([, isShown]) => isShown));
 }
 
-/** Makes a run with the reader's moves interactive again, and ready to be saved. */
+/**
+ * Makes a run with the reader's moves interactive again, and ready to be saved. The reader's first
+ * move came after `takeoverStep`, and the last move ended at `movedAt`.
+ */
 function buildTakenOverRun(
   run: LoadedRun,
   takeoverStep: number,
@@ -210,11 +217,12 @@ function buildTakenOverRun(
     const longer = branchOff(run, steps.length, (live) => {
       thrown = playUntilStep(live, steps.length + count);
     });
-    return { stage: buildTakenOverRun(longer, takeoverStep, movedAt), thrown };
+    return { interactive: buildTakenOverRun(longer, takeoverStep, movedAt), thrown };
   };
 
   return {
-    scene: { ...run, moments: markNotableStops(run, takeoverStep), recorded: { header, steps } },
+    loaded: { ...run, stops: markNotableStops(run, takeoverStep), recorded: { header, steps } },
+    // A move at an earlier step than the first move becomes the new takeover.
     turnAt: (step) => buildTurn(run, step, Math.min(step, takeoverStep)),
     continuation: { movedAt, play },
   };
@@ -234,10 +242,10 @@ function playUntilStep(live: Run, lastStep: number): string | undefined {
 }
 
 /** Adds a turning point to each notable consequence of the reader's moves. */
-function markNotableStops(run: LoadedRun, takeoverStep: number): LoadedRun['moments'] {
-  return run.moments.map((stop) => {
-    const previous = run.known[stop.step - 1];
-    const moment = run.known[stop.step];
+function markNotableStops(run: LoadedRun, takeoverStep: number): LoadedRun['stops'] {
+  return run.stops.map((stop) => {
+    const previous = run.momentsByStep[stop.step - 1];
+    const moment = run.momentsByStep[stop.step];
     if (stop.step <= takeoverStep || !previous || !moment) return stop;
 
     // A fault is not a consequence. It is the reader's move itself.
@@ -258,10 +266,11 @@ function listPointsToSave(
 
   // A note is written for its own step, and makes no sense in a summary of several.
   const steps = run.trace.steps.map(({ note: _note, question: _question, ...step }) => step);
-  const derived = deriveTurningPoints({ header, steps }, run.known, takeoverStep);
+  const derived = deriveTurningPoints({ header, steps }, run.momentsByStep, takeoverStep);
   if (earlier.length === 0) return derived;
 
-  // The first derived point opens the story, which the earlier points have already done.
+  // The first derived point opens the story, which the earlier points have already done. And after
+  // the reader's moves, none of the author's points is the `main` one.
   return [...earlier.map(({ main: _main, ...point }) => point), ...derived.slice(1)];
 }
 
@@ -281,12 +290,12 @@ function buildTakenOverHeader(run: LoadedRun): TraceHeader {
   return { ...kept, scenario, title: 'My run', about, outcome };
 }
 
-function describeOutcome({ recorded, known }: LoadedRun): string {
+function describeOutcome({ recorded, momentsByStep }: LoadedRun): string {
   const { violation } = recorded.header;
   if (violation) return `This violates ${violation.property}.`;
 
   // An early chapter has no property yet for what it still gets wrong.
-  const wrong = known.find(({ contradiction }) => contradiction);
+  const wrong = momentsByStep.find(({ contradiction }) => contradiction);
   return wrong?.contradiction
     ? `Step ${wrong.step} shows what goes wrong. ${wrong.contradiction.says}`
     : "None of the chapter's safety properties is broken.";

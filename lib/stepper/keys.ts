@@ -9,15 +9,15 @@ import { findStopOfStep, findOpeningStop } from './loaded-run.ts';
 /** Where the reader is. */
 export interface StepperView {
   /** The position of the run among the stepper's runs. */
-  readonly scene: number;
+  readonly runPosition: number;
   /** The position among the run's stops. Undefined means the stop at which the run opens. */
-  readonly moment: number | undefined;
+  readonly stopPosition: number | undefined;
   /** What fills the screen. `end` is the summary that follows the last step. */
   readonly panel: 'step' | 'why' | 'fields' | 'help' | 'end';
   /** How many lines of the panel have scrolled off the top. */
   readonly scroll: number;
   /** The digits entered so far, while the "Go to step" prompt is open. */
-  readonly typed?: string;
+  readonly stepDigits?: string;
   /** A message for the bottom line, such as why the last key did nothing. */
   readonly notice?: string;
 }
@@ -29,7 +29,7 @@ export interface NavigationBounds {
   /** Whether another part of the book comes before the first run. Its position is -1. */
   readonly hasPrevious?: boolean;
   /** The stops of the run in view. */
-  readonly moments: readonly StepperStop[];
+  readonly stops: readonly StepperStop[];
   /** Whether a summary follows the last step. A run that the reader plays has none. */
   readonly hasEnd?: boolean;
   /** How far the screen in view scrolls. */
@@ -52,14 +52,14 @@ interface Binding extends KeyHelp {
 
 /** Creates the view of a stop. Without one, it shows the stop at which the run opens. */
 export const createStepperView = (runPosition = 0, stopPosition?: number): StepperView => ({
-  scene: runPosition,
-  moment: stopPosition,
+  runPosition,
+  stopPosition,
   panel: 'step',
   scroll: 0,
 });
 
 export const currentStopPosition = (view: StepperView, stops: readonly StepperStop[]): number =>
-  view.moment ?? findOpeningStop(stops);
+  view.stopPosition ?? findOpeningStop(stops);
 
 export const forwardKeys: readonly string[] = ['right', 'n', ' ', 'return'];
 
@@ -68,7 +68,7 @@ export const navigationBindings: readonly Binding[] = [
     keys: forwardKeys,
     help: ['→ n Enter', 'forward, as does space; a question comes before its answer'],
     hint: ['→', 'step'],
-    press: (view, bounds) => goToStop(view, bounds, currentStopPosition(view, bounds.moments) + 1),
+    press: (view, bounds) => goToStop(view, bounds, currentStopPosition(view, bounds.stops) + 1),
   },
   {
     keys: ['left', 'p'],
@@ -77,7 +77,7 @@ export const navigationBindings: readonly Binding[] = [
     press: (view, bounds) => {
       // The summary has the position of the last stop, so going back from it only closes it.
       const distance = view.panel === 'end' ? 0 : 1;
-      return goToStop(view, bounds, currentStopPosition(view, bounds.moments) - distance);
+      return goToStop(view, bounds, currentStopPosition(view, bounds.stops) - distance);
     },
   },
   {
@@ -90,9 +90,9 @@ export const navigationBindings: readonly Binding[] = [
   {
     keys: ['home'],
     help: ['Home End', 'to where the run opens, and to its last step'],
-    press: (view, bounds) => jumpToStop(view, bounds, findOpeningStop(bounds.moments)),
+    press: (view, bounds) => jumpToStop(view, bounds, findOpeningStop(bounds.stops)),
   },
-  { keys: ['end'], press: (view, bounds) => jumpToStop(view, bounds, bounds.moments.length - 1) },
+  { keys: ['end'], press: (view, bounds) => jumpToStop(view, bounds, bounds.stops.length - 1) },
   {
     keys: ['w'],
     help: [
@@ -100,8 +100,8 @@ export const navigationBindings: readonly Binding[] = [
       'why? The code of the rules that handled this step, with the result of each condition',
     ],
     hint: ['w', 'why?'],
-    press: (view, { moments }) =>
-      moments[currentStopPosition(view, moments)]?.kind === 'question'
+    press: (view, { stops }) =>
+      stops[currentStopPosition(view, stops)]?.kind === 'question'
         ? { ...view, notice: '→ takes the step that answers the question, and then w explains it.' }
         : togglePanel(view, 'why'),
   },
@@ -115,15 +115,15 @@ export const navigationBindings: readonly Binding[] = [
     keys: ['g'],
     help: ['g', 'go to a step: g, its number, Enter'],
     hint: ['g', 'go to'],
-    press: (view) => ({ ...view, typed: '' }),
+    press: (view) => ({ ...view, stepDigits: '' }),
   },
   {
     keys: ['s'],
     help: ['s S', 'to the next run, challenge, or chapter, and back within a chapter'],
     hint: ['s', 'next run'],
-    press: (view, bounds) => goToRun(view, bounds, view.scene + 1),
+    press: (view, bounds) => goToRun(view, bounds, view.runPosition + 1),
   },
-  { keys: ['S'], press: (view, bounds) => goToRun(view, bounds, view.scene - 1) },
+  { keys: ['S'], press: (view, bounds) => goToRun(view, bounds, view.runPosition - 1) },
   {
     keys: ['down', 'j'],
     help: ['↓ ↑ j k', 'scroll down and up when there is more than fits'],
@@ -157,12 +157,14 @@ export function pressNavigationKey(
   bounds: NavigationBounds,
 ): StepperView {
   // Every key clears the notice, and closes the prompt unless it edits the number.
-  const { typed: digits, scene, moment, panel, scroll } = view;
-  const cleared: StepperView = { scene, moment, panel, scroll };
+  const { stepDigits: digits, runPosition, stopPosition, panel, scroll } = view;
+  const cleared: StepperView = { runPosition, stopPosition, panel, scroll };
 
   if (digits !== undefined) {
-    if (/^[0-9]$/.test(key)) return { ...cleared, typed: (digits + key).slice(0, maxStepDigits) };
-    if (key === 'backspace') return { ...cleared, typed: digits.slice(0, -1) };
+    if (/^[0-9]$/.test(key)) {
+      return { ...cleared, stepDigits: (digits + key).slice(0, maxStepDigits) };
+    }
+    if (key === 'backspace') return { ...cleared, stepDigits: digits.slice(0, -1) };
     if (key === 'return') return goToStep(cleared, bounds, digits);
     if (key === 'escape') return cleared;
   }
@@ -180,36 +182,39 @@ function describeUnknownKey(key: string): string {
 function jumpToStop(view: StepperView, bounds: NavigationBounds, position: number): StepperView {
   const next = goToStop(view, bounds, position);
   const isUnchanged =
-    position === currentStopPosition(view, bounds.moments) && next.panel === view.panel;
+    position === currentStopPosition(view, bounds.stops) && next.panel === view.panel;
   return isUnchanged ? { ...next, notice: 'You are already at that step.' } : next;
 }
 
 /** Past the last stop come the summary, if there is one, and then the next run. */
 function goToStop(view: StepperView, bounds: NavigationBounds, position: number): StepperView {
-  const stopCount = bounds.moments.length;
+  const stopCount = bounds.stops.length;
   if (position < 0) return { ...view, notice: 'This is the start of the run.' };
   if (position < stopCount) return moveViewToStop(view, position);
 
-  if (view.panel === 'end') return goToRun(view, bounds, view.scene + 1);
-  if (bounds.hasEnd) return { ...view, moment: stopCount - 1, panel: 'end', scroll: 0 };
+  if (view.panel === 'end') return goToRun(view, bounds, view.runPosition + 1);
+  if (bounds.hasEnd) return { ...view, stopPosition: stopCount - 1, panel: 'end', scroll: 0 };
 
-  const advice = view.scene + 1 < bounds.runCount ? 's skips to what comes next.' : 'q quits.';
+  const advice =
+    view.runPosition + 1 < bounds.runCount ? 's skips to what comes next.' : 'q quits.';
   return { ...view, notice: `This is the end of the run. m makes a move, and ${advice}` };
 }
 
 /** Moves to another stop of the same run. The panels that explain a step stay open. */
 export function moveViewToStop(view: StepperView, position: number): StepperView {
   const keepsPanel = view.panel === 'why' || view.panel === 'fields';
-  return { ...view, moment: position, panel: keepsPanel ? view.panel : 'step', scroll: 0 };
+  return { ...view, stopPosition: position, panel: keepsPanel ? view.panel : 'step', scroll: 0 };
 }
 
 /** Goes to the next or the previous turning point or question. */
 function goToPoint(view: StepperView, bounds: NavigationBounds, direction: 1 | -1): StepperView {
-  const stops = bounds.moments;
+  const stops = bounds.stops;
+
+  // The summary counts as lying after the last stop.
   const current = view.panel === 'end' ? stops.length : currentStopPosition(view, stops);
 
-  // A run with a setup has a second start after it, which shares its turning point with the last
-  // step of the setup. Only the later of the two stops counts.
+  // Two stops in a row may share a turning point: the last step of a run's setup, and the stop that
+  // starts the run proper. Only the later of the two counts.
   const isTarget = ({ kind, point }: StepperStop, position: number) =>
     kind === 'question' || (point !== undefined && point !== stops[position + 1]?.point);
 
@@ -219,15 +224,16 @@ function goToPoint(view: StepperView, bounds: NavigationBounds, direction: 1 | -
       : stops.findLastIndex((stop, position) => position < current && isTarget(stop, position));
   if (target >= 0) return goToStop(view, bounds, target);
 
+  // After the last turning point comes the summary, which is the position past the last stop.
   if (direction === 1 && bounds.hasEnd) return goToStop(view, bounds, stops.length);
   return { ...view, notice: `There is no ${direction === 1 ? 'later' : 'earlier'} turning point.` };
 }
 
 function goToStep(view: StepperView, bounds: NavigationBounds, digits: string): StepperView {
-  const position = digits === '' ? -1 : findStopOfStep(bounds.moments, Number(digits));
+  const position = digits === '' ? -1 : findStopOfStep(bounds.stops, Number(digits));
   if (position >= 0) return goToStop(view, bounds, position);
 
-  const lastStep = bounds.moments.at(-1)?.step ?? 0;
+  const lastStep = bounds.stops.at(-1)?.step ?? 0;
   return { ...view, notice: `The steps are numbered from 0 to ${lastStep}.` };
 }
 

@@ -59,12 +59,12 @@ export interface LoadedRun {
   /** The trace exactly as the nodes made it. Use this one for a replay. */
   readonly recorded: Trace;
   /** The stops, in order. Their positions are not step numbers; see `findStopOfStep`. */
-  readonly moments: readonly StepperStop[];
+  readonly stops: readonly StepperStop[];
 
   // The remaining lists are indexed by the number of steps that have happened.
 
   /** The state of the cluster, with what the narrator knows about it. */
-  readonly known: readonly Moment[];
+  readonly momentsByStep: readonly Moment[];
   readonly states: readonly StatesByNode[];
   /** Empty if no node writes to its disk in this run. */
   readonly disks: readonly DisksByNode[];
@@ -81,22 +81,22 @@ export function buildLoadedRun(
   const trace = normalizeTrace(recorded);
   const points = turningPoints ?? listTurningPoints(trace, listTraceMoments(trace));
   const node = resolveChapterNode(chapter, trace.header);
-  const moments = timersByStep
+  const unmarkedMoments = timersByStep
     ? listMomentsWithTimers(trace, timersByStep)
     : listTraceMoments(trace);
-  const known = markViolation(moments, trace.header.violation);
+  const momentsByStep = markViolation(unmarkedMoments, trace.header.violation);
 
   return {
     chapter,
     recorded,
     trace,
     node,
-    setting: buildPictureSetting(trace, known, node),
-    moments: listStops(trace).map((stop) => ({
+    setting: buildPictureSetting(trace, momentsByStep, node),
+    stops: listStops(trace).map((stop) => ({
       ...stop,
       point: stop.kind === 'question' ? undefined : points.find(({ step }) => step === stop.step),
     })),
-    known,
+    momentsByStep,
     states: computeStatesByStep(trace),
     disks: hasDisks(trace) ? computeDisksByStep(trace) : [],
     inFlight: computeInFlightByStep(trace),
@@ -131,7 +131,8 @@ function listStops(trace: Trace): StepperStop[] {
 
 /** Returns the position at which a run opens: its first turning point, or else its last start. */
 export function findOpeningStop(stops: readonly StepperStop[]): number {
-  // A second start shares its turning point with the step before it, and we prefer the start.
+  // The prologue's last step and the start after it have the same step number, and so the same
+  // turning point. Searching from the end finds the start.
   const firstPoint = stops.find(({ point }) => point)?.point;
   if (firstPoint) return stops.findLastIndex(({ point }) => point === firstPoint);
   return stops.findLastIndex(({ kind }) => kind === 'start');
@@ -142,26 +143,29 @@ export const findStopOfStep = (stops: readonly StepperStop[], step: number): num
   stops.findIndex((stop) => stop.step === step);
 
 export const isOpeningStop = (run: LoadedRun, stop: StepperStop): boolean =>
-  stop.kind === 'start' || stop === run.moments[findOpeningStop(run.moments)];
+  stop.kind === 'start' || stop === run.stops[findOpeningStop(run.stops)];
 
 /**
  * Builds the input for a drawing of the cluster, which marks what has changed. The text of a
  * turning point covers all steps since the previous turning point, so its drawing does, too.
  */
 export function buildSceneAtStop(
-  { setting, known, moments: stops }: LoadedRun,
+  { setting, momentsByStep, stops }: LoadedRun,
   { kind, step, point }: StepperStop,
 ): Scene & { readonly sinceStep?: number } {
-  const moment = known[step];
+  const moment = momentsByStep[step];
   if (!moment) throw new Error(`the run has no step ${step}`);
 
+  // A start or a question shows the cluster as it stands, with nothing marked as changed.
   if (kind !== 'step') {
     const unchanged = { ...moment, lastStep: undefined, before: moment.world, lost: [] };
     return { ...setting, moment: unchanged, isAsking: kind === 'question' };
   }
 
+  // A turning point is compared with the previous one, if any. Otherwise, only this step is marked.
   const previousPoint = point && stops.findLast((stop) => stop.point && stop.step < step);
-  const baseline = (previousPoint && known[previousPoint.step]?.world) ?? moment.before;
+  const worldAtPreviousPoint = previousPoint && momentsByStep[previousPoint.step]?.world;
+  const baseline = worldAtPreviousPoint ?? moment.before;
   const scene = { ...setting, moment, since: keepLastChangeVisible(baseline, moment) };
 
   const spansSeveralSteps = previousPoint && previousPoint.step < step - 1;

@@ -28,7 +28,10 @@ export interface StepperMoveMenu {
 
 const maxInputLength = 60;
 
-/** Lists the most common moves first, and the many smaller groups that could talk last. */
+/**
+ * Lists the moves that are possible in the cluster (`world`), among the kinds that are allowed
+ * (`powers`). The most common come first, and the many smaller groups that could talk come last.
+ */
 export function listMoveChoices({ world, powers }: PlayerTurn): MoveChoice[] {
   const moves = listPossibleMoves(world, powers);
   const choicesOfType = (...types: Move['act']['type'][]) =>
@@ -40,6 +43,7 @@ export function listMoveChoices({ world, powers }: PlayerTurn): MoveChoice[] {
         also: listExtraKeywords(move),
       }));
 
+  // The groups that have a message to deliver can talk. The whole cluster is the first of them.
   const groups = [world.nodes, ...listNodeSubsets(world.nodes).filter(({ length }) => length > 1)];
   const talks = groups
     .filter((group) => findNextMessageAmong(world, group))
@@ -67,6 +71,7 @@ function describeMove({ inFlight }: World, { on, label, act }: Move): string {
     return on === undefined ? 'Restore every link' : `Undo the cut: ${on} reaches everybody again`;
   }
 
+  // Only a move on a message needs more than its own label.
   const envelope = inFlight.find(({ id }) => id === on);
   if (!envelope) return label;
 
@@ -141,6 +146,7 @@ export function moveMenuLines(menu: StepperMoveMenu, rows: number): string[] {
 
 /** Some moves appear only once they are typed, so the menu's last line gives examples of them. */
 function unlistedMoveLines({ world, powers }: PlayerTurn): string[] {
+  // `free` has the verbs whose operands the reader may choose freely.
   const unlistedVerbs = powers.free ?? [];
   if (unlistedVerbs.length === 0 || world.nodes.length <= 2) return [];
 

@@ -71,9 +71,12 @@ export function searchMoves(
   const input = removeArticles(world, text);
   if (input === '') return [...listed];
 
+  // The input is tried in three ways. First, it may abbreviate a move's name. A read of the key x
+  // (`x?`) is among the names, so that a bare `read` finds something.
   const unlisted = [...listRequests(turn, 'x?'), ...listLinkCuts(turn)];
   const byName = rankMatches(world, [...listed, ...unlisted], parseTokens(input));
 
+  // Second, it may contain a client's command. The other words then choose the node to ask.
   const { command, otherWords } = extractCommand(world, input);
   const requests =
     command === undefined
@@ -84,14 +87,16 @@ export function searchMoves(
         ];
   const byCommand = rankMatches(world, requests, parseTokens(`ask ${otherWords}`));
 
+  // Third, it may describe a partition.
   const splits = listSplits(world, input).flatMap((sides) =>
     offerIfPossible(turn, formatSplitMove(sides)),
   );
 
-  // A complete command comes first, so that `x=1` does not become a listed `x=10`. But `ask a x`
-  // may be just the beginning of a listed command.
+  // A complete command (one whose key can be parsed) comes first, so that `x=1` does not become a
+  // listed `x=10`. But `ask a x` may be just the beginning of a listed command.
   const isCompleteCommand = keyOf(command ?? '') !== undefined;
-  const matches = [...(isCompleteCommand ? byCommand : []), ...byName, ...byCommand, ...splits];
+  const leading = isCompleteCommand ? byCommand : [];
+  const matches = [...leading, ...byName, ...byCommand, ...splits];
 
   // A move that was found twice keeps its first position.
   return [...new Map(matches.map((choice) => [choice.name, choice])).values()];
@@ -133,7 +138,7 @@ function parseTokens(input: string): Token[] {
     direction = undefined;
   }
 
-  // `talk b a` is the same move as `talk a b`.
+  // `talk b a` is the same move as `talk a b`. A lone `t` might also begin `timeout` or `transfer`.
   const isTalk = verb.length > 1 && 'talk'.startsWith(verb);
   if (isTalk) operands.sort((a, b) => a.text.localeCompare(b.text));
   return [{ text: verb, direction: undefined }, ...operands];
@@ -163,6 +168,7 @@ function rankMatches(
     if (guesses === undefined) continue;
 
     // A name with as many words as the input wins, so `ta a b` is `talk A B`, not `talk A B C`.
+    // That says nothing for a lone verb. Requests are exempt, too, and so keep their given order.
     const isComplete = tokens.length > 1 && words[0] !== 'ask' && words.length === tokens.length;
     matches.push({ choice, guesses, isComplete });
   }
@@ -267,7 +273,8 @@ function listRequests(turn: PlayerTurn, command: string): MoveChoice[] {
   const { nodes, states } = turn.world;
   const leaderRank = (node: NodeId) => Number(states[node]?.role === 'leader');
 
-  // A suffix says how a read is served. The fields of a node's state show what it can do.
+  // A suffix says how a read is served, and the empty suffix sends a command through the log. A
+  // node with `waitingReads` can also bypass the log, and one without a state `machine` can't read.
   const listSuffixes = (node: NodeId) => {
     if (!isRead(command)) return [''];
 
@@ -320,6 +327,8 @@ function parseSides(world: World, words: readonly string[]): Split {
   const sides: Split = [];
   for (const section of words.join(' ').split(/[|/]/)) {
     const names = section.split(/[ ,]/).filter((name) => name !== '');
+
+    // Either the section is one side, with a node for each word, or each word is a side.
     if (names.every((name) => findNode(world, name))) sides.push(names.map(toNodeId));
     else sides.push(...names.map((letters) => letters.split('').map(toNodeId)));
   }

@@ -32,19 +32,23 @@ import type {
 
 /**
  * Opens a challenge after the comma-separated `moves`. The name `true` means the chapter's first
- * challenge. Returns all the chapter's challenges as `stages`, and a session in the chosen one.
+ * challenge. Returns all the chapter's challenges as `runs`, and a session in the chosen one.
  * Throws a UsageError if the name or a move is wrong.
  */
 export function openChallenge(
   chapter: Chapter,
   name: string | true,
   moves = '',
-): { stages: InteractiveRuns; session: StepperSession } {
+): { runs: InteractiveRuns; session: StepperSession } {
   const { challenges = [], edits } = chapter;
   const [first] = challenges;
 
   // A reader's edits to the rules can break this challenge, or leave the chapter without any.
-  if (edits?.brokenChallenges?.some((broken) => !first || broken === name)) {
+  // Broken challenges are already missing from `challenges`.
+  const broken = edits?.brokenChallenges ?? [];
+  const areAllBroken = broken.length > 0 && !first;
+  const isChosenBroken = name !== true && broken.includes(name);
+  if (edits && (areAllBroken || isChosenBroken)) {
     throw new UsageError(`That challenge is not available. ${edits.changes}\n${edits.warning}`);
   }
   if (!first) throw new UsageError(`There are no challenges in ${chapterHeading(chapter)}.`);
@@ -61,21 +65,22 @@ export function openChallenge(
   for (const [position, input] of inputs.entries()) {
     session = makeNamedMove(session, input, position + 1);
   }
-  return { stages: runs, session };
+  return { runs, session };
 }
 
 /** Returns the turn at the end of a run, or a string if the challenge is already won. */
-const lastTurnOf = ({ turnAt, scene }: InteractiveRun) => turnAt(scene.trace.steps.length);
+const lastTurnOf = ({ turnAt, loaded }: InteractiveRun) => turnAt(loaded.trace.steps.length);
 
 /** Unlike the menu, the command line needs a move's full name. A near miss gets a suggestion. */
 function makeNamedMove(session: StepperSession, input: string, moveNumber: number): StepperSession {
   const subject = `Move ${moveNumber}, '${input}',`;
-  const turn = lastTurnOf(session.stage);
+  const turn = lastTurnOf(session.interactive);
   if (typeof turn === 'string') {
     throw new UsageError(`${subject} comes after the win. Leave it out.`);
   }
 
-  // `matchesMoveName` ignores `to` and `from`, which may reverse a move. The search heeds them.
+  // `matchesMoveName` ignores `to` and `from`, so it would take `cut to A from B` for `cut A B`.
+  // The menu's search heeds those words, so the move must be among its results, too.
   const choices = listMoveChoices(turn);
   const searchResults = listMatchingMoves({ turn, input }).map(({ name }) => name);
   const choice = choices.find(
@@ -95,7 +100,7 @@ function makeNamedMove(session: StepperSession, input: string, moveNumber: numbe
  * Adds to a challenge's trace what the reader of a file needs to know: the goal, the moves, and
  * whether they win. Any other run is returned as it is.
  */
-export function addChallengeStory({ scene: run, game }: InteractiveRun): LoadedRun {
+export function addChallengeStory({ loaded: run, game }: InteractiveRun): LoadedRun {
   if (!game) return run;
 
   const { challenge, played } = game;
@@ -103,6 +108,8 @@ export function addChallengeStory({ scene: run, game }: InteractiveRun): LoadedR
   const movesSentence =
     moveNames.length > 0 ? `The moves are: ${moveNames.join(', ')}.` : 'No move was made.';
   const result = describeResult(game);
+
+  // A story has an introduction (`stake`) and a moral (`teaches`). Only a win earns the lesson.
   const story = {
     stake: `${challenge.about} ${movesSentence}`,
     teaches: findNextGoal(game) ? result : `${result} ${challenge.lesson}`,
@@ -114,7 +121,8 @@ export function addChallengeStory({ scene: run, game }: InteractiveRun): LoadedR
   const isWonByViolation = violation && violation.later.step === played.wonAt;
   if (isWonByViolation) shownHeader.violation = violation;
 
-  // To be replayed, a trace must also name the nodes' flaw, which the shown header leaves out.
+  // `trace` is for showing, and `recorded` for storing. To be replayed, the stored trace must also
+  // name the nodes' flaw, which only the original header has.
   const outcome = { says: result, nodes: {} };
   const storedHeader = { ...played.trace.header, ...shownHeader, outcome };
   return {
@@ -124,6 +132,7 @@ export function addChallengeStory({ scene: run, game }: InteractiveRun): LoadedR
   };
 }
 
+/** Goals are reached in order, and `reachedAt` has a step for each so far. */
 const findNextGoal = ({ challenge, played }: StepperGame) =>
   challenge.goals[played.reachedAt.length];
 
@@ -136,8 +145,8 @@ function describeResult(game: StepperGame): string {
 
 /** Formats a challenge as plain text: its last step and goals, then the moves or the lesson. */
 export function formatChallenge(interactive: InteractiveRun): string {
-  const { scene: run, game } = interactive;
-  const stop = run.moments.at(-1);
+  const { loaded: run, game } = interactive;
+  const stop = run.stops.at(-1);
   if (!game || !stop) throw new Error('the stage has no challenge');
 
   const turn = lastTurnOf(interactive);

@@ -22,7 +22,7 @@ const stepsToLookAhead = 200;
 
 interface PlayOnResult {
   /** The new run. It is undefined if the run stays as it is, and the notice then says why. */
-  readonly stage?: InteractiveRun;
+  readonly interactive?: InteractiveRun;
   readonly notice?: string | undefined;
 }
 
@@ -39,12 +39,14 @@ export function playOn(
     };
   }
 
+  // `play` changes nothing, and returns a longer copy of the run. So we can look ahead, and then
+  // decide how much of that preview to keep.
   const preview = play(until === 'next step' ? 1 : Math.min(stepsLeft, stepsToLookAhead));
-  const previewRun = preview.stage.scene;
+  const previewRun = preview.interactive.loaded;
   const previewEnd = previewRun.trace.steps.length;
   if (previewEnd === currentStep) {
     return {
-      stage: addClusterStatus(preview.stage, 0),
+      interactive: addClusterStatus(preview.interactive, 0),
       notice: 'No message or timer is due. m makes a move.',
     };
   }
@@ -52,16 +54,18 @@ export function playOn(
   const targetStep =
     until === 'next step' ? previewEnd : findNoteworthyStep(previewRun, movedAt, currentStep);
   if (targetStep === undefined && !preview.thrown) {
+    const unchanged = play(0).interactive;
     return {
-      stage: addClusterStatus(play(0).stage, previewEnd - currentStep),
+      interactive: addClusterStatus(unchanged, previewEnd - currentStep),
       notice: 'Nothing new happens. m makes a move.',
     };
   }
 
-  // If the preview went too far, play again, but only up to the target.
+  // Without a target, the preview has ended in an exception, which is worth stopping at. If the
+  // preview went past the target, play again, but only that far.
   const keepsPreview = targetStep === undefined || targetStep === previewEnd;
-  const { stage, thrown } = keepsPreview ? preview : play(targetStep - currentStep);
-  return { stage, notice: thrown ?? describeEndedStall(stage.scene, currentStep) };
+  const { interactive, thrown } = keepsPreview ? preview : play(targetStep - currentStep);
+  return { interactive, notice: thrown ?? describeEndedStall(interactive.loaded, currentStep) };
 }
 
 /**
@@ -73,14 +77,14 @@ function findNoteworthyStep(
   movedAt: number,
   currentStep: number,
 ): number | undefined {
-  const turningPoint = run.moments.find(({ step, point }) => step > currentStep && point);
+  const turningPoint = run.stops.find(({ step, point }) => step > currentStep && point);
   if (turningPoint) return turningPoint.step;
 
-  const sinceMove = run.known.slice(movedAt, currentStep + 1);
+  const sinceMove = run.momentsByStep.slice(movedAt, currentStep + 1);
   const seen = new Set(sinceMove.filter(isNotable).map(computeRepetitionKey));
-  const upcoming = run.known.slice(currentStep + 1);
+  const upcoming = run.momentsByStep.slice(currentStep + 1);
   const novel = upcoming.find((each) => isNotable(each) && !seen.has(computeRepetitionKey(each)));
-  return novel?.step ?? findNextStatusChange(run.known, currentStep);
+  return novel?.step ?? findNextStatusChange(run.momentsByStep, currentStep);
 }
 
 const isNotable = (moment: Moment) => !isUneventful(moment);
@@ -107,24 +111,24 @@ function computeRepetitionKey({ lastStep, world }: Moment): string {
  * only one line, so the text goes into a turning point at the last step.
  */
 function addClusterStatus(interactive: InteractiveRun, stepsAhead: number): InteractiveRun {
-  const run = interactive.scene;
-  const stop = run.moments.at(-1);
-  const moment = run.known.at(-1);
+  const run = interactive.loaded;
+  const stop = run.stops.at(-1);
+  const moment = run.momentsByStep.at(-1);
   if (!stop || !moment) return interactive;
 
   const point = stop.point ?? { step: stop.step, title: clusterStatusTitle, says: '' };
   const says = `${point.says} ${describeLastingStatus(moment.world, stepsAhead)}`.trim();
-  const stops = run.moments.with(-1, { ...stop, point: { ...point, says } });
-  return { ...interactive, scene: { ...run, moments: stops } };
+  const stops = run.stops.with(-1, { ...stop, point: { ...point, says } });
+  return { ...interactive, loaded: { ...run, stops } };
 }
 
 /**
  * A disk stalls only while a script holds its node back. So once the cluster runs by itself, the
  * write finishes, and the reader needs to be told why.
  */
-function describeEndedStall({ known }: LoadedRun, sinceStep: number): string | undefined {
-  for (const [node, { type }] of Object.entries(known[sinceStep]?.diskFaults ?? {})) {
-    if (type === 'stalls' && !known.at(-1)?.diskFaults[node]) {
+function describeEndedStall({ momentsByStep }: LoadedRun, sinceStep: number): string | undefined {
+  for (const [node, { type }] of Object.entries(momentsByStep[sinceStep]?.diskFaults ?? {})) {
+    if (type === 'stalls' && !momentsByStep.at(-1)?.diskFaults[node]) {
       return `${node}'s slow write has finished. Only the recorded run keeps its disk stalled.`;
     }
   }

@@ -45,12 +45,15 @@ export function summarizeFoldedSteps(run: LoadedRun): ReadonlyMap<number, string
   return linesByStep;
 }
 
-function describeFold({ trace, known }: LoadedRun, { kind, steps, originals }: Fold): string {
+function describeFold(
+  { trace, momentsByStep }: LoadedRun,
+  { kind, steps, originals }: Fold,
+): string {
   const numbers = formatNumberList(steps.map(({ step }) => step));
   const endTime = formatStepTime(trace.header, steps.at(-1)?.time ?? 0);
   const summary =
     kind === 'setup'
-      ? describeSetupSteps(steps, known)
+      ? describeSetupSteps(steps, momentsByStep)
       : `More steps like ${formatNumberList([...originals].sort((a, b) => a - b))}.`;
   return `Steps ${numbers}, until ${endTime}: ${summary}`;
 }
@@ -59,12 +62,15 @@ function listFolds(run: LoadedRun): Fold[] {
   const folds: Fold[] = [];
   const firstStepByKey = new Map<string, number>();
 
-  for (const stop of run.moments) {
-    const moment = run.known[stop.step];
+  for (const stop of run.stops) {
+    const moment = run.momentsByStep[stop.step];
     if (stop.kind !== 'step' || !moment) continue;
 
     const { record } = stop;
     const key = findRoutineKey(record, moment);
+
+    // `original` is the earlier step that this one repeats. If there is none, later steps may
+    // repeat this one.
     const original = key === undefined ? undefined : firstStepByKey.get(key);
     if (key !== undefined && original === undefined) firstStepByKey.set(key, record.step);
 
@@ -122,7 +128,7 @@ export function findSkippedHeartbeat(run: LoadedRun): { step: number; says: stri
   const stalledNodes = new Set<string>();
 
   for (const { step, time, node = '', effects = [], prologue, disk } of steps) {
-    const before = run.known[step]?.before;
+    const before = run.momentsByStep[step]?.before;
     for (const [id, dueMs] of dueMsByNode) {
       const isLiveLeader = before?.states[id]?.role === 'leader' && !before.down.has(id);
       const isOverdue = time >= addInterval(id, dueMs);
@@ -132,6 +138,7 @@ export function findSkippedHeartbeat(run: LoadedRun): { step: number; says: stri
       }
     }
 
+    // A step has `disk` if its node's disk stalls or is destroyed.
     if (disk) stalledNodes.add(node);
     if (effects.some((each) => each.type === 'restartTimer' && each.timer === 'heartbeat')) {
       dueMsByNode.set(node, addInterval(node, time));

@@ -33,6 +33,8 @@ export function printedStepLines(run: LoadedRun, stop: StepperStop, width: numbe
     return [...(hasNewText ? turningPointLines(point, width) : []), ...printed];
   }
 
+  // The rules are listed at a turning point, or if they alone can explain a refusal. A crash in
+  // the middle of a step prevents the effects that had not happened yet.
   const showsRules = point !== undefined || lacksReason(run, stop.step);
   const prevented = crashesMidStep(stop.record) ? describeStepAtStop(run, stop)?.prevented : [];
   return [
@@ -65,6 +67,7 @@ function storyLines(
   else if (answer && !isAuthoredPoint) lines.push(...indent(`Answer: ${answer}`));
   if (!point) return lines;
 
+  // At an author's turning point, the answer was not printed above. It replaces the title instead.
   const title = isAuthoredPoint && answer ? `Answer: ${answer}` : formatPointTitle(run, point);
   const addsNothing = !explanation && narration.includes(title);
   if (title && !addsNothing) lines.push(...wrapBesideLabel('★ ', title, width));
@@ -74,6 +77,9 @@ function storyLines(
 /** Collects the texts about a step. The note or the answer is empty if a turning point has it. */
 function selectTexts(run: LoadedRun, record: TraceStep, point: TurningPoint | undefined) {
   const authoredPoints = run.trace.header.turningPoints ?? [];
+
+  // `point` is the turning point at this very step, whether the author wrote it or it is generated.
+  // `covering` is the author's next point with a text, at this step or later.
   const covering = findCoveringPoint(authoredPoints, record.step);
   const isAuthoredPoint = point !== undefined && covering?.step === record.step;
 
@@ -83,8 +89,8 @@ function selectTexts(run: LoadedRun, record: TraceStep, point: TurningPoint | un
   const pointText = explanation || covering?.says;
   const unlessRepeated = (text: string) => (pointText?.includes(text) ? '' : text);
 
-  // As in a walkthrough, a note is left out if the turning points tell the same story. In a script
-  // that a user wrote with the API, they may not.
+  // A note gets no line of its own if it is printed with a question, or if the author's turning
+  // points retell it. In a script that a user wrote with the API, we can't rely on that retelling.
   const isRetold = isAuthoredPoint || (covering !== undefined && hasAuthoredStory(run));
   const showsNote = !record.question && (isFromApi(run.trace) || !isRetold);
 
@@ -122,28 +128,29 @@ function formatPointTitle({ trace }: LoadedRun, { step, title }: TurningPoint): 
 
 /** Says what happens in a step and, unless `isBrief`, what comes of it. */
 function narrate(
-  { trace, known }: LoadedRun,
+  { trace, momentsByStep }: LoadedRun,
   record: TraceStep,
   isBrief: boolean,
   width: number,
 ): string {
   const { step, time, event, changed = {} } = record;
-  const moment = known[step];
+  const moment = momentsByStep[step];
   if (!moment) throw new Error(`the run has no step ${step}`);
 
   const { what, outcome, isRoutine } = narrateStep(moment);
   const brief = `Step ${step}, ${formatStepTime(trace.header, time)}: ${what}`;
   if (isBrief) return brief;
 
+  // The two longer forms add what came of the step, or the message's label. Either may be missing.
   const withOutcome = outcome && `${brief} ${outcome}`;
   const withQuote = quoteMessage(brief, record);
 
   // A rejection was described when it was sent. Its arrival matters only if the node acts on it.
   const isRejection = event && isMessage(event) && isNo(event);
-  const isEcho = isRoutine && isRejection && Object.keys(changed).length === 0;
-  if (isEcho && withQuote) return withQuote;
+  const isIgnoredRejection = isRoutine && isRejection && Object.keys(changed).length === 0;
+  if (isIgnoredRejection && withQuote) return withQuote;
 
-  const isNoteworthy = !isEcho && (!isRoutine || isRejection);
+  const isNoteworthy = !isIgnoredRejection && (!isRoutine || isRejection);
   if (isNoteworthy && withOutcome) return withOutcome;
 
   // Any other step gets as much detail as fits on one line.
@@ -163,17 +170,21 @@ function quoteMessage(sentence: string, { event }: TraceStep): string | undefine
  * The generated text of a turning point retells steps that are already printed. So this returns
  * only what has gone wrong at that point, or an empty string.
  */
-function describeFinding({ trace, known }: LoadedRun, { step, title }: TurningPoint): string {
-  const finding = listFindingPoints(trace, known).find((each) => each.step === step);
+function describeFinding(
+  { trace, momentsByStep }: LoadedRun,
+  { step, title }: TurningPoint,
+): string {
+  const finding = listFindingPoints(trace, momentsByStep).find((each) => each.step === step);
   if (finding) return finding.says;
 
-  const contradiction = known[step]?.contradiction;
+  // Otherwise, the point may be about a visibly broken guarantee, whose title it then has.
+  const contradiction = momentsByStep[step]?.contradiction;
   return contradiction?.title === title ? contradiction.says : '';
 }
 
 /** Whether a node refuses by a condition that the narrator can't explain, such as a student's. */
-function lacksReason({ known }: LoadedRun, step: number): boolean {
-  const moment = known[step];
+function lacksReason({ momentsByStep }: LoadedRun, step: number): boolean {
+  const moment = momentsByStep[step];
   if (!moment?.lastStep) return false;
 
   const state = moment.world.states[moment.lastStep.node ?? ''];

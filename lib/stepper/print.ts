@@ -123,8 +123,9 @@ function formatStory(
   const paragraphs = stepParagraphs(run, introduction, explainedMarks);
 
   // A violated property gets no line of its own if the outcome's sentence names it.
-  const { says, violates = '' } = header.outcome;
-  const outcome = says.includes(violates) ? { says } : header.outcome;
+  const { says, violates } = header.outcome;
+  const needsViolationLine = violates !== undefined && !says.includes(violates);
+  const outcome = needsViolationLine ? header.outcome : { says };
 
   // Without an author, as in a challenge or a test's run, the lesson may just repeat the outcome.
   const lesson = hasAuthoredStory(run) ? header.story?.teaches : undefined;
@@ -142,12 +143,14 @@ function stepParagraphs(
   introduction: readonly string[],
   explainedMarks: Set<string>,
 ): string[][] {
-  // A step prints its own question, and a second start would only repeat the setup's last step.
-  const stops = run.moments.filter(({ kind }, position) => kind === 'step' || position === 0);
+  // Only the first start and the steps are printed. A step prints its own question, and the second
+  // start that follows a run's setup would only repeat the setup's last step.
+  const stops = run.stops.filter(({ kind }, position) => kind === 'step' || position === 0);
   const foldSummaries = summarizeFoldedSteps(run);
   const skippedHeartbeat = findSkippedHeartbeat(run);
 
   const paragraphs = [[...introduction]];
+  const startParagraph = () => paragraphs.push([]);
   const append = (lines: readonly string[]) => paragraphs.at(-1)?.push(...lines);
 
   for (const stop of stops) {
@@ -162,11 +165,14 @@ function stepParagraphs(
       continue;
     }
 
-    if (stop.point) paragraphs.push([]);
+    if (stop.point) startParagraph();
     append(printedStepLines(run, stop, plainTextWidth));
 
     const isDrawn = stop.point || stop.step === 0 || stop.step >= run.trace.steps.length;
-    if (isDrawn) paragraphs.push(drawWithLegend(run, stop, explainedMarks), []);
+    if (isDrawn) {
+      paragraphs.push(drawWithLegend(run, stop, explainedMarks));
+      startParagraph();
+    }
   }
   return paragraphs;
 }
@@ -204,7 +210,8 @@ function headlineLines(run: LoadedRun, stop: StepperStop): string[] {
   const { point } = stop;
   if (!point) return lines;
 
-  // The text of a generated turning point may only repeat the headline.
+  // If a turning point's text only repeats the headline, just its title is kept. At the start of a
+  // run, the title adds nothing either.
   if (!headline.includes(point.says)) {
     return [...lines, ...turningPointLines(point, plainTextWidth)];
   }

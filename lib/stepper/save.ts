@@ -14,7 +14,9 @@ export function saveRun(run: InteractiveRun): string {
 
   try {
     writeTrace(addChallengeStory(run).recorded, file);
-    const ranStudentNode = run.scene.exercise?.own !== undefined;
+
+    // A student's run is for viewing. Any other run can be replayed against the reader's node.
+    const ranStudentNode = run.loaded.exercise?.student !== undefined;
     if (ranStudentNode) return `Saved. Open it: ${formatCommand('run')} ${file}`;
     return `Saved. Replay it: ${formatCommand('test')} ${file}`;
   } catch (error) {

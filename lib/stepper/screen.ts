@@ -34,12 +34,12 @@ type HelpEntry = readonly [name: string, means: string];
 
 /** What a screen needs in addition when the reader can make moves. */
 export interface ScreenAdditions {
-  /** Replaces the run's name in the status line, once the reader plays. */
-  readonly played?: string | undefined;
-  /** Lines to show above the step, or above `panel`. */
+  /** Set once the reader plays, such as `2 moves · par 3`. It replaces the run's name. */
+  readonly playStatus?: string | undefined;
+  /** Lines to show above the step, or above a custom panel. */
   readonly above?: readonly string[];
-  /** Replaces the view's panel. */
-  readonly panel?: ((availableRows: number) => string[]) | undefined;
+  /** Draws a page, such as the menu of moves, in place of the panel that the view selects. */
+  readonly drawCustomPanel?: ((availableRows: number) => string[]) | undefined;
   /** Replaces the footer. */
   readonly footer?: string | undefined;
   /** The keys for the footer, the most important first. */
@@ -65,18 +65,19 @@ export function drawStepperScreen(
   const { columns, rows } = size;
   if (columns < minSize.columns || rows < minSize.rows) return drawTooSmallNotice(size);
 
-  const stop = run.moments[currentStopPosition(view, run.moments)];
-  if (!stop) throw new Error(`the scene has no moment ${view.moment}`);
+  const stop = run.stops[currentStopPosition(view, run.stops)];
+  if (!stop) throw new Error(`the scene has no moment ${view.stopPosition}`);
 
   // The status line and the footer take two rows, and the title and the ruler two more.
   const isCompact = rows < minRowsForTitle;
   const panelRows = rows - (isCompact ? 2 : 4);
-  const panel = panelLines(run, stop, view, runCount, columns, panelRows, additions);
-  const { visible, maxScroll, scrollHint } = scrollPanel(panel, view.scroll, panelRows);
+  const content = panelLines(run, stop, view, runCount, columns, panelRows, additions);
+  const { visible, maxScroll, scrollHint } = scrollPanel(content, view.scroll, panelRows);
 
   // Without a ruler, the hint about scrolling takes the place of the run's name.
   const name =
-    additions.played ?? `${formatNamePrefix(run, stop)}run ${view.scene + 1} of ${runCount}`;
+    additions.playStatus ??
+    `${formatNamePrefix(run, stop)}run ${view.runPosition + 1} of ${runCount}`;
   const statusLabel =
     isCompact && scrollHint ? applyStyle('accent', scrollHint) : applyStyle('quiet', ` ${name}`);
   const status = formatStatusLine(run, stop, statusLabel, columns);
@@ -95,10 +96,10 @@ function drawTooSmallNotice({ columns, rows }: TerminalSize): StepperScreen {
 }
 
 /** Cuts or pads a panel to exactly `rows` lines, and says how many lines are out of sight. */
-function scrollPanel(panel: readonly string[], scroll: number, rows: number) {
-  const maxScroll = Math.max(0, panel.length - rows);
+function scrollPanel(content: readonly string[], scroll: number, rows: number) {
+  const maxScroll = Math.max(0, content.length - rows);
   const top = Math.min(scroll, maxScroll);
-  const visible = panel.slice(top, top + rows);
+  const visible = content.slice(top, top + rows);
   while (visible.length < rows) visible.push('');
 
   let scrollHint = '';
@@ -150,17 +151,19 @@ function panelLines(
   runCount: number,
   width: number,
   availableRows: number,
-  { played, above = [], panel, help = [] }: ScreenAdditions,
+  { playStatus, above = [], drawCustomPanel, help = [] }: ScreenAdditions,
 ): string[] {
-  if (panel) {
+  const isPlaying = playStatus !== undefined;
+
+  if (drawCustomPanel) {
     // A blank line separates the two blocks.
     const rowsAbove = above.length > 0 ? above.length + 1 : 0;
-    return joinLineBlocks(above, panel(availableRows - rowsAbove));
+    return joinLineBlocks(above, drawCustomPanel(availableRows - rowsAbove));
   }
 
   if (view.panel === 'help') {
     // The browser's address leads to the recorded run, which has none of the reader's moves.
-    return joinLineBlocks(helpLines(width, help), played ? [] : browserLines(run, stop, width));
+    return joinLineBlocks(helpLines(width, help), isPlaying ? [] : browserLines(run, stop, width));
   }
 
   // A question comes before its step, so there are no rules to explain yet.
@@ -172,10 +175,12 @@ function panelLines(
       allFieldsLines(run, stop, width),
     );
   }
-  if (view.panel === 'end') return runEndLines(run, view.scene, runCount, width);
+  if (view.panel === 'end') return runEndLines(run, view.runPosition, runCount, width);
 
-  const isOpening = !played && stop === run.moments[findOpeningStop(run.moments)];
-  const preface = isOpening ? prefaceLines(run, view.scene, runCount, width) : [];
+  // The stop at which a run opens gets a preface, unless the reader is already playing.
+  const openingStop = run.stops[findOpeningStop(run.stops)];
+  const hasPreface = stop === openingStop && !isPlaying;
+  const preface = hasPreface ? prefaceLines(run, view.runPosition, runCount, width) : [];
   return drawStepPage(run, stop, [...preface, ...above], width, availableRows);
 }
 
@@ -187,8 +192,8 @@ function prefaceLines(run: LoadedRun, position: number, runCount: number, width:
 
 /** Returns the "Go to step" prompt, or a notice, or else as many keys as fit. */
 function formatFooter(view: StepperView, width: number, { hints }: ScreenAdditions): string {
-  if (view.typed !== undefined) {
-    const prompt = applyStyle('accent', `Go to step: ${view.typed}_`);
+  if (view.stepDigits !== undefined) {
+    const prompt = applyStyle('accent', `Go to step: ${view.stepDigits}_`);
     return `${prompt}  Enter goes there, Esc stays here`;
   }
   if (view.notice !== undefined) return applyStyle('accent', view.notice);

@@ -18,7 +18,7 @@ import { buildSceneAtStop } from './loaded-run.ts';
 import type { ScreenAdditions, StepperScreen } from './screen.ts';
 import { drawStepperScreen } from './screen.ts';
 import type { StepperSession } from './session.ts';
-import { listPlayBindings, computeNavigationBounds } from './session.ts';
+import { isMoveMenu, listPlayBindings, computeNavigationBounds } from './session.ts';
 import type { InteractiveRuns } from './interactive-run.ts';
 
 type KeyHint = NonNullable<KeyHelp['hint']>;
@@ -29,38 +29,41 @@ export function drawSessionScreen(
   size: TerminalSize,
 ): StepperScreen {
   const { view, page } = session;
-  const { scene: run, game } = session.stage;
-  const stop = run.moments[currentStopPosition(view, run.moments)];
-  if (!stop) throw new Error(`the scene has no moment ${view.moment}`);
+  const { loaded: run, game } = session.interactive;
+  const stop = run.stops[currentStopPosition(view, run.stops)];
+  if (!stop) throw new Error(`the scene has no moment ${view.stopPosition}`);
 
   const additions: ScreenAdditions = {
     help: listPlayBindings(session).flatMap(({ help }) => (help ? [help] : [])),
     hints: listFooterKeys(session, runs),
-    played: formatPlayStatus(session, runs.count),
+    playStatus: formatPlayStatus(session, runs.count),
     above: game ? goalLines(run.chapter, game, stop.step, size.columns) : [],
-    panel: choosePanel(session, runs, stop, size.columns),
-    footer: typeof page === 'object' ? formatMenuPrompt(page) : undefined,
+    drawCustomPanel: choosePanel(session, runs, stop, size.columns),
+    footer: isMoveMenu(page) ? formatMenuPrompt(page) : undefined,
   };
   return drawStepperScreen(run, view, runs.count, size, additions);
 }
 
 function formatPlayStatus(session: StepperSession, runCount: number): string | undefined {
-  const { scene: run, game } = session.stage;
+  const { loaded: run, game } = session.interactive;
   if (game) {
-    return `${formatChallengeScore(game)} · challenge ${session.view.scene + 1} of ${runCount}`;
+    return `${formatChallengeScore(game)} · challenge ${session.view.runPosition + 1} of ${runCount}`;
   }
-  return session.before ? `${run.trace.header.scenario} · with your moves` : undefined;
+
+  // Outside a challenge, only a move gives the session an earlier one to return to.
+  const hasMoved = session.before !== undefined;
+  return hasMoved ? `${run.trace.header.scenario} · with your moves` : undefined;
 }
 
 /** Returns the part of the book that comes next, if the run in view is the last one. */
 const findNextExit = (
   { view }: StepperSession,
   { count, next }: InteractiveRuns,
-): BookExit | undefined => (view.scene === count - 1 ? next : undefined);
+): BookExit | undefined => (view.runPosition === count - 1 ? next : undefined);
 
 /** Lists the keys that would do something right now, the most important first. */
 function listFooterKeys(session: StepperSession, runs: InteractiveRuns): KeyHint[] {
-  const { game } = session.stage;
+  const { game } = session.interactive;
   const playBindings = listPlayBindings(session);
   const bounds = computeNavigationBounds(session, runs);
 
@@ -113,20 +116,21 @@ function choosePanel(
   runs: InteractiveRuns,
   stop: StepperStop,
   width: number,
-): ScreenAdditions['panel'] {
+): ScreenAdditions['drawCustomPanel'] {
   const { view, page } = session;
-  const { scene: run, game } = session.stage;
-  if (typeof page === 'object') return (rows) => menuPanelLines(run, stop, page, width, rows);
+  const { loaded: run, game } = session.interactive;
+  if (isMoveMenu(page)) return (rows) => menuPanelLines(run, stop, page, width, rows);
 
   const exit = findNextExit(session, runs);
   if (exit && view.panel === 'end') {
     const nextLine = applyStyle('accent', `Next, with →: ${exit.name}`);
-    return () => joinLineBlocks(runEndLines(run, view.scene, runs.count, width), [nextLine]);
+    return () => joinLineBlocks(runEndLines(run, view.runPosition, runs.count, width), [nextLine]);
   }
 
   if (!game || !page) return undefined;
   if (page === 'hints') return () => hintLines(run.chapter, game, session.hints, width);
 
+  // The only page that remains is the lesson after a win.
   const adviceAfterLast = exit && `Press s for ${exit.name}.`;
   return () => lessonLines(run.chapter, game, width, () => 'Press s.', adviceAfterLast);
 }

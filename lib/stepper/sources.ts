@@ -25,7 +25,10 @@ export function readPackageModule(file: string): SourceModule | undefined {
   return modulesByFile.get(file);
 }
 
-/** If a variant has wrapped or replaced the rule's action, the result has no actions. */
+/**
+ * Finds a rule's code. A rule has conditions, an action (`then`), and maybe an action for when a
+ * condition fails (`otherwise`). If a variant has replaced an action, the result shows neither.
+ */
 export function findPackageRuleSource(rule: RuleInfo): RuleSource | undefined {
   if (!sourcesByRule.has(rule)) sourcesByRule.set(rule, searchForSource(rule));
   return sourcesByRule.get(rule);

@@ -2,6 +2,7 @@
 // question. Screens and plain-text output share them. `allFieldsLines` puts together the fullest
 // description: every field of every node, the author's words, what the node did, and the disks
 // and the network. Most paragraphs have a label, such as "Rules", in a column on the left.
+// A run's lists, such as `states` and `disks`, are indexed by the number of steps so far.
 
 import { narrateStep } from '../presentation/narrator/narrator.ts';
 import { sameContent } from '../node/canonical.ts';
@@ -49,10 +50,11 @@ export function chapterHeading({ name, title }: Chapter): string {
 
 /**
  * Whether the run is from a submission that has no named rules, such as a capstone project. Its
- * trace names a chapter only to borrow that chapter's stepper.
+ * trace names a chapter only to borrow that chapter's stepper. We recognize it as a student's run
+ * (`exercise`) for which we lack the node, and in which no step names a rule.
  */
 export const isWithoutRules = ({ exercise, recorded }: LoadedRun): boolean =>
-  exercise !== undefined && !exercise.own && recorded.steps.every(({ fired }) => !fired);
+  exercise !== undefined && !exercise.student && recorded.steps.every(({ fired }) => !fired);
 
 export const runHeading = (run: LoadedRun): string =>
   isWithoutRules(run) ? 'Your node' : chapterHeading(run.chapter);
@@ -63,8 +65,8 @@ export const turningPointLines = ({ title, says }: TurningPoint, width: number):
 ];
 
 /** Says what happens at a stop, and what comes of it. */
-export function formatStopHeadline({ trace, known }: LoadedRun, stop: StepperStop): string {
-  const moment = known[stop.step];
+export function formatStopHeadline({ trace, momentsByStep }: LoadedRun, stop: StepperStop): string {
+  const moment = momentsByStep[stop.step];
   if (stop.kind === 'start' || !moment) return trace.header.about;
   if (stop.kind === 'question') {
     return applyStyle('accent', `What do you think? → shows the answer, step ${stop.step + 1}.`);
@@ -83,7 +85,11 @@ export const allFieldsLines = (run: LoadedRun, stop: StepperStop, width: number)
   );
 
 /** Lists every field of every node. An asterisk marks what the step has changed. */
-function stateLines({ states, known }: LoadedRun, stop: StepperStop, width: number): string[] {
+function stateLines(
+  { states, momentsByStep }: LoadedRun,
+  stop: StepperStop,
+  width: number,
+): string[] {
   const { node: actingNode, changed = {} } = stop.kind === 'step' ? stop.record : {};
 
   return Object.entries(states[stop.step] ?? {}).flatMap(([id, state]) => {
@@ -95,7 +101,7 @@ function stateLines({ states, known }: LoadedRun, stop: StepperStop, width: numb
         return hasChanged ? applyStyle('changed', `*${text}`) : text;
       });
 
-    const isDown = known[stop.step]?.world.down.has(id);
+    const isDown = momentsByStep[stop.step]?.world.down.has(id);
     return labelParagraph(isDown ? `${id} (down) ` : `${id} `, fields.join(', '), width);
   });
 }
@@ -185,6 +191,7 @@ function actionLines(run: LoadedRun, stop: StepperStop, width: number): string[]
   const printed = labelParagraph('Printed', listPrintedLines(run, stop).join('\n'), width);
   if (!description || stop.kind !== 'step') return printed;
 
+  // `other` is what no rule accounts for, and `prevented` is what a crash kept from happening.
   const { rules, other, prevented } = description;
   return [
     ...labelParagraph('Message', formatDeliveredMessage(stop.record), width),
@@ -209,13 +216,16 @@ const printedLinesByStop = new WeakMap<StepperStop, readonly string[]>();
 /** Lists what a user's code prints in a step. A trace lacks that, so the node repeats the step. */
 export function listPrintedLines(run: LoadedRun, stop: StepperStop): readonly string[] {
   const { exercise, recorded } = run;
+
+  // The chapter's node can report its output only if the reader has edited its rules. Step 0 then
+  // shows what each node prints as it starts, given its id and its peers.
   const { printsInInit } = run.node;
   if (printsInInit && !exercise && stop.step === 0) {
     const { nodes } = recorded.header;
     return nodes.flatMap((id, position) => printsInInit(id, nodes.toSpliced(position, 1)));
   }
 
-  const printsIn = exercise ? exercise.own?.printsIn : run.node.printsIn;
+  const printsIn = exercise ? exercise.student?.printsIn : run.node.printsIn;
   if (!printsIn || stop.kind !== 'step') return [];
 
   const cached = printedLinesByStop.get(stop);
@@ -228,7 +238,10 @@ export function listPrintedLines(run: LoadedRun, stop: StepperStop): readonly st
   return lines;
 }
 
-/** Describes the rules that fired or refused, and then names those that did not apply. */
+/**
+ * Describes the rules that fired or "refused" (they came closest to handling the event, or did
+ * something else instead). Then it names those that had nothing to do.
+ */
 function ruleLines(rules: readonly RuleDescription[], width: number): string[] {
   const lines: string[] = [];
   for (const rule of rules) {
@@ -291,9 +304,9 @@ function environmentLines(run: LoadedRun, stop: StepperStop, width: number): str
   ];
 }
 
-function describeDiskFaults({ known }: LoadedRun, step: number): string[] {
+function describeDiskFaults({ momentsByStep }: LoadedRun, step: number): string[] {
   const texts: string[] = [];
-  for (const [node, fault] of Object.entries(known[step]?.diskFaults ?? {})) {
+  for (const [node, fault] of Object.entries(momentsByStep[step]?.diskFaults ?? {})) {
     if (fault.type === 'destroyed') {
       texts.push(`${node}: nothing, because its disk is destroyed`);
     } else if (fault.type === 'stalls') {
@@ -305,13 +318,13 @@ function describeDiskFaults({ known }: LoadedRun, step: number): string[] {
   return texts;
 }
 
-function describeDiskContents({ known, states, disks }: LoadedRun, step: number): string[] {
+function describeDiskContents({ momentsByStep, states, disks }: LoadedRun, step: number): string[] {
   const texts: string[] = [];
   for (const [node, { synced }] of Object.entries(disks[step] ?? {})) {
-    if (known[step]?.diskFaults[node]?.type === 'destroyed') continue;
+    if (momentsByStep[step]?.diskFaults[node]?.type === 'destroyed') continue;
 
     // A running node's memory is shown above, so only the fields that differ from it are listed.
-    const isDown = known[step]?.world.down.has(node);
+    const isDown = momentsByStep[step]?.world.down.has(node);
     const fields = Object.entries(synced).filter(
       ([field, value]) => isDown || !sameContent(value, states[step]?.[node]?.[field]),
     );

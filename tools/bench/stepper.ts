@@ -18,19 +18,19 @@ export function benchStepper(chapterCount = chapters.length): void {
     for (const scenario of chapter.scenarios) {
       const at = () =>
         makeRunInteractive(buildLoadedRun(chapter, recordScenario(chapter, scenario).trace));
-      const stages = { count: 1, at };
+      const runs = { count: 1, at };
       const timed = (key: string, press: () => ReturnType<typeof pressInSession>) => {
         const begunMs = performance.now();
         const session = press();
-        drawSessionScreen(session, stages, { columns: 80, rows: 24 });
+        drawSessionScreen(session, runs, { columns: 80, rows: 24 });
         msByKey.get(key)?.push(performance.now() - begunMs);
         return session;
       };
-      const opened = timed('s', () => createStepperSession(stages, createStepperView()));
-      for (const [place, { point }] of opened.stage.scene.moments.entries()) {
+      const opened = timed('s', () => createStepperSession(runs, createStepperView()));
+      for (const [place, { point }] of opened.interactive.loaded.stops.entries()) {
         let session = { ...opened, view: createStepperView(0, place) };
         for (const key of point ? keys : [])
-          session = timed(key, () => pressInSession(session, key, stages, 0));
+          session = timed(key, () => pressInSession(session, key, runs, 0));
       }
     }
   }

@@ -37,16 +37,16 @@ export async function openTraceInStepper(
   own?: ExerciseView,
 ): Promise<void> {
   const chapter = await loadChapterByName(parseChapterName(trace.header.chapter));
-  const scene = hideExerciseSpoilers(
+  const loaded = hideExerciseSpoilers(
     buildLoadedRun(chapter, trace),
     own ?? buildUnsolvedView(chapter),
   );
   const view = createStepperView(
     0,
-    findStopOfStep(scene.moments, Math.min(step, trace.header.steps)),
+    findStopOfStep(loaded.stops, Math.min(step, trace.header.steps)),
   );
-  const at = () => makeRunInteractive(scene);
-  await stepThrough({ count: 1, at }, { stage: at(), view, hints: 0 });
+  const at = () => makeRunInteractive(loaded);
+  await stepThrough({ count: 1, at }, { interactive: at(), view, hints: 0 });
 }
 
 /** A move after an attack has to go on with the attack's mix of rules. The student's whole node would take other steps. */
@@ -56,11 +56,14 @@ export function withAttackLineup(
   name: string,
   lineup: Lineup,
 ): ExerciseView {
-  const { own } = view;
+  const { student } = view;
   const attack = chapter.attacks?.find((each) => each.name === name);
-  if (!own?.byRule || !attack) return view;
-  const { node } = buildLineupNode(chapter, attack, lineup, { node: own.node, rules: own.byRule });
-  return { ...view, own: { ...own, node: dropFiredRulesIfDifferent(node, chapter.node) } };
+  if (!student?.byRule || !attack) return view;
+  const { node } = buildLineupNode(chapter, attack, lineup, {
+    node: student.node,
+    rules: student.byRule,
+  });
+  return { ...view, student: { ...student, node: dropFiredRulesIfDifferent(node, chapter.node) } };
 }
 
 /** A trace has the full verdict. This puts in its place what the screen of `watch` has said. */

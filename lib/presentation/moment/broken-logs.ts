@@ -1,6 +1,7 @@
 // Finds the log entries that a picture should highlight after a check has reported a violation.
 // Unlike the finders in contradictions.ts, these read whole logs, so they don't run for every step
-// of every run.
+// of every run. A `Contradiction` is a broken guarantee in words (`says`), with the entries to
+// highlight (`marks`). A `World` is the state of the whole cluster after a step.
 
 import type { World } from '../../cluster/world.ts';
 import type { NodeId } from '../../node/contract.ts';
@@ -65,9 +66,9 @@ function findConflictingCommands(world: World): Contradiction | undefined {
   for (const second of listAllEntries(world)) {
     const { node, index, entry } = second;
     const key = `${index} ${entry.term}`;
-    const first = firstByIndexAndTerm.get(key) ?? second;
-    firstByIndexAndTerm.set(key, first);
-    if (first.entry.command === entry.command) continue;
+    const first = firstByIndexAndTerm.get(key);
+    if (!first) firstByIndexAndTerm.set(key, second);
+    if (!first || first.entry.command === entry.command) continue;
     return {
       title: 'Same index and term, different commands',
       says: `At index ${index}, ${first.node} has ${formatEntryCommand(first.entry)} and ${node} has ${formatEntryCommand(entry)}, both from term ${entry.term}.`,

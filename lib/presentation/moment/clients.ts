@@ -39,6 +39,7 @@ type Request = Pick<Exchange, 'client' | 'sequence' | 'command'>;
 export const isUnanswered = ({ status }: Exchange): boolean =>
   status === 'waiting' || status === 'abandoned';
 
+/** An administrator's request is spelled as a command: `voters A B C`, or `leader B`. */
 function requestOf({ act }: StepSummary): Request | undefined {
   if (act.type === 'request') {
     return { client: act.client, sequence: act.sequence, command: act.command };
@@ -110,17 +111,11 @@ function recordAnswer(
 ): void {
   const { command, sequence, applied, result, leaderId } = answer;
   let { client } = answer;
-  if (client === undefined && /^(voters|leader) /.test(command)) client = administrator;
+  const adminCommandPattern = /^(voters|leader) /;
+  if (client === undefined && adminCommandPattern.test(command)) client = administrator;
   const request = { client, sequence, command };
 
-  // A refusal comes at once, so it belongs to the latest request. A success belongs to the oldest.
-  const candidates = listMatchingExchanges(exchanges, request);
-  const unanswered = candidates.filter(isUnanswered);
-  const atThisNode = (applied ? unanswered : unanswered.toReversed()).find(
-    (each) => each.node === node,
-  );
-  const exchange = atThisNode ?? unanswered[0] ?? candidates.at(-1);
-
+  const exchange = pickAnsweredExchange(listMatchingExchanges(exchanges, request), node, applied);
   const status = applied ? 'done' : 'refused';
   const outcome = { node, status, changedAt: step, result, leaderId } as const;
   if (exchange) {
@@ -128,9 +123,28 @@ function recordAnswer(
     return;
   }
 
-  // The request was not seen. `askedAt` also identifies an exchange, so pick an unused number.
+  // The request was not seen, so it counts as asked before the run began. `askedAt` also
+  // identifies an exchange, so each such request gets its own negative number: -1, -2, and so on.
   const askedAt = Math.min(0, ...exchanges.map((each) => each.askedAt)) - 1;
   exchanges.push({ ...request, ...outcome, askedAt });
+}
+
+/** Of the exchanges that match an answer from `node`, picks the one that gets the answer. */
+function pickAnsweredExchange(
+  matches: readonly Exchange[],
+  node: NodeId,
+  isSuccess: boolean,
+): Exchange | undefined {
+  // If all are answered already, this is a repeated answer, and it overwrites the latest.
+  const unanswered = matches.filter(isUnanswered);
+  if (unanswered.length === 0) return matches.at(-1);
+
+  // Another node than the one that was asked may answer, such as a new leader.
+  const askedHere = unanswered.filter((each) => each.node === node);
+  if (askedHere.length === 0) return unanswered[0];
+
+  // A success belongs to the oldest request. A refusal comes at once, so it belongs to the latest.
+  return isSuccess ? askedHere[0] : askedHere.at(-1);
 }
 
 /** Lists the exchanges to which an answer with this client, sequence, and command may belong. */

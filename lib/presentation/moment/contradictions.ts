@@ -1,5 +1,6 @@
 // Finds a "contradiction": a broken guarantee that a reader can see in the picture of a cluster,
 // such as two leaders in one term, along with the nodes, entries, and answers to highlight.
+// An "exchange" is a client's request with its answer.
 // This file only explains a run. The checks in lib/checks decide whether it passes.
 
 import type { World } from '../../cluster/world.ts';
@@ -40,7 +41,7 @@ export const markAsOutdated = (contradiction: Contradiction): Contradiction => (
   isOutdated: true,
 });
 
-/** A contradiction about a term is outdated once a later term has begun and nobody leads it. */
+/** A contradiction about a term is outdated once that term has no leader and a later one exists. */
 export function markIfOutdated(world: World, contradiction: Contradiction): Contradiction {
   const { term, isOutdated } = contradiction;
   if (term === undefined || isOutdated) return contradiction;
@@ -51,6 +52,7 @@ export function markIfOutdated(world: World, contradiction: Contradiction): Cont
   return hasLaterTerm && !hasLeader ? markAsOutdated(contradiction) : contradiction;
 }
 
+/** The cluster now, plus the `leaders` and `applied` entries of the run so far, oldest first. */
 interface Evidence extends RunHistory {
   readonly world: World;
   readonly exchanges: readonly Exchange[];
@@ -100,9 +102,12 @@ const findDifferentAppliedEntries: Finder = ({ applied, world, exchanges }) => {
   const firstByIndex = new Map<number, AppliedEntryRecord>();
   const conflicts: { first: AppliedEntryRecord; second: AppliedEntryRecord }[] = [];
   for (const second of applied) {
-    const first = firstByIndex.get(second.index) ?? second;
-    firstByIndex.set(second.index, first);
-    if (first.term !== second.term && first.node !== second.node) conflicts.push({ first, second });
+    const first = firstByIndex.get(second.index);
+    if (!first) {
+      firstByIndex.set(second.index, second);
+    } else if (first.term !== second.term && first.node !== second.node) {
+      conflicts.push({ first, second });
+    }
   }
 
   // A client's command makes a better example than a no-op.
@@ -126,10 +131,11 @@ const findDifferentAppliedEntries: Finder = ({ applied, world, exchanges }) => {
 const findLeaderWithoutEntry: Finder = ({ applied, world, exchanges }) => {
   const pairs = leadersIn(world).flatMap((leader) =>
     applied
-      .filter(({ during }) => (leader.currentTerm ?? 0) > during)
+      .filter(({ during: appliedInTerm }) => (leader.currentTerm ?? 0) > appliedInTerm)
       .filter(({ index, term }) => !logOf(leader).mayHold(index, term))
       .map((entry) => ({ entry, leader })),
   );
+  // Here, too, a client's command makes the better example.
   const pair = pairs.find((each) => each.entry.command !== noOp) ?? pairs[0];
   if (!pair) return undefined;
 
@@ -144,6 +150,7 @@ const findLeaderWithoutEntry: Finder = ({ applied, world, exchanges }) => {
   };
 };
 
+/** Finds a request that one node applied at two indexes, and did not skip the second time. */
 const findDoubleExecution: Finder = ({ applied, exchanges }) => {
   for (const second of applied) {
     const { node, client, sequence, command, index, hadEffect } = second;
@@ -156,7 +163,9 @@ const findDoubleExecution: Finder = ({ applied, exchanges }) => {
         each.index < index,
     );
     if (!first) continue;
-    // Another node may have skipped the duplicate, and given the right answer.
+
+    // Only this node's answers are wrong, because another may have skipped the duplicate. And they
+    // count only if it applied the duplicate as leader, because a follower answers no client.
     const atNode = exchanges.filter(
       (each) => each.node === node && each.client === client && each.sequence === sequence,
     );
@@ -184,10 +193,12 @@ function findMissedWrite(read: Exchange, exchanges: readonly Exchange[]): Exchan
   const lastFinished = writes.findLast((write) => isDoneBefore(write, read.askedAt));
   if (!lastFinished) return undefined;
 
-  // The result may come from that write, or from any other that could have taken effect after it.
-  // A write whose value we can't tell might explain any result.
+  // The result may come from `lastFinished`, or from any write that could have taken effect later.
   const isExplained = writes.some((write) => {
-    if (isDoneBefore(write, lastFinished.askedAt)) return false;
+    const isOverwritten = isDoneBefore(write, lastFinished.askedAt);
+    if (isOverwritten) return false;
+
+    // A write whose value we can't tell might explain any result.
     const value = valueSetBy(write.command);
     return value === undefined || value === read.result;
   });

@@ -26,6 +26,7 @@ export type DiskFaults = Readonly<Record<NodeId, DiskFault>>;
 
 const isInFlight = ({ inFlight }: World, id: number) => inFlight.some((each) => each.id === id);
 
+/** Returns the faults after a step: those that persist, and any that the step's node begins. */
 export function updateDiskFaults(
   faults: DiskFaults,
   { act, node, disk }: StepSummary,
@@ -34,17 +35,23 @@ export function updateDiskFaults(
 ): DiskFaults {
   const persists = ([owner, fault]: [NodeId, DiskFault]) => {
     if (fault.type === 'destroyed') return after.down.has(owner);
+    // A new or edited disk stays that way until another fault replaces it.
     if (fault.type !== 'stalls') return true;
-    // A stall ends when its node takes another step, or a held message leaves the network.
-    return owner !== node && fault.held.every((id) => isInFlight(after, id));
+
+    // The write has finished if its node acts again, or if a held message has arrived or was lost.
+    const hasFinished = owner === node || fault.held.some((id) => !isInFlight(after, id));
+    return !hasFinished;
   };
   const ongoing = Object.fromEntries(Object.entries(faults).filter(persists));
 
   if (node === undefined) return ongoing;
+
+  // A restart reports `lost` or `forced` in its act. The step's own `disk` reports the other two.
   if (act.type === 'restart' && act.disk) return { ...ongoing, [node]: { type: act.disk } };
   if (disk === 'destroyed') return { ...ongoing, [node]: { type: disk } };
   if (disk !== 'stalls') return ongoing;
 
+  // The messages that this step has sent are the ones that wait for its write.
   const held = after.inFlight.map(({ id }) => id).filter((id) => !isInFlight(before, id));
   const safe = before.disks?.[node] ?? {};
   return { ...ongoing, [node]: { type: disk, sinceMs: after.time, safe, held } };

@@ -15,12 +15,14 @@ export function holdsLease(node: RaftNode, state: NodeState): boolean {
 }
 
 function readsByLease(node: RaftNode, state: NodeState): boolean {
+  // The command `x?` reads the key x. A step returns a new state, so the trial leaves no trace.
   const answersAtOnce = (read: 'lease' | 'index') =>
     node
       .step(state, { type: 'ClientRequest', command: 'x?', client: '', sequence: 1, read })
       .effects.some((effect) => effect.type === 'answer' && effect.applied);
   try {
-    // A leader that is a majority by itself answers every read at once.
+    // A read by `index` must first hear from a majority. If even that is answered at once, the
+    // leader is a majority by itself, and the quick answer is no sign of a lease.
     return answersAtOnce('lease') && !answersAtOnce('index');
   } catch {
     // A node that is replayed from a recording throws on an event that its run did not contain.

@@ -70,18 +70,7 @@ export function nextMoment(previous: Moment, lastStep: StepSummary, world: World
   const exchanges = updateExchanges(previous.exchanges, lastStep, step, world);
   const history = updateRunHistory(previous.history, before, world);
 
-  // Most steps of a long run bring no new evidence, so the search is skipped. Nodes that apply no
-  // entries are searched at each step, because their roles or chosen values may conflict.
-  const isUnchanged = history === previous.history && exchanges === previous.exchanges;
-  const canSkipSearch = isUnchanged && history.applied.length > 0;
-  const found = canSkipSearch
-    ? undefined
-    : findVisibleContradiction({ ...history, world, exchanges });
-
-  // An earlier contradiction is kept only if the run has a history. Leaders without terms are not
-  // recorded there, and they contradict each other only as long as they lead.
-  const hasHistory = history.leaders.length + history.applied.length > 0;
-  const contradiction = found ?? (hasHistory ? previous.contradiction : undefined);
+  const contradiction = updateContradiction(previous, history, exchanges, world);
 
   return {
     step,
@@ -96,6 +85,28 @@ export function nextMoment(previous: Moment, lastStep: StepSummary, world: World
     demotions: updateDemotions(previous, lastStep, world),
     contradiction: contradiction && markIfOutdated(world, contradiction),
   };
+}
+
+/** Returns the contradiction that is visible after a step, or else an earlier one that lasts. */
+function updateContradiction(
+  previous: Moment,
+  history: RunHistory,
+  exchanges: readonly Exchange[],
+  world: World,
+): Contradiction | undefined {
+  // Most steps of a long run bring no new evidence, so the search is skipped. That is not safe for
+  // nodes that apply no entries: their conflicts, such as two chosen values, are only in the world.
+  const hasNewEvidence = history !== previous.history || exchanges !== previous.exchanges;
+  const appliesEntries = history.applied.length > 0;
+  if (appliesEntries && !hasNewEvidence) return previous.contradiction;
+
+  const found = findVisibleContradiction({ ...history, world, exchanges });
+  if (found) return found;
+
+  // Nodes without terms or logs leave no history. They promise no single leader, so their
+  // contradiction ends when the rivals stop leading. For other nodes, a broken guarantee lasts.
+  const hasHistory = appliesEntries || history.leaders.length > 0;
+  return hasHistory ? previous.contradiction : undefined;
 }
 
 /**
@@ -162,7 +173,8 @@ export const listTraceMoments = memoizePerTrace((trace: Trace): readonly Moment[
 
 /**
  * Makes a check's violation visible from its step on, in the moments that show no contradiction of
- * their own. It marks the faulty log entries, or else the nodes of the violation's two steps.
+ * their own. A violation names two steps that conflict, and happens at the `later` one. The faulty
+ * log entries are marked, or else the nodes that took those two steps.
  */
 export function markViolation(
   moments: readonly Moment[],
@@ -174,7 +186,7 @@ export function markViolation(
   const { world, exchanges = [] } = moments[later.step] ?? {};
 
   // Only an answer can break linearizability. That answer is marked as wrong even in a moment that
-  // already shows another contradiction.
+  // already shows another contradiction. An exchange's `askedAt` serves as its id.
   const answered = exchanges.filter(({ changedAt }) => changedAt === later.step);
   const wrongAnswers = property === 'Linearizability' ? answered.map(({ askedAt }) => askedAt) : [];
 

@@ -51,25 +51,29 @@ function pickMajority(voters: readonly NodeId[], rankOf: (id: NodeId) => number)
 const listNodesUsing = (configuration: Configuration, states: readonly NodeState[]): NodeId[] =>
   states.filter((state) => isSameConfiguration(groupsOf(state), configuration)).map(({ id }) => id);
 
-/**
- * Picks a majority of each set of voters, with as few shared nodes as possible. That aim has weight
- * 2 in the ranks. Weight 1 breaks ties, by putting a node on the side that it takes in the run.
- */
+/** Picks a majority of each set of voters, with as few shared nodes as possible. */
 function pickDistantMajorities(
   oldVoters: readonly NodeId[],
   newVoters: readonly NodeId[],
   nodesUsingNew: readonly NodeId[],
 ): [ChosenMajority, ChosenMajority] {
-  const oldMajority = pickMajority(
-    oldVoters,
-    (id) => 2 * Number(newVoters.includes(id)) + Number(nodesUsingNew.includes(id)),
+  // A node that could be shared is picked last. Among the others, a majority prefers the nodes that
+  // use its configuration, so that the picture agrees with the run.
+  const rank = (risksOverlap: boolean, isOnOtherSide: boolean) =>
+    (risksOverlap ? 2 : 0) + (isOnOtherSide ? 1 : 0);
+
+  const oldMajority = pickMajority(oldVoters, (id) =>
+    rank(newVoters.includes(id), nodesUsingNew.includes(id)),
   );
-  const newMajority = pickMajority(
-    newVoters,
-    (id) => 2 * Number(oldMajority.chosen.includes(id)) + Number(!nodesUsingNew.includes(id)),
+  const newMajority = pickMajority(newVoters, (id) =>
+    rank(oldMajority.chosen.includes(id), !nodesUsingNew.includes(id)),
   );
   return [oldMajority, newMajority];
 }
+
+/** The configuration before the change at `index`, from an earlier entry or else the snapshot. */
+const findConfigurationBefore = (state: NodeState, index: number) =>
+  (findLastChange(state, index - 1) ?? state.snapshot)?.configuration;
 
 /** Returns undefined unless two different configurations are in use at once. */
 export function findMajorityOverlap({ world, contradiction }: Moment): MajorityOverlap | undefined {
@@ -79,15 +83,18 @@ export function findMajorityOverlap({ world, contradiction }: Moment): MajorityO
   if (!newest) return undefined;
   const { state, index, configuration: newer } = newest;
 
-  // A rival is a node whose last change was abandoned (the log with the newest change lacks it), or
-  // that ignores its log. With all of Raft's rules, a node with an abandoned change can't win an
-  // election, so a rival's majorities would be a false alarm until a guarantee is broken.
+  // Normally, the newest change is compared with the configuration before it. But a "rival" node
+  // may use yet another: its last change was abandoned (the log with the newest change lacks it),
+  // or it ignores its log.
   const abandoned = changes.find((each) => !logOf(state).mayHold(each.index, each.term));
   const rival = abandoned?.state ?? states.find(ignoresItsLog);
-  if (rival && !contradiction) return undefined;
 
-  // A joint configuration has two groups of voters, and its quorums are not mere majorities.
-  const older = (rival ?? findLastChange(state, index - 1) ?? state.snapshot)?.configuration;
+  // With all of Raft's rules, a node with an abandoned change can't win an election. So a rival's
+  // majorities would be a false alarm, unless the run has broken a guarantee (a `contradiction`).
+  if (rival && !contradiction) return undefined;
+  const older = rival ? rival.configuration : findConfigurationBefore(state, index);
+
+  // A configuration is a list of groups of voters. A joint one has two, and needs no such picture.
   if (older?.length !== 1 || newer.length !== 1) return undefined;
   if (isSameConfiguration(older, newer)) return undefined;
 

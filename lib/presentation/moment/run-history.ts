@@ -58,6 +58,8 @@ export function updateRunHistory(
 
 function listNewlyApplied(before: NodeState | undefined, after: NodeState): AppliedEntryRecord[] {
   const { id: node, lastApplied = 0, currentTerm: during = 0 } = after;
+
+  // Skip what was applied before this step, and what would exceed the limit of records anyway.
   const skipUpTo = Math.max(before?.lastApplied ?? 0, lastApplied - maxRecords);
   if (lastApplied <= skipUpTo) return [];
 
@@ -68,19 +70,20 @@ function listNewlyApplied(before: NodeState | undefined, after: NodeState): Appl
   const firstIndex = Math.max(skipUpTo, log.lastIncludedIndex) + 1;
   const entries = log.entriesFrom(firstIndex, lastApplied - firstIndex + 1);
 
-  // An entry was executed if replaying all entries gives the node's state machine, and replaying
-  // them without that entry does not.
+  // A state doesn't say which entries a session skipped, so replay them on the old state machine.
+  // An entry was executed if replaying all of them gives the new values, and replaying them without
+  // that entry does not. If even the full replay fails, no entry counts as executed.
   const valuesBefore = keyValuesOf(before);
   const valuesAfter = keyValuesOf(after);
-  const explainsValues = (replayed: readonly Entry[]) => {
+  const yieldsNewValues = (replayed: readonly Entry[]) => {
     const values = replayed.map(({ command }) => command).reduce(applyCommand, valuesBefore);
     return sameContent(values, valuesAfter);
   };
-  const isExplained = explainsValues(entries);
+  const fullReplayMatches = yieldsNewValues(entries);
 
   return entries.map((entry, offset) => {
-    const hadEffect =
-      entry.sequence !== undefined && isExplained && !explainsValues(entries.toSpliced(offset, 1));
+    const canTell = entry.sequence !== undefined && fullReplayMatches;
+    const hadEffect = canTell && !yieldsNewValues(entries.toSpliced(offset, 1));
     return { ...entry, node, index: firstIndex + offset, during, asLeader, hadEffect };
   });
 }

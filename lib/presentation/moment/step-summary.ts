@@ -6,6 +6,11 @@ import type { Step } from '../../cluster/step.ts';
 import type { Effect } from '../../node/contract.ts';
 import type { EffectRecord } from '../../trace/trace.ts';
 
+/**
+ * `act` is what was made to happen, such as a delivery or a crash. `event` is what `node` received
+ * as a result, `fired` lists the rules that handled it, and `effects` is what the node did. `disk`
+ * reports a disk fault, and `prologue` marks a step that is mere setup.
+ */
 export type StepSummary = Pick<Step, 'act' | 'node' | 'event' | 'fired' | 'disk' | 'prologue'> & {
   readonly effects?: readonly (Effect | EffectRecord)[];
 };

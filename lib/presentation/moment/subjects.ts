@@ -1,6 +1,6 @@
 // Finds the messages that a picture of a turning point (a key step of a run, with a caption) should
 // draw. The author can name them, as `A>B` or `RequestVote A>B`. By default, the subject is the
-// step that the turning point's title describes.
+// step that the turning point's title describes. A "moment" is the cluster's state after a step.
 
 import { linkKey } from '../../cluster/network.ts';
 import { sameContent } from '../../node/canonical.ts';
@@ -14,7 +14,7 @@ export type TurningPointAnchor = Omit<TurningPoint, 'title' | 'says'>;
 export interface SubjectMessages {
   /** The moments at which the delivered messages arrived. */
   readonly arrivals: readonly Moment[];
-  /** For each arrival, the consecutive moments up to it at which an equal message arrived. */
+  /** For each arrival: itself, preceded by any duplicates that arrived right before it. */
   readonly copies: readonly (readonly Moment[])[];
   /** Undefined if the turning point leaves it to the picture which losses to draw. */
   readonly lost: readonly Message[] | undefined;
@@ -33,9 +33,9 @@ const matchesName = (name: string, message: Message | undefined): boolean => {
 };
 
 /**
- * A name stands for the latest message that matches it. A name without a match is skipped, because
- * edited rules may send other messages in the same run. The point that opens a run describes no
- * step, so it has no default subject.
+ * Looks up the names in the point's lists `arrived`, `lost`, and `inFlight`. A name stands for the
+ * latest message that matches it. A name without a match is skipped, because edited rules may send
+ * other messages in the same run.
  */
 export function findSubjectMessages(
   point: TurningPointAnchor,
@@ -53,9 +53,17 @@ export function findSubjectMessages(
   const findInFlight = (name: string) =>
     nowInFlight.findLast(({ message }) => matchesName(name, message));
 
-  const titleMoment = isOpening ? undefined : history[step - stepsAgo];
-  const defaultArrivals = titleMoment ? [titleMoment] : [];
-  const arrivals = arrived?.flatMap((name) => findArrival(name) ?? []) ?? defaultArrivals;
+  const listArrivals = (): Moment[] => {
+    if (arrived) return arrived.flatMap((name) => findArrival(name) ?? []);
+    // The point that opens a run describes no step, so it has no default subject.
+    if (isOpening) return [];
+
+    // The title may describe a step that lies `stepsAgo` steps before the point.
+    const titleMoment = history[step - stepsAgo];
+    return titleMoment ? [titleMoment] : [];
+  };
+
+  const arrivals = listArrivals();
   return {
     arrivals,
     copies: arrivals.map((arrival) => listRepeatedArrivals(arrival, history)),

@@ -1,6 +1,7 @@
 // Finds the majorities that nodes are waiting for or have just reached, so that a picture can show
 // "2 of 3 votes". A "tally" is one such count: which node counts what, who may be counted, and who
 // is counted so far. A node may count several things at once, but gets only its most telling tally.
+// A "world" is the cluster's state, and a "moment" is a step with the worlds before and after it.
 // Tallies are read from the nodes' states, which may lack fields or follow faulty rules.
 
 import { isNo } from '../../meaning/messages.ts';
@@ -11,9 +12,10 @@ import { islandsOf } from '../../cluster/world.ts';
 import type { Message, NodeId, NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
 import { noOp } from '../../node/key-value.ts';
-import type { Configuration } from '../../node/log.ts';
+import type { Configuration, Entry } from '../../node/log.ts';
 import { logOf } from '../../node/log.ts';
 import { fieldOf, listFieldEntries, roundOf } from './step-summary.ts';
+import type { ContradictionMark } from './contradictions.ts';
 import type { Moment } from './moment.ts';
 import {
   countsVotes,
@@ -64,8 +66,9 @@ const fieldsByRole = {
 
 /** Reads the count that a node keeps for a role. A leader still has its votes as a candidate. */
 function readStoredTally(state: NodeState, role: NodeState['role']): Tally | undefined {
-  const [of, field] = fieldsByRole[role]?.find(([, name]) => fieldOf(state, name)) ?? [];
-  if (!of) return undefined;
+  const stored = fieldsByRole[role]?.find(([, field]) => fieldOf(state, field));
+  if (!stored) return undefined;
+  const [of, field] = stored;
 
   // The field is either a list of nodes, or a record with nodes as its keys.
   const value = fieldOf(state, field);
@@ -76,21 +79,22 @@ function readStoredTally(state: NodeState, role: NodeState['role']): Tally | und
   return { state, of, groups: groupsOf(state), counted: new Set(nodes) };
 }
 
-/**
- * Gives a finished tally the voters by which the leader counted, since it may have changed the
- * voters in the same step. `isLastStep` says that `earlier` is its state just one step ago.
- */
-function withDecidingVoters(
-  tally: Tally,
-  earlier: NodeState,
-  isLastStep: boolean,
-): Tally | undefined {
-  const candidates = isLastStep ? [groupsOf(earlier), tally.groups] : [tally.groups];
-  const groups = candidates.find((each) => isMajority(each, tally.counted));
-  if (groups) return { ...tally, groups };
+/** How long ago the earlier state is with which a leader's state is compared. */
+type Span = 'last step' | 'several steps';
 
-  // A node that lacks a rule may have acted without a majority.
-  return isLastStep ? { ...tally, groups: groupsOf(earlier) } : undefined;
+/** Gives a tally that the leader has acted on the voters by which it counted. */
+function withDecidingVoters(tally: Tally, earlier: NodeState, span: Span): Tally | undefined {
+  // The voters of long ago say nothing, so the tally is shown only if it still is a majority.
+  if (span === 'several steps') {
+    return isMajority(tally.groups, tally.counted) ? tally : undefined;
+  }
+
+  // The leader may have changed the voters in the very step in which it counted.
+  const oldGroups = groupsOf(earlier);
+  const deciding = [oldGroups, tally.groups].find((groups) => isMajority(groups, tally.counted));
+
+  // A node that lacks a rule may have acted without a majority of either.
+  return { ...tally, groups: deciding ?? oldGroups };
 }
 
 /** Finds the nodes that, as far as the leader knows, store the entry at this index. */
@@ -104,9 +108,9 @@ export const findKnownHolders = (leader: NodeState, index: number): Set<NodeId> 
 const maxEntriesSearched = 8;
 
 /**
- * Picks the uncommitted entry whose copies to count: the first command of the leader's own term, or
- * else its last entry. An entry of an earlier term is worth a count only if it has a majority and
- * the leader still waits, as in Figure 8. The last such entry is picked, as in the narration.
+ * Picks the uncommitted entry whose copies to count: normally the first client's command, or
+ * without one, the last entry. An entry of an earlier term is worth a count only if it is "held
+ * back": it has a majority, but the leader must not commit it by counting (Figure 8).
  */
 export function findPendingIndex(leader: NodeState): number | undefined {
   const log = logOf(leader);
@@ -115,19 +119,19 @@ export function findPendingIndex(leader: NodeState): number | undefined {
 
   const hasMajority = (index: number) =>
     isMajority(groupsOf(leader), findKnownHolders(leader, index));
+  const isWorthCounting = ({ command, term }: Entry, offset: number) =>
+    command !== noOp && (term === leader.currentTerm || hasMajority(firstUncommitted + offset));
   const commandOffset = log
     .entriesFrom(firstUncommitted, maxEntriesSearched)
-    .findIndex(
-      ({ command, term }, offset) =>
-        command !== noOp && (term === leader.currentTerm || hasMajority(firstUncommitted + offset)),
-    );
+    .findIndex(isWorthCounting);
   if (commandOffset < 0) return log.lastIndex;
 
-  const oldWithMajority = Object.values(leader.matchIndex).filter(
+  // If several entries are held back, the narration speaks of the last, so the picture does, too.
+  const heldBackIndexes = Object.values(leader.matchIndex).filter(
     (index) =>
       index <= log.lastIndex && log.termAt(index) !== leader.currentTerm && hasMajority(index),
   );
-  return Math.max(firstUncommitted + commandOffset, ...oldWithMajority);
+  return Math.max(firstUncommitted + commandOffset, ...heldBackIndexes);
 }
 
 const tallyCopies = (state: NodeState, index: number): Tally => ({
@@ -172,7 +176,7 @@ const tallyReach = (world: World, state: NodeState): Tally => ({
 function tallyAchievement(
   earlier: NodeState | undefined,
   leader: NodeState,
-  isLastStep = false,
+  span: Span,
 ): Tally | undefined {
   if (!earlier) return undefined;
   const { commitIndex = 0 } = leader;
@@ -183,14 +187,15 @@ function tallyAchievement(
   const committed = logOf(leader).entriesFrom(oldCommitIndex + 1, commitIndex - oldCommitIndex);
   const hasCommitted = commitIndex > oldCommitIndex && leader.matchIndex !== undefined;
   if (hasCommitted && (wasLeading || committed.some(({ command }) => command !== noOp))) {
-    return withDecidingVoters(tallyCopies(leader, commitIndex), earlier, isLastStep);
+    return withDecidingVoters(tallyCopies(leader, commitIndex), earlier, span);
   }
 
   if (!wasLeading) {
     const votes = readStoredTally(leader, 'candidate');
-    return votes && withDecidingVoters(votes, earlier, isLastStep);
+    return votes && withDecidingVoters(votes, earlier, span);
   }
 
+  // If the reads that waited earlier are all gone, their confirmation is the achievement.
   const hasWaitingReads = listFieldEntries(leader, 'waitingReads').length > 0;
   return hasWaitingReads ? undefined : tallyRead(earlier, leader);
 }
@@ -211,24 +216,30 @@ function tallyQuorumCheck({ before, lastStep }: Moment, state: NodeState): Tally
 /** Picks the most telling of the things that a leader counts. */
 function pickLeaderTally(moment: Moment, since: World, leader: NodeState): Tally | undefined {
   const { world, before } = moment;
-  const current =
-    tallyAchievement(before.states[leader.id], leader, true) ??
-    tallyRead(leader, leader) ??
-    readStoredTally(leader, 'leader');
-  if (current) return current;
 
+  // First comes what it has achieved in this step, and then a read or a Paxos value that waits.
+  const justAchieved = tallyAchievement(before.states[leader.id], leader, 'last step');
+  if (justAchieved) return justAchieved;
+  const waiting = tallyRead(leader, leader) ?? readStoredTally(leader, 'leader');
+  if (waiting) return waiting;
+
+  // Next comes a client's command that is not committed yet.
   const index = findPendingIndex(leader);
   const pending = index === undefined ? undefined : tallyCopies(leader, index);
   const isCutOff = countsVotes(world) && !reachesMajority(world, leader);
   if (pending && isCommandWorthCounting(pending, isCutOff)) return pending;
 
-  const recent =
-    tallyQuorumCheck(moment, leader) ?? tallyAchievement(since.states[leader.id], leader);
-  if (recent) return recent;
+  const quorumCheck = tallyQuorumCheck(moment, leader);
+  if (quorumCheck) return quorumCheck;
+  const achievedEarlier = tallyAchievement(since.states[leader.id], leader, 'several steps');
+  if (achievedEarlier) return achievedEarlier;
 
+  // Being cut off matters more than any other pending entry, such as a no-op. A split that leaves
+  // the leader its majority matters least.
   if (isCutOff) return tallyReach(world, leader);
   if (pending) return pending;
-  return countsVotes(world) && islandsOf(world).length > 1 ? tallyReach(world, leader) : undefined;
+  const isSplit = countsVotes(world) && islandsOf(world).length > 1;
+  return isSplit ? tallyReach(world, leader) : undefined;
 }
 
 function isCommandWorthCounting(pending: Tally, isLeaderCutOff: boolean): boolean {
@@ -258,12 +269,16 @@ function tallyFinalCount({ before, lastStep }: Moment, state: NodeState): Tally 
   return tally && { ...tally, state, counted: new Set([...tally.counted, event.from]) };
 }
 
-/** If a broken guarantee involves this leader, finds the majority that the leader relied on. */
+/**
+ * If a broken guarantee (a contradiction) involves this leader, finds the majority that the leader
+ * relied on. Its `marks` name the nodes and entries at fault, and `answers` the wrong answers.
+ */
 function tallyBehindContradiction({ contradiction }: Moment, state: NodeState): Tally | undefined {
   const { marks = [], answers = [] } = contradiction ?? {};
   const mark = marks.find(({ node }) => node === state.id);
   if (!mark) return undefined;
 
+  // If one of the leader's entries is marked, and is still in its log, show that entry's copies.
   const { index, entry } = mark;
   if (entry && index) {
     if (!logOf(state).mayHold(index, entry.term)) return undefined;
@@ -271,11 +286,12 @@ function tallyBehindContradiction({ contradiction }: Moment, state: NodeState): 
     return isMajority(copies.groups, copies.counted) ? copies : undefined;
   }
 
-  // The leader's election matters if it has a rival, or lacks another node's entry. A fault in a
-  // log alone has nothing to do with votes.
-  const isAboutElection = marks.some(
-    (other) => other.node !== state.id && (other.entry !== undefined || other.index === undefined),
-  );
+  // The leader's election matters if another node is marked as a whole (a rival), or for an entry
+  // that it applied (which the leader lacks). A mark with a bare index is a fault in a log alone.
+  // And if clients got wrong answers, the picture is about those instead.
+  const isRivalOrApplied = (other: ContradictionMark) =>
+    other.index === undefined || other.entry !== undefined;
+  const isAboutElection = marks.some((other) => other.node !== state.id && isRivalOrApplied(other));
   if (!isAboutElection || answers.length > 0) return undefined;
   const votes = readStoredTally(state, 'candidate');
   return votes && isMajority(votes.groups, votes.counted) ? votes : undefined;
@@ -338,6 +354,7 @@ export function findYesesInFlight(tally: Tally, { inFlight, cut }: World): Set<N
       (of === 'read' || !isNo(message)) &&
       !counted.has(message.from) &&
       isCurrent(message) &&
+      // The reply must cover the entry or the round. A tally without one has 0, which all cover.
       Number(fieldOf(message, 'lastIndex') ?? 0) >= index &&
       (roundOf(message) ?? 0) >= round,
   );
@@ -348,6 +365,9 @@ function pickTally(moment: Moment, since: World, state: NodeState): Tally | unde
   if (state.role === 'leader') {
     return tallyBehindContradiction(moment, state) ?? pickLeaderTally(moment, since, state);
   }
+
+  // A candidate counts its votes. Any other node has a tally only if it has just stepped down,
+  // either because its work is done, or because it has not heard from a majority.
   return (
     readStoredTally(state, state.role) ??
     tallyFinalCount(moment, state) ??

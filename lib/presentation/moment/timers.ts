@@ -24,7 +24,7 @@ type RunningTimers = ReadonlyMap<NodeId, Timer>;
 /** The smallest difference between two timers that is easy to see. */
 const marginMs = 20;
 
-/** The fractional parts of its multiples spread evenly, so timers that start together differ. */
+/** Its multiples, modulo 1, are evenly spread. They stand in for random numbers from 0 to 1. */
 const goldenRatio = (1 + Math.sqrt(5)) / 2;
 
 /**
@@ -33,6 +33,9 @@ const goldenRatio = (1 + Math.sqrt(5)) / 2;
  */
 export const deriveElectionTimers = memoizePerTrace((trace): readonly World['due'][] => {
   if (trace.header.log) return [];
+
+  // Three passes fill in the same Timer objects: what the trace shows, then the order in which the
+  // timers should appear to run out, and then a time for each timer that still has none.
   const timersByStep = findTimers(trace);
   favorNextTimeout(trace, timersByStep);
 
@@ -74,12 +77,12 @@ export const withElectionTimers = (
 const isElectionTimeout = ({ act }: TraceStep) =>
   act.type === 'timeout' && act.timer === 'election';
 
-/**
- * True if an election timer ran its full length in this step. A timeout that a reader forces (its
- * act has `alone`) comes early, unless the node hears from a leader. See cluster/expire.ts.
- */
+/** True if an election timer ran its full length in this step. */
 function runsOut(trace: Trace, step: TraceStep): boolean {
-  const isEarly = 'alone' in step.act && !stateBefore(trace, step)?.hearsLeader;
+  // A reader can force a timeout, which then comes early. But for a node that still hears from a
+  // leader, the simulator lets the full time pass first. See cluster/expire.ts.
+  const isForced = 'alone' in step.act;
+  const isEarly = isForced && !stateBefore(trace, step)?.hearsLeader;
   return isElectionTimeout(step) && !isEarly;
 }
 
@@ -97,21 +100,30 @@ function findTimers(trace: Trace): RunningTimers[] {
   const timers = new Map(nodes.map((node) => [node, start(node, 0)]));
   const running = [new Map(timers)];
   for (const step of trace.steps) {
-    const { act, node = '', time, effects = [] } = step;
+    const { node = '', time } = step;
+
+    // A timer that is still running has lasted at least until now.
     for (const timer of timers.values()) timer.outlastsMs = Math.max(timer.outlastsMs, time);
     const nodeTimer = timers.get(node);
     if (nodeTimer && runsOut(trace, step)) nodeTimer.dueMs = time;
 
-    const lastEffect = effects.findLast(
-      (each) => 'timer' in each && each.timer === 'election',
-    )?.type;
-    if (endsInCrash(step)) timers.delete(node);
-    else if (lastEffect === 'restartTimer' || act.type === 'restart') {
-      timers.set(node, start(node, time));
-    } else if (lastEffect === 'stopTimer' || isElectionTimeout(step)) timers.delete(node);
+    const change = findTimerChange(step);
+    if (change === 'restarts') timers.set(node, start(node, time));
+    if (change === 'stops') timers.delete(node);
     running.push(new Map(timers));
   }
   return running;
+}
+
+/** Finds what a step does to the election timer of its node, if anything. */
+function findTimerChange(step: TraceStep): 'restarts' | 'stops' | undefined {
+  if (endsInCrash(step)) return 'stops';
+
+  const { act, effects = [] } = step;
+  const lastEffect = effects.findLast((each) => 'timer' in each && each.timer === 'election')?.type;
+  if (lastEffect === 'restartTimer' || act.type === 'restart') return 'restarts';
+  if (lastEffect === 'stopTimer' || isElectionTimeout(step)) return 'stops';
+  return undefined;
 }
 
 /**
@@ -127,6 +139,8 @@ function favorNextTimeout(trace: Trace, running: readonly RunningTimers[]): void
     for (const timers of running.slice(fromStep, step.step)) {
       const next = timers.get(step.node ?? '');
       if (!next) continue;
+
+      // Without a recorded end, this timer was restarted later. Give it the earliest possible end.
       next.dueMs ??= next.outlastsMs + marginMs;
       for (const other of timers.values()) {
         lengthenToOutlast(other, next.dueMs);
@@ -137,6 +151,7 @@ function favorNextTimeout(trace: Trace, running: readonly RunningTimers[]): void
 }
 
 function lengthenToOutlast(timer: Timer, timeMs: number): void {
-  // `chooseDueMs` needs one margin as a gap, and another as the span to choose from.
-  if (timeMs + 2 * marginMs <= timer.limitMs) timer.outlastsMs = Math.max(timer.outlastsMs, timeMs);
+  // The timer's end is chosen later: a margin after `outlastsMs`, from a span of another margin.
+  const hasRoom = timeMs + 2 * marginMs <= timer.limitMs;
+  if (hasRoom) timer.outlastsMs = Math.max(timer.outlastsMs, timeMs);
 }

@@ -38,12 +38,10 @@ function computeCutLinksByStep({ header: { nodes }, steps }: Trace): ReadonlySet
   const after = steps.map(({ act }) => {
     if (act.type === 'heal') network.heal();
     if (act.type === 'cut') network.cut(act.from, act.to);
-    // The log of a real system may know nothing of some nodes.
     if (act.type === 'partition') {
-      network.partition(
-        act.groups.flat().filter((node) => nodes.includes(node)),
-        act.groups,
-      );
+      // A trace from a real system's log may leave some nodes out of the groups.
+      const groupedNodes = act.groups.flat().filter((node) => nodes.includes(node));
+      network.partition(groupedNodes, act.groups);
     }
     return new Set(network.cutLinks);
   });

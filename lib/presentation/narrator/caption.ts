@@ -12,7 +12,7 @@ export interface Caption {
   /** The state of the cluster at the last update. */
   readonly world: World;
   /** The simulation's latest notice at the last update, whether or not it was shown. */
-  readonly news: string;
+  readonly lastNotice: string;
   /** The text to show. */
   readonly says: string;
   readonly heldUntilMs: number;
@@ -22,22 +22,29 @@ export interface Caption {
 const situationOf = ({ states, down, cut }: World): string =>
   JSON.stringify([[...down], [...cut], Object.values(states).map(({ role }) => role === 'leader')]);
 
+/** `notice` is the simulation's latest sentence about a single event, and may be empty. */
 export function nextCaption(last: Caption | undefined, world: World, notice: string): Caption {
   const obstacle = describeMissingMajority(world);
-  if (obstacle) return { world, news: notice, says: obstacle, heldUntilMs: 0 };
+  if (obstacle) return { world, lastNotice: notice, says: obstacle, heldUntilMs: 0 };
 
+  // The clock goes back if the reader rewinds or starts over, and then the old caption is void.
   const isFreshStart = !last || world.time < last.world.time;
-  if (isFreshStart) return { world, news: notice, says: notice, heldUntilMs: 0 };
+  if (isFreshStart) return { world, lastNotice: notice, says: notice, heldUntilMs: 0 };
 
+  // A consequence says why a change matters, such as who has won a majority. It may be empty.
   const consequence = describeConsequence(last.world, world);
   const heldUntilMs = world.time + readingMs;
+
+  // A new situation replaces even a caption that is still held.
   if (situationOf(world) !== situationOf(last.world)) {
-    return { world, news: notice, says: consequence || notice, heldUntilMs };
+    return { world, lastNotice: notice, says: consequence || notice, heldUntilMs };
   }
 
-  const unchanged = { ...last, world, news: notice };
+  const unchanged = { ...last, world, lastNotice: notice };
   if (world.time < last.heldUntilMs) return unchanged;
-  if (consequence) return { world, news: notice, says: consequence, heldUntilMs };
-  if (!notice || notice === last.news) return unchanged;
-  return { world, news: notice, says: notice, heldUntilMs: world.time };
+  if (consequence) return { world, lastNotice: notice, says: consequence, heldUntilMs };
+
+  // A routine notice is shown if it is new, but it is not held.
+  if (!notice || notice === last.lastNotice) return unchanged;
+  return { world, lastNotice: notice, says: notice, heldUntilMs: world.time };
 }

@@ -29,6 +29,7 @@ export function listChangePhrases(
       ...listLogChanges(before, after),
     );
   } else {
+    // Without an event, the neutral "has a snapshot" is all that we can say.
     const verb = event ? 'take' : 'have';
     phrases.push(...listLogChanges(before, after), ...listSnapshotChanges(before, after, verb));
   }
@@ -41,7 +42,9 @@ function listRoleChanges(before: NodeState, after: NodeState): VerbPhrase[] {
   const isNewTerm = currentTerm !== before.currentTerm;
   const phrases: VerbPhrase[] = [];
 
-  if (role !== before.role || (isNewTerm && role !== 'follower')) {
+  // A candidate that starts another election "becomes a candidate" again, in the new term.
+  const takesRole = role !== before.role || (isNewTerm && role !== 'follower');
+  if (takesRole) {
     const inTerm = currentTerm === undefined ? '' : ` in term ${currentTerm}`;
     const singular = role === 'leader' ? role : `a ${role}`;
     phrases.push(['become', `${singular}${inTerm}`, `${role}s${inTerm}`]);
@@ -98,8 +101,11 @@ function listLogChanges(before: NodeState, after: NodeState): VerbPhrase[] {
 
   const committedLog = pickLogHolding(lastCommitted, before, after);
   let committed = formatEntryRange(firstCommitted, lastCommitted, committedLog, term);
-  // Two different entries may have the same command. Then the index tells them apart.
-  if (committed === appended && firstCommitted !== from) committed = `entry ${firstCommitted}`;
+
+  // `formatVerbPhrases` takes equal names for the same entry. If an older entry merely has the same
+  // command as the appended one, it is named by its index instead.
+  const isNamesake = committed === appended && firstCommitted !== from;
+  if (isNamesake) committed = `entry ${firstCommitted}`;
 
   // Only a leader commits. A follower takes note of a commit, rightly or not.
   const wasLeader = before.role === 'leader';
@@ -109,7 +115,8 @@ function listLogChanges(before: NodeState, after: NodeState): VerbPhrase[] {
     return [...phrases, ['mark', `${committed === appended ? pronoun : committed} as committed`]];
   }
 
-  // A commit lets a leader go on with a change of the voters, so it precedes the new configuration.
+  // The commit usually comes last. But if the leader has committed older entries and appended a
+  // configuration, then the commit is what let it go on with the change, so it comes first.
   const commit: VerbPhrase = ['commit', committed];
   const commitsFirst = wasLeader && lastCommitted < from && log.entryAt(from)?.configuration;
   return commitsFirst ? [commit, ...phrases] : [...phrases, commit];
@@ -120,6 +127,7 @@ function listSnapshotChanges(before: NodeState, after: NodeState, verb: string):
   const newIndex = after.snapshot?.lastIncludedIndex ?? 0;
   if (newIndex && newIndex !== oldIndex) return [[verb, `a snapshot up to entry ${newIndex}`]];
 
+  // A node may also shorten its log without a new snapshot.
   const { lastIncludedIndex } = logOf(after);
   return lastIncludedIndex > logOf(before).lastIncludedIndex
     ? [['discard', `the log up to entry ${lastIncludedIndex}`]]
@@ -147,7 +155,10 @@ export function pickLogHolding(index: number, before: NodeState, after: NodeStat
   const log = logOf(after);
   const { lastIncludedIndex, lastIncludedTerm } = log;
   const isReplaced = index <= lastIncludedIndex;
-  return isReplaced && old.termAt(lastIncludedIndex) === lastIncludedTerm ? old : log;
+  if (!isReplaced) return log;
+
+  // The old log has the right entry only if it agrees with the snapshot's last entry (§5.3).
+  return old.termAt(lastIncludedIndex) === lastIncludedTerm ? old : log;
 }
 
 const irregularVerbs: Readonly<Record<string, string>> = { have: 'has', would: 'would' };
@@ -162,14 +173,18 @@ export function formatVerbPhrases(phrases: readonly VerbPhrase[], areSeveral = f
   for (const [verb, rest, plural] of phrases) {
     if (areSeveral && plural !== undefined) {
       clauses.push(`${verb} ${plural}`);
-    } else if (!hasPhrase('append', rest)) {
-      clauses.push(`${conjugate(verb)} ${rest}`);
-    } else if (verb === 'append') {
-      // Other phrases about the appended entries merge into this one: `replaces and commits x=1`.
-      const mainVerb = conjugate(hasPhrase('delete', rest) ? 'replace' : verb);
-      const andCommits = hasPhrase('commit', rest) ? ` and ${conjugate('commit')}` : '';
-      clauses.push(`${mainVerb}${andCommits} ${rest}`);
+      continue;
     }
+
+    // All phrases about the appended entries merge into the `append` phrase. For example, deleting,
+    // appending, and committing `x=1` becomes `replaces and commits x=1`.
+    const isAboutAppended = hasPhrase('append', rest);
+    if (isAboutAppended && verb !== 'append') continue;
+
+    const mainVerb = isAboutAppended && hasPhrase('delete', rest) ? 'replace' : verb;
+    const isAlsoCommitted = isAboutAppended && hasPhrase('commit', rest);
+    const andCommits = isAlsoCommitted ? ` and ${conjugate('commit')}` : '';
+    clauses.push(`${conjugate(mainVerb)}${andCommits} ${rest}`);
   }
 
   // Without a comma, `appends and commits x=1 and answers` would be hard to read.
@@ -192,9 +207,8 @@ export function formatEntryRange(
     return `the ${single.configuration.length > 1 ? 'joint' : 'new'} configuration`;
   }
   if (single?.command === noOp) {
-    return (currentTerm ?? single.term) === single.term
-      ? 'the no-op'
-      : `the no-op of term ${single.term}`;
+    const isFromOtherTerm = (currentTerm ?? single.term) !== single.term;
+    return isFromOtherTerm ? `the no-op of term ${single.term}` : 'the no-op';
   }
   if (single?.command) return single.command;
   if (last > first + 1) return `entries ${first} to ${last}`;

@@ -21,7 +21,10 @@ const idsOf = (states: readonly NodeState[]): NodeId[] => states.map(({ id }) =>
 const describeNodes = (nodes: readonly NodeId[], one: string, several: string): string =>
   nodes.length === 0 ? '' : `${list(nodes)} ${nodes.length === 1 ? one : several}.`;
 
-/** Leaves out other nodes' terms, because a node that is cut off may keep raising its term. */
+/**
+ * Names the leaders of the newest term, and then any of older terms. The terms of other nodes are
+ * left out: a node that is cut off keeps raising its term, so the summary would never hold.
+ */
 function describeLeaders(newest: readonly NodeState[], outdated: readonly NodeState[]): string[] {
   const [first] = newest;
   if (!first) return ['Nobody leads.'];
@@ -75,6 +78,7 @@ function describeFollowers(running: readonly NodeState[], leader: NodeState): st
 function describeChosenValues(running: readonly NodeState[]): string[] {
   const chosenBy = (state: NodeState) => fieldOf(state, 'chosen');
   const values = new Set(running.map(chosenBy).filter((value) => typeof value === 'string'));
+  // A Paxos node without a chosen value has `null`. A Raft node lacks the field, and is left out.
   const whoHas = (value: unknown) => idsOf(running.filter((state) => chosenBy(state) === value));
   return [
     ...[...values].map((value) =>
@@ -91,7 +95,7 @@ function describeNetwork(world: World): string[] {
     return [world.cut.size > 1 ? 'Some links are cut.' : 'A link is cut.'];
   }
 
-  // The largest side needs no sentence of its own.
+  // The network is split. Every side gets a sentence but the last, which is the largest.
   const others = sides.length === 2 ? list(sides[1] ?? []) : 'the others';
   return sides
     .slice(0, -1)
@@ -108,13 +112,11 @@ export function describeClusterStatus(world: World): string {
   const isOutdated = ({ currentTerm = 0 }: NodeState) =>
     leaders.some((each) => (each.currentTerm ?? 0) > currentTerm);
   const newest = leaders.filter((each) => !isOutdated(each));
-  const [leader, rival] = newest;
+  const soleLeader = newest.length === 1 ? newest[0] : undefined;
   const down = world.nodes.filter((id) => world.down.has(id));
   return [
     ...describeLeaders(newest, leaders.filter(isOutdated)),
-    ...(leader && !rival
-      ? describeFollowers(running, leader)
-      : [describeWhetherLogsMatch(running)]),
+    ...(soleLeader ? describeFollowers(running, soleLeader) : [describeWhetherLogsMatch(running)]),
     ...describeChosenValues(running),
     describeNodes(down, 'is down', 'are down'),
     ...describeNetwork(world),

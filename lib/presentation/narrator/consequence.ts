@@ -1,6 +1,7 @@
 // Explains why a change in a cluster matters: who has a majority, and what that decides. For
 // example: "B wins with 2 of 3 votes, a majority." The nodes may lack some of Raft's rules, so each
 // sentence is counted from the world (the cluster's state), and none predicts the future.
+// `Shows` holds the switches with which a run's author hides topics.
 // Each `describe…` function returns an empty string if it has nothing to report.
 
 import { groupsOf, isMajority } from '../../checks/quorums.ts';
@@ -41,7 +42,7 @@ function formatCount(state: NodeState, nodes: ReadonlySet<NodeId>): string {
     .join(' and ');
 }
 
-/** The noun for those who count. In a cluster without membership changes, every node votes. */
+/** The noun in "2 of 3 nodes". With a configuration, some nodes may not vote, so it is "voters". */
 const membersOf = ({ configuration }: NodeState): string => (configuration ? 'voters' : 'nodes');
 
 function describeStoppedCluster(world: World): string {
@@ -69,6 +70,7 @@ function describeVoterShortage(world: World): string {
     return 'No node can reach a majority of the voters.';
   }
 
+  // If some node reaches every running voter, then crashes alone are to blame, not the network.
   const runningVoters = running.filter(({ id }) => voters.includes(id));
   if (maxReachable >= runningVoters.length) {
     const verb = maxReachable === 1 ? 'is' : 'are';
@@ -144,6 +146,7 @@ function describeElection(change: NodeChange): string {
 
   const opening = isMentioned ? 'It has' : `${after.id} wins with`;
   if (isOnlyVoter(deciding)) return `${opening} its own vote, and there is no other voter.`;
+  // The only voter is another node, so the winner is outside its own configuration.
   if (groupsOf(deciding).flat().length === 1) return `${opening} the vote of the only voter.`;
   return `${opening} ${formatCount(deciding, voters)} votes, a majority.`;
 }
@@ -210,14 +213,19 @@ function describeCommitWithoutMajority(
   { before, after, isMentioned }: NodeChange,
   { index, entryName, holders }: Commit,
 ): string {
-  const counting = index <= logOf(before).lastIndex ? before : after;
+  // The voters may have changed in this step. The old ones count if the entry is older than that.
+  const wasInLog = index <= logOf(before).lastIndex;
+  const counting = wasInLog ? before : after;
   const count = `${formatCount(counting, holders)} ${membersOf(after)}`;
   return isMentioned
     ? `But ${entryName} is on only ${count}, which is no majority.`
     : `${after.id} counts ${entryName} as committed, although it is on only ${count}.`;
 }
 
-/** The picture counts the copies that the leader knows of, so prefer that count in the text. */
+/**
+ * An entry may have more copies than the leader knows of. The picture shows the leader's count, so
+ * the text does too, if that count is a majority among the voters of the `deciding` state.
+ */
 function describeCopies(
   { index, entryName, holders }: Commit,
   leader: NodeState,
@@ -237,6 +245,7 @@ function describeWithheldCommit({ before, after }: NodeChange, shows?: Shows): s
   const { id, role, currentTerm = 0, commitIndex = 0 } = after;
   if (role !== 'leader') return '';
 
+  // Find the highest index that a majority has, as far as the leader knows.
   const hasMajority = (index: number, { matchIndex = {} }: NodeState) => {
     const others = Object.keys(matchIndex).filter((node) => (matchIndex[node] ?? 0) >= index);
     return isMajority(groupsOf(after), new Set([id, ...others]));
@@ -260,7 +269,11 @@ function describeWithheldCommit({ before, after }: NodeChange, shows?: Shows): s
 export function describeTooFewCopies(before: NodeState, after: NodeState, shows?: Shows): string {
   const index = findPendingIndex(after);
   if (after.role !== 'leader' || before.role !== 'leader' || index === undefined) return '';
+
+  // Any other change, such as a commit, is more worth telling.
   if (listChangePhrases(before, after).length > 0) return '';
+
+  // A run that hides majorities must not draw attention to the copies of an earlier term's entry.
   if (shows?.majorities === false && logOf(after).termAt(index) !== after.currentTerm) return '';
 
   const holders = findKnownHolders(after, index);
@@ -278,6 +291,7 @@ function describeReplacedEntries(
   { before, after, isMentioned }: NodeChange,
   worldBefore: World,
 ): string {
+  // `from` is the first index at which the old and the new log differ.
   const { old, log, from } = diffNodeLogs(before, after);
   const lost = old.entryAt(from);
   const replacement = log.entryAt(from);

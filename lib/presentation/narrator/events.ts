@@ -31,6 +31,7 @@ export function findNotableEvent(previous: Moment, moment: Moment): NotableEvent
   const { lastStep, before, world, contradiction } = moment;
   if (!lastStep) return undefined;
 
+  // A contradiction is a visibly broken guarantee. Later moments keep it, so only a new one counts.
   const isCurrent = contradiction && !contradiction.isOutdated;
   if (isCurrent && contradiction.title !== previous.contradiction?.title) {
     return { kind: 'violation', title: contradiction.title };
@@ -73,6 +74,7 @@ function findStateEvent(
     return { kind: 'election', title: `${node} ${title}` };
   }
 
+  // `from` is the first index at which the new log differs from the `old` one.
   const { old, from } = diffNodeLogs(before, after);
   if (from <= old.lastIndex) {
     const deleted = formatEntryRange(from, old.lastIndex, old);
@@ -95,13 +97,20 @@ function describeCommit(before: NodeState, after: NodeState): string | undefined
   for (const [offset, { command }] of entries.entries()) {
     if (command !== noOp) names.push(formatEntryRange(first + offset, first + offset, log));
   }
-  // Nothing is left to report if the entries are no-ops, or lie beyond the end of the log.
-  if (names.length === 0 && (entries.length > 0 || last > log.lastIndex)) return undefined;
 
-  // One or two distinct commands are named. Anything else is given as a range of indexes.
+  // Entries may be missing for two reasons. If a snapshot has replaced them, they are reported by
+  // their indexes. If a faulty node has committed beyond its log, there is nothing to report.
+  const areAllNoOps = entries.length > 0 && names.length === 0;
+  const areBeyondLog = entries.length === 0 && last > log.lastIndex;
+  if (areAllNoOps || areBeyondLog) return undefined;
+
+  // One or two distinct commands are named, and anything else is given as a range of indexes. Names
+  // would understate the commit if its start is in a snapshot, or if it ends in an unnamed no-op.
   const isShortList = names.length === 1 || (names.length === 2 && names[0] !== names[1]);
-  const coversRange = first > log.lastIncludedIndex && entries.at(-1)?.command !== noOp;
-  const committed = isShortList && coversRange ? list(names) : formatEntryRange(first, last, log);
+  const startsInLog = first > log.lastIncludedIndex;
+  const endsInNoOp = entries.at(-1)?.command === noOp;
+  const canName = isShortList && startsInLog && !endsInNoOp;
+  const committed = canName ? list(names) : formatEntryRange(first, last, log);
   return `${after.id} commits ${committed}`;
 }
 
@@ -149,10 +158,13 @@ function mergeTitles(
   if (kind !== first.kind || node !== (first.moment.lastStep?.node ?? '')) return undefined;
 
   const isNext = moment.step === first.moment.step + 1;
+
+  // A restart with a lost or edited disk keeps its own title, which says so.
   if (act?.type === 'restart' && !act.disk && isNext) return `${node} crashes and restarts`;
   // A partition or a heal supersedes the change before it, but a cut adds to that change.
   if (kind === 'network' && act?.type !== 'cut' && isNext) return title;
 
+  // A leader's successive commits merge into one, even with other steps between them.
   const before = since.states[node];
   const after = moment.world.states[node];
   return kind === 'commit' && before && after ? describeCommit(before, after) : undefined;

@@ -65,7 +65,8 @@ export function formatShortLabel(message: Message): string {
     InstallSnapshotReply: formatSnapshotReplyLabel(message),
     TimeoutNow: 'take over',
     Prepare: 'promise?',
-    // A refusal is the same message with a rival's term, so the words must be true of both.
+    // A PrepareReply has no yes or no. It names the term that its sender has promised, which in a
+    // refusal is a rival's term. So one label serves for both.
     PrepareReply: isEntry(accepted)
       ? `promised ${term}, has ${accepted.command}`
       : `promised term ${term}`,

@@ -40,8 +40,11 @@ export function narrateStep({
   const oldState = before.states[node];
   const newState = world.states[node];
   const hasStates = oldState && newState;
-  const tooFewCopies =
-    act.type === 'deliver' && hasStates ? describeTooFewCopies(oldState, newState, shows) : '';
+  const canCountCopies = act.type === 'deliver' && hasStates;
+
+  // A sentence such as "A knows that x=1 is on 2 of 5 nodes" replaces the usual result. This and
+  // the other `describe…` functions return an empty string if they have nothing to say.
+  const tooFewCopies = canCountCopies ? describeTooFewCopies(oldState, newState, shows) : '';
   const remarks = [
     describeConsequence(before, world, node, shows),
     describeDiskFault(lastStep),
@@ -49,6 +52,7 @@ export function narrateStep({
   const result = tooFewCopies || describeStepOutcome(lastStep, oldState, newState);
   const outcome = [result, ...remarks].filter(Boolean).join(' ');
 
+  // The node has acted if it has changed, granted, answered, or refused something.
   const hasActed =
     hasStates &&
     (listStepPhrases(lastStep, oldState, newState).length > 0 ||

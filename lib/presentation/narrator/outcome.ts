@@ -34,8 +34,10 @@ export function listStepPhrases(
   if (act.type === 'restart') return listRestartPhrases(before, after, act.disk);
 
   // A node that crashes within the step is left as a follower, whatever it was about to become.
+  // That is no decision of the node, so it is not told.
+  const isDemotedByCrash = after.role === 'follower' && crashesMidStep(step);
   const phrases = listChangePhrases(before, after, event).filter(
-    ([verb]) => verb !== 'become' || after.role !== 'follower' || !crashesMidStep(step),
+    ([verb]) => !(verb === 'become' && isDemotedByCrash),
   );
 
   if (event?.type === 'InstallSnapshot' && hasStoredChunk(before, after)) {
@@ -50,7 +52,8 @@ export function listStepPhrases(
     phrases.push(['wait', 'for a quorum to confirm that it still leads']);
   }
 
-  // A refused request gets a sentence of its own, so the plain answer "no" is left out.
+  // A refused request gets a sentence of its own, so a plain "no" is left out. That is an answer in
+  // which the node names itself as the leader, instead of sending the client elsewhere.
   const isRefused = event && !isMessage(event) && findStepRefusal(step, after);
   const answers = effects.filter(
     (each): each is ClientAnswer =>
@@ -80,6 +83,7 @@ function passesQuorumCheck({ act }: StepSummary, before: NodeState, after: NodeS
   return isMajority(groupsOf(before), new Set([before.id, ...heardFrom.map(String)]));
 }
 
+/** `disk` is set if the node restarts on an empty disk (`lost`), or an edited one (`forced`). */
 function listRestartPhrases(
   before: NodeState,
   after: NodeState,
@@ -107,7 +111,8 @@ export function listAnswerPhrases(
 ): VerbPhrase[] {
   const quotesByClient = new Map<string, string[]>();
   for (const answer of answers) {
-    // Nobody asks for a joint configuration (`voters A B and B C`), and it ends no change.
+    // A joint configuration (`voters A B and B C`) is only the first half of a change of the
+    // voters, so its commit is no answer to the administrator yet.
     if (/^voters .* and /.test(answer.command)) continue;
 
     const defaultClient = isAdminCommand(answer.command) ? 'the administrator' : 'the client';
@@ -127,6 +132,8 @@ function formatAnswer(
   sender: NodeId,
 ): string {
   if (applied) return isAdminCommand(command) ? 'done' : describeCommandResult(command, result);
+
+  // A refusal names the leader. If that is the sender itself, there is nobody else to ask.
   return leaderId === sender ? 'no' : `ask ${leaderId ?? 'another node'}`;
 }
 
@@ -154,7 +161,9 @@ export function describeStepOutcome(
   if (refusal) {
     const reason = refusal.why ? `: ${refusal.why}` : '';
     const refused = `${formatVerbPhrases([refusal.phrase])}${reason}.`;
+
     // A message may change a node's term before the node refuses it, so that refusal comes last.
+    // The refusal of a request comes first, before the answer that it leads to.
     if (step.act.type === 'deliver') predicates.push(refused);
     else predicates.unshift(refused);
   }
@@ -185,6 +194,7 @@ export function describeAcknowledgment(step: StepSummary, after: NodeState): str
   const reply = step.effects
     ?.flatMap((each) => (each.type === 'send' ? [each.message] : []))
     .find((message) => message.type === 'AppendEntriesReply' && !isNo(message));
+  // Without such a reply, or without the field, this is NaN, which fails the test below.
   const upTo = Number(fieldOf(reply, 'lastIndex'));
   return upTo > 0 && !hasAllSentEntries(step, after)
     ? `${after.id} replies that its log matches up to entry ${upTo}.`
@@ -194,6 +204,8 @@ export function describeAcknowledgment(step: StepSummary, after: NodeState): str
 /** True for a message with entries, all of which are in the node's log. */
 export function hasAllSentEntries({ event }: StepSummary, state: NodeState): boolean {
   const entries = event && isMessage(event) ? listSentEntries(event) : [];
+
+  // This is NaN for a message without a prevLogIndex, which `first > 0` rules out.
   const first = Number(fieldOf(event, 'prevLogIndex')) + 1;
   return (
     entries.length > 0 &&

@@ -78,14 +78,18 @@ export function findStepRefusal(step: StepSummary, me: NodeState): NarratedRefus
   if (!event) return undefined;
   const field = (name: string) => String(Reflect.get(event, name));
 
+  // A node that disregards a candidate sends no reply, so only the rule's name reveals it.
   const disregard = fired.find(({ rule }) => rule === 'disregard-candidate');
   if (disregard) {
     const why = leaderContactReason(me, field);
     return { phrase: ['ignore', field('from')], why, decider: disregard };
   }
 
-  const decider = fired.find(({ rule, refused }) => refusalReasons[refused ?? rule] !== undefined);
-  const reason = decider && refusalReasons[decider.refused ?? decider.rule];
+  const decider = fired.find((outcome) => findReason(outcome) !== undefined);
+  const reason = decider && findReason(decider);
+
+  // A rejected message is told even without a reason. A client's request needs one, because the
+  // narration quotes the answer to the client anyway.
   const isRefusal = isMessage(event)
     ? rejectsMessage(step)
     : reason !== undefined && turnsClientAway(step);
@@ -93,6 +97,14 @@ export function findStepRefusal(step: StepSummary, me: NodeState): NarratedRefus
   return { phrase: buildRefusalPhrase(event), why: reason?.(me, field) ?? '', decider };
 }
 
+/**
+ * A step's `fired` also lists rules that were stopped by a condition, which `refused` then names.
+ * Such a rule is looked up by that condition, and a rule that did fire by its own name.
+ */
+const findReason = ({ rule, refused }: RuleOutcome): Reason | undefined =>
+  refusalReasons[refused ?? rule];
+
+/** Some rejections have no field that says no, but only a newer term. Their rule reveals them. */
 const rejectsMessage = ({ effects = [], fired = [] }: StepSummary): boolean =>
   effects.some((each) => each.type === 'send' && isNo(each.message)) ||
   fired.some(({ rule }) => rule.startsWith('refuse-stale'));

@@ -21,6 +21,8 @@ export function describeSetupSteps(
 
   const events = describeEvents(first, moments.slice(0, last + 1));
   const changes = [...describeStateChanges(setupMoments), ...describeCopyCounts(setupMoments)];
+
+  // A prologue is a stretch that the author has marked as setup. Its first note describes it all.
   const authorNote = firstStep?.prologue && firstStep.note ? [firstStep.note] : [];
   const outcomes = setupMoments
     .map(narrateStep)
@@ -33,12 +35,15 @@ export function describeSetupSteps(
   return summaries.find(({ length }) => length > 0)?.join(' ') ?? '';
 }
 
-/** Describes the notable events from `firstStep` on. If there are any, requests are added. */
+/**
+ * Describes the notable events (such as elections, faults, and commits) from `firstStep` on, mixed
+ * with the clients' requests. Requests alone make no summary, so without events, this is empty.
+ */
 function describeEvents(firstStep: number, moments: readonly Moment[]): string[] {
   const events = listNotableEventsAfter(firstStep - 1, moments);
   if (events.length === 0) return [];
 
-  // A commit stands for the requests before it.
+  // A commit implies the requests before it, so only later requests are mentioned.
   const lastCommitStep = events.findLast(({ kind }) => kind === 'commit')?.moment.step ?? 0;
   const sentences: string[] = [];
   for (const moment of moments.slice(firstStep)) {
@@ -51,7 +56,7 @@ function describeEvents(firstStep: number, moments: readonly Moment[]): string[]
   return sentences;
 }
 
-/** A leader that only counts copies keeps its role and log, but the count is the steps' point. */
+/** Describes each leader that has learned of more copies of an entry, but still has too few. */
 function describeCopyCounts(moments: readonly Moment[]): string[] {
   const first = moments[0];
   const last = moments.at(-1);

@@ -19,15 +19,17 @@ import { notableEventKinds, listNotableEventsAfter } from './events.ts';
 import { describeDiskFault, narrateStep } from './narrator.ts';
 import { listStepPhrases } from './outcome.ts';
 
-/**
- * Events get turning points until there are this many. A change of the network only leads up to
- * something, so it gets a point only in a run with few others.
- */
-const maxPoints = { all: 5, withNetwork: 2 };
+/** Events get turning points until there are this many. */
+const maxPoints = 5;
+/** A change of the network only leads up to something, so it has a lower limit. */
+const maxPointsWithNetwork = 2;
 /** A run with up to this many faults is about them, so each gets an extra point. */
 const maxPlannedFaults = 10;
 /** The most sentences that a caption spends on earlier steps. More would not be read. */
 const maxLeadUpSentences = 6;
+
+/** Less than any step, including step 0, which stands for the initial state. */
+const beforeFirstStep = -1;
 
 /** The title of the turning point at the last step, if nothing notable happens there. */
 export const runEndTitle = 'The run ends';
@@ -35,15 +37,18 @@ export const runEndTitle = 'The run ends';
 /** Returns the turning points in the order of their steps. The first sets up the story. */
 export function listTurningPoints(trace: Trace, moments: readonly Moment[]): TurningPoint[] {
   const { turningPoints = [] } = trace.header;
+
+  // Drop the author's points that are out of order, or beyond the end of the run.
   const authored = turningPoints.filter(({ step }, position) => {
-    const previousStep = turningPoints[position - 1]?.step ?? -1;
+    const previousStep = turningPoints[position - 1]?.step ?? beforeFirstStep;
     return step > previousStep && step < moments.length;
   });
   if (!isFromApi(trace)) {
     return authored.length > 0 ? authored : deriveTurningPoints(trace, moments);
   }
 
-  // The turning points of our own scripts repeat their notes. Those of a user's script may not.
+  // In our own scripts, the turning points cover all that the notes say. In a user's script they
+  // may not, so the notes are added to the captions.
   const numbered = { ...trace, steps: withNumberedNotes(trace.steps) };
   return authored.length > 0
     ? withNotes(authored, numbered)
@@ -60,7 +65,8 @@ function withNumberedNotes(steps: readonly TraceStep[]): TraceStep[] {
 
   return steps.map((step) => {
     if (!step.note) return step;
-    const label = (counts.get(step.note) ?? 0) > maxLeadUpSentences ? '' : `Step ${step.step}: `;
+    const isRepeatedOften = (counts.get(step.note) ?? 0) > maxLeadUpSentences;
+    const label = isRepeatedOften ? '' : `Step ${step.step}: `;
     // Add a period after a final letter or digit.
     return { ...step, note: label + step.note.replace(/[\p{L}\d]$/u, '$&.') };
   });
@@ -78,6 +84,7 @@ function withNotes(points: readonly TurningPoint[], { steps }: Trace): TurningPo
     const notes = stepsSince.flatMap(({ note }) => note ?? []);
     const sentences = [...new Set([...notes, point.says])];
 
+    // Without notes, the final point has only its own empty caption.
     const isEmptyEnd = point === end && sentences.length === 1;
     if (!isEmptyEnd) result.push({ ...point, says: sentences.join(' ').trim() });
   }
@@ -103,9 +110,14 @@ export function deriveTurningPoints(
 ): TurningPoint[] {
   const { steps, header } = trace;
   const moments = markViolation(unmarkedMoments, header.violation);
-  const findings = listFindingPoints(trace, moments).filter(({ step }) => step > (from ?? -1));
+  const findings = listFindingPoints(trace, moments).filter(
+    ({ step }) => step > (from ?? beforeFirstStep),
+  );
   const findingSteps = findings.map(({ step }) => step);
-  const start = from ?? findOpeningStep(steps, Math.min(steps.length, ...findingSteps) - 1);
+
+  // The story must open before its first finding, and before its last step.
+  const latestOpening = Math.min(steps.length, ...findingSteps) - 1;
+  const start = from ?? findOpeningStep(steps, latestOpening);
 
   const events = listNotableEventsAfter(start, moments, findingSteps);
   const plannedFaults = selectPlannedFaults(trace, events);
@@ -116,11 +128,14 @@ export function deriveTurningPoints(
     const previousStep = chosen[position - 1]?.moment.step ?? start;
     return isExplainedByNote(event, steps, previousStep) ? { ...point, says: '' } : point;
   });
+
+  // A finding at step 0 gets no point of its own. It becomes the opening's caption, below.
   const points = [...findings, ...eventPoints]
     .filter(({ step }) => step > 0)
     .sort((one, other) => one.step - other.step);
 
-  // The remaining steps get a closing point, unless they are mere routine after planned faults.
+  // Any remaining steps get a closing point. But a run that is about its faults ends with those,
+  // unless something follows that has a note or is more than routine.
   const remaining = moments.slice((points.at(-1)?.step ?? start) + 1, steps.length + 1);
   const isNoteworthy = (moment: Moment) =>
     plannedFaults.length === 0 || hasNote(moment.step) || !isUneventful(moment);
@@ -219,15 +234,19 @@ function findOpeningStep(steps: readonly TraceStep[], latest: number): number {
   const isFault = ({ act }: TraceStep) => ['partition', 'cut', 'crash'].includes(act.type);
   const isPrologue = ({ prologue }: TraceStep) => prologue;
 
-  let start = 0;
-  for (const isSkipped of [isFault, isPrologue, isFault]) {
-    while (start < latest) {
-      const next = steps[start];
+  const skipWhile = (isSkipped: (step: TraceStep) => boolean | undefined, from: number) => {
+    let position = from;
+    while (position < latest) {
+      const next = steps[position];
       if (!next || !isSkipped(next)) break;
-      start++;
+      position++;
     }
-  }
-  return start;
+    return position;
+  };
+
+  const afterFirstFaults = skipWhile(isFault, 0);
+  const afterPrologue = skipWhile(isPrologue, afterFirstFaults);
+  return skipWhile(isFault, afterPrologue);
 }
 
 /** Lists the violation and the other findings of a test, merged into one point for each step. */
@@ -254,7 +273,8 @@ function buildViolationPoint(violation: Violation, moments: readonly Moment[]): 
   const previous = moments[step - 1]?.contradiction;
   const current = moments[step]?.contradiction;
 
-  // A contradiction that appears in the picture at this step is plainer than the check's facts.
+  // A contradiction is a broken guarantee that a picture shows, such as two leaders in one term.
+  // If one appears at this step, its sentence is plainer than the check's facts.
   const isNew = current && !current.isOutdated && current.title !== previous?.title;
   const visibleFacts = isNew ? current.says : '';
   return {
@@ -276,7 +296,7 @@ function chooseEvents(
 
   const chosen = new Set<NotableEventAtMoment>();
   for (const event of byPriority) {
-    const limit = event.kind === 'network' ? maxPoints.withNetwork : maxPoints.all;
+    const limit = event.kind === 'network' ? maxPointsWithNetwork : maxPoints;
     if (findingCount + chosen.size >= limit) break;
     // An event with nothing to add to its title only leads up to the next one.
     if (hasNote(event.moment.step) || explainEvent(event) !== '') chosen.add(event);
@@ -308,7 +328,8 @@ function explainEvent({ kind, moment }: NotableEventAtMoment): string {
 
   const phrases = oldState && newState ? listStepPhrases(lastStep, oldState, newState) : [];
   if (kind === 'fault') {
-    // A restart is worth describing only if the node led, or "has lost" or "has forgotten" data.
+    // This is a restart, which is worth describing only if the node led or has lost data. The
+    // phrases for a loss are "has lost…" and "has forgotten…", so their verb reveals it.
     const hasLostData = phrases.some(([verb]) => verb === 'have');
     return wasLeader || hasLostData ? narrateStep(moment).outcome : consequence;
   }
@@ -342,6 +363,8 @@ function describeLeadUp(
   const eventByStep = new Map(events.map((event) => [event.moment.step, event]));
   const sentences = listLeadUpSentences(steps, eventByStep);
   const notes = steps.flatMap(notesOn);
+
+  // Notes are never left out, so if the sentences are all notes, counting would save nothing.
   if (sentences.length <= Math.max(maxLeadUpSentences, notes.length)) {
     return [...new Set(sentences)].join(' ');
   }

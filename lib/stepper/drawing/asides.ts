@@ -22,7 +22,8 @@ export function drawTimerBar({ id, role }: NodeState, { features, moment }: Scen
   const dueMs = world.due[id]?.election;
   if (!features.timers || dueMs === undefined) return '';
   if (role === 'leader' || world.down.has(id)) return '';
-  // Only a reader's moves can take the clock past a timer.
+
+  // A reader's moves can advance the clock past a timer without letting it fire.
   if (dueMs < world.time) return applyStyle('quiet', 'timeout held');
 
   const leftMs = Math.round(dueMs - world.time);
@@ -42,6 +43,7 @@ export function listNotesBesideNode(
   const isUp = !moment.world.down.has(state.id);
   const notes = isUp ? listProgressNotes(state, scene, row !== undefined) : [];
 
+  // `arriving` is a snapshot of which only some chunks have come.
   if (row?.arriving) notes.push('has part of a snapshot');
   if (features.nextIndex && row?.nextIndex) {
     const leader = findNewestLeader(moment.world.states, moment.world.down);
@@ -54,7 +56,7 @@ export function listNotesBesideNode(
   return [...notes, store, disk].filter((note) => note !== undefined);
 }
 
-/** Notes a commit in the last step, and a snapshot that is new since the scene's earlier world. */
+/** Notes a commit and a new snapshot. */
 function listProgressNotes(state: NodeState, scene: Scene, hasLog: boolean): string[] {
   const { id, commitIndex = 0 } = state;
   const { before } = scene.moment;
@@ -63,6 +65,7 @@ function listProgressNotes(state: NodeState, scene: Scene, hasLog: boolean): str
     notes.push(applyStyle('good', `commits up to ${commitIndex}`));
   }
 
+  // A drawing may cover several steps. Then `since` is the cluster before the first of them.
   const since = scene.since ?? before;
   const oldSnapshotIndex = since.states[id]?.snapshot?.lastIncludedIndex ?? 0;
   if ((state.snapshot?.lastIncludedIndex ?? 0) > oldSnapshotIndex) notes.push('new snapshot');
@@ -98,10 +101,16 @@ export function drawIncomingMessages(
   };
 
   for (const { shown, deliveryStatus, label, longLabel } of messageGroups) {
-    if (shown.to !== id || deliveryStatus === 'lost' || deliveryStatus === 'ignored') continue;
+    // A group stands for similar messages, of which `shown` is the one to draw.
+    if (shown.to !== id) continue;
+
+    // An ignored message has arrived already, and the lost messages are added below.
+    if (deliveryStatus === 'lost' || deliveryStatus === 'ignored') continue;
+
+    // A picture leaves a routine message unlabeled. Text needs a label, so it gets a quiet one.
+    const isRoutine = !label;
     const drawn = `◁╌ ${longLabel || label || formatShortLabel(shown)}`;
-    // A message without a label is routine.
-    add(label ? drawn : applyStyle('quiet', drawn), shown.from);
+    add(isRoutine ? applyStyle('quiet', drawn) : drawn, shown.from);
   }
   for (const each of moment.lost) {
     if (each.to === id) add(applyStyle('bad', `✗╌ lost: ${formatShortLabel(each)}`), each.from);

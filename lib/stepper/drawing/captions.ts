@@ -57,10 +57,11 @@ function drawCutLinks(world: World): string[] {
 
 /** Lists the groups of voters, or the data centers, with their nodes. */
 function drawGroups(scene: Scene): string[] {
-  // If the sides of a split have different voters, the line between the sides names them already.
+  // A picture draws an outline around each group. An outline has `voters` if it is a side of a
+  // split with its own configuration, and then the line between the sides names the voters already.
   if (computeNodeGrouping(scene).outlines.some(({ voters }) => voters)) return [];
 
-  // During a split, the grouping has the sides instead of these groups, so hide the split from it.
+  // During a split, the outlines are the sides. To get the groups, pretend that no link is cut.
   const { moment } = scene;
   const world = { ...moment.world, cut: new Set<string>() };
   const { outlines } = computeNodeGrouping({ ...scene, moment: { ...moment, world } });
@@ -75,6 +76,7 @@ function drawGroups(scene: Scene): string[] {
 /** Draws a count for each group of voters, with `●A` for a counted voter and `○B` for the rest. */
 function drawTally(tally: Tally, scene: Scene): string[] {
   return buildTallyCounts(tally, scene).map(({ title, age, voters, verdict, isEnough }) => {
+    // Only the groups of a joint configuration have an age (old or new).
     const heading = age ? `${tally.state.id} counts ${title}` : title;
     const dots = voters
       .toSorted()
@@ -93,6 +95,8 @@ function drawClients(scene: Scene, width: number): string[] {
   return exchanges.map((exchange) => {
     const { client = 'client', node, askedAt } = exchange;
     const request = fitToWidth(formatClientRequest(exchange), Math.floor(width / 2));
+
+    // A broken guarantee lists the wrong answers by the step in which each was asked for.
     const isWrong = scene.moment.contradiction?.answers?.includes(askedAt);
     const answer = isWrong
       ? applyStyle('bad', `${formatClientAnswer(exchange)} !`)

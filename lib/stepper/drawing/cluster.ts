@@ -1,7 +1,8 @@
 // Draws a cluster after one step as text for the terminal. Each node gets a row with its role,
 // term, timer, and log, followed by "asides": short notes and incoming messages. An arrow in the
 // left margin leads from the sender of the step's message to its receiver.
-// lib/presentation decides what to show, and passes that in as a `Scene`.
+// lib/presentation decides what to show, and passes that in as a `Scene`: the cluster after the
+// step (`moment`), the topics to show (`features`), and maybe an earlier cluster (`since`).
 
 import type { NodeState } from '../../node/contract.ts';
 import { isMessage } from '../../node/contract.ts';
@@ -47,12 +48,13 @@ interface DrawnRow {
 
 const arrowWidth = 4;
 
-/** The logs leave this share of a line to the asides, if the line has `minWidthForShare`. */
+/** The share of a line that is reserved for asides. A narrow line reserves nothing. */
 const asideShare = 0.25;
 const minWidthForShare = 60;
 
 /** Asides that would get fewer columns than this go below their node. */
 const minAsideWidth = 16;
+const indentBelowNode = 3;
 
 /** Changes are marked relative to the previous step, or to `sinceStep` if the scene has one. */
 export function drawClusterAsText(
@@ -75,7 +77,7 @@ export function drawClusterAsText(
   const logs = logRows.length > 0 ? drawLogsAsText(scene, logRows, tallies, logsWidth) : undefined;
   const heading = `${statusHeading}${logs?.indexes ?? ''} `;
   const asidesFitBeside = width - displayWidthOf(heading) >= minAsideWidth;
-  const asideIndent = asidesFitBeside ? displayWidthOf(heading) : 3;
+  const asideIndent = asidesFitBeside ? displayWidthOf(heading) : indentBelowNode;
 
   const drawNode = (state: NodeState): DrawnRow[] => {
     const { id } = state;
@@ -88,6 +90,8 @@ export function drawClusterAsText(
       ...listNotesBesideNode(state, logRow, scene, tallies),
       ...drawIncomingMessages(id, messageGroups, scene),
     ];
+
+    // Asides that don't fit beside the node start after its lines, so they begin with blank ones.
     const skippedLines = asidesFitBeside ? [] : nodeLines.map(() => '');
     const asideLines = [...skippedLines, ...packIntoLines(asides, width - asideIndent)];
 
@@ -133,6 +137,7 @@ function drawSides(
   width: number,
   drawNode: (state: NodeState) => DrawnRow[],
 ): DrawnRow[] {
+  // In a split, `zones` has the nodes of each side, and `outlines` the sides' labels, in one order.
   const { zones, outlines, isSplit } = computeNodeGrouping(scene);
   const sides = isSplit ? zones : [scene.moment.world.nodes];
   const formatSideLabel = (position: number, arrow: string) => {
@@ -200,6 +205,9 @@ export function formatNodeAndRole(state: NodeState, scene: Scene): string {
 function withArrow(rows: readonly DrawnRow[], scene: Scene): string[] {
   const findRow = (id?: string) => rows.findIndex(({ node }) => id !== undefined && node === id);
   const { node, event } = scene.moment.lastStep ?? {};
+
+  // If no node acts, both ends are -1, and no row gets an arrow. Without a sender, the arrow starts
+  // and ends in the same row.
   const toRow = findRow(node);
   const senderRow = event && isMessage(event) ? findRow(event.from) : -1;
   const fromRow = senderRow < 0 ? toRow : senderRow;

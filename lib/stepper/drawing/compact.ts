@@ -29,6 +29,7 @@ const logsShare = 0.58;
 
 /** What the parts of the drawing are made from. A moment is the cluster's state after a step. */
 interface EndOfRun {
+  /** The last moment, with the topics (`features`) that the run's drawings show. */
   readonly scene: Scene;
   readonly states: readonly NodeState[];
   readonly tallies: readonly Tally[];
@@ -54,7 +55,8 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
     appendWhatFits(rowStarts[position] ?? '', listNotes(state, end), width).trimEnd(),
   );
 
-  // Nobody can guess a symbol, so the symbols come first in the legend.
+  // The legend explains the symbols, and also how to read an entry. Nobody can guess a symbol, so
+  // those come first, in case the line has no room for everything.
   const nodeLegend = listNodeLegend(end);
   const legend = [...nodeLegend, ...(logs?.legend ?? [])];
   const symbols = [...nodeLegend, ...(logs?.symbols ?? [])];
@@ -62,10 +64,12 @@ export function drawEndOfRun(recorded: Trace, stepAtFault: number, width: number
 
   // An extra line takes the symbols that did not fit, and the disk of the node at fault if its own
   // row is full.
-  const diskBelow = states.flatMap(({ id }, position) => {
-    const disk = id === atFault.lastStep?.node && formatDiskContents(id, scene, logs !== undefined);
-    return disk && !lines[position]?.includes(disk) ? `${id}’s ${disk}` : [];
-  });
+  const diskBelow: string[] = [];
+  for (const [position, { id }] of states.entries()) {
+    if (id !== atFault.lastStep?.node) continue;
+    const disk = formatDiskContents(id, scene, logs !== undefined);
+    if (disk && !lines[position]?.includes(disk)) diskBelow.push(`${id}’s ${disk}`);
+  }
   const leftOver = [...diskBelow, ...legend.filter((item) => !topLine.includes(item))];
   if (diskBelow.length > 0 || leftOver.some((item) => symbols.includes(item))) {
     lines.push(applyStyle('quiet', appendWhatFits('  ', leftOver, width).trimEnd()));
@@ -127,12 +131,14 @@ function listNotes(state: NodeState, end: EndOfRun): string[] {
   const deletion = describeDeletedEntries(id, end);
   if (deletion) notes.push(applyStyle('bad', deletion));
 
+  // Without logs, the run is about elections, so a running candidate or leader shows its votes.
   const isActive = role !== 'follower' && !scene.moment.world.down.has(id);
   const votesField = role === 'pre-candidate' ? 'preVotesGranted' : 'votesGranted';
   const votes = fieldOf(state, votesField);
   if (isActive && !logs && votes) notes.push(`${votesField} ${formatValue(votes)}`);
 
-  // If the voters are shown here, the standard notes leave membership out.
+  // Such a node also shows its voters. Switching `members` off keeps the standard notes, which
+  // follow, from describing the membership again.
   const showsVoters = isActive && scene.features.members && configuration;
   if (showsVoters) notes.push(`voters ${formatVoters(configuration)}`);
   const features = showsVoters ? { ...scene.features, members: false } : scene.features;
@@ -188,7 +194,8 @@ function listNodeLegend({ scene, states }: EndOfRun): string[] {
   );
   if (marked.length === 0) return [];
 
-  // Nodes that don't vote never promised a single leader, so they break no guarantee.
+  // The nodes of the first chapters have no `votedFor`, and lead without an election. They never
+  // promised a single leader, so they break no guarantee.
   const isSplitBrain =
     marked.length > 1 && marked.every((state) => state.role === 'leader' && !('votedFor' in state));
   return [isSplitBrain ? '(! split brain)' : '(! breaks a guarantee)'];

@@ -94,6 +94,8 @@ function chooseLayout(
     1,
     ...rows.flatMap((row) => [lastIndexOfRow(row), row.deleted.at(-1)?.index ?? 0]),
   );
+
+  // Of the indexes that all nodes have replaced by snapshots, only the last is worth a column.
   const first = Math.max(1, Math.min(...rows.map((row) => row.lastIncludedIndex)));
   const isInLogs = (index: number) => index >= first && index <= last;
 
@@ -101,14 +103,16 @@ function chooseLayout(
   const boundaries = rows
     .flatMap((row) => [row.state.commitIndex ?? 0, row.lastIncludedIndex])
     .filter(isInLogs);
+
+  // More indexes than the line has characters could never fit.
   const newestFirst = Array.from(
     { length: Math.min(last - first + 1, width) },
     (_, offset) => last - offset,
   );
   const byPriority = [last, ...important, ...boundaries, ...newestFirst];
 
-  // A run that shows nextIndex is about repairing a log, which needs the terms of the whole log.
-  // In other runs, the commands are worth more than old entries.
+  // Commands take room, so they are shown only if the required indexes still fit. A run that shows
+  // nextIndex is about repairing a log, and requires the whole log.
   const required = scene.features.nextIndex ? newestFirst : important;
   const columns = fitColumns(rows, byPriority, formatEntryWithCommand, width);
   const isShown = (index: number) => columns.some((each) => each.index === index && !each.isGap);
@@ -127,6 +131,8 @@ function drawRow(
 ): { log: string; deleted?: string } {
   const drawEntry = (entry: LogEntry, prefix: string, { isGap }: Column) => {
     if (isGap) return ' …';
+
+    // A mark may name an entry, to tell a deleted one from its replacement at the same index.
     const isMarked = marks.some(
       (mark) =>
         mark.node === row.node &&
@@ -177,17 +183,19 @@ function listImportantIndexes(
   tallies: readonly Tally[],
 ): number[] {
   const { node, event } = scene.moment.lastStep ?? {};
+  // The first deleted entry, the first added entry, and the last entry, as far as they exist.
   const keyIndexesOf = (row: NodeLogRow) => [
     row.deleted[0]?.index,
     row.entries.find(({ appended }) => appended)?.index,
     lastIndexOfRow(row),
   ];
+  const checkedIndex = scene.features.consistencyCheck ? fieldOf(event, 'prevLogIndex') : undefined;
   return [
     ...listSceneMarks(scene).map(({ index }) => index),
     ...rows.filter((row) => row.node === node).flatMap(keyIndexesOf),
     ...tallies.map(({ index }) => index),
     ...rows.flatMap(keyIndexesOf),
-    scene.features.consistencyCheck && fieldOf(event, 'prevLogIndex'),
+    checkedIndex,
   ].filter((index) => typeof index === 'number');
 }
 

@@ -23,9 +23,12 @@ function covers(actual: unknown, lesson: unknown): boolean {
     );
   }
   if (!isRecord(actual) || !isRecord(lesson)) return actual === lesson;
-  // An empty table, such as a follower's nextIndex, is matched only by an empty table.
-  const keys = Object.keys(Object.keys(lesson).length > 0 ? lesson : actual);
-  return keys.every((key) => covers(actual[key], lesson[key]));
+
+  // Anything would cover an empty object. But that is an empty table, such as a follower's
+  // nextIndex, so the reader's must hold no values either.
+  const lessonKeys = Object.keys(lesson);
+  if (lessonKeys.length === 0) return Object.values(actual).every((value) => value === undefined);
+  return lessonKeys.every((key) => covers(actual[key], lesson[key]));
 }
 
 /** Drops what may differ: the ids of messages, and the order of effects on timers. */
@@ -44,8 +47,9 @@ function normalizeEffects(step: TraceStep | undefined): EffectRecord[] {
   return [...otherEffects, ...lastEffects];
 }
 
+/** `subject` names what has the fields: a node, or one of its messages. */
 function describeFieldDifferences(
-  node: string,
+  subject: string,
   actual: object = {},
   lesson: object = {},
 ): string | undefined {
@@ -54,7 +58,7 @@ function describeFieldDifferences(
     if (covers(found, value)) return [];
     return `${field} ${formatValue(found, true)} instead of ${formatValue(value, true)}`;
   });
-  return fields.length > 0 ? `${node} has ${list(fields.slice(0, maxFieldsNamed))}.` : undefined;
+  return fields.length > 0 ? `${subject} has ${list(fields.slice(0, maxFieldsNamed))}.` : undefined;
 }
 
 function describeEffectDifference(
@@ -91,7 +95,8 @@ export function findDeparture(actual: Trace, lesson: Trace): TurningPoint | unde
 
     // Before the first step, all nodes are compared. After that, only the node that acts is.
     const actingNodes = actualStep?.node === undefined ? [] : [actualStep.node];
-    for (const node of actualStep ? actingNodes : actual.header.nodes) {
+    const comparedNodes = actualStep ? actingNodes : actual.header.nodes;
+    for (const node of comparedNodes) {
       const differences = [
         describeFieldDifferences(node, states[node], lessonStates[step]?.[node]),
         describeEffectDifference(node, actualStep, lessonStep),

@@ -1,6 +1,7 @@
 // Replays the acts of a lesson's recorded run (its deliveries, timeouts, and crashes) with a
 // reader's rules, which are edited or come from an exercise. It reports where the new run first
 // differs from the lesson's (its "departure"), whether the code throws, and which checks fail.
+// A `TurningPoint` is a step with a title and a caption (`says`).
 
 import { traceFile } from '../../chapter/files.ts';
 import { clusterOptionsOf } from '../../chapter/replay.ts';
@@ -91,11 +92,14 @@ export function rerunLesson(
     ({ property }, position) =>
       position === 0 || chapter.properties.some(({ name }) => name === property),
   );
+
+  // The trace's header has room for one violation, so it gets the earliest. A violation names two
+  // conflicting steps, and happens at the `later` one.
   const allViolations = run.violation ? [run.violation, ...broken] : broken;
   const [violation] = allViolations.toSorted((one, other) => one.later.step - other.later.step);
 
   // An exception is a departure, too.
-  const differences = sortByStep(
+  const differences = listFirstPointOfEachStep(
     [thrown, findDeparture(trace, expected)].filter((point) => point !== undefined),
   );
   const [departure] = differences;
@@ -108,7 +112,8 @@ export function rerunLesson(
     sentences.push(`It first differs from ours ${formatWhen(departure)}: ${departure.says}`);
   }
   if (thrown) sentences.push(`It throws at step ${thrown.step}: ${thrown.says}`);
-  sentences.push(describeBrokenChecks(broken, trace, departure !== undefined && !thrown));
+  const departsWithoutError = departure !== undefined && !thrown;
+  sentences.push(describeBrokenChecks(broken, trace, departsWithoutError));
   if (violates) sentences.push(`The lesson's own run breaks “${violates}”.`);
 
   const outcome = { says: sentences.filter(Boolean).join(' '), nodes: {} };
@@ -132,7 +137,10 @@ export function rerunLesson(
 /** An impossible act is skipped, such as the delivery of a message that was never sent. */
 function replayActs(chapter: Chapter, lesson: Trace, node: RaftNode, start: Start | undefined) {
   const { story: _story, violation: _violation, ...header } = lesson.header;
-  const options = { ...clusterOptionsOf(header), ...(header.given && start && { start }), timing };
+
+  // `start` applies only if the lesson begins from given states, and not with fresh nodes.
+  const startOverride = header.given && start ? { start } : {};
+  const options = { ...clusterOptionsOf(header), ...startOverride, timing };
   const violations: Violation[] = [];
   const exceptions: TurningPoint[] = [];
 
@@ -152,8 +160,8 @@ function replayActs(chapter: Chapter, lesson: Trace, node: RaftNode, start: Star
 const formatWhen = ({ step }: TurningPoint) =>
   step > 0 ? `at step ${step}` : 'before its first step';
 
-/** Sorts the points by step, and keeps only the first point of each step. */
-const sortByStep = (points: readonly TurningPoint[]): TurningPoint[] =>
+/** The result is in the order of the steps. */
+const listFirstPointOfEachStep = (points: readonly TurningPoint[]): TurningPoint[] =>
   points
     .filter((point) => point === points.find(({ step }) => step === point.step))
     .sort((one, other) => one.step - other.step);
@@ -167,13 +175,13 @@ const buildViolationPoint = (violation: Violation): TurningPoint => ({
 function describeBrokenChecks(
   broken: readonly Violation[],
   trace: Trace,
-  departs: boolean,
+  departsWithoutError: boolean,
 ): string {
   const names = broken.map(
     ({ property, paper, later }) => `“${property}” (${paper}) at step ${later.step}`,
   );
   if (names.length > 0) return `It breaks ${list(names)}.`;
-  if (!departs) return '';
+  if (!departsWithoutError) return '';
 
   // An early chapter has no check yet for what it still gets wrong, so look for a visible fault.
   const wrong = listTraceMoments(normalizeTrace(trace)).find(({ contradiction }) => contradiction);

@@ -35,11 +35,11 @@ const votingWith = (t, ours: string, own: string) =>
   scenesOf(t, voting, readMergedSolution(voting).replace(ours, own));
 
 test("moves run the student's node, and w shows its code and results", async (t) => {
-  const [scene] = await votingWith(t, 'me.votedFor === null || ', '');
-  let stage = (makeRunInteractive(scene).turnAt(0) as PlayerTurn).make('expire B');
-  stage = (stage.turnAt(1) as PlayerTurn).make('talk B C');
-  t.equal(stage.scene.known.at(-1).world.states.B.role, 'candidate');
-  const text = whyThroughout(stage.scene);
+  const [loaded] = await votingWith(t, 'me.votedFor === null || ', '');
+  let interactive = (makeRunInteractive(loaded).turnAt(0) as PlayerTurn).make('expire B');
+  interactive = (interactive.turnAt(1) as PlayerTurn).make('talk B C');
+  t.equal(interactive.loaded.momentsByStep.at(-1).world.states.B.role, 'candidate');
+  const text = whyThroughout(interactive.loaded);
   t.match(text, /mine.ts:\d+ ✗ .*=> \d+ me.votedFor === request.from └ false: votedFor is none/);
   t.match(text, /chapters\/02-terms\/terms.ts:\d+/);
   t.doesNotMatch(text, /voting\.ts|not found/);
@@ -48,22 +48,22 @@ test("moves run the student's node, and w shows its code and results", async (t)
 test('each step shows what it printed, also after moves, and before an error', async (t) => {
   const vote = 'me.votedFor = request.from';
   const log = "console.log('votes for', request.from, 'in', me.currentTerm)";
-  const printsOn = (scene) =>
-    scene.moments
-      .flatMap((moment) => drawStepPage(scene, moment, [], 80, 20).map(stripStyles))
+  const printsOn = (loaded) =>
+    loaded.stops
+      .flatMap((moment) => drawStepPage(loaded, moment, [], 80, 20).map(stripStyles))
       .filter((line) => line.includes('printed'));
   for (const next of [vote, 'me.votes.push(1)']) {
-    const [scene] = await votingWith(t, vote, `${log}; ${next}`);
-    t.match(formatRunAsText(scene), /Printed +\w: votes for \w in 1/);
-    const stage = (makeRunInteractive(scene).turnAt(0) as PlayerTurn).make('expire B');
-    const moved = (stage.turnAt(1) as PlayerTurn).make('talk B C').scene;
+    const [loaded] = await votingWith(t, vote, `${log}; ${next}`);
+    t.match(formatRunAsText(loaded), /Printed +\w: votes for \w in 1/);
+    const interactive = (makeRunInteractive(loaded).turnAt(0) as PlayerTurn).make('expire B');
+    const moved = (interactive.turnAt(1) as PlayerTurn).make('talk B C').loaded;
     t.deepEqual(printsOn(moved), ['  printed by C: votes for B in 1']);
   }
 });
 
 test('a rule that throws is shown with its error', async (t) => {
-  const [scene] = await votingWith(t, 'me.votedFor = request.from', 'me.votes.push(1)');
-  t.match(whyThroughout(scene), /grant-vote stopped with an error: .*me.votes.push\(1\)/);
+  const [loaded] = await votingWith(t, 'me.votedFor = request.from', 'me.votes.push(1)');
+  t.match(whyThroughout(loaded), /grant-vote stopped with an error: .*me.votes.push\(1\)/);
 });
 
 test("an error names the exercise's file and line", async (t) => {

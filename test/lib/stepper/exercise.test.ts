@@ -45,8 +45,8 @@ longTest(
   'a run with moves from the stepper hides a condition only if the stepper did',
   async (t) => {
     for (const exercise of [undefined, buildUnsolvedView(voting)]) {
-      const scene = hideExerciseSpoilers(buildLoadedRun(voting, rivals()), exercise);
-      const { recorded } = makeRunInteractive(scene).turnAt(3).make('expire C').scene;
+      const loaded = hideExerciseSpoilers(buildLoadedRun(voting, rivals()), exercise);
+      const { recorded } = makeRunInteractive(loaded).turnAt(3).make('expire C').loaded;
       t.equal((await storyOf(t, recorded)).includes('yours to find'), exercise !== undefined);
     }
   },
@@ -57,11 +57,11 @@ test("a step's pages hide the condition, even if the node has a rule that we lac
     const trace = structuredClone(rivals());
     trace.steps.at(-1).fired.push(...added);
     for (const exercise of [undefined, buildUnsolvedView(voting)]) {
-      const scene = hideExerciseSpoilers(buildLoadedRun(voting, trace), exercise);
-      const last = scene.moments.at(-1);
+      const loaded = hideExerciseSpoilers(buildLoadedRun(voting, trace), exercise);
+      const last = loaded.stops.at(-1);
       for (const page of [
-        drawStepPage(scene, last, [], 200, 50),
-        allFieldsLines(scene, last, 200),
+        drawStepPage(loaded, last, [], 200, 50),
+        allFieldsLines(loaded, last, 200),
       ]) {
         const says = (words: string) => page.join().includes(words);
         t.deepEqual([says('has not voted for'), says('yours to find')], [!exercise, !!exercise]);
@@ -76,7 +76,8 @@ test('a saved scenario or challenge hides nothing', (t) => {
     const headers = [
       ...listAllScenarios(chapter).map((each) => buildScenarioHeader(chapter, each)),
       ...(chapter.challenges ?? []).map(
-        ({ name }) => addChallengeStory(openChallenge(chapter, name).session.stage).recorded.header,
+        ({ name }) =>
+          addChallengeStory(openChallenge(chapter, name).session.interactive).recorded.header,
       ),
     ];
     const hiding = headers.filter((each) => mayBeStudentRun(chapter, each));

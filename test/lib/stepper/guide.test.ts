@@ -14,8 +14,8 @@ import { sceneNamed } from './scenes.ts';
 
 function readerOf({ name, scenarios }, run = 0) {
   const at = (place) => makeRunInteractive(sceneNamed(name, scenarios[place].name));
-  const stages = { count: scenarios.length, at };
-  return playerOf({ stages, session: createStepperSession(stages, createStepperView(run)) });
+  const runs = { count: scenarios.length, at };
+  return playerOf({ runs, session: createStepperSession(runs, createStepperView(run)) });
 }
 
 for (const key of ['right', 'N']) {

@@ -10,10 +10,10 @@ import { emptyFolder } from '../../apps/database/folders.ts';
 import { sceneNamed } from './scenes.ts';
 
 test('a kept run has its earlier turning points, then those of the moves, and admits to two leaders', (t) => {
-  const scene = sceneNamed('01-roles', 'two-leaders');
-  const { steps, turningPoints } = scene.trace.header;
-  const crashed = (makeRunInteractive(scene).turnAt(steps) as PlayerTurn).make('crash C');
-  const { header } = (crashed.turnAt(steps + 1) as PlayerTurn).make('restart C').scene.recorded;
+  const loaded = sceneNamed('01-roles', 'two-leaders');
+  const { steps, turningPoints } = loaded.trace.header;
+  const crashed = (makeRunInteractive(loaded).turnAt(steps) as PlayerTurn).make('crash C');
+  const { header } = (crashed.turnAt(steps + 1) as PlayerTurn).make('restart C').loaded.recorded;
   const told = (points) => points.map(({ step, title, says }) => [step, title, says]);
   t.same(told(header.turningPoints.filter(({ step }) => step <= steps)), told(turningPoints));
   t.equal(header.turningPoints.at(-1).step, steps + 2);
@@ -23,11 +23,11 @@ test('a kept run has its earlier turning points, then those of the moves, and ad
 
 test('after a move, the topics of the run stay on, and none stays off', (t) => {
   const { chapter, trace } = sceneNamed('07-prevote', 'returns-in-peace');
-  const scene = buildLoadedRun(chapter, {
+  const loaded = buildLoadedRun(chapter, {
     ...trace,
     header: { ...trace.header, shows: { logs: false } },
   });
-  const moved = (makeRunInteractive(scene).turnAt(0) as PlayerTurn).make('crash B').scene;
+  const moved = (makeRunInteractive(loaded).turnAt(0) as PlayerTurn).make('crash B').loaded;
   const file = join(emptyFolder(t), 'kept.trace.jsonl');
   writeTrace(moved.recorded, file);
   for (const { header } of [moved.trace, readTrace(file)])

@@ -13,9 +13,9 @@ import { sceneNamed } from './scenes.ts';
 const { chapter, trace: recorded } = sceneNamed('01-roles', 'first-to-time-out');
 const pointsAt = (...steps: number[]) => steps.map((step) => ({ step, title: 'Here', says: '' }));
 const trace = { ...recorded, header: { ...recorded.header, turningPoints: pointsAt(0, 4) } };
-const { moments } = buildLoadedRun(chapter, trace);
-const reach: NavigationBounds = { runCount: 3, moments, maxScroll: 2 };
-const last = moments.length - 1;
+const { stops } = buildLoadedRun(chapter, trace);
+const reach: NavigationBounds = { runCount: 3, stops, maxScroll: 2 };
+const last = stops.length - 1;
 
 const pressAll = (view: StepperView, ...keys: string[]): StepperView =>
   keys.reduce((now, key) => pressNavigationKey(now, key, reach), view);
@@ -23,28 +23,29 @@ const pressAll = (view: StepperView, ...keys: string[]): StepperView =>
 test('forward passes each step once, with a question before the step that answers it', (t) => {
   let view = createStepperView();
   const passed = [];
-  for (const moment of moments) {
-    t.equal(moments[currentStopPosition(view, moments)], moment);
-    passed.push(moment.kind === 'question' ? '?' : moment.step);
+  for (const stop of stops) {
+    t.equal(stops[currentStopPosition(view, stops)], stop);
+    passed.push(stop.kind === 'question' ? '?' : stop.step);
     view = pressNavigationKey(view, 'right', reach);
   }
   t.same(passed, [0, 1, '?', 2, 3, 4, 5, 6, '?', 7]);
   t.match(view.notice ?? '', /end of the run\. m makes a move, and s skips to what comes next/);
-  t.equal(pressAll(view, 'left').moment, last - 1);
+  t.equal(pressAll(view, 'left').stopPosition, last - 1);
   t.match(pressAll(createStepperView(), 'left').notice ?? '', /start of the run/);
   t.end();
 });
 
 test('Home, End, and g with a number jump to a step', (t) => {
-  t.equal(pressAll(createStepperView(0, 3), 'home').moment, 0);
-  t.equal(pressAll(createStepperView(0, 3), 'end').moment, last);
+  t.equal(pressAll(createStepperView(0, 3), 'home').stopPosition, 0);
+  t.equal(pressAll(createStepperView(0, 3), 'end').stopPosition, last);
   t.equal(
-    moments[pressAll(createStepperView(), 'g', '1', '2', 'backspace', 'return').moment ?? -1]?.step,
+    stops[pressAll(createStepperView(), 'g', '1', '2', 'backspace', 'return').stopPosition ?? -1]
+      ?.step,
     1,
   );
   t.same(pressAll(createStepperView(0, 3), 'g', '1', 'escape'), createStepperView(0, 3));
   const wrong = pressAll(createStepperView(0, 3), 'g', '9', 'return');
-  t.equal(wrong.moment, 3);
+  t.equal(wrong.stopPosition, 3);
   t.match(wrong.notice ?? '', new RegExp(`from 0 to ${trace.steps.length}\\.`));
   t.end();
 });
@@ -53,13 +54,13 @@ test('a run opens where it gets interesting, and the steps before are still ther
   const steps = trace.steps.map((step) =>
     step.step <= 2 ? { ...step, prologue: true as const } : step,
   );
-  const { moments } = buildLoadedRun(chapter, {
+  const { stops } = buildLoadedRun(chapter, {
     header: { ...trace.header, turningPoints: [] },
     steps,
   });
   const from = (view: StepperView, key = '') => {
-    const after = pressNavigationKey(view, key, { runCount: 1, moments, maxScroll: 0 });
-    const { kind, step } = moments[currentStopPosition(after, moments)] ?? {};
+    const after = pressNavigationKey(view, key, { runCount: 1, stops, maxScroll: 0 });
+    const { kind, step } = stops[currentStopPosition(after, stops)] ?? {};
     return `${kind} ${step}`;
   };
   t.equal(from(createStepperView()), 'start 2');
@@ -72,7 +73,7 @@ test('a run opens where it gets interesting, and the steps before are still ther
 test('N and P jump to the next and to the previous turning point or question', (t) => {
   const stopAfter = (keys: string) => {
     const { kind, step } =
-      moments[currentStopPosition(pressAll(createStepperView(), ...keys), moments)] ?? {};
+      stops[currentStopPosition(pressAll(createStepperView(), ...keys), stops)] ?? {};
     return `${kind} ${step}`;
   };
   t.same(['N', 'NN', 'NNN', 'NNNP', 'NP'].map(stopAfter), [

@@ -6,8 +6,8 @@ import { stripStyles } from '../../../lib/terminal/text.ts';
 import { sceneNamed } from './scenes.ts';
 
 test('two messages that differ only in their entries can be told apart in 80 columns', (t) => {
-  const { known } = sceneNamed('04-replication', 'overtaken');
-  const shown = known
+  const { momentsByStep } = sceneNamed('04-replication', 'overtaken');
+  const shown = momentsByStep
     .flatMap(({ world }) => moveChoiceLines(listMoveChoices({ world, powers: {} })))
     .map((line) => stripStyles(line).slice(0, 77));
   for (const entries of ['x=1', '2 entries'])

@@ -13,10 +13,10 @@ import { sceneNamed } from './scenes.ts';
 
 const election = sceneNamed('01-roles', 'first-to-time-out');
 const firstRunOf = (name: string) => sceneNamed(name, chapterNamed(name).scenarios[0].name);
-const runOf = (reader) => reader.session().stage.scene.recorded;
+const runOf = (reader) => reader.session().interactive.loaded.recorded;
 
-function afterMoves(scene, ...moves: string[]) {
-  const reader = readerOf(scene);
+function afterMoves(loaded, ...moves: string[]) {
+  const reader = readerOf(loaded);
   reader.press('end');
   reader.move(...moves);
   return reader;
@@ -57,10 +57,10 @@ longTest('N does not stop at every candidacy of a lone node, and says that nobod
 
 longTest('in every chapter, N comes to rest after a node is cut off, and the run replays', (t) => {
   for (const { name } of chapters) {
-    const scene = firstRunOf(name);
-    const reader = afterMoves(scene, 'cut A');
+    const loaded = firstRunOf(name);
+    const reader = afterMoves(loaded, 'cut A');
     t.match(stopsOf(reader).at(-1), /Nothing new/, name);
-    t.equal(findReplayMismatch(runOf(reader), scene.node), undefined);
+    t.equal(findReplayMismatch(runOf(reader), loaded.node), undefined);
   }
   t.end();
 });
@@ -78,9 +78,9 @@ longTest('N ends by saying whose log is behind, and says it only once', (t) => {
 });
 
 test('playing on says that it ends the stall of a disk', (t) => {
-  const scene = sceneNamed('14-operations', 'slow-leader');
-  const { step } = scene.trace.steps.find(({ disk }) => disk === 'stalls');
-  const { press, move } = readerOf(scene);
+  const loaded = sceneNamed('14-operations', 'slow-leader');
+  const { step } = loaded.trace.steps.find(({ disk }) => disk === 'stalls');
+  const { press, move } = readerOf(loaded);
   press('g', ...String(step).split(''), 'return');
   move('crash C');
   t.match(press('right'), /A's slow write has finished/);
@@ -90,8 +90,10 @@ test('playing on says that it ends the stall of a disk', (t) => {
 /** A reader whose own node handles messages like this, after A has timed out. */
 function withOwnNode(onMessage: RaftNode['step']) {
   const step = (state, event) => ('from' in event ? onMessage : election.node.step)(state, event);
-  const own = { node: { ...election.node, step }, byRule: undefined };
-  const reader = readerOf(hideExerciseSpoilers(election, { module: undefined, hidden: [], own }));
+  const student = { node: { ...election.node, step }, byRule: undefined };
+  const reader = readerOf(
+    hideExerciseSpoilers(election, { module: undefined, hidden: [], student }),
+  );
   reader.press('g', '0', 'return');
   reader.move('expire A');
   return reader;
@@ -113,10 +115,10 @@ longTest('nodes that send messages without end are paused', (t) => {
   });
   t.match(stopsOf(reader).at(-1), /Nothing new/);
   const session = reader.session();
-  const { stage } = session.stage.continuation.play(500);
-  const stages = { count: 1, at: () => stage };
+  const { interactive } = session.interactive.continuation.play(500);
+  const runs = { count: 1, at: () => interactive };
   t.match(
-    playerOf({ stages, session: { ...session, stage } }).press('end', 'right'),
+    playerOf({ runs, session: { ...session, interactive } }).press('end', 'right'),
     /pauses 500 steps/,
   );
   t.end();

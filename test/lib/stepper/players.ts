@@ -34,23 +34,23 @@ export const chapter = {
   challenges: [twice, { ...twice, name: 'again', title: 'Do it again' }],
 };
 
-export function readerOf(scene: LoadedRun) {
-  const stages = { count: 1, at: () => makeRunInteractive(scene) };
-  return playerOf({ stages, session: createStepperSession(stages, createStepperView()) });
+export function readerOf(loaded: LoadedRun) {
+  const runs = { count: 1, at: () => makeRunInteractive(loaded) };
+  return playerOf({ runs, session: createStepperSession(runs, createStepperView()) });
 }
 
 /** Each function returns what the screen shows afterward, without line breaks. */
 export function playerOf({
-  stages,
+  runs,
   session: first,
 }: {
-  stages: InteractiveRuns;
+  runs: InteractiveRuns;
   session: StepperSession;
 }) {
   let session = first;
-  const screen = () => drawSessionScreen(session, stages, { columns: 80, rows: 24 });
+  const screen = () => drawSessionScreen(session, runs, { columns: 80, rows: 24 });
   const press = (...keys: string[]) => {
-    for (const key of keys) session = pressInSession(session, key, stages, screen().maxScroll, 19);
+    for (const key of keys) session = pressInSession(session, key, runs, screen().maxScroll, 19);
     return screen().lines.map(stripStyles).join(' ').replace(/\s+/g, ' ');
   };
   const move = (...names: readonly string[]) =>

@@ -61,23 +61,23 @@ longTest('the printed run of a myth ends with what is true', (t) => {
 });
 
 longTest('a routine step has one line, and its fields and rules are printed with --step', (t) => {
-  const scene = sceneNamed('07-prevote', 'returns-in-peace');
-  const text = formatRunAsText(scene);
+  const loaded = sceneNamed('07-prevote', 'returns-in-peace');
+  const text = formatRunAsText(loaded);
   t.match(text, /^Step 23,.*“would not”\.\nStep 24,.*\nStep 25,/m);
-  const step = formatStopAsText(scene, scene.moments[findStopOfStep(scene.moments, 6)]);
+  const step = formatStopAsText(loaded, loaded.stops[findStopOfStep(loaded.stops, 6)]);
   for (const detail of ['nextIndex {}', 'prevLogIndex 1', '✓ acknowledge: Tell', 'did not apply'])
     t.same([flat(text).includes(detail), flat(step).includes(detail)], [false, true], detail);
-  t.equal(countIn(text, scene.trace.steps[8].note), 0, 'a turning point replaces its note');
+  t.equal(countIn(text, loaded.trace.steps[8].note), 0, 'a turning point replaces its note');
   t.equal(countIn(text, '◁╌ in flight'), 1, 'a mark is explained once');
   t.match(text, /^\? .*\n( .*\n)*Step 21,/m, 'a question comes before its step');
   t.end();
 });
 
 test('what the narrator has said of a step, a note does not say again', (t) => {
-  const scene = sceneNamed('03-voting', 'one-vote-a-term');
-  const text = formatRunAsText(scene);
+  const loaded = sceneNamed('03-voting', 'one-vote-a-term');
+  const text = formatRunAsText(loaded);
   t.equal(countIn(text, 'B refuses to vote for A'), 1);
-  t.equal(countIn(text, scene.trace.steps[4].note), 0);
+  t.equal(countIn(text, loaded.trace.steps[4].note), 0);
   t.end();
 });
 
@@ -162,11 +162,11 @@ test('a finding of a test is said once, without a recap of the steps before it',
     run.deliver('RequestVote', 'A', 'B');
   });
   const findings = [{ step: 3, title: 'It goes wrong', says: 'B should have refused.' }];
-  const scene = buildLoadedRun(chapterNamed('03-voting'), {
+  const loaded = buildLoadedRun(chapterNamed('03-voting'), {
     ...trace,
     header: { ...trace.header, findings },
   });
-  const text = formatRunAsText(scene);
+  const text = formatRunAsText(loaded);
   t.match(text, /votes for\s+A\.\n★ It goes wrong\n {2}B should have refused\.\n/);
   t.equal(countIn(text, 'C crashes'), 1);
   t.end();

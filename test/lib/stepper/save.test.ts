@@ -20,15 +20,15 @@ longTest('x saves a run with the moves of its reader, and never replaces a file'
   t.teardown(() => process.chdir(home));
   process.chdir(emptyFolder(t));
   const { chapter, trace } = runNamed('07-prevote', 'outvoted');
-  const stages = {
+  const runs = {
     count: 1,
     at: () => makeRunInteractive(buildLoadedRun(chapter, trace)),
     save: saveRun,
   };
   const keys = ['m', ...'crash b', 'return', 'x', 'x'];
   const { view } = keys.reduce(
-    (now, key) => pressInSession(now, key, stages, 0),
-    createStepperSession(stages, createStepperView()),
+    (now, key) => pressInSession(now, key, runs, 0),
+    createStepperSession(runs, createStepperView()),
   );
   t.match(view.notice, /test my-run-2.trace.jsonl$/);
   const saved = readTrace('my-run.trace.jsonl');
@@ -38,7 +38,7 @@ longTest('x saves a run with the moves of its reader, and never replaces a file'
   for (const each of chapters)
     for (const { name, solution } of each.challenges ?? []) {
       const said = saveRun(
-        openChallenge(each, name, solution.slice(0, 2).join(', ')).session.stage,
+        openChallenge(each, name, solution.slice(0, 2).join(', ')).session.interactive,
       );
       t.equal(replay(readTrace(said.split(' ').at(-1))).mismatch, undefined, name);
     }
@@ -49,8 +49,8 @@ test('the story of a saved challenge tells its outcome once', async (t) => {
   const [{ name, solution }] = chapter.challenges;
   const file = join(emptyFolder(t), 'story.md');
   for (const moves of [solution.slice(0, 1), solution]) {
-    const { stage } = openChallenge(chapter, name, moves.join(', ')).session;
-    writeWalkthrough(addChallengeStory(stage).recorded, file);
+    const { interactive } = openChallenge(chapter, name, moves.join(', ')).session;
+    writeWalkthrough(addChallengeStory(interactive).recorded, file);
     t.equal(readFileSync(file, 'utf8').match(/The challenge is/g).length, 1);
   }
 });

@@ -16,13 +16,13 @@ export function sceneNamed(chapterName: string, scenario: string): LoadedRun {
 
 /** What a screen of 80 columns shows after a step, without line breaks. */
 export function screenAt(
-  scene: LoadedRun,
+  loaded: LoadedRun,
   step: number,
   view: Partial<StepperView> = {},
   rows = 24,
 ): string {
-  const moment = findStopOfStep(scene.moments, step);
-  const { lines } = drawStepperScreen(scene, { ...createStepperView(0, moment), ...view }, 2, {
+  const moment = findStopOfStep(loaded.stops, step);
+  const { lines } = drawStepperScreen(loaded, { ...createStepperView(0, moment), ...view }, 2, {
     columns: 80,
     rows,
   });

@@ -27,12 +27,12 @@ longTest('every screen fits its terminal, and scrolling reaches its end', (t) =>
   const wrong: string[] = [];
   // One moment of each run.
   for (const [index, { chapter, trace }] of chapters.flatMap(shownRuns).entries()) {
-    const scene = buildLoadedRun(chapter, trace);
-    const moment = index % scene.moments.length;
+    const loaded = buildLoadedRun(chapter, trace);
+    const moment = index % loaded.stops.length;
     const size = sizes[index % sizes.length];
     for (const panel of ['step', 'why', 'fields', 'end'] as const) {
       const view = { ...createStepperView(0, moment), panel, scroll: Infinity };
-      const { lines } = drawStepperScreen(scene, view, 2, size);
+      const { lines } = drawStepperScreen(loaded, view, 2, size);
       const isWide = lines.some((line) => displayWidthOf(line) > size.columns);
       const isCut = lines.at(-2)?.includes('(↓)');
       if (lines.length > size.rows || isWide || isCut) {
@@ -45,10 +45,10 @@ longTest('every screen fits its terminal, and scrolling reaches its end', (t) =>
 });
 
 test('the page of fields shows the states, the changes, the rules, and the messages', (t) => {
-  const scene = sceneNamed('03-voting', 'one-vote-a-term');
-  const text = screenAt(scene, 3, fields, 40);
+  const loaded = sceneNamed('03-voting', 'one-vote-a-term');
+  const text = screenAt(loaded, 3, fields, 40);
   for (const part of [
-    `Chapter 3: Voting · ${scene.trace.header.title} Step 3 of 12 · 160 ms`,
+    `Chapter 3: Voting · ${loaded.trace.header.title} Step 3 of 12 · 160 ms`,
     'C receives RequestVote from A. C moves to term 1 and votes for A.',
     'Message m2: term 1',
     'C role follower, *currentTerm 1, *votedFor A, votesGranted []',
@@ -91,12 +91,12 @@ test('only the latest split of the network is in effect, until it heals', (t) =>
 });
 
 test('a crashed node is marked, and what its disk holds is shown', (t) => {
-  const scene = sceneNamed('08-persistence', 'vote-remembered');
-  const stepOf = (type: string) => scene.trace.steps.find(({ act }) => act.type === type)?.step;
-  const crashed = screenAt(scene, stepOf('crash'), fields, 60);
+  const loaded = sceneNamed('08-persistence', 'vote-remembered');
+  const stepOf = (type: string) => loaded.trace.steps.find(({ act }) => act.type === type)?.step;
+  const crashed = screenAt(loaded, stepOf('crash'), fields, 60);
   t.ok(crashed.includes('B (down) '));
   t.ok(crashed.includes('On disk B: currentTerm 1, votedFor A, log []'));
-  t.notOk(screenAt(scene, stepOf('restart'), fields, 60).includes('On disk'));
+  t.notOk(screenAt(loaded, stepOf('restart'), fields, 60).includes('On disk'));
   t.end();
 });
 
@@ -123,18 +123,18 @@ test('a run opens at its first turning point, and shows each with its words, als
     { step: 2, title: 'Two candidates', says: 'Both need C.' },
     { step: 3, title: 'C decides', says: 'It has one vote.' },
   ];
-  const scene = buildLoadedRun(chapter, { ...trace, header: { ...trace.header, turningPoints } });
-  const opened = screenAt(scene, 0, { moment: undefined });
+  const loaded = buildLoadedRun(chapter, { ...trace, header: { ...trace.header, turningPoints } });
+  const opened = screenAt(loaded, 0, { stopPosition: undefined });
   t.match(opened, /Step 2 of .* ★ Two candidates Both need C\./);
-  t.match(formatRunAsText(scene), /RequestVote from A\.\n★ C decides\n  It has one vote\./);
+  t.match(formatRunAsText(loaded), /RequestVote from A\.\n★ C decides\n  It has one vote\./);
   t.end();
 });
 
 test('a node that crashes in the middle of a step says what it did not do', (t) => {
-  const scene = sceneNamed('08-persistence', 'between-two-writes');
-  const { step } = scene.trace.steps.find(({ act }) => 'crashAfter' in act);
+  const loaded = sceneNamed('08-persistence', 'between-two-writes');
+  const { step } = loaded.trace.steps.find(({ act }) => 'crashAfter' in act);
   t.match(
-    screenAt(scene, step, fields, 40),
+    screenAt(loaded, step, fields, 40),
     /Effects .*writes to disk: log cut after 0 Prevented writes to disk: log from 1 \[t2 no-op\]; sends AppendEntriesReply/,
   );
   t.end();
@@ -142,7 +142,7 @@ test('a node that crashes in the middle of a step says what it did not do', (t) 
 
 test('a trace of another program can have any fields, rules and characters', (t) => {
   const { chapter, trace } = sceneNamed('01-roles', 'first-to-time-out');
-  const scene = buildLoadedRun(chapter, {
+  const loaded = buildLoadedRun(chapter, {
     header: trace.header,
     steps: trace.steps.map((step) => ({
       ...step,
@@ -151,7 +151,7 @@ test('a trace of another program can have any fields, rules and characters', (t)
       fired: [{ rule: 'my-rule', refused: 'of mine' }],
     })),
   });
-  const text = screenAt(scene, 2, fields, 40);
+  const text = screenAt(loaded, 2, fields, 40);
   t.ok(text.includes('A role follower, constructor 1 B role follower, *constructor 2 C'), text);
   t.ok(text.includes('clears\ufffd[2Jthe screen\ufffd 世界'));
   t.ok(text.includes('my-rule did not fire: it requires “of mine”'));
@@ -159,10 +159,12 @@ test('a trace of another program can have any fields, rules and characters', (t)
 });
 
 test('the name of a run waits for its last answer, and its title is not above a question', (t) => {
-  const scene = sceneNamed('06-partitions', 'leader-steps-down');
-  const { scenario, title } = scene.trace.header;
-  const asked = scene.moments.findLastIndex(({ kind }) => kind === 'question');
-  const screens = [asked - 1, asked, asked + 1].map((moment) => screenAt(scene, 0, { moment }));
+  const loaded = sceneNamed('06-partitions', 'leader-steps-down');
+  const { scenario, title } = loaded.trace.header;
+  const asked = loaded.stops.findLastIndex(({ kind }) => kind === 'question');
+  const screens = [asked - 1, asked, asked + 1].map((moment) =>
+    screenAt(loaded, 0, { stopPosition: moment }),
+  );
   const having = (text: string) => screens.map((screen) => screen.includes(text));
   t.same(having(scenario), [false, false, true]);
   t.same(having(title), [true, false, true]);
@@ -170,9 +172,9 @@ test('the name of a run waits for its last answer, and its title is not above a 
 });
 
 test('a tally gives no verdict just before a question', (t) => {
-  const scene = sceneNamed('06-partitions', 'figure-8-d');
-  t.doesNotMatch(screenAt(scene, 1), /but an old term/);
-  t.match(screenAt(scene, 2), /but an old term/);
+  const loaded = sceneNamed('06-partitions', 'figure-8-d');
+  t.doesNotMatch(screenAt(loaded, 1), /but an old term/);
+  t.match(screenAt(loaded, 2), /but an old term/);
   t.end();
 });
 
@@ -191,8 +193,8 @@ test('a low terminal has room for five nodes, and still tells what is below', (t
 
 test('a single step is counted in the singular', (t) => {
   const { chapter, trace } = sceneNamed('01-roles', 'first-to-time-out');
-  const scene = buildLoadedRun(chapter, { ...trace, steps: trace.steps.slice(0, 1) });
-  t.match(screenAt(scene, 0), /Start of 1 step ·/);
+  const loaded = buildLoadedRun(chapter, { ...trace, steps: trace.steps.slice(0, 1) });
+  t.match(screenAt(loaded, 0), /Start of 1 step ·/);
   t.end();
 });
 

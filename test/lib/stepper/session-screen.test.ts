@@ -11,13 +11,13 @@ import { chapter, twice } from './players.ts';
 import { sceneNamed } from './scenes.ts';
 
 /** The keys that are offered along a path, but leave the page as it is. */
-function idleKeysOn({ stages, session: first }, path: string[]): string[] {
+function idleKeysOn({ runs, session: first }, path: string[]): string[] {
   const linesOf = (at) =>
-    drawSessionScreen(at, stages, { columns: 200, rows: 40 }).lines.map(stripStyles);
+    drawSessionScreen(at, runs, { columns: 200, rows: 40 }).lines.map(stripStyles);
   const pageOf = (at) => linesOf(at).slice(0, -1).join('\n');
   let session = first;
   return ['escape', ...path].flatMap((pressed, place) => {
-    session = pressInSession(session, pressed, stages, 0);
+    session = pressInSession(session, pressed, runs, 0);
     if (typeof session.page === 'object') return [];
     const hints = linesOf({ ...session, view: { ...session.view, notice: undefined } }).at(-1);
     return hints
@@ -29,10 +29,10 @@ function idleKeysOn({ stages, session: first }, path: string[]): string[] {
         const next = pressInSession(
           session,
           { '→': 'right', '←': 'left' }[key] ?? key,
-          { ...stages, save },
+          { ...runs, save },
           0,
         );
-        const asks = next.keyToConfirm || next.view.typed === '';
+        const asks = next.keyToConfirm || next.view.stepDigits === '';
         return isSaved || asks || next.exit || pageOf(next) !== pageOf(session)
           ? []
           : `${key} after ${place} keys`;
@@ -43,11 +43,11 @@ function idleKeysOn({ stages, session: first }, path: string[]): string[] {
 const typing = (move: string) => ['m', ...move.split(''), 'return'];
 
 longTest('every key that is offered does something, in a run and in a challenge', (t) => {
-  const scene = sceneNamed('01-roles', 'first-to-time-out');
-  const stages = { count: 1, at: () => makeRunInteractive(scene) };
-  const reading = ['left', ...scene.moments.map(() => 'right'), ...typing('crash A')];
+  const loaded = sceneNamed('01-roles', 'first-to-time-out');
+  const runs = { count: 1, at: () => makeRunInteractive(loaded) };
+  const reading = ['left', ...loaded.stops.map(() => 'right'), ...typing('crash A')];
   t.same(
-    idleKeysOn({ stages, session: createStepperSession(stages, createStepperView()) }, reading),
+    idleKeysOn({ runs, session: createStepperSession(runs, createStepperView()) }, reading),
     [],
   );
   const playing = [

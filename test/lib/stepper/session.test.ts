@@ -52,10 +52,10 @@ test('a move takes over the run at the moment in view, and u gives it back', (t)
 
 test('s and S ask before they discard moves, in a run and in a challenge', (t) => {
   const warning = /discards your moves\. Press s again/i;
-  const stages = { count: 2, at: () => makeRunInteractive(election) };
+  const runs = { count: 2, at: () => makeRunInteractive(election) };
   const { press, move } = playerOf({
-    stages,
-    session: createStepperSession(stages, createStepperView()),
+    runs,
+    session: createStepperSession(runs, createStepperView()),
   });
   for (const key of ['s', 'S']) {
     move('crash C');

@@ -45,37 +45,37 @@ test('a refined rule shows the inherited code before its own, and the values bes
 });
 
 test('a rule that did not fire shows the condition that failed', (t) => {
-  const scene = sceneNamed('01-roles', 'first-to-time-out');
+  const loaded = sceneNamed('01-roles', 'first-to-time-out');
   t.match(
-    whyAt(scene, scene.trace.steps.length),
+    whyAt(loaded, loaded.trace.steps.length),
     /– start-election did not fire .* ✗ \d+ 'is not the leader'.* └ false: role is leader/,
   );
   t.end();
 });
 
 test('where no rule was checked, w says so', (t) => {
-  const scene = sceneNamed('01-roles', 'two-leaders');
-  t.match(whyAt(scene, 0), /No rule was checked yet\. Press →/);
-  t.match(whyAt(scene, 4), /No node handled an event at this step/);
+  const loaded = sceneNamed('01-roles', 'two-leaders');
+  t.match(whyAt(loaded, 0), /No rule was checked yet\. Press →/);
+  t.match(whyAt(loaded, 4), /No node handled an event at this step/);
   t.end();
 });
 
 longTest("a student's trace shows neither the solution nor the name of a guard", (t) => {
-  const scene = sceneNamed('07-prevote', 'outvoted');
-  const hidden = whyThroughout(hideExerciseSpoilers(scene, buildUnsolvedView(scene.chapter)));
-  const whole = whyThroughout(scene);
+  const loaded = sceneNamed('07-prevote', 'outvoted');
+  const hidden = whyThroughout(hideExerciseSpoilers(loaded, buildUnsolvedView(loaded.chapter)));
+  const whole = whyThroughout(loaded);
   for (const secret of ['does not hear from a leader', 'request.nextTerm >'])
     t.same([whole.includes(secret), hidden.includes(secret)], [true, false], secret);
   t.end();
 });
 
 test("a student's trace has the purpose of a rule with a task, and not its sentence", (t) => {
-  const scene = sceneNamed('07-prevote', 'outvoted');
-  const rule = scene.node.rules.find(({ name }) => name === 'grant-pre-vote');
+  const loaded = sceneNamed('07-prevote', 'outvoted');
+  const rule = loaded.node.rules.find(({ name }) => name === 'grant-pre-vote');
   const shown = whyThroughout(
-    hideExerciseSpoilers(scene, buildUnsolvedView(scene.chapter)),
+    hideExerciseSpoilers(loaded, buildUnsolvedView(loaded.chapter)),
   ).replace(/\s+/g, ' ');
-  const sentences = [scene.chapter.tasks[rule.name].purpose, rule.says];
+  const sentences = [loaded.chapter.tasks[rule.name].purpose, rule.says];
   t.same(
     sentences.map((each) => shown.includes(each)),
     [true, false],
@@ -96,23 +96,23 @@ test('a rule is found in any layout, and a half-typed one is no error', (t) => {
 });
 
 test('at a star, w begins with the earlier step that its title is about', (t) => {
-  const scene = sceneNamed('02-terms', 'newer-term-wins');
-  const last = scene.trace.steps.length;
+  const loaded = sceneNamed('02-terms', 'newer-term-wins');
+  const last = loaded.trace.steps.length;
   const order = `^★ A steps down.* Step ${last - 3}: .*✓ adopt-newer-term fired.* Step ${last}: `;
-  t.match(whyAt(scene, last), new RegExp(order));
+  t.match(whyAt(loaded, last), new RegExp(order));
   t.end();
 });
 
 test('at a star, w names the steps that have changed a node since the star before', (t) => {
-  const scene = sceneNamed('03-voting', 'one-vote-a-term');
-  t.match(whyAt(scene, 12), /^★ B gives up .* follow-leader in step 9\b.* Step 12: /);
-  t.doesNotMatch(whyAt(scene, 11), /in step 9/);
+  const loaded = sceneNamed('03-voting', 'one-vote-a-term');
+  t.match(whyAt(loaded, 12), /^★ B gives up .* follow-leader in step 9\b.* Step 12: /);
+  t.doesNotMatch(whyAt(loaded, 11), /in step 9/);
   t.end();
 });
 
 test('where a run opens after some steps, w explains the last of them', (t) => {
   const text = screenAt(sceneNamed('02-terms', 'newer-term-wins'), 0, {
-    moment: undefined,
+    stopPosition: undefined,
     panel: 'why',
   });
   t.match(text, /Start after step 9 .* Step 9: .* fired/);

@@ -90,13 +90,16 @@ for (const [chapter, text, rule] of [
     t.deepEqual(spoilersIn(JSON.stringify(problem), chapter, text), []);
 
     const trace = withProblemAsFinding(problem, parseTrace(run.trace, 'the run'), run.step);
-    const everyPage = (scene) =>
-      scene.moments
-        .flatMap((each) => [...printedStepLines(scene, each, 1000), ...whyLines(scene, each, 1000)])
+    const everyPage = (loaded) =>
+      loaded.stops
+        .flatMap((each) => [
+          ...printedStepLines(loaded, each, 1000),
+          ...whyLines(loaded, each, 1000),
+        ])
         .join('\n');
-    const scene = buildLoadedRun(check.next, trace);
+    const loaded = buildLoadedRun(check.next, trace);
     const shown = stripVTControlCharacters(
-      everyPage(hideExerciseSpoilers(scene, await run.exercise())),
+      everyPage(hideExerciseSpoilers(loaded, await run.exercise())),
     );
     t.match(shown, /^ +exercise\.ts:\d+/m, "the student's code is shown");
     const ours = readPackageModule(chapterRulesFile(check.next.name));
@@ -106,18 +109,18 @@ for (const [chapter, text, rule] of [
     ];
     const asked = listGaps(check.next).map((gap) => gap.rule);
     // Other rules have some of the same lines and conditions.
-    const known = [
+    const momentsByStep = [
       text,
       ...check.next.node.rules.filter((each) => !asked.includes(each)).flatMap(wordsOf),
     ].join('\n');
     const secrets = asked
       .flatMap(wordsOf)
       .map((line) => line.trim())
-      .filter((each) => !known.includes(each));
+      .filter((each) => !momentsByStep.includes(each));
     const leaksIn = (said) => secrets.filter((each) => said.includes(each));
     t.deepEqual(leaksIn(shown), []);
     t.doesNotMatch(shown, /check-consistency did not apply.*yours to find/, 'that one is theirs');
-    if (chapter === four) t.notDeepEqual(leaksIn(everyPage(scene)), [], 'a reader would see them');
+    if (chapter === four) t.notDeepEqual(leaksIn(everyPage(loaded)), [], 'a reader would see them');
   });
 
 test('progress holds back such an exercise, an empty one, and one with a misspelled name, but not one with a harmless type error', (t) => {

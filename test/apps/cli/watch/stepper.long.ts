@@ -20,12 +20,12 @@ for (const chapter of gradedChapters.slice(0, 7))
   test(`each lost attack of ${chapter.name} can be continued from its last step`, async (t) => {
     const student = await studentOf(chapter);
     for (const [place, attack] of chapter.attacks.entries()) {
-      const known = chapter.attacks.slice(0, place).map(({ name }) => name);
+      const momentsByStep = chapter.attacks.slice(0, place).map(({ name }) => name);
       const node = await loadExercise(
         chapter,
         writeExercise(
           chapter,
-          student((name) => known.includes(name)),
+          student((name) => momentsByStep.includes(name)),
         ),
       );
       const byRule = node.byRule();
@@ -41,18 +41,18 @@ for (const chapter of gradedChapters.slice(0, 7))
         );
         const trace = parseTrace(run.trace, attack.name);
         const view = withAttackLineup(
-          { hidden: [], own: { node, byRule } },
+          { hidden: [], student: { node, byRule } },
           chapter,
           attack.name,
           run.lineup,
         );
-        const scene = hideExerciseSpoilers(buildLoadedRun(chapter, trace), view);
+        const loaded = hideExerciseSpoilers(buildLoadedRun(chapter, trace), view);
         const about = `${attack.name}, ${run.lineup}`;
         t.ok(
-          scene.moments.some(({ step, point }) => point && step === run.step),
+          loaded.stops.some(({ step, point }) => point && step === run.step),
           `${about}: N stops`,
         );
-        const turn = makeRunInteractive(scene).turnAt(trace.steps.length);
+        const turn = makeRunInteractive(loaded).turnAt(trace.steps.length);
         t.deepEqual(
           asJson(turn.world.states),
           asJson(computeStatesByStep(trace).at(-1)),

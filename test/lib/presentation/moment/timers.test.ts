@@ -131,21 +131,23 @@ test('an old link keeps its equal timers, also when it is shared again', (t) => 
 });
 
 test('a takeover in the terminal keeps the timers and the clock, and its run replays', (t) => {
-  const scene = buildLoadedRun(voting, traceOf(voting, 'split-vote'));
-  const stage = makeRunInteractive(scene).turnAt(6).make('cut E');
-  const shown = timersIn(scene.known).slice(0, 7);
-  t.deepEqual(timersIn(stage.scene.known), [...shown, shown[6]]);
-  t.equal(stage.scene.known[7].world.time, scene.known[6].world.time);
-  const forced = stage.turnAt(7).make('expire E').scene;
-  t.ok(timersIn(forced.known)[8].every((dueMs) => dueMs > forced.known[8].world.time));
+  const loaded = buildLoadedRun(voting, traceOf(voting, 'split-vote'));
+  const interactive = makeRunInteractive(loaded).turnAt(6).make('cut E');
+  const shown = timersIn(loaded.momentsByStep).slice(0, 7);
+  t.deepEqual(timersIn(interactive.loaded.momentsByStep), [...shown, shown[6]]);
+  t.equal(interactive.loaded.momentsByStep[7].world.time, loaded.momentsByStep[6].world.time);
+  const forced = interactive.turnAt(7).make('expire E').loaded;
+  t.ok(
+    timersIn(forced.momentsByStep)[8].every((dueMs) => dueMs > forced.momentsByStep[8].world.time),
+  );
   t.equal(findReplayMismatch(forced.recorded, voting.node), undefined);
   t.end();
 });
 
 test('the terminal says so if the moves of a reader hold back a timeout', (t) => {
-  let stage = makeRunInteractive(buildLoadedRun(roles, traceOf(roles, 'first-to-time-out')));
-  for (const step of [1, 2, 3, 4]) stage = stage.turnAt(step).make('heartbeat A');
-  const picture = buildSceneAtStop(stage.scene, stage.scene.moments.at(-1));
+  let interactive = makeRunInteractive(buildLoadedRun(roles, traceOf(roles, 'first-to-time-out')));
+  for (const step of [1, 2, 3, 4]) interactive = interactive.turnAt(step).make('heartbeat A');
+  const picture = buildSceneAtStop(interactive.loaded, interactive.loaded.stops.at(-1));
   t.match(drawTimerBar(picture.moment.world.states.B, picture), /timeout held/);
   t.end();
 });

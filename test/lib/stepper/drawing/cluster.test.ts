@@ -15,8 +15,8 @@ import { sceneNamed, screenAt } from '../scenes.ts';
 const squeezed = (text) => text.replace(/\s/g, '');
 
 /** What the screen of a turning point must have, by the trace. */
-function lacking(scene, { point, step, record }, text) {
-  const { before, world } = scene.known[step];
+function lacking(loaded, { point, step, record }, text) {
+  const { before, world } = loaded.momentsByStep[step];
   const wanted = world.nodes.map((id) => `^.{4}${id} ${world.down.has(id) ? '✗ crashed' : ''}`);
   const { node, event } = record ?? {};
   if (node) wanted.push(`^..▶ ${node} `);
@@ -26,7 +26,7 @@ function lacking(scene, { point, step, record }, text) {
     const differs = logOf(was).firstDifference(logOf(is));
     if (was.role !== is.role) wanted.push(`▶ ${node} \\*${is.role}`);
     if (was.currentTerm !== is.currentTerm) wanted.push(`▶ ${node} .*→${is.currentTerm}`);
-    if (scene.setting.features.logs) {
+    if (loaded.setting.features.logs) {
       if (logOf(is).entryAt(differs)) wanted.push(`▶ ${node} .*[+!]${logOf(is).termAt(differs)}`);
       if (differs > logOf(is).lastIncludedIndex && logOf(was).entryAt(differs))
         wanted.push(`▶ ${node} .*\n.* deleted .*[-!]${logOf(was).termAt(differs)}`);
@@ -46,18 +46,18 @@ longTest('every turning point shows its text, every node, who acts, and what cha
   const scrolls = [];
   for (const chapter of chapters) {
     for (const [run, { trace }] of shownRuns(chapter).entries()) {
-      const scene = buildLoadedRun(chapter, trace);
-      for (const [place, moment] of scene.moments.entries()) {
+      const loaded = buildLoadedRun(chapter, trace);
+      for (const [place, moment] of loaded.stops.entries()) {
         if (!moment.point) continue;
         const size = { columns: 80, rows: 24 };
         const { lines, maxScroll } = drawStepperScreen(
-          scene,
+          loaded,
           createStepperView(run, place),
           chapter.scenarios.length,
           size,
         );
         scrolls.push(maxScroll > 0);
-        for (const part of lacking(scene, moment, lines.map(stripStyles).join('\n')))
+        for (const part of lacking(loaded, moment, lines.map(stripStyles).join('\n')))
           wrong.push(`${trace.header.scenario}, step ${moment.step}: ${part}`);
       }
     }
@@ -102,11 +102,11 @@ test('a long log shows where each node has got to, and a cut link shows its dire
 });
 
 test('only a larger terminal shows the latest messages, in order', (t) => {
-  const scene = sceneNamed('03-voting', 'one-vote-a-term');
+  const loaded = sceneNamed('03-voting', 'one-vote-a-term');
   t.match(
-    screenAt(scene, 5, {}, 40),
+    screenAt(loaded, 5, {}, 40),
     /latest messages 3 ├─{9}▶ RequestVote: vote for me 4 .* 5 ├────▶ │/,
   );
-  t.doesNotMatch(screenAt(scene, 5), /latest messages/);
+  t.doesNotMatch(screenAt(loaded, 5), /latest messages/);
   t.end();
 });

@@ -126,7 +126,7 @@ test('an address that makes no sense leads to the recorded run, or to none', (t)
 
 test('the stepper in the terminal gives the address of the moment that it shows', (t) => {
   const scene = buildLoadedRun(chapter, playLiveRun(recorded).trace);
-  const moment = findStopOfStep(scene.moments, 8);
+  const moment = findStopOfStep(scene.stops, 8);
   const view = { ...createStepperView(0, moment), panel: 'help' as const };
   const { lines } = drawStepperScreen(scene, view, 1, { columns: 120, rows: 60 });
   const [, address] = /#([\w=&-]+)/.exec(stripStyles(lines.join('\n'))) ?? [];
