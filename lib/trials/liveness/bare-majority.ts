@@ -134,7 +134,7 @@ export const electionQuorums: ShortRun = {
   play(run) {
     crashMinority(run, 'A');
     expectWithCircumstances(run, (run) => {
-      // The first wait stops as soon as there is a leader, but never fails. The second one does.
+      // The first wait ends as soon as there is a leader. Only the second wait can fail the trial.
       waitFor(run, leaderWithinMs, () => findAgreedLeader(run));
       findOrWaitForLeader(run);
     });

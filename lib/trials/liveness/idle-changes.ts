@@ -76,7 +76,7 @@ const removeTwoInARow = (run: Run) =>
       for (let attempts = 1; ; attempts++) {
         const outcome = requestVoters(run, leader.id, voters);
         if (outcome === 'done') break;
-        // A new leader may first need a write of its own term, so the check no longer applies.
+        // The check is about two changes under one leader, so it ends if that leader is deposed.
         if (!stillLeads(run, leader)) return;
         if (attempts === retries.max) {
           missGoal(`${leader.id} is asked ${attempts} times to remove ${voter}, and does not`);

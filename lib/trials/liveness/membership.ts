@@ -168,7 +168,7 @@ export const unreachableNode: Trial = {
     crashAllExcept(run, nodesExcept(run, newNode));
     expectAnswered(run, 'x=1');
 
-    // With `member` down, too, a vote for the new node would leave only two of four voters up.
+    // With `member` down, too, making the new node a voter would leave only two of four voters up.
     crashAllExcept(run, nodesExcept(run, member, newNode));
     run.change(waitForLeaderId(run), ...firstNodeIds(4));
     run.runFor(200);

@@ -30,7 +30,7 @@ import {
 import { symptoms } from '../symptoms.ts';
 
 /**
- * Isolates `laggard` while the others commit commands, which write the keys k0, k1, ... in turn.
+ * Isolates `laggard` while the others commit commands, which cycle through `keyCount` keys.
  * Then heals the network, and returns the leader.
  */
 function commitWithout(

@@ -15,8 +15,8 @@ import { defineSteeredRun } from '../drivers/steering.ts';
 import { logAt } from '../trial.ts';
 
 /**
- * Defines a run whose script is given the node's batch size. A node without a limit sends all of
- * its remaining entries at once, so no log length is special, and we use 2.
+ * Defines a run whose script is given the node's batch size. For a node without a limit, any small
+ * number will do: only its empty heartbeats can end before its log does.
  */
 const defineBatchRun = (
   name: string,
@@ -193,7 +193,7 @@ function endBeforeConflict(steer: Steering, { quorumFollowers, oldRequests }: Co
 
 /**
  * Delivers copies of a rejection to A, because some leaders decrement nextIndex for each copy.
- * Other leaders ignore copies, so it stops early once a copy leaves A's next heartbeats unchanged.
+ * Other leaders ignore copies, so it stops early if a copy leaves A's next heartbeats unchanged.
  */
 function repeatRejection(steer: Steering, rejection: Envelope, maxCopies: number): void {
   const { run } = steer;
@@ -201,7 +201,7 @@ function repeatRejection(steer: Steering, rejection: Envelope, maxCopies: number
     run.cluster.ask(run.stateOf('A'), { type: 'HeartbeatTimeout' })?.effects;
 
   for (let remaining = maxCopies; remaining > 0; remaining--) {
-    // A preview costs an extra step of the node, so only every eighth copy is checked.
+    // Only every eighth copy is checked, by a dry run of A's heartbeat before and after it.
     const heartbeatsBefore = remaining % 8 === 0 ? previewHeartbeats() : undefined;
     steer.act('deliver', steer.copy(rejection));
     steer.dropWaiting();

@@ -60,7 +60,7 @@ export const bursts: ShortRun = {
   runs: burstCases.length + leaderFaults.length,
   nodes(seed) {
     if (leaderFaultOf(seed)) return firstNodeIds(3);
-    // A majority can do without two nodes only in a cluster of five.
+    // It takes five nodes to have a majority while two are absent.
     return firstNodeIds(burstCaseOf(seed).secondAbsentNode ? 5 : 3);
   },
   timing: (random, seed) => createTiming(random, burstCaseOf(seed)),
@@ -108,7 +108,7 @@ class BurstScript {
     }
 
     // A torn write is a crash between two disk writes, such as those that install a snapshot. Wait
-    // for the leader to apply its committed entries, because only those get into a snapshot.
+    // for the leader to apply its committed entries, because a snapshot has only applied ones.
     if (this.burstCase.hasTornWrites) this.wait(maxWaitMs, () => this.hasAppliedAll());
     this.rejoin(firstLeader);
   }
@@ -200,7 +200,7 @@ class BurstScript {
     this.isolateLeader(leader);
     this.sendBurst(leader, size);
 
-    // A transfer would first replicate the burst, so it is tried only after a short one.
+    // A transfer first brings its target up to date (thesis §3.10). None follows a long burst.
     if (this.burstCase.hasAdminRequests && abilities.transfers && size !== 'many') {
       this.reconnectMajority();
       this.injectIfUp(leader, () => run.transfer(leader, run.random.pick(otherNodes)));

@@ -62,8 +62,8 @@ function interleaveChunks(steer: Steering, { keyCount, getsDelayedEntries }: Sna
   });
   const oldChunks = sendAllButLastChunk(steer);
 
-  // C may now get the entries that it lacks, which makes A abandon the older snapshot. These old
-  // requests don't tell C that the entries are committed, so C could still install that snapshot.
+  // In some cases, C gets the entries that it lacks, so that A may abandon the older snapshot. C
+  // doesn't learn that those entries are committed, so it could still install that snapshot.
   if (getsDelayedEntries) {
     for (const request of delayedRequests) steer.act('deliver', request);
   }

@@ -53,7 +53,7 @@ function divergeLogs(run: Run): void {
   electWithEntry(run, 'B', 'C');
   const lateIds = electWithEntry(run, 'C', 'A');
   deliverInOrder(run, ['C', 'A'], { lateIds });
-  // If A doesn't have C's entry yet, C is a leader that sends entries only at a heartbeat.
+  // A may still lack C's entry, because some leaders send entries only at a heartbeat.
   if (logAt(run, 'A').lastIndex === 0) sendHeartbeat(run, 'C', 'A');
 
   // A's replies depose both leaders: first B, and then C, once A has begun a later term.

@@ -145,7 +145,7 @@ export const excessiveBackoff: ShortRun = {
       for (const reply of replies) deliver(reply);
     }
 
-    // Only A's next heartbeat arrives, which starts wherever A has backed off to.
+    // Hold back everything in flight. A's next heartbeat starts wherever A has backed off to.
     delayAllInFlight(run, lateIds);
     fireHeartbeat(run, 'A');
     deliverInOrder(run, cluster.nodes, { lateIds });

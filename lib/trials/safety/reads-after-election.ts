@@ -53,7 +53,7 @@ function readAfterElection(run: Run, mustReelect: boolean): void {
   const nextLeader = random.pick(contenders);
   const quorum = [nextLeader, ...lagging];
 
-  // If another node takes over, the first leader is left out, so it still believes that it leads.
+  // If another node takes over, only the nodes of its quorum lose contact with the first leader.
   const nodesThatLoseContact = nextLeader === firstLeader ? nodes : quorum;
   startElection(run, nodesThatLoseContact, nextLeader);
   const until = () => leads(run, nextLeader);
