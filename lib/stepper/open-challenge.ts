@@ -79,8 +79,8 @@ function makeNamedMove(session: StepperSession, input: string, moveNumber: numbe
     throw new UsageError(`${subject} comes after the win. Leave it out.`);
   }
 
-  // `matchesMoveName` ignores `to` and `from`, so it would take `cut to A from B` for `cut A B`.
-  // The menu's search heeds those words, so the move must be among its results, too.
+  // `matchesMoveName` ignores `to` and `from`, so it takes `deliver RequestVote to A from B` for
+  // the message from A to B. The menu's search heeds those words, so it must find the move, too.
   const choices = listMoveChoices(turn);
   const searchResults = listMatchingMoves({ turn, input }).map(({ name }) => name);
   const choice = choices.find(

@@ -94,7 +94,8 @@ export function findMajorityOverlap({ world, contradiction }: Moment): MajorityO
   if (rival && !contradiction) return undefined;
   const older = rival ? rival.configuration : findConfigurationBefore(state, index);
 
-  // A configuration is a list of groups of voters. A joint one has two, and needs no such picture.
+  // A configuration is a list of groups of voters. A joint one has two, so its quorums are not
+  // mere majorities.
   if (older?.length !== 1 || newer.length !== 1) return undefined;
   if (isSameConfiguration(older, newer)) return undefined;
 

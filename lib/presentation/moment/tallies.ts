@@ -108,9 +108,9 @@ export const findKnownHolders = (leader: NodeState, index: number): Set<NodeId> 
 const maxEntriesSearched = 8;
 
 /**
- * Picks the uncommitted entry whose copies to count: normally the first client's command, or
- * without one, the last entry. An entry of an earlier term is worth a count only if it is "held
- * back": it has a majority, but the leader must not commit it by counting (Figure 8).
+ * Picks the uncommitted entry whose copies to count: normally the first that is not a no-op, or
+ * else the last entry. An entry of an earlier term is worth a count only if it is "held back": it
+ * has a majority, but the leader must not commit it by counting (Figure 8).
  */
 export function findPendingIndex(leader: NodeState): number | undefined {
   const log = logOf(leader);

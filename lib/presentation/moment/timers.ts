@@ -24,7 +24,10 @@ type RunningTimers = ReadonlyMap<NodeId, Timer>;
 /** The smallest difference between two timers that is easy to see. */
 const marginMs = 20;
 
-/** Its multiples, modulo 1, are evenly spread. They stand in for random numbers from 0 to 1. */
+/**
+ * Its multiples, modulo 1, are evenly spread. They stand in for random numbers from 0 to 1, so that
+ * timers that start together end at different times.
+ */
 const goldenRatio = (1 + Math.sqrt(5)) / 2;
 
 /**
@@ -140,7 +143,7 @@ function favorNextTimeout(trace: Trace, running: readonly RunningTimers[]): void
       const next = timers.get(step.node ?? '');
       if (!next) continue;
 
-      // Without a recorded end, this timer was restarted later. Give it the earliest possible end.
+      // A timer without an end was restarted or stopped before it ran out. Let it end early.
       next.dueMs ??= next.outlastsMs + marginMs;
       for (const other of timers.values()) {
         lengthenToOutlast(other, next.dueMs);

@@ -157,7 +157,7 @@ export function pickLogHolding(index: number, before: NodeState, after: NodeStat
   const isReplaced = index <= lastIncludedIndex;
   if (!isReplaced) return log;
 
-  // The old log has the right entry only if it agrees with the snapshot's last entry (§5.3).
+  // If the old log agrees with the snapshot's last entry, its earlier entries match, too (§5.3).
   return old.termAt(lastIncludedIndex) === lastIncludedTerm ? old : log;
 }
 

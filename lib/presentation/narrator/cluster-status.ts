@@ -23,7 +23,7 @@ const describeNodes = (nodes: readonly NodeId[], one: string, several: string): 
 
 /**
  * Names the leaders of the newest term, and then any of older terms. The terms of other nodes are
- * left out: a node that is cut off keeps raising its term, so the summary would never hold.
+ * left out: a node that is cut off may keep raising its term, which would soon outdate the text.
  */
 function describeLeaders(newest: readonly NodeState[], outdated: readonly NodeState[]): string[] {
   const [first] = newest;

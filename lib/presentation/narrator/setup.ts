@@ -56,7 +56,10 @@ function describeEvents(firstStep: number, moments: readonly Moment[]): string[]
   return sentences;
 }
 
-/** Describes each leader that has learned of more copies of an entry, but still has too few. */
+/**
+ * Describes each leader that has learned of more copies of an entry, but still has too few. Its
+ * role and log stay the same, but that count is the point of such steps.
+ */
 function describeCopyCounts(moments: readonly Moment[]): string[] {
   const first = moments[0];
   const last = moments.at(-1);

@@ -111,8 +111,8 @@ function chooseLayout(
   );
   const byPriority = [last, ...important, ...boundaries, ...newestFirst];
 
-  // Commands take room, so they are shown only if the required indexes still fit. A run that shows
-  // nextIndex is about repairing a log, and requires the whole log.
+  // Commands are worth more than old entries, so they are shown if the required indexes still fit.
+  // A run that shows nextIndex is about repairing a log, and requires the terms of the whole log.
   const required = scene.features.nextIndex ? newestFirst : important;
   const columns = fitColumns(rows, byPriority, formatEntryWithCommand, width);
   const isShown = (index: number) => columns.some((each) => each.index === index && !each.isGap);

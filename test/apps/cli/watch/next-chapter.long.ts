@@ -109,14 +109,14 @@ for (const [chapter, text, rule] of [
     ];
     const asked = listGaps(check.next).map((gap) => gap.rule);
     // Other rules have some of the same lines and conditions.
-    const momentsByStep = [
+    const publicText = [
       text,
       ...check.next.node.rules.filter((each) => !asked.includes(each)).flatMap(wordsOf),
     ].join('\n');
     const secrets = asked
       .flatMap(wordsOf)
       .map((line) => line.trim())
-      .filter((each) => !momentsByStep.includes(each));
+      .filter((each) => !publicText.includes(each));
     const leaksIn = (said) => secrets.filter((each) => said.includes(each));
     t.deepEqual(leaksIn(shown), []);
     t.doesNotMatch(shown, /check-consistency did not apply.*yours to find/, 'that one is theirs');

@@ -20,12 +20,12 @@ for (const chapter of gradedChapters.slice(0, 7))
   test(`each lost attack of ${chapter.name} can be continued from its last step`, async (t) => {
     const student = await studentOf(chapter);
     for (const [place, attack] of chapter.attacks.entries()) {
-      const momentsByStep = chapter.attacks.slice(0, place).map(({ name }) => name);
+      const earlierAttacks = chapter.attacks.slice(0, place).map(({ name }) => name);
       const node = await loadExercise(
         chapter,
         writeExercise(
           chapter,
-          student((name) => momentsByStep.includes(name)),
+          student((name) => earlierAttacks.includes(name)),
         ),
       );
       const byRule = node.byRule();
