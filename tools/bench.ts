@@ -70,8 +70,9 @@ async function benchSimulation(rounds: number, share: number): Promise<void> {
   console.log(`Node ${process.version}, ${cpus()[0]?.model}, one core, median of ${rounds} rounds`);
 
   console.log('\nSimulated steps per second, by chapter:');
-  for (const chapter of chapters)
+  for (const chapter of chapters) {
     await report(chapter.name, rounds, (round) => stepsPerSecond(chapter, round, share * 200_000));
+  }
 
   console.log('\nStates searched per second in chapter 4:');
   const states = share * 200_000;
@@ -150,8 +151,9 @@ export const bench = createCommand(
     if (flags.stress) return benchStress();
     if (flags.virtualTime) return benchVirtualTime();
     if (flags.watch) return benchWatch({ isShort: quick === true });
-    if (grading)
+    if (grading) {
       return benchCommands(grading === true ? partNames : grading, rounds ?? (quick && 1));
+    }
     if (flags.notebook) return benchNotebook();
     if (flags.cluster) return benchCluster();
     if (quick) {

@@ -91,8 +91,9 @@ function compiled(file) {
 
 /** An unchanged file keeps its time, or commands that run at once would keep outdating each other's stamps. */
 function update(file, text) {
-  if (changedAt(file) === 0 || fs.readFileSync(join(root, file), 'utf8') !== text)
+  if (changedAt(file) === 0 || fs.readFileSync(join(root, file), 'utf8') !== text) {
     write(file, text);
+  }
 }
 
 /** Another command may read the file at the same time. */

@@ -35,8 +35,9 @@ export async function exerciseFiles(): Promise<GeneratedFiles> {
       files.set(file, text);
     }
     const finished = finishedFile(chapter);
-    if (chapter.finished?.length)
+    if (chapter.finished?.length) {
       files.set(finished, await formatted(finished, generateFinishedRulesSource(chapter)));
+    }
     const bug = bugFile(chapter);
     const planted = await formatted(bug, generateBugHuntSource(chapter));
     if (existsSync(posix.join(packageRoot, bug)) && readPackageFile(bug) !== planted) {

@@ -55,8 +55,9 @@ async function expectTrueStories(): Promise<void> {
   const { assertStoryStillHolds: expectTrueStory } =
     await import('../lib/stepper/edits/edited-chapter.ts');
   const { guardChapter } = await import('../lib/stepper/edits/guarded-node.ts');
-  for (const chapter of chapters.map((each) => guardChapter(each, edited)))
+  for (const chapter of chapters.map((each) => guardChapter(each, edited))) {
     for (const scenario of chapter.scenarios) expectTrueStory(chapter, scenario, edited);
+  }
 }
 
 /** Writes and deletes all of these files. Ctrl-C has to wait, so that it leaves nothing half done. */

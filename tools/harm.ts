@@ -104,8 +104,9 @@ function annotated({ trace, check, guarantee }: HarmRun): Trace {
     return { header: { ...header, turningPoints }, steps };
   }
   const { node, note } = steps[step - 1] ?? {};
-  if (note === undefined)
+  if (note === undefined) {
     throw new Error(`${scenario} needs a note on its mistake, in step ${step}`);
+  }
   const title = `${node} makes the mistake`;
   const findings = [{ step, title, says: '', stepsAgo: 0 }];
   const turningPoints = deriveTurningPoints(
@@ -121,8 +122,9 @@ function annotated({ trace, check, guarantee }: HarmRun): Trace {
     last.stepsAgo = 0;
   }
   // A note says it in plainer words than the check.
-  if (last && steps.at(-1)?.note !== undefined)
+  if (last && steps.at(-1)?.note !== undefined) {
     last.says = last.says.replace(describeViolationFacts(guarantee.violation), '').trim();
+  }
   return { header: { ...header, turningPoints }, steps };
 }
 

@@ -18,8 +18,9 @@ function load(module, path) {
   const hash = createHash('sha256').update(`${compiler}\0${name}\0${text}`).digest('hex');
   const cached = join('node_modules/.cache/raft-notebook', `${hash}.js`);
   const file = join(__dirname, '..', cached);
-  if (!existsSync(file))
+  if (!existsSync(file)) {
     write(cached, transform(text, name, { sourcemap: 'inline', sourcesContent: false }));
+  }
   module._compile(readFileSync(file, 'utf8'), path);
 }
 

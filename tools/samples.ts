@@ -103,8 +103,9 @@ function run(command: string, cwd: string, exitCode: number): string {
     shell: true,
     encoding: 'utf8',
   });
-  if (status !== exitCode)
+  if (status !== exitCode) {
     throw new Error(`${command} ended with ${status}, not ${exitCode}:\n${stdout}${stderr}`);
+  }
   return stdout.trimEnd();
 }
 
@@ -131,10 +132,11 @@ function excerpt(output: string, ...patterns: RegExp[]): string {
 /** Replaces the page's blocks of `text` and `console`, in order. */
 function fillSamples(page: string, samples: readonly (readonly string[])[]): string {
   const blocks = /(?<=^```(?:text|console)\n)[^]*?(?=^```)/gm;
-  if (page.match(blocks)?.length !== samples.length)
+  if (page.match(blocks)?.length !== samples.length) {
     throw new Error(
       `tools/samples.ts expects ${samples.length} samples in "${page.split('\n')[0]}".`,
     );
+  }
   const texts = samples.map((lines) =>
     lines
       .join('\n')

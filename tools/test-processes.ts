@@ -76,8 +76,9 @@ const runProcess = (waiting: TestJob[], options: RunOptions): Promise<void> =>
     const stop = () => kill('The run was stopped.');
     stopped?.addEventListener('abort', stop);
 
-    for (const stream of [child.stdout, child.stderr])
+    for (const stream of [child.stdout, child.stderr]) {
       stream?.setEncoding('utf8').on('data', (text: string) => (result.output += text));
+    }
     child.on('message', (event: TestEvent) => {
       if (whyKilled !== undefined) return;
       if (event.type === 'next') {
@@ -111,8 +112,9 @@ const runProcess = (waiting: TestJob[], options: RunOptions): Promise<void> =>
       const text = hasRunAll
         ? `${ended}. The cause may also be in a file that the process ran earlier.`
         : `${ended} before all tests had run.`;
-      if (whyKilled !== undefined || !hasRunAll || (code !== 0 && code !== expectedCode))
+      if (whyKilled !== undefined || !hasRunAll || (code !== 0 && code !== expectedCode)) {
         result.failures.push({ test: running, text: whyKilled ?? text });
+      }
       onResult(result, job);
       resolve();
     });
@@ -128,9 +130,11 @@ function killWithDescendants(leader: number): string[] {
   });
   // The loop also visits the processes that it adds.
   const pids = new Set([leader]);
-  for (const known of pids)
-    for (const { pid, parent, group } of processes)
+  for (const known of pids) {
+    for (const { pid, parent, group } of processes) {
       if (parent === known || group === known) pids.add(pid);
+    }
+  }
   // Each of them is in the leader's group, or in one that another of them leads.
   for (const pid of pids) killProcessTree(pid);
   return processes

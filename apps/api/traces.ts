@@ -67,9 +67,9 @@ class AnnotatedRun extends WaitingRun {
 
   override turningPoint(...[title, says, subject]: Parameters<WaitingRun['turningPoint']>): void {
     const last = this.turningPoints.at(-1);
-    if (last?.step === this.steps)
+    if (last?.step === this.steps) {
       last.says = [last.says, says ? `${title}: ${says}` : title].join(' ').trim();
-    else super.turningPoint(title, says, subject);
+    } else super.turningPoint(title, says, subject);
   }
 
   override mainPoint(...point: Parameters<WaitingRun['mainPoint']>): void {
@@ -101,10 +101,11 @@ export function record(
   options: Recording,
   drive: (run: WaitingRun) => void,
 ): Trace {
-  if (typeof node?.step !== 'function')
+  if (typeof node?.step !== 'function') {
     throw new TypeError(
       "Expected a node with init and step. An exercise has no default export, so import its node by name, as in: import { voting } from './exercise.ts'",
     );
+  }
   const { title = 'A recorded run' } = options;
   const chapter = chapterOf(assignmentOf(options.chapter ?? chapterLike(node)?.name ?? 'figure-2'));
   const without = partLeftOut(node, chapter.node);
@@ -153,8 +154,9 @@ export function replay(trace: Trace, node: RaftNode = rulesOf(trace)): Replay {
 export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
   if (format === 'svg') return renderDiagramSvg(trace);
   if (format === 'jsonl') return formatTrace(trace, 'the trace');
-  if (format !== 'text')
+  if (format !== 'text') {
     throw new Error(`Expected text, svg, or jsonl; found '${String(format)}'.`);
+  }
   return formatRunAsText(buildLoadedRun(chapterIn(trace.header), trace));
 }
 
@@ -163,12 +165,14 @@ export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
  * their paths. The story names the rules of the trace's chapter, or those of `node`.
  */
 export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): string[] {
-  if (!/\.md$/i.test(file))
+  if (!/\.md$/i.test(file)) {
     throw new Error(`Expected a file whose name ends in .md; found '${file}'.`);
-  if (!node)
+  }
+  if (!node) {
     return writeWalkthroughPage(trace, rulesOf(trace), file, (name) =>
       findPropertyHarm(chapterIn(trace.header).rubric, name),
     );
+  }
   const { ok, text } = replay(trace, node);
   if (!ok) throw new Error(`These rules do not repeat the run. ${text}`);
   const { header } = trace;

@@ -70,18 +70,20 @@ export async function checkLogs(
     const name = file === '-' ? 'standard input' : isShort ? basename(file) : file;
     const source = withFlatJson(await openLogSource(file, name));
     const kind = await detectLogFileKind(source);
-    if (kind.is === 'other')
+    if (kind.is === 'other') {
       throw new UsageError(
         `${file === '-' ? name : file}: ${kind.says} See: npx raft-notebook notebook etcd-logs`,
       );
+    }
     if (kind.is === 'quiet') quiet.push(`${name}: ${kind.says}`);
     else (kind.is === 'trace' ? traces : ordinary).push(source);
   }
   if (traces.length + ordinary.length === 0) throw new UsageError(quiet[0]);
-  if (traces[0] && ordinary[0])
+  if (traces[0] && ordinary[0]) {
     throw new UsageError(
       `${traces[0].name} is a trace of etcd's library, and ${ordinary[0].name} is an ordinary log. Check each kind by itself.`,
     );
+  }
   const result = await (traces[0] ? checkTraces(traces, wantsSteps) : checkOrdinary(ordinary));
   if (quiet.length === 0) return result;
   const unused: SummarySection = { heading: 'Not used', lines: quiet.map((says) => ['', says]) };
@@ -123,25 +125,30 @@ export const command = createSubcommand(
   .option('--steps', 'step through what happened')
   .option('--page <file>', 'write a page with a diagram of what happened')
   .action(async (given: readonly string[], { steps, page }: Flags) => {
-    if (given.length === 0 && process.stdin.isTTY)
+    if (given.length === 0 && process.stdin.isTTY) {
       throw new UsageError(
         'Name a log, or send one through a pipe. See: npx raft-notebook notebook etcd-logs',
       );
+    }
     const files = given.length > 0 ? given : ['-'];
-    if (steps && files.includes('-'))
+    if (steps && files.includes('-')) {
       throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
-    if (page !== undefined && !existsSync(dirname(page)))
+    }
+    if (page !== undefined && !existsSync(dirname(page))) {
       throw new UsageError(`--page can't write ${page}: there is no folder ${dirname(page)}.`);
+    }
     if (page !== undefined) assertReplaceable(page, 'page', files);
     // To tell the story of a long log takes as long as to check it.
     const result = await checkLogs(files, steps === true || page !== undefined);
     const { title, summary, trace, placeOf } = result;
-    if (steps && !trace)
+    if (steps && !trace) {
       throw new UsageError(
         "--steps needs a trace of etcd's library. Ordinary logs show too little for it.",
       );
-    if (page !== undefined)
+    }
+    if (page !== undefined) {
       writeFileSync(page, renderLogReportPage(title, summary, trace, placeOf));
+    }
     if (summary.some(({ isBad }) => isBad)) process.exitCode = 1;
     if (trace && steps) return openTrace(logChapter, trace);
     printSummary(result);

@@ -36,8 +36,9 @@ export const command = createSubcommand('hint', "Helps with the gaps of a chapte
 
 function writtenIn(file: string): string {
   if (!existsSync(file)) return '';
-  if (statSync(file).size > maxSourceBytes)
+  if (statSync(file).size > maxSourceBytes) {
     throw new UsageError(`${file} is too long: ${sourceLimitText}.`);
+  }
   return decodeSavedText(readFileSync(file));
 }
 
@@ -47,7 +48,7 @@ export function formatGapList(chapter: Chapter, file = ''): string {
   const all = listGaps(chapter, hasRuleList(written) ? written : undefined).map(({ rule }) => rule);
   const todos = findTodoLines(written);
   const number = parseChapterNumber(chapter.name);
-  if (hasRuleList(written) && todos.size === 0)
+  if (hasRuleList(written) && todos.size === 0) {
     return [
       `Chapter ${number}, ${chapter.title}: no gaps are left in ${exerciseFile(chapter)}`,
       `To check it: ${formatCommand('watch')} ${number}`,
@@ -59,6 +60,7 @@ export function formatGapList(chapter: Chapter, file = ''): string {
       `For a hint: ${formatCommand('hint')} ${number} ${all[0]?.name}`,
       '',
     ].join('\n');
+  }
   const left = all.filter(({ name }) => todos.has(name));
   const rules = left.length > 0 ? left : all;
   const width = Math.max(...rules.map(({ name }) => name.length)) + 2;
@@ -90,8 +92,9 @@ export function formatRuleHint(chapter: Chapter, name: string, level: string, fi
   // An exercise from an earlier release also asks for the rules that now come finished.
   const gaps = listRulesWithHints(chapter).map((gap) => ({ name: gap.rule.name, ...gap }));
   const meant = ruleOfFunction(chapter, name, writtenIn(file));
-  if (meant !== undefined && !gaps.some((gap) => gap.name === name))
+  if (meant !== undefined && !gaps.some((gap) => gap.name === name)) {
     throw new UsageError(`There is no gap '${name}'. Did you mean ${meant}?`);
+  }
   const { rule, hint } = requireByName(name, gaps, 'gap');
   const next = levels[levels.indexOf(level) + 1];
   return [

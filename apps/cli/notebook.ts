@@ -105,10 +105,11 @@ const mayBeRecording = (path: string): boolean =>
   !path.endsWith('.md') && statSync(path, { throwIfNoEntry: false })?.isDirectory() === false;
 
 async function momentOf(file: string, namesFile: string | undefined): Promise<RecordingExcerpt> {
-  if (!existsSync(file))
+  if (!existsSync(file)) {
     throw new UsageError(
       `There is no file ${file}. Expected a recording, or a page such as 3, capstone, or figure-2.`,
     );
+  }
   const names =
     namesFile === undefined ? undefined : parseNameMapping(readLenientJson(namesFile), namesFile);
   const source = await openLogSource(file, basename(file));
@@ -147,8 +148,9 @@ export const command = createSubcommand(
   .action(async (what: string | undefined, { port, names }: Flags) => {
     const page = what === undefined || mayBeRecording(what) ? undefined : resolveNotebookPage(what);
     const recording = page === undefined ? what : undefined;
-    if (recording === undefined && names !== undefined)
+    if (recording === undefined && names !== undefined) {
       throw new UsageError('--names is for a recording.');
+    }
     const moment = recording === undefined ? undefined : await momentOf(recording, names);
     const free = await firstFree(port === undefined ? usualPorts : [port]);
     // esbuild's server would outlive a process that takes a while to delete its folder.

@@ -98,9 +98,11 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
     ];
     process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
     if (problem) process.stdout.write(`   ✗ ${sanitizeLine(problem.says, 400)}\n`);
-    else
-      for (const note of formatTypeNotes(triageTypeErrors(checked.typeErrors).notes, 1))
+    else {
+      for (const note of formatTypeNotes(triageTypeErrors(checked.typeErrors).notes, 1)) {
         process.stdout.write(`   Note: ${sanitizeLine(note, 400)}\n`);
+      }
+    }
   }
   const own = await checkCapstoneProgress(join(inner, '..', capstoneName), workers);
   if (own !== '') process.stdout.write(`\n${own}`);

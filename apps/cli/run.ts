@@ -27,8 +27,9 @@ const stepper = withStepperFlags(
 export const command = withChapterFlags(stepper).action(
   async (what: string, flags: ChapterFlags) => {
     const trace = traceAt(what);
-    if (trace === undefined)
+    if (trace === undefined) {
       return openChapterWithFlags(await loadChapterByName(parseChapterName(what)), flags);
+    }
     const asked = (['own', 'exercise'] as const).find((flag) => flags[flag]);
     if (asked) throw new UsageError(`--${asked} needs a chapter, not a recorded run.`);
     refuseChallengeAndLogs(flags, 'a recorded run');

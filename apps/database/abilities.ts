@@ -27,8 +27,9 @@ export function probeForSessions(node: RaftNode): boolean {
     states.set(id, state);
     for (const effect of effects) {
       if (effect.type === 'send') inFlight.push(effect.message);
-      if (effect.type === 'answer' && effect.applied)
+      if (effect.type === 'answer' && effect.applied) {
         isNamed ??= effect.client === request.client && effect.result === '1';
+      }
     }
   };
   const happen = (event: NodeEvent) => {

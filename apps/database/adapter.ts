@@ -102,8 +102,9 @@ function afterApplying(before: Kept, state: NodeState, effects: readonly Effect[
     const own = kept.waiting.find((each) => each.after < index && each.request.command === command);
     const waiting = kept.waiting.filter((each) => each !== own);
     kept = { ...kept, machine: store, applied: index, waiting };
-    if (own)
+    if (own) {
       answers.push({ type: 'answer', ...own.request, applied: true, leaderId: state.id, result });
+    }
   }
   skipTo(Infinity);
   return { kept, answers };
@@ -121,6 +122,7 @@ function mustFit(state: NodeState, saved: Saved): void {
   const isMisread =
     log.lastIncludedIndex > logOf(state).lastIncludedIndex ||
     log.entriesFrom(1).some((entry) => clientOf(entry) ?? configurationOf(entry));
-  if (isMisread)
+  if (isMisread) {
     throw new UsageError('Its disk is from a node with more than Figure 2. Choose another --data.');
+  }
 }

@@ -12,8 +12,9 @@ export function describeClusterAvailability(statuses: readonly DatabaseNodeStatu
   const voters = (leader ?? furthest)?.voters;
   if (!voters) return 'No node answers.';
   const silent = voters.filter((voter) => !statuses.some(({ id }) => id === voter));
-  if (2 * silent.length >= voters.length)
+  if (2 * silent.length >= voters.length) {
     return `A majority of the voters has to be running, but there is no answer from ${list(silent)}.`;
+  }
   if (!leader) return 'A majority of the voters is running, but there is no leader.';
   const { id, commitIndex, lastApplied = commitIndex } = leader;
   return lastApplied < commitIndex

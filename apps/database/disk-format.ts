@@ -120,8 +120,9 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
     }
     last = number;
   }
-  if (last < first && first > 1)
+  if (last < first && first > 1) {
     throw new DiskDamaged(`${path} was cut short, so the disk is damaged.`);
+  }
   const saved = last === 0 ? undefined : { ...disk.synced, log: logOf(disk.synced) };
   return { header, saved, first, last, body: bytes.subarray(begin, size) };
 }

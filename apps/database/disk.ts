@@ -112,8 +112,9 @@ export class DiskFile {
     this.append(line);
     fs.fdatasyncSync(this.file);
     this.onSafe?.(this.lastLineNumber);
-    if (this.size > Math.max(compactAbove, 2 * this.compactSize))
+    if (this.size > Math.max(compactAbove, 2 * this.compactSize)) {
       this.compacting ??= this.compact();
+    }
     // Compact at least twice as much as was appended, so that compaction catches up with the writes.
     for (let due = 2 * line.length; due > 0 && this.compacting; due -= sliceBytes) {
       if (this.compacting.next().done) this.compacting = undefined;

@@ -100,10 +100,12 @@ function checked(data: string, { node, cluster }: DiskOwner): DiskContents {
   }
   const safe = readReceipt(receipt);
   if (safe === undefined) return contents;
-  if (bytes.length === 0)
+  if (bytes.length === 0) {
     throw new DiskDamaged(`${disk} is missing or empty, but ${node} has run before.`);
-  if (!header)
+  }
+  if (!header) {
     throw new DiskDamaged(`${disk} has no header, so it is not the file that ${node} wrote last.`);
+  }
   if (last < safe) {
     throw new DiskDamaged(
       `${disk} ends at write ${last}, but ${node} has made ${safe}, so it was cut short or is an old copy.`,

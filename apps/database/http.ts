@@ -109,8 +109,9 @@ export class HttpApi {
       if (method === 'POST' && parameters.has('session')) return this.register(parameters);
       allowOnlyParameters(parameters, method === 'GET' ? ['all'] : []);
       if (method === 'POST') return this.administer(body, request);
-      if (method !== 'GET')
+      if (method !== 'GET') {
         throw new HttpRefusal(405, 'Expected GET, or POST from an administrator.');
+      }
       const text = parameters.has('all') ? JSON.stringify(this.host.state) : this.status();
       return { status: 200, text };
     }
@@ -128,11 +129,12 @@ export class HttpApi {
   /** Each request gets a new name, so a session that is gone never comes back (thesis §6.3). */
   private async register(parameters: URLSearchParams): Promise<Reply> {
     allowOnlyParameters(parameters, ['session']);
-    if (!this.isOurs)
+    if (!this.isOurs) {
       throw new HttpRefusal(
         400,
         'This node registers no sessions. Choose a name: ?client=ann&sequence=1.',
       );
+    }
     const client = `session-${randomBytes(16).toString('hex')}`;
     const answer = await this.execute(buildRegisterCommand(client));
     if (!answer) return { status: 504, text: 'No answer yet. Ask for another session.' };
@@ -143,8 +145,9 @@ export class HttpApi {
   /** Puts `useLimitsCommand` into the log before this leader's first write, unless it is known to be there. */
   private request(command: ClientCommand): Promise<ClientAnswer | undefined> {
     const { state } = this.host;
-    if (this.isOurs && state.role === 'leader' && !isRead(command.command) && !usesLimits(state))
+    if (this.isOurs && state.role === 'leader' && !isRead(command.command) && !usesLimits(state)) {
       this.host.handle({ type: 'ClientRequest', command: useLimitsCommand });
+    }
     return this.ask({ type: 'ClientRequest', ...command }, requestKeyOf(command));
   }
 
@@ -280,8 +283,9 @@ export class HttpApi {
       throw new HttpRefusal(403, 'Expected an administrator on the same computer.');
     }
     const { voters, leader, cut, isFull } = parseAdminRequest(body, this.cluster);
-    if ((voters ?? leader) && !supportsMembershipChanges(this.host.state))
+    if ((voters ?? leader) && !supportsMembershipChanges(this.host.state)) {
       throw new HttpRefusal(400, fixedMembersMessage);
+    }
     if (cut) this.peers.cut = cut;
     if (isFull) this.disk.isFull = true;
     if (leader !== undefined) this.host.handle({ type: 'TransferLeadership', target: leader });

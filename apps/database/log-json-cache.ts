@@ -49,8 +49,9 @@ export class LogJsonCache {
     const end = endOfList(line, start + printed.length);
     if (end === undefined) return undefined;
     const answer = tryParseJson(`${line.slice(0, start)}"${placeholder}"${line.slice(end + 1)}`);
-    if (!isRecord(answer) || !isRecord(answer.state) || answer.state.log !== placeholder)
+    if (!isRecord(answer) || !isRecord(answer.state) || answer.state.log !== placeholder) {
       return undefined;
+    }
     // After known entries, the text goes on with a comma, so something has to stand before it.
     const isFirst = entries.length === 0;
     const list = tryParseJson(
@@ -58,12 +59,13 @@ export class LogJsonCache {
     );
     if (!Array.isArray(list)) return undefined;
     const added: unknown[] = list.slice(isFirst ? 0 : 1);
-    if (added.length > 0 || !isExtended)
+    if (added.length > 0 || !isExtended) {
       this.known = {
         entries: entries.concat(added),
         printed: line.slice(start, end),
         written: `${written}${isFirst ? '' : ','}${JSON.stringify(added).slice(1, -1)}`,
       };
+    }
     return { ...answer, state: { ...answer.state, log: this.known.entries } };
   }
 }

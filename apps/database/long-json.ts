@@ -11,8 +11,9 @@ export function parseLongJson(
   maxBytes: number = constants.MAX_STRING_LENGTH,
 ): unknown {
   const isList = json[0] === openList;
-  if (json.length <= maxBytes || !(isList || json[0] === openObject))
+  if (json.length <= maxBytes || !(isList || json[0] === openObject)) {
     return JSON.parse(json.toString());
+  }
   const parts = partsOf(json).map((part) => parseLongJson(part, maxBytes));
   if (isList) return parts;
   return Object.fromEntries(

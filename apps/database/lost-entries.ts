@@ -73,8 +73,9 @@ export class LostEntryDetector {
 
   private forgetOutdated(me: Leader): void {
     for (const [node, { term, matchIndex }] of this.suspicions) {
-      if (term !== me.currentTerm || matchIndex !== matchIndexOf(me, node))
+      if (term !== me.currentTerm || matchIndex !== matchIndexOf(me, node)) {
         this.suspicions.delete(node);
+      }
     }
   }
 }

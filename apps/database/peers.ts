@@ -185,8 +185,9 @@ export class PeerConnections {
       socket,
       () => stranger.bytes,
       (line) => {
-        if (link.held === undefined || !this.agreesWith(peer, parsePeerVersion(JSON.parse(line))))
+        if (link.held === undefined || !this.agreesWith(peer, parsePeerVersion(JSON.parse(line)))) {
           return;
+        }
         socket.write(link.held);
         link.held = undefined;
       },

@@ -62,8 +62,9 @@ export class ClusterProcesses {
   }
 
   pause(id: NodeId): void {
-    if (process.platform === 'win32')
+    if (process.platform === 'win32') {
       throw new Error('Windows cannot pause a process. Use crash or cut, or run this in WSL.');
+    }
     this.processOf(id).kill('SIGSTOP');
   }
 

@@ -62,12 +62,14 @@ export class ProgramNode implements RaftNode {
 
 function checked(answer: unknown, line: string): StepResult<NodeState> {
   const { state, effects = [] } = isRecord(answer) ? answer : {};
-  if (!isRecord(state) || !Array.isArray(effects))
+  if (!isRecord(state) || !Array.isArray(effects)) {
     throw new Error(
       `expected {"state": …, "effects": […]}, but it printed: ${truncateOutput(line)}`,
     );
-  if (typeof state.id !== 'string' || typeof state.role !== 'string')
+  }
+  if (typeof state.id !== 'string' || typeof state.role !== 'string') {
     throw new Error(`expected a state with id and role, but it printed: ${truncateOutput(line)}`);
+  }
   for (const effect of effects) {
     if (isEffect(effect)) continue;
     const found = truncateOutput(JSON.stringify(effect));
@@ -85,7 +87,8 @@ function isEffect(effect: unknown): boolean {
   if (type === 'send') return isRecord(message) && typeof message.to === 'string';
   if (type === 'persist') return isRecord(fields);
   if (type === 'apply') return typeof index === 'number' && typeof command === 'string';
-  if (type === 'restartTimer' || type === 'stopTimer')
+  if (type === 'restartTimer' || type === 'stopTimer') {
     return typeof timer === 'string' && Object.hasOwn(timeoutEvent, timer);
+  }
   return type === 'answer';
 }

@@ -154,10 +154,11 @@ export class ClusterReplay {
         `${node} restarted without the last ${writes} that its disk had called safe`,
       );
     }
-    if (ranOwnNode && !this.runsOwnNode)
+    if (ranOwnNode && !this.runsOwnNode) {
       throw new Gap(
         `${node} ran your own node, so replay needs --node or --exec with the same program`,
       );
+    }
     if (!ranOwnNode && this.runsOwnNode) throw new Gap(`${node} ran without --node or --exec`);
     // An own node may import our rules, and then it gets their corrections.
     const isCorrected = ranOwnNode && (start.rules ?? 0) < latestRulesRevision;
@@ -205,8 +206,9 @@ export class ClusterReplay {
     }
     const timer = timers.find((each) => timeoutEvent[each].type === event.type);
     if (timer) return { type: 'timeout', node, timer };
-    if (event.type === 'ClientRequest' && 'command' in event)
+    if (event.type === 'ClientRequest' && 'command' in event) {
       return { ...event, type: 'request', node };
+    }
     if (event.type === 'ChangeConfiguration' && 'voters' in event) {
       return { type: 'change', node, voters: [...event.voters] };
     }

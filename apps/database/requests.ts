@@ -64,8 +64,9 @@ export function allowOnlyParameters(parameters: URLSearchParams, allowed: readon
       const others = allowed.join(', ') || 'none';
       throw new HttpRefusal(400, `Unknown parameter '${name}'. This request takes: ${others}.`);
     }
-    if (parameters.getAll(name).length > 1)
+    if (parameters.getAll(name).length > 1) {
       throw new HttpRefusal(400, `Expected '${name}' only once.`);
+    }
   }
 }
 

@@ -72,8 +72,9 @@ export class UsedSequenceNumbers {
     if (state.snapshot?.sessions[client]?.sequence !== sequence) {
       for (let index = log.lastIncludedIndex + 1; index <= log.lastIndex; index++) {
         const entry = log.entryAt(index);
-        if (entry?.client === client && entry.sequence === sequence)
+        if (entry?.client === client && entry.sequence === sequence) {
           return entry.command !== command;
+        }
       }
     }
     return !couldHaveLeft(session, command, state);

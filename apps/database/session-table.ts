@@ -79,8 +79,9 @@ export class SessionTable {
     const { journal, begin, end, size } = this;
     // Another table that comes from this one has taken the next place.
     if (end < journal.rows.length) return SessionTable.from(this.rows()).with(client, session);
-    if (end > 2 * size + spareRows)
+    if (end > 2 * size + spareRows) {
       return SessionTable.from(this.rows(), journal.origin).with(client, session);
+    }
     const added = this.rowOf(client) ? 0 : 1;
     journal.add(client, session, this.lastNumber + 1);
     return new SessionTable(journal, begin, end + 1, size + added);

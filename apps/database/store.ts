@@ -109,8 +109,9 @@ export class LimitedStore {
     }
     const session = this.sessions.get(client);
     // A new session could not tell whether this command was executed before.
-    if (!session && isRegisteredClientName(client))
+    if (!session && isRegisteredClientName(client)) {
       return { ...whose(entry), result: this.refuse(noSessionResult) };
+    }
     if (session && session.sequence >= sequence) {
       this.remember(client, session);
       return session.sequence > sequence ? undefined : { ...whose(entry), result: session.result };
@@ -134,8 +135,9 @@ export class LimitedStore {
     const sessions = this.sessions.since();
     // The first release kept them in another order, so theirs depends on where this node's snapshot ends.
     if (this.keepsAll) sessions.sort(([one], [other]) => (one < other ? -1 : 1));
-    for (const [client, { sequence, result }] of sessions)
+    for (const [client, { sequence, result }] of sessions) {
       this.sessions = this.sessions.with(client, { sequence, result: hashResultIfLong(result) });
+    }
     this.sessions = this.sessions.with(limitsInUse, unused);
   }
 
@@ -143,8 +145,9 @@ export class LimitedStore {
     const { isLimited } = this;
     const most = isLimited ? maxSessions + 1 : this.keepsAll ? Infinity : legacyMaxSessions;
     this.sessions = this.sessions.with(client, session).latest(most);
-    if (isLimited && !this.isLimited)
+    if (isLimited && !this.isLimited) {
       this.sessions = this.sessions.with(limitsInUse, unused).latest(most);
+    }
   }
 
   private execute(command: string): string | null {

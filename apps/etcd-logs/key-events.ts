@@ -120,8 +120,9 @@ export class KeyEventCollector {
       return { says: `${node} restarts`, fault: 'restart' };
     }
     const sideOf = (id: NodeId) => this.sides?.find((side) => side.includes(id)) ?? this.sides?.[0];
-    if (event !== 'receive' || !message || sideOf(message.from) === sideOf(message.to))
+    if (event !== 'receive' || !message || sideOf(message.from) === sideOf(message.to)) {
       return undefined;
+    }
     this.sides = undefined;
     return { says: 'The network heals', fault: 'heal' };
   }
@@ -186,30 +187,35 @@ function sceneIn(
 ): Omit<KeyEvent, 'line'> | undefined {
   const { node, role, currentTerm: term, event, message, configuration } = now;
   const cause = before?.event === 'receive' ? before.message : undefined;
-  if (event === 'send' && message?.type === 'RequestVoteReply' && message.to !== node)
+  if (event === 'send' && message?.type === 'RequestVoteReply' && message.to !== node) {
     return message.voteGranted
       ? { says: `${node} votes for ${message.to}`, votesFor: message.to }
       : undefined;
-  if (role === 'candidate' && (last?.role !== 'candidate' || last.currentTerm !== term))
+  }
+  if (role === 'candidate' && (last?.role !== 'candidate' || last.currentTerm !== term)) {
     return { says: `${node} stands for election in term ${term}` };
+  }
   if (role === 'leader' && last?.role !== 'leader') {
     const electedBy = cause?.type === 'RequestVoteReply' ? cause.from : undefined;
     const says = `${node} becomes leader of term ${term}`;
     return { says, electedBy };
   }
-  if (role !== 'leader' && last?.role === 'leader')
+  if (role !== 'leader' && last?.role === 'leader') {
     return { says: timeline.describeLeadershipEnd(node) };
-  if (role === 'follower' && last?.role === 'candidate' && cause && isFromLeader(cause))
+  }
+  if (role === 'follower' && last?.role === 'candidate' && cause && isFromLeader(cause)) {
     return { says: `${node} hears from ${cause.from} and follows it` };
+  }
   if (
     role === 'leader' &&
     configuration &&
     last?.configuration &&
     configuration !== last.configuration
-  )
+  ) {
     return {
       says: `The voters are now ${configuration.map((each) => each.join(' ')).join(' and ')}`,
     };
+  }
   const from = findFirstReplacedIndex(logs.before, logs.of(node));
   if (from === undefined) return undefined;
   return {

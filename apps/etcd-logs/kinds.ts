@@ -68,11 +68,12 @@ export async function detectLogFileKind(source: LineSource): Promise<LogFileKind
   }
   if (isOrdinary) return { is: 'ordinary' };
   if (isClient && !isMember) system ??= 'a client of etcd, not of a member';
-  if ((isEtcd || isMember) && system === undefined)
+  if ((isEtcd || isMember) && system === undefined) {
     return {
       is: 'quiet',
       says: 'this seems to be a log of etcd, but it has no line about an election. etcd logs those at the level "info", and only when something changes.',
     };
+  }
   if (system !== undefined) return foreign(system);
   const expected = "expected events of etcd's Raft library, or a log of etcd";
   return {

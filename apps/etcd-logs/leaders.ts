@@ -76,8 +76,9 @@ export class ObservedLeaders {
     }
     if (event !== 'receive' || message?.type !== 'AppendEntriesReply') return;
     const { from, success, matchIndex } = message;
-    if (success && message.term === term && matchIndex > (leader.stored.get(from) ?? 0))
+    if (success && message.term === term && matchIndex > (leader.stored.get(from) ?? 0)) {
       leader.stored.set(from, matchIndex);
+    }
   }
 
   private count(

@@ -74,16 +74,18 @@ export class LogTermTracker {
           : before && known
             ? this.changed(now, known, leaders)
             : unknownTermRange;
-      if (parts !== known?.parts || lastIndex !== known.lastIndex)
+      if (parts !== known?.parts || lastIndex !== known.lastIndex) {
         this.logs.set(node, { parts, lastIndex });
+      }
     }
     if (currentTerm !== undefined) this.terms.set(node, currentTerm);
     if (event !== 'receive' || !message) return;
     this.causes.set(node, { message, line });
     const isStored = message.type === 'AppendEntriesReply' && message.success;
     const log = this.logs.get(message.from);
-    if (isStored && log && this.terms.get(message.from) === message.term)
+    if (isStored && log && this.terms.get(message.from) === message.term) {
       this.stored.set(message.from, log.parts);
+    }
   }
 
   /** A crash may undo changes that nobody has heard of. What they changed is unknown. */
@@ -104,20 +106,22 @@ export class LogTermTracker {
     if (role === 'leader') return own?.node === node ? own.parts : unknownTermRange;
     const cause = this.causes.get(node)?.message;
     const upTo = cause && acceptedUpTo(cause, now);
-    if (cause && upTo !== undefined)
+    if (cause && upTo !== undefined) {
       return joinTermRanges(
         leaders.of(cause.term)?.parts ?? unknownTermRange,
         upTo,
         parts,
         lastIndex,
       );
+    }
     if (
       event === 'send' &&
       message?.type === 'RequestVote' &&
       lastIndex > 0 &&
       knownTermAt({ parts, lastIndex }, lastIndex) === undefined
-    )
+    ) {
       return withTermFrom(parts, lastIndex, message.lastLogTerm);
+    }
     return lastIndex > known.lastIndex
       ? joinTermRanges(parts, known.lastIndex, unknownTermRange, lastIndex)
       : parts;
@@ -129,10 +133,12 @@ function acceptedUpTo(
   cause: LogMessage,
   { event, message: reply, commitIndex = 0 }: Observation,
 ): number | undefined {
-  if (cause.type === 'InstallSnapshot')
+  if (cause.type === 'InstallSnapshot') {
     return commitIndex === cause.lastIncludedIndex ? commitIndex : undefined;
-  if (event !== 'send' || reply?.type !== 'AppendEntriesReply' || cause.type !== 'AppendEntries')
+  }
+  if (event !== 'send' || reply?.type !== 'AppendEntriesReply' || cause.type !== 'AppendEntries') {
     return undefined;
+  }
   // A follower that has committed more than that changes nothing, and answers with what it has committed.
   const upTo = cause.prevLogIndex + cause.entries;
   return reply.success && reply.term === cause.term && reply.matchIndex === upTo ? upTo : undefined;

@@ -140,9 +140,11 @@ function merged(pieces: readonly Piece[], hasTimes: boolean) {
   const unsent = new Map<string, number>();
   const onTheWay = new Map<string, number>();
   const isSent = ({ found }: Entry) => 'event' in found && found.event === 'send';
-  for (const { entries } of pieces)
-    for (const each of entries)
+  for (const { entries } of pieces) {
+    for (const each of entries) {
       if (each.key !== undefined && isSent(each)) add(unsent, each.key, 1);
+    }
+  }
   const waits = (entry: Entry | undefined) =>
     entry?.key !== undefined &&
     !isSent(entry) &&

@@ -89,8 +89,9 @@ const twoLeaders = 'With two leaders in one term, terms no longer tell entries a
 function propertySection({ violations }: LogCheckReport): SummarySection {
   const holding = allLogChecks.filter(({ property }) => !violations.has(property.name));
   const reasons = new Map<string, string[]>();
-  for (const { property, limitation: hidden = '' } of holding)
+  for (const { property, limitation: hidden = '' } of holding) {
     reasons.set(hidden, [...(reasons.get(hidden) ?? []), property.name]);
+  }
   const whole = reasons.get('') ?? [];
   reasons.delete('');
   // Two leaders of one term can append different entries with the same index and term.

@@ -22,8 +22,9 @@ export const unknownTermRange: TermRange = {
 /** The part that an index is in. It is also the last part of the log up to there. */
 export function findTermRangeAt(last: TermRange, index: number): TermRange | undefined {
   let part: TermRange | undefined = last;
-  while (part && part.from > index)
+  while (part && part.from > index) {
     part = part.jump && part.jump.from > index ? part.jump : part.before;
+  }
   return part;
 }
 
@@ -47,8 +48,9 @@ export function joinTermRanges(
   if (lastIndex <= upTo) return first;
   if (first === findTermRangeAt(tail, upTo)) return tail;
   const rest: TermRange[] = [];
-  for (let part: TermRange | undefined = tail; part && part.from > upTo + 1; part = part.before)
+  for (let part: TermRange | undefined = tail; part && part.from > upTo + 1; part = part.before) {
     rest.push(part);
+  }
   const next = findTermRangeAt(tail, upTo + 1)?.term ?? 0;
   return rest.reduceRight(
     (log, { from, term }) => withTermFrom(log, from, term),

@@ -66,8 +66,9 @@ export class LeadershipTimeline {
 
   see(now: Observation, before: Observation | undefined, leaders: ObservedLeaders): void {
     const { node, line, event, message, role, currentTerm = 0 } = now;
-    for (const campaign of this.waiting.get(node) ?? [])
+    for (const campaign of this.waiting.get(node) ?? []) {
       campaign.next = { line, isRestart: event === 'start' };
+    }
     this.waiting.delete(node);
 
     // What seems lost or unheard may be in the missing lines.
@@ -75,11 +76,12 @@ export class LeadershipTimeline {
       this.starts.delete(node);
       for (const sent of this.unheard.values()) sent.delete(node);
     }
-    if (now.configuration && now.configuration !== before?.configuration)
+    if (now.configuration && now.configuration !== before?.configuration) {
       this.voters.set(
         node,
         new Set([...(this.voters.get(node) ?? []), ...now.configuration.flat()]),
       );
+    }
     if (event === 'send' && message?.type === 'RequestVoteReply' && message.voteGranted) {
       const campaign = this.campaigns.get(message.to);
       if (campaign?.former === node) campaign.isBacked = true;
@@ -176,22 +178,28 @@ export class LeadershipTimeline {
     const end = this.leaderships.findLast(
       (each) => each.leader.node === former && each.end && each.end.line < line,
     )?.end;
-    if (end && former === node)
+    if (end && former === node) {
       return `${node} had led until ${at(end.line)}, and had heard from no other leader since`;
+    }
     if (cause.isRemoved) return `${former} had been removed from the voters`;
     const heard = `${node} last heard from ${former} at ${at(heardAt)}`;
-    if (lastSeen === undefined)
+    if (lastSeen === undefined) {
       return `unknown, because the log has no events of ${former} from that time. ${heard}`;
-    if (!this.isOrdered)
+    }
+    if (!this.isOrdered) {
       return `unknown, because no times show what ${former} did meanwhile. ${heard}`;
+    }
     if (end && end.line > heardAt) return `${former} no longer led: ${end.says} (${at(end.line)})`;
-    if (next?.isRestart)
+    if (next?.isRestart) {
       return `${former} was down: it did nothing after ${at(lastSeen)} until it restarted at ${at(next.line)}`;
-    if (unheard > maxOnTheWay)
+    }
+    if (unheard > maxOnTheWay) {
       return `${former} was cut off from ${node}: ${unheard} of its messages did not arrive after ${at(heardAt)}`;
+    }
     if (!next) return `${former} was silent: the log has no event of it after ${at(lastSeen)}`;
-    if (next.line > leader.line)
+    if (next.line > leader.line) {
       return `${former} was silent: the log has no event of it between ${at(lastSeen)} and ${at(next.line)}`;
+    }
     const stood = `${node} stood for election while ${former} was running`;
     return cause.isBacked
       ? `${stood}, and ${former} voted for it. That fits a leadership transfer or a timeout; such a log records neither`
@@ -204,10 +212,12 @@ function sayEnd(now: Observation, before: Observation | undefined, lastSeen: str
   const { node, event, currentTerm = 0, configuration } = now;
   if (event === 'start') return `${node} restarted, after it had done nothing since ${lastSeen}`;
   const message = before?.event === 'receive' ? before.message : undefined;
-  if (message && message.term > (before?.currentTerm ?? 0))
+  if (message && message.term > (before?.currentTerm ?? 0)) {
     return `${node} learned of term ${message.term} from ${message.from}`;
-  if (configuration && !configuration.flat().includes(node))
+  }
+  if (configuration && !configuration.flat().includes(node)) {
     return `${node} was removed from the cluster`;
+  }
   return currentTerm === before?.currentTerm
     ? `${node} stepped down because it no longer heard from a majority`
     : `${node} stepped down`;

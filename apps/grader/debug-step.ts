@@ -58,17 +58,20 @@ export async function debugStep(graded: DebugStepOptions): Promise<void> {
   const [, starter = '', program = '', file = '', flag] = process.argv;
   const allowed = '--allow-unsandboxed';
   if (!existsSync(program)) return refuse(`There is no file ${program}.`);
-  if (!existsSync(file))
+  if (!existsSync(file)) {
     return refuse(`There is no file ${file}. Only a step in which a node runs has one.`);
-  if (graded.asksFirst && flag !== allowed && !(await isTrusted(program)))
+  }
+  if (graded.asksFirst && flag !== allowed && !(await isTrusted(program))) {
     return refuse(`${program} was not run.`);
+  }
   // A debugger is attached already: the one below, or that of an editor.
-  if (url() !== undefined)
+  if (url() !== undefined) {
     return answer(program, file, graded).catch((error: unknown) =>
       refuse(
         `${program} cannot be loaded: ${error instanceof Error ? error.message : String(error)}`,
       ),
     );
+  }
   spawnSync(process.execPath, ['inspect', '--port=0', starter, program, file, allowed], {
     stdio: 'inherit',
     env: { ...process.env, NODE_INSPECT_RESUME_ON_START: '1' },

@@ -147,12 +147,13 @@ async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageEr
 async function sandboxOf(chapter: Chapter, submission: Submission) {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = exerciseTextOf(submission, chapter);
-  if (!submitted || 'command' in submitted || findTodoLines(written).size === 0)
+  if (!submitted || 'command' in submitted || findTodoLines(written).size === 0) {
     return {
       sandbox: await requireSubmittedNode(submitted, submission.title),
       unwritten: [],
       loaded: submitted,
     };
+  }
   const { fillInExercise: filledInExercise } = await import('./exercises/exercises.ts');
   const { text, unwritten } = filledInExercise(chapter, written);
   const loaded = withExerciseText(submitted, text);

@@ -58,15 +58,16 @@ export async function awaitService({
   }
   for (let round = 1; !(await recorder.until(() => progress.servesAgain, waitMs)); round++) {
     const isStuck = lookout.advancedMs < recorder.ms - waitMs / 2;
-    if (isStuck && performance.eventLoopUtilization(before).utilization > maxUtilization)
+    if (isStuck && performance.eventLoopUtilization(before).utilization > maxUtilization) {
       recorder.fail(
         'No write has succeeded since the last fault, but this machine was too busy to deliver the messages in time. Try fewer nodes, or send less.',
       );
-    else if (isStuck) recorder.end('no-service');
-    else if (round === recovery.rounds)
+    } else if (isStuck) recorder.end('no-service');
+    else if (round === recovery.rounds) {
       recorder.fail(
         `${Math.round((recorder.ms - calmMs) / 1000)} s after the last fault, the cluster is still catching up, and no write has succeeded.`,
       );
+    }
   }
 }
 

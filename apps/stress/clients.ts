@@ -52,8 +52,9 @@ export class StressClients {
       const call = this.waiting.get(to);
       if (call && call.id === body.in_reply_to) call.wake(body);
       const late = this.abandoned.get(to);
-      if (late && late.id === body.in_reply_to && body.type !== 'error')
+      if (late && late.id === body.in_reply_to && body.type !== 'error') {
         this.adapt(recorder.ms - late.askedMs);
+      }
     };
   }
 
@@ -83,8 +84,9 @@ export class StressClients {
       const outcome = answer ? classifyClientAnswer(request, answer) : 'unknown';
       if (typeof outcome === 'string') this.served.delete(client);
       else this.served.add(client);
-      if (request.type !== 'read' && typeof outcome !== 'string')
+      if (request.type !== 'read' && typeof outcome !== 'string') {
         this.adapt(this.recorder.ms - askedMs);
+      }
       if (outcome !== 'refused') key.operations++;
       if (outcome === 'unknown' && request.type !== 'read') key.unknowns++;
       const value =

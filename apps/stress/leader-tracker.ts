@@ -68,8 +68,9 @@ export class LeaderTracker {
       this.timeoutsMs = [...this.timeoutsMs.slice(1 - samples), ms - heardMs];
       this.heardMs.delete(from);
     }
-    if (says.kind === 'AppendEntries' && (says.leaderCommit ?? 0) > this.committed)
+    if (says.kind === 'AppendEntries' && (says.leaderCommit ?? 0) > this.committed) {
       [this.committed, this.advancedMs] = [says.leaderCommit ?? 0, ms];
+    }
     const tried = request?.parsed.kind === 'AppendEntries' ? request.parsed.prev?.index : undefined;
     const lowest = this.lowestTried.get(from) ?? Infinity;
     if (tried !== undefined && tried < lowest) {

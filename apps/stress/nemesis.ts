@@ -313,11 +313,12 @@ export class StressNemesis {
     const { recorder, leaderTracker: lookout } = this.stage;
     const { progress, electionsOnly } = recorder.judge;
     const startMs = recorder.ms;
-    if (electionsOnly.isShown)
+    if (electionsOnly.isShown) {
       return this.wait(
         timeouts,
         () => lookout.ledMs > startMs && at.includes(lookout.leader ?? ''),
       );
+    }
     const before = progress.lastWrite;
     return this.wait(
       timeouts,

@@ -131,8 +131,9 @@ export class StressNetwork {
 
   private carry(packet: Packet, ms: number): void {
     const { carried } = this;
-    if (carried.bytes > maxCarried.bytes || carried.packets > maxCarried.packets)
+    if (carried.bytes > maxCarried.bytes || carried.packets > maxCarried.packets) {
       return this.drop(packet);
+    }
     carried.bytes += packet.text.length;
     carried.packets++;
     const arrive = () => {

@@ -44,8 +44,9 @@ export class NodeProcess {
       if (!this.isKilled) listener.failed(says);
     };
     this.child.stdin.on('error', () => undefined);
-    for (const process of [this.child, this.guard])
+    for (const process of [this.child, this.guard]) {
       process.on('error', ({ message }) => failed(`could not be started: ${message}`));
+    }
     this.child.on('exit', (code, signal) => {
       const says = signal ? `was ended by ${signal}` : `ended with exit code ${code}`;
       if (!this.isKilled) setTimeout(() => failed(says), lastWordsMs);

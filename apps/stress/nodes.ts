@@ -185,11 +185,11 @@ export class StressNodes {
       this.recorder.fail(
         `${node.id} sent a message to ${name}, which is neither a node nor a client. ${advice}`,
       );
-    } else if (to !== starter)
+    } else if (to !== starter) {
       this.onMessage({ from: node.id, to, body, text, hasId: 'id' in message, code });
-    else if (body.type === 'error')
+    } else if (body.type === 'error') {
       this.fail(node, `answered init with ${text.slice(0, 2 * shownCharacters)}`);
-    else if (node.state === 'starting') {
+    } else if (node.state === 'starting') {
       node.state = 'up';
       const sent = this.recorder.record({ type: 'send', from: node.id, to, body });
       this.recorder.record({ type: 'deliver', sent });
@@ -201,8 +201,9 @@ export class StressNodes {
     if (text === '') return;
     node.log.push(text);
     if (node.log.length > 2 * keptLogLines) node.log = node.log.slice(-keptLogLines);
-    if (++node.logLines <= maxLogLinesPerSecond)
+    if (++node.logLines <= maxLogLinesPerSecond) {
       this.recorder.record({ type: 'stderr', node: node.id, text });
+    }
   }
 
   private measure(): void {
@@ -214,19 +215,21 @@ export class StressNodes {
       (loudest?.messages ?? 0) > maxMessagesPerSecond.node ||
       this.bytes > maxBytesPerSecond;
     this.floodedSeconds = isFlood ? this.floodedSeconds + 1 : 0;
-    if (loudest && this.floodedSeconds >= floodSeconds)
+    if (loudest && this.floodedSeconds >= floodSeconds) {
       this.recorder.fail(
         `The nodes flood the network: ${messages} messages with ${Math.round(this.bytes / 1e6)} MB in one second, ${loudest.messages} of them from ${loudest.id}. Look for a loop that sends without waiting.`,
       );
+    }
     this.bytes = 0;
     for (const node of nodes) {
       const lost = node.logLines - maxLogLinesPerSecond;
-      if (lost > 0)
+      if (lost > 0) {
         this.recorder.record({
           type: 'stderr',
           node: node.id,
           text: `(${lost} more lines are not recorded)`,
         });
+      }
       node.messages = node.logLines = 0;
     }
   }

@@ -69,7 +69,7 @@ export class StressRecorder {
 
   /** Waits for something that an event makes true, but not longer than `ms`. Returns whether it is true. Throws Over. */
   async until(isReady: () => boolean, ms: number): Promise<boolean> {
-    if (!this.isOver && !isReady())
+    if (!this.isOver && !isReady()) {
       await new Promise<void>((resolve) => {
         const wake = () => {
           clearTimeout(timer);
@@ -80,6 +80,7 @@ export class StressRecorder {
         const timer = setTimeout(wake, ms);
         this.waiters.add(waiter);
       });
+    }
     if (this.isOver) throw new StressRunOverError();
     return isReady();
   }

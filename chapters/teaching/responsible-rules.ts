@@ -32,8 +32,9 @@ const handlers: Readonly<Record<string, readonly string[]>> = {
 /** The main rule for the event. */
 export const handler: ResponsibleRules = ({ event, state, before }) => {
   if (state.role === 'leader' && !isLeaderInSameTerm(before, state)) return ['become-leader'];
-  if (event?.type === 'AppendEntriesReply' && isNo(event))
+  if (event?.type === 'AppendEntriesReply' && isNo(event)) {
     return ['jump-back', 'count-acknowledgment'];
+  }
   return handlers[event?.type ?? ''] ?? [];
 };
 
@@ -86,8 +87,9 @@ export const ofRejection: ResponsibleRules = ({ event, received, before }) => {
 /** The count of votes is private. But a shortened run has a stale, repeated, or earlier vote only if the failure needs it. */
 export const ofElection: ResponsibleRules = ({ state, event: last, history }) => {
   if (last?.type === 'TimeoutNow') return ['obey-timeout-now'];
-  if (last?.type === 'RequestVoteReply' && isMessage(last) && !isGrantedVote(last))
+  if (last?.type === 'RequestVoteReply' && isMessage(last) && !isGrantedVote(last)) {
     return ['count-vote'];
+  }
   const votes = history.flatMap(({ event, received, state: then }) =>
     event && isMessage(event) && isGrantedVote(event) && received
       ? { voter: received.sender, isCurrent: termOf(then) === termOf(state) }
@@ -136,8 +138,9 @@ export const ofEarlyCommit: ResponsibleRules = (breach) => {
         logOf(each.state).lastIndex >= (state.commitIndex ?? 0),
     )
     .flatMap((each) => exchangeIn(each)?.follower.id ?? []);
-  if (hasStaleReply || isMajority(groupsOf(state), new Set([state.id, ...repliers])))
+  if (hasStaleReply || isMajority(groupsOf(state), new Set([state.id, ...repliers]))) {
     return ['count-acknowledgment'];
+  }
   // What it remembers from an earlier term may be to blame as well, and no step shows that.
   const hasLed = history.some(
     (each) => each.state.role === 'leader' && !isLeaderInSameTerm(each.state, state),

@@ -55,11 +55,12 @@ function cuts(play: Play, node: NodeId): string {
 function timesOut(play: Play, node: NodeId): string {
   play.say(`${node} times out, and asks for votes.`);
   elect(play, node);
-  if (play.leaders.includes(node))
+  if (play.leaders.includes(node)) {
     return told(
       play,
       `${node} won the election, and leads term ${play.world.states[node]?.currentTerm}. ${sayMissingWrite(play) ?? ''}`.trim(),
     );
+  }
   return aloneIn(play) === node
     ? `${node} has only its own vote, and needs two.`
     : `${node} got no second vote. Try it again in a higher term, or try a server whose log is not behind.`;

@@ -147,8 +147,9 @@ export const majority: Stop = {
             play.timeOut('C');
             play.say('A and C vote for themselves, and ask the others.');
             play.settle();
-            if (play.leaders.length > 1)
+            if (play.leaders.length > 1) {
               return `Each side has enough servers for ${votes === 1 ? 'one vote' : 'two votes'}, so both got a leader.`;
+            }
             return play.leaders.length === 0
               ? `Neither side has ${votes} servers, so nobody leads, and nobody can write.`
               : 'C got three votes and leads. A got only two.';

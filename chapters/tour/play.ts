@@ -149,8 +149,9 @@ export class Play {
   /** Its messages that are still on their way are lost, too. */
   crash(node: NodeId): void {
     this.run.crash(node);
-    for (const { message } of [...this.run.cluster.inFlight])
+    for (const { message } of [...this.run.cluster.inFlight]) {
       if (message.from === node) this.run.drop(message.type, node, message.to);
+    }
   }
 
   /** Cuts these nodes off from the others. */

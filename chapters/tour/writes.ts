@@ -112,8 +112,9 @@ const split: Setup = {
 function benWrites(play: Play, node: string): string {
   play.say(`Ben sends x=2 to ${node}.`);
   write(play, 'Ben', node, 'x=2');
-  if (isDone(play, 'x=2'))
+  if (isDone(play, 'x=2')) {
     return 'C reaches three of five, so Ben’s write is committed. A still wears a crown, but it can’t commit anything.';
+  }
   return play.statusOf('x=2') === 'refused'
     ? `${node} is not a leader. It only tells Ben to ask the last leader it has heard from.`
     : 'A took the write, but reaches only B. Two copies are no majority, so now Ben waits, too.';
@@ -235,8 +236,9 @@ const refusing = (what: string, node: RaftNode): TourChoice => ({
   play(play) {
     play.node = node;
     campaign(play, 'D', 'B');
-    if (isLost(play))
+    if (isLost(play)) {
       return 'D’s empty log is ahead of nobody’s, so D won again, and Ann’s write is lost.';
+    }
     return play.leaders.length === 0
       ? 'B and C refused D, but D and E refused B, too. Nobody can get three votes.'
       : 'B and C refused D. Then B won, and copied Ann’s write to D and E.';

@@ -41,8 +41,9 @@ async function load({ put, port }: Target, clients: number): Promise<Measured> {
         headers: { 'Content-Length': body.length },
       });
       sent.on('error', reject).on('response', (response) => {
-        if (response.statusCode !== 200)
+        if (response.statusCode !== 200) {
           reject(new Error(`A write got status ${response.statusCode}. Was there an election?`));
+        }
         response.resume().on('end', resolve);
       });
       sent.end(body);

@@ -79,8 +79,9 @@ export type PartName = keyof typeof parts | 'typos';
 export const partNames = [...Object.keys(parts), 'typos'] as PartName[];
 
 export async function benchCommands(names: readonly PartName[], rounds = 3): Promise<void> {
-  for (const name of names)
+  for (const name of names) {
     await (name === 'typos' ? benchTypos(rounds) : measure(parts[name], rounds));
+  }
 }
 
 /** How many milestones each of ten students passes. Most stop early, because a whole Raft takes the longest to grade. */

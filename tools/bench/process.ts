@@ -33,8 +33,9 @@ export async function costOf(args: readonly string[], cwd: string, code: number)
     text(child.stderr),
     once(child, 'close'),
   ]).finally(() => clearInterval(sampling));
-  if (child.exitCode !== code)
+  if (child.exitCode !== code) {
     throw new Error(`${args.join(' ')} exits with ${child.exitCode}: ${out}${errors}`);
+  }
   return {
     seconds: (performance.now() - begun) / 1000,
     cpuSeconds: cpuSecondsOfChildren() - cpuBefore,

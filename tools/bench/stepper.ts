@@ -29,8 +29,9 @@ export function benchStepper(chapterCount = chapters.length): void {
       const opened = timed('s', () => createStepperSession(runs, createStepperView()));
       for (const [place, { point }] of opened.interactive.loaded.stops.entries()) {
         let session = { ...opened, view: createStepperView(0, place) };
-        for (const key of point ? keys : [])
+        for (const key of point ? keys : []) {
           session = timed(key, () => pressInSession(session, key, runs, 0));
+        }
       }
     }
   }

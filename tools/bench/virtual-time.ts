@@ -22,8 +22,9 @@ export async function benchVirtualTime(): Promise<void> {
     ];
     // This also fills Go's cache.
     const first = spawnSync(process.execPath, [...stress, '--seconds', '1'], { encoding: 'utf8' });
-    if (first.status !== 0 || !first.stdout.includes('(in virtual time)'))
+    if (first.status !== 0 || !first.stdout.includes('(in virtual time)')) {
       return console.log(`virtual time: not measured\n${first.stdout}${first.stderr}`);
+    }
     const cost = await costOf([...stress, '--runs', String(defaultStressRuns)], out, 0);
     const { seconds, cpuSeconds, megabytes } = cost;
     console.log(

@@ -27,8 +27,9 @@ export async function benchWaits(other: string | undefined, rounds = 3): Promise
   const serving = new AbortController();
   try {
     const checkouts: Checkout[] = [];
-    for (const folder of other === undefined ? [packageRoot] : [packageRoot, other])
+    for (const folder of other === undefined ? [packageRoot] : [packageRoot, other]) {
       checkouts.push(await serveNotebook(folder, serving.signal));
+    }
     const waits: Record<string, (checkout: Checkout) => Promise<number>> = {
       'grade capstone': (each) => secondsToGrade(each, nodeAfter(5), 'capstone raft.ts'),
       'a cold grading of chapter 3': (each) =>
@@ -38,8 +39,9 @@ export async function benchWaits(other: string | undefined, rounds = 3): Promise
     console.log(`\nWhat a student with a correct answer waits for, median of ${rounds} rounds:`);
     for (const [what, measure] of Object.entries(waits)) {
       const seconds = checkouts.map((): number[] => []);
-      for (let round = 0; round < rounds; round++)
+      for (let round = 0; round < rounds; round++) {
         for (const [at, each] of checkouts.entries()) seconds[at]?.push(await measure(each));
+      }
       const [own = NaN, theirs] = seconds.map(median);
       const ratio = theirs && `, or ${(own / theirs).toFixed(2)} times ${theirs.toFixed(1)} s`;
       console.log(`  ${what.padEnd(44)} ${own.toFixed(1)} s${ratio ?? ''}`);

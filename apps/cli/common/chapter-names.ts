@@ -37,10 +37,11 @@ export const findChapterName = (typed: string): ChapterName | undefined =>
 export function parseChapterName(typed: string): ChapterName {
   const found = findChapterName(typed);
   if (found) return found;
-  if (/^caps/i.test(typed))
+  if (/^caps/i.test(typed)) {
     throw new UsageError(
       `There is no chapter '${typed}'. For the capstone, use watch capstone, grade capstone, or --chapter capstone with grade and test.`,
     );
+  }
   const hint = /^\d+$/.test(typed)
     ? `Expected 1 to ${chapterNames.length}.`
     : `Did you mean ${findNearestName(typed, chapterNames)}?`;

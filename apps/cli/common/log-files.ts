@@ -20,8 +20,9 @@ export function expandFilePattern(pattern: string): string[] {
 }
 
 function expanded(pattern: string): string[] {
-  if (!/[*?]/.test(pattern) || existsSync(pattern) || dirname(pattern) === pattern)
+  if (!/[*?]/.test(pattern) || existsSync(pattern) || dirname(pattern) === pattern) {
     return [pattern];
+  }
   const source = basename(pattern)
     .replace(/[\\^$.+()[\]{}|]/g, '\\$&')
     .replaceAll('?', '.')

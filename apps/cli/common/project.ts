@@ -19,8 +19,9 @@ function hasExercises(folder: string): boolean {
 function projectFolder(): string | undefined {
   if (isRunByNpmScript()) return packageRoot;
   for (let folder = process.cwd(); ; folder = dirname(folder)) {
-    if (hasExercises(folder) && !folder.endsWith(join('node_modules', 'raft-notebook')))
+    if (hasExercises(folder) && !folder.endsWith(join('node_modules', 'raft-notebook'))) {
       return folder;
+    }
     if (folder === dirname(folder)) return undefined;
   }
 }

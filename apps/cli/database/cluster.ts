@@ -158,10 +158,11 @@ async function open(flags: Flags): Promise<{ cluster: ClusterFile; members: read
   const isOther =
     (isGiven('nodes') && nodes !== cluster.voters.length) ||
     (isGiven('port') && port + 1 !== cluster.nodes.A?.clients.port);
-  if (isOther)
+  if (isOther) {
     console.log(
       `The nodes and their ports stay as in ${file}. For a new cluster, choose another --data.`,
     );
+  }
   if (!hasFolder) {
     makeFolderDurably(data);
     // Now it can be locked. Another cluster may have been faster.

@@ -29,8 +29,9 @@ export const command = createSubcommand('node', 'Runs a single node of a cluster
     const cluster = readClusterFile(join(flags.data, 'cluster.json'));
     const { rules, canChangeMembers } = await loadChosenNode(flags);
     // It would take itself for a voter, and disturb the others with elections.
-    if (!canChangeMembers && !cluster.voters.includes(name))
+    if (!canChangeMembers && !cluster.voters.includes(name)) {
       throw new UsageError(`${name} is not a voter. ${fixedMembersMessage}`);
+    }
     // A node that cannot write, for example because its disk is full, must not go on. This is a crash like any other.
     const stop = (error: Error) => {
       console.error(`${name} stops: ${error.message}`);

@@ -57,8 +57,9 @@ export function selectCapstoneStages(
   features: Assignment | undefined,
 ): readonly Assignment[] {
   if (chosen.length === 0) return listCapstoneStages(features);
-  if (features)
+  if (features) {
     throw new UsageError('--features adds a step to the whole capstone, not to one milestone.');
+  }
   return milestones.filter((each) => chosen.includes(each));
 }
 
@@ -179,8 +180,9 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
   const argument =
     relative(path, resolveInProject(capstoneName)) === '' ? '' : ` ${quoteForShell(path)}`;
   const watch = `${formatCommand('watch')} ${capstoneName}${argument}`;
-  if (findBegunCapstoneFile(path) === undefined)
+  if (findBegunCapstoneFile(path) === undefined) {
     return `Capstone: not begun. After chapter 8: ${watch}\n`;
+  }
   let typeErrors: readonly TypeMistake[] = [];
   const { tests } = await gradeCapstoneStages({ path }, milestones, {
     ...(await buildLocalCapstoneGrading(milestones, workers)),
@@ -192,8 +194,9 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
   const next = nextOf(milestones, tests);
   const count = `Capstone: ${reached.length} of ${milestones.length} milestones`;
   const [typeError] = triageTypeErrors(typeErrors).blocking;
-  if (!next && typeError)
+  if (!next && typeError) {
     return `${count}, but ${typeError.file}:${typeError.line} has a type error: ${watch}\n`;
+  }
   if (!next) return `${count} ✓ solved\n`;
   return reached.includes(next)
     ? `Capstone: a test of "${next.title}" fails, with ${reached.length} of ${milestones.length} milestones reached: ${watch}\n`

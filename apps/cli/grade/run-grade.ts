@@ -100,8 +100,9 @@ async function gradeAt(
   if (choice.warning) console.error(choice.warning);
   if (flags.solution) return gradeSolution(choice, flags, workers);
   if (isOwn) return gradeCapstone(choice, flags, workers);
-  if (asked.isCapstone && given === undefined)
+  if (asked.isCapstone && given === undefined) {
     throw new UsageError('Say which folder or zip file has the submissions.');
+  }
   const { features, exec, format, out, runs, skipTypes = false } = flags;
   if (features && given === undefined && exec === undefined) {
     throw new UsageError(
@@ -137,8 +138,9 @@ async function gradeAt(
       out === undefined ||
       !(error instanceof SubmissionRefusedError) ||
       error instanceof NotRunError
-    )
+    ) {
       throw error;
+    }
     return emptySubmission(formatSubmissionPath(path), asked, error.message);
   });
   const course = await courseFor(flags, submission.chapters);
@@ -220,10 +222,11 @@ async function gradeSolution(
 
 /** A course's tests run without the sandbox, so they are never picked up by accident. */
 function rejectOverlookedCourse({ course }: Flags): void {
-  if (course === undefined && existsSync(resolveFileIgnoringCase('.', courseSettingsFile)))
+  if (course === undefined && existsSync(resolveFileIgnoringCase('.', courseSettingsFile))) {
     throw new UsageError(
       `This folder has a ${courseSettingsFile}. To grade with it, add --course .`,
     );
+  }
 }
 
 async function courseFor(flags: Flags, counting: readonly Assignment[]) {
@@ -246,9 +249,11 @@ function delivered(
   say: (color: boolean) => string,
 ): GradingOutcome {
   // The doubt of a failed test is in its verdict. Only Gradescope keeps what we print from students.
-  for (const test of (format === 'gradescope' ? report : redactHiddenTests(report)).tests)
-    if (isPassed(test) && test.doubt !== undefined)
+  for (const test of (format === 'gradescope' ? report : redactHiddenTests(report)).tests) {
+    if (isPassed(test) && test.doubt !== undefined) {
       console.error(`For the instructor: ${test.doubt}`);
+    }
+  }
   write(report, 'html', join(runsFolder, 'index.html'));
   if (out !== undefined) write(report, format, out);
   if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
@@ -270,8 +275,9 @@ function mustBeWritable(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
   if (isStream(file)) return;
   accessSync(dirname(file), constants.W_OK);
-  if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
+  if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) {
     throw new UsageError(`${file} is a folder. Without --all, --out names a file.`);
+  }
 }
 
 const write = (report: Report, format: ReportFormatName, file: string): void =>

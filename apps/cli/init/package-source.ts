@@ -51,8 +51,9 @@ function packCheckout(checkout: string, destination: string): void {
     shell: true,
     stdio: ['ignore', 'ignore', 'inherit'],
   });
-  if (status !== 0)
+  if (status !== 0) {
     throw new UsageError(`npm pack failed in ${checkout}. Run npm ci there, and try again.`);
+  }
 }
 
 function packInstallation(installed: string, tarball: string): void {
@@ -148,8 +149,9 @@ export function listMissingNpmSettings(folder: string, source: string): string[]
 function settingFor(source: string): string | undefined {
   if (pathIn(source) !== undefined) return undefined;
   // npm takes an https URL for a repository if it knows the host, and otherwise for a tarball.
-  if (/^https?:/.test(source))
+  if (/^https?:/.test(source)) {
     return '# Since version 12, npm installs from a URL only if the project allows it.\nallow-remote=root\nallow-git=root';
+  }
   return !source.startsWith('npm:') && /[:/]/.test(source)
     ? '# Since version 12, npm installs from git only if the project allows it.\nallow-git=root'
     : undefined;

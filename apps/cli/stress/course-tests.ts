@@ -123,8 +123,9 @@ async function count(
 ): Promise<CourseTestTally> {
   // Seed by seed, so that an interruption leaves a figure for every test.
   function* jobs(): Generator<CourseTestJob> {
-    for (let run = 0; run < runs; run++)
+    for (let run = 0; run < runs; run++) {
       for (const job of firsts) yield { ...job, seed: job.seed + run };
+    }
   }
   const tally = new CourseTestTally();
   const pool = new StressThreadPool();

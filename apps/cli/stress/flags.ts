@@ -44,34 +44,39 @@ export function refuseStressFlags(
   why: string,
 ): void {
   const given = names.find((name) => name in flags);
-  if (given)
+  if (given) {
     throw new UsageError(`--${given.replace(/[A-Z]/g, (big) => `-${big.toLowerCase()}`)} ${why}`);
+  }
 }
 
 /** Throws UsageError, before anything is built. */
 export function checkFlagsOfRun(flags: StressFlags): void {
   buildStressPlan(flags, []);
   const virtual = ['runs', 'tests'] as const;
-  if (flags.exec?.trim())
+  if (flags.exec?.trim()) {
     refuseStressFlags(
       flags,
       virtual,
       'needs virtual time, which is only for a lab. A program with --exec runs once, in real time.',
     );
-  if (flags.realTime)
+  }
+  if (flags.realTime) {
     refuseStressFlags(flags, virtual, 'needs virtual time. Leave out --real-time.');
-  if (flags.firstNode === 0)
+  }
+  if (flags.firstNode === 0) {
     refuseStressFlags(
       flags,
       virtual,
       'needs virtual time, which names the nodes from n1. Leave out --first-node.',
     );
-  if (flags.tests !== undefined)
+  }
+  if (flags.tests !== undefined) {
     refuseStressFlags(
       flags,
       ['nodes', 'seconds', 'faults'],
       "is for our own scenario. With --tests, each of the course's tests decides that.",
     );
+  }
 }
 
 /** A lab that builds on Raft has only the course's tests. Throws UsageError. */

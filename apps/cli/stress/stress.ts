@@ -80,12 +80,14 @@ export const command = createSubcommand(
   .action(act);
 
 async function act(path: string | undefined, flags: StressFlags): Promise<void> {
-  if ((path === undefined) === !flags.exec?.trim())
+  if ((path === undefined) === !flags.exec?.trim()) {
     throw new UsageError(
       `Give one of these: --exec 'ruby raft.rb', the folder of a 6.5840 lab, or a recording. See: ${formatPageCommand('stress')}`,
     );
-  if (path !== undefined && !existsSync(path))
+  }
+  if (path !== undefined && !existsSync(path)) {
     throw new UsageError(`There is no file or folder ${path}.`);
+  }
   const names = flags.names === undefined ? undefined : readLenientJson(flags.names);
   parseNameMapping(names, flags.names);
   if (flags.out !== undefined) assertReplaceable(join(flags.out, 'moment.html'), 'page');
@@ -101,10 +103,11 @@ async function judgeAgain(file: string, flags: StressFlags, names: unknown): Pro
   );
   const source = await openLogSource(file, basename(file));
   const header = await readRecordingHeader(source);
-  if (!header)
+  if (!header) {
     throw new UsageError(
       `${file} is no recording of a stress run. To run a program, use --exec. For a lab, name its folder.`,
     );
+  }
   const judge = await judgeRecording(
     source,
     header,
@@ -114,15 +117,17 @@ async function judgeAgain(file: string, flags: StressFlags, names: unknown): Pro
 }
 
 async function run(folder: string | undefined, flags: StressFlags, names: unknown): Promise<void> {
-  if (process.platform === 'win32')
+  if (process.platform === 'win32') {
     throw new UsageError('stress needs Linux or macOS. On Windows, use WSL.');
+  }
   checkFlagsOfRun(flags);
   const lab = folder === undefined ? undefined : findLab(folder);
   if (lab?.service !== undefined) checkFlagsOfService(flags, lab.raft);
   const runsTests = flags.tests !== undefined || lab?.service !== undefined;
   // Prints can be any text, so only their recording shows that they are ours.
-  if (runsTests && flags.out !== undefined && !existsSync(join(flags.out, 'recording.jsonl.gz')))
+  if (runsTests && flags.out !== undefined && !existsSync(join(flags.out, 'recording.jsonl.gz'))) {
     assertReplaceable(join(flags.out, 'prints.txt'), 'result');
+  }
   if (lab) console.log(`${describeChosenLab(lab)}\n`);
   const interruption = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
@@ -143,11 +148,13 @@ async function run(folder: string | undefined, flags: StressFlags, names: unknow
     await (runsTests ? runCourseTests : stressInVirtualTime)(lab, flags, names, signal);
   } catch (error) {
     // Ctrl-C also ends Go, which then seems to have failed.
-    if (signal.aborted && (error instanceof NoVirtualTimeError || error instanceof UsageError))
+    if (signal.aborted && (error instanceof NoVirtualTimeError || error instanceof UsageError)) {
       throw new UsageError('The build was interrupted.');
+    }
     if (!(error instanceof NoVirtualTimeError)) throw error;
-    if (runsTests)
+    if (runsTests) {
       throw new UsageError(`${error.message} Without it, use go test for the course's tests.`);
+    }
     await instead(error.message);
   }
 }

@@ -49,7 +49,7 @@ function findingIn(stages: readonly Assignment[], checked: CheckedSave): WatchAn
   const next = nextOf(stages, report.tests);
   const test = next && findMainFailure(listStageTests(next, report));
   if (!test && typeCheckerCrash) return { kind: 'wrong', problem: typeCheckerCrash };
-  if (!test)
+  if (!test) {
     return withPrintedSample(
       {
         kind: 'solved',
@@ -60,6 +60,7 @@ function findingIn(stages: readonly Assignment[], checked: CheckedSave): WatchAn
       },
       report,
     );
+  }
   const failure = buildFailureAnswer(test);
   // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
   return test.isMain || test.line !== undefined

@@ -42,8 +42,9 @@ export async function findEarlierMistake(
       return failure && buildTestProblem(failure);
     },
   );
-  if (!exercise && !showsCodeFromExercises(own.earlierExercises, buildTestProblem(withAll)))
+  if (!exercise && !showsCodeFromExercises(own.earlierExercises, buildTestProblem(withAll))) {
     return undefined;
+  }
   const shown = own.withExercises(carried);
   const isSame = isDeepStrictEqual(problem, buildTestProblem(withAll));
   const test = isSame ? withAll : failureIn(await regrade(shown, { writesRun: true }));

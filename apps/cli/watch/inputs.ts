@@ -34,17 +34,20 @@ export function listScriptInputFolders(scripts: readonly string[]): string[] {
   const files = new Set<string>();
   const add = (folder: string, name: string) => {
     folders.add(folder);
-    for (const each of tryOrUndefined(() => readdirSync(folder)) ?? [])
-      if (isScriptFileName(each) && [stemOf(each), originalStemOf(each)].includes(stemOf(name)))
+    for (const each of tryOrUndefined(() => readdirSync(folder)) ?? []) {
+      if (isScriptFileName(each) && [stemOf(each), originalStemOf(each)].includes(stemOf(name))) {
         files.add(join(folder, each));
+      }
+    }
   };
   for (const script of scripts) add(resolve(script, '..'), basename(script));
   const project = resolve(scripts[0] ?? '', '../../..');
   for (const file of files) {
     for (const path of tryOrUndefined(() => importsIn(file)) ?? []) {
       const inProject = resolvePackageImport(path);
-      if (inProject === undefined ? !path.startsWith('.') : isPackageModule(stemOf(inProject)))
+      if (inProject === undefined ? !path.startsWith('.') : isPackageModule(stemOf(inProject))) {
         continue;
+      }
       const target = pathIn(inProject === undefined ? dirname(file) : project, inProject ?? path);
       add(dirname(target), basename(target));
       if (!isScriptFileName(basename(target))) add(target, 'index');

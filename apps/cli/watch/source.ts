@@ -16,8 +16,9 @@ function withSource(test: TestResult, folder: string): TestResult {
   // A compiler's message begins with the place: `./raft.go:70:9: syntax error`.
   const inMessage = test.failsToLoad ? /([^\s:]+):(\d+):/.exec(test.verdict) : null;
   const { file: name = inMessage?.[1], line = Number(inMessage?.[2]) } = test;
-  if (name === undefined || !line || test.problem?.code.some(({ lines }) => lines.length > 0))
+  if (name === undefined || !line || test.problem?.code.some(({ lines }) => lines.length > 0)) {
     return test;
+  }
   const file = relative('', resolve(folder, name));
   if (!existsSync(file) || !statSync(file).isFile()) return test;
   const { code } = buildProblemAtLine('', { file, text: readFileSync(file, 'utf8') }, line);

@@ -60,8 +60,9 @@ const ofOwnTerm: LogCheck = {
       if (
         leader?.lastIndexAtElection === undefined ||
         leader.committed > leader.lastIndexAtElection
-      )
+      ) {
         return undefined;
+      }
       const begins = `the entries of term ${leader.term} begin after ${leader.lastIndexAtElection}`;
       return [{ step: leader.line, says: begins }, sayCommits(leader)];
     },
@@ -77,8 +78,9 @@ const followersLearn: LogCheck = {
         const leader = leaders.of(currentTerm ?? 0);
         const stored = leader?.stored.get(message.to) ?? 0;
         const isSure = message.leaderCommit > Math.max(stored, leader?.unsureUpToIndex ?? 0);
-        if (leader?.lastIndexAtElection === undefined || leader.node !== node || !isSure)
+        if (leader?.lastIndexAtElection === undefined || leader.node !== node || !isSure) {
           return undefined;
+        }
         return [
           `${node} knows that ${message.to} stores its log up to ${stored}`,
           `${node} tells ${message.to} to commit up to ${message.leaderCommit}`,
@@ -98,8 +100,9 @@ const followersLearn: LogCheck = {
 
 /** Up to where a message lets a follower commit. */
 function committedIn(message: LogMessage): number {
-  if (message.type === 'AppendEntries')
+  if (message.type === 'AppendEntries') {
     return Math.min(message.leaderCommit, message.prevLogIndex + message.entries);
+  }
   if (message.type === 'Heartbeat') return message.leaderCommit;
   return message.type === 'InstallSnapshot' ? message.lastIncludedIndex : 0;
 }
@@ -110,8 +113,9 @@ const neverForgotten: LogCheck = {
     const { node, commitIndex, lastIndex } = now;
     if (commitIndex === undefined) return undefined;
     const says = `${node} has commitIndex ${commitIndex}`;
-    if (lastIndex !== undefined && commitIndex > lastIndex)
+    if (lastIndex !== undefined && commitIndex > lastIndex) {
       return [`the log of ${node} ends at ${lastIndex}`, says];
+    }
     const was = before?.commitIndex ?? 0;
     if (!before || commitIndex >= was) return undefined;
     return [{ step: before.line, says: `${node} has commitIndex ${was}` }, says];
@@ -123,8 +127,9 @@ function lacks(leader: ObservedLeader, earlier: ObservedLeader): string | undefi
   const { committed: index, lastIndexAtElection: old = Infinity, term } = earlier;
   if (leader.lastIndexAtElection === undefined) return undefined;
   const leads = `${leader.node} leads term ${leader.term}`;
-  if (leader.lastIndexAtElection < index)
+  if (leader.lastIndexAtElection < index) {
     return `${leads} with a log that ends at ${leader.lastIndexAtElection}`;
+  }
   const found = knownTermAt({ parts: leader.parts, lastIndex: leader.lastIndexAtElection }, index);
   if (index <= old || found === undefined || found === term) return undefined;
   return `${leads} with an entry of term ${found} at ${index}`;
@@ -171,8 +176,9 @@ const complete: LogCheck = {
       commits.note(leader);
       for (const earlier of leader.line === now.line ? commits.toCheck(leader) : []) {
         const says = lacks(leader, earlier);
-        if (says !== undefined)
+        if (says !== undefined) {
           return [{ step: earlier.committedLine, says: sayCommits(earlier) }, says];
+        }
       }
       if (all.at(-1) === leader || !committer(now, before, leaders)) return undefined;
       for (const later of all.slice(binarySearchFirst(all, ({ term }) => term > leader.term))) {

@@ -78,8 +78,9 @@ const noVoteForOldTerms: LogCheck = {
   watch:
     () =>
     ({ event, node, currentTerm, message }) => {
-      if (event !== 'send' || message?.type !== 'RequestVoteReply' || !message.voteGranted)
+      if (event !== 'send' || message?.type !== 'RequestVoteReply' || !message.voteGranted) {
         return undefined;
+      }
       if (currentTerm === undefined || message.term >= currentTerm) return undefined;
       return [
         `${node} is in term ${currentTerm}`,
@@ -112,8 +113,9 @@ const inNewTerm: LogCheck = {
   watch:
     () =>
     ({ node, role, currentTerm: term }, before) => {
-      if (role !== 'candidate' || before?.role === 'candidate' || before?.currentTerm !== term)
+      if (role !== 'candidate' || before?.role === 'candidate' || before?.currentTerm !== term) {
         return undefined;
+      }
       return [
         { step: before?.line ?? 0, says: `${node} is ${before?.role} in term ${term}` },
         `${node} stands for election in term ${term}`,
@@ -128,8 +130,9 @@ const adopted: LogCheck = {
     if (before?.event !== 'receive' || !message || was === undefined) return undefined;
     const { type, term } = message;
     // A node that hears from a leader may ignore RequestVote (thesis §4.2.3).
-    if (type === 'RequestVote' || term <= was || (now.currentTerm ?? term) >= term)
+    if (type === 'RequestVote' || term <= was || (now.currentTerm ?? term) >= term) {
       return undefined;
+    }
     return [
       { step: before.line, says: `${now.node} receives a message from term ${term}` },
       `${now.node} is in term ${now.currentTerm}`,
@@ -142,8 +145,9 @@ const oldLeadersIgnored: LogCheck = {
   watch: () => (now, before) => {
     const { node, lastIndex, commitIndex, role } = now;
     const { message, currentTerm: term = 0 } = before ?? {};
-    if (before?.event !== 'receive' || !message || !isFromLeader(message) || message.term >= term)
+    if (before?.event !== 'receive' || !message || !isFromLeader(message) || message.term >= term) {
       return undefined;
+    }
     const isSame = lastIndex === before.lastIndex && commitIndex === before.commitIndex;
     if (role === 'leader' || isSame) return undefined;
     return [

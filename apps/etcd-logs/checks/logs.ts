@@ -20,8 +20,9 @@ const appendOnly: LogCheck = {
   limitation: 'It sees only how long the log of a leader is.',
   watch: () => (now, before) => {
     const { node, role, currentTerm: term, lastIndex } = now;
-    if (role !== 'leader' || before?.role !== 'leader' || before.currentTerm !== term)
+    if (role !== 'leader' || before?.role !== 'leader' || before.currentTerm !== term) {
       return undefined;
+    }
     if (lastIndex === undefined || lastIndex >= (before.lastIndex ?? 0)) return undefined;
     const stores = `${node} leads term ${term} with a log that ends at ${before.lastIndex}`;
     return [
@@ -50,12 +51,14 @@ const matching: LogCheck = {
       const { index, term } = said;
       const says = `${node} says that its entry at ${index} is of term ${term}`;
       const known = knownTermAt(log, index);
-      if (known !== undefined && known !== term)
+      if (known !== undefined && known !== term) {
         return [`${node} stores an entry of term ${known} at ${index}`, says];
+      }
       // An entry can only be where the leader of its term has created it.
       const creator = index > leaders.initialLastIndex ? leaders.of(term) : undefined;
-      if (creator?.lastIndexAtElection === undefined || index > creator.lastIndexAtElection)
+      if (creator?.lastIndexAtElection === undefined || index > creator.lastIndexAtElection) {
         return undefined;
+      }
       const begins = `the entries of term ${term} begin after ${creator.lastIndexAtElection}`;
       return [{ step: creator.line, says: begins }, says];
     },
@@ -69,8 +72,9 @@ function accepted(
 ): Contradiction | undefined {
   const cause = logs.lastReceivedBy(node);
   const log = logs.before;
-  if (cause?.message.type !== 'AppendEntries' || cause.message.term !== reply.term)
+  if (cause?.message.type !== 'AppendEntries' || cause.message.term !== reply.term) {
     return undefined;
+  }
   const { prevLogIndex: index, prevLogTerm: term, entries } = cause.message;
   // A follower that has committed more than that answers with what it has committed.
   if (!log || !reply.success || reply.matchIndex !== index + entries) return undefined;
@@ -93,13 +97,15 @@ const toldTruly: LogCheck = {
       if (!before) told.delete(node);
       if (term === undefined || lastIndex === undefined) return undefined;
       const known = told.get(node);
-      if (known?.term === term && lastIndex < known.upTo)
+      if (known?.term === term && lastIndex < known.upTo) {
         return [
           { step: known.line, says: sayTold(node, known.upTo) },
           `the log of ${node} ends at ${lastIndex}`,
         ];
-      if (event !== 'send' || message?.type !== 'AppendEntriesReply' || !message.success)
+      }
+      if (event !== 'send' || message?.type !== 'AppendEntriesReply' || !message.success) {
         return undefined;
+      }
       const { matchIndex: upTo } = message;
       if (upTo > lastIndex) return [`the log of ${node} ends at ${lastIndex}`, sayTold(node, upTo)];
       if (known?.term !== term || upTo > known.upTo) told.set(node, { term, upTo, line });
@@ -119,12 +125,14 @@ const votesGoToGood: LogCheck = {
   watch:
     () =>
     ({ node, event, message, lastIndex }, _before, { logs }) => {
-      if (event !== 'send' || message?.type !== 'RequestVoteReply' || !message.voteGranted)
+      if (event !== 'send' || message?.type !== 'RequestVoteReply' || !message.voteGranted) {
         return undefined;
+      }
       const cause = logs.lastReceivedBy(node);
       const log = logs.of(node);
-      if (cause?.message.type !== 'RequestVote' || cause.message.from !== message.to)
+      if (cause?.message.type !== 'RequestVote' || cause.message.from !== message.to) {
         return undefined;
+      }
       const own = log && lastIndex !== undefined ? knownTermAt(log, lastIndex) : undefined;
       const { lastLogIndex: index, lastLogTerm: term } = cause.message;
       if (own === undefined || lastIndex === undefined) return undefined;
@@ -187,16 +195,18 @@ const fromDisk: LogCheck = {
       if (term !== undefined) terms.set(node, term);
       if (promised && before?.event === 'start' && term !== undefined) {
         const { vote } = promised;
-        if (term < promised.term)
+        if (term < promised.term) {
           return [
             { step: promised.line, says: `${node} has replied in term ${promised.term}` },
             `${node} restarts in term ${term}`,
           ];
-        if (term === promised.term && vote !== undefined && votedFor !== vote)
+        }
+        if (term === promised.term && vote !== undefined && votedFor !== vote) {
           return [
             { step: promised.line, says: `${node} has voted for ${vote} in term ${term}` },
             `${node} restarts with a vote for ${votedFor ?? 'nobody'} in term ${term}`,
           ];
+        }
       }
       if (event === 'receive' && message) keep(message, line);
       return undefined;
@@ -231,8 +241,9 @@ const overlapping: LogCheck = {
       if (!was || !configuration || was === configuration) return undefined;
       // A snapshot skips the changes before it.
       if (logs.lastReceivedBy(node)?.message.type === 'InstallSnapshot') return undefined;
-      if (isSameConfiguration(was, configuration) || isSafeTransition(was, configuration))
+      if (isSameConfiguration(was, configuration) || isSafeTransition(was, configuration)) {
         return undefined;
+      }
       return [
         { step: before.line, says: `the voters of ${node} are ${formatVoters(was)}` },
         `the voters of ${node} are ${formatVoters(configuration)}`,

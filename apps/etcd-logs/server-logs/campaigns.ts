@@ -108,10 +108,12 @@ export function describeFailedCampaign(campaign: FailedCampaign): string {
 
 function sayEnd({ first, last, end, rejected, gaveUp, isBack }: FailedCampaign): string {
   const by = rejected.join(' ');
-  if (!end && gaveUp)
+  if (!end && gaveUp) {
     return `It gave up the last one at ${formatTimeOrLine(gaveUp)}${by && `, rejected by ${by}`}.`;
-  if (!end && by)
+  }
+  if (!end && by) {
     return `In the next one, at ${formatTimeOrLine(last)}, it was rejected by ${by}, and its log shows no more.`;
+  }
   if (!end) return `Its log doesn't show how the next one, at ${formatTimeOrLine(last)}, ended.`;
   const ms = msBetween(first.time, end.time);
   const after =

@@ -64,8 +64,9 @@ export async function readServerLogs(sources: readonly LineSource[]): Promise<Se
     }
   }
   // Times from different zones can't be read side by side.
-  if (new Set(places.flatMap(({ time }) => time?.offsetMs ?? [])).size > 1)
+  if (new Set(places.flatMap(({ time }) => time?.offsetMs ?? [])).size > 1) {
     for (const place of places) place.time &&= toUtcTimestamp(place.time);
+  }
   // Rotated files can be named in any order.
   const inOrder = [...streams.values()]
     .map(withoutTemporary)

@@ -29,15 +29,18 @@ export class LaterTermLookup {
       add(this.own, fact.node, fact);
       const { kind, other, detail } = fact;
       // Only Pre-Vote names a term that nobody has to be in.
-      if (kind === 'newer term' && other !== undefined && !detail?.startsWith('MsgPreVote'))
+      if (kind === 'newer term' && other !== undefined && !detail?.startsWith('MsgPreVote')) {
         add(this.sent, other, fact);
+      }
     }
-    for (const steps of this.own.values())
+    for (const steps of this.own.values()) {
       steps.reduceRight((later, step) => {
-        if (!step.fact.time || msBetween(later.earliest.time, step.fact.time) > 0)
+        if (!step.fact.time || msBetween(later.earliest.time, step.fact.time) > 0) {
           step.earliest = later.earliest;
+        }
         return step;
       });
+    }
   }
 
   /** The first fact that shows this member in a later term. */

@@ -89,8 +89,9 @@ export function findLeadershipEnd(
   if (inTime(shutdown)) return by('shutdown', shutdown, 'began to shut down');
   const learns = `learned of term ${deposed?.term} from ${deposed?.other}, and stepped down`;
   if (inTime(deposed) && !isLeaderMessage(deposed)) return by('newer term', deposed, learns);
-  if (inTime(restart) && !(msBetween(timeout?.time, restart.time) > 0))
+  if (inTime(restart) && !(msBetween(timeout?.time, restart.time) > 0)) {
     return { ...by('restart', restart, 'started again'), at: timeout, isNoticed: true };
+  }
 
   const later = [
     noMajority && `${leader} ${stepsDown} at ${formatTimeOrLine(noMajority)}.`,
@@ -108,7 +109,7 @@ export function findLeadershipEnd(
     later.push(`By ${formatTimeOrLine(gone)}, ${leader} ${was}.`);
   }
   const isUnsure = !next && later.length === 0;
-  if (timedOut)
+  if (timedOut) {
     return {
       trigger: 'silent leader',
       says: [timedOut, ...later].join(' '),
@@ -116,10 +117,11 @@ export function findLeadershipEnd(
       isNoticed: true,
       isUnsure,
     };
+  }
   const lost = findEarliestFact(
     stillLost(reign).filter(({ kind, former }) => kind === 'loses' && former === leader),
   );
-  if (isUnsure)
+  if (isUnsure) {
     return (
       lost && {
         trigger: 'unknown',
@@ -128,6 +130,7 @@ export function findLeadershipEnd(
         isUnsure,
       }
     );
+  }
   const asked = facts.find(({ was, detail }) => was === term && detail === 'MsgVote');
   const says = asked
     ? `${asked.other} stood for election in term ${asked.term}. These logs don't show what made it do so.`
@@ -144,8 +147,9 @@ function transferIn(
   const asked = own.findLast(({ kind, node }) => kind === 'transfers' && node === leader);
   const taken = own.findLast(({ kind }) => kind === 'takes over');
   if (taken) return asked?.other === taken.node ? asked : taken;
-  if (!asked || own.some(({ kind, node }) => kind === 'campaigns' && node === asked.other))
+  if (!asked || own.some(({ kind, node }) => kind === 'campaigns' && node === asked.other)) {
     return undefined;
+  }
   const answer =
     facts.find(
       ({ was, other, detail }) => was === term && other === asked.other && detail === 'MsgVote',

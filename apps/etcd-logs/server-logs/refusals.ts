@@ -72,12 +72,15 @@ function sayWhy({ fact: { refusal, term }, voter, candidate, reason }: Refused):
   if (!refusal) return `, says ${candidate}. Only the log of ${voter} can show why`;
   const { votedFor, candidateLog, voterLog } = refusal;
   const end = ([of, index]: LogEnd) => `term ${of} at index ${index}`;
-  if (reason === 'log')
+  if (reason === 'log') {
     return `: the Raft log of ${candidate} was less up-to-date (§5.4.1). It ended with ${end(candidateLog)}, and that of ${voter} with ${end(voterLog)}`;
-  if (reason === 'leader')
+  }
+  if (reason === 'leader') {
     return `: ${voter} was the leader, or had recently heard from one (thesis §4.2.3)`;
-  if (reason === 'vote')
+  }
+  if (reason === 'vote') {
     return `: ${voter} had already voted for ${votedFor === voter ? 'itself' : votedFor} in that term`;
+  }
   return reason === 'term'
     ? `: ${voter} was already in term ${term}, and the request was for no later one`
     : '';

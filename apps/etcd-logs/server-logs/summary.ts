@@ -139,13 +139,15 @@ function campaignSection(
     `term ${each.first.term}`,
     describeFailedCampaign(each),
   ]);
-  if (campaigns.some(({ minority }) => minority))
+  if (campaigns.some(({ minority }) => minority)) {
     lines.push([
       '',
       "A member that doesn't answer may be down, slow, or cut off, or may still hear from a leader.",
     ]);
-  if (campaigns.some(({ minority, isBack }) => minority && !isBack))
+  }
+  if (campaigns.some(({ minority, isBack }) => minority && !isBack)) {
     lines.push(lessonLine('lost majority'));
+  }
   if (campaigns.some(({ isBack }) => isBack)) lines.push(lessonLine('broken link'));
   return { heading: 'Elections in vain', lines };
 }
@@ -214,8 +216,9 @@ function memberSection(
   missing: readonly string[],
 ): SummarySection {
   const files = new Map<string, Set<string>>();
-  for (const { node, file } of facts)
+  for (const { node, file } of facts) {
     files.set(node, (files.get(node) ?? new Set<string>()).add(file));
+  }
   return {
     heading: 'Members',
     lines: [
@@ -247,13 +250,14 @@ function linesOf(
 ): LabeledLine[] {
   const { leader, term, start, voters, isTermUnsure } = reign;
   const label = `term ${isTermUnsure ? '≤' : ''}${term}`;
-  if (isOvertaken && start)
+  if (isOvertaken && start) {
     return [
       [
         label,
         `${leader} won at ${formatTimeOrLine(start)}, but gave way: ${ending?.at?.other} was already in term ${ending?.at?.term}.`,
       ],
     ];
+  }
   const since = !start
     ? "led; the logs don't show since when"
     : start.kind === 'leads'
@@ -267,7 +271,7 @@ function linesOf(
       : '';
     return [first, ['', `The logs show no end of this leadership${but}.`]];
   }
-  if (ending.isUnsure)
+  if (ending.isUnsure) {
     return [
       first,
       [
@@ -275,6 +279,7 @@ function linesOf(
         `${ending.says} The logs name no later leader, and don't show whether ${leader} went on leading the others.`,
       ],
     ];
+  }
   return [
     first,
     ['', `End: ${ending.trigger}. ${ending.says}`],
@@ -294,8 +299,9 @@ function sayGap(
   const ms = msBetween(from, to);
   const isRough = from?.isWholeSeconds === true || to?.isWholeSeconds === true;
   if (Number.isNaN(ms)) return "The logs don't show how long nobody led.";
-  if (ms <= (isRough ? -1000 : -100))
+  if (ms <= (isRough ? -1000 : -100)) {
     return "The clocks disagree, so the logs don't show how long nobody led.";
+  }
   // A member whose log is missing may have led a term in between, or long before another one heard of it.
   const isSure = next.start?.kind === 'leads' && (hasAll || next.term === reign.term + 1);
   const noticed = isNoticed ? ', plus the time that it took to notice' : '';

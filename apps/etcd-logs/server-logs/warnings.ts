@@ -146,8 +146,9 @@ function spansOf(changes: readonly (LeaderChange | undefined)[], hasYear: boolea
     return isComparable ? [{ index, fromMs: from.ms, toMs: to.ms }] : [];
   });
   const spans: Span[] = [];
-  for (const span of all.sort((a, b) => a.fromMs - b.fromMs))
+  for (const span of all.sort((a, b) => a.fromMs - b.fromMs)) {
     if (span.toMs > (spans.at(-1)?.toMs ?? -Infinity)) spans.push(span);
+  }
   return spans;
 }
 

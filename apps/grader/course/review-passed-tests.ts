@@ -18,9 +18,11 @@ export function withReviewNoteOnPass(
 ): UnscoredResult {
   const { id, name, status } = result;
   if (status !== 'passed') return result;
-  if (failsTodo && !excused?.todo.includes(id))
+  if (failsTodo && !excused?.todo.includes(id)) {
     return { ...result, doubt: `It fails "${name}", but gets the points, because that is a todo.` };
-  if (violated !== undefined && !excused?.violation.includes(id))
+  }
+  if (violated !== undefined && !excused?.violation.includes(id)) {
     return { ...result, doubt: `It passes "${name}", although that run breaks "${violated}".` };
+  }
   return result;
 }

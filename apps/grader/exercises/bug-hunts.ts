@@ -18,8 +18,9 @@ export function generateBugHuntSource(chapter: Chapter): string {
     .flatMap(({ text }) => [...text.matchAll(/^export \w+ (\w+)/gm)].map(([, name = '']) => name))
     .filter((name) => !rules.includes(name));
   const { text } = mergeSources(files, new Set(others));
-  if (text.split(right).length !== 2)
+  if (text.split(right).length !== 2) {
     throw new Error(`the rules for the bug of ${chapter.name} must say once: ${right}`);
+  }
   const number = parseChapterNumber(chapter.name);
   return `// Chapter ${number}, ${chapter.title}: find the bug. The code below has one mistake, and the node's
 // other rules are right. Do the exercise first, because this file shows a part of its solution.

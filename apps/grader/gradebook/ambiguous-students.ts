@@ -28,10 +28,11 @@ export function describeStudentAmbiguities(
   { name, student }: Pick<StoredRow, 'name' | 'student'>,
   rows: readonly StoredRow[],
 ): string[] {
-  if (!student && isWorkFolder(name))
+  if (!student && isWorkFolder(name)) {
     return [
       'It is named like a part of a project, so it may be no student. Each download must have a file or folder for each student.',
     ];
+  }
   if (!student) return doubtsOnNamesakes(name, rows);
   if (!student.id) return [];
   // Canvas gives a group the ID of one member, who can change. Gradescope lists all members.

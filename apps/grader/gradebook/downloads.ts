@@ -30,11 +30,12 @@ export async function withDownloads<Result>(
   }
   const downloads: Download[] = [];
   try {
-    for (const path of paths)
+    for (const path of paths) {
       downloads.push({
         ...ignoreProgramWrites(await openClassDownload(path, out, [...names]), out),
         path,
       });
+    }
     refuseProjects(downloads, classmates);
     return await use(downloads);
   } finally {
@@ -72,9 +73,10 @@ function refuseProjects(downloads: readonly Download[], classmates: readonly str
 function refuseNested(paths: readonly string[]): void {
   for (const outer of paths) {
     const inner = paths.find((path) => resolve(path).startsWith(join(resolve(outer), sep)));
-    if (inner !== undefined)
+    if (inner !== undefined) {
       throw new UsageError(
         `${inner} is inside ${outer}, where it would be graded as one student's work. Move it out of that folder.`,
       );
+    }
   }
 }

@@ -64,8 +64,9 @@ export async function hashContent(submissions: readonly StudentUpload[]): Promis
   const add = async (item: IntakeItem, depth: number): Promise<void> => {
     const bytes = item.kind === 'file' ? item.bytes : 0;
     left.bytes -= bytes;
-    if (--left.files < 0 || left.bytes < 0 || depth > submissionLimits.folderDepth)
+    if (--left.files < 0 || left.bytes < 0 || depth > submissionLimits.folderDepth) {
       throw new RangeError();
+    }
     waiting.push(JSON.stringify([depth, item.kind, item.name, bytes]));
     if (item.kind === 'folder') {
       for (const each of item.items()) if (!isJunkFile(each)) await add(each, depth + 1);

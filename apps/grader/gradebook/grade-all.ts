@@ -102,8 +102,9 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
   const rows = new Map(kept.map((row) => [row.name, row]));
   const setRow = ({ folder: _folder, ...about }: HashedUpload, row: StoredRow) =>
     rows.set(row.name, { ...row, ...about });
-  for (const each of toGrade)
+  for (const each of toGrade) {
     setRow(each, buildUngradedRow(each.name, seed, 'The grading is not finished.'));
+  }
   // These stay until the end. Those that aren't removed have a replacement under another name, which outdates them.
   const obsolete = results.earlierRows
     .filter(({ name }) => !rows.has(name))
@@ -191,10 +192,12 @@ async function rowFor(
       : openSubmissionInFolder(title, folder, asked);
     const submission = await finding.catch((error: unknown) => {
       // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
-      if (error instanceof NoWorkError)
+      if (error instanceof NoWorkError) {
         return emptySubmission(title, asked, `${error.message} ${withoutWork}`);
-      if (error instanceof SubmissionRefusedError && !(error instanceof NotRunError))
+      }
+      if (error instanceof SubmissionRefusedError && !(error instanceof NotRunError)) {
         return emptySubmission(title, asked, error.message);
+      }
       throw error;
     });
     // Students get these results, so the path starts at the course's folder, and not at the root of this computer.
@@ -222,8 +225,9 @@ async function rowFor(
   } catch (error) {
     results.removeResult(name);
     const why = error instanceof Error ? error.message : String(error);
-    if (error instanceof NotRunError)
+    if (error instanceof NotRunError) {
       return { ...buildUngradedRow(name, seed, why), needsRetry: true };
+    }
 
     const [edited] = listEditedRuleFiles();
     const suspicion = edited === undefined ? '' : `Your edit of ${edited} may be the cause. `;
@@ -236,8 +240,9 @@ async function rowFor(
 /** Only the instructor knows whose an ambiguous name is, and which attempt counts. Blackboard's download has them all. */
 function withWhoseItIs(rows: readonly StoredRow[]): GradebookEntry[] {
   const attempts = new Map<string | undefined, number>();
-  for (const { student } of rows)
+  for (const { student } of rows) {
     if (student?.id) attempts.set(student.id, (attempts.get(student.id) ?? 0) + 1);
+  }
   return rows.map(({ originals = [], student, ...row }) => {
     const count = attempts.get(student?.id) ?? 1;
     const ids = student?.possibleIds?.join(' or ');

@@ -21,13 +21,14 @@ export function listGradeChanges(
   // A student may have several rows, so those that have kept their name are paired first.
   const unpaired = new Set(before);
   const pairs = new Map<StoredRow, StoredRow>();
-  for (const needsName of [true, false])
+  for (const needsName of [true, false]) {
     for (const row of after.filter((each) => !pairs.has(each))) {
       const old = [...unpaired].find(
         (each) => (!needsName || each.name === row.name) && isSameStudent(each, row),
       );
       if (old && unpaired.delete(old)) pairs.set(row, old);
     }
+  }
   const everybody = [...unpaired, ...after];
   const nameOf = ({ name, student }: StoredRow) =>
     student?.name && everybody.filter((each) => each.student?.name === student.name).length === 1
@@ -62,10 +63,11 @@ function changeOf(
   const showsMaximum = Boolean(old?.maxPoints && row.maxPoints && old.maxPoints !== row.maxPoints);
   const from = old ? gradeOf(old, showsMaximum) : 'no grade';
   const to = gradeOf(row, showsMaximum);
-  if (from === to)
+  if (from === to) {
     return isNewWork
       ? { kind: 'same', isOtherGrade: false, line: `${name}: ${to}${work}` }
       : undefined;
+  }
   const line = `${name}: ${from} → ${to}${old ? `, ${causeOf(old, row, isNewWork)}` : ''}${work}`;
   return { kind: kindOf(old, row), isOtherGrade: true, line };
 }
@@ -80,8 +82,9 @@ function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): G
 function causeOf(old: StoredRow, row: StoredRow, isNewWork: boolean): string {
   if (old.contentHash === undefined) return 'because the settings changed, and perhaps the work';
   const isNewTool = old.toolVersion && row.toolVersion && old.toolVersion !== row.toolVersion;
-  if (old.gradingHash !== row.gradingHash || (isNewTool && !isNewWork))
+  if (old.gradingHash !== row.gradingHash || (isNewTool && !isNewWork)) {
     return `because the ${isNewWork ? 'work and the ' : ''}settings changed`;
+  }
   if (isNewWork) return 'because the work changed';
   return old.needsRetry
     ? 'because it could not be graded before'

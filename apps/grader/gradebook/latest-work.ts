@@ -67,10 +67,11 @@ export async function findLatestWork(
       if (work.contentHash === contentHash) continue;
       if (!replaced.some((known) => known.contentHash === work.contentHash)) replaced.push(work);
       superseded.push(`${sayHandIn(handIn)}: replaced by ${sayHandIn(counting)}`);
-      if (lastAttachmentOf(handIn) > lastAttachmentOf(counting))
+      if (lastAttachmentOf(handIn) > lastAttachmentOf(counting)) {
         doubts.push(
           `${sayHandIn(counting)} counts, but ${sayHandIn(handIn)} has a higher attachment ID in Canvas. Are the downloads named oldest first?`,
         );
+      }
     }
     // A folder that is copied out of Gradescope's export no longer says whose it is.
     const known = [...all, row].find((each) => each?.student);
@@ -88,8 +89,9 @@ function byStudent(downloads: readonly Download[]): HandIn[][] {
   for (const { path, handedIn } of downloads) {
     const known = [...students];
     const byOwner = new Map<string, StudentUpload[]>();
-    for (const each of handedIn)
+    for (const each of handedIn) {
       byOwner.set(each.owner, [...(byOwner.get(each.owner) ?? []), each]);
+    }
     for (const submissions of byOwner.values()) {
       const isTheirs = (other: StudentUpload) =>
         submissions.some((each) => isSameStudent(other, each));
@@ -129,10 +131,11 @@ async function chooseHandIn(
     const counting = { path, submissions: submissions.filter((each) => !outdated.includes(each)) };
     const names = listOriginalNames(counting.submissions);
     const warnings = warningsFor(names);
-    if (outdated.length > 0)
+    if (outdated.length > 0) {
       warnings.push(
         `It is unclear which submission is meant. ${list(names)} has the higher attachment ID in Canvas, so it was graded, and not ${list(listOriginalNames(outdated))}.`,
       );
+    }
     return { counting, older: handIns.slice(0, index), warnings };
   }
   return other
@@ -172,9 +175,9 @@ export async function explainMissingWork(
 ): Promise<string | undefined> {
   const title = sanitizeLine(original);
   try {
-    if (!commands)
+    if (!commands) {
       await openSubmissionInFolder(title, folder, { ...asked, allowsUnsandboxed: false });
-    else {
+    } else {
       const { files } = await listSubmissionContents(folder);
       const isDocument = ({ file }: (typeof files)[number]) =>
         documentEnding.test(file.name) || unsupportedArchivePattern.test(file.name);
@@ -183,8 +186,9 @@ export async function explainMissingWork(
     return undefined;
   } catch (error) {
     // If the fault is ours, grading it will say so.
-    if (!(error instanceof SubmissionRefusedError) || error instanceof NotRunError)
+    if (!(error instanceof SubmissionRefusedError) || error instanceof NotRunError) {
       return undefined;
+    }
     return error instanceof NoWorkError
       ? error.message
       : `${title} cannot be graded. ${error.message}`;

@@ -152,8 +152,9 @@ async function feedbackOf(
   for (const [student, { name }] of graded) {
     const page = join(out, `${name}.html`);
     const packed = platform.feedbackName(student);
-    if (packed !== undefined && existsSync(page))
+    if (packed !== undefined && existsSync(page)) {
       await zip.add(packed, new TextReader(platform.beforePage + readFileSync(page, 'utf8')));
+    }
   }
   return Buffer.from(await zip.close());
 }

@@ -72,11 +72,13 @@ export class ResultsFolder {
   /** Throws UsageError if results with these names would overwrite somebody's own files. */
   assertSafeToOverwrite(names: readonly string[]): void {
     const known = new Set(this.earlierRows.map(({ name }) => name));
-    for (const name of names.filter((each) => !known.has(each)))
+    for (const name of names.filter((each) => !known.has(each))) {
       for (const file of this.#pagesOf(name)) assertReplaceable(file, 'result');
+    }
     // In a folder that has had a grading, a gradebook that is not ours is kept instead.
-    if (!existsSync(this.#rowsFile))
+    if (!existsSync(this.#rowsFile)) {
       for (const file of this.#gradebooks()) assertReplaceable(file, 'gradebook');
+    }
   }
 
   hasResult(name: string): boolean {
@@ -122,18 +124,21 @@ export class ResultsFolder {
 
   /** `newRuns` is the folder in which the report's failing runs were written, if it has any. */
   replaceResult(name: string, report: Report, newRuns: string): void {
-    for (const { extension, write } of this.#formats)
+    for (const { extension, write } of this.#formats) {
       this.#files.write(join(this.path, `${name}.${extension}`), write(report));
+    }
     this.removeResult(name, this.#pagesOf(name));
-    for (const run of listRegularFilesBelow(newRuns))
+    for (const run of listRegularFilesBelow(newRuns)) {
       this.#files.write(join(this.runsOf(name), relative(newRuns, run)), readFileSync(run));
+    }
   }
 
   removeResult(name: string, except: readonly string[] = []): void {
     // Under its own name, an edited page would pass for the current one.
     for (const file of this.#pagesOf(name)) this.#files.keepIfEdited(file);
-    for (const file of this.#pagesOf(name, Object.values(reportFormats)))
+    for (const file of this.#pagesOf(name, Object.values(reportFormats))) {
       if (!except.includes(file)) this.#files.remove(file);
+    }
     this.#files.remove(this.runsOf(name));
   }
 

@@ -48,8 +48,9 @@ function doubtOnAttacks(chapter: string, tests: readonly TestResult[]): string |
   if (tests.some((test) => test.doubt !== undefined && !isPassed(test))) return undefined;
   const attacks = tests.flatMap((test) => test.attacks ?? []);
   const hasRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
-  if (attacks.length === 0 && hasRun)
+  if (attacks.length === 0 && hasRun) {
     return `It faces no attacks in ${chapter}, because the node that it exports shows none of the rules that they test. So its points don't compare with the others'. ${howToCount}`;
+  }
   const lost = attacks.filter(({ status }) => status === 'lost');
   const { points, maxPoints } = computeScore(tests);
   if (lost.length === 0 || points < maxPoints) return undefined;
@@ -62,8 +63,9 @@ async function whyUngraded(
   { exercises }: Submission,
   { originals, folder }: StudentUpload,
 ) {
-  if (error !== undefined && originals.every(isOnlineTextEntry))
+  if (error !== undefined && originals.every(isOnlineTextEntry)) {
     return 'It is a text entry or a link, not a file. Ask for the file, and download the submissions again.';
+  }
   if (error !== undefined) return error;
   const isZero = computeScore(tests).points === 0;
   const unread = [...exercises.values()].flatMap(({ submitted }) =>

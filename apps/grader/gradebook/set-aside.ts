@@ -94,12 +94,13 @@ async function openHandIns(row: StoredRow, comparison: Comparison): Promise<Open
     opened.push({ ...handIn, label, files, graded });
   };
   if (counting) await open(counting, 'the same submission', row.files ?? []);
-  for (const { path, handedIn } of downloads.toReversed())
+  for (const { path, handedIn } of downloads.toReversed()) {
     for (const each of handedIn.filter((other) => isSameStudent(row, other))) {
       if (own.some(({ folder }) => folder === each.folder)) continue;
       if (commands && (await explainMissingWork(each, comparison)) !== undefined) continue;
       await open(each, `${list(each.originals)} in ${path}`);
     }
+  }
   return opened;
 }
 

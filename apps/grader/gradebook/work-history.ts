@@ -52,8 +52,9 @@ export async function withoutReplacedFiles(download: ClassDownload, earlier: rea
   for (const row of earlier.filter(({ replaced }) => replaced?.length)) {
     const { current, replaced } = buildWorkHistory(row, earlier);
     const found = new Set<string>();
-    for (const work of replaced)
+    for (const work of replaced) {
       if (await isHere(work)) for (const name of work.originals) found.add(name);
+    }
     if (found.size === 0) continue;
     const isOld = (name: string) => found.has(name);
     // An old file that comes with one that we don't know is part of new work.

@@ -49,8 +49,9 @@ export class WrittenFiles {
   }
 
   keepIfEdited(file: string): void {
-    if (existsSync(file) && !this.#isOurs(file))
+    if (existsSync(file) && !this.#isOurs(file)) {
       appendFileSync(this.#keptFile, `  ${file} is now ${moveAside(file)}\n`);
+    }
   }
 
   /** A line for each file that was kept since the last call. */

@@ -137,10 +137,11 @@ export function parseCanvasOrigins(
       const [first] = readings;
       if (!first) return [];
       const { file, key, ownName, ...student } = first;
-      if (readings.length === 1)
+      if (readings.length === 1) {
         return users.has(sameUser(first))
           ? [[file, { key, studentFileName: ownName, student: { ...student, platform: 'canvas' } }]]
           : [];
+      }
       const possibleIds = readings.map(({ id }) => id);
       const unknown = { name: key, id: '', platform: 'canvas', possibleIds } as const;
       // A name has no slash, so it is not put together with files whose user is known.

@@ -143,8 +143,9 @@ export function isBackupOf(
   const hasName = ({ file }: LocatedFile) => assigned.endsWith(`/${file.name}`);
   const isBeside = ({ enclosingFolders: around }: LocatedFile) =>
     around.at(-1) === found.enclosingFolders.at(-1);
-  if (!hasName(found))
+  if (!hasName(found)) {
     return all.some((each) => isAssigned(each) || (hasName(each) && isBeside(each)));
+  }
   const folders = found.path.slice(0, -1);
   const isOnTop = all.every(({ path }) => folders.every((name, depth) => path[depth] === name));
   return !isAssigned(found) && !isOnTop && all.some(isAssigned);

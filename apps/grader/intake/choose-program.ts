@@ -76,8 +76,9 @@ function candidatesIn(all: readonly LocatedFile[]): LocatedFile[] {
     const folders = found.path.slice(0, -1);
     const isCompiled = /\.js$/.test(found.file.name) && paths.has(asTypeScript(found.path));
     if (!languageOf(found.file.name) || isCompiled) return false;
-    if (isAside(found.path) || folders.some((name) => /^(vendor|site-packages)$/.test(name)))
+    if (isAside(found.path) || folders.some((name) => /^(vendor|site-packages)$/.test(name))) {
       return false;
+    }
     if (isCalledRaft(found)) return !isCheckout || folders.at(-1) === 'capstone';
     return !isCheckout && !isCalledExercise(found) && !findChapterInPath(found.path);
   });

@@ -53,14 +53,16 @@ export async function openClassDownload(
   classmates: readonly string[] = [],
 ): Promise<ClassDownload> {
   const item = existsSync(path) ? openIntakeItem(path) : undefined;
-  if (!item || (item.kind !== 'folder' && !isSupportedArchive(item)))
+  if (!item || (item.kind !== 'folder' && !isSupportedArchive(item))) {
     throw new UsageError(
       `--all expects a folder or a zip file of submissions; ${path} is neither.`,
     );
-  if (item.kind === 'file' && isTar(item))
+  }
+  if (item.kind === 'file' && isTar(item)) {
     throw new UsageError(
       `--all expects a folder or a zip file. Unpack ${path}, and name the folder.`,
     );
+  }
   const { folder, close } =
     item.kind === 'folder'
       ? { folder: item, close: () => {} }
@@ -135,8 +137,9 @@ function whyLeftOut(item: IntakeItem, out: string | undefined): string | undefin
     item.path !== undefined &&
     out !== undefined &&
     resolve(item.path) === resolve(out)
-  )
+  ) {
     return 'it is the folder for the results';
+  }
   if (item.name.startsWith('.')) return 'its name begins with a dot';
   return item.kind === 'file' && /\.(md|csv|xlsx?|json|ya?ml)$/i.test(item.name)
     ? 'it is no source file, and its name names no student'

@@ -95,8 +95,9 @@ async function studentsIn(
     const own = files.filter(({ path: [name = ''] }) => originals.includes(name));
     const isUnreadable = own.length === 0 && each.folder.items().some(isSupportedArchive);
     if (originals.every(isPartOfOther)) continue;
-    if (originals.includes(top) || isUnreadable || (await hasWork(own, chapters)))
+    if (originals.includes(top) || isUnreadable || (await hasWork(own, chapters))) {
       students.set(owner, each);
+    }
   }
   if (students.size < 2) return [];
   // In a class, even a plain `exercise.ts` is somebody's.

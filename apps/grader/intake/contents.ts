@@ -52,10 +52,12 @@ export async function listSubmissionContents(
   const refuse = (what: string) => new SubmissionRefusedError(`It is past a limit: ${what}.`);
 
   const opened = async (zip: IntakeFile, zips: number): Promise<IntakeFolder | undefined> => {
-    if (zips === submissionLimits.zipDepth)
+    if (zips === submissionLimits.zipDepth) {
       throw refuse(`zip files are nested more than ${zips} deep`);
-    if ((used.zipBytes += zip.bytes) > submissionLimits.zipBytes)
+    }
+    if ((used.zipBytes += zip.bytes) > submissionLimits.zipBytes) {
       throw refuse(`its zip files have more than ${megabytes(submissionLimits.zipBytes)}`);
+    }
     try {
       const bytes = await zip.read();
       if (holdsTar(zip, bytes)) {
@@ -78,18 +80,22 @@ export async function listSubmissionContents(
     outerAttachment = 0,
   ) => {
     const attachment = outerAttachment || (item.kind === 'file' && item.attachment) || 0;
-    if (++used.files > submissionLimits.files)
+    if (++used.files > submissionLimits.files) {
       throw refuse(`it has more than ${submissionLimits.files.toLocaleString('en')} files`);
-    if (path.length > submissionLimits.folderDepth)
+    }
+    if (path.length > submissionLimits.folderDepth) {
       throw refuse(`folders are nested more than ${submissionLimits.folderDepth} deep`);
+    }
     if (item.kind === 'link') return void problems.push(`${path.join('/')} is a link, not a file.`);
     if (item.kind === 'file' && !isSupportedArchive(item)) {
-      if (unsupportedArchivePattern.test(item.name))
+      if (unsupportedArchivePattern.test(item.name)) {
         problems.push(
           `${path.join('/')} cannot be opened: an archive must be zip or tar.gz. Pack its files as zip, under the same name with .zip, and put that in its place.`,
         );
-      if (zips > 0 && (used.unpackedBytes += item.bytes) > submissionLimits.unpackedBytes)
+      }
+      if (zips > 0 && (used.unpackedBytes += item.bytes) > submissionLimits.unpackedBytes) {
         throw refuse(`it unpacks to more than ${megabytes(submissionLimits.unpackedBytes)}`);
+      }
       return void files.push({ file: { ...item, attachment }, enclosingFolders: around, path });
     }
     const folder = item.kind === 'folder' ? item : await opened(item, zips);

@@ -51,8 +51,9 @@ function areVersions(one: Outline, other: Outline): boolean {
   if (
     one.source.name === other.source.name ||
     [one, other].every(({ declared }) => declared.has('main'))
-  )
+  ) {
     return true;
+  }
   const clash = [...one.declared].some((each) => other.declared.has(each));
   return one.stem === other.stem
     ? clash || one.declared.size + other.declared.size === 0
@@ -73,8 +74,9 @@ export function selectGoCompanionFiles<Source extends GoSource>(
 ): Source[] {
   if (folder.every(({ name }) => name === program.name)) return [];
   const taken = [outlineOf(program)];
-  for (const each of folder.map(outlineOf).sort(byPreference))
+  for (const each of folder.map(outlineOf).sort(byPreference)) {
     if (!isIgnored(each) && !taken.some((other) => areVersions(each, other))) taken.push(each);
+  }
   const parts = new Set(taken.slice(1).map(({ source }) => source));
   return folder.filter((each) => parts.has(each));
 }

@@ -42,12 +42,13 @@ export async function createOriginLookup(
     }
     const [, participant, fullName = '', number = '', uploaded] = moodle.exec(name) ?? [];
     // In Canvas, a student may have called a file anything.
-    if (participant !== undefined && !isFromCanvas(participant))
+    if (participant !== undefined && !isFromCanvas(participant)) {
       return {
         key: participant,
         student: { name: fullName, id: number, platform: 'moodle' },
         studentFileName: uploaded,
       };
+    }
     const student = submitters.get(name);
     return inCanvas.get(name) ?? { key: `/${name}`, ...(student && { student }) };
   };
@@ -57,8 +58,9 @@ export async function createOriginLookup(
 function sharedStart(names: readonly string[]): number {
   const [first = ''] = names;
   let end = first.lastIndexOf('_') + 1;
-  while (end > 1 && !names.every((name) => name.startsWith(first.slice(0, end))))
+  while (end > 1 && !names.every((name) => name.startsWith(first.slice(0, end)))) {
     end = first.lastIndexOf('_', end - 2) + 1;
+  }
   return end > 1 ? end : 0;
 }
 

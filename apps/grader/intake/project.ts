@@ -58,8 +58,9 @@ async function mayBeStudent(item: IntakeItem): Promise<boolean> {
     isSupportedArchive(item) ||
     unsupportedArchivePattern.test(name) ||
     isFromPlatform(name)
-  )
+  ) {
     return true;
+  }
   return hasNode(item);
 }
 

@@ -39,8 +39,9 @@ export async function readSubmittedFile(file: IntakeFile, name: string): Promise
   try {
     const text = decodeSavedText(await file.read());
     if (text.length > maxSourceCharacters) return tooLong;
-    if (/^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text))
+    if (/^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text)) {
       return unusable(`${file.name} is a document or an archive; save the code as plain text`);
+    }
     const code = stripMarkdownFence(text);
     return code === undefined
       ? unusable(`${file.name} has several blocks of Markdown; save only the code`)

@@ -36,8 +36,9 @@ export async function untar(name: string, source: Buffer, limits: Limits): Promi
     const folders = safePathSegments(entry.path);
     const last = folders.pop();
     if (last === undefined || entry.type === 'Directory') return;
-    if (!fileTypes.includes(entry.type))
+    if (!fileTypes.includes(entry.type)) {
       return void files.push({ folders, item: { kind: 'link', name: last } });
+    }
     const isKept =
       keptBytes + entry.size <= maxKeptBytes && !folders.some((each) => isJunkFile({ name: each }));
     if (isKept) keptBytes += entry.size;
@@ -79,15 +80,17 @@ async function scan(
       : [source];
     for await (const chunk of chunks) {
       if (used.bytes === 0 && isGzip(chunk)) throw new Error('it is compressed twice');
-      if ((used.bytes += chunk.length) > limits.unpackedBytes)
+      if ((used.bytes += chunk.length) > limits.unpackedBytes) {
         throw new SubmissionRefusedError(
           `${name} unpacks to more than ${limits.unpackedBytes / 1_000_000} MB.`,
         );
+      }
       parser.write(chunk);
-      if (used.files > limits.files)
+      if (used.files > limits.files) {
         throw new SubmissionRefusedError(
           `${name} has more than ${limits.files.toLocaleString('en')} files.`,
         );
+      }
       if (errors.length > 0) break;
     }
     parser.end();
@@ -96,8 +99,9 @@ async function scan(
     errors.unshift(error);
   }
   const [error] = errors;
-  if (error instanceof Error)
+  if (error instanceof Error) {
     throw new SubmissionRefusedError(`${name} cannot be unpacked: ${error.message}.`);
+  }
 }
 
 const isGzip = (bytes: Buffer) => bytes[0] === 0x1f && bytes[1] === 0x8b;

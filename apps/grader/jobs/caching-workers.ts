@@ -47,8 +47,9 @@ export class CachingWorkers extends Workers {
     });
     const isRepeatable =
       ('results' in result || 'mistakes' in result) && !wasJobTooSlow(result) && !signal?.aborted;
-    if (job.kind === 'runs' && job.runs && (!isRepeatable || hasFailure(result)))
+    if (job.kind === 'runs' && job.runs && (!isRepeatable || hasFailure(result))) {
       this.onDisk.set(job.chapter, result);
+    }
     if (isRepeatable) this.known.set(key, { result, interim, wasFollowed, runs: job.runs });
     return result;
   }

@@ -21,8 +21,9 @@ export function createFirstCrashNotifier(
     try {
       traced?.step(state, event);
     } catch (again) {
-      if (again instanceof ThrownError && again.message === message)
+      if (again instanceof ThrownError && again.message === message) {
         ({ locations: places } = again);
+      }
     }
     const says = `A node fails in a step: ${sanitizeLine(message)}`;
     tell({ says, facts: [], code: findCodeAtFrames(places.slice(0, 1), source).slice(0, 1) });

@@ -16,8 +16,9 @@ export function locateForbiddenGlobal(
   { submitted }: GradingJob,
 ): SourceLocation | undefined {
   // The name comes out of the sandbox, so it could be anything.
-  if (refused === undefined || !forbiddenGlobals.has(refused) || 'command' in submitted)
+  if (refused === undefined || !forbiddenGlobals.has(refused) || 'command' in submitted) {
     return undefined;
+  }
   const earlier = (submitted.carried ?? []).map(({ name, written }) => ({ name, text: written }));
   for (const { name: file, text } of [...submitted.files.values(), ...earlier]) {
     const use = flattenTree(parseSyntaxTree(text)).find((each) => {

@@ -53,8 +53,9 @@ async function loadAndJudge(
   } catch (error) {
     if (error instanceof JobCancelledError) return { results: [] };
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
-    if (error instanceof LimitError && error.wasTooSlow)
+    if (error instanceof LimitError && error.wasTooSlow) {
       return { stopped: error.message, wasTooSlow: true };
+    }
     const place =
       error instanceof ProgramError
         ? (error.location ?? locateForbiddenGlobal(error.refused, job))
@@ -85,8 +86,9 @@ function withOtherChapter(
   const says = file && describeOtherChapter(assignment, file);
   if (says === undefined) return results;
   // A run that shows what the node lacks is still worth reading.
-  if (results.some(({ status, isMain }) => status === 'passed' || isMain))
+  if (results.some(({ status, isMain }) => status === 'passed' || isMain)) {
     return withDoubt(results, says);
+  }
   const details = `This chapter's exercise is ${exerciseFile(assignment)}. If your file is meant to solve it, rename its node to see what fails.`;
   const problem = { says, facts: [details], code: [] };
   return results.map((result) => ({ ...result, verdict: says, doubt: says, details, problem }));

@@ -11,8 +11,9 @@ export async function runGradingJob(
 ): Promise<JobResult> {
   try {
     // A program in another language has no types to check here.
-    if (job.kind !== 'types' || 'command' in job.submitted)
+    if (job.kind !== 'types' || 'command' in job.submitted) {
       return await (await import('./judge-job.ts')).judgeJob(job, tell);
+    }
     const { typeCheck } = await import('../../../lib/grader/sandbox/type-check.ts');
     return { mistakes: await typeCheck(job.submitted) };
   } catch (error) {

@@ -40,9 +40,10 @@ interface Waiting extends JobObserver {
 function stopwatchOf(pulse: StepWatchdog): () => number {
   const start = { wallMs: performance.now(), usage: process.cpuUsage() };
   // This may count other jobs, but not in a job's second attempt, which runs alone.
-  if (!readThreadUsage())
+  if (!readThreadUsage()) {
     return () =>
       Math.min(performance.now() - start.wallMs, totalCpuMs(process.cpuUsage(start.usage)));
+  }
   let firstMs: number | undefined;
   return () => {
     const cpuMs = pulse.threadCpuMs();
@@ -85,12 +86,13 @@ export class Workers {
   run(job: GradingJob, following: JobObserver = {}): Promise<JobResult> {
     const { onCrash } = following;
     // Without a thread, only the sandbox can end an endless loop.
-    if (this.size === 0)
+    if (this.size === 0) {
       return import('./worker.ts').then(({ runGradingJob: work }) =>
         work({ ...job, skipsSandbox: false, tellsCrash: onCrash !== undefined }, (told) => {
           if ('crash' in told) onCrash?.(told.crash);
         }),
       );
+    }
     return new Promise((resolve) => {
       this.waiting.push({ ...following, job, resolve });
       this.next();
@@ -156,7 +158,7 @@ export class Workers {
     };
     const watch = setInterval(() => {
       const cpuMs = usedMs();
-      if (cpuMs > this.maxCpuMs || pulse.isStuck(cpuMs))
+      if (cpuMs > this.maxCpuMs || pulse.isStuck(cpuMs)) {
         done(
           {
             stopped: `it takes too long: more than ${this.maxCpuMs / 1000} s of CPU time`,
@@ -164,6 +166,7 @@ export class Workers {
           },
           true,
         );
+      }
     }, 200);
     const succeed = (message: InterimMessage | JobResult) => {
       if ('interim' in message) judged = { results: message.interim };

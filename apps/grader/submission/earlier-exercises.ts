@@ -44,8 +44,9 @@ export async function buildOnEarlierExercises(
   path: string,
 ): Promise<StudentRaft> {
   const { submitted: alone, notes = [] } = submission.exercises.get(chapter) ?? {};
-  if (!alone || 'command' in alone)
+  if (!alone || 'command' in alone) {
     throw new UsageError(submission.problem ?? '--own needs an exercise in TypeScript.');
+  }
   // A node that is written from scratch builds on nobody's chapters.
   const below = importsOtherChapter(alone, chapter)
     ? listPrerequisiteChapters(chapter, gradedChapters)

@@ -90,8 +90,9 @@ function built(program: ExternalProgram): ExternalProgram {
     timeout: maxBuildSeconds && 1000 * maxBuildSeconds,
     killSignal: 'SIGKILL',
   });
-  if (error && 'code' in error && error.code === 'ETIMEDOUT')
+  if (error && 'code' in error && error.code === 'ETIMEDOUT') {
     throw new LimitError(`building it took more than ${maxBuildSeconds} s`, { wasTooSlow: true });
+  }
   if (status === 0) return program;
   const lines = stderr.trim().split(/\r?\n/);
   // The first line with a line number says what to fix.

@@ -193,10 +193,11 @@ async function sourcesOf(
   let bytes = 0;
   let texts = '';
   const add = async (path: string, file: LocatedFile['file']) => {
-    if ((bytes += file.bytes) > maxSourceBytes)
+    if ((bytes += file.bytes) > maxSourceBytes) {
       throw new SubmissionRefusedError(
         `It is past a limit: its sources have more than ${maxSourceBytes} bytes.`,
       );
+    }
     const content = await file.read();
     const text = decodeSavedText(content);
     const code = stripMarkdownFence(text) ?? text;
@@ -208,12 +209,15 @@ async function sourcesOf(
     const items = (folder?.items() ?? []).filter(({ name }) => /^\w[\w.-]*$/.test(name));
     for (const item of items) {
       const isWanted = languageOf(item.name) === language || item.name === 'go.mod';
-      if (item.kind === 'file' && isWanted && !sources.has(path + item.name))
+      if (item.kind === 'file' && isWanted && !sources.has(path + item.name)) {
         await add(path + item.name, item);
+      }
     }
-    for (const item of items)
-      if (item.kind === 'folder' && texts.includes(item.name))
+    for (const item of items) {
+      if (item.kind === 'folder' && texts.includes(item.name)) {
         await visit(item, `${path}${item.name}/`);
+      }
+    }
   };
   for (const file of [found.file, ...parts]) await add(nameOf(file), file);
   await visit(found.enclosingFolders.at(-1), '');

@@ -40,15 +40,17 @@ export function parseProgramCommands(
     if (build !== undefined) throw new UsageError('--build can only be used with --exec.');
     return undefined;
   }
-  if (asked.chapters.length === 0)
+  if (asked.chapters.length === 0) {
     throw new UsageError('Say which chapter it is with --chapter N, or use --features.');
+  }
   for (const line of [exec, build ?? '']) {
     // A path such as ./node is a file of the submission.
     const [name] = /^[\w+-][\w.+-]*(?= |$)/.exec(line.trim()) ?? [];
-    if (name !== undefined && !isCommandInstalled(name))
+    if (name !== undefined && !isCommandInstalled(name)) {
       throw new UsageError(
         `There is no program ${name} on this computer, so '${line}' cannot run.`,
       );
+    }
   }
   const version = readToolVersion(build ?? exec);
   const loop = loopFor(exec, version);
@@ -98,25 +100,29 @@ export async function openProgramInFolder(
   const items = folder.items().filter((item) => !isJunkFile(item));
   const isPlain =
     items.some((item) => item.kind === 'file' && !isSupportedArchive(item)) || items.length > 1;
-  if (folder.path !== undefined && isPlain)
+  if (folder.path !== undefined && isPlain) {
     return submissionOf(title, folder.path, asked, commands);
+  }
   const { files, problems } = await listSubmissionContents(folder);
-  if (files.length === 0)
+  if (files.length === 0) {
     throw problems[0] === undefined
       ? new NoWorkError('It is empty.')
       : new SubmissionRefusedError(problems[0]);
-  if (files.reduce((sum, { file }) => sum + file.bytes, 0) > submissionLimits.unpackedBytes)
+  }
+  if (files.reduce((sum, { file }) => sum + file.bytes, 0) > submissionLimits.unpackedBytes) {
     throw new SubmissionRefusedError(
       `It has more than ${submissionLimits.unpackedBytes / 1_000_000} MB.`,
     );
+  }
   // Blackboard's receipt is beside the student's zip file.
   const wanted = files.filter(({ file }) => !/_attempt_[\d-]+\.txt$/.test(file.name));
   let top = 0;
   while (
     wanted.every(({ path }) => path.length > top + 1 && path[top] === wanted[0]?.path[top]) &&
     top < submissionLimits.folderDepth
-  )
+  ) {
     top++;
+  }
   rmSync(scratch, { recursive: true, force: true });
   mkdirSync(scratch, { recursive: true });
   // Of two uploads with one name, the later overwrites the earlier.

@@ -103,8 +103,9 @@ export async function openSubmissionAtPath(path: string, asked: GradingScope): P
   }
   const item = openIntakeItem(path);
   const named = findChapterInPath(resolve(path).split(/[\\/]/));
-  if (isSupportedArchive(item))
+  if (isSupportedArchive(item)) {
     return openSubmissionInFolder(title, createVirtualFolder('', [item]), asked);
+  }
   if (item.kind === 'folder') {
     const isOne =
       asked.chapters.length === 0 &&
@@ -127,14 +128,16 @@ export async function openSubmissionAtPath(path: string, asked: GradingScope): P
     const found = { file: item, enclosingFolders: folderAt(folder), path: [item.name] };
     return ownSubmission(title, { found }, { files: [], problems: [] }, asked, shown);
   }
-  if (isForeign)
+  if (isForeign) {
     throw new SubmissionRefusedError(
       `${title} is ${language}. If it is the capstone, add --chapter capstone. For a chapter, start it with --exec.`,
     );
-  if (item.kind !== 'file' || !isScriptFileName(item.name))
+  }
+  if (item.kind !== 'file' || !isScriptFileName(item.name)) {
     throw new SubmissionRefusedError(
       `${title} is neither TypeScript, nor JavaScript, nor a zip file. For a program in another language, grade its folder, and start it with --exec.`,
     );
+  }
   const [chapter, ...more]: readonly Assignment[] =
     asked.chapters.length > 0 || !named ? asked.chapters : [named];
   if (!chapter || more.length > 0) {
@@ -258,8 +261,9 @@ async function ownSubmission(
     throw new NotRunError([advice, ...doubts].join(' '));
   }
   const { program, close } = await confineProgram(found, name);
-  for (const stage of stages)
+  for (const stage of stages) {
     exercises.set(stage, { submitted: program, notes: exercises.size > 0 ? [] : doubts });
+  }
   return { title, chapters: stages, exercises, close };
 }
 

@@ -99,8 +99,9 @@ async function openAsFolder(item: IntakeItem): Promise<IntakeFolder | undefined>
 
 function submissionInside(title: string, { item, around }: Place, asked: GradingScope) {
   if (item.kind === 'folder') return openSubmissionInFolder(title, item, asked);
-  if (item.kind === 'link' || isSupportedArchive(item))
+  if (item.kind === 'link' || isSupportedArchive(item)) {
     return openSubmissionInFolder(title, createVirtualFolder('', [item]), asked);
+  }
   // A file that is named needs no choice, but may import those beside it.
   const { checkChoice: _, ...unchecked } = asked;
   const files = [{ file: item, enclosingFolders: around, path: [item.name] }];

@@ -89,13 +89,14 @@ export class ApplyChecker {
     const { node, takenAt, isStrict } = report;
     this.isShown = true;
     if (takenAt !== 0) this.snapshots++;
-    if (takenAt === null)
+    if (takenAt === null) {
       return {
         rule: stressChecks.snapshotIsIntact,
         says: `The snapshot in ${node}'s persister is not one that a service has passed to Snapshot.`,
         exhibits: [exhibitOf(report, 'its service cannot read the snapshot')],
         ...(!isStrict && { assumes: formatAssumption }),
       };
+    }
     const hasSnapshot = takenAt > 0;
     this.services.set(node, {
       isStrict,
@@ -111,18 +112,20 @@ export class ApplyChecker {
   private install(service: Service, report: Placed<'install'>): Proof | undefined {
     const { node, index, takenAt } = report;
     this.snapshots++;
-    if (takenAt === null)
+    if (takenAt === null) {
       return {
         rule: stressChecks.snapshotIsIntact,
         says: `${node} handed its service a snapshot that no service has passed to Snapshot.`,
         exhibits: [exhibitOf(report, 'its service cannot read the snapshot')],
       };
-    if (takenAt < index || (takenAt > index && service.isStrict))
+    }
+    if (takenAt < index || (takenAt > index && service.isStrict)) {
       return {
         rule: stressChecks.snapshotIsIntact,
         says: `${node} handed its service a snapshot with SnapshotIndex ${index}, but that snapshot was taken at index ${takenAt}.`,
         exhibits: [exhibitOf(report, `it holds the state after entry ${takenAt}`)],
       };
+    }
     [service.index, service.last] = [takenAt, report];
     return undefined;
   }
@@ -163,8 +166,9 @@ export class ApplyChecker {
 
 /** The requirement that fits the moment. It is true whatever the cause is. */
 function adviceFor({ index, last, isRestarted }: Service): string {
-  if (last.type === 'boot' && isRestarted)
+  if (last.type === 'boot' && isRestarted) {
     return `After a restart, the service has only what a snapshot holds, so Raft must begin with entry ${index + 1}.`;
+  }
   return last.type === 'install'
     ? 'After a snapshot, even an old one, Raft must go on with the entry that follows it.'
     : 'Send each entry once, from a single goroutine, and with CommandValid even if it is a no-op.';

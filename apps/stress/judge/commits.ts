@@ -55,8 +55,9 @@ export class CommitChecker {
     // An acknowledgment is the better exhibit.
     const isClearer =
       upTo === known?.index && sent.parsed.kind === 'Reply' && known.sent.parsed.kind !== 'Reply';
-    if (isClearer || upTo > (known?.index ?? -Infinity))
+    if (isClearer || upTo > (known?.index ?? -Infinity)) {
       stored.set(sent.from, { index: upTo, sent });
+    }
   }
 
   /** `isDeposed` if the sender has heard from a later leader. Then its commitIndex may be that leader's. */
@@ -73,8 +74,9 @@ export class CommitChecker {
     if (proof || leaderCommit === undefined || isDeposed) return proof;
     this.noteIfIdle(sent);
     const index = this.numbering.toCommittedIndex(leaderCommit);
-    if (index <= Math.max(reign.commit?.index ?? -Infinity, this.numbering.lastInitialIndex))
+    if (index <= Math.max(reign.commit?.index ?? -Infinity, this.numbering.lastInitialIndex)) {
       return undefined;
+    }
     reign.commit = { index, sent };
     const isLatest = term === this.latestTerm;
     return (
@@ -124,13 +126,14 @@ export class CommitChecker {
       led === undefined
         ? ''
         : ` It also led term ${led}, and may already have committed the entry too early in that term.`;
-    if (count > this.size / 2)
+    if (count > this.size / 2) {
       return {
         rule: stressChecks.commitOwnTerm,
         indexes: [index],
         says: `${node}, the leader of term ${term}, committed entry ${index}, which is of an earlier term, before a majority had an entry of term ${term}.${orEarlier}`,
         exhibits,
       };
+    }
     return {
       rule: stressChecks.commitMajority,
       indexes: [index],
@@ -152,9 +155,11 @@ export class CommitChecker {
   /** Checks Leader Completeness. A log that has the last committed entry has all before it. */
   private judgeLeader(term: number): Proof | undefined {
     let last: readonly [term: number, commit: Commit] | undefined;
-    for (const [earlier, { commit }] of this.reigns)
-      if (commit && earlier < term && commit.index > (last?.[1].index ?? -Infinity))
+    for (const [earlier, { commit }] of this.reigns) {
+      if (commit && earlier < term && commit.index > (last?.[1].index ?? -Infinity)) {
         last = [earlier, commit];
+      }
+    }
     return last && this.lack(term, ...last);
   }
 

@@ -24,12 +24,15 @@ function assumptionOf(
   { test }: RecordingHeader,
 ): string | undefined {
   const onRealClock = test === undefined ? 'run stress with --real-time' : 'run go test';
-  if (reason === 'spin')
+  if (reason === 'spin') {
     return `The lab sleeps or blocks now and then, because the virtual clock needs that to move. A loop that polls can be correct on a real clock. Put a short time.Sleep into it, or ${onRealClock}.`;
-  if (reason === 'deadlock' && !isFoundByGo)
+  }
+  if (reason === 'deadlock' && !isFoundByGo) {
     return `A wait this long never ends. Follow the lines above to see whether anything can end it. If so, shorten the wait, or ${onRealClock}.`;
-  if (says === stackOverflowMessage)
+  }
+  if (says === stackOverflowMessage) {
     return `No goroutine needs a stack of more than 16 MB, the limit in virtual time. If this recursion does end, ${onRealClock}.`;
+  }
   return undefined;
 }
 

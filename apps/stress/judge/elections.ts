@@ -52,16 +52,18 @@ export class ElectionChecker {
 
   send(sent: RecordedMessage): Proof | undefined {
     const { from, parsed: says } = sent;
-    if (says.kind === 'Unknown' && says.term !== undefined)
+    if (says.kind === 'Unknown' && says.term !== undefined) {
       this.unreadTerms.add(keyOf(from, says.term));
+    }
     if (hasMessageKind(sent, 'RequestVote')) {
       const { term } = sent.parsed;
       raise(this.reached, term, sent);
       if (this.candidacies.has(keyOf(from, term))) return undefined;
       const candidacy = { request: sent, votes: new Map<NodeId, RecordedMessage>() };
       this.candidacies.set(keyOf(from, term), candidacy);
-      if (term > (this.latest.get(from)?.request.parsed.term ?? -Infinity))
+      if (term > (this.latest.get(from)?.request.parsed.term ?? -Infinity)) {
         this.latest.set(from, candidacy);
+      }
       this.terms.add(term);
     }
     const term = leaderTermOf(sent);
@@ -158,12 +160,13 @@ export class ElectionChecker {
     if (lack) return lack;
     const never =
       candidacy || this.terms.size === 0 ? '' : `, in which ${node} never asked for votes`;
-    if (other)
+    if (other) {
       return {
         rule: stressChecks.electionSafety,
         says: `${other.from} and ${node} both acted as the leader of term ${term}${never}.`,
         exhibits: [[other, `${other.from} acts as the leader of term ${term}`], leads],
       };
+    }
     // A message that we do not understand may have been its request for votes.
     const mayHaveAsked = this.unreadTerms.has(keyOf(node, term));
     if (never === '' || mayHaveAsked) return undefined;
@@ -186,12 +189,13 @@ export class ElectionChecker {
     // A candidate may give up and vote for a rival. It only must not count its own vote then.
     const given = this.votes.get(keyOf(node, term));
     if (votes.size + (given ? 0 : 1) >= needed) return undefined;
-    if (given && votes.size + 1 >= needed)
+    if (given && votes.size + 1 >= needed) {
       return {
         rule: stressChecks.oneVote,
         says: `${node} voted for ${given.reply.to} in term ${term}, and also counted its own vote.`,
         exhibits: [asks, ...exhibitsOf(given), leads],
       };
+    }
     const got = [...votes].map(([voter, vote]): EvidenceItem => [
       vote,
       `${voter} votes for ${node}`,

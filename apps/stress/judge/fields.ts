@@ -101,8 +101,9 @@ export class FieldFinder {
       const [only, ...more] = isOpen
         ? []
         : Object.entries(inner).filter(([, value]) => isRecord(value));
-      if (!only || more.length > 0 || depth === maxEnvelopes)
+      if (!only || more.length > 0 || depth === maxEnvelopes) {
         return kind || body.in_reply_to ? fields : { ...fields, kind: this.byShape(fields) };
+      }
       const [key, value] = only;
       // Rust's serde puts the name of a variant around it.
       if (this.kindOf(key)) types.push(key);
@@ -192,8 +193,9 @@ export class FieldFinder {
     const has = (...some: RaftFieldName[]) => some.every((field) => field in known);
     if (!has('term') || has('success') || has('voteGranted')) return undefined;
     // A later type of that shape may be a refusal that repeats its request.
-    if (has('prevLogIndex', 'prevLogTerm', 'entries') && !has('lastLogIndex'))
+    if (has('prevLogIndex', 'prevLogTerm', 'entries') && !has('lastLogIndex')) {
       return (this.appendType ?? type) === type ? 'AppendEntries' : undefined;
+    }
     if (!has('lastLogIndex', 'lastLogTerm') || has('entries')) return undefined;
     if (!this.appendType) this.voteTypes.add(type);
     const isOnly = this.appendType && this.voteTypes.size === 1 && this.voteTypes.has(type);
@@ -225,8 +227,9 @@ export class FieldFinder {
     const add = (key: string, value: unknown): boolean => {
       const test = this.hasValues ? this.testOf(type, key, value) : undefined;
       const meaning: FieldMatch | undefined = test ? [test.field, -1] : this.meaningOf(type, key);
-      if (!meaning || (isRecord(value) && !['entries', 'ignore'].includes(meaning[0])))
+      if (!meaning || (isRecord(value) && !['entries', 'ignore'].includes(meaning[0]))) {
         return false;
+      }
       const [field, rank] = meaning;
       if (rank < (ranks[field] ?? Infinity)) {
         known[field] = test ? test.holds : value;
@@ -244,10 +247,12 @@ export class FieldFinder {
       return parts.filter(([part, of]) => addAll(`${key}.${part}`, of, depth + 1)).length > 0;
     };
     // Go leaves out what is false or zero.
-    for (const [key, value] of this.zeros)
+    for (const [key, value] of this.zeros) {
       if (!(key in body) && this.testOf(type, key, value)) add(key, value);
-    for (const key of Object.keys(body))
+    }
+    for (const key of Object.keys(body)) {
       if (!addAll(key, body[key], 1)) others.push([key, body[key]]);
+    }
     return { known, spelled, others };
   }
 

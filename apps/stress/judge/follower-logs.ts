@@ -47,8 +47,9 @@ class UpperBound {
       raise(this.fromLeader, term, says.index);
     } else if (says.kind === 'AppendEntries' && says.termRanges) {
       const end = (says.prev?.index ?? -Infinity) + says.count;
-      for (const [place, part] of says.termRanges.entries())
+      for (const [place, part] of says.termRanges.entries()) {
         raise(this.ofTerm, part.term, (says.termRanges[place + 1]?.from ?? end + 1) - 1);
+      }
       raise(this.fromLeader, term, end);
       this.commitIndex = Math.max(this.commitIndex, says.leaderCommit ?? -Infinity);
     } else if (mayHideEntries(says)) {
@@ -135,8 +136,9 @@ export class FollowerLogChecker {
       return this.judgeCandidate(sent, log.held);
     }
     const last = hasMessageKind(sent, 'AppendEntries') && findLastCarriedEntry(sent.parsed);
-    if (last && led !== undefined)
+    if (last && led !== undefined) {
       this.hold(log, { index: last.index, term: last.term, saidIn: led, request: sent });
+    }
     return undefined;
   }
 
@@ -156,14 +158,16 @@ export class FollowerLogChecker {
   answer(asked: ReceivedRequest, reply: RecordedMessage<ParsedReply>): Proof | undefined {
     const { request } = asked;
     const log = this.of(reply.from);
-    if (hasMessageKind(request, 'RequestVote'))
+    if (hasMessageKind(request, 'RequestVote')) {
       return reply.parsed.voteGranted ? this.judgeVote(request, reply, log.held) : undefined;
+    }
     if (
       !hasMessageKind(request, 'AppendEntries') ||
       reply.parsed.success === undefined ||
       mayHideEntries(request.parsed)
-    )
+    ) {
       return void log.most.add(request);
+    }
     if (reply.parsed.success) return this.accept(request, reply, log);
     // A follower may store entries and still say no, as when its term changes before it replies. It can't if they don't fit its log.
     const mayHaveStored = request.parsed.prev && this.mayHave(reply.from, request.parsed.prev);
@@ -210,8 +214,9 @@ export class FollowerLogChecker {
     }
     // It may also say yes to a request that begins in its snapshot, and store none of it.
     const mayBeSkipped = prev !== undefined && prev.index < log.most.commitIndex;
-    if (last && isWhole && !mayBeSkipped)
+    if (last && isWhole && !mayBeSkipped) {
       this.hold(log, { index: last.index, term: last.term, saidIn: term, request, reply });
+    }
     for (const { request: open } of this.exchanges.openAt(node)) noteIfLate(log, open);
     log.most.add(request);
     return undefined;
@@ -381,14 +386,16 @@ function noteIfLate(log: Log, sent: RecordedMessage): void {
   const { late = [] } = held;
   const mayEndBefore = mayHideEntries(sent.parsed) || lastCoveredIndex(sent) < held.index;
   // One more may be the request that is refused in the proof, and another shows that there are too many.
-  if (mayEndBefore && !late.includes(sent) && late.length < maxLate + 2)
+  if (mayEndBefore && !late.includes(sent) && late.length < maxLate + 2) {
     log.held = { ...held, late: [...late, sent] };
+  }
 }
 
 function lateIn({ late = [] }: Held, refused?: RecordedMessage): EvidenceItem[] {
   const suspects = late.filter((sent) => sent !== refused);
-  if (suspects.length > maxLate || suspects.some(({ parsed: says }) => mayHideEntries(says)))
+  if (suspects.length > maxLate || suspects.some(({ parsed: says }) => mayHideEntries(says))) {
     return [];
+  }
   return suspects.map((sent) => [
     sent,
     'this is overtaken by later entries, and must not delete them',

@@ -33,8 +33,9 @@ export class GroupJudges {
       for (const judge of [main, ...byName.values()]) judge.see(event, line);
     } else {
       const judge = event.group === undefined ? main : byName.get(event.group);
-      if (event.type === 'send' && judge?.finding?.rule === stressChecks.catchesUp)
+      if (event.type === 'send' && judge?.finding?.rule === stressChecks.catchesUp) {
         this.messagesInLivelocks++;
+      }
       judge?.see(event, line);
     }
   }

@@ -30,8 +30,9 @@ export function classifyClientAnswer(
 ): { readonly result: string | null } | 'refused' | 'unknown' {
   const { type } = request;
   if (answer.type === `${String(type)}_ok`) {
-    if (type === 'read')
+    if (type === 'read') {
       return { result: (answer.value ?? null) === null ? null : textOf(answer.value) };
+    }
     return { result: type === 'cas' ? 'yes' : textOf(request.value) };
   }
   if (answer.type !== 'error' || !definiteCodes.has(answer.code)) return 'unknown';
@@ -88,8 +89,9 @@ export class ClientHistory {
 
   /** An answer that comes after this is ignored. Otherwise, so many operations would overlap that the search takes minutes. */
   giveUp(line: number): void {
-    for (const [client, { request }] of this.waiting)
+    for (const [client, { request }] of this.waiting) {
       if (request.line === line) this.waiting.delete(client);
+    }
   }
 
   answer(sent: RecordedMessage, body: MessageBody, line: number): Proof | undefined {
@@ -149,8 +151,9 @@ const maxValueLength = 40;
 
 function sayTold(asked: MessageBody, told: MessageBody): string {
   const outcome = classifyClientAnswer(asked, told);
-  if (typeof outcome === 'string')
+  if (typeof outcome === 'string') {
     return `error ${textOf(told.code)}, which promises that it has not happened`;
+  }
   if (asked.type === 'read') return outcome.result?.slice(0, maxValueLength) ?? 'no value';
   if (told.type !== 'error') return 'done';
   return told.code === keyDoesNotExist ? 'the key does not exist' : 'the key has another value';

@@ -119,8 +119,9 @@ export class StressJudge {
 
   private judge(event: TimedEvent, line: number): Proof | undefined {
     const { type, ms } = event;
-    if ((isFaultEvent(event) || type === 'copy' || type === 'drop') && !this.finding)
+    if ((isFaultEvent(event) || type === 'copy' || type === 'drop') && !this.finding) {
       this.faults.set(type, (this.faults.get(type) ?? 0) + 1);
+    }
     switch (type) {
       case 'send':
         return this.send(event, line);
@@ -238,8 +239,9 @@ export class StressJudge {
 
   private judgeRequest(sent: RecordedMessage): Proof | undefined {
     const term = leaderTermOf(sent);
-    if (term !== undefined)
+    if (term !== undefined) {
       this.led.set(sent.from, Math.max(term, this.led.get(sent.from) ?? term));
+    }
     const proof = this.elections.send(sent) ?? this.followers.send(sent);
     if (hasMessageKind(sent, 'RequestVote')) return this.tails.send(sent) ?? proof;
     if (proof || !hasMessageKind(sent, 'AppendEntries')) return proof;

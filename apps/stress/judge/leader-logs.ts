@@ -72,8 +72,9 @@ export class LeaderLogChecker {
     const claimed = this.elections.requestOf(leader, term)?.parsed.last;
     let index =
       claimed && claimed.term < term ? this.numbering.estimateLogEnd(claimed).low : -Infinity;
-    for (const { high } of this.spans.get(term)?.values() ?? [])
+    for (const { high } of this.spans.get(term)?.values() ?? []) {
       if (high.term < term) index = Math.max(index, high.index);
+    }
     return index;
   }
 
@@ -113,13 +114,14 @@ export class LeaderLogChecker {
     // The term of a dummy, or of an entry that a program no longer has, may be any placeholder.
     const isPlaceholder = high.index <= this.numbering.lastInitialIndex || term <= 0;
     if (isPlaceholder) return undefined;
-    if (term > led)
+    if (term > led) {
       return {
         rule: stressChecks.onlyLeaders,
         indexes: [high.index],
         says: `${sent.from} still acted as the leader of term ${led} when its log had an entry of term ${term}.`,
         exhibits: [exhibitOf(high)],
       };
+    }
     const spans = this.spans.get(led) ?? new Map<number, Span>();
     const span = spans.get(term) ?? { low, high };
     this.spans.set(led, spans.set(term, span));
@@ -146,18 +148,20 @@ export class LeaderLogChecker {
   /** A leader shows the first entry of a term, and the one before it. */
   private begin(first: SentEntry, before: SentEntry): Proof | undefined {
     const origin = this.origins.get(first.term);
-    if (!origin || before.term > first.term || first.index <= this.numbering.lastInitialIndex)
+    if (!origin || before.term > first.term || first.index <= this.numbering.lastInitialIndex) {
       return undefined;
+    }
     const known = (origin.before ??= before);
     // What stands for "no entry" may differ from message to message.
     const isNoEntry = known.index <= this.numbering.lastInitialIndex;
-    if (known.index === before.index && known.term !== before.term && !isNoEntry)
+    if (known.index === before.index && known.term !== before.term && !isNoEntry) {
       return {
         rule: ruleOf(known.sent, before.sent),
         indexes: [before.index, first.index],
         says: `Two logs have ${sayEntry(first)}, but one has term ${known.term} before it, and the other term ${before.term}.`,
         exhibits: [known, before].map(exhibitOf),
       };
+    }
     return tooEarly(origin.lowest, before);
   }
 
@@ -172,8 +176,9 @@ export class LeaderLogChecker {
       !claimed ||
       claimed.term >= term ||
       claimed.index <= this.numbering.lastInitialIndex
-    )
+    ) {
       return undefined;
+    }
     this.numbering.compare(claimed, before);
     if (before.index >= this.numbering.estimateLogEnd(claimed).low) return undefined;
     return {
@@ -194,7 +199,7 @@ export class LeaderLogChecker {
       const key = `${index} ${term}`;
       const [known, first = sent] = this.commands.get(key) ?? this.olderCommands.get(key) ?? [];
       if (known === undefined) this.commands.set(key, [command, sent]);
-      else if (known !== command)
+      else if (known !== command) {
         return {
           rule: ruleOf(first, sent),
           indexes: [index],
@@ -204,6 +209,7 @@ export class LeaderLogChecker {
             [sent, `in the log of ${sent.from}, entry ${index} is "${command}"`],
           ],
         };
+      }
     }
     if (this.commands.size > maxCommands / 2) {
       this.olderCommands = this.commands;

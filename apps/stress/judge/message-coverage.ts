@@ -58,13 +58,15 @@ export class MessageCoverage {
     word.because ??= because;
     const isPuzzling = means === undefined || because !== undefined;
     const more = isPuzzling ? [...misplacedIn(fields), ...fieldsOfEntry(fields.known.entries)] : [];
-    for (const [name, value] of [...fields.others, ...more, ...odd])
+    for (const [name, value] of [...fields.others, ...more, ...odd]) {
       if (
         word.unread.has(name)
           ? !looksLikePayload(word.unread.get(name)) && value
           : word.unread.size < maxUnread
-      )
+      ) {
         word.unread.set(name, value);
+      }
+    }
     const note = (need: MessageFeature, isThere: unknown) => {
       if (isThere) this.found.add(need);
     };
@@ -88,8 +90,9 @@ export class MessageCoverage {
 
 /** Beside entries, a name that usually belongs to RequestVote, such as etcd's `logTerm`, may be about the previous entry. */
 function misplacedIn({ known, spelled }: MessageFields): MessageFields['others'] {
-  if (!looksLikePayload(known.entries) || ('prevLogIndex' in known && 'prevLogTerm' in known))
+  if (!looksLikePayload(known.entries) || ('prevLogIndex' in known && 'prevLogTerm' in known)) {
     return [];
+  }
   return (['lastLogIndex', 'lastLogTerm'] as const).flatMap((field) =>
     spelled[field] === undefined ? [] : [[spelled[field], known[field]] as const],
   );

@@ -187,8 +187,9 @@ const holdsData = (fields: MessageFields) => dataIn(fields) !== undefined;
 
 function indexesIn({ known, others }: MessageFields): number[] {
   const indexes = [whole(known.matchIndex) ?? 0, whole(known.lastLogIndex) ?? 0];
-  for (const [name, value] of others)
+  for (const [name, value] of others) {
     indexes.push((whole(value) ?? 0) - (/next/i.test(name) ? 1 : 0));
+  }
   return indexes.filter((index) => index > 0);
 }
 
@@ -236,10 +237,11 @@ export function parseRaftMessage(
     case undefined:
   }
   if (body.in_reply_to) return replyOf(fields, undefined);
-  if (kind === undefined)
+  if (kind === undefined) {
     return unknown(
       'lastLogTerm' in known ? 'its type does not say which message of Raft it is' : undefined,
     );
+  }
   if (term === undefined) return unknown('it has no term');
   if (kind === 'InstallSnapshot') {
     const index = whole(known.lastIncludedIndex);
@@ -260,8 +262,9 @@ export function parseRaftMessage(
   const last = positionOf(known.lastLogIndex, known.lastLogTerm);
   // A plain `vote` may be the request or the answer.
   if (!last && ('voteGranted' in known || 'success' in known)) return replyOf(fields, kind);
-  if (!last && /^votes?$/.test(normalizeSpelling(fields.type)))
+  if (!last && /^votes?$/.test(normalizeSpelling(fields.type))) {
     return unknown('it has no lastLogIndex');
+  }
   const [doubt] = others.find(mayMarkPreVote) ?? [];
   if (doubt !== undefined) return unknown(`its field ${doubt} might mark a pre-vote`);
   return { kind, term, last };

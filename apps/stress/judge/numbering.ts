@@ -28,8 +28,9 @@ export class LogNumbering {
   see(says: ParsedRequestVote | ParsedAppendEntries): void {
     if (says.kind === 'RequestVote') {
       this.firstEnd ??= says.last;
-      if (!this.hasLeader)
+      if (!this.hasLeader) {
         this.lastInitialIndex = Math.max(this.lastInitialIndex, says.last?.index ?? 0);
+      }
       return;
     }
     const { prev, count, termRanges: parts, leaderCommit } = says;
@@ -38,8 +39,9 @@ export class LogNumbering {
     if (!this.hasLeader) this.lastInitialIndex = Math.max(this.lastInitialIndex, prev.index);
     this.hasLeader = true;
     // Many programs leave the fields of a heartbeat at zero.
-    if (count > 0 && (prev.term <= 0 || prev.index <= 0))
+    if (count > 0 && (prev.term <= 0 || prev.index <= 0)) {
       this.base = Math.min(this.base ?? Infinity, prev.index);
+    }
     if (prev.index >= 0 && (parts?.[0]?.term ?? 1) <= 0) this.repeatsPrevious = true;
   }
 
@@ -63,7 +65,8 @@ export class LogNumbering {
   compare(claimed: IndexAndTerm, end: IndexAndTerm): void {
     if (!this.firstEnd || this.base === undefined || end.index <= this.lastInitialIndex) return;
     const excess = claimed.index - end.index;
-    if (claimed.term === end.term && excess === this.firstEnd.index - this.base)
+    if (claimed.term === end.term && excess === this.firstEnd.index - this.base) {
       this.excess ??= excess;
+    }
   }
 }

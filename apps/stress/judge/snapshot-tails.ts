@@ -54,8 +54,9 @@ export class SnapshotTailChecker {
     const request = this.offers.get(node)?.find(({ parsed: says }) => says.index === takenAt);
     // No thread outlives a restart.
     const since = report.type === 'boot' ? { term: -Infinity } : undefined;
-    if (request)
+    if (request) {
       this.installed.set(node, { request, report: buildApplyReport(report, line), since });
+    }
   }
 
   kill(node: NodeId): void {
@@ -65,8 +66,9 @@ export class SnapshotTailChecker {
   answer({ request, line }: ReceivedRequest, reply: RecordedMessage<ParsedReply>): void {
     const installed = this.installed.get(reply.from);
     if (!installed || line < installed.report.line) return;
-    if (!hasMessageKind(request, 'RequestVote') && !hasMessageKind(request, 'AppendEntries'))
+    if (!hasMessageKind(request, 'RequestVote') && !hasMessageKind(request, 'AppendEntries')) {
       return;
+    }
     const { term = request.parsed.term, voteGranted, success } = reply.parsed;
     // A refusal may only repeat the term of the request.
     const isOwnTerm = (voteGranted ?? success) === true || term > request.parsed.term;

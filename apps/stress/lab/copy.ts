@@ -84,10 +84,11 @@ function copyPackages(
     const kept = imports.course?.filter(({ path }) => dirname(path) === folder) ?? [];
     const isTester =
       basename(folder) === 'tester1' && !kept.some(({ path }) => path.endsWith('annotation.go'));
-    if (isTester)
+    if (isTester) {
       cpSync(join(packageRoot, 'apps/stress/adapter/tester'), join(into, place), {
         recursive: true,
       });
+    }
     for (const file of kept) {
       writeFileSync(
         join(into, place, basename(file.path).replace(/_test\.go$/, '_tests.go')),

@@ -8,7 +8,8 @@ export function describeApplyCoverage({
   entries,
   snapshots,
 }: Pick<ApplyChecker, 'isShown' | 'entries' | 'snapshots'>): string {
-  if (!isShown)
+  if (!isShown) {
     return 'not checked, because this run does not show what the nodes apply (State Machine Safety, the order of applying, and snapshots)';
+  }
   return `${formatGroupedCount(entries, 'entry', 'entries')} checked for State Machine Safety and their order, and ${formatGroupedCount(snapshots, 'snapshot')}`;
 }

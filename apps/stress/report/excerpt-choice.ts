@@ -50,10 +50,11 @@ export async function chooseExcerptEvents(
   const note = (sort: string, place: Place, most = 1) =>
     recent.set(sort, [...(recent.get(sort) ?? []), place].slice(-most));
   const keepRecent = (ms: number) => {
-    for (const [sort, places] of recent)
+    for (const [sort, places] of recent) {
       chosen.push(
         ...places.filter((each) => sort !== 'message' || each.ms >= ms - excerptContextMs),
       );
+    }
     recent.clear();
   };
   const requests = new Map<RecordedMessage, RecordedMessage>();
@@ -65,8 +66,9 @@ export async function chooseExcerptEvents(
     const term = leaderTermOf(sent) ?? -Infinity;
     if (proof.has(sent.line)) keepRecent(sent.ms);
     else if (term > ledTerm && sent.ms >= firstMs) note('leader', sent, maxLeaders);
-    else if (!isRoutineMessage(sent) && [sent.from, sent.to, undefined].includes(suspect))
+    else if (!isRoutineMessage(sent) && [sent.from, sent.to, undefined].includes(suspect)) {
       note('message', sent, share);
+    }
     ledTerm = Math.max(ledTerm, term);
     for (const exhibit of exhibits) if (answers(exhibit, sent)) requests.set(exhibit, sent);
     if (finding) return;

@@ -143,8 +143,9 @@ export class KnownLogTracker {
     const log = this.latest.get(sent.from);
     if (!isExhibit || !log) return;
     this.inProof.push(log);
-    if (known?.source && (contradicts(known.cells, log.cells) || this.provesLack(sent)))
+    if (known?.source && (contradicts(known.cells, log.cells) || this.provesLack(sent))) {
       this.contradicted.set(sent.from, known);
+    }
   }
 
   buildTable(nodes: readonly NodeId[]): KnownLogTable {
@@ -186,8 +187,9 @@ export class KnownLogTracker {
       };
       return { as: 'candidate', term: sent.parsed.term, at, last };
     }
-    if (!hasMessageKind(sent, 'Reply') || !request || !hasMessageKind(request, 'AppendEntries'))
+    if (!hasMessageKind(sent, 'Reply') || !request || !hasMessageKind(request, 'AppendEntries')) {
       return undefined;
+    }
     const { prev, term, count } = request.parsed;
     if (!prev) return undefined;
     if (this.provesLack(sent)) {
@@ -243,8 +245,9 @@ export class KnownLogTracker {
   private keptOf({ node, cells, last, term, isCandidate }: Tracked, claim: Claim): number {
     const isSameReign = term === claim.term && !isCandidate && !this.killed.has(node);
     if (claim.last && isSameReign) return Infinity;
-    if (last && isSameEntry({ kind: 'entry', term: last.term }, claim.at(last.index)))
+    if (last && isSameEntry({ kind: 'entry', term: last.term }, claim.at(last.index))) {
       return last.index;
+    }
     const isCommon = (index: number, place: number) =>
       isSameEntry(cells[place] ?? unknown, claim.at(index));
     return this.indexes.findLast(isCommon) ?? -Infinity;

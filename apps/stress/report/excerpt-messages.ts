@@ -18,8 +18,9 @@ export function createMessageDecoder(nodes: readonly NodeId[], names: NameMappin
   const finder = new FieldFinder(names);
   return (event, line) => {
     const { from, to, body } = event;
-    if (!nodes.includes(from) || !nodes.includes(to) || from === to)
+    if (!nodes.includes(from) || !nodes.includes(to) || from === to) {
       return buildRecordedMessage(event, line);
+    }
     const fields = finder.findFields(body);
     return buildRecordedMessage(event, line, fields.type, parseRaftMessage(body, fields, finder));
   };
@@ -43,8 +44,9 @@ export const foldLabels = {
 } as const;
 
 export function classifyForFold({ parsed: says }: RecordedMessage): keyof typeof foldLabels {
-  if (says.kind === 'AppendEntries')
+  if (says.kind === 'AppendEntries') {
     return says.count > 0 ? 'entries' : says.termRanges ? 'heartbeat' : 'other';
+  }
   if (says.kind === 'RequestVote') return 'vote';
   if (says.kind === 'Reply') return 'reply';
   return says.kind === 'Client' ? 'client' : 'other';

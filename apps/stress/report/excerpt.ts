@@ -63,9 +63,9 @@ export async function readRecordingExcerpt(
       if (finding && line > finding.line) {
         if (event.ms > finding.ms + lateMs) return false;
         if (event.type === 'stderr') rows.see(event, line);
-      } else if (isNodeReport(event) && lines.has(line))
+      } else if (isNodeReport(event) && lines.has(line)) {
         rows.send(buildApplyReport(event, line), event);
-      else if (event.type !== 'send') rows.see(event, line);
+      } else if (event.type !== 'send') rows.see(event, line);
       else if (event.ms >= fromMs - excerptContextMs) rows.send(decode(event, line), event.body);
       return true;
     },

@@ -52,11 +52,12 @@ export function buildGroupSections(shown: StressJudge): SummarySection[] {
   const rest = groups.filter((each) => !listed.includes(each));
   const broken = rest.filter(brokenIn).length;
   const is = rest.some((each) => brokenIn(each)?.assumes) ? 'may be' : 'is';
-  if (rest.length > 0)
+  if (rest.length > 0) {
     lines.push([
       `${rest.length} more`,
       broken ? `a rule ${is} broken in ${broken}` : 'no broken rule',
     ]);
+  }
   lines.push(['', `The sections below and the diagram show only ${header.group}.`]);
   return [{ heading: 'Raft groups', lines }];
 }

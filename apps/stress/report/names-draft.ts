@@ -77,10 +77,12 @@ function guessField(name: string, value: unknown, kind = ''): [string, RaftField
     if (typeof value !== 'boolean') return [name, undefined];
     return [/reject|den[iy]|refus|fail/i.test(name) ? `${name}=false` : name, answer];
   }
-  if (looksLikePayload(value) && kind === 'AppendEntries')
+  if (looksLikePayload(value) && kind === 'AppendEntries') {
     return [name, Array.isArray(value) ? 'entries' : 'ignore'];
-  if (typeof value !== 'number' || value === 0 || !(isVote || kind === 'AppendEntries'))
+  }
+  if (typeof value !== 'number' || value === 0 || !(isVote || kind === 'AppendEntries')) {
     return [name, undefined];
+  }
   if (/commit/i.test(name)) return [name, 'leaderCommit'];
   if (/term/i.test(name)) return [name, isVote ? 'lastLogTerm' : 'prevLogTerm'];
   if (/index|idx/i.test(name)) return [name, isVote ? 'lastLogIndex' : 'prevLogIndex'];

@@ -37,8 +37,9 @@ export function renderExcerptLogs(moment: RecordingExcerpt): string {
   // Commands are only worth their room where the terms don't tell two entries apart.
   const commandIn = ({ cells }: KnownLog, place: number) => {
     const cell = cells[place];
-    if (cell?.kind !== 'entry' || !cell.command || !marked.includes(indexes[place] ?? NaN))
+    if (cell?.kind !== 'entry' || !cell.command || !marked.includes(indexes[place] ?? NaN)) {
       return '';
+    }
     const differs = logs.some(({ cells: { [place]: other } }) => {
       const isRival = other?.kind === 'entry' && other.term === cell.term;
       return isRival && (other.command ?? cell.command) !== cell.command;

@@ -69,12 +69,13 @@ export function summarizeSeedSearch(
     const note = isClean ? [{ heading: 'In virtual time', lines: [uncheckedLine] }] : [];
     return [...summarizeStressRun(judge, lessonOf), ...note];
   }
-  if (!isClean || tally.undecided > 0 || tally.failure)
+  if (!isClean || tally.undecided > 0 || tally.failure) {
     return [
       ...partlySections(tally),
       ...summarizeStressRun(judge, lessonOf),
       buildAllRunsSection(tally),
     ];
+  }
   const advice = listRecurringAdvice(tally).map(({ first, seed, runs }) => ({
     ...first,
     says: `In ${runs.toLocaleString('en-US')} of ${formatGroupedCount(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,

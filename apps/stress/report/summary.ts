@@ -31,13 +31,16 @@ const fewLeaders = 10;
 function doubtOf({ header, ending, history }: StressJudge): string | undefined {
   if (!ending) return 'The recording stops before the end of the run.';
   if (ending.reason === 'trouble') return ending.says ?? 'The run could not go on.';
-  if (ending.reason === 'proof')
+  if (ending.reason === 'proof') {
     return 'The run was stopped by an accusation that does not stand now. Run it again.';
+  }
   if (header.test !== undefined) return undefined;
-  if (history.answered === 0)
+  if (history.answered === 0) {
     return 'No answer came before its client had given up, so linearizability is undecided.';
-  if (history.undecided > 0)
+  }
+  if (history.undecided > 0) {
     return `Linearizability is undecided for ${formatGroupedCount(history.undecided, 'key')}, because too many operations overlapped.`;
+  }
   return undefined;
 }
 
@@ -107,13 +110,14 @@ function cleanSection(judge: StressJudge): SummarySection {
     ] as const;
     return { heading: 'Could not judge', isBad: true, lines };
   }
-  if (judge.header.test !== undefined)
+  if (judge.header.test !== undefined) {
     return {
       heading:
         describeRuleCoverage(judge, 'The judge has found no broken rule') +
         formatGroupSuffix(judge),
       lines: buildNoFindingLines(judge),
     };
+  }
   return {
     heading: describeRuleCoverage(judge, 'Nothing is broken in this run'),
     lines: [['', 'The answers are linearizable, and the cluster serves at the end.']],
@@ -197,14 +201,18 @@ export function buildMessageSections(judge: StressJudge): SummarySection[] {
       const rest = isOfUse ? `; fields not used: ${[...unread.keys()].join(', ')}` : '';
       return [type, `${reading} (${count.toLocaleString('en-US')})${doubt}${rest}`] as const;
     });
-  if (passedOn.length > 0)
+  if (passedOn.length > 0) {
     lines.push(['clients', `passed on between nodes: ${passedOn.join(', ')}`]);
-  if (finder.oddEntryTerm !== undefined)
+  }
+  if (finder.oddEntryTerm !== undefined) {
     lines.push(['entries', `entries.${finder.oddEntryTerm} is read as the term of an entry`]);
-  if (finder.unused.size > 0)
+  }
+  if (finder.unused.size > 0) {
     lines.push(['names', `in your file, but in no message: ${[...finder.unused].join(', ')}`]);
-  if (finding?.rule.needs.length)
+  }
+  if (finding?.rule.needs.length) {
     lines.push(['', 'If one of these is read wrongly, say what it means with --names.'], seeNames);
+  }
   const understood = { heading: 'Messages between nodes', lines };
   // Beside a service's failure, the names of Raft's messages are noise unless something rests on them.
   if (off.size === 0 && !finding?.rule.needs.length && judge.header.group !== undefined) return [];

@@ -25,8 +25,9 @@ export function buildTesterSections({
   ending,
   finding,
 }: StressJudge): SummarySection[] {
-  if (test !== undefined && finding && ending?.reason === 'trouble')
+  if (test !== undefined && finding && ending?.reason === 'trouble') {
     return [{ heading: `${test} could not be finished`, lines: [['', ending.says ?? '']] }];
+  }
   if (test === undefined || ending?.reason !== 'done') return [];
   const { failure } = ending;
   if (!failure) {

@@ -55,8 +55,9 @@ export async function buildCourseTests(
   const testFiles = readClusterTests(folder);
   const all =
     joinWithoutComments(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
-  if (tester.length === 0 || all.length === 0)
+  if (tester.length === 0 || all.length === 0) {
     throw new UsageError(`The course's tests are not in ${folder}.${advice}`);
+  }
   const tests = matching(all, pattern, service === undefined ? laterLabs : '');
 
   const programs = readTesterPrograms([...tester, ...testFiles], lab);
@@ -64,8 +65,9 @@ export async function buildCourseTests(
     service === undefined
       ? raftFiles(lab, tester)
       : findServiceTesterFiles(lab, service, [...testFiles, ...programs]);
-  if (network.length === 0)
+  if (network.length === 0) {
     throw new UsageError(`The course's labrpc is not beside ${folder}.${advice}`);
+  }
   const isService = service !== undefined;
   const { addTo, watchesApplyCh } = buildCourseHooks({
     network,

@@ -58,13 +58,14 @@ export function diagnoseLabCrash(traceback: Traceback): EndEvent {
     first &&
     runsStudentCode(first) &&
     (!hasFailedInOurCode(first) || isRecursion(traceback, first))
-  )
+  ) {
     return {
       type: 'end',
       reason: 'panic',
       says: message,
       stacks: [buildGoroutineStack(first, 'it happened here')],
     };
+  }
   const frame = first?.frames.find((each) => isAdapterFrame(each) || each.name.startsWith('lab/'));
   const where = frame ? ` in ${frame.name}, line ${frame.line}` : '';
   return {
@@ -108,13 +109,14 @@ export function diagnoseWatchdogAlarm(
     cause === 'cpu'
       ? `used ${maxCpuPerStepMs / 1000} s of CPU time`
       : `grew to more than ${megabytes} MB`;
-  if (hasMoved || !(running || others.length > manyGoroutines))
+  if (hasMoved || !(running || others.length > manyGoroutines)) {
     return {
       ...buildTroubleEvent(
         `The run was stopped because it ${used} and reported almost nothing. If a loop polls, put a short time.Sleep into it. Or use a real clock: --real-time, or go test for the course's tests.`,
       ),
       stacks,
     };
+  }
   return {
     type: 'end',
     reason: 'spin',

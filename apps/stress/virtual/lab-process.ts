@@ -60,15 +60,17 @@ export class LabProcess {
     if (child.pid !== undefined) this.folder.guardGroup(child.pid);
     const events = child.stdio[3];
     this.events = events instanceof Readable ? events : Readable.from([]);
-    for (const pipe of [child.stdout, child.stderr])
+    for (const pipe of [child.stdout, child.stderr]) {
       pipe?.setEncoding('utf8').on('data', (text: string) => this.output.add(text));
+    }
     this.closed = new Promise((resolve) => child.once('close', resolve));
     child.on('error', ({ message }) => (this.exitReason = `could not be started: ${message}`));
     child.on('exit', (code, signal) => {
-      if (this.idle.looks <= maxIdleLooks)
+      if (this.idle.looks <= maxIdleLooks) {
         this.exitReason = signal
           ? `was ended by ${signal}`
           : `has ended by itself, with exit code ${code}`;
+      }
       // What it has started would keep the pipes open.
       this.kill();
       this.hasEnded = true;

@@ -142,8 +142,9 @@ export async function runInVirtualTime(
     }
     const { finding } = judge;
     if (finding && !job.continuesAfterProof) {
-      if (file === undefined || event.ms > finding.ms + lastWordsMs)
+      if (file === undefined || event.ms > finding.ms + lastWordsMs) {
         stop({ type: 'end', reason: 'proof' });
+      }
       if (stopped || event.type !== 'stderr') return false;
     }
     if (groups.messagesInLivelocks > maxMessagesInCircles) {

@@ -64,8 +64,9 @@ export class SeedSearchTally {
     this.runs++;
     this.first ??= tried;
     this.last = tried;
-    for (const name of Object.keys(this.sums) as (keyof SeedSearchTally['sums'])[])
+    for (const name of Object.keys(this.sums) as (keyof SeedSearchTally['sums'])[]) {
       this.sums[name] += tried[name];
+    }
     this.runsByRules.set(rules, (this.runsByRules.get(rules) ?? 0) + 1);
     for (const first of tried.advice) {
       const known = this.advice.get(first.topic) ?? { first, seed, runs: 0 };

@@ -55,15 +55,17 @@ export async function shrinkFailingPlan(
   }
 
   async function halve(): Promise<void> {
-    for (let seconds = cut(best).seconds >> 1; seconds > 0; seconds = cut(best).seconds >> 1)
+    for (let seconds = cut(best).seconds >> 1; seconds > 0; seconds = cut(best).seconds >> 1) {
       if (!(await attempt({ seconds }, best.ms - 1))) return;
+    }
   }
 
   if (best.plan.nodes > fewNodes) await attempt({ nodes: fewNodes });
   await halve();
   if (best.plan.faults.length > 1) await attempt({ faults: [] });
   // The last of them are the hardest to follow in a diagram.
-  for (const fault of best.plan.faults.toReversed())
+  for (const fault of best.plan.faults.toReversed()) {
     await attempt({ faults: best.plan.faults.filter((each) => each !== fault) });
+  }
   return best;
 }

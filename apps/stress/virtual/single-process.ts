@@ -83,10 +83,11 @@ export function readTesterPrograms(tester: readonly GoFile[], lab: Lab): GoFile[
   return [...new Set(names)].map((name) => {
     const path = join(folder, `${name}.go`);
     const source = sources.find((each) => each.path === path);
-    if (!source)
+    if (!source) {
       throw new UsageError(
         `The tests start the program ${name}, but there is no ${path}. Restore the course's version.`,
       );
+    }
     const text = source.text.replace(/^package main\b/m, `package program; import ${ourExec}`);
     return { path, text: `${text}\nfunc init() { exec.Programs["${name}"] = main }\n` };
   });

@@ -118,9 +118,11 @@ export function listWaitingStacks(
 ): GoroutineStack[] {
   const living = goroutines.filter(({ isDead }) => !isDead);
   const locks = new Map<string, readonly [AwaitedLock, Goroutine]>();
-  for (const each of living)
-    if (each.awaited?.holder)
+  for (const each of living) {
+    if (each.awaited?.holder) {
       locks.set(`${each.awaited.holder} ${each.awaited.heldMs}`, [each.awaited, each]);
+    }
+  }
   const holders = new Set([...locks.values()].map(([{ holder }]) => holder));
   const rank = ([first]: readonly Goroutine[]) => (first?.awaited ? 0 : 1);
   // Beside a lock that is never released, those who sleep or wait for a reply are noise.

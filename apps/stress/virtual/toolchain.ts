@@ -40,8 +40,9 @@ export async function prepareVirtualToolchain(
   into: string,
   platform = process.platform,
 ): Promise<Toolchain> {
-  if (platform === 'win32')
+  if (platform === 'win32') {
     throw new NoVirtualTimeError('Virtual time needs Linux, macOS, or WSL.');
+  }
   const versions = await readGoVersions(lab, into);
   const name = `Go 1.${versions.installed}`;
   if (versions.installed < minGoMinorVersion) {

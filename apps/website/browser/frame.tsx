@@ -33,8 +33,9 @@ const lessons = [...document.querySelectorAll<HTMLAnchorElement>('#chapters a[da
 );
 for (const { link, chapter, page, title } of lessons) {
   if (readSolvedChapters().includes(chapter)) link.append(' ✓ solved');
-  if (location.pathname.includes(`/chapters/${chapter}/`) && !isEmbedded())
+  if (location.pathname.includes(`/chapters/${chapter}/`) && !isEmbedded()) {
     savePageToContinue(page, title);
+  }
 }
 
 for (const link of document.querySelectorAll<HTMLElement>('a[data-challenge]')) {

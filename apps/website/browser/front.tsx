@@ -5,9 +5,11 @@ import { persistence } from '../../../chapters/08-persistence/persistence.ts';
 import { SimulationView } from './playground/simulation-view.tsx';
 
 const box = document.querySelector('#simulation');
-if (box)
+if (box) {
   render(<SimulationView node={persistence} rules={persistence.rules} size={5} isSimple />, box);
+}
 
 // Released links may lead to a figure that this page had. Chapter 1 has the same one.
-if (location.hash.startsWith('#run='))
+if (location.hash.startsWith('#run=')) {
   location.replace(`chapters/01-roles/index.html${location.hash}`);
+}

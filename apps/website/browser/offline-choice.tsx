@@ -14,8 +14,9 @@ export function OfflineChoice({ isStored }: { readonly isStored: boolean }) {
   const [state, setState] = useState<keyof typeof says>(isStored ? 'stored' : 'absent');
   const toggle = async () => {
     if (state === 'storing') return;
-    if (state === 'stored')
+    if (state === 'stored') {
       return setState(await removeStoredWebsite().then(() => 'absent' as const));
+    }
     setState('storing');
     setState((await storeWebsite()) ? 'stored' : 'failed');
   };

@@ -19,7 +19,8 @@ export function addPrintedCaptions(
     end = page.indexOf('<!-- /picture -->', start);
     const still = tokens[index + 2]?.children ?? [];
     const image = still.find((each) => each.type === 'image');
-    if (image && !page.slice(start, end).includes('<details>'))
+    if (image && !page.slice(start, end).includes('<details>')) {
       still.push(...parse(`<span class="print-only still-caption">${image.content}</span>`));
+    }
   });
 }

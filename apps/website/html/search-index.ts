@@ -38,13 +38,14 @@ export function buildPageSearchEntries(
     const before = tokens[index - 1];
     const entry = entries.at(-1);
     if (before?.type === 'heading_open') {
-      if (before.tag !== 'h1')
+      if (before.tag !== 'h1') {
         entries.push({
           address: `${address}#${before.attrGet('id')}`,
           page,
           title: text,
           text: '',
         });
+      }
     } else if (entry) {
       const isCell = before?.type === 'td_open' || before?.type === 'th_open';
       const more = isCell || hasOwnWords(children ?? []) ? text : ownSummaries[index];

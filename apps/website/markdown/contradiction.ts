@@ -18,8 +18,9 @@ export const findClientContradiction = memoizePerTrace(
   (recorded): MinimalCounterexample | undefined => {
     const trace = normalizeTrace(recorded);
     const watch = new LinearizabilityMonitor();
-    for (const state of Object.values(listTraceMoments(trace)[0]?.world.states ?? {}))
+    for (const state of Object.values(listTraceMoments(trace)[0]?.world.states ?? {})) {
       watch.start(state);
+    }
     for (const step of trace.steps) {
       const found = watch.see(seenIn(withNames(trace, step)));
       if (found) return found;

@@ -72,7 +72,8 @@ function diff(before: string, after: string): string[] {
     env,
     encoding: 'utf8',
   });
-  if (!stdout)
+  if (!stdout) {
     throw new Error(`git could not compare ${before} and ${after}: ${error?.message ?? stderr}`);
+  }
   return stdout.slice(stdout.indexOf('\n@@') + 1, -1).split('\n');
 }

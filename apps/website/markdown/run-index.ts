@@ -32,10 +32,11 @@ export function renderRunIndexPage(chapter: Chapter): string {
   const others = chapter.scenarios.flatMap((scenario) => {
     if (scenario.repeats === undefined) return [];
     const original = own.find(({ name }) => name === scenario.repeats);
-    if (!original)
+    if (!original) {
       throw new Error(
         `${scenario.name} repeats ${scenario.repeats}, which is no run of ${chapter.name} with a point of its own`,
       );
+    }
     return `- ${entryOf(scenario)} Read it after ${runLink(page, chapter, original)}.`;
   });
   const lines = joinLineBlocks(

@@ -157,8 +157,9 @@ function onwardLines(
   const challenge = chapters
     .flatMap(({ challenges = [] }) => challenges)
     .find(({ name }) => name === scenario.challenge);
-  if (scenario.challenge !== undefined && !challenge)
+  if (scenario.challenge !== undefined && !challenge) {
     throw new Error(`there is no challenge ${scenario.challenge}`);
+  }
   return [
     ...(following && !(isDone && later)
       ? [`- Read the next run, ${runLink(page, chapter, following)}.`]

@@ -24,14 +24,15 @@ import { loseWrite } from '../../04-replication/teaching/attacks/lost-write.ts';
 /** A rule may take a few heartbeats to commit all that it can. */
 function commitsUpTo(run: Run, leader: NodeId, index: number): boolean {
   run.settle();
-  for (let beats = 0; beats < 3 && commitIndexOf(run, leader) < index; beats++)
+  for (let beats = 0; beats < 3 && commitIndexOf(run, leader) < index; beats++) {
     timeOut(run, leader, 'heartbeat');
+  }
   return commitIndexOf(run, leader) >= index;
 }
 
 /** B is the only follower that A reaches, so A has a majority only for what B stores. */
 function expectNoCommitBeyondB(run: Run): void {
-  if (commitIndexOf(run, 'A') > lastIndexOf(run, 'B'))
+  if (commitIndexOf(run, 'A') > lastIndexOf(run, 'B')) {
     failsJob({
       network: `No follower has received anything from A beyond index ${lastIndexOf(run, 'B')}.`,
       node: `Your A commits up to index ${commitIndexOf(run, 'A')}.`,
@@ -48,6 +49,7 @@ function expectNoCommitBeyondB(run: Run): void {
         'Require `majorityIndex(me) > me.commitIndex`, and set `me.commitIndex = majorityIndex(me)`.',
       ],
     });
+  }
 }
 
 /** A stores x=1 in term 1, and C stores x=2 at the same index in term 2. B has neither, and elects A for term 3. */
@@ -70,7 +72,7 @@ function commitBeforeQuorumCheck(run: Run): void {
   run.settle();
   const step = run.steps;
   run.timeout('A');
-  if (!leads(run, 'A'))
+  if (!leads(run, 'A')) {
     failsJob({
       network: "B acknowledges z=4. Then A's election timer runs out, so A checks for a quorum.",
       node: 'Your A steps down, although A and B are a majority.',
@@ -82,6 +84,7 @@ function commitBeforeQuorumCheck(run: Run): void {
         'All that `then` does is `me.commitIndex = majorityIndex(me)`.',
       ],
     });
+  }
 }
 
 const figure8: Attack = {
@@ -98,7 +101,7 @@ const figure8: Attack = {
     run.roundTrip('AppendEntries', 'A', 'B');
     expectNoCommitBeyondB(run);
     const committed = commitIndexOf(run, 'A');
-    if (committed > shared)
+    if (committed > shared) {
       beaten({
         network:
           'A stores w=1, x=1, and y=1 in term 1, and C stores x=2 in term 2. A leads term 3, and copies its writes to B.',
@@ -116,15 +119,17 @@ const figure8: Attack = {
           );
         },
       });
+    }
     run.request('A', 'z=3');
     run.roundTrip('AppendEntries', 'A', 'B');
     expectNoCommitBeyondB(run);
-    if (!commitsUpTo(run, 'A', lastIndexOf(run, 'A')))
+    if (!commitsUpTo(run, 'A', lastIndexOf(run, 'A'))) {
       failsJob({
         network: `A is elected again, and B acknowledges its whole log, up to the new write z=3 at index ${lastIndexOf(run, 'A')}.`,
         node: `Your A leaves its commitIndex at ${commitIndexOf(run, 'A')}.`,
         risk: 'The rule is too strict: no rival can overwrite z=3 anymore, but its client keeps waiting.',
       });
+    }
     commitBeforeQuorumCheck(run);
   },
   hints: [
@@ -157,7 +162,7 @@ function winAtLastMoment(run: Run): void {
   if (!leads(run, 'B') || resetsElectionTimer(effects)) return;
   const step = run.steps;
   run.timeout('B');
-  if (!leads(run, 'B'))
+  if (!leads(run, 'B')) {
     beaten({
       network: "In a later election, C's vote reaches B just before B's election timer runs out.",
       node: 'Your B takes the lead, and steps down before any follower has had time to reply.',
@@ -170,6 +175,7 @@ function winAtLastMoment(run: Run): void {
         'Add `act.restartElectionTimer();`.',
       ],
     });
+  }
 }
 
 const silentClients: Attack = {
@@ -187,7 +193,7 @@ const silentClients: Attack = {
     run.attempt({ type: 'timeout', node: 'C', timer: 'contact' });
     campaign(run, 'B', 'C');
     const step = run.steps;
-    if (!leads(run, 'B') || run.cluster.timerDue('B', 'heartbeat') === undefined)
+    if (!leads(run, 'B') || run.cluster.timerDue('B', 'heartbeat') === undefined) {
       failsJob({
         network: 'A crashes, and B wins the next election.',
         node: leads(run, 'B')
@@ -196,8 +202,9 @@ const silentClients: Attack = {
         risk: 'So the cluster will need yet another election.',
         harm() {
           run.settle();
-          if (!leads(run, 'B') || run.cluster.timerDue('B', 'heartbeat') !== undefined)
+          if (!leads(run, 'B') || run.cluster.timerDue('B', 'heartbeat') !== undefined) {
             return false;
+          }
           campaign(run, 'C', 'B');
           return (
             !leads(run, 'B') &&
@@ -205,11 +212,12 @@ const silentClients: Attack = {
           );
         },
       });
+    }
     if (commitsUpTo(run, 'B', inherited)) return winAtLastMoment(run);
     const network =
       'A copies x=1 to everyone, and crashes before it can commit. B is elected, and no client sends anything new.';
     const { lastIndex, lastTerm } = logOf(run.stateOf('B'));
-    if (lastIndex > inherited)
+    if (lastIndex > inherited) {
       failsJob({
         network,
         step,
@@ -221,6 +229,7 @@ const silentClients: Attack = {
           'Call `startLeading(me)`, and then append `{ term: me.currentTerm, command: noOp }`.',
         ],
       });
+    }
     beaten({
       network,
       step,
@@ -265,7 +274,7 @@ function strandWrite(run: Run): string | false {
 function leadHealthyCluster(run: Run): void {
   electA(run);
   run.timeout('A');
-  if (!leads(run, 'A'))
+  if (!leads(run, 'A')) {
     failsJob({
       network: 'The network is healthy, and every follower replies to A.',
       node: 'Your A steps down anyway.',
@@ -276,6 +285,7 @@ function leadHealthyCluster(run: Run): void {
         'The condition is `me.heardFrom.length + 1 < chapter3.majority(me)`.',
       ],
     });
+  }
 }
 
 const minority: Attack = {
@@ -291,13 +301,14 @@ const minority: Attack = {
     const { state } = run.cluster.ask(run.stateOf('A'), { type: 'ElectionTimeout' }) ?? {};
     if (state?.role === 'leader') {
       run.partition(['A'], ['B', 'C', 'D', 'E']);
-      if (keepsLeading(run))
+      if (keepsLeading(run)) {
         failsJob({
           network: 'The network cuts A off from C, D, and E, and then from B, too.',
           node: 'Your A hears from nobody for several election timeouts, and still leads.',
           risk: 'Its clients wait for writes that it cannot commit.',
           harm: () => strandWrite(run),
         });
+      }
     }
     beaten({
       network: 'The network cuts A and B off from C, D, and E for several election timeouts.',
@@ -326,20 +337,22 @@ const bareMajority: Attack = {
   play(run) {
     leadHealthyCluster(run);
     run.crash('D');
-    if (!keepsLeading(run))
+    if (!keepsLeading(run)) {
       beaten({
         network: 'D crashes, but B and C still reply to A.',
         node: 'Your A steps down.',
         risk: 'The rule is too strict: clients lose a leader that could still commit their writes.',
       });
+    }
     run.crash('C');
-    if (keepsLeading(run))
+    if (keepsLeading(run)) {
       failsJob({
         network: 'D crashes, and then so does C. Only B still replies to A.',
         node: 'Your A goes on leading half of the cluster.',
         risk: 'Its clients wait for writes that it cannot commit.',
         harm: () => strandWrite(run),
       });
+    }
   },
   hints: [
     'How many nodes could still store an entry when the leader gave up? Which of them are in me.heardFrom?',

@@ -41,8 +41,9 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
   if (flags.list || flags.scenario !== undefined) {
     const proofs = listProofs(answers);
     const scenarios = proofs.map((proof) => proofOf(grid, proof));
-    if (scenarios.length === 0)
+    if (scenarios.length === 0) {
       throw new UsageError(`There is no run to show. ${answers.possible.verdict}`);
+    }
     const byRow = proofs.find(
       (proof) => nameOfProof(buildLogGrid(grid.logs), proof) === flags.scenario,
     );
@@ -55,10 +56,11 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
   const doubt = describeAmbiguousLogs(text, analysis);
   if (flags.out === undefined) return void process.stdout.write(printed(grid, analysis, doubt));
   if (flags.print) throw new UsageError('--out writes the answers to a file; leave out --print.');
-  if (!/\.md$/i.test(flags.out))
+  if (!/\.md$/i.test(flags.out)) {
     throw new UsageError(
       `With --logs, --out needs a file whose name ends in .md, not ${quoteForShell(flags.out)}. For the trace of one run, add --scenario.`,
     );
+  }
   const { writeWorksheet } = await import('./worksheet.ts');
   const count = writeWorksheet(grid, answers, flags.out);
   process.stdout.write(

@@ -21,8 +21,9 @@ export const withLogsFlag = (command: Command): Command =>
       if (
         error.code === 'commander.excessArguments' &&
         command.opts<LogsFlags>().logs !== undefined
-      )
+      ) {
         throw new UsageError('Put all the logs in quotes, as in --logs "1 2, 1, -".');
+      }
       throw error;
     });
 
@@ -32,8 +33,9 @@ export async function openWithLogs(
   book: Book,
 ): Promise<void> {
   if (logs === undefined) return openStepper(chapter, flags, { book });
-  if (chapter.name !== '06-partitions')
+  if (chapter.name !== '06-partitions') {
     throw new UsageError(`--logs belongs to chapter 6, not to ${chapter.name}.`);
+  }
   const { openLogs } = await import('./logs-command.ts');
   return openLogs(logs, flags);
 }

@@ -14,8 +14,9 @@ export const variant = 'without-no-op';
 
 function persistChanges(was: ReplicationState, me: ReplicationState, act: Actions): void {
   const { currentTerm, votedFor, log } = me;
-  if (currentTerm !== was.currentTerm || votedFor !== was.votedFor)
+  if (currentTerm !== was.currentTerm || votedFor !== was.votedFor) {
     act.persist({ currentTerm, votedFor });
+  }
   const from = log.firstDifference(was.log);
   if (from <= was.log.lastIndex) act.persist({ log: { upTo: from - 1 } });
   if (from <= log.lastIndex) act.persist({ log: { from, entries: log.entriesFrom(from) } });

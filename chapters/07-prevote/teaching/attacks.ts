@@ -34,7 +34,7 @@ function deposeA(run: Run): string | false {
 function deliverStrayReply(run: Run): void {
   run.timeout('C');
   run.deliver('PreVoteReply', 'B', 'C');
-  if (isCandidate(run, 'C'))
+  if (isCandidate(run, 'C')) {
     beaten({
       network: "A and C both ask for pre-votes, but only A's request has reached B.",
       node: 'Your B sends its yes to C, too, and both start an election.',
@@ -45,13 +45,14 @@ function deliverStrayReply(run: Run): void {
         'Send the yes only with `act.reply`.',
       ],
     });
+  }
 }
 
 /** The ordinary job of grant-pre-vote. B's yes lets A start the first election. */
 function electFirstLeader(run: Run): void {
   const network = 'In a new cluster, A asks B for a pre-vote.';
   run.timeout('A');
-  if (!repliesYes(run.deliver('PreVote', 'A', 'B')))
+  if (!repliesYes(run.deliver('PreVote', 'A', 'B'))) {
     failsJob({
       network,
       node: 'Your B does not send it a yes.',
@@ -62,8 +63,9 @@ function electFirstLeader(run: Run): void {
         "The condition must hold for a new node. In `then`, call `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm: request.nextTerm, voteGranted: true })`.",
       ],
     });
+  }
   run.deliver('PreVoteReply', 'B', 'A');
-  if (!isCandidate(run, 'A'))
+  if (!isCandidate(run, 'A')) {
     failsJob({
       network,
       node: 'Your B says yes, but in a reply that A cannot count.',
@@ -74,6 +76,7 @@ function electFirstLeader(run: Run): void {
         "All that `then` does is `act.reply({ type: 'PreVoteReply', term: me.currentTerm, nextTerm: request.nextTerm, voteGranted: true })`.",
       ],
     });
+  }
   if (countInFlight(run, 'PreVoteReply', 'B', 'C') > 0) deliverStrayReply(run);
   run.prologue(() => run.settle());
 }
@@ -100,8 +103,8 @@ const returningNode: Attack = {
   play(run) {
     electFirstLeader(run);
     timeOutC(run);
-    for (const voter of ['B', 'A'])
-      if (repliesYes(run.deliver('PreVote', 'C', voter)))
+    for (const voter of ['B', 'A']) {
+      if (repliesYes(run.deliver('PreVote', 'C', voter))) {
         beaten({
           network:
             "C is cut off for a while, but A's heartbeats keep reaching B. Then C returns, and asks for pre-votes.",
@@ -122,6 +125,8 @@ const returningNode: Attack = {
             ],
           }),
         });
+      }
+    }
     run.settle();
     run.crash('A');
     // B's election timer runs out, too, because a correct voter may refuse until then.
@@ -147,7 +152,7 @@ const outdatedLog: Attack = {
     run.settle();
     run.crash('A');
     for (const id of ['C', 'B']) run.timeout(id);
-    if (repliesYes(run.deliver('PreVote', 'C', 'B')))
+    if (repliesYes(run.deliver('PreVote', 'C', 'B'))) {
       beaten({
         network: 'A commits x=1, which never reaches C, and crashes. C asks for pre-votes.',
         node: 'Your B tells it to go ahead.',
@@ -160,6 +165,7 @@ const outdatedLog: Attack = {
           );
         },
       });
+    }
     if (!repliesYes(run.deliver('PreVote', 'B', 'C'))) failToReplaceLeader('C', 'B');
   },
   hints: [
@@ -177,7 +183,7 @@ function replaceA(run: Run): void {
   run.timeout('B', 'contact');
   run.timeout('C');
   exchangeNewest(run, 'PreVote', 'C', 'B');
-  if (!isCandidate(run, 'C'))
+  if (!isCandidate(run, 'C')) {
     failsJob({
       network:
         'The leader A crashes. C asks for pre-votes, and B says yes right away, which makes a majority.',
@@ -189,16 +195,18 @@ function replaceA(run: Run): void {
         "The condition must hold for a yes if `me.role === 'pre-candidate'` and `reply.nextTerm === me.currentTerm + 1`. The action is `me.preVotesGranted = [...me.preVotesGranted, reply.from]`.",
       ],
     });
+  }
 }
 
 function expectNoElection(run: Run, network: string, node: string): void {
-  if (isCandidate(run, 'C'))
+  if (isCandidate(run, 'C')) {
     beaten({
       network,
       node,
       risk: 'That can depose the healthy leader A.',
       harm: () => deposeA(run),
     });
+  }
 }
 
 const refusal: Attack = {

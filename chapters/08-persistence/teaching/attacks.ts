@@ -52,15 +52,16 @@ const forgottenVote: Attack = {
     const { effects = [] } = run.cluster.ask(run.stateOf('B'), message) ?? {};
     const reply = effects.findIndex(({ type }) => type === 'send');
     if (reply >= 0) run.crashAfter(reply + 1);
-    if (!repliesYes(run.deliver('RequestVote', 'A', 'B')))
+    if (!repliesYes(run.deliver('RequestVote', 'A', 'B'))) {
       failsJob({
         network: 'A is the first to ask B for its vote in term 1.',
         node: 'Your B does not send it a yes.',
         risk: 'With such voters, nobody is ever elected.',
       });
+    }
     const step = run.steps;
     run.restart('B');
-    if (repliesYes(run.deliver('RequestVote', 'C', 'B')))
+    if (repliesYes(run.deliver('RequestVote', 'C', 'B'))) {
       beaten({
         network: 'B votes for A, and crashes the moment that its reply has left.',
         node: 'Your B restarts, and votes for C in the same term.',
@@ -71,6 +72,7 @@ const forgottenVote: Attack = {
           return leads(run, 'A', 'C') && 'Now term 1 has two leaders.';
         },
       });
+    }
   },
   hints: [
     'Suppose that the voter crashes just after its reply has left. What does it know when another candidate asks in the same term?',
@@ -98,18 +100,19 @@ const forgottenTerm: Attack = {
     run.roundTrip('PreVote', 'B', 'C');
     const vote = run.deliver('RequestVote', 'B', 'C');
     const step = run.steps;
-    if (!repliesYes(vote) || run.stateOf('C').currentTerm !== 2)
+    if (!repliesYes(vote) || run.stateOf('C').currentTerm !== 2) {
       failsJob({
         network: 'A is cut off, and B asks for votes in term 2.',
         node: 'Your C does not vote for it in that term.',
         risk: 'So nobody replaces A.',
       });
+    }
     run.settle();
     run.request('B', 'x=2');
     run.settle();
     reboot(run, 'C');
     const { currentTerm = 0 } = run.stateOf('C');
-    if (currentTerm < 2)
+    if (currentTerm < 2) {
       beaten({
         network:
           'While the leader A is cut off, B wins term 2, and commits x=2 with C. Then C crashes.',
@@ -127,6 +130,7 @@ const forgottenTerm: Attack = {
           );
         },
       });
+    }
   },
   hints: [
     'If the node crashed now, which term would it restart in? Whose messages would it accept then?',
@@ -159,14 +163,15 @@ const forgottenEntries: Attack = {
     run.request('A', 'x=1');
     run.settle();
     const acknowledged = formatLogCommands(run, 'A');
-    if (formatLogCommands(run, 'B') !== acknowledged)
+    if (formatLogCommands(run, 'B') !== acknowledged) {
       failsJob({
         network: `A sends B its log, ${acknowledged}.`,
         node: `Your B ends up with ${formatLogCommands(run, 'B')}, even without a crash.`,
         risk: 'So A cannot rely on that copy.',
       });
+    }
     reboot(run, 'B');
-    if (formatLogCommands(run, 'B') !== acknowledged)
+    if (formatLogCommands(run, 'B') !== acknowledged) {
       beaten({
         network: `B acknowledges ${acknowledged}, so A commits those entries. Then B crashes.`,
         node: `Your B restarts with the log ${formatLogCommands(run, 'B')}.`,
@@ -180,6 +185,7 @@ const forgottenEntries: Attack = {
           ],
         }),
       });
+    }
   },
   hints: [
     "What does the leader conclude from this follower's reply? Is that still true after the follower restarts?",
@@ -214,14 +220,15 @@ const returningEntries: Attack = {
     const network =
       'Only B gets x=1, y=1, and z=1 from A. The new leader C sends one no-op to replace them.';
     const expected = formatLogCommands(run, 'C');
-    if (formatLogCommands(run, 'B') !== expected)
+    if (formatLogCommands(run, 'B') !== expected) {
       failsJob({
         network,
         node: `Your B ends up with ${formatLogCommands(run, 'B')}, even without a crash.`,
         risk: `C counts on it to have ${expected}.`,
       });
+    }
     reboot(run, 'B');
-    if (formatLogCommands(run, 'B') !== expected)
+    if (formatLogCommands(run, 'B') !== expected) {
       beaten({
         network: `${network} Then B crashes.`,
         node: `Your B restarts with ${formatLogCommands(run, 'B')}.`,
@@ -230,6 +237,7 @@ const returningEntries: Attack = {
             ? 'That log ends in term 1 again, so B could vote for a node that lacks what term 2 has committed.'
             : `C counts on it to have ${expected}.`,
       });
+    }
   },
   hints: [
     'Compare the log in memory with the one on disk. What became of the old entries after the last new one?',
@@ -255,7 +263,7 @@ function keepDeafLeaderBusy(run: Run): void {
     run.runFor(electionTimeoutRangeMs.low / 2);
     run.request('A', `y=${value}`);
   }
-  if (leads(run, 'A') && stores(run, 'A', 'y=8'))
+  if (leads(run, 'A') && stores(run, 'A', 'y=8')) {
     failsJob({
       network:
         'A is elected again. Then all messages to it are lost, except those of its clients, who keep sending writes.',
@@ -267,6 +275,7 @@ function keepDeafLeaderBusy(run: Run): void {
         'Remove `act.restartElectionTimer()` from this rule.',
       ],
     });
+  }
 }
 
 const forgottenOwnCopy: Attack = {
@@ -284,15 +293,16 @@ const forgottenOwnCopy: Attack = {
     if (
       !stores(run, 'B', 'x=1') ||
       run.stateOf('A').commitIndex !== logOf(run.stateOf('A')).lastIndex
-    )
+    ) {
       failsJob({
         network: 'A client sends x=1 to the leader A, and B answers every message.',
         node: 'A heartbeat later, your A has not committed that write.',
         risk: 'The client keeps waiting.',
       });
+    }
     const committed = formatLogCommands(run, 'A');
     reboot(run, 'A');
-    if (formatLogCommands(run, 'A') !== committed)
+    if (formatLogCommands(run, 'A') !== committed) {
       beaten({
         network: `A copies x=1 only to B, commits ${committed}, and crashes.`,
         node: `Your A restarts with the log ${formatLogCommands(run, 'A')}.`,
@@ -306,6 +316,7 @@ const forgottenOwnCopy: Attack = {
           ],
         }),
       });
+    }
     if (resetsElectionTimer(effects)) keepDeafLeaderBusy(run);
   },
   hints: [

@@ -60,26 +60,29 @@ const burstOfWrites: Attack = {
       run.settle();
       timeOut(run, 'A', 'heartbeat');
     });
-    if (length !== 4)
+    if (length !== 4) {
       failsJob({
         network,
         node: `Your A confirms ${length} of them, even after a heartbeat.`,
         risk: 'Each client needs an answer to its write.',
       });
-    if (sent === 0)
+    }
+    if (sent === 0) {
       failsJob({
         network,
         node: 'Your A sends B none of them right away.',
         risk: 'The rule is too strict, and B has to wait for a heartbeat.',
         isOnlySlower: true,
       });
-    if (sent >= 4)
+    }
+    if (sent >= 4) {
       beaten({
         network,
         node: `Your A sends B ${sent} messages without waiting for a reply.`,
         risk: 'With many clients, the followers drown in small messages.',
         isOnlySlower: true,
       });
+    }
     expectNoRepeatsToSlowFollower(run);
   },
   jobHints: [
@@ -99,33 +102,36 @@ const crossingHeartbeat: Attack = {
     write(run, 8);
     run.roundTrip('AppendEntries', 'A', 'B');
     const network = 'While B stores one write, seven more reach A. Then B replies.';
-    if (countToB(run) === 0)
+    if (countToB(run) === 0) {
       failsJob({
         network,
         node: 'Your A sends it nothing.',
         risk: 'Those writes have to wait for a heartbeat.',
         isOnlySlower: true,
       });
+    }
     run.deliver('AppendEntries', 'A', 'B');
     const missing = lastIndexOf(run, 'A') - lastIndexOf(run, 'B');
-    if (missing > 0)
+    if (missing > 0) {
       failsJob({
         network,
         node: `After the next message from your A, B still lacks ${missing} of them.`,
         risk: 'Their clients have to wait for more round trips. `sendNext` sends only a few entries, unless its `limits` are `large`.',
         isOnlySlower: true,
       });
+    }
     run.request('A', 'y=1');
     run.timeout('A', 'heartbeat');
     const before = countToB(run);
     run.deliver('AppendEntriesReply', 'B', 'A');
-    if (countToB(run) > before)
+    if (countToB(run) > before) {
       beaten({
         network: 'A heartbeat is carrying y=1 to B when an earlier reply from B arrives.',
         node: 'Your A sends B another message, although it has nothing new.',
         risk: 'Under load, each heartbeat can add one more stream of duplicates.',
         isOnlySlower: true,
       });
+    }
   },
   jobHints: [
     "This is the reply to A's latest message. Does your condition hold for it, and how much fits into what you send?",
@@ -190,21 +196,23 @@ const burstOfReads: Attack = {
       timeOut(run, 'A', 'heartbeat');
     });
     const network = 'Four reads reach an idle leader before any follower can reply.';
-    if (length < 4)
+    if (length < 4) {
       failsJob({
         network,
         node: `Your A answers ${length} of them, even after a heartbeat.`,
         risk: 'Clients are left waiting in a healthy cluster.',
         isOnlySlower: true,
       });
+    }
     expectNoEntryAfter(run, before);
-    if (sent >= 4)
+    if (sent >= 4) {
       beaten({
         network,
         node: `Your A sends B ${sent} messages without waiting for a reply.`,
         risk: 'Every additional reader makes more work for the followers.',
         isOnlySlower: true,
       });
+    }
 
     leaveCBehind(run);
     expectRoundToCatchUpC(run, read(run, 'Eve'));
@@ -229,7 +237,7 @@ function readAlone(run: Run): void {
     sent = countToB(run);
     for (let trips = 0; trips < sent; trips++) run.roundTrip('AppendEntries', 'A', 'B');
   });
-  if (length === 0)
+  if (length === 0) {
     failsJob({
       network: 'Later, A leads again, and a single read arrives while no round is under way.',
       node:
@@ -245,16 +253,18 @@ function readAlone(run: Run): void {
         'If `confirmedRound(me) === me.round`, call `startRound(me, act, large)`, and let the read wait for the new `me.round`.',
       ],
     });
+  }
 }
 
 function expectNoEntryAfter(run: Run, index: number): void {
-  if (lastIndexOf(run, 'A') > index)
+  if (lastIndexOf(run, 'A') > index) {
     failsJob({
       network: 'A client asks for x, and allows a read without the log.',
       node: 'Your A appends an entry for it.',
       risk: 'A majority has to write to disk just to look up a value.',
       isOnlySlower: true,
     });
+  }
 }
 
 const oldRound: Attack = {
@@ -279,13 +289,14 @@ const oldRound: Attack = {
       read(run, 'Ann');
       run.deliver('AppendEntriesReply', 'B', 'A');
     });
-    if (result !== undefined)
+    if (result !== undefined) {
       beaten({
         network:
           "The network holds B's reply to a heartbeat, while C takes over and commits x=2. Ann asks A for x, and then that reply arrives.",
         node: `Your A tells her that x is ${result}.`,
         risk: 'She misses a write that was confirmed before she asked.',
       });
+    }
     expectNoEntryAfter(run, before);
     readAlone(run);
   },
@@ -298,28 +309,31 @@ const idleRounds: Attack = {
   targets: ['A'],
   play(run) {
     run.timeout('A');
-    if (countToB(run) > 0)
+    if (countToB(run) > 0) {
       beaten({
         network: "A's election timer runs out, and no client has asked for anything.",
         node: 'Your A starts a round of heartbeats, although it does not lead.',
         risk: 'The others can mistake it for their leader.',
       });
+    }
     for (const type of ['PreVote', 'RequestVote']) exchangeNewest(run, type, 'A', 'B');
-    for (let trips = 0; trips < 4 && countToB(run) > 0; trips++)
+    for (let trips = 0; trips < 4 && countToB(run) > 0; trips++) {
       run.roundTrip('AppendEntries', 'A', 'B');
-    if (countToB(run) > 0)
+    }
+    if (countToB(run) > 0) {
       beaten({
         network: 'A leads a cluster without clients, and B replies to each message at once.',
         node: 'After four round trips, your A is still sending more, although no heartbeat is due.',
         risk: 'An idle cluster keeps its network busy.',
         isOnlySlower: true,
       });
+    }
     run.timeout('A', 'heartbeat');
     const results = collectClientResults(run, () => {
       read(run, 'Ann');
       run.settle('A', 'B');
     });
-    if (results.length === 0)
+    if (results.length === 0) {
       failsJob({
         network:
           'Ann asks for x while a round is under way. Then B replies, which completes that round.',
@@ -327,6 +341,7 @@ const idleRounds: Attack = {
         risk: 'Her read is stuck until the next heartbeat.',
         isOnlySlower: true,
       });
+    }
 
     // Bob's read has to wait for the heartbeat's round, so B's reply starts the next one.
     leaveCBehind(run);

@@ -60,8 +60,9 @@ export class ChangedRequests {
       const { sent, terms } = change;
       const index = proof.indexes?.find((each) => terms.has(each));
       // If the entry was too new from the start, the change explains nothing.
-      if (index !== undefined && (terms.get(index) ?? 0) <= sent.parsed.term)
+      if (index !== undefined && (terms.get(index) ?? 0) <= sent.parsed.term) {
         return told(proof, change, index);
+      }
     }
     return undefined;
   }

@@ -30,8 +30,9 @@ export class ProofContext {
   ): void {
     this.isOn ||= sent.code !== undefined;
     if (!this.isOn) return;
-    if (request && hasMessageKind(sent, 'Reply') && sent.parsed.success === false)
+    if (request && hasMessageKind(sent, 'Reply') && sent.parsed.success === false) {
       this.carried.refuse(sent.from, request);
+    }
     if (request) return this.edges.reply(sent, request);
     this.edges.request(sent);
     if (!hasMessageKind(sent, 'AppendEntries')) return;

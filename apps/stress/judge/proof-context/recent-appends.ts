@@ -34,12 +34,14 @@ export class RecentAppends {
   /** The first one of the latest leader that has sent an entry for that index. */
   at(node: NodeId, index: number): RecordedMessage<ParsedAppendEntries> | undefined {
     let found: RecordedMessage<ParsedAppendEntries> | undefined;
-    for (const each of this.requests.get(node) ?? [])
+    for (const each of this.requests.get(node) ?? []) {
       if (
         each.parsed.term > (found?.parsed.term ?? -Infinity) &&
         findCarriedTerm(each, index) !== undefined
-      )
+      ) {
         found = each;
+      }
+    }
     return found;
   }
 }

@@ -51,8 +51,9 @@ export class SnapshotBoundaries {
     const { node } = report;
     if (report.type === 'boot') {
       const edge = this.at(node, report.takenAt);
-      if (edge)
+      if (edge) {
         edge.restart = [buildApplyReport(report, line), `${node} reads back what it has persisted`];
+      }
     }
     if (report.type !== 'compact') return;
     const call = buildApplyReport(report, line);
@@ -86,8 +87,9 @@ export class SnapshotBoundaries {
     const edge = reply.parsed.voteGranted
       ? this.edges.get(node)?.at(-1)
       : this.at(node, prev?.index);
-    if (edge && (prev ? reply.parsed.success === false && prev.term === edge.term : true))
+    if (edge && (prev ? reply.parsed.success === false && prev.term === edge.term : true)) {
       this.decided.set(reply, { ...edge });
+    }
     const offered = this.offered.get(request);
     if (!offered) return;
     const { index, term, carrier } = offered;
@@ -121,12 +123,13 @@ export class SnapshotBoundaries {
         hasMessageKind(sent, 'Reply') && sent.parsed.voteGranted
           ? proof.rule === stressChecks.upToDate && proof.indexes?.[0] === edge?.index
           : true;
-      if (edge && isAboutIt)
+      if (edge && isAboutIt) {
         return told(
           proof,
           edge,
           `Entry ${edge.index} is the last one in a snapshot of ${edge.node}.`,
         );
+      }
     }
     return undefined;
   }

@@ -52,8 +52,9 @@ export class SlowCatchUpDetector {
     line: number,
     ms: number,
   ): void {
-    if (!request || !hasMessageKind(reply, 'Reply') || !hasMessageKind(request, 'AppendEntries'))
+    if (!request || !hasMessageKind(reply, 'Reply') || !hasMessageKind(request, 'AppendEntries')) {
       return;
+    }
     const key = `${request.from} ${request.to}`;
     const prevIndex = request.parsed.prev?.index;
     const search = this.searchOf(request);

@@ -55,8 +55,9 @@ export class CommandWaitDetector {
         : { term, lastIndex: -1, asked: new Map(), ready: new Set(), writes: [] };
     this.leaders.set(sent.from, leader);
     const previous = leader.asked.get(sent.to);
-    if (previous && leader.ready.has(sent.to))
+    if (previous && leader.ready.has(sent.to)) {
       this.gaps[count === 0 ? 'heartbeat' : 'entries'].add(sent.ms - previous.ms);
+    }
     leader.asked.set(sent.to, sent);
     leader.ready.delete(sent.to);
     if (prev.index + count <= leader.lastIndex) return;
@@ -72,8 +73,9 @@ export class CommandWaitDetector {
       !hasMessageKind(request, 'AppendEntries') ||
       !hasMessageKind(reply, 'Reply') ||
       !reply.parsed.success
-    )
+    ) {
       return;
+    }
     const { prev, count } = request.parsed;
     if (prev && prev.index + count === leader.lastIndex) leader.ready.add(reply.from);
   }
@@ -81,8 +83,9 @@ export class CommandWaitDetector {
   /** Takes a message from or to a client. Only a write that succeeds is known to have become an entry. */
   deliverOfClient(sent: RecordedMessage, ms: number): void {
     const asked = this.leaders.get(sent.to);
-    if (asked?.ready.size && (sent.type === 'write' || sent.type === 'cas'))
+    if (asked?.ready.size && (sent.type === 'write' || sent.type === 'cas')) {
       asked.writes = [...asked.writes.slice(-maxOpen), { request: sent, arrivedMs: ms }];
+    }
     const leader = this.leaders.get(sent.from);
     const write = leader?.writes.find(
       ({ request }) => request.from === sent.to && request.id === sent.inReplyTo,
@@ -92,8 +95,9 @@ export class CommandWaitDetector {
     if (!write.next || sent.type === 'error') return;
     const waitMs = write.next.ms - write.arrivedMs;
     this.waits.add(waitMs);
-    if (this.examples.length < maxOpen)
+    if (this.examples.length < maxOpen) {
       this.examples.push({ write: write.request, next: write.next, waitMs });
+    }
   }
 
   interrupt(node: NodeId): void {

@@ -100,8 +100,9 @@ export class FailedElectionDetector {
     if (hasMessageKind(sent, 'RequestVote')) this.ask(sent);
     if (hasMessageKind(sent, 'AppendEntries')) this.showEntries(sent.from, sent.parsed);
     if (!request || !hasMessageKind(sent, 'Reply')) return;
-    if (hasMessageKind(request, 'AppendEntries') && sent.parsed.success)
+    if (hasMessageKind(request, 'AppendEntries') && sent.parsed.success) {
       this.showEntries(sent.from, request.parsed);
+    }
     if (!hasMessageKind(request, 'RequestVote')) return;
     const theirs = request.parsed.last;
     const own = this.shown.get(sent.from)?.last;
@@ -217,14 +218,16 @@ export class FailedElectionDetector {
     const given = [...votes.values()].filter((each) => each === candidate).length;
     if (loss && (given >= this.majority || replies.size + 1 < this.majority)) {
       const isCutOff = missing.every(([, sent]) => sent.from === candidate);
-      if (replies.size + missing.length + 1 >= this.majority)
+      if (replies.size + missing.length + 1 >= this.majority) {
         return because(isCutOff ? 'unreachable' : 'lost', [loss, 'this is lost']);
+      }
     }
     if (given >= this.majority) return because('unknown');
     const refusals = [...replies.values()].filter(({ parsed: says }) => says.voteGranted === false);
     const outdated = refusals.find(({ from }) => ahead.has(from));
-    if (outdated)
+    if (outdated) {
       return because('behind', [outdated, `${outdated.from} has shown a more up-to-date log`]);
+    }
     const taken = refusals.find(({ from }) => (votes.get(from) ?? candidate) !== candidate);
     if (taken) {
       const chosen = votes.get(taken.from);
@@ -249,8 +252,9 @@ export class FailedElectionDetector {
 
   private show(node: NodeId, term: number, last: IndexAndTerm): void {
     const old = this.shown.get(node);
-    if (!old || term > old.term || (term === old.term && isAhead(last, old.last)))
+    if (!old || term > old.term || (term === old.term && isAhead(last, old.last))) {
       this.shown.set(node, { term, last });
+    }
   }
 }
 

@@ -60,8 +60,9 @@ export class HeldTimerDetector {
     } else if (says.voteGranted) this.begin(from, [sent, `${from} grants a vote`], ms);
     else if (says.voteGranted === undefined) this.waits.delete(from);
     else if (wait) {
-      if (wait.refusals++ === 0 && this.withRefusals.length < maxWaits)
+      if (wait.refusals++ === 0 && this.withRefusals.length < maxWaits) {
         this.withRefusals.push(wait);
+      }
       wait.lastRefusal = sent;
       if (isNewTerm) wait.newTermMs = ms;
     }
@@ -74,8 +75,9 @@ export class HeldTimerDetector {
     // A candidate that a reply turns into a follower may start its timer anew.
     const isDeposed = hasMessageKind(sent, 'Reply') && (sent.parsed.term ?? term) > term;
     if (led !== undefined && led >= term) this.begin(to, [sent, `${to} hears from a leader`], ms);
-    else if (led !== undefined || isDeposed || hasMessageKind(sent, 'Unknown'))
+    else if (led !== undefined || isDeposed || hasMessageKind(sent, 'Unknown')) {
       this.waits.delete(to);
+    }
   }
 
   interrupt(node: NodeId): void {

@@ -82,8 +82,9 @@ export class RepairTrail {
     // Each refusal in a turn comes back. The turn begins with the highest, as a repair does.
     if (
       rest.some((each) => Number(each.probePoint) > Number(place) && circles.has(each.probePoint))
-    )
+    ) {
       return undefined;
+    }
     if (circles.size >= maxSteps) circles.clear();
     this.latest = turned(circles.get(place), [first, ...rest], step);
     circles.set(place, this.latest);

@@ -53,7 +53,7 @@ export class StuckLeaderDetector {
   send(sent: RecordedMessage): void {
     const key = `${sent.from} ${sent.to}`;
     const term = leaderTermOf(sent);
-    if (term !== undefined && term > (this.links.get(key)?.term ?? -Infinity))
+    if (term !== undefined && term > (this.links.get(key)?.term ?? -Infinity)) {
       this.links.set(key, {
         term,
         prevIndex: undefined,
@@ -63,6 +63,7 @@ export class StuckLeaderDetector {
         excusedUntilMs: 0,
         streak: undefined,
       });
+    }
     const link = this.links.get(key);
     if (!link || (term !== link.term && !hasMessageKind(sent, 'Unknown'))) return;
     const prevIndex = hasMessageKind(sent, 'AppendEntries') ? sent.parsed.prev?.index : undefined;
@@ -86,17 +87,20 @@ export class StuckLeaderDetector {
     ms: number,
   ): Proof | undefined {
     const { parsed: says } = sent;
-    if (says.kind === 'InstallSnapshot' || (says.kind === 'Unknown' && says.mayHoldEntries))
+    if (says.kind === 'InstallSnapshot' || (says.kind === 'Unknown' && says.mayHoldEntries)) {
       this.snapshotMs.set(sent.to, ms);
+    }
     const link = this.links.get(`${sent.to} ${sent.from}`);
     if (!link || (says.kind !== 'Reply' && says.kind !== 'Unknown')) return undefined;
     if (request && !link.open.delete(request.line)) return undefined;
-    if (request && hasMessageKind(request, 'AppendEntries') && isLogRefusal(sent, request))
+    if (request && hasMessageKind(request, 'AppendEntries') && isLogRefusal(sent, request)) {
       return this.refuse(link, request, sent, line, ms);
+    }
     if (says.kind === 'Reply' && !request && says.to?.endsWith('Vote')) return undefined;
     link.streak = undefined;
-    if (request || says.kind === 'Unknown' || says.success !== false)
+    if (request || says.kind === 'Unknown' || says.success !== false) {
       link.matchIndex = Math.max(link.matchIndex, lastCoveredIndex(request));
+    }
     return undefined;
   }
 

@@ -80,8 +80,9 @@ export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
       />
     );
   }
-  if (view === 'real rules')
+  if (view === 'real rules') {
     return <RealRulesReplay {...{ ...subject, names, leave }}>{onward}</RealRulesReplay>;
+  }
   return (
     <PlayerAttempt
       {...{ ...subject, names, played, isFirst }}

@@ -15,12 +15,13 @@ interface FlawProps {
 function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
   const flaw = findChallengeFlaw(challenge);
   const rule = chapter.node.rules.find(({ name }) => name === flaw?.rule);
-  if (!flaw || !rule)
+  if (!flaw || !rule) {
     return (
       <p class="flaw quiet">
         Nothing is switched off. These nodes know as much of Raft as this chapter does.
       </p>
     );
+  }
   const name = <code>{rule.name}</code>;
   if (flaw.condition !== undefined) {
     return (

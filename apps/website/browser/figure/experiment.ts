@@ -42,8 +42,9 @@ export function listRemainingInvitedMoves(
   { live, step }: RunPosition,
 ): readonly string[] | undefined {
   const { original, invitation } = figure;
-  if (!hasSameRules(figure, live) || Math.min(step, live.upTo ?? step) !== original.step)
+  if (!hasSameRules(figure, live) || Math.min(step, live.upTo ?? step) !== original.step) {
     return undefined;
+  }
   const { madeAt, lastStep } = courseOf(figure, live);
   return step > lastStep
     ? undefined

@@ -63,8 +63,9 @@ export function choosePrompt(
   const isInvited = progress === 'invited';
   const invited = nextInExperiment(figure, position, progress) ?? (isInvited && wayBack(figure));
   if (invited) return invited;
-  if (rule && isOver)
+  if (rule && isOver) {
     return { kind: 'with rule', says: endingsOf(figure)[isInvited ? 'onAtFirst' : 'on'] };
+  }
   if (position.asking === 'asked') return hint(usual.asked);
   if (!isRecordedRun(figure, live)) return hint(usual.changed);
   if (watchFor && !isOver) return hint(watchFor);

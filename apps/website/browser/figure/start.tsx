@@ -85,7 +85,8 @@ export async function startFigures(address: string): Promise<void> {
     );
     // Shows each run as soon as it is ready, unless the address leads to a place further down.
     if (location.hash === '') await new Promise((resolve) => setTimeout(resolve));
-    else if (figure === linked && run !== null && !isEmbedded())
+    else if (figure === linked && run !== null && !isEmbedded()) {
       requestAnimationFrame(() => scrollToAndAnchor(box));
+    }
   }
 }

@@ -92,8 +92,9 @@ export function startWhatBreaks(
     place.closest('details')?.setAttribute('open', '');
     toggle();
   };
-  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href*="what-breaks.html#"]'))
+  for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href*="what-breaks.html#"]')) {
     offer(link, link.hash.slice(1), link.closest('blockquote') ?? link);
+  }
   if (!location.pathname.endsWith('what-breaks.html')) return isOpen;
   for (const heading of document.querySelectorAll('main h2')) {
     const button = Object.assign(document.createElement('button'), {

@@ -67,8 +67,9 @@ export function useClicker(
     };
     const listening = new AbortController();
     // Space presses a button when it is released.
-    for (const type of ['keydown', 'keyup'] as const)
+    for (const type of ['keydown', 'keyup'] as const) {
       addEventListener(type, take, { capture: true, signal: listening.signal });
+    }
     return () => listening.abort();
   });
 }

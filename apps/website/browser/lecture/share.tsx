@@ -66,8 +66,9 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
       if (target instanceof Node && !box.current?.contains(target)) open(false);
     };
     const listening = new AbortController();
-    for (const type of ['pointerdown', 'focusin'])
+    for (const type of ['pointerdown', 'focusin']) {
       addEventListener(type, leave, { signal: listening.signal });
+    }
     return () => listening.abort();
   }, [isOpen, copied]);
   useLayoutEffect(() => {

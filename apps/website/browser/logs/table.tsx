@@ -27,8 +27,9 @@ export const Crown = () => (
 export function LogTable({ grid, analysis, picked = {}, pick, append }: Props) {
   const indexes = listGridIndexes(grid);
   const longest = Math.max(...grid.logs.map(({ length }) => length));
-  if (append && longest === indexes.at(-1) && indexes.length < append.most)
+  if (append && longest === indexes.at(-1) && indexes.length < append.most) {
     indexes.push(longest + 1);
+  }
   const button = (subject: AnswerSubject, label: string, press = () => {}) => {
     const isPicked = subject.node === picked.node && subject.index === picked.index;
     const isFirst = picked.node === undefined && subject.node === 0 && subject.index === undefined;
@@ -60,7 +61,7 @@ export function LogTable({ grid, analysis, picked = {}, pick, append }: Props) {
   const cell = (node: number, index: number) => {
     const [name, log = []] = [nameIn(grid, node), grid.logs[node]];
     const term = log[index - 1];
-    if (append && index === log.length + 1)
+    if (append && index === log.length + 1) {
       return (
         <button
           class="term new"
@@ -69,6 +70,7 @@ export function LogTable({ grid, analysis, picked = {}, pick, append }: Props) {
           +
         </button>
       );
+    }
     if (term === undefined) return null;
     const mark = analysis && findEntryMark(analysis, node, index);
     const label = `${name}, index ${index}: term ${term}${mark ? `, ${mark}` : ''}`;

@@ -225,8 +225,9 @@ export class Simulation {
     const { run } = this;
     const { cluster } = run;
     if (this.isFull) return false;
-    if (this.steps === this.checkpoints.length * checkpointSteps)
+    if (this.steps === this.checkpoints.length * checkpointSteps) {
       this.checkpoints = [...this.checkpoints, this.recent];
+    }
     const made = this.readerMoves.find(({ step }) => step === this.steps);
     if (made) {
       if (made.timeMs > untilMs) return false;
@@ -299,18 +300,20 @@ export class Simulation {
 
   private see(step: Step): void {
     const { act, time, sent = [], copy, envelope, before, after } = step;
-    for (const { id, dueAt, lost } of copy ? [copy] : sent)
+    for (const { id, dueAt, lost } of copy ? [copy] : sent) {
       if (!lost) this.flights.set(id, { from: time, to: dueAt });
+    }
     if (envelope && !copy) this.flights.delete(envelope.id);
     if (!this.isSkipping) this.remember(step);
     this.patientClient?.see(step);
     // Disks and members are drawn from the moment at which the reader meddles with them.
-    if (act.type === 'crash' && this.setup.losesDisks && detectDiskPowers(this.setup.node).wipe)
+    if (act.type === 'crash' && this.setup.losesDisks && detectDiskPowers(this.setup.node).wipe) {
       this.topics = { ...this.topics, disks: true };
+    }
     if (act.type === 'change') this.topics = { ...this.topics, members: true };
-    if (['crash', 'restart', 'partition', 'heal'].includes(act.type))
+    if (['crash', 'restart', 'partition', 'heal'].includes(act.type)) {
       this.notice = `${describeAct(step)}.`;
-    else if (before?.role !== after?.role) this.notice = describeStepOutcome(step, before, after);
+    } else if (before?.role !== after?.role) this.notice = describeStepOutcome(step, before, after);
   }
 
   private remember(step: Step): void {
@@ -324,7 +327,8 @@ export class Simulation {
     const event =
       (act.type === 'crash' || before?.role !== after?.role) && findNotableEvent(last, moment);
     const isNew = this.steps >= (this.events.at(-1)?.step ?? 0);
-    if (event && isNew && (event.kind === 'election' || act.type === 'crash'))
+    if (event && isNew && (event.kind === 'election' || act.type === 'crash')) {
       this.events = [...this.events, { ...event, step: this.steps + 1 }].slice(-mostEvents);
+    }
   }
 }

@@ -42,8 +42,9 @@ export const withMove = (
 function appended(live: LiveRun, { trace }: PlayedRun, step: number, next: ReaderMove): LiveRun {
   const { upTo = trace.steps.length, moves } = live;
   const hasOtherRules = live.without.length > 0;
-  if (step === trace.steps.length && (!hasOtherRules || live.upTo !== undefined))
+  if (step === trace.steps.length && (!hasOtherRules || live.upTo !== undefined)) {
     return { ...live, upTo, moves: joined(moves, next) };
+  }
   if (hasOtherRules) {
     // With other rules, some acts of the scenario were not possible, so its steps have other numbers.
     const acts = trace.steps.slice(0, step).map(({ act }) => act);

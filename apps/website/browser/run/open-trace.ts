@@ -16,8 +16,9 @@ export async function readLiveRunFromFile(
   file: File,
   chapters: readonly Chapter[],
 ): Promise<LiveRun> {
-  if (file.size > maxTraceBytes)
+  if (file.size > maxTraceBytes) {
     throw new Error(`${file.name}: ${describeFileTooLarge(maxTraceBytes, file.size)}`);
+  }
   const batches = [];
   try {
     for await (const lines of (await openFileAsSource(file)).lines()) batches.push(lines);

@@ -24,15 +24,17 @@ export class RecordedNode implements RaftNode {
     const { header, steps } = trace;
     const states = computeStatesByStep(trace);
     const disks = computeDisksByStep(trace);
-    for (const [id, state] of Object.entries(header.initial))
+    for (const [id, state] of Object.entries(header.initial)) {
       this.starts.set(keyOf(id, undefined), state);
+    }
     for (const { step, act, node, event, effects, fired } of steps) {
       const [before, after] = [states[step - 1], states[step]].map((all) =>
         node === undefined ? undefined : all?.[node],
       );
       if (node === undefined || !before || !after) continue;
-      if (act.type === 'restart' && !act.disk)
+      if (act.type === 'restart' && !act.disk) {
         this.starts.set(keyOf(node, disks[step - 1]?.[node]?.synced), after);
+      }
       if (!event || !effects) continue;
       const result = {
         state: after,

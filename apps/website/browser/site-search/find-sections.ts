@@ -119,11 +119,12 @@ export function createSectionSearch(
     const all = [...new Set(splitIntoWords(query))];
     const telling = all.filter((name) => !stopWords.has(name.toLowerCase()));
     const hits = new Map<number | undefined, Match[]>();
-    for (const name of telling.length > 0 ? telling : all)
+    for (const name of telling.length > 0 ? telling : all) {
       for (const { id, terms, score } of matchesOf(name)) {
         const [section, line] = String(id).split(' ').map(Number);
         hits.set(section, [...(hits.get(section) ?? []), { name, terms, score, line }]);
       }
+    }
     const gist = extractKeywords(query);
     const pairs = gist.slice(1).map((word, place) => ` ${gist[place]} ${word} `);
     return sections

@@ -28,8 +28,9 @@ export function showPassage(isArriving: boolean): void {
     let fold = place.closest('details');
     fold;
     fold = fold.parentElement?.closest('details') ?? null
-  )
+  ) {
     fold.open = true;
+  }
   document.querySelector('.found-passage')?.classList.remove('found-passage');
   passage?.classList.add('found-passage');
   // Later, a plain anchor is left to the browser, which knows where the reader was before Back or Reload.

@@ -62,8 +62,9 @@ export function buildBeginnerScene({ moment }: Scene): Scene {
 
 export function describeForBeginner(world: World): string {
   const able = runningIn(world).filter((state) => reachesMajority(world, state));
-  if (able.length === 0)
+  if (able.length === 0) {
     return 'You stopped them. New writes wait until a majority can talk, and no finished write is lost.';
+  }
   const leader = able.find(({ role }) => role === 'leader');
   if (!leader) return 'The servers that can talk have no leader. Soon they will vote for one.';
   const reached = reachOf(world, leader.id).size;

@@ -79,8 +79,9 @@ function Cluster(props: Props & { readonly picture: Picture; readonly zoom: numb
   /** Where the keyboard goes on once the menu has closed. */
   const returnTo = useRef<string>(undefined);
   const choose = (target: string | undefined) => {
-    if (target === undefined && box.current?.contains(document.activeElement))
+    if (target === undefined && box.current?.contains(document.activeElement)) {
       returnTo.current = chosen ?? '';
+    }
     setChosen(target);
     props.onMenu?.(target !== undefined);
   };

@@ -54,8 +54,9 @@ function fitOf(scenes: readonly Scene[], room: PixelSize, limits: Limits, isComp
     const leastZoom = isTooTall
       ? Math.max(leastZooms.inPage, room.width / widestOnPhonePx)
       : limits.leastZoom;
-    if (height * zoom <= room.height || zoom <= leastZoom)
+    if (height * zoom <= room.height || zoom <= leastZoom) {
       return { width, height: Math.floor(height + sparePx), zoom, isCompact };
+    }
     zoom = Math.max(zoom > limits.leastZoom ? limits.leastZoom : leastZoom, 0.96 * zoom);
   }
 }

@@ -42,10 +42,11 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
   const hasActed = useRef(false);
   // The button that had the focus is gone after most changes.
   useLayoutEffect(() => {
-    if (hasActed.current && document.activeElement?.matches('body, :disabled'))
+    if (hasActed.current && document.activeElement?.matches('body, :disabled')) {
       panel.current
         ?.querySelector<HTMLElement>('button:enabled, a')
         ?.focus({ preventScroll: true });
+    }
   }, [state, step, outcome]);
   // On a small phone, the title of a stop gives way to the choices, and once the reader acts, to the minor buttons.
   useLayoutEffect(() => {
@@ -54,11 +55,12 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
       const section = panel.current?.closest('section');
       const cluster = section?.querySelector('.cluster');
       const last = hasActed.current ? section : section?.querySelector('.choices');
-      if (last && cluster && isOnSmallPhone(last))
+      if (last && cluster && isOnSmallPhone(last)) {
         scrollDownWithoutHiding(
           cluster,
           Math.max(innerHeight, last.getBoundingClientRect().bottom + 4),
         );
+      }
     });
     return () => cancelAnimationFrame(frame);
   }, [state, step, outcome, isHinting]);

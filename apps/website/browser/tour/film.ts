@@ -23,8 +23,9 @@ export function useFilm(visit: Visit, isMoving: boolean) {
     if (!isMoving) return undefined;
     return onEachFrame((seconds) => {
       reel.seconds += seconds;
-      while (reel.frames[0] && reel.seconds >= reel.frames[0].seconds)
+      while (reel.frames[0] && reel.seconds >= reel.frames[0].seconds) {
         reel.seconds -= reel.frames.shift()?.seconds ?? 0;
+      }
       if (reel.frames.length === 0) {
         visit.play.rest();
         Object.assign(reel, { frames: visit.play.takeFrames(), isPlaying: false });

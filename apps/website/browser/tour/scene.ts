@@ -16,13 +16,14 @@ import { formatBeginnerLabel, withoutTerms } from '../stage/beginner-scene.ts';
 /** The two disasters that the tour knows. */
 function alarmOf(moment: Moment): Contradiction | undefined {
   const lost = lostWriteIn(moment);
-  if (lost)
+  if (lost) {
     return {
       title: `${lost.client}’s write is lost`,
       says: '',
       marks: [],
       answers: [lost.askedAt],
     };
+  }
   const { contradiction } = moment;
   const isOfLeaders = contradiction?.marks.every(({ index }) => index === undefined);
   return contradiction && isOfLeaders

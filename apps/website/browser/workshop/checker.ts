@@ -187,8 +187,9 @@ export class ExerciseChecker {
     if (
       !assignment.attacks ||
       triageTypeErrors(attributeToEditorFile(mistakes)).blocking.length > 0
-    )
+    ) {
       tell({ kind: 'checking', mistakes });
+    }
     const isBegun = (stage: Assignment) =>
       stage === assignment || ahead.indexOf(stage) <= ahead.indexOf(begun ?? assignment);
     const reached: GradingState[] = [];
@@ -221,8 +222,9 @@ export class ExerciseChecker {
       const last = await this.tried(stage, { ...checked, ...shared, text }, signal, (first) => {
         tell(verdictOn(first));
         // That check takes as long as all others, so a second worker begins it early. If it throws, it does so again below.
-        if (pickNextCheckingStage({ ...buildGradingFacts(first), remaining: ['nextChapter'] }))
+        if (pickNextCheckingStage({ ...buildGradingFacts(first), remaining: ['nextChapter'] })) {
           inNextChapter().catch(() => undefined);
+        }
       });
       const verdict = verdictOn(last);
       if (!last.isReached) return verdict;
@@ -277,8 +279,9 @@ export class ExerciseChecker {
     const exercise = { chapter: chapter.name, name, written, text: written };
     const files = { ...(await this.data).files, ...(await dataOf(exerciseFile(next))).files };
     const earlier = { carried: [exercise], files };
-    if (!isCarriedWhole(check, exercise, buildSourceWithEarlierExercises(earlier, next, text)))
+    if (!isCarriedWhole(check, exercise, buildSourceWithEarlierExercises(earlier, next, text))) {
       return undefined;
+    }
     const failed = await this.failureOn(earlier, next, text, signal);
     return failed && buildNextChapterFailure(check, failed, await Sandbox.load(failed.program));
   }
@@ -325,8 +328,9 @@ export class ExerciseChecker {
     );
     const source = buildSourceWithEarlierExercises({ carried, files }, chapter, text);
     const share = measureAuthorship(chapter, source, { below, candidates, carried });
-    if (carried.length === 0)
+    if (carried.length === 0) {
       return { kind: 'judged', share, isCarried: false, problem: undefined };
+    }
     // On our chapters, it has just passed.
     const problemWith = async (some: readonly EarlierExerciseSource[]) =>
       some.length > 0
@@ -359,8 +363,9 @@ export class ExerciseChecker {
     const replayed = new Map<AttackResult, LostAttack | undefined>();
     // An attack is replayed only once, so that the student keeps their place in its run.
     const replay = async (result: AttackResult | undefined) => {
-      if (result && !replayed.has(result))
+      if (result && !replayed.has(result)) {
         replayed.set(result, await replayFirstLostAttack(assignment, [result], asWritten));
+      }
       return result && replayed.get(result);
     };
     const lossesIn = async (all: readonly AttackResult[]) => {

@@ -28,11 +28,12 @@ export function ClusterPane({ chapter, tried, isUntouched, passed, isOld, asked 
   const ahead = tried?.nextChapterFailure?.shown;
   const run = lost ? undefined : tried && findFailingTestRun(tried);
   const original = useMemo(() => {
-    if (lost)
+    if (lost) {
       return {
         live: buildAttackLiveRun(lost, chapter),
         step: asked?.step ?? lost.loss.steps.length,
       };
+    }
     if (!tried || !run) return undefined;
     const title = `Your rules${ahead ? ` inside our chapter ${tried.nextChapter}` : ''}, step by step`;
     const live = buildFailureLiveRun(
@@ -44,13 +45,14 @@ export function ClusterPane({ chapter, tried, isUntouched, passed, isOld, asked 
     return { live, step: asked?.step ?? run.step };
   }, [lost, run, asked]);
   if (!tried && !isUntouched) return <h2 class="quiet">Your rules have not run yet.</h2>;
-  if (original)
+  if (original) {
     return (
       <>
         {isOld && <p class="before">Before your last change</p>}
         <LiveFigure key={original} original={original} />
       </>
     );
+  }
   const title = !tried
     ? 'Our rules, until you write yours'
     : isOld

@@ -11,8 +11,9 @@ interface Props {
 
 export function EarlierExercisesView({ own, toLine }: Props) {
   if (own.kind === 'checking') return null;
-  if (own.kind === 'error')
+  if (own.kind === 'error') {
     return <p class="quiet">Your earlier chapters could not be tried. {own.message}</p>;
+  }
   const { share, isCarried, problem } = own;
   return (
     <div role="group" aria-label="Your Raft">

@@ -55,15 +55,17 @@ export async function readExerciseCode(
   if (bytes > maxSourceBytes) throw tooLong;
   const text = decodeSavedText(new Uint8Array(await read()));
   if (text.length > maxSourceCharacters) throw tooLong;
-  if (/^(\{\\rtf|%PDF)|\0/.test(text))
+  if (/^(\{\\rtf|%PDF)|\0/.test(text)) {
     throw new UnloadableFileError(
       `${name} is not plain text. Save the code as plain text, and try again.`,
     );
+  }
   const code = stripMarkdownFence(text);
-  if (code === undefined)
+  if (code === undefined) {
     throw new UnloadableFileError(
       `${name} has several blocks of Markdown. Save only the code, and try again.`,
     );
+  }
   // A student's own project imports from the package, which is two folders up from here.
   return code.replace(/(?<=\bfrom ['"])raft-notebook\//g, '../../');
 }

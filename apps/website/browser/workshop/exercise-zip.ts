@@ -20,8 +20,9 @@ const maxFiles = 30_000;
 
 export async function zipExercises(work: WorkshopTexts): Promise<Blob> {
   const writer = new ZipWriter(new BlobWriter('application/zip'), inThisThread);
-  for (const [exercise, text] of work)
+  for (const [exercise, text] of work) {
     await writer.add(exercisePathInZip(exercise), new TextReader(text));
+  }
   return writer.close();
 }
 
@@ -38,16 +39,18 @@ export async function unzipExercises(zip: File): Promise<WorkshopTexts> {
   let files = 0;
   try {
     for await (const entry of reader.getEntriesGenerator()) {
-      if (++files > maxFiles)
+      if (++files > maxFiles) {
         throw new UnloadableFileError(
           `${zip.name} has more than 30,000 files. Zip only the folder with the exercises.`,
         );
+      }
       if (
         !lowercasePathSegments(entry.filename).some((part) =>
           /^(__macosx|node_modules)$/.test(part),
         )
-      )
+      ) {
         entries.push(entry);
+      }
     }
     const isAside = createSideFolderMatcher(
       entries.map(({ filename }) => lowercasePathSegments(filename)),
@@ -59,12 +62,14 @@ export async function unzipExercises(zip: File): Promise<WorkshopTexts> {
       const exercise =
         findExerciseForPath(path) ??
         (/^exercise/i.test(path) ? findExerciseForPath(`${zip.name}/${path}`) : undefined);
-      if (entry.directory || exercise === undefined || isAside(lowercasePathSegments(path)))
+      if (entry.directory || exercise === undefined || isAside(lowercasePathSegments(path))) {
         continue;
-      if (entry.encrypted)
+      }
+      if (entry.encrypted) {
         throw new UnloadableFileError(
           `${zip.name} is protected by a password. Zip the folder without one.`,
         );
+      }
       const text = await readExerciseCode(path, uncompressedSize, () => entry.arrayBuffer());
       if (text.trim() === '') continue;
       const other = found.get(exercise);
@@ -81,10 +86,11 @@ export async function unzipExercises(zip: File): Promise<WorkshopTexts> {
       cause: error,
     });
   }
-  if (found.size === 0)
+  if (found.size === 0) {
     throw new UnloadableFileError(
       `${zip.name} has no exercise, such as chapters/03-voting/exercise.ts.`,
     );
+  }
   return new Map(
     exerciseNames.flatMap((name) => {
       const text = found.get(name)?.text;

@@ -64,11 +64,12 @@ export function buildAttackLiveRun({ attack, loss }: LostAttack, chapter: Chapte
     outcome: { says: '', nodes: {} },
     script(run) {
       for (const { act, prologue } of steps) {
-        if (run.steps + 1 === blamed?.step)
+        if (run.steps + 1 === blamed?.step) {
           run.note(`${mistakeAt(blamed.step, attack.rule).title}.`);
-        if (prologue && run.steps + 1 < (blamed?.step ?? steps.length))
+        }
+        if (prologue && run.steps + 1 < (blamed?.step ?? steps.length)) {
           run.prologue(() => run.attempt(act));
-        else run.attempt(act);
+        } else run.attempt(act);
       }
     },
   };

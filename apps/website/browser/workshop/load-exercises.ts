@@ -9,8 +9,9 @@ import { readExerciseCode, findExerciseForPath, UnloadableFileError } from './ex
 /** The work in a zip file or in one exercise. If nothing says which exercise that is, it is the `open` one. Throws Unloadable. */
 export async function readExercisesFromFile(file: File, open: string): Promise<WorkshopTexts> {
   const { name, size } = file;
-  if (/\.zip$/i.test(name) || (await file.slice(0, 2).text()) === 'PK')
+  if (/\.zip$/i.test(name) || (await file.slice(0, 2).text()) === 'PK') {
     return (await import('./exercise-zip.ts')).unzipExercises(file);
+  }
   const neither = new UnloadableFileError(`${name} is neither a zip file nor an exercise.`);
   if (!/\.(ts|js|txt)$/i.test(name)) throw neither;
   const text = await readExerciseCode(name, size, () => file.arrayBuffer());

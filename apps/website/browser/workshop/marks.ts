@@ -83,9 +83,11 @@ export const setMarks = StateEffect.define<EditorMarks | undefined>();
 export const marksField = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(before, { changes, effects, newDoc }) {
-    for (const effect of effects)
-      if (effect.is(setMarks))
+    for (const effect of effects) {
+      if (effect.is(setMarks)) {
         return effect.value ? decorationsOf(effect.value, newDoc) : Decoration.none;
+      }
+    }
     return before.map(changes);
   },
   provide: (field) => EditorView.decorations.from(field),

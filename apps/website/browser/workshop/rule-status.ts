@@ -71,15 +71,17 @@ export function computeRuleStatus(
     const reason = isMisspelled ? 'a name is misspelled' : 'a field is only written, or only read';
     return { status: 'fails', says: `Not solved yet: ${reason}.` };
   }
-  if (kind === 'checking')
+  if (kind === 'checking') {
     return {
       status: 'open',
       says: `The tests pass. Trying your rules inside our chapter ${nextChapter}…`,
     };
+  }
   const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
-  if (todoLine !== undefined)
+  if (todoLine !== undefined) {
     return { status: 'open', says: `${rule} is not checked yet.`, todoLine };
+  }
   const [next] = todos.keys();
   return {
     status: 'passes',

@@ -74,8 +74,9 @@ function check(text: string): CompiledExercise {
   const file = program?.getSourceFile(`/${filling.file}`);
   if (!program || !file) throw new Error('the exercise is not open');
   const mistakes = explainCompilerErrors(program, file, findUnknownFields(program, [file]));
-  if (program.getSyntacticDiagnostics(file).length > 0)
+  if (program.getSyntacticDiagnostics(file).length > 0) {
     return { mistakes, program: '', asWritten: '', map: { mappings: '', files: [] } };
+  }
   const alone = { carried: [], files };
   const asWritten = bundleExercise(
     filling.file,

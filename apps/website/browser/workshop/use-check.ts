@@ -63,8 +63,9 @@ export function useExerciseCheck(options: Options) {
     // If this fails, the verdict says so.
     checker.data.then(setData, () => undefined);
     checkAfter(0);
-    for (const { name } of listEarlierChapters(assignments[0]))
+    for (const { name } of listEarlierChapters(assignments[0])) {
       onStorageChange(exerciseStorageKey(name), () => checkAfter(typingPauseMs));
+    }
     document.addEventListener('keydown', (event) => {
       const { ctrlKey, metaKey, altKey, shiftKey, key } = event;
       if (!(ctrlKey || metaKey) || altKey || shiftKey || key.toLowerCase() !== 's') return;

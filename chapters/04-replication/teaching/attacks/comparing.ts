@@ -29,7 +29,7 @@ function deliverVote(run: Run, candidate: NodeId, voter: NodeId): boolean {
 
 /** The ordinary job of grant-vote. */
 function expectVote(run: Run, candidate: NodeId, voter: NodeId, logs: string): void {
-  if (!askForVote(run, candidate, voter))
+  if (!askForVote(run, candidate, voter)) {
     failsJob({
       network: `${candidate} is the first to ask ${voter} for its vote in a new term. ${logs}`,
       node: `Your ${voter} does not vote for it.`,
@@ -40,6 +40,7 @@ function expectVote(run: Run, candidate: NodeId, voter: NodeId, logs: string): v
         comparingCode,
       ],
     });
+  }
   deliverVote(run, candidate, voter);
 }
 
@@ -54,7 +55,7 @@ export const shorterLog: Attack = {
     run.settle();
     run.request('A', 'x=2');
     run.settle('A', 'B');
-    if (askForVote(run, 'C', 'B'))
+    if (askForVote(run, 'C', 'B')) {
       beaten({
         network: 'A and B commit x=2, but C does not get it, and starts an election.',
         node: 'Your B votes for C.',
@@ -63,6 +64,7 @@ export const shorterLog: Attack = {
           deliverVote(run, 'C', 'B') &&
           'Now C leads without x=2, which A has confirmed to a client.',
       });
+    }
     expectVote(run, 'B', 'C', "It has all of C's log, and one more entry.");
   },
   hints: [
@@ -89,7 +91,7 @@ export const olderLog: Attack = {
     run.settle('B', 'C');
     // A learns of term 2, but not of its entry.
     run.deliver('RequestVote', 'B', 'A');
-    if (askForVote(run, 'A', 'C'))
+    if (askForVote(run, 'A', 'C')) {
       beaten({
         network:
           'A appends two writes that reach nobody. B takes over and commits x=3 with C, and then A runs again.',
@@ -99,6 +101,7 @@ export const olderLog: Attack = {
           deliverVote(run, 'A', 'C') &&
           'Now A leads without x=3, which B has confirmed to a client.',
       });
+    }
     expectVote(
       run,
       'C',

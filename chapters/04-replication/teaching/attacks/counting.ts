@@ -21,7 +21,7 @@ const matchIndexOf = (run: Run, follower: NodeId): number =>
 function expectCounted(run: Run): void {
   exchangeNewest(run, 'AppendEntries', 'A', 'B');
   const { lastIndex } = logOf(run.stateOf('A'));
-  if (matchIndexOf(run, 'B') !== lastIndex)
+  if (matchIndexOf(run, 'B') !== lastIndex) {
     failsJob({
       network: `B stores A's entries up to index ${lastIndex}, and acknowledges them right away.`,
       node: `Your A has matchIndex ${matchIndexOf(run, 'B')} for B.`,
@@ -32,6 +32,7 @@ function expectCounted(run: Run): void {
         'The condition must hold if `reply.success` is true, `reply.term` equals `me.currentTerm`, and `reply.lastIndex` is greater than `me.matchIndex[reply.from] ?? 0`.',
       ],
     });
+  }
 }
 
 export const rejection: Attack = {
@@ -50,13 +51,14 @@ export const rejection: Attack = {
     });
     run.request('A', 'x=2');
     exchangeNewest(run, 'AppendEntries', 'A', 'C');
-    if (matchIndexOf(run, 'C') > 0)
+    if (matchIndexOf(run, 'C') > 0) {
       beaten({
         network: 'C has missed x=1, so it rejects x=2.',
         node: `Your A notes that C stores everything up to index ${matchIndexOf(run, 'C')}.`,
         risk: "But C's log is empty.",
         harm: () => loseWrite(run, 'A', 'B', 'C'),
       });
+    }
     expectCounted(run);
   },
   hints: [
@@ -80,7 +82,7 @@ export const reorderedReplies: Attack = {
     expectCounted(run);
     run.deliver('AppendEntriesReply', 'B', 'A');
     // Not `isOnlySlower`, which promises full points: the rubric holds a leader to Figure 2, where matchIndex only grows.
-    if (matchIndexOf(run, 'B') < 2)
+    if (matchIndexOf(run, 'B') < 2) {
       beaten({
         network: 'B acknowledges x=1 and then x=2, but the network swaps the two replies.',
         node: 'Your A forgets that B has x=2.',
@@ -93,6 +95,7 @@ export const reorderedReplies: Attack = {
           );
         },
       });
+    }
   },
   hints: [
     'What did the leader know about this follower before the reply arrived? Does the reply tell it anything new?',
@@ -115,13 +118,14 @@ export const staleReply: Attack = {
     campaign(run, 'A', 'C');
     run.deliver('AppendEntriesReply', 'B', 'A');
     // No follower deletes entries yet, so this chapter has no run that shows the harm.
-    if (matchIndexOf(run, 'B') > 0)
+    if (matchIndexOf(run, 'B') > 0) {
       beaten({
         network:
           'B acknowledges x=1, but the network holds that reply until A has lost the lead and won it back.',
         node: 'Your A counts it.',
         risk: 'That does no harm here, because B still has x=1. From chapter 5 on, in a larger cluster, another leader may have overwritten it by then. A would count a copy that is gone.',
       });
+    }
     run.request('A', 'x=2');
     expectCounted(run);
     run.request('A', 'x=3');

@@ -18,12 +18,13 @@ import { loseUnstoredWrite, loseWrite } from './lost-write.ts';
 
 /** The ordinary job of check-consistency. */
 function expectAccepted(run: Run, leader: NodeId, follower: NodeId, network: string): void {
-  if (!repliesYes(deliverNewest(run, 'AppendEntries', leader, follower)))
+  if (!repliesYes(deliverNewest(run, 'AppendEntries', leader, follower))) {
     failsJob({
       network,
       node: `Your ${follower} does not accept it.`,
       risk: 'The rule is too strict, and with such followers, the write is not committed.',
     });
+  }
 }
 
 /** The leader counts A's acknowledgment, and tells A what is committed. */
@@ -63,7 +64,7 @@ export const oldLeadersEntry: Attack = {
       'B',
       'B and C have the same log. C is elected, and sends B the next entry.',
     );
-    if (repliesYes(deliverNewest(run, 'AppendEntries', 'C', 'A')))
+    if (repliesYes(deliverNewest(run, 'AppendEntries', 'C', 'A'))) {
       beaten({
         network:
           'A still has x=1 from when it led. The new leader, C, has x=2 there, and sends the entry after it.',
@@ -71,9 +72,10 @@ export const oldLeadersEntry: Attack = {
         risk: 'C will believe that their logs are the same.',
         harm: () => applyOldEntry(run, 'C'),
       });
+    }
     campaign(run, 'B', 'C');
     run.request('B', 'x=4');
-    if (repliesYes(deliverNewest(run, 'AppendEntries', 'B', 'A')))
+    if (repliesYes(deliverNewest(run, 'AppendEntries', 'B', 'A'))) {
       beaten({
         network: 'A has only one entry when a new leader, B, sends it x=4 for index 3.',
         node: `Your A accepts it, and has ${formatLogCommands(run, 'A')}.`,
@@ -85,6 +87,7 @@ export const oldLeadersEntry: Attack = {
           'The condition is `me.log.termAt(append.prevLogIndex) !== append.prevLogTerm`.',
         ],
       });
+    }
   },
   hints: [
     "What does the follower have at prevLogIndex? Is it the leader's entry?",
@@ -101,7 +104,7 @@ export const oldLeadersEntry: Attack = {
 /** The ordinary job of append-entries. A's newest message brings B up to date. */
 function expectStored(run: Run, network: string): void {
   deliverNewest(run, 'AppendEntries', 'A', 'B');
-  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
+  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A')) {
     failsJob({
       network,
       node: `Your B ends up with ${formatLogCommands(run, 'B')}, but A has ${formatLogCommands(run, 'A')}.`,
@@ -113,6 +116,7 @@ function expectStored(run: Run, network: string): void {
         'The condition must hold if `lastIndexOf(append) > me.log.lastIndex`. In `then`, set `me.log = me.log.upTo(append.prevLogIndex).append(append.entries)`.',
       ],
     });
+  }
 }
 
 const overlapHints: Hint = [
@@ -128,7 +132,7 @@ function resendCommitted(run: Run): void {
   deliverNewest(run, 'AppendEntries', 'A', 'B');
   run.request('A', 'x=4');
   deliverNewest(run, 'AppendEntries', 'A', 'B');
-  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
+  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A')) {
     failsJob({
       network:
         'B knows that x=3 is committed, but its acknowledgment is slow. So A sends x=3 again, along with x=4.',
@@ -137,6 +141,7 @@ function resendCommitted(run: Run): void {
       harm: () => loseUnstoredWrite(run),
       hints: overlapHints,
     });
+  }
 }
 
 export const repeatedEntries: Attack = {
@@ -151,7 +156,7 @@ export const repeatedEntries: Attack = {
     run.request('A', 'x=2');
     deliverNewest(run, 'AppendEntries', 'A', 'B');
     const network = "B's acknowledgment of x=1 is slow, so A sends x=1 again, along with x=2.";
-    if (formatLogCommands(run, 'B') === '[x=1]')
+    if (formatLogCommands(run, 'B') === '[x=1]') {
       failsJob({
         network,
         node: 'Your B acknowledges both, but does not store x=2.',
@@ -159,7 +164,8 @@ export const repeatedEntries: Attack = {
         harm: () => loseUnstoredWrite(run),
         hints: overlapHints,
       });
-    if (formatLogCommands(run, 'B') !== '[x=1, x=2]')
+    }
+    if (formatLogCommands(run, 'B') !== '[x=1, x=2]') {
       beaten({
         network,
         node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
@@ -174,6 +180,7 @@ export const repeatedEntries: Attack = {
           return differs && 'Then both apply two entries, and x is 2 on A, but 1 on B.';
         },
       });
+    }
     deliverNewest(run, 'AppendEntriesReply', 'B', 'A');
     run.request('A', 'x=3');
     expectStored(run, 'B has acknowledged two entries, so A sends only the third.');
@@ -199,13 +206,14 @@ export const overtakenEntries: Attack = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     for (const late of ['message with only x=1', 'heartbeat']) {
       deliverNewest(run, 'AppendEntries', 'A', 'B');
-      if (formatLogCommands(run, 'B') !== '[x=1, x=2]')
+      if (formatLogCommands(run, 'B') !== '[x=1, x=2]') {
         beaten({
           network: `B has acknowledged x=1 and x=2 when an older ${late} arrives.`,
           node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
           risk: 'A still believes that their logs are the same.',
           harm: () => loseWrite(run, 'A', 'B', 'C'),
         });
+      }
     }
   },
   hints: [

@@ -36,13 +36,14 @@ export const lateEntries: Attack = {
     expectSameLog(run, 'B has the same log as A, which sends it one more entry.');
     for (const late of ['the message with x=2', "A's first heartbeat"]) {
       deliverNewest(run, 'AppendEntries', 'A', 'B');
-      if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
+      if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A')) {
         beaten({
           network: `B has acknowledged [x=1, x=2, z=3] when a late copy of ${late} arrives.`,
           node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
           risk: 'A still counts on all three entries.',
           harm: () => loseWrite(run, 'A', 'B', 'C'),
         });
+      }
     }
   },
   hints: [
@@ -60,14 +61,15 @@ export const lateEntries: Attack = {
 /** The ordinary job of truncate-conflict. A's newest message leaves B with A's log, and with no more committed than A. */
 function expectSameLog(run: Run, network: string): void {
   deliverNewest(run, 'AppendEntries', 'A', 'B');
-  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A'))
+  if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A')) {
     failsJob({
       network,
       node: `Your B ends up with ${formatLogCommands(run, 'B')}, but A has ${formatLogCommands(run, 'A')}.`,
       risk: 'B acknowledges the message, so A will take its log for repaired.',
       harm: () => loseUnstoredWrite(run),
     });
-  if (commitIndexOf(run, 'B') > commitIndexOf(run, 'A'))
+  }
+  if (commitIndexOf(run, 'B') > commitIndexOf(run, 'A')) {
     beaten({
       network,
       node: `Your B raises its commitIndex to ${commitIndexOf(run, 'B')}, but A's is ${commitIndexOf(run, 'A')}.`,
@@ -78,6 +80,7 @@ function expectSameLog(run: Run, network: string): void {
         'In `then`, change only `me.log`, and leave `me.commitIndex` alone.',
       ],
     });
+  }
   run.deliver('AppendEntriesReply', 'B', 'A');
 }
 
@@ -103,8 +106,9 @@ export const lateRejection: Attack = {
       run.timeout('A', 'heartbeat');
       run.settle('A', 'B');
     }
-    if (formatLogCommands(run, 'B') === formatLogCommands(run, 'A'))
+    if (formatLogCommands(run, 'B') === formatLogCommands(run, 'A')) {
       beaten({ ...story, risk: 'So it sends B what B already has.', isOnlySlower: true });
+    }
     beaten({
       ...story,
       risk: 'It keeps sending entries that B has, and the next write, y=5, does not reach B.',

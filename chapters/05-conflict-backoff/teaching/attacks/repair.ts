@@ -57,12 +57,13 @@ export function repair(run: Run, follower: NodeId, { keepsCopies = false } = {})
       .join(' and ');
     const nextIndex = nextIndexOf(run, follower);
     rejections.push({ step: run.steps, hint, nextIndex });
-    if (!Number.isInteger(nextIndex) || nextIndex < 1)
+    if (!Number.isInteger(nextIndex) || nextIndex < 1) {
       failsJob({
         network,
         node: `After a rejection with ${hint}, your code leaves A with nextIndex ${nextIndex}.`,
         risk: 'No entry has that index, so A cannot go on from there.',
       });
+    }
     const isStuck = rejections.filter((each) => each.nextIndex === nextIndex).length > 2;
     if (isStuck) break;
   }

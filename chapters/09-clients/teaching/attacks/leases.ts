@@ -21,7 +21,7 @@ const readAtOnce = (run: Run, id: NodeId, sequence = 2) =>
 /** The ordinary job of read-by-lease. */
 function readWithLeaseAtB(run: Run): void {
   timeOut(run, 'B', 'heartbeat');
-  if (readAtOnce(run, 'B', 3).length === 0)
+  if (readAtOnce(run, 'B', 3).length === 0) {
     failsJob({
       network:
         'A majority has just replied to B, whose whole log is committed, and Ann asks for a read by lease.',
@@ -34,6 +34,7 @@ function readWithLeaseAtB(run: Run): void {
         'The condition is `holdsLease(me) && me.log.termAt(me.commitIndex) === me.currentTerm`.',
       ],
     });
+  }
 }
 
 /** A's clock keeps running, as a lease assumes, but its heartbeats are lost until the others time out. */
@@ -54,12 +55,13 @@ export const expiredLease: Attack = {
     cutOffA(run);
     takeOver(run, 'B', 'C');
     overwriteAt(run, 'B', 'C');
-    if (readAtOnce(run, 'A').includes('1'))
+    if (readAtOnce(run, 'A').includes('1')) {
       beaten({
         network: 'The network cuts A off for so long that B is elected and commits x=2.',
         node: 'Your A has had no reply in all that time, and still tells Ann that x is 1.',
         risk: 'She reads a value that is already overwritten.',
       });
+    }
     readWithLeaseAtB(run);
   },
   hints: [
@@ -78,13 +80,14 @@ export const earlyLease: Attack = {
   play(run) {
     electUninformedB(run);
     confirmB(run);
-    if (readAtOnce(run, 'B').includes('1'))
+    if (readAtOnce(run, 'B').includes('1')) {
       beaten({
         network:
           'A commits x=2 and crashes. B takes over, and gets a lease from the replies of C, which is still catching up.',
         node: 'Your B tells Ann at once that x is 1.',
         risk: 'The lease is good, but her answer is stale.',
       });
+    }
     run.settle();
     readWithLeaseAtB(run);
   },
@@ -110,7 +113,7 @@ export const electionDuringLease: Attack = {
     run.timeout('A', 'heartbeat');
     exchangeNewest(run, 'AppendEntries', 'A', 'B');
     run.deliver('PreVoteReply', 'B', 'C');
-    if (repliesYes(run.deliver('RequestVote', 'C', 'B')))
+    if (repliesYes(run.deliver('RequestVote', 'C', 'B'))) {
       beaten({
         network:
           "C gets B's pre-vote while A is cut off. Then A reaches B again, and B's reply renews its lease.",
@@ -123,18 +126,20 @@ export const electionDuringLease: Attack = {
           return isStale && 'C commits x=2, and A, trusting its lease, tells Ann that x is 1.';
         },
       });
+    }
     run.crash('A');
     run.dropAll();
     run.timeout('B', 'contact');
     run.timeout('C');
     exchangeNewest(run, 'PreVote', 'C', 'B');
-    if (!repliesYes(run.deliver('RequestVote', 'C', 'B')))
+    if (!repliesYes(run.deliver('RequestVote', 'C', 'B'))) {
       failsJob({
         network:
           'A crashes. A whole election timeout after its last heartbeat, C asks for votes in a new term.',
         node: 'Your B does not send it a yes.',
         risk: 'The rule is too strict, and the cluster has no leader.',
       });
+    }
   },
   hints: [
     'This voter has just replied to a leader. What does that leader conclude from the reply?',

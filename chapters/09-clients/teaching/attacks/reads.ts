@@ -24,19 +24,21 @@ function readInPeace(run: Run, leader: NodeId): void {
   const [result] = ask(run, leader, { ...readByAnn, sequence: 3 });
   const x = valueAt(run, leader, 'x');
   const network = `Ann reads x at ${leader}, whose whole log is committed, and a majority replies to its next heartbeat.`;
-  if (result !== x)
+  if (result !== x) {
     failsJob({
       network,
       node: `Your ${leader} gives her ${result ?? 'no result'}.`,
       risk: `It could safely have told her that x is ${x}.`,
     });
-  if (logOf(run.stateOf(leader)).lastIndex > lastIndex)
+  }
+  if (logOf(run.stateOf(leader)).lastIndex > lastIndex) {
     failsJob({
       network,
       node: `Your ${leader} puts the read in its log.`,
       risk: 'That is safe, but too strict: the read costs as much as a write.',
       isOnlySlower: true,
     });
+  }
 }
 
 /** That of the oldest waiting read. A rule that answers at once leaves none. */
@@ -68,13 +70,14 @@ export const replacedLeader: Attack = {
       run.request('A', readByAnn);
       run.timeout('A', 'heartbeat');
     });
-    if (results.includes('1'))
+    if (results.includes('1')) {
       beaten({
         network:
           "While A is stalled, B takes over and commits Ben's x=2. Then A wakes up, and Ann asks it for x.",
         node: `Your A answers 1 before it hears from anybody: round ${round} had been confirmed before the read arrived.`,
         risk: 'Ann misses a write that was done before she asked.',
       });
+    }
     run.settle();
     readInPeace(run, 'B');
   },
@@ -110,18 +113,19 @@ export const newLeader: Attack = {
     });
     const gives = readIndex === undefined ? '' : `gives the read readIndex ${readIndex}, and `;
     const indexOfWrite = run.log('B').findIndex(({ command }) => command === 'x=2') + 1;
-    if ([...results, ...laterResults].includes('1'))
+    if ([...results, ...laterResults].includes('1')) {
       beaten({
         network:
           'A tells Ben that x=2 is done, and crashes. B is elected, and Ann asks it for x right away.',
         node: `Your B ${gives}answers 1, although x=2 is in its log at index ${indexOfWrite}.`,
         risk: "To Ann, Ben's write has vanished.",
       });
+    }
     run.settle();
     timeOut(run, 'B', 'heartbeat');
     const isIgnored = !isAnswered;
     readInPeace(run, 'B');
-    if (isIgnored)
+    if (isIgnored) {
       failsJob({
         network: 'B is elected, and Ann asks it for x before its no-op is committed.',
         node: 'Your B takes the read, but has not answered it even a heartbeat after that commit.',
@@ -134,6 +138,7 @@ export const newLeader: Attack = {
           'Make `me.log.termAt(me.commitIndex) === me.currentTerm` the condition, and let `then` always add the read.',
         ],
       });
+    }
   },
   hints: [
     'The new leader has every committed entry in its log. Does it know which of them are committed?',
@@ -163,13 +168,16 @@ export const lateReply: Attack = {
     run.request('A', readByAnn);
     // A leader may leave the read's round to its next heartbeat.
     run.timeout('A', 'heartbeat');
-    if (collectClientResults(run, () => run.deliver('AppendEntriesReply', 'B', 'A')).includes('1'))
+    if (
+      collectClientResults(run, () => run.deliver('AppendEntriesReply', 'B', 'A')).includes('1')
+    ) {
       beaten({
         network:
           'The network holds a reply from B while A restarts, is elected again, and is replaced by C. It arrives just after Ann asks A for x.',
         node: 'Your A counts it, and answers 1.',
         risk: 'But C has already committed x=2.',
       });
+    }
     run.settle();
     readInPeace(run, 'C');
   },

@@ -35,31 +35,35 @@ function executeNew(run: Run, request: ClientCommand, x: string): void {
   const [result] = ask(run, 'A', request);
   const network = `${request.client ?? 'A client without a session'} sends a new command, ${request.command}, and it is committed.`;
   const wrong = findDiffering(run, x);
-  if (wrong)
+  if (wrong) {
     failsJob({
       network,
       node: `Your ${wrong} then holds ${valueAt(run, wrong, 'x')} for x.`,
       risk: `The commands so far should have made it ${x}.`,
     });
-  if (request.client && result !== x)
+  }
+  if (request.client && result !== x) {
     failsJob({
       network,
       node: `Your A executes it, but returns ${result ?? 'no result'}.`,
       risk: `${request.client} is waiting to hear that x is ${x}.`,
     });
+  }
 }
 
 /** `earlier` are the results that Ann has had for copies of her second command. */
 function retrySecond(run: Run, earlier: (string | null)[]): void {
   const [latest] = ask(run, 'A', second);
-  for (const result of [...earlier, latest])
-    if (result !== 'ab')
+  for (const result of [...earlier, latest]) {
+    if (result !== 'ab') {
       failsJob({
         network: 'Ann misses the answer to x+=b, and sends that command again.',
         node: `Your A returns ${result ?? 'no result'}.`,
         risk: 'But the result of her command was ab.',
         hints: sessionHints,
       });
+    }
+  }
 }
 
 const sessionsAtA = (run: Run): object => new Object(Reflect.get(run.stateOf('A'), 'sessions'));
@@ -71,7 +75,7 @@ function retrySecondAfter(run: Run, meanwhile: string, applyOther: () => void): 
   applyOther();
   const step = sessionOfAnn() === before ? undefined : run.steps;
   const [result] = ask(run, 'A', second);
-  if (result !== 'ab')
+  if (result !== 'ab') {
     failsJob({
       network: `Ann misses the answer to x+=b. ${meanwhile}, and then she sends x+=b again.`,
       node: `Your A ${step ? 'has overwritten her session by then, and ' : ''}returns ${result ?? 'no result'}.`,
@@ -79,6 +83,7 @@ function retrySecondAfter(run: Run, meanwhile: string, applyOther: () => void): 
       hints: sessionHints,
       ...(step && { step }),
     });
+  }
 }
 
 /** A leader answers only for entries of its own term, so here only the second copy can get an answer. */
@@ -90,7 +95,7 @@ function retryInNextTerm(run: Run): void {
   takeOver(run, 'A', 'B');
   const before = lastIndexOf(run, 'A');
   const results = ask(run, 'A', third);
-  if (results.length === 0 && lastIndexOf(run, 'A') > before)
+  if (results.length === 0 && lastIndexOf(run, 'A') > before) {
     beaten({
       network:
         "A stores Ann's x+=e, restarts, and is elected again. She retries, and both copies are committed.",
@@ -103,6 +108,7 @@ function retryInNextTerm(run: Run): void {
         'Return undefined only for a lower number. For the same number, return `{ ...whose(command), result: session.result }`.',
       ],
     });
+  }
 }
 
 export const duplicateEntry: Attack = {
@@ -121,12 +127,13 @@ export const duplicateEntry: Attack = {
       const x = valueAt(run, wrong, 'x');
       const network =
         'After x+=a, Ann sends x+=b. The network is slow, so she retries, and both copies get into the log.';
-      if (x === 'abb')
+      if (x === 'abb') {
         beaten({
           network,
           node: `Your ${wrong} executes both.`,
           risk: 'Ann wanted one b, and now x is abb.',
         });
+      }
       failsJob({
         network,
         node: `Your ${wrong} ends up with ${x} for x.`,
@@ -138,7 +145,7 @@ export const duplicateEntry: Attack = {
       executeNew(run, { command: 'x+=c', client: 'Ben', sequence: 1 }, 'abc'),
     );
     for (const x of ['abcd', 'abcdd']) executeNew(run, { command: 'x+=d' }, x);
-    if (Object.keys(sessionsAtA(run)).length > ['Ann', 'Ben'].length)
+    if (Object.keys(sessionsAtA(run)).length > ['Ann', 'Ben'].length) {
       failsJob({
         network: 'Commands from Ann and Ben are committed, and some without a client.',
         node: 'Your A stores a session besides those of Ann and Ben.',
@@ -150,6 +157,7 @@ export const duplicateEntry: Attack = {
           'Update `me.sessions` only if `command.client !== undefined`.',
         ],
       });
+    }
     retryInNextTerm(run);
   },
   hints: [
@@ -165,7 +173,7 @@ function deliverLateCopy(run: Run): void {
   const network =
     "Ann's x+=a and x+=b are both done when the network delivers an old copy of x+=a.";
   const wrong = findDiffering(run, 'ab');
-  if (wrong)
+  if (wrong) {
     beaten({
       network,
       node: `Your ${wrong} changes x from ab to ${valueAt(run, wrong, 'x')}.`,
@@ -176,12 +184,14 @@ function deliverLateCopy(run: Run): void {
         `Before you execute the command: ${lookUp} ${skipLateCopy}`,
       ],
     });
-  if (result && result !== 'a')
+  }
+  if (result && result !== 'a') {
     beaten({
       network,
       node: `Your A answers it with ${result}.`,
       risk: 'Its result was a, so Ann gets two different answers to one command.',
     });
+  }
 }
 
 export const lateCommand: Attack = {

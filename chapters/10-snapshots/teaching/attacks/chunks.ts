@@ -61,22 +61,24 @@ function installDamaged(run: Run): string | false {
 
 /** The ordinary job of store-chunk. */
 function expectTransfer(run: Run): void {
-  if (!finishTransfer(run))
+  if (!finishTransfer(run)) {
     failsJob({
       network: 'A sends C each chunk that it asks for, and the network delivers it.',
       node: `Your C gets stuck with ${countPieces(run)} of the snapshot's 6 pieces.`,
       risk: 'The rule is too strict, and C cannot catch up.',
     });
+  }
 }
 
 function deliverFirstChunk(run: Run): void {
   deliverNewest(run, 'InstallSnapshot', 'A', 'C');
-  if (countPieces(run) === 0)
+  if (countPieces(run) === 0) {
     failsJob({
       network: "C has fallen behind, and gets the first chunk of A's snapshot.",
       node: 'Your C does not store it.',
       risk: 'The rule is too strict, and C cannot catch up.',
     });
+  }
 }
 
 const jobHints: Hint = [
@@ -96,7 +98,7 @@ export const misplacedChunk: Attack = {
     run.duplicate('InstallSnapshot', 'A', 'C');
     deliverFirstChunk(run);
     run.roundTrip('InstallSnapshot', 'A', 'C');
-    if (countPieces(run) > piecesPerChunk)
+    if (countPieces(run) > piecesPerChunk) {
       beaten({
         network:
           'A sends C a snapshot in three chunks, and the network delivers the first one twice.',
@@ -107,10 +109,11 @@ export const misplacedChunk: Attack = {
           return installDamaged(run);
         },
       });
+    }
     run.crash('C');
     run.restart('C');
     run.deliver('InstallSnapshot', 'A', 'C');
-    if (countPieces(run) > 0)
+    if (countPieces(run) > 0) {
       beaten({
         network:
           "C restarts, and so loses the first chunk of A's snapshot. Then the second one arrives.",
@@ -118,6 +121,7 @@ export const misplacedChunk: Attack = {
         risk: 'It takes the place of the chunk with x=1 and y=2.',
         harm: () => installDamaged(run),
       });
+    }
     expectTransfer(run);
   },
   hints: [
@@ -144,7 +148,7 @@ export const foreignChunk: Attack = {
     run.timeout('A', 'heartbeat');
     deliverFirstChunk(run);
     run.deliver('InstallSnapshot', 'A', 'C');
-    if (countPieces(run) > piecesPerChunk)
+    if (countPieces(run) > piecesPerChunk) {
       beaten({
         network:
           "The network holds a chunk of A's snapshot up to index 4 until C is receiving the one up to index 8.",
@@ -152,6 +156,7 @@ export const foreignChunk: Attack = {
         risk: 'Its copy now has z=3, although z=7 is committed.',
         harm: () => installDamaged(run),
       });
+    }
     expectTransfer(run);
   },
   hints: [

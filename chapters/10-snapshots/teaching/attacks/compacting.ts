@@ -25,7 +25,7 @@ const discardedBy = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastInclude
 function expectUnappliedKept(run: Run): void {
   const { lastApplied = 0 } = run.stateOf('A');
   const end = discardedBy(run, 'A');
-  if (end > lastApplied)
+  if (end > lastApplied) {
     beaten({
       network: "The network is slow, so A's newest entries are still waiting for a majority.",
       node: `Your A discards its log up to index ${end}, with a state machine that is at index ${lastApplied}.`,
@@ -40,6 +40,7 @@ function expectUnappliedKept(run: Run): void {
         );
       },
     });
+  }
 }
 
 /** What is wrong with the snapshot that stands for A's discarded entries, if anything. */
@@ -50,28 +51,31 @@ function findFlaw(run: Run): string | undefined {
   const x = machine.x ?? 'nothing';
   if (end < discardedBy(run, 'A')) return `a snapshot that ends at index ${end}`;
   if (x !== xAt(end)) return `a snapshot for index ${end} in which x is ${x}, not ${xAt(end)}`;
-  if (term !== 1)
+  if (term !== 1) {
     return `a snapshot that ends in term ${term}, although all entries are from term 1`;
+  }
   return sessions.Ann ? undefined : "a snapshot without Ann's session";
 }
 
 function expectSnapshot(run: Run, network: string, step: number): void {
   const discarded = `Your A has discarded its log up to index ${discardedBy(run, 'A')}`;
-  if (!run.stateOf('A').snapshot && run.cluster.diskOf('A').synced.snapshot)
+  if (!run.stateOf('A').snapshot && run.cluster.diskOf('A').synced.snapshot) {
     failsJob({
       network,
       node: `${discarded}. It has written a snapshot to disk, but keeps none in memory.`,
       risk: 'So it has nothing to send to a follower that needs those entries.',
       step,
     });
+  }
   const flaw = findFlaw(run);
-  if (flaw)
+  if (flaw) {
     failsJob({
       network,
       node: `${discarded}, and has ${flaw}.`,
       risk: 'Whoever starts from there gets the wrong state.',
       step,
     });
+  }
 }
 
 const thresholdHints: Hint = [
@@ -91,7 +95,7 @@ function watchForWaste(run: Run): void {
     before = after;
     if (!effects.some((effect) => effect.type === 'persist' && 'snapshot' in effect.fields)) return;
     const isSame = after.snapshot?.lastIncludedIndex === earlier;
-    if (isSame || size < compactAfter)
+    if (isSame || size < compactAfter) {
       failsJob({
         network: `A has a snapshot up to index ${earlier}, and ${size} ${size === 1 ? 'entry' : 'entries'} in its log.`,
         node: isSame
@@ -101,6 +105,7 @@ function watchForWaste(run: Run): void {
         isOnlySlower: true,
         hints: thresholdHints,
       });
+    }
   });
 }
 
@@ -127,7 +132,7 @@ function expectCompactionOfSingleWrites(run: Run, first: number): void {
     run.settle();
   }
   const applied = (run.stateOf('A').lastApplied ?? 0) - first;
-  if (discardedBy(run, 'A') === first && applied > letters.length)
+  if (discardedBy(run, 'A') === first && applied > letters.length) {
     failsJob({
       network: `A has compacted its log once, and applies ${applied} more entries.`,
       node: 'Your A still has all of them in its log.',
@@ -135,6 +140,7 @@ function expectCompactionOfSingleWrites(run: Run, first: number): void {
       isOnlySlower: true,
       hints: thresholdHints,
     });
+  }
 }
 
 const writesPerBurst = compactAfter + 1;
@@ -196,7 +202,7 @@ export const unappliedEntry: Attack = {
     }
     const step = run.steps;
     const network = `Clients keep writing, and A applies ${run.stateOf('A').lastApplied} entries.`;
-    if (discardedBy(run, 'A') <= 1)
+    if (discardedBy(run, 'A') <= 1) {
       failsJob({
         network,
         node: 'Your A still has every write in its log.',
@@ -208,10 +214,11 @@ export const unappliedEntry: Attack = {
           'The condition is `me.lastApplied - me.log.lastIncludedIndex >= compactAfter`. In the action, set `me.log = me.log.compactedTo(lastIncludedIndex, lastIncludedTerm)`.',
         ],
       });
+    }
     expectSnapshot(run, network, step);
     reboot(run, 'A');
     const afterCrash = 'A compacts its log, crashes, and restarts from its disk.';
-    if (discardedBy(run, 'A') === 0)
+    if (discardedBy(run, 'A') === 0) {
       failsJob({
         network: afterCrash,
         node: 'Your A has compacted it only in memory, so after the restart, it has its whole log again.',
@@ -219,6 +226,7 @@ export const unappliedEntry: Attack = {
         isOnlySlower: true,
         step,
       });
+    }
     expectSnapshot(run, afterCrash, step);
     // This comes last, so that a rule that is only slower can't hide one that does harm.
     expectThreshold(run);

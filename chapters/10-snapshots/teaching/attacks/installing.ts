@@ -60,7 +60,7 @@ const conflictHints: Hint = [
 function replaceConflictingLog(run: Run): void {
   strandC(run);
   run.deliver('InstallSnapshot', 'A', 'C');
-  if (logOf(run.stateOf('C')).lastIndex > 4)
+  if (logOf(run.stateOf('C')).lastIndex > 4) {
     beaten({
       network:
         "C is cut off as leader, and takes writes that are never committed. Then it gets A's snapshot, which ends in term 2.",
@@ -68,6 +68,7 @@ function replaceConflictingLog(run: Run): void {
       risk: 'Its log now looks older than it is, so it could vote for a node that lacks committed writes.',
       hints: conflictHints,
     });
+  }
   run.settle();
 }
 
@@ -98,16 +99,18 @@ function strandCInLaterTerm(run: Run): void {
 function replaceLogOfLaterTerm(run: Run): void {
   run.prologue(() => strandCInLaterTerm(run));
   run.timeout('E', 'heartbeat');
-  if (countInFlight(run, 'AppendEntries', 'E', 'C') > 0)
+  if (countInFlight(run, 'AppendEntries', 'E', 'C') > 0) {
     exchangeNewest(run, 'AppendEntries', 'E', 'C');
+  }
   run.deliver('InstallSnapshot', 'E', 'C');
   const { lastIncludedIndex, lastIncludedTerm, lastIndex } = logOf(run.stateOf('C'));
-  if (lastIncludedIndex > 4 && lastIndex > lastIncludedIndex)
+  if (lastIncludedIndex > 4 && lastIndex > lastIncludedIndex) {
     beaten({
       network: `C is cut off as leader of term 3, and takes writes that are never committed. Then it gets E's snapshot, which ends in term ${lastIncludedTerm}.`,
       node: `Your C keeps ${formatLogCommands(run, 'C')} from term 3 after it.`,
       risk: 'Its log now joins two histories, in a way that no leader ever had them.',
     });
+  }
 }
 
 export const conflictingLog: Attack = {
@@ -147,7 +150,7 @@ export const longerLog: Attack = {
     const resent = { ...message, term: 3 };
     const inLaterTerm = run.cluster.ask(run.stateOf('C'), resent);
     run.deliver('InstallSnapshot', 'A', 'C');
-    if (logOf(run.stateOf('C')).lastIndex < 9)
+    if (logOf(run.stateOf('C')).lastIndex < 9) {
       beaten({
         network:
           'While a snapshot up to index 8 is on its way to C, A commits x=9 at index 9, because C has stored it.',
@@ -165,7 +168,8 @@ export const longerLog: Attack = {
           );
         },
       });
-    if (inLaterTerm && logOf(inLaterTerm.state).lastIndex < 9)
+    }
+    if (inLaterTerm && logOf(inLaterTerm.state).lastIndex < 9) {
       beaten({
         network: 'C gets a snapshot up to index 8, which ends in term 2.',
         node: 'Your C keeps x=9 at index 9, but would drop it if a leader of term 3 sent the same snapshot.',
@@ -177,6 +181,7 @@ export const longerLog: Attack = {
           conflictHints[2],
         ],
       });
+    }
   },
   hints: [
     'Does the snapshot replace every entry that the follower threw away? Who may be counting on the others?',
@@ -199,7 +204,7 @@ const lateHints: Hint = [
 
 function deliverNeededSnapshot(run: Run): void {
   run.deliver('InstallSnapshot', 'A', 'C');
-  if (valueAt(run, 'C', 'x') !== '4')
+  if (valueAt(run, 'C', 'x') !== '4') {
     beaten({
       network:
         'C comes back from a partition with five entries, four of which nobody else has. A sends it a snapshot up to index 4.',
@@ -207,6 +212,7 @@ function deliverNeededSnapshot(run: Run): void {
       risk: 'So it still lacks x=4, a committed write that A can send in no other way.',
       hints: neededHints,
     });
+  }
 }
 
 /** The ordinary job of skip-old-snapshot. */
@@ -214,13 +220,14 @@ function deliverOldSnapshot(run: Run, network: string): void {
   const before = valueAt(run, 'C', 'x');
   run.deliver('InstallSnapshot', 'A', 'C');
   const after = valueAt(run, 'C', 'x');
-  if (after !== before)
+  if (after !== before) {
     beaten({
       network,
       node: `Your C installs it, and x goes from ${before} back to ${after}.`,
       risk: 'Its state machine lacks a committed write until it applies that entry again.',
       hints: lateHints,
     });
+  }
 }
 
 export const wrongEntries: Attack = {

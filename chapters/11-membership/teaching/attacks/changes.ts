@@ -48,13 +48,14 @@ export const secondChange: Attack = {
     run.partition(['A'], ['B', 'C', 'D', 'E']);
     changeTo(run, 'A', 'A', 'B');
     run.change('A', 'A');
-    if (hasVoters(run, 'A', 'A'))
+    if (hasVoters(run, 'A', 'A')) {
       beaten({
         network: 'The network cuts A off. An administrator asks it to remove C, and then B.',
         node: 'Your A does both, and is now a majority by itself.',
         risk: 'B and C can still elect a leader of their own.',
         harm: () => splitBrain(run),
       });
+    }
     run.heal();
     timeOut(run, 'A', 'heartbeat');
     changeTo(run, 'A', 'A', 'B', 'D');
@@ -89,7 +90,7 @@ export const rivalChange: Attack = {
     campaign(run, 'B', 'C', 'D');
     run.dropAll();
     run.change('B', 'B', 'C', 'D');
-    if (hasVoters(run, 'B', 'B', 'C', 'D'))
+    if (hasVoters(run, 'B', 'B', 'C', 'D')) {
       beaten({
         network:
           'A removes D, but nobody hears of it. B is elected next, and is asked to remove A.',
@@ -111,6 +112,7 @@ export const rivalChange: Attack = {
           );
         },
       });
+    }
     timeOut(run, 'B', 'heartbeat');
     changeTo(run, 'B', 'B', 'C', 'D');
   },
@@ -133,7 +135,7 @@ export const unawareVoters: Attack = {
       if (step === 0 && hasVoters(run, 'A', 'A', 'D', 'E')) step = run.steps;
     });
     replaceUnreachable(run);
-    if (step > 0)
+    if (step > 0) {
       beaten({
         network: 'A is asked to replace B and C with D and E, while B and C are cut off.',
         node: 'Your A ends joint consensus without them.',
@@ -141,14 +143,16 @@ export const unawareVoters: Attack = {
         harm: () => splitBrain(run),
         step,
       });
+    }
     run.heal();
     for (let beats = 0; beats < 2; beats++) timeOut(run, 'A', 'heartbeat');
-    if (!hasVoters(run, 'A', 'A', 'D', 'E'))
+    if (!hasVoters(run, 'A', 'A', 'D', 'E')) {
       failsJob({
         network: 'A is replacing B and C with D and E, and all five store the joint configuration.',
         node: 'Your A does not go on to the new one.',
         risk: 'The rule is too strict, and the cluster still depends on the old voters.',
       });
+    }
     removeTwoWhileBusy(
       run,
       'A',
@@ -181,7 +185,7 @@ export const unknownRemoval: Attack = {
   play(run) {
     run.prologue(() => campaign(run, 'A', 'B'));
     if (leads(run, 'A')) run.prologue(() => run.settle());
-    if (!leads(run, 'A'))
+    if (!leads(run, 'A')) {
       failsJob({
         network: 'A wins an election, and nobody has asked to remove it.',
         node: 'Your A steps down anyway.',
@@ -192,9 +196,10 @@ export const unknownRemoval: Attack = {
           'Add `!isVoter(me.configuration, me.id)` to the condition.',
         ],
       });
+    }
     run.change('A', 'B', 'C');
     run.dropAll();
-    if (!leads(run, 'A'))
+    if (!leads(run, 'A')) {
       beaten({
         network: 'A is asked to remove itself, and the network loses its messages about that.',
         node: 'Your A has already stepped down, so nobody sends them again.',
@@ -209,13 +214,15 @@ export const unknownRemoval: Attack = {
           );
         },
       });
+    }
     for (let beats = 0; beats < 2 && leads(run, 'A'); beats++) timeOut(run, 'A', 'heartbeat');
-    if (leads(run, 'A'))
+    if (leads(run, 'A')) {
       failsJob({
         network: 'A removes itself, and both B and C acknowledge that.',
         node: 'Your A keeps leading.',
         risk: 'The rule is too strict: the cluster depends on a machine that is about to be shut down.',
       });
+    }
     run.prologue(() => {
       loseLeader(run, 'B', 'C');
       timeOut(run, 'C');

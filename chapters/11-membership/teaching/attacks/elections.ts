@@ -31,12 +31,13 @@ const votesOfD = (run: Run) =>
 /** The ordinary job of become-leader. E's vote completes D's quorum. */
 function winWithE(run: Run, situation: string): void {
   exchangeNewest(run, 'RequestVote', 'D', 'E');
-  if (!leads(run, 'D'))
+  if (!leads(run, 'D')) {
     failsJob({
       network: `${situation} D gets the votes ${votesOfD(run)}.`,
       node: 'Your D does not take the lead.',
       risk: 'The rule is too strict, because no rival can win this term.',
     });
+  }
 }
 
 export const wrongMajority: Attack = {
@@ -54,7 +55,7 @@ export const wrongMajority: Attack = {
     const joint = 'The voters are changing from [A, B, C] to [A, D, E] when an election begins.';
     const takesLead = () => `Your D takes the lead with the votes ${votesOfD(run)}.`;
     voteForD(run, 'A', 'E');
-    if (leads(run, 'D'))
+    if (leads(run, 'D')) {
       beaten({
         network: joint,
         node: takesLead(),
@@ -67,13 +68,15 @@ export const wrongMajority: Attack = {
           );
         },
       });
+    }
     voteForD(run, 'B', 'C');
-    if (leads(run, 'D'))
+    if (leads(run, 'D')) {
       beaten({
         network: joint,
         node: takesLead(),
         risk: 'If A and E had already finished the change, they could elect a second leader.',
       });
+    }
     winWithE(run, joint);
 
     run.settle();
@@ -82,7 +85,7 @@ export const wrongMajority: Attack = {
     const removed =
       'D makes A and E the only voters, but has to run again before that is committed.';
     voteForD(run, 'A');
-    if (leads(run, 'D'))
+    if (leads(run, 'D')) {
       beaten({
         network: removed,
         node: takesLead(),
@@ -93,6 +96,7 @@ export const wrongMajority: Attack = {
           'For each group, require `voters.filter((voter) => me.votesGranted.includes(voter)).length > voters.length / 2`.',
         ],
       });
+    }
     winWithE(run, removed);
   },
   hints: [
@@ -131,7 +135,7 @@ export const disruptiveCandidate: Attack = {
     const network =
       'C becomes a candidate during a short outage. When its requests arrive, A and B are in touch again.';
     run.deliver('RequestVote', 'C', 'B');
-    if (run.stateOf('B').currentTerm !== 1)
+    if (run.stateOf('B').currentTerm !== 1) {
       beaten({
         network,
         node: "Your B adopts C's term.",
@@ -145,8 +149,9 @@ export const disruptiveCandidate: Attack = {
           );
         },
       });
+    }
     run.deliver('RequestVote', 'C', 'A');
-    if (!leads(run, 'A'))
+    if (!leads(run, 'A')) {
       beaten({
         network,
         node: 'Your B ignores C, but your A steps down.',
@@ -157,27 +162,30 @@ export const disruptiveCandidate: Attack = {
           "The whole condition is `me.role === 'leader' || me.hearsLeader`.",
         ],
       });
+    }
 
     replaceLeader(run, 'C', 'A', 'B');
-    if (!leads(run, 'C'))
+    if (!leads(run, 'C')) {
       failsJob({
         network: 'After a long outage, nobody leads, and C asks for votes.',
         node: 'Your A and B ignore it.',
         risk: 'The rule is too strict with candidates, and the cluster stays without a leader.',
       });
+    }
     run.partition(['A', 'C', 'D'], ['B']);
     run.change('C', ...four);
     run.settle();
     run.crash('C');
     run.heal();
     replaceLeader(run, 'D', 'A', 'B');
-    if (!leads(run, 'D'))
+    if (!leads(run, 'D')) {
       failsJob({
         network:
           'C adds D while B is cut off, and then crashes. D needs the votes of both A and B.',
         node: `Your ${run.stateOf('B').votedFor === 'D' ? 'A' : 'B'} ignores it.`,
         risk: 'The rule is too strict with candidates, and an election that the cluster needs fails.',
       });
+    }
   },
   hints: [
     'Whoever the candidate is, how can the node that it asks tell whether the cluster needs an election?',

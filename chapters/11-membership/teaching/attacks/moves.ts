@@ -39,7 +39,7 @@ export function replaceUnreachable(run: Run): void {
 export function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
   run.change(leader, ...voters);
   run.settle();
-  if (!hasVoters(run, leader, ...voters))
+  if (!hasVoters(run, leader, ...voters)) {
     failsJob({
       network: `${leader} leads, and its whole log is committed. An administrator asks for the voters [${voters.join(', ')}].`,
       node: `Your ${leader} does not make that change.`,
@@ -50,6 +50,7 @@ export function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
         'The condition must hold if `latestConfiguration(me).index <= me.commitIndex` and `me.log.termAt(me.commitIndex) === me.currentTerm`.',
       ],
     });
+  }
 }
 
 /** Makes all five nodes voters, one at a time. A refused request is repeated after a write and a heartbeat. */
@@ -70,8 +71,9 @@ function growToFive(run: Run, leader: NodeId): void {
 /** Keeps only the newest message of each type on each link. A reply may cause another request, so they would pile up otherwise. */
 function dropOvertaken(run: Run): void {
   const messages = run.cluster.inFlight.map(({ message }) => message);
-  for (const { type, from, to } of messages)
+  for (const { type, from, to } of messages) {
     if (countInFlight(run, type, from, to) > 1) run.drop(type, from, to);
+  }
 }
 
 /** Our rules need at most four. The rest are for a rule that waits for a heartbeat, a snapshot, or another request. */

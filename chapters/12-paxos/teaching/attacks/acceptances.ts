@@ -18,12 +18,13 @@ const risk = 'Another value can still be chosen.';
 /** The ordinary job of phase 2. This peer completes the majority for A's x=1. */
 function finishWith(run: Run, peer: NodeId): void {
   ask(run, 'Accept', 'A', peer);
-  if (chosenAt(run, 'A') !== 'x=1')
+  if (chosenAt(run, 'A') !== 'x=1') {
     failsJob({
       network: `A's proposal of x=1 reaches ${peer}, which completes a majority. Nobody has promised a newer term.`,
       node: 'With your rule, A does not find x=1 chosen.',
       risk: 'This term should have settled the value.',
     });
+  }
 }
 
 export const lateProposal: Attack = {
@@ -34,7 +35,7 @@ export const lateProposal: Attack = {
   play(run) {
     prepare(run, 'A', 'x=1', 'B');
     prepare(run, 'C', 'x=2', 'B');
-    if (repliesYes(run.deliver('Accept', 'A', 'B')))
+    if (repliesYes(run.deliver('Accept', 'A', 'B'))) {
       beaten({
         network: "The network holds A's proposal of x=1 until B has made a promise to C.",
         node: 'Your B says yes to A anyway.',
@@ -44,6 +45,7 @@ export const lateProposal: Attack = {
           return disagree(run, 'C', 'B');
         },
       });
+    }
     run.timeout('A');
     ask(run, 'Prepare', 'A', 'B');
     finishWith(run, 'B');
@@ -67,13 +69,14 @@ export const forgottenValue: Attack = {
     run.dropAll();
     reboot(run, 'B');
     prepare(run, 'C', 'x=2', 'B');
-    if (proposalOf(run, 'C') !== 'x=1')
+    if (proposalOf(run, 'C') !== 'x=1') {
       beaten({
         network: 'B says yes to x=1, crashes, and restarts. Then C asks it for a promise.',
         node: 'Your B does not report x=1.',
         risk,
         harm: () => disagree(run, 'C', 'B'),
       });
+    }
   },
   hints: [
     "What is on B's disk when it says yes?",
@@ -98,13 +101,14 @@ export const duplicateAcceptance: Attack = {
     run.deliver('Accept', 'A', 'B');
     run.duplicate('AcceptReply', 'B', 'A');
     run.settle('A', 'B');
-    if (chosenAt(run, 'A') !== null)
+    if (chosenAt(run, 'A') !== null) {
       beaten({
         network: "A's proposal of x=1 reaches only B, and the network delivers B's yes twice.",
         node: 'Your A announces that x=1 is chosen.',
         risk,
         harm: () => chooseRival(run),
       });
+    }
     finishWith(run, 'C');
   },
   hints: [
@@ -145,23 +149,25 @@ export const minority: Attack = {
   play(run) {
     prepare(run, 'A', 'x=1', 'B', 'C');
     if (chosenAt(run, 'A') === null) ask(run, 'Accept', 'A', 'B');
-    if (chosenAt(run, 'A') !== null)
+    if (chosenAt(run, 'A') !== null) {
       beaten({
         network: 'A wants x=1, and C, D, and E have accepted nothing.',
         node: 'Your A already considers a value chosen.',
         risk,
         harm: () => chooseRival(run),
       });
+    }
     finishWith(run, 'C');
     const step = run.steps;
     run.settle('A', 'D');
-    if (chosenAt(run, 'D') !== 'x=1')
+    if (chosenAt(run, 'D') !== 'x=1') {
       failsJob({
         network: 'A finds x=1 chosen, and all of its messages to D arrive.',
         node: 'Your A does not tell D that x=1 is chosen.',
         risk: "D's clients do not find out.",
         step,
       });
+    }
     announceTwice(run);
   },
 };
@@ -174,11 +180,12 @@ export const missedPhases: Attack = {
   play(run) {
     run.prologue(() => runBothPhases(run, 'A', 'x=1', 'B'));
     run.deliver('Chosen', 'A', 'C');
-    if (chosenAt(run, 'C') !== 'x=1')
+    if (chosenAt(run, 'C') !== 'x=1') {
       failsJob({
         network: "A and B choose x=1. A's announcement is the first that C hears of it.",
         node: `Your C believes that ${chosenAt(run, 'C') || 'nothing'} is chosen.`,
         risk: 'Its clients do not get the value that the cluster has agreed on.',
       });
+    }
   },
 };

@@ -23,8 +23,9 @@ export function ask(run: Run, type: 'Prepare' | 'Accept', id: NodeId, ...peers: 
   for (const peer of peers) {
     if (countInFlight(run, type, id, peer) === 0) continue;
     deliverNewest(run, type, id, peer);
-    if (countInFlight(run, `${type}Reply`, peer, id) > 0)
+    if (countInFlight(run, `${type}Reply`, peer, id) > 0) {
       deliverNewest(run, `${type}Reply`, peer, id);
+    }
   }
 }
 
@@ -56,10 +57,11 @@ export function disagree(run: Run, id: NodeId, ...peers: NodeId[]): string | fal
 /** The ordinary job of phase 1, once a majority has been asked, and none of them has accepted another value. */
 export function expectProposal(run: Run, id: NodeId, value: string): void {
   const proposed = proposalOf(run, id);
-  if (proposed !== value)
+  if (proposed !== value) {
     failsJob({
       network: `A client asks ${id} for ${value}. ${id} times out, and can reach a majority.`,
       node: `With your rule, ${id} proposes ${proposed || 'nothing'}.`,
       risk: `So ${value} is not chosen, although nothing stands in its way.`,
     });
+  }
 }

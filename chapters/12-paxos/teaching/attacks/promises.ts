@@ -41,7 +41,7 @@ const hasTimer = (run: Run) => run.cluster.timerDue('A', 'election') !== undefin
 function requestLate(run: Run): void {
   run.timeout('A');
   ask(run, 'Prepare', 'A', 'B');
-  if (proposalOf(run, 'A') !== undefined)
+  if (proposalOf(run, 'A') !== undefined) {
     beaten({
       network: 'A times out before any client has asked for a value.',
       node: 'Your A starts a term anyway, and sends a proposal.',
@@ -57,14 +57,16 @@ function requestLate(run: Run): void {
         'The condition is `me.wanted !== null`.',
       ],
     });
+  }
   run.request('A', 'x=1');
-  if (!hasTimer(run))
+  if (!hasTimer(run)) {
     beaten({
       network: 'A times out with nothing to propose. Then a client asks it for x=1.',
       node: 'Your A has no election timer running.',
       risk: 'Left alone, it never proposes x=1, even on a healthy network.',
       hints: timerHints,
     });
+  }
 }
 
 /** A node may back off, and let a few timeouts pass before it tries again. */
@@ -101,7 +103,7 @@ export const twoProposers: Attack = {
     expectProposal(run, 'A', 'x=1');
     prepare(run, 'C', 'x=2', 'B');
     const { currentTerm } = run.stateOf('C');
-    if (currentTerm === run.stateOf('A').currentTerm)
+    if (currentTerm === run.stateOf('A').currentTerm) {
       beaten({
         network: 'A and C want different values, and both ask B for a promise.',
         node: `Your A and C both use term ${currentTerm}, so B's promise stops neither.`,
@@ -111,6 +113,7 @@ export const twoProposers: Attack = {
           return disagree(run, 'C', 'B');
         },
       });
+    }
     // First A's proposal is lost, and then its next Prepare.
     expectRetry(run, firstAttempt);
     expectRetry(run, run.steps);
@@ -133,8 +136,9 @@ function proposeAfterChoice(run: Run, id: NodeId, peer: NodeId, hints: Hint): vo
   const proposed = proposalOf(run, id);
   const node = `With your rule, ${id} proposes ${proposed || 'nothing'}.`;
   if (!proposed) failsJob({ network, node, risk: 'B and C are a majority, but learn no value.' });
-  if (proposed !== 'x=1')
+  if (proposed !== 'x=1') {
     beaten({ network, node, risk, hints, harm: () => disagree(run, id, peer) });
+  }
 }
 
 export const ownAcceptance: Attack = {
@@ -164,7 +168,7 @@ export const forgottenPromise: Attack = {
     const step = run.steps;
     reboot(run, 'B');
     ask(run, 'Accept', 'A', 'B');
-    if (chosenAt(run, 'A') !== null)
+    if (chosenAt(run, 'A') !== null) {
       beaten({
         network:
           "B promises term 3 to C, crashes, and restarts. Then A's proposal from term 1 arrives.",
@@ -173,6 +177,7 @@ export const forgottenPromise: Attack = {
         harm: () => disagree(run, 'C', 'B'),
         step,
       });
+    }
   },
   hints: [
     'What does B know about its promise after the restart?',
@@ -206,7 +211,7 @@ export const latePromise: Attack = {
     run.timeout('A');
     run.deliver('PrepareReply', 'B', 'A');
     const harm = () => disagree(run, 'A', 'B');
-    if (leads(run, 'A'))
+    if (leads(run, 'A')) {
       beaten({
         network:
           "The network holds B's promise to A, while B and C choose x=2. It arrives after A has started over.",
@@ -214,12 +219,14 @@ export const latePromise: Attack = {
         risk,
         harm,
       });
+    }
     ask(run, 'Prepare', 'A', 'B');
     const network = "B promises A's current term, and reports that it has accepted x=2.";
     const proposed = proposalOf(run, 'A');
     const node = `Your A proposes ${proposed || 'nothing'}.`;
-    if (!proposed)
+    if (!proposed) {
       failsJob({ network, node, risk: 'It keeps waiting, although a majority has promised.' });
+    }
     if (proposed !== 'x=2') failsJob({ network, node, risk, harm });
   },
   hints: [
@@ -241,7 +248,7 @@ export const rivalValues: Attack = {
   targets: ['A'],
   play(run) {
     prepare(run, 'A', 'x=1', 'D');
-    if (proposalOf(run, 'A') !== undefined)
+    if (proposalOf(run, 'A') !== undefined) {
       failsJob({
         network: 'A wants x=1, and has not heard from B, C, or E.',
         node: 'Your A already sends a proposal.',
@@ -252,6 +259,7 @@ export const rivalValues: Attack = {
           "The conditions are `me.role === 'candidate'` and `Object.keys(me.promises).length >= majority(me)`.",
         ],
       });
+    }
     ask(run, 'Prepare', 'A', 'E');
     expectProposal(run, 'A', 'x=1');
     ask(run, 'Accept', 'A', 'E');
@@ -264,13 +272,15 @@ export const rivalValues: Attack = {
       "A's x=1 reaches only E. Then B, C, and D choose x=2. A tries again, and hears from C and E.";
     const proposed = proposalOf(run, 'A');
     const node = `Your A proposes ${proposed || 'nothing'}.`;
-    if (!proposed)
+    if (!proposed) {
       failsJob({ network, node, risk: 'It keeps waiting, although a majority has promised.' });
-    if (proposed !== 'x=2')
+    }
+    if (proposed !== 'x=2') {
       beaten({ network, node, risk, harm: () => disagree(run, 'A', 'C', 'E') });
+    }
     const step = run.steps;
     ask(run, 'Accept', 'A', 'C', 'E');
-    if (chosenAt(run, 'A') !== 'x=2')
+    if (chosenAt(run, 'A') !== 'x=2') {
       failsJob({
         network: "A's proposal of x=2 reaches C and E, which are a majority with A.",
         node: 'Your A does not find x=2 chosen.',
@@ -282,5 +292,6 @@ export const rivalValues: Attack = {
           "Set `me.role = 'leader'`, `me.accepted = { term: me.currentTerm, command: value }`, and `me.acceptedBy = [me.id]`. Persist `accepted`.",
         ],
       });
+    }
   },
 };
