@@ -142,24 +142,29 @@ function printRuleWithTask(
   task: ExerciseTask,
   blanking: Blanking,
 ): string {
-  const { purpose, when = {}, writes = [] } = task;
+  // The task's `when` maps a neutral name to the keys of the conditions that it replaces.
+  const { purpose, when: keysByNeutralName = {}, writes = [] } = task;
   const { ruleName } = blanking;
   const eventName = findEventParameter(statement);
   const parameters = eventName === undefined ? 'me' : `me, ${eventName}`;
 
   // The conditions and actions that the student is to write. Printing crosses each off, so any that
   // remain at the end are missing from the rule.
-  const pending = new Set([...Object.values(when).flat(), ...writes.filter(isActionName)]);
+  const pending = new Set([
+    ...Object.values(keysByNeutralName).flat(),
+    ...writes.filter(isActionName),
+  ]);
 
   // A task may replace several of our conditions with one, whose name gives nothing away. The todo
   // takes the place of the first condition that the task lists, and the others are dropped. So
   // `when: { 'may vote': ['a', 'b'] }` turns `a` into a todo named `may vote`, and drops `b`.
-  const printCondition = (condition: ts.ObjectLiteralElementLike): string | undefined => {
+  // This crosses the condition off `pending`, and returns its text, or undefined to drop it.
+  const printOrDropCondition = (condition: ts.ObjectLiteralElementLike): string | undefined => {
     const key = keyOf(condition);
     if (!pending.has(key)) return printWithoutComments(condition);
     pending.delete(key);
 
-    const replacement = Object.entries(when).find(([, keys]) => keys.includes(key));
+    const replacement = Object.entries(keysByNeutralName).find(([, keys]) => keys.includes(key));
     if (!replacement) return undefined;
     const [neutralName, [firstReplacedKey]] = replacement;
     if (key !== firstReplacedKey) return undefined;
@@ -170,7 +175,9 @@ function printRuleWithTask(
     const key = keyOf(field);
     const value = ts.isPropertyAssignment(field) ? inlineConstant(field.initializer) : undefined;
     if (key === 'when' && value && ts.isObjectLiteralExpression(value)) {
-      const conditions = value.properties.map(printCondition).filter((text) => text !== undefined);
+      const conditions = value.properties
+        .map(printOrDropCondition)
+        .filter((text) => text !== undefined);
       return `when: {\n${conditions.join(',\n')}\n}`;
     }
 
@@ -180,6 +187,7 @@ function printRuleWithTask(
   };
 
   const code = replaceDescendants(statement, (node) => {
+    // The code around the rule's object stays as it is.
     if (!ts.isObjectLiteralExpression(node)) return undefined;
 
     // A rule without a name refines an earlier rule. It keeps the earlier citation, because its own

@@ -56,13 +56,18 @@ export const replicationHasNoLivelock = everyStep({
       if (successOf(event) !== undefined) usesSuccess = true;
       if (usesSuccess && mayBeRejection(event)) return undefined;
 
+      // The states in this round trip, from the earliest to the latest:
+      // 1. The leader sends `request`, and is then `leaderAtRequest`.
+      // 2. The follower handles it and replies, going from `followerBefore` to `follower`.
+      // 3. In this step, the leader handles the reply, going from `before` to `state`.
       const { sender: follower, senderBefore: followerBefore } = received;
       const { handled: request, asked: leaderAtRequest } = received;
       const nextRequest = findAppendEntriesTo(follower.id, effects);
       if (!nextRequest) return undefined;
 
       // `previous` exists if the request was itself sent in answer to a reply. This round trip is
-      // fruitless if both nodes are no further now than they were at that reply.
+      // fruitless if both nodes are no further now than they were at that reply, when the
+      // leader was `leaderAtRequest` and the follower was `previous.follower`.
       const previous = request && followUps.get(request);
       const isFruitless =
         previous &&

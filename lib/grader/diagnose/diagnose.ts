@@ -2,7 +2,14 @@
 // the rule to blame. There are two methods. Swapping replaces the student's rules with the
 // reference rules until the run passes. The other method looks for the first step that violates a
 // requirement of the paper. Replays are slow, so they are charged to a budget of simulated steps.
-// To "meter" a node is to wrap it so that its steps are charged.
+// A failure is either a "violation" (a broken check, a throw, or a stop at a sandbox limit), or a
+// "miss" (a goal was not reached). An "act" is one recorded action of a run, such as a delivery.
+//
+// One StepBudget serves the whole diagnosis, and each phase adds its share with `grant`. To "meter"
+// a node is to wrap it so that its steps are charged: in full for a new step of the student's code,
+// and very little for a repeated step or a reference step. `runUnlessSpent` charges that budget,
+// and returns undefined if it runs out. `runOnSeparateBudget` charges a temporary allowance
+// instead, which is unlimited unless a size is given.
 
 import { blameByRequirements } from './blame-by-requirements.ts';
 import type { Cause, CauseBySwapping, BlameInput, FailsOnReplay } from './evidence.ts';
@@ -131,7 +138,7 @@ function addRequirement(
 
 interface SwapResult {
   readonly cause?: CauseBySwapping | undefined;
-  /** The start of the shrunk run, if the budget was too small to search all of it. */
+  /** Set if the budget was too small for the usual search: a miss's start, or a whole violation. */
   readonly truncated?: Failure;
 }
 
@@ -157,6 +164,8 @@ function swapRules(
   const failsShrunkRun: FailsOnReplay = (candidate) => failsAfterSameActs(candidate, shortest);
   const failsOriginalRun: FailsOnReplay = (candidate) =>
     failsInOriginalPlan(assignment, candidate, original);
+  // Every step of a candidate costs the reference price. The student's code inside the candidate is
+  // charged on top of that, because `node` and `rules` are already metered.
   const meterReplay =
     (fails: FailsOnReplay): FailsOnReplay =>
     (candidate) =>
@@ -190,7 +199,9 @@ function swapRules(
   // repeats itself. Each swap is still tested on the whole run, but that is cheap for the right
   // swap: the run then passes, and is soon over.
   const truncated = budget.runOnSeparateBudget(() => {
-    // The budget charges little for steps that it has seen, so this replay makes later ones cheap.
+    // Either kind of failure is replayed here for free, so the search below pays for those steps
+    // only as repeats. `truncateStall` replays a miss in order to cut it. It returns a violation
+    // whole, without a replay, so a violation needs a replay of its own.
     if (shortest.violation) failsShrunkRun(node);
     return truncateStall(node, shortest, undefined);
   });

@@ -93,29 +93,30 @@ function playMonitored(
   const { script, seed, start, goal } = plan;
   const monitor = new RunMonitor(options.checks, rubric);
   let acts: readonly Act[] = [];
-  const throws: Throw[] = [];
-  let stopped: Error | undefined;
+  const nodeThrows: Throw[] = [];
+  let endingError: Error | undefined;
   let isComplete = false;
 
   try {
     const run = createTrialRun(script, withStartOnDisk(start, node), seed);
     acts = run.acts;
+    // The monitor must listen first, so that `monitor.unsafe` is up to date in the listener below.
     monitor.begin(run, options.alsoWatched);
 
     run.listen(({ error }) => {
       // A run reports a node's exception as a violation of the pseudo-property `nodeError`.
       const { violation } = run;
       if (violation?.property === nodeError && error !== undefined) {
-        throws.push({ violation, error });
+        nodeThrows.push({ violation, error });
       }
 
-      // Scripts stop as soon as `run.violation` is set, so overwriting it decides whether the run
-      // goes on. It goes on after an exception, which only undoes its step. It ends at a violation
-      // of safety, unless there is a goal to reach. (The monitor has already seen this step,
-      // because its listener was added first.)
+      // `run.violation` is also the script's stop signal, so we overwrite it after each step:
+      // - With a goal, it is cleared, and the run goes on whatever was violated.
+      // - Without a goal, it is the first violation of safety, if any, which ends the run.
+      // Either way, a node's exception is cleared, because an exception only undoes its step.
       run.violation = goal ? undefined : monitor.unsafe;
 
-      if (error !== undefined && throws.length >= options.maxThrows) {
+      if (error !== undefined && nodeThrows.length >= options.maxThrows) {
         throw new AbandonedError(error);
       }
       const flood = findFloodReason(run);
@@ -123,26 +124,26 @@ function playMonitored(
     });
 
     script.play(run, seed, plan.abilities ?? rubric.abilities);
-    isComplete = throws.length === 0 && !monitor.unread;
+    isComplete = nodeThrows.length === 0 && !monitor.unread;
   } catch (error) {
     // A missed deadline counts only in a run with a goal, and not after damage that the protocol
     // itself allows.
     const deadlinesCount = goal !== undefined && !monitor.isExcused;
     const isIgnored = error instanceof MissedGoalError && !deadlinesCount;
-    if (!isIgnored) stopped = error instanceof Error ? error : new Error(String(error));
+    if (!isIgnored) endingError = error instanceof Error ? error : new Error(String(error));
   }
 
-  const [threw] = throws;
+  const [firstThrow] = nodeThrows;
   return {
     acts,
     broken: monitor.broken,
     // If checking ended early, no property is known to have held up to the last step.
     held: monitor.hasStopped ? new Set() : monitor.held,
-    throws: throws.length,
+    throws: nodeThrows.length,
     isComplete,
     ...(monitor.unread && { unread: monitor.unread }),
-    ...(threw && { threw }),
-    ...(stopped && { stopped }),
+    ...(firstThrow && { threw: firstThrow }),
+    ...(endingError && { stopped: endingError }),
   };
 }
 

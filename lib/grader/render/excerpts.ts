@@ -73,12 +73,14 @@ export function layOutExcerpts(code: readonly ShownCode[], columns: number): Exc
   const show = (rows: number) => {
     // Try fewer and fewer lines until they fit. Each line takes at least one row.
     for (let count = Math.min(bestFirst.length, rows); count > 0; count--) {
-      // An excerpt gets all of its filler or none, because half of a signature is useless.
+      // Filler is kept or dropped in groups, because half of a signature is useless. The first
+      // two excerpts share an `excerptOrder`, and form one group; each later excerpt is its own.
+      // Filler sorts last, group by group, so comparing the two lines at the cut is enough.
       const lastKept = bestFirst[count - 1];
       const firstOmitted = bestFirst[count];
-      const splitsFiller =
+      const splitsFillerGroup =
         lastKept?.rank === ranks.filler && lastKept.excerptOrder === firstOmitted?.excerptOrder;
-      if (splitsFiller) continue;
+      if (splitsFillerGroup) continue;
 
       const shown = renderBestLines(count);
       if (shown.length <= rows) return shown;

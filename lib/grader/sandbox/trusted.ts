@@ -83,6 +83,7 @@ export async function listImportedFiles(path: string): Promise<string[]> {
   // Add what the packages import. Iterating over a Set also visits the files that the loop adds, so
   // this follows imports to any depth. It skips the imports of our own modules (the notebook),
   // because those depend on what this process happens to have loaded so far.
+  // From our root, a foreign path starts with `..` (outside) or `node_modules` (a dependency).
   const isNotebookFile = (each: string) =>
     !/^(\.\.|node_modules)/.test(relative(packageRoot, each));
   for (const each of unbundled) {
@@ -125,9 +126,13 @@ function withImportMeta(code: string, filename: string): string {
 }
 
 /**
- * Gives the file the very modules of the notebook that this process uses, so that both mean the
- * same class by `Log`. Files named like `exercise.ts` or `course.ts` are bundled instead. The
- * plugin also tolerates other text encodings, and a Markdown fence around the code.
+ * Sorts the file's imports into three kinds:
+ * - Another package stays external, for Node.js to load.
+ * - A module of the notebook is "shared". It stays external too, and points to the very file that
+ *   this process uses, so that both mean the same class by `Log`.
+ * - Anything else is bundled, including our files named like `exercise.ts` or `course.ts`.
+ *
+ * The plugin also tolerates other text encodings, and a Markdown fence around the code.
  */
 const shareModulesPlugin: Plugin = {
   name: 'sharing',
@@ -154,6 +159,8 @@ const shareModulesPlugin: Plugin = {
       const isOtherPackage = packagePath === undefined && !path.startsWith('.');
       if (isOtherPackage) return { path, external: true };
 
+      // `sourcePath` leads from our root to the imported source, such as `lib/node/log.ts`. Its
+      // runtime file is what this process loads for it: that source, or its compiled copy in dist/.
       const sourcePath = resolvePackageSource(
         packagePath ?? relative(packageRoot, join(resolveDir, path)),
       );

@@ -36,7 +36,10 @@ export interface DrawnCluster {
   readonly shapes: Shapes;
   readonly nodes: readonly PlacedNode[];
   readonly messageGroups: readonly PlacedMessageGroup[];
-  /** A free spot by the partition line or the cut links. Undefined if the network is whole. */
+  /**
+   * A free spot for the Heal button, by the network's damage: the partition line or the cut links.
+   * Undefined if the network is whole.
+   */
   readonly damage: Point | undefined;
 }
 
@@ -49,6 +52,7 @@ export function measureClusterHeight(scene: Scene, width: number): number {
 export function drawCluster(scene: Scene, tallies: readonly Tally[], bounds: Box): DrawnCluster {
   const { features } = scene;
   const grouping = chooseGrouping(scene);
+  // A zone is a list of nodes, and its area is the box in which they are drawn.
   const { nodes, areas } = placeNodes(scene, grouping, tallies, bounds);
   const bands = divideIntoBands(scene, bounds);
 
@@ -57,12 +61,13 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], bounds: Box
   const partitionLines = grouping.isSplit
     ? computePartitionLines(areas, measureOutlineLabels(grouping))
     : [];
-  const damage = findDamageSpot(partitionLines[0], links, bands.network, bounds);
+  const healSpot = findHealSpot(partitionLines[0], links, bands.network, bounds);
 
-  // Messages keep clear of the spot by the damage, except in a quiet (non-interactive) picture.
-  const damageBoxes = damage && !scene.isQuiet ? [{ ...damage, width: 50, height: 28 }] : [];
+  // Messages keep clear of the Heal button's spot, except in a quiet (non-interactive) picture.
+  const healButtonBoxes =
+    healSpot && !scene.isQuiet ? [{ ...healSpot, width: 50, height: 28 }] : [];
   const obstacles = [
-    ...damageBoxes,
+    ...healButtonBoxes,
     ...nodes.flatMap(({ boxes }) => boxes),
     ...outlines.boxes,
     ...links.boxes,
@@ -93,7 +98,7 @@ export function drawCluster(scene: Scene, tallies: readonly Tally[], bounds: Box
     group({}, legend),
     group({}, clients, counts.shapes),
   ];
-  return { shapes: layers, nodes, messageGroups, damage };
+  return { shapes: layers, nodes, messageGroups, damage: healSpot };
 }
 
 function chooseGrouping(scene: Scene): NodeGrouping {
@@ -108,7 +113,10 @@ function chooseGrouping(scene: Scene): NodeGrouping {
 function computeMargins(scene: Scene, grouping: NodeGrouping) {
   const { zones, outlines, isSplit } = grouping;
   const { clients, majorities } = scene.features;
-  // The fixed sides are in use unless other outlines, such as groups of voters, decide the zones.
+
+  // A scene with `sides` is spaced for a partition even while the network is whole, so that healing
+  // does not move its nodes. The exception is a whole network whose zones come from other outlines,
+  // such as groups of voters.
   const hasOtherOutlines = !isSplit && outlines.length > 0;
   const hasFixedSides = scene.sides !== undefined && zones.length > 1 && !hasOtherOutlines;
   // During a change of membership, there are overlapping outlines for the old and the new voters.
@@ -118,6 +126,8 @@ function computeMargins(scene: Scene, grouping: NodeGrouping) {
   const reservedLabelPx = hasFixedSides && majorities ? outlineLabelHeightPx : 0;
   const labelPx = Math.max(measureOutlineLabels(grouping), reservedLabelPx);
   const labelsBetweenZones = hasTwoVoterGroups ? 2 : 1;
+
+  // The gap between zones, in pixels, is larger where a partition line may have to fit in.
   const gap =
     isSplit || hasFixedSides
       ? { width: 24, height: 22 + labelPx }
@@ -195,7 +205,7 @@ function drawBrokenLinks(
   };
 }
 
-function findDamageSpot(
+function findHealSpot(
   partitionLine: readonly [Point, Point] | undefined,
   links: ReturnType<typeof drawBrokenLinks>,
   networkBand: Box,

@@ -106,9 +106,9 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
    * doesn't.
    */
   leader<Any extends never = never>(): NodeId | Any;
-  // A subclass written for 0.1.0 may have its own `leader()` with any return type. `Any` permits
-  // that, as in `stateOf`. But TypeScript treats it as `any` in an override only if the method has
-  // overloads, which is the sole purpose of this second signature.
+  // For callers, both signatures mean `leader(): NodeId`, because `Any` is `never` in a call. They
+  // let a subclass written for 0.1.0 keep its own `leader()` with any return type: TypeScript takes
+  // `Any` for `any` when it checks an override, but only if the method has a second signature.
   leader<Any extends never = never>(...none: []): NodeId | Any;
   leader(): NodeId {
     return this.waitOrExplain(() => findOrWaitForLeader(this, findLargestGroup(this)).id);

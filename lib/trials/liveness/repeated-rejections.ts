@@ -78,7 +78,8 @@ function repairAndCommit(steer: Steering, batchSize: number): Envelope {
  * stale rejection looks current.
  */
 export function repairUpToRejection(steer: Steering, batchSize: number): Envelope {
-  // A gets one batch that C lacks, so C will reject a request that follows index `batchSize`.
+  // A gets entries 1 to `batchSize`, which C lacks. As the new leader, A first sends a request with
+  // prevLogIndex = `batchSize`, and C rejects it. So `batchSize` is also the rejected index.
   steer.elect('B', 'A', 'C');
   steer.appendUpTo('B', batchSize);
   steer.replicateWithoutLastAck('B', 'A');
@@ -86,6 +87,8 @@ export function repairUpToRejection(steer: Steering, batchSize: number): Envelop
   steer.run.crash('B');
   let rejection: Envelope | undefined;
 
+  // Repair C's log only that far. A's nextIndex for C is then back at `batchSize` + 1, as it was
+  // when A sent the rejected request, so the old rejection seems to answer a current request.
   while (steer.lastIndex('C') < batchSize) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C'], (envelope) => {

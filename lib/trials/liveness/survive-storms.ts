@@ -69,8 +69,11 @@ const storms = buildStormRuns(gradedWorkloads);
 
 /**
  * Returns the storms, followed by `count` runs of big moves. The counts of the trials below make
- * grading about a tenth longer. `stormAbilities` limits the features that the storms exercise: `{}`
- * means no optional ones. If it is omitted, they exercise all that the nodes have.
+ * grading about a tenth longer. `stormAbilities` limits the features that the storms exercise, and
+ * also tells which trial this is. From the least demanding to the most:
+ * - stormsWithRestarts passes `{}`, for no optional features.
+ * - stormsWithClients passes `{ clients: true }`, for client sessions.
+ * - stormsWithChanges passes nothing, for all that the nodes have, including membership changes.
  */
 function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun, 'name'> {
   const runs = storms.runs + count;
@@ -84,7 +87,8 @@ function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun,
     if (!stormAbilities) return true;
     // Nodes that support changes play their big moves in stormsWithChanges.
     if (changes) return false;
-    // That leaves stormsWithClients for nodes with sessions, and stormsWithRestarts for the rest.
+    // Both sides are true for stormsWithClients on nodes with sessions. Both are undefined for
+    // stormsWithRestarts on nodes without them.
     return stormAbilities.clients === clients;
   };
 
