@@ -15,13 +15,17 @@ const runs = listProjectFilesIn('traces')
     return { file, header, steps, page: readPackageFile(file.replace('.trace.jsonl', '.md')) };
   });
 
+/** A page shows a positive number, `true`, and a list or an object that isn't empty. */
+const isShown = (value) =>
+  typeof value === 'object' ? Object.keys(value ?? {}).length > 0 : value > 0;
+
 test('every step of a trace is on its page, with the message that arrived and those that were sent', (t) => {
   const missing = runs.flatMap(({ file, steps, page }) => {
     const passages = page.split(/^(?:- )?\*\*(?=\d)|^<\/details>/m);
     return steps.flatMap(({ step, message, event, effects = [] }) => {
       const told = passages.find((each) => each.startsWith(`${step}.`)) ?? '';
       const fields = Object.entries(event?.from ? event : {})
-        .filter(([field, value]) => value > 0 && !field.startsWith('conflict'))
+        .filter(([field, value]) => isShown(value) && !field.startsWith('conflict'))
         .map(([field, value]) => (typeof value === 'object' ? field : `${field} ${value}`));
       const sent = effects.flatMap((each) =>
         each.type === 'send' ? [each.message.type, `${each.message.to} (m${each.id})`] : [],
