@@ -1,4 +1,5 @@
-// The runs that have been revised, as the last release before that played them. One line for each, copied from its trace.
+// The runs that have been revised, as the last release before that played them. One line for each,
+// copied from its trace.
 
 import type { Scenario } from '../../lib/chapter/scenario.ts';
 import type { Act } from '../../lib/cluster/step.ts';
@@ -7,7 +8,10 @@ import type { NodeId, NodeState } from '../../lib/node/contract.ts';
 export interface FormerRun extends Omit<Scenario, 'title' | 'script'> {
   /** The chapters that had it. */
   readonly chapters: readonly string[];
-  /** The last revision whose links mean this run. If a run has several forms, the oldest comes first. */
+  /**
+   * The last revision whose links mean this run. If a run has several forms, the oldest comes
+   * first.
+   */
   readonly until: number;
   readonly start?: Readonly<Record<NodeId, Partial<NodeState> & Record<string, unknown>>>;
   readonly acts: readonly Act[];
