@@ -1,4 +1,7 @@
-// Judges a node or a file from a program, by a chapter or by features.
+// The API's functions for grading: `grade` takes a trusted node, and `gradeFile` takes a file,
+// which runs in the sandbox. Both grade against an assignment: a chapter, a list of Raft features,
+// or a milestone of the capstone project. A grading is a list of stages, each of them an
+// assignment. 'capstone' has a stage for each milestone, and everything else has a single stage.
 
 import { resolve } from 'node:path';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
@@ -26,32 +29,40 @@ import { parseChapterNumber } from '../../lib/chapter/files.ts';
 import { listSafetyProperties } from '../../lib/chapter/rubric.ts';
 import type { StateFor } from './states.ts';
 
-/** A chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`, `'figure-2,prevote'`), or a milestone (`'capstone-elect'`). */
+/**
+ * What to grade against: a chapter (`3`, `'voting'`, `'03-voting'`), features (`'figure-2'`,
+ * `'figure-2,prevote'`), or a milestone of the capstone (`'capstone-elect'`).
+ */
 export type Against = number | string;
 
+/** Returns the assignment that a user means. Throws if there is no such assignment. */
 export function assignmentOf(against: Against): Assignment {
-  const typed = String(against);
-  const chapter = chapters.find(
-    ({ name }) =>
-      parseChapterNumber(name) === Number(typed) || [name, name.slice(3)].includes(typed),
-  );
-  const features = typed.split(/\s*[,+]\s*/);
-  const found = chapter
-    ? assignmentNamed(chapter.name)
-    : features.every(isFeatureName) && assignmentNamed(features.join('+'));
-  if (found) return found;
-  const milestone = milestones.find(({ name }) => name === typed);
-  if (milestone) return milestone;
+  const input = String(against);
+  const assignment = findChapterOrFeatures(input) ?? milestones.find(({ name }) => name === input);
+  if (assignment) return assignment;
+
   throw new Error(
-    `Expected a chapter from 1 to ${chapters.length}, or some of ${featureNames.join(',')}; found '${typed}'.`,
+    `Expected a chapter from 1 to ${chapters.length}, or some of ${featureNames.join(',')}; found '${input}'.`,
   );
 }
 
-/** What a node must keep to be safe, for the option `properties` of a Run. */
+function findChapterOrFeatures(input: string): Assignment | undefined {
+  const chapter = chapters.find(({ name }) => {
+    const nameWithoutNumber = name.slice('03-'.length);
+    return parseChapterNumber(name) === Number(input) || [name, nameWithoutNumber].includes(input);
+  });
+  if (chapter) return assignmentNamed(chapter.name);
+
+  // Both `figure-2, prevote` and `figure-2+prevote` are lists of features.
+  const features = input.split(/\s*[,+]\s*/);
+  return features.every(isFeatureName) ? assignmentNamed(features.join('+')) : undefined;
+}
+
+/** Returns the safety properties that a node must keep, for the `properties` option of a Run. */
 export const properties = (against: Against): readonly Property[] =>
   listSafetyProperties(assignmentOf(against).rubric);
 
-/** Our own node. */
+/** Returns the node of our reference solution. */
 export const solution = <Name extends Against>(against: Name): Solution<StateFor<Name>> =>
   assignmentOf(against).node;
 
@@ -62,7 +73,7 @@ export interface Grade extends Report, Score {
   readonly text: string;
 }
 
-const gradeOf = (report: Report): Grade => ({
+const toGrade = (report: Report): Grade => ({
   ...report,
   ...computeScore(report.tests),
   ok: report.tests.every(isPassed),
@@ -71,74 +82,109 @@ const gradeOf = (report: Report): Grade => ({
 
 const capstone = 'capstone';
 
-const stagesOf = (against: Against) =>
+const listStages = (against: Against) =>
   against === capstone ? milestones : [assignmentOf(against)];
 
-/** Grades a node that you trust, in this process. */
+/** Grades a node that you trust, in this process and without a sandbox. */
 export function grade(node: RaftNode, against: Against, { seed = 1 } = {}): Grade {
-  const stages = stagesOf(against);
+  const stages = listStages(against);
+  const results = judgeStages(node, stages, seed);
+
+  const stageNames = stages.map(({ name }) => name);
+  const tests = assignPoints(resolveAssignmentPoints(stages), stageNames, results);
+  const report = { submission: 'the node', seed, tests };
+
+  // The capstone's report also says which milestone to work on next.
+  return toGrade(against === capstone ? inStages(stages, report) : report);
+}
+
+/** Judges the stages in order, and stops after the first stage whose safety test fails. */
+function judgeStages(node: RaftNode, stages: readonly Assignment[], seed: number) {
   const results: UnscoredResult[] = [];
-  const passed: PassedRuns[] = [];
-  for (const [at, stage] of stages.entries()) {
-    const lookahead = new Lookahead(stages.slice(at + 1), seed);
-    const precheck = new Precheck({
-      passed: passed.filter((each) => each.assignment === stage.name),
-    });
-    const shared = assessNode(stage, node, seed, { precheck, lookahead });
-    const { explained } = precheck.mayHaveChangedVerdict(shared.verdict)
-      ? assessNode(stage, node, seed)
-      : shared;
-    results.push(...explained({ traced: withErrorLocations(node) }).results);
-    // A trusted node has no limits.
-    passed.push(...lookahead.listPassedRuns(0));
+  const passedRuns: PassedRuns[] = [];
+
+  for (const [position, stage] of stages.entries()) {
+    const laterStages = stages.slice(position + 1);
+    const judged = judgeStage(node, stage, { seed, laterStages, passedRuns });
+    results.push(...judged.results);
+    passedRuns.push(...judged.passedForLater);
     if (!isReached(stage, results)) break;
   }
-  const names = stages.map(({ name }) => name);
-  const report = {
-    submission: 'the node',
-    seed,
-    tests: assignPoints(resolveAssignmentPoints(stages), names, results),
-  };
-  return gradeOf(against === capstone ? inStages(stages, report) : report);
+  return results;
+}
+
+interface StageOptions {
+  readonly seed: number;
+  readonly laterStages: readonly Assignment[];
+  /** The simulated runs that earlier stages have played, and that the node has passed. */
+  readonly passedRuns: readonly PassedRuns[];
+}
+
+/**
+ * Stages have many runs in common. To play each run once, the Precheck skips the runs that passed
+ * in earlier stages, and the Lookahead notes the runs that later stages may skip.
+ */
+function judgeStage(node: RaftNode, stage: Assignment, options: StageOptions) {
+  const { seed, laterStages, passedRuns } = options;
+  const lookahead = new Lookahead(laterStages, seed);
+  const passed = passedRuns.filter(({ assignment }) => assignment === stage.name);
+  const precheck = new Precheck({ passed });
+
+  // Play the runs. If skipping some may have changed the verdict, play them all.
+  let assessment = assessNode(stage, node, seed, { precheck, lookahead });
+  if (precheck.mayHaveChangedVerdict(assessment.verdict)) {
+    assessment = assessNode(stage, node, seed);
+  }
+
+  // Find the cause of the worst failure.
+  const { results } = assessment.explained({ traced: withErrorLocations(node) });
+
+  // A trusted node has no limits on time or memory, so it has used none of them.
+  const shareOfLimitsUsed = 0;
+  return { results, passedForLater: lookahead.listPassedRuns(shareOfLimitsUsed) };
 }
 
 interface FileOptions {
   readonly seed?: number;
+  /** The folder into which failing runs are written. */
   readonly runs?: string;
-  /** The folder of a course. */
+  /** The folder of a course, with its points, seed, and tests. */
   readonly course?: string;
 }
 
-/** What `gradeFile` was given, so that `raft-notebook test` can tell whether a suite has used its submission. */
+/**
+ * The paths that `gradeFile` was given. With them, `raft-notebook test` can tell whether a suite
+ * has used its submission.
+ */
 export const gradedPaths = new Set<string>();
 
-/** Grades a file, a folder, or a zip file in the sandbox, as the command does. Failing runs are written only if `runs` names a folder. */
+/**
+ * Grades a file, a folder, or a zip file in the sandbox, as the command does. Failing runs are
+ * written only if `runs` names a folder.
+ */
 export async function gradeFile(
   path: string,
   against: Against,
-  { seed, runs, course: folder }: FileOptions = {},
+  { seed, runs: runsFolder, course: courseFolder }: FileOptions = {},
 ): Promise<Grade> {
   gradedPaths.add(resolve(path));
-  const [
-    { gradeAndCloseSubmission: gradeHandedIn },
-    { loadCourse: courseAt },
-    { openSubmissionAtPath: submissionAt },
-    { Workers },
-  ] = await Promise.all([
-    import('../grader/capstone.ts'),
-    import('../grader/course/course.ts'),
-    import('../grader/submission/submissions.ts'),
-    import('../grader/jobs/workers.ts'),
-  ]);
-  const asked = { chapters: stagesOf(against), isCapstone: against === capstone };
-  const course = await courseAt(folder, asked.chapters, seed);
-  const submission = await submissionAt(path, asked);
+  const [{ gradeAndCloseSubmission }, { loadCourse }, { openSubmissionAtPath }, { Workers }] =
+    await Promise.all([
+      import('../grader/capstone.ts'),
+      import('../grader/course/course.ts'),
+      import('../grader/submission/submissions.ts'),
+      import('../grader/jobs/workers.ts'),
+    ]);
+
+  const scope = { chapters: listStages(against), isCapstone: against === capstone };
+  const course = await loadCourse(courseFolder, scope.chapters, seed);
+  const submission = await openSubmissionAtPath(path, scope);
+
   const workers = new Workers();
-  const options = { course, workers, seed: course.seed ?? 1, skipTypes: false };
-  return gradeOf(
-    await gradeHandedIn(submission, asked, {
-      ...options,
-      runs: runs === undefined ? undefined : { folder: runs },
-    }).finally(() => workers.stop()),
+  const runs = runsFolder === undefined ? undefined : { folder: runsFolder };
+  const options = { course, workers, seed: course.seed ?? 1, skipTypes: false, runs };
+  const report = await gradeAndCloseSubmission(submission, scope, options).finally(() =>
+    workers.stop(),
   );
+  return toGrade(report);
 }

@@ -1,4 +1,7 @@
-// Finds submissions and more suites on the command line of a tape suite. tsx would ignore both, and tape would run a submission as a suite.
+// Finds arguments that a user has put on a test suite's command line in vain. `tsx a.ts b.ts`
+// ignores b.ts, whether it is a second suite or a submission (a student's node), and tape would run
+// a submission as if it were a suite. The script that Node.js has started is either a suite, which
+// calls `underTest`, or a runner such as tape, which loads the suites in its arguments.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { basename, resolve, sep } from 'node:path';
@@ -7,40 +10,54 @@ import { listImportedPaths, looksLikeNode } from '../../lib/exercise/module-outl
 import { mentionsIdentifier } from '../../lib/exercise/lezer-tree.ts';
 
 /** The options of tape that take a path. */
-const takesPath = /^(-r|--require|-i|--ignore|--ignore-pattern)$/;
+const optionWithPath = /^(-r|--require|-i|--ignore|--ignore-pattern)$/;
 
 const isFolder = (path: string) => existsSync(path) && statSync(path).isDirectory();
 
-const codeAt = (path: string) =>
+/** Returns an empty string unless the path is a TypeScript or JavaScript file. */
+const readCode = (path: string) =>
   sourceExtensionPattern.test(path) && existsSync(path) && !isFolder(path)
     ? readFileSync(path, 'utf8')
     : '';
 
 export const isSuite = (path: string): boolean =>
-  mentionsIdentifier(codeAt(path), 'underTest') || listImportedPaths(codeAt(path)).includes('tape');
+  mentionsIdentifier(readCode(path), 'underTest') ||
+  listImportedPaths(readCode(path)).includes('tape');
 
-/** Where a submission may stand, too. A course's suite may import nothing, and a node may bring its own tests. */
+/**
+ * Tells a suite from a submission, for an argument that could be either. A course's suite may
+ * import nothing, so its name counts. A node may include tests, and is still no suite.
+ */
 export const isSuiteArgument = (path: string): boolean =>
-  /^course\.[jt]s$/i.test(basename(path)) || (isSuite(path) && !looksLikeNode(codeAt(path)));
+  /^course\.[jt]s$/i.test(basename(path)) || (isSuite(path) && !looksLikeNode(readCode(path)));
 
-/** The suites after the script that Node.js has started, unless that script runs them. */
+/** Takes the script and its arguments, and lists the suites among them that will not run. */
 export function ignoredSuitesAmong([script = '', ...args]: readonly string[]): string[] {
   const suites = args.filter((arg) => isSuite(arg) && resolve(arg) !== script);
-  if (suites.length === 0 || mentionsIdentifier(codeAt(script), 'underTest')) return suites;
-  // A script that only imports tape is either a runner, or a suite whose helper calls underTest.
-  return isSuite(script) && !suites.some((each) => resolve(each) in require.cache) ? suites : [];
+  if (suites.length === 0) return [];
+  if (mentionsIdentifier(readCode(script), 'underTest')) return suites;
+  if (!isSuite(script)) return [];
+
+  // A script that only imports tape is either a runner, or a suite whose helper calls underTest. A
+  // runner has loaded at least one of the suites.
+  const isRunner = suites.some((suite) => resolve(suite) in require.cache);
+  return isRunner ? [] : suites;
 }
 
-/** Takes the script that Node.js has started, and its arguments. */
+/** Takes the script and its arguments, and lists the arguments that look like submissions. */
 export function submissionsAmong([script = '', ...args]: readonly string[]): string[] {
-  // A runner such as tape also takes other suites, their helpers, and their folders.
-  const hasRunner = !mentionsIdentifier(codeAt(script), 'underTest');
-  const isLoaded = (folder: string) =>
-    Object.keys(require.cache).some((file) => file.startsWith(resolve(folder) + sep));
-  return args.filter((arg, place) => {
-    if (arg.startsWith('-') || takesPath.test(args[place - 1] ?? '') || isSuite(arg)) return false;
-    if (isFolder(arg)) return !hasRunner || !isLoaded(arg);
-    if (!sourceExtensionPattern.test(arg)) return /\.(zip|tar|tgz|gz|py|go)$/i.test(arg);
-    return !hasRunner || looksLikeNode(codeAt(arg));
+  const isSuiteScript = mentionsIdentifier(readCode(script), 'underTest');
+
+  return args.filter((arg, position) => {
+    const isOptionOrValue = arg.startsWith('-') || optionWithPath.test(args[position - 1] ?? '');
+    if (isOptionOrValue || isSuite(arg)) return false;
+
+    // A runner also takes folders of suites, and helper files. Those are not submissions.
+    if (isFolder(arg)) return isSuiteScript || !hasLoadedModuleIn(arg);
+    if (sourceExtensionPattern.test(arg)) return isSuiteScript || looksLikeNode(readCode(arg));
+    return /\.(zip|tar|tgz|gz|py|go)$/i.test(arg);
   });
 }
+
+const hasLoadedModuleIn = (folder: string) =>
+  Object.keys(require.cache).some((file) => file.startsWith(resolve(folder) + sep));

@@ -1,4 +1,11 @@
 // The public API: everything that `import … from 'raft-notebook'` offers. docs/api.md explains it.
+// Users see the doc comments of this folder in their editors. Read the files in this order:
+//
+// 1. node.ts has the part of the API with which you write a node.
+// 2. grade.ts grades a node or a file, and states.ts types the state of each reference solution.
+// 3. traces.ts records, replays, and renders runs.
+// 4. suite.ts gives a tape suite its node, with tested-state.ts and ignored-submission.ts.
+// 5. logs.ts answers questions about a set of Raft logs.
 
 export type { Attack } from '../../lib/chapter/attack.ts';
 export { beaten, failsJob } from '../../lib/chapter/attack.ts';

@@ -1,4 +1,5 @@
-// The part of the API with which one writes a node. A submission that imports 'raft-notebook' gets this.
+// The part of the API that is needed to write a Raft node. A graded submission that imports
+// 'raft-notebook' gets this file instead of index.ts.
 
 export type {
   ClientCommand,

@@ -1,4 +1,5 @@
-// The type of the state of our own node, for each name of a chapter and for features.
+// Maps the name of a chapter, or a list of features, to the type of the reference solution's state.
+// This lets TypeScript know which fields the state of `solution('voting')` has.
 
 import type { TermsState } from '../../chapters/02-terms/terms.ts';
 import type { VotingState } from '../../chapters/03-voting/voting.ts';
@@ -28,14 +29,17 @@ interface ByFolder {
   '13-database': MembershipState;
 }
 
-/** `03-voting`, `voting`, `03`, and `3`. */
+/** The names of a chapter. For the folder `03-voting`: `03-voting`, `voting`, `03`, and `3`. */
 type NamesOf<Folder> = Folder extends `${infer Digits}-${infer Name}`
   ? Folder | Name | Digits | (Digits extends `0${infer Digit}` ? Digit : never)
   : never;
 
 type ByName = { [Folder in keyof ByFolder as NamesOf<Folder>]: ByFolder[Folder] };
 
-/** Every choice of features has at least the state of chapter 8. Of a name that is only known later, nothing more is known. */
+/**
+ * The state of the reference solution. Every list of features has at least the state of chapter 8.
+ * If the name is known only at run time, the result is a plain NodeState.
+ */
 export type StateFor<Name extends number | string> = `${Name}` extends keyof ByName
   ? ByName[`${Name}`]
   : Name extends `${FeatureName}${string}`

@@ -12,13 +12,14 @@ import type { StateFor } from './states.ts';
 
 type Counter = 'currentTerm' | 'commitIndex' | 'lastApplied';
 
-/** The first milestone has the counters of chapter 3, and the others have those of chapter 4. */
-type OurState<Name extends number | string> = Name extends `capstone-${infer Milestone}`
+/** The capstone's first milestone has the counters of chapter 3; the others, of chapter 4. */
+type ReferenceState<Name extends number | string> = Name extends `capstone-${infer Milestone}`
   ? StateFor<Milestone extends 'elect' ? 3 : 4>
   : StateFor<Name>;
 
 /** A NodeState in which a counter is required if our solution's state requires it. */
-export type TestedState<Name extends number | string> = NodeState & Pick<OurState<Name>, Counter>;
+export type TestedState<Name extends number | string> = NodeState &
+  Pick<ReferenceState<Name>, Counter>;
 
 export interface UnderTestFor<Name extends number | string> extends UnderTest {
   /** Starts a cluster of these nodes, by default A, B, and C. */

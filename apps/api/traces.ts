@@ -1,4 +1,7 @@
-// Records a run from a program, replays it, and renders it.
+// The API's functions for traces. A trace is a recorded run of a simulated cluster: a header, and a
+// list of steps, each with an act such as "deliver this message". The header names a chapter,
+// because the stepper, our trace viewer, explains each step with that chapter's rules. A RuleNode
+// is a node made of named rules, and its "parts" are its removable rules and conditions.
 
 import { gradedChapters } from '../../chapters/chapters.ts';
 import { chapterIn } from '../../myths/myths.ts';
@@ -28,48 +31,73 @@ import { assignmentOf } from './grade.ts';
 
 interface Recording extends RunOptions {
   readonly title?: string;
-  /** The chapter whose stepper opens the trace. By default, the one with the node's rules, or else that of Figure 2. */
+  /**
+   * The chapter whose stepper opens the trace. By default, it is the chapter that has the node's
+   * rules, or else the chapter for Figure 2.
+   */
   readonly chapter?: Against;
 }
 
 const hasRules = (node: RaftNode): node is RuleNode => 'rules' in node && 'explain' in node;
 
-/** The chapter whose rules are most like those of a node, such as a solved exercise. Undefined if none is much like them. */
-function chapterLike(node: RaftNode): Chapter | undefined {
+/**
+ * Finds the chapter whose rules are most like the node's, as for a solved exercise. Returns
+ * undefined unless that chapter has more than half of the node's rules, by name.
+ */
+function findSimilarChapter(node: RaftNode): Chapter | undefined {
   if (!hasRules(node)) return undefined;
-  // Two chapters may have the same names, so the rules themselves count, too.
-  const marksOf = (some: RuleNode) => [...partsOf(some).map(partName), ...some.rules];
-  const own = new Set(marksOf(node));
-  const distance = (chapter: Chapter) =>
-    marksOf(chapter.node).reduce((sum, mark) => sum + (own.has(mark) ? -1 : 1), own.size);
-  const [nearest] = gradedChapters.toSorted((one, other) => distance(one) - distance(other));
-  const known = node.rules.filter(({ name }) => nearest && hasPart(nearest.node, { rule: name }));
-  return 2 * known.length > node.rules.length ? nearest : undefined;
+
+  // Two chapters may use the same names, so the rule objects are compared, too.
+  const listTraits = (ruleNode: RuleNode) => [
+    ...partsOf(ruleNode).map(partName),
+    ...ruleNode.rules,
+  ];
+  const nodeTraits = new Set(listTraits(node));
+  const countDifferences = (chapter: Chapter) => {
+    const chapterTraits = listTraits(chapter.node);
+    const sharedCount = chapterTraits.filter((trait) => nodeTraits.has(trait)).length;
+    return nodeTraits.size - sharedCount + (chapterTraits.length - sharedCount);
+  };
+  const [nearest] = gradedChapters.toSorted((a, b) => countDifferences(a) - countDifferences(b));
+  if (!nearest) return undefined;
+
+  const sharedRules = node.rules.filter(({ name }) => hasPart(nearest.node, { rule: name }));
+  return 2 * sharedRules.length > node.rules.length ? nearest : undefined;
 }
 
-/** The one rule or condition that was taken out of the chapter's node to make this one, if that is how it was made. */
-function partLeftOut(node: RaftNode, ours: RuleNode) {
+/** If the node is the reference node with one rule or condition removed, returns that part. */
+function findRemovedPart(node: RaftNode, reference: RuleNode) {
   if (!hasRules(node)) return undefined;
-  const part = partsOf(ours).find((each) => !hasPart(node, each));
-  const namesOf = (some: RuleNode) => partsOf(some).map(partName).join();
-  return part && namesOf(lacking(ours, part)) === namesOf(node) ? part : undefined;
+
+  const missing = partsOf(reference).find((part) => !hasPart(node, part));
+  if (!missing) return undefined;
+
+  const joinPartNames = (ruleNode: RuleNode) => partsOf(ruleNode).map(partName).join();
+  return joinPartNames(lacking(reference, missing)) === joinPartNames(node) ? missing : undefined;
 }
 
-/** Keeps the words for which a trace has no place: a note after the last step, and a second turning point at one step. */
+/**
+ * A run that keeps two annotations that a trace would lose. A note is stored with the step that
+ * follows it, so a note after the last step has none. And a step can have only one turning point,
+ * which is a title and a sentence on why the step matters.
+ */
 class AnnotatedRun extends WaitingRun {
-  /** The notes without a condition, each with the number of steps before it. */
-  private readonly written: { readonly step: number; readonly note: string }[] = [];
+  /** The notes that have no `once` condition, each with the number of steps before it. */
+  private readonly plainNotes: { readonly step: number; readonly note: string }[] = [];
 
   override note(...[note, once]: Parameters<WaitingRun['note']>): void {
-    if (!once) this.written.push({ step: this.steps, note });
+    if (!once) this.plainNotes.push({ step: this.steps, note });
     super.note(note, once);
   }
 
   override turningPoint(...[title, says, subject]: Parameters<WaitingRun['turningPoint']>): void {
     const last = this.turningPoints.at(-1);
     if (last?.step === this.steps) {
-      last.says = [last.says, says ? `${title}: ${says}` : title].join(' ').trim();
-    } else super.turningPoint(title, says, subject);
+      const addition = says ? `${title}: ${says}` : title;
+      last.says = [last.says, addition].join(' ').trim();
+    } else {
+      super.turningPoint(title, says, subject);
+    }
   }
 
   override mainPoint(...point: Parameters<WaitingRun['mainPoint']>): void {
@@ -77,14 +105,18 @@ class AnnotatedRun extends WaitingRun {
     Object.assign(this.turningPoints.at(-1) ?? {}, { main: true });
   }
 
+  /** Adds the notes after the last step to that step, or to the header if there are no steps. */
   withClosingNotes({ header, steps }: Trace): Trace {
-    const closing = this.written.flatMap(({ step, note }) => (step === this.steps ? note : []));
+    const closing = this.plainNotes
+      .filter(({ step }) => step === this.steps)
+      .map(({ note }) => note);
     if (closing.length === 0) return { header, steps };
-    const last = steps.at(-1);
-    const note = [last?.note ?? [], closing].flat().join(' ');
-    return last
-      ? { header, steps: steps.with(-1, { ...last, note }) }
-      : { header: { ...header, about: note }, steps };
+
+    const lastStep = steps.at(-1);
+    if (!lastStep) return { header: { ...header, about: closing.join(' ') }, steps };
+
+    const notes = lastStep.note === undefined ? closing : [lastStep.note, ...closing];
+    return { header, steps: steps.with(-1, { ...lastStep, note: notes.join(' ') }) };
   }
 }
 
@@ -94,7 +126,7 @@ export function record<State extends NodeState = NodeState>(
   options: Recording,
   drive: (run: WaitingRun<State>) => void,
 ): Trace;
-/** For one of several nodes whose states have different types. */
+/** Use this form if the node is one of several whose states have different types. */
 export function record(node: RaftNode, options: Recording, drive: (run: WaitingRun) => void): Trace;
 export function record(
   node: RaftNode,
@@ -106,31 +138,39 @@ export function record(
       "Expected a node with init and step. An exercise has no default export, so import its node by name, as in: import { voting } from './exercise.ts'",
     );
   }
+
+  const against = options.chapter ?? findSimilarChapter(node)?.name ?? 'figure-2';
+  const chapter = chapterOf(assignmentOf(against));
+  const header = buildHeader(node, chapter, options);
+
+  // The stepper explains fired rules with the chapter's rules, which must therefore agree.
+  const recordedNode = dropFiredRulesIfDifferent(node, resolveChapterNode(chapter, header));
+  const run = new AnnotatedRun(recordedNode, options);
+  const trace = run.withClosingNotes(recordFreshRun(header, run, options, () => drive(run)));
+
+  const { violation } = run;
+  if (!violation) return trace;
+
+  const oneLine = describeViolation(violation).replace(/\s*\n\s*/g, ' ');
+  const outcome = { says: oneLine, nodes: {} };
+  return { ...trace, header: { ...trace.header, outcome, violation } };
+}
+
+/** Builds the header for a run in which no property is violated. */
+function buildHeader(node: RaftNode, chapter: Chapter, options: Recording) {
   const { title = 'A recorded run' } = options;
-  const chapter = chapterOf(assignmentOf(options.chapter ?? chapterLike(node)?.name ?? 'figure-2'));
-  const without = partLeftOut(node, chapter.node);
-  const about = {
+  const without = findRemovedPart(node, chapter.node);
+  const says = options.properties?.length
+    ? 'Every property that was checked holds.'
+    : 'No property was checked.';
+  return {
     chapter: chapter.name,
     ...(without && { without }),
     scenario: 'recorded',
     title,
     about: title,
-    outcome: {
-      says: options.properties?.length
-        ? 'Every property that was checked holds.'
-        : 'No property was checked.',
-      nodes: {},
-    },
+    outcome: { says, nodes: {} },
   };
-  const run = new AnnotatedRun(
-    dropFiredRulesIfDifferent(node, resolveChapterNode(chapter, about)),
-    options,
-  );
-  const trace = run.withClosingNotes(recordFreshRun(about, run, options, () => drive(run)));
-  const { violation } = run;
-  if (!violation) return trace;
-  const says = describeViolation(violation).replace(/\s*\n\s*/g, ' ');
-  return { ...trace, header: { ...trace.header, outcome: { says, nodes: {} }, violation } };
 }
 
 export interface Replay {
@@ -143,14 +183,20 @@ export interface Replay {
 
 const rulesOf = ({ header }: Trace): RuleNode => resolveChapterNode(chapterIn(header), header);
 
-/** Gives the acts of a trace to a node, by default to the rules of its chapter, and compares each step with the recording. */
+/**
+ * Gives the acts of a trace to a node, by default to the rules of its chapter, and compares each
+ * step with the recording.
+ */
 export function replay(trace: Trace, node: RaftNode = rulesOf(trace)): Replay {
   const mismatch = findReplayMismatch(trace, node);
   const text = mismatch ? describeReplayMismatch(trace, mismatch) : 'Every step repeats.';
   return { ok: !mismatch, mismatch, text };
 }
 
-/** A trace as plain text, as a space-time diagram, or as the file that the stepper and the notebook open. */
+/**
+ * Renders a trace as plain text, as a space-time diagram, or as the file that the stepper and the
+ * notebook open.
+ */
 export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
   if (format === 'svg') return renderDiagramSvg(trace);
   if (format === 'jsonl') return formatTrace(trace, 'the trace');
@@ -161,8 +207,9 @@ export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
 }
 
 /**
- * Writes a trace as an illustrated story in Markdown, with its pictures beside that file. Replaces existing files, and returns
- * their paths. The story names the rules of the trace's chapter, or those of `node`.
+ * Writes a trace as an illustrated story in Markdown, with its pictures beside that file. Replaces
+ * existing files, and returns the paths that it wrote. The story names the rules of the trace's
+ * chapter, or those of `node`.
  */
 export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): string[] {
   if (!/\.md$/i.test(file)) {
@@ -173,11 +220,18 @@ export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): s
       findPropertyHarm(chapterIn(trace.header).rubric, name),
     );
   }
+
   const { ok, text } = replay(trace, node);
   if (!ok) throw new Error(`These rules do not repeat the run. ${text}`);
+
+  // Play the run again, so that each step records which of this node's rules fired.
   const { header } = trace;
   const acts = trace.steps.map(({ act }) => act);
-  const again = recordActs(header, node, clusterOptionsOf(header), acts).trace;
-  const steps = trace.steps.map((step, at) => ({ ...step, ...again.steps[at], time: step.time }));
+  const rerun = recordActs(header, node, clusterOptionsOf(header), acts).trace;
+  const steps = trace.steps.map((step, position) => ({
+    ...step,
+    ...rerun.steps[position],
+    time: step.time,
+  }));
   return writeWalkthroughPage({ header, steps }, node, file);
 }
