@@ -1,4 +1,7 @@
-// Threads for `watch`, which answer from memory when they are asked about a program that they have graded already.
+// A pool of grading threads with a cache, for the `watch` command. If a student saves a program
+// that has been graded before, the earlier result is returned at once. A job's result may point to
+// files with its failing runs, so a cached result is valid only while those files are still its
+// own.
 
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
@@ -9,72 +12,98 @@ import { wasJobTooSlow } from './job.ts';
 import type { JobObserver } from './workers.ts';
 import { Workers } from './workers.ts';
 
-interface Remembered {
+/** Passes one interim result of a job to an observer. */
+type Notification = (observer: JobObserver) => void;
+
+interface CacheEntry {
   readonly result: JobResult;
-  /** Tells a later caller what the job told before it ended. */
-  readonly interim: readonly ((following: JobObserver) => void)[];
-  readonly wasFollowed: boolean;
+  /** What the job reported before it ended, to be repeated for a later caller. */
+  readonly notifications: readonly Notification[];
+  /** Whether the caller asked for interim results. Otherwise the job did not produce them. */
+  readonly wasObserved: boolean;
   readonly runs: GradingJob['runs'];
 }
 
-/** Enough to blame one of ten earlier chapters, with a few saves before that. */
+/** This is enough to find which of ten earlier exercises is at fault, and a few saves more. */
 const maxResults = 50;
 
 export class CachingWorkers extends Workers {
-  private readonly known = new LruCache<Remembered>(maxResults);
-  /** For each chapter, the result whose failing runs are on disk. The next one writes to the same files. */
+  private readonly cache = new LruCache<CacheEntry>(maxResults);
+  /**
+   * For each chapter, the result whose failing runs are on disk. The chapter's next failure
+   * overwrites the same files.
+   */
   private readonly onDisk = new Map<string, JobResult>();
 
-  override async run(job: GradingJob, following: JobObserver = {}): Promise<JobResult> {
-    const { signal, onAttacks, onSmokeTest } = following;
-    const wasFollowed = (onAttacks ?? onSmokeTest) !== undefined;
-    const key = keyOf(job);
-    if (key === undefined) return super.run(job, following);
-    const known = this.known.get(key);
-    if (known && (known.wasFollowed || !wasFollowed) && this.hasRunsFor(job, known)) {
-      for (const tell of known.interim) tell(following);
-      return known.result;
+  override async run(job: GradingJob, observer: JobObserver = {}): Promise<JobResult> {
+    const { signal, onAttacks, onSmokeTest } = observer;
+    const isObserved = wantsInterimResults(observer);
+    const key = computeCacheKey(job);
+    if (key === undefined) return super.run(job, observer);
+
+    const cached = this.cache.get(key);
+    const lacksNotifications = isObserved && !cached?.wasObserved;
+    if (cached && !lacksNotifications && this.hasRunsFor(job, cached)) {
+      for (const notify of cached.notifications) notify(observer);
+      return cached.result;
     }
-    const interim: Remembered['interim'][number][] = [];
-    const relay = (tell: (typeof interim)[number]) => {
-      interim.push(tell);
-      tell(following);
+
+    const notifications: Notification[] = [];
+    const recordAndNotify = (notify: Notification) => {
+      notifications.push(notify);
+      notify(observer);
     };
     const result = await super.run(job, {
-      ...following,
-      onAttacks: onAttacks && ((attacks) => relay((to) => to.onAttacks?.(attacks))),
-      onSmokeTest: onSmokeTest && ((found) => relay((to) => to.onSmokeTest?.(found))),
+      ...observer,
+      onAttacks: onAttacks && ((attacks) => recordAndNotify((to) => to.onAttacks?.(attacks))),
+      onSmokeTest: onSmokeTest && ((test) => recordAndNotify((to) => to.onSmokeTest?.(test))),
     });
-    const isRepeatable =
-      ('results' in result || 'mistakes' in result) && !wasJobTooSlow(result) && !signal?.aborted;
-    if (job.kind === 'runs' && job.runs && (!isRepeatable || hasFailure(result))) {
-      this.onDisk.set(job.chapter, result);
+
+    const hasFinished = 'results' in result || 'mistakes' in result;
+    const isRepeatable = hasFinished && !wasJobTooSlow(result) && !signal?.aborted;
+    const mayHaveWrittenRuns = !isRepeatable || hasFailure(result);
+    if (job.kind === 'runs' && job.runs && mayHaveWrittenRuns) this.onDisk.set(job.chapter, result);
+    if (isRepeatable) {
+      this.cache.set(key, { result, notifications, wasObserved: isObserved, runs: job.runs });
     }
-    if (isRepeatable) this.known.set(key, { result, interim, wasFollowed, runs: job.runs });
     return result;
   }
 
-  /** The commands in a failure's result must still open its own run. */
-  private hasRunsFor({ chapter, runs }: GradingJob, known: Remembered): boolean {
-    if (!runs || !hasFailure(known.result)) return true;
-    const isSameFolder = runs.folder === known.runs?.folder && runs.program === known.runs.program;
-    return isSameFolder && known.result === this.onDisk.get(chapter) && existsSync(runs.folder);
+  /** Whether the commands in a cached failure would still open that failure's runs. */
+  private hasRunsFor({ chapter, runs }: GradingJob, cached: CacheEntry): boolean {
+    if (!runs || !hasFailure(cached.result)) return true;
+    const isSameFolder =
+      runs.folder === cached.runs?.folder && runs.program === cached.runs.program;
+    return isSameFolder && cached.result === this.onDisk.get(chapter) && existsSync(runs.folder);
   }
 }
+
+const wantsInterimResults = ({ onAttacks, onSmokeTest }: JobObserver): boolean =>
+  onAttacks !== undefined || onSmokeTest !== undefined;
 
 const hasFailure = (result: JobResult): boolean =>
   'results' in result &&
   result.results.some(({ status, command }) => status !== 'passed' || command !== undefined);
 
-/** Undefined for a program in another language, because nobody knows which files that reads. */
-function keyOf({ kind, chapter, seed, submitted, waived, suite }: GradingJob): string | undefined {
+/**
+ * Returns undefined if the job can't be cached: an external program may read any file, and the key
+ * does not cover a course's suite.
+ */
+function computeCacheKey({
+  kind,
+  chapter,
+  seed,
+  submitted,
+  waived,
+  suite,
+}: GradingJob): string | undefined {
   if ('command' in submitted || suite !== undefined) return undefined;
   const { place, files, carried = [], allowed, root } = submitted;
   // In a checkout, a student can also edit the files of ours that the exercise imports.
-  const ourFiles = allowed.flatMap((path) =>
+  const packageFiles = allowed.flatMap((path) =>
     path.endsWith('/') ? readdirSync(join(root, path)).map((name) => path + name) : path,
   );
-  const changedAtMs = ourFiles.map(
+  const changedAtMs = packageFiles.map(
     (file) => statSync(join(root, file), { throwIfNoEntry: false })?.mtimeMs,
   );
   const text = JSON.stringify(

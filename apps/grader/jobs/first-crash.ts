@@ -1,4 +1,5 @@
-// Tells of a node's first crash while the runs go on. It asks the judged node nothing new, so it can't change the points.
+// Reports the first exception or crash of a student's node at once, while the grading goes on. It
+// asks the judged node nothing new, so it can't change the points.
 
 import type { Problem } from '../../../lib/exercise/problem.ts';
 import { findCodeAtFrames } from '../../../lib/grader/describe/code-excerpts.ts';
@@ -8,24 +9,31 @@ import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { ThrownError } from '../../../lib/grader/sandbox/errors.ts';
 import type { RaftNode } from '../../../lib/node/contract.ts';
 
-/** A script's errors have no lines, so `traced` takes the step again. A program is its own `traced`, and remembers the error. */
+/**
+ * Returns a listener for the node's exceptions. A script's errors have no line numbers, so the step
+ * is repeated on `traced`, a copy whose errors do. For an external program, `traced` is the judged
+ * node itself, which remembers the error.
+ */
 export function createFirstCrashNotifier(
   traced: RaftNode | undefined,
   source: GradedSource | undefined,
-  tell: (crash: Problem) => void,
+  notify: (crash: Problem) => void,
 ): JudgeOptions['onThrow'] {
-  let hasTold = false;
-  return ({ message, locations: places }, state, event) => {
-    if (hasTold) return;
-    hasTold = true;
+  let hasNotified = false;
+  return (error, state, event) => {
+    if (hasNotified) return;
+    hasNotified = true;
+
+    const { message } = error;
+    let { locations } = error;
     try {
       traced?.step(state, event);
-    } catch (again) {
-      if (again instanceof ThrownError && again.message === message) {
-        ({ locations: places } = again);
-      }
+    } catch (tracedError) {
+      const isSameError = tracedError instanceof ThrownError && tracedError.message === message;
+      if (isSameError) locations = tracedError.locations;
     }
+
     const says = `A node fails in a step: ${sanitizeLine(message)}`;
-    tell({ says, facts: [], code: findCodeAtFrames(places.slice(0, 1), source).slice(0, 1) });
+    notify({ says, facts: [], code: findCodeAtFrames(locations.slice(0, 1), source).slice(0, 1) });
   };
 }

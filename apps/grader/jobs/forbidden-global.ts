@@ -1,4 +1,5 @@
-// Finds the line in which a script uses something that a node must not, such as `Date`.
+// A node must be deterministic, so the sandbox refuses globals such as `Date`. It reports only the
+// name that it refused, so this file searches the student's source for the line to show.
 
 import {
   flattenTree,
@@ -10,7 +11,7 @@ import type { SourceLocation } from '../../../lib/grader/sandbox/errors.ts';
 import { forbiddenGlobals } from '../../../lib/grader/sandbox/script.ts';
 import type { GradingJob } from './job.ts';
 
-/** The first line whose code has the name. */
+/** Finds the first use of `refused`, in the submission or in the earlier exercises it builds on. */
 export function locateForbiddenGlobal(
   refused: string | undefined,
   { submitted }: GradingJob,
@@ -19,11 +20,13 @@ export function locateForbiddenGlobal(
   if (refused === undefined || !forbiddenGlobals.has(refused) || 'command' in submitted) {
     return undefined;
   }
+
   const earlier = (submitted.carried ?? []).map(({ name, written }) => ({ name, text: written }));
   for (const { name: file, text } of [...submitted.files.values(), ...earlier]) {
-    const use = flattenTree(parseSyntaxTree(text)).find((each) => {
-      const names = splitDottedName(each).filter((name) => name !== 'globalThis');
-      return each.kind !== 'PropertyDefinition' && names.join('.') === refused;
+    const use = flattenTree(parseSyntaxTree(text)).find((syntaxNode) => {
+      // `globalThis.Date` is a use of `Date`, but the key in `{ Date: 1 }` is not.
+      const names = splitDottedName(syntaxNode).filter((name) => name !== 'globalThis');
+      return syntaxNode.kind !== 'PropertyDefinition' && names.join('.') === refused;
     });
     if (use) return { file, line: lineAtOffset(use.start, text) };
   }

@@ -1,4 +1,8 @@
-// Carries out a job that judges a submission for one chapter. If an exercise is unfinished, our rules stand in for the rest.
+// Carries out a job that judges a submission for one chapter: loads the node, takes it through the
+// phases of judge-node.ts, and turns a failure to load into test results. A submission is a script
+// (it has `files`) or an external program (it has a `command`). An exercise has gaps, the rules
+// that the student must write. If only some are written, it is judged again with our rules in the
+// others.
 
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chooseLossToShow } from '../../../lib/exercise/attack-progress.ts';
@@ -10,6 +14,7 @@ import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
 import type { SourceLocation } from '../../../lib/grader/sandbox/errors.ts';
 import { LimitError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
+import type { ExternalProgram } from '../../../lib/grader/sandbox/process-node.ts';
 import { ProcessNode } from '../../../lib/grader/sandbox/process-node.ts';
 import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts';
 import {
@@ -31,24 +36,24 @@ import { JobCancelledError, StepWatchdog } from './step-watchdog.ts';
 import { createProcessRunner, createScriptRunner } from './runner.ts';
 import { shareRuns } from './shared-runs.ts';
 
-type Tell = (interim: InterimMessage) => void;
+type Notify = (interim: InterimMessage) => void;
 
-export async function judgeJob(job: GradingJob, tell: Tell = () => {}): Promise<JobResult> {
+export async function judgeJob(job: GradingJob, notify: Notify = () => {}): Promise<JobResult> {
   const assignment = assignmentNamed(job.chapter);
   if (!assignment) throw new Error(`there is no chapter ${job.chapter}`);
-  const judged = await loadAndJudge(assignment, job, tell);
+  const judged = await loadAndJudge(assignment, job, notify);
   if (!('results' in judged)) return judged;
-  return { ...judged, results: withOtherChapter(judged.results, assignment, job) };
+  return { ...judged, results: withWrongChapterNote(judged.results, assignment, job) };
 }
 
 async function loadAndJudge(
   assignment: Assignment,
   job: GradingJob,
-  tell: Tell,
+  notify: Notify,
 ): Promise<JobResult> {
   try {
     return await (job.kind === 'runs'
-      ? gradeRuns(assignment, job, tell)
+      ? gradeRuns(assignment, job, notify)
       : runPrecheck(assignment, job));
   } catch (error) {
     if (error instanceof JobCancelledError) return { results: [] };
@@ -56,28 +61,34 @@ async function loadAndJudge(
     if (error instanceof LimitError && error.wasTooSlow) {
       return { stopped: error.message, wasTooSlow: true };
     }
-    const place =
+
+    const location =
       error instanceof ProgramError
         ? (error.location ?? locateForbiddenGlobal(error.refused, job))
         : undefined;
-    const problem = loadingProblem(error, place, job);
+    const problem = buildLoadProblem(error, location, job);
     const results = failAllTests(assignment, `it cannot be loaded: ${error.message}`, {
-      ...place,
+      ...location,
       problem,
       failsToLoad: true,
-      doubt: sayUnloaded(job, error.message),
+      doubt: describeLoadFailure(job, error.message),
     });
-    return { results: withDoubt(results, error instanceof BuildError ? error.doubt : undefined) };
+    return {
+      results: withReviewNote(results, error instanceof BuildError ? error.doubt : undefined),
+    };
   }
 }
 
-function sayUnloaded({ submitted }: GradingJob, why: string): string {
+function describeLoadFailure({ submitted }: GradingJob, reason: string): string {
   const file = 'files' in submitted ? submitted.files.get(submitted.place)?.name : submitted.file;
-  return `${file ?? 'It'} cannot be loaded: ${sanitizeLine(why, 200).replace(/(?<![.?!…])$/, '.')}`;
+  const maxLength = 200;
+  // Add a period, unless the line already ends a sentence.
+  const sentence = sanitizeLine(reason, maxLength).replace(/(?<![.?!…])$/, '.');
+  return `${file ?? 'It'} cannot be loaded: ${sentence}`;
 }
 
-/** The same points, but the failures say so if the file belongs to another chapter. */
-function withOtherChapter(
+/** If the file seems to belong to another chapter, says so in the failures. The points stay. */
+function withWrongChapterNote(
   results: readonly UnscoredResult[],
   assignment: Assignment,
   { submitted }: GradingJob,
@@ -85,29 +96,34 @@ function withOtherChapter(
   const file = 'files' in submitted ? submitted.files.get(submitted.place) : undefined;
   const says = file && describeOtherChapter(assignment, file);
   if (says === undefined) return results;
-  // A run that shows what the node lacks is still worth reading.
+
+  // If a test passes, or a failure was diagnosed (`isMain`), the results are still worth reading.
   if (results.some(({ status, isMain }) => status === 'passed' || isMain)) {
-    return withDoubt(results, says);
+    return withReviewNote(results, says);
   }
+
   const details = `This chapter's exercise is ${exerciseFile(assignment)}. If your file is meant to solve it, rename its node to see what fails.`;
   const problem = { says, facts: [details], code: [] };
   return results.map((result) => ({ ...result, verdict: says, doubt: says, details, problem }));
 }
 
-function loadingProblem(
+function buildLoadProblem(
   { message }: Error,
-  place: SourceLocation | undefined,
+  location: SourceLocation | undefined,
   { submitted }: GradingJob,
 ): Problem {
   const says = `Your code cannot be loaded: ${message}`;
   const files = 'files' in submitted ? [...submitted.files.values()] : [];
-  const text = files.find(({ name }) => name === place?.file)?.text;
-  if (!place || text === undefined) return { says, facts: [], code: [] };
-  return buildProblemAtLine(says, { file: place.file, text }, place.line);
+  const text = files.find(({ name }) => name === location?.file)?.text;
+  if (!location || text === undefined) return { says, facts: [], code: [] };
+  return buildProblemAtLine(says, { file: location.file, text }, location.line);
 }
 
-/** The student reads it in the details, and the instructor of a class under "Please check". */
-const withDoubt = (
+/**
+ * Adds a note to each test that has not passed. The student reads it in `details`, and the
+ * instructor in `doubt`, which is listed under "Please check".
+ */
+const withReviewNote = (
   results: readonly UnscoredResult[],
   doubt: string | undefined,
 ): readonly UnscoredResult[] =>
@@ -121,6 +137,7 @@ const withDoubt = (
         },
   );
 
+/** Helps the grading thread by playing its runs from the end of the list. It yields no results. */
 async function runPrecheck(assignment: Assignment, job: GradingJob): Promise<JobResult> {
   if ('command' in job.submitted) return { results: [] };
   const runner = await createScriptRunner(job.submitted, { pulse: undefined });
@@ -130,73 +147,97 @@ async function runPrecheck(assignment: Assignment, job: GradingJob): Promise<Job
   return { results: [], passed: passedForLater() };
 }
 
-async function gradeRuns(assignment: Assignment, job: GradingJob, tell: Tell): Promise<JobResult> {
+/** The context of a job whose node has not been loaded yet. */
+type BaseContext = Omit<JudgingContext, 'runner'>;
+
+function gradeRuns(assignment: Assignment, job: GradingJob, notify: Notify): Promise<JobResult> {
   const { submitted } = job;
-  const common = { assignment, job, pulse: new StepWatchdog(job.pulse) };
-  if (!('command' in submitted)) return gradeScript(common, submitted, tell);
-  const node = await loadSubmittedNode(submitted);
+  const base = { assignment, job, pulse: new StepWatchdog(job.pulse) };
+  return 'command' in submitted
+    ? gradeProcess(base, submitted, notify)
+    : gradeScript(base, submitted, notify);
+}
+
+async function gradeProcess(
+  base: BaseContext,
+  program: ExternalProgram,
+  notify: Notify,
+): Promise<JobResult> {
+  const node = await loadSubmittedNode(program);
   try {
-    const { results, passed } = await inStages(
-      { ...common, runner: createProcessRunner(node, submitted) },
-      tell,
-    );
-    if (!(node instanceof ProcessNode) || !node.crash) return { results, passed };
-    const { during, says } = node.crash;
-    const unloaded = during === 'start' && { doubt: sayUnloaded(job, says) };
-    const doubted = withDoubt(
-      results.map((result) => ({ ...result, ...unloaded })),
-      describeOutdatedToolchain(submitted.version, node.crash),
-    );
-    return { results: doubted };
+    const runner = createProcessRunner(node, program);
+    const { results, passed } = await runSmokeTestAndRubric({ ...base, runner }, notify);
+    const crash = node instanceof ProcessNode ? node.crash : undefined;
+    if (!crash) return { results, passed };
+
+    const note =
+      crash.during === 'start' ? { doubt: describeLoadFailure(base.job, crash.says) } : {};
+    const annotated = results.map((result) => ({ ...result, ...note }));
+    return {
+      results: withReviewNote(annotated, describeOutdatedToolchain(program.version, crash)),
+    };
   } finally {
     node.stop();
   }
 }
 
 async function gradeScript(
-  common: Omit<JudgingContext, 'runner'>,
+  base: BaseContext,
   submitted: SubmittedProgram,
-  tell: Tell,
+  notify: Notify,
 ): Promise<JobResult> {
-  const { assignment, job } = common;
+  const { assignment, job } = base;
   const { name, text: written } = requireSubmissionFile(submitted, submitted.place);
+  // An exercise may build on the student's earlier exercises (`carried`), which we may quote, too.
   const source = submitted.carried ? linkSubmittedSource(submitted) : { file: name, text: written };
-  const pulse = job.skipsSandbox ? common.pulse : undefined;
-  const loaded = { ...common, source, runner: await createScriptRunner(submitted, { pulse }) };
+  // A runner that gets the watchdog may run the script outside the sandbox.
+  const pulse = job.skipsSandbox ? base.pulse : undefined;
+  const loaded = { ...base, source, runner: await createScriptRunner(submitted, { pulse }) };
+
+  // Judge the script as it is written.
   const attacked = await playAttacks(loaded);
-  if (attacked?.shown.length) tell({ attacks: attacked.shown });
+  if (attacked?.shown.length) notify({ attacks: attacked.shown });
   const asWritten = { ...loaded, attacked };
-  const { results, hasGap, passed } = await inStages(asWritten, tell);
-  const gaps = listGaps(assignment, written).length;
-  if (!hasGap || gaps === 0) return { results, passed };
-  const { fillInExercise: filledInExercise } = await import('../exercises/exercises.ts');
-  const { text, unwritten } = filledInExercise(assignment, written);
-  if (unwritten.length === 0 || unwritten.length === gaps) return { results };
+  const { results, hasGap, passed } = await runSmokeTestAndRubric(asWritten, notify);
+  const gapCount = listGaps(assignment, written).length;
+  if (!hasGap || gapCount === 0) return { results, passed };
+
+  // A run has reached a `todo`. Our rules help only if some gaps are filled, and some are not.
+  const { fillInExercise } = await import('../exercises/exercises.ts');
+  const { text, unwritten } = fillInExercise(assignment, written);
+  if (unwritten.length === 0 || unwritten.length === gapCount) return { results };
+
+  // Judge it again with our rules. The second thread's findings (`shared`) don't apply to that.
   const runner = await createScriptRunner(withExerciseText(submitted, text), { pulse, written });
-  // The precheck was of another program.
   const filledIn = { ...asWritten, runner, unwritten, job: { ...job, shared: undefined } };
-  const unfinished = (each: readonly UnscoredResult[]) =>
-    markResultsUnfinished(each, unwritten, gaps);
-  const second = await inStages(filledIn, (told) =>
-    tell('interim' in told ? { interim: unfinished(told.interim) } : told),
+  const markUnfinished = (unmarked: readonly UnscoredResult[]) =>
+    markResultsUnfinished(unmarked, unwritten, gapCount);
+  const outcome = await runSmokeTestAndRubric(filledIn, (message) =>
+    notify('interim' in message ? { interim: markUnfinished(message.interim) } : message),
   );
-  return { results: unfinished(second.results) };
+  return { results: markUnfinished(outcome.results) };
 }
 
-async function inStages(given: JudgingContext, tell: Tell) {
-  const { job, attacked, runner, source } = given;
-  // A script's smoke test is about as fast, and tracing the script would delay every save.
-  const tellsCrash = job.tellsCrash && ('command' in job.submitted || !job.tellsSmokeTest);
-  const onThrow = tellsCrash
-    ? createFirstCrashNotifier(await runner.traced(), source, (crash) => tell({ crash }))
-    : undefined;
-  const judging = { ...given, onThrow };
-  const hasStory = chooseLossToShow(attacked?.shown ?? [])?.problem !== undefined;
-  const inSmokeTest =
-    job.tellsSmokeTest && !hasStory
-      ? await runSmokeTest(judging, (smokeTest) => tell({ smokeTest }))
+async function runSmokeTestAndRubric(context: JudgingContext, notify: Notify) {
+  const { job, attacked, runner, source } = context;
+
+  // A script's smoke test reports a crash about as fast as the notifier would, and loading the
+  // traced copy for the notifier would delay the feedback on every save.
+  const hasFastSmokeTest = job.tellsSmokeTest && !('command' in job.submitted);
+  const onThrow =
+    job.tellsCrash && !hasFastSmokeTest
+      ? createFirstCrashNotifier(await runner.traced(), source, (crash) => notify({ crash }))
+      : undefined;
+  const judging = { ...context, onThrow };
+
+  // A student who is shown a failed attack already has quick feedback.
+  const showsLostAttack = chooseLossToShow(attacked?.shown ?? [])?.problem !== undefined;
+  const passedInSmokeTest =
+    job.tellsSmokeTest && !showsLostAttack
+      ? await runSmokeTest(judging, (smokeTest) => notify({ smokeTest }))
       : [];
-  const rest = { ...job, passed: [...(job.passed ?? []), ...inSmokeTest] };
-  const outcome = await judgeInFull({ ...judging, job: rest }, (interim) => tell({ interim }));
-  return { ...outcome, passed: [...inSmokeTest, ...outcome.passed] };
+
+  const fullJob = { ...job, passed: [...(job.passed ?? []), ...passedInSmokeTest] };
+  const outcome = await judgeInFull({ ...judging, job: fullJob }, (interim) => notify({ interim }));
+  return { ...outcome, passed: [...passedInSmokeTest, ...outcome.passed] };
 }

@@ -1,4 +1,6 @@
-// Chooses where the node of a submission runs: as a process, in the sandbox, or, for its author, without the sandbox.
+// A NodeRunner provides a student's node to the judge, and hides where that node runs. An external
+// program runs as a process. A script runs in the sandbox, which limits its time and memory. When
+// its author grades it on their own computer, it may run directly instead, which is faster.
 
 import { hash } from 'node:crypto';
 import type { RaftNode } from '../../../lib/node/contract.ts';
@@ -22,23 +24,32 @@ import type { SubmittedProgram } from '../../../lib/grader/sandbox/submitted.ts'
 import type { StepWatchdog } from './step-watchdog.ts';
 
 export interface NodeRunner {
-  /** Tells the programs of one grading apart. */
+  /** Distinguishes the different programs of one grading. */
   readonly fingerprint: string;
-  /** Does some work with the node. If the node turns out to need the sandbox, the work is done again there. */
+  /**
+   * Does some work with the node. If the node turns out to need the sandbox, the work is done again
+   * there.
+   */
   use<T>(work: (node: JsonNode) => Promise<T>): Promise<T>;
-  /** The node with its limits unused, as far as that is possible. */
+  /** Returns a node whose limits are unused, as far as that is possible. */
   fresh(): Promise<JsonNode>;
-  /** A node that shares nothing with the others, even if that takes new processes. The caller stops it. */
+  /**
+   * Returns a node that shares nothing with the others, even if that takes new processes. The
+   * caller must stop it.
+   */
   isolated(): Promise<JsonNode>;
-  /** The node with errors that say where they were thrown. */
+  /** Returns a node whose errors say where they were thrown. */
   traced(): Promise<RaftNode | undefined>;
-  /** What the node prints in the failing step, or else a sample from the latest work without the sandbox. */
+  /**
+   * Returns what the node prints in the failing step. Without a diagnosis, returns a sample of what
+   * it printed in the latest `use` outside the sandbox.
+   */
   printed(diagnosis?: Diagnosis): Promise<readonly string[]>;
-  /** Undefined if the node never prints. */
+  /** Returns a tool that captures what a script prints, or undefined if it never prints. */
   printer(): Promise<PrintCapturer | undefined>;
 }
 
-/** Starting a program takes long, so all work shares one node, and what that has answered. */
+/** Starting a program takes long, so all work shares one node and its cached answers. */
 export const createProcessRunner = (node: JsonNode, program: ExternalProgram): NodeRunner => ({
   fingerprint: 'process',
   use: (work) => work(node),
@@ -46,12 +57,12 @@ export const createProcessRunner = (node: JsonNode, program: ExternalProgram): N
   isolated: () => Promise.resolve(new ProcessNode(program)),
   traced: () => Promise.resolve(node),
   printed: (diagnosis) =>
-    Promise.resolve(diagnosis && !node.wasTooSlow ? stderrIn(diagnosis, program) : []),
+    Promise.resolve(diagnosis && !node.wasTooSlow ? captureStderr(diagnosis, program) : []),
   printer: () => Promise.resolve(undefined),
 });
 
-/** The judged processes have printed in many runs, so a new one repeats the failing run. */
-function stderrIn(diagnosis: Diagnosis, program: ExternalProgram): string[] {
+/** The judged processes have printed in many runs, so a new process repeats the failing run. */
+function captureStderr(diagnosis: Diagnosis, program: ExternalProgram): string[] {
   const printout = new Printout();
   const node = new PrintingProcess(program, printout.print);
   try {
@@ -62,13 +73,19 @@ function stderrIn(diagnosis: Diagnosis, program: ExternalProgram): string[] {
 }
 
 interface ScriptOptions {
-  /** Given if the script may run without the sandbox. It tells another thread of a step that does not end. */
+  /**
+   * A watchdog is given only if the script may run without the sandbox. It lets another thread
+   * notice a step that does not end.
+   */
   readonly pulse: StepWatchdog | undefined;
   /** The exercise as its author wrote it, if our rules were filled in. */
   readonly written?: string;
 }
 
-/** Each piece of work gets a new node, so none changes the result of another. Throws ProgramError or LimitError. */
+/**
+ * Gives each piece of work a new node, so that none affects another's result. Throws ProgramError
+ * or LimitError.
+ */
 export async function createScriptRunner(
   submitted: SubmittedProgram,
   { pulse, written }: ScriptOptions,
@@ -84,6 +101,7 @@ export async function createScriptRunner(
       if (error instanceof LimitError) throw error;
       return loadTraced();
     });
+
   let sample = new Printout();
   return {
     fingerprint: hash('sha256', program),
@@ -93,11 +111,14 @@ export async function createScriptRunner(
       if (direct) {
         try {
           const outcome = await work(direct);
+          // The outcome counts only if the node has behaved as a pure function.
           if (direct.isPure()) return outcome;
         } catch {
-          // Without JSON in between, a node can return what we cannot read. An error of our own comes again below.
+          // Fall back to the sandbox. Without its conversion to JSON, a node can return values that
+          // we cannot read. If the error is the grader's, it will be thrown again below.
         }
       }
+
       pulse?.throwIfCancelled();
       return work(await fresh());
     },

@@ -1,4 +1,6 @@
-// Connects a job to the other jobs of its grading, so that a run is played only once among them.
+// The stages of a grading, such as the capstone's milestones, have many simulated runs in common,
+// and a second thread may help with a stage. This file connects a job to those other jobs, so that
+// a run that has passed in one of them is not played again.
 
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { Lookahead } from '../../../lib/grader/judge/lookahead.ts';
@@ -7,6 +9,11 @@ import type { JsonNode } from '../../../lib/grader/sandbox/json-node.ts';
 import type { GradingJob, ProgramPassedRuns } from './job.ts';
 import type { NodeRunner } from './runner.ts';
 
+/**
+ * Returns a `precheck`, which knows the runs that this job may skip, and a `lookahead`, which
+ * checks this job's runs for the later stages, too. After the runs, `passedForLater` lists what
+ * those stages may skip.
+ */
 export function shareRuns(job: GradingJob, { fingerprint: program }: NodeRunner, node: JsonNode) {
   const { chapter, seed, shared, later = [], passed = [] } = job;
   const stages = later.flatMap((name) => assignmentNamed(name) ?? []);

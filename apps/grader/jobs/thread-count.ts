@@ -1,13 +1,14 @@
-// Decides how many threads grade at once. A container sees all cores of its host, but may have the time and memory for only one.
+// Decides how many threads grade at once. A container sees all cores of its host, but may have the
+// time and memory for only one.
 
 import { readFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 
-/** Enough for a correct solution to any chapter. */
+/** This much memory is enough to grade a correct solution to any chapter. */
 const bytesPerThread = 500_000_000;
 
-/** Empty if this system doesn't have the file. */
-function cgroupFile(name: string): string {
+/** Returns an empty string if this system does not have the file. */
+function readCgroupFile(name: string): string {
   try {
     return readFileSync(`/sys/fs/cgroup/${name}`, 'utf8');
   } catch {
@@ -15,8 +16,12 @@ function cgroupFile(name: string): string {
   }
 }
 
-/** Node 20 ignores a quota, and later versions may miss one of less than a CPU. Each version of cgroups has its own files. */
-function quotaInCpus(read: typeof cgroupFile): number {
+/**
+ * Returns the container's quota in CPUs, or Infinity. Node 20 ignores a quota, and later versions
+ * may miss a quota of less than one CPU.
+ */
+function readCpuQuota(read: typeof readCgroupFile): number {
+  // cgroups v2 has both numbers in one file, and v1 in two. `50000 100000` means half a CPU.
   const text =
     read('cpu.max') || `${read('cpu/cpu.cfs_quota_us')} ${read('cpu/cpu.cfs_period_us')}`;
   const [quota = 0, period = 0] = text.split(/\s+/).map(Number);
@@ -26,8 +31,9 @@ function quotaInCpus(read: typeof cgroupFile): number {
 export function computeThreadCount(
   cores = availableParallelism(),
   maxBytes = process.constrainedMemory(),
-  read = cgroupFile,
+  read = readCgroupFile,
 ): number {
-  const fitting = (maxBytes || Infinity) / bytesPerThread;
-  return Math.max(1, Math.floor(Math.min(cores, quotaInCpus(read), fitting)));
+  // Node.js reports 0 or undefined if it knows of no limit on memory.
+  const threadsThatFit = (maxBytes || Infinity) / bytesPerThread;
+  return Math.max(1, Math.floor(Math.min(cores, readCpuQuota(read), threadsThatFit)));
 }

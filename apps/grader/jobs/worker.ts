@@ -1,4 +1,6 @@
-// What a thread does with a submission: checks its types, or judges it. It loads only what its job needs.
+// The entry point of a grading thread. For each job that workers.ts sends, it checks the
+// submission's types or judges its node, and posts the result. It imports only the code that the
+// job needs.
 
 import { parentPort, workerData } from 'node:worker_threads';
 import { HostMemoryError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
@@ -7,28 +9,29 @@ import { StepWatchdog } from './step-watchdog.ts';
 
 export async function runGradingJob(
   job: GradingJob,
-  tell?: (interim: InterimMessage) => void,
+  notify?: (interim: InterimMessage) => void,
 ): Promise<JobResult> {
   try {
     // A program in another language has no types to check here.
     if (job.kind !== 'types' || 'command' in job.submitted) {
-      return await (await import('./judge-job.ts')).judgeJob(job, tell);
+      return await (await import('./judge-job.ts')).judgeJob(job, notify);
     }
     const { typeCheck } = await import('../../../lib/grader/sandbox/type-check.ts');
     return { mistakes: await typeCheck(job.submitted) };
   } catch (error) {
-    // The sandbox refuses it for the same reason.
+    // The job that judges this program will fail to load it, and report the same problem.
     if (error instanceof ProgramError && job.kind === 'types') return { mistakes: [] };
     if (error instanceof HostMemoryError) return { failed: error.message, hasNoRoom: true };
     return { failed: error instanceof Error ? error.message : String(error) };
   }
 }
 
-// If that fails, the first job tries again, and reports it.
+// A thread that was started early loads the judge while it waits. If that fails, the first job
+// tries again, and reports the error.
 if (workerData === 'preload') import('./judge-job.ts').catch(() => undefined);
 
 parentPort?.on('message', (job: GradingJob) => {
-  const tell = (message: InterimMessage | JobResult) => parentPort?.postMessage(message);
+  const notify = (message: InterimMessage | JobResult) => parentPort?.postMessage(message);
   new StepWatchdog(job.pulse).begin();
-  void runGradingJob(job, tell).then(tell);
+  void runGradingJob(job, notify).then(notify);
 });

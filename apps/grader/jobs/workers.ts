@@ -1,4 +1,5 @@
-// Runs jobs on threads. A job that uses too much time or memory is stopped, and the next one gets a new thread.
+// A pool of threads that run grading jobs (job.ts) in the order of their arrival. If a job uses too
+// much time or memory, its thread is terminated, and a later job gets a new thread.
 
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
@@ -12,18 +13,23 @@ import { computeThreadCount } from './thread-count.ts';
 import { packageRoot } from '../../../lib/root.ts';
 
 /** The CPU time that a job's thread may use. */
-const usualMaxCpuMs = 180_000;
+const defaultMaxCpuMs = 180_000;
 
 const maxHeapMegabytes = 1500;
 
-/** A cancelled job ends before its next run, and its thread stays warm. If that takes longer than this, a new thread is faster. */
+const limitPollMs = 200;
+
+/**
+ * A cancelled job ends before its next run, and its thread stays warm. If that takes longer than
+ * this, a new thread is faster.
+ */
 const maxMsToCancel = 1000;
 
 const cancelled: JobResult = { stopped: 'it was cancelled' };
 
-/** For somebody who waits for a job. */
+/** The callbacks with which a caller follows a job before it ends. */
 export interface JobObserver {
-  /** Cancels it. Then its result means nothing. */
+  /** Cancels the job, whose result then means nothing. */
   readonly signal?: AbortSignal | undefined;
   readonly onAttacks?: ((attacks: readonly AttackResult[]) => void) | undefined;
   readonly onSmokeTest?: ((smokeTest: SmokeTestResult) => void) | undefined;
@@ -31,23 +37,28 @@ export interface JobObserver {
   readonly onCrash?: ((crash: Problem) => void) | undefined;
 }
 
-interface Waiting extends JobObserver {
+interface JobRequest extends JobObserver {
   readonly job: GradingJob;
   readonly resolve: (result: JobResult) => void;
 }
 
 /** Returns a function that tells the CPU time of a job's thread since it was first asked. */
-function stopwatchOf(pulse: StepWatchdog): () => number {
+function createCpuStopwatch(watchdog: StepWatchdog): () => number {
   const start = { wallMs: performance.now(), usage: process.cpuUsage() };
-  // This may count other jobs, but not in a job's second attempt, which runs alone.
+
+  // If the system has no CPU times for threads, use the time of the process. That may count other
+  // jobs, but not in a job's second attempt, which runs alone.
   if (!readThreadUsage()) {
     return () =>
       Math.min(performance.now() - start.wallMs, totalCpuMs(process.cpuUsage(start.usage)));
   }
+
   let firstMs: number | undefined;
   return () => {
-    const cpuMs = pulse.threadCpuMs();
-    return cpuMs === undefined ? 0 : cpuMs - (firstMs ??= cpuMs);
+    const cpuMs = watchdog.threadCpuMs();
+    if (cpuMs === undefined) return 0;
+    firstMs ??= cpuMs;
+    return cpuMs - firstMs;
   };
 }
 
@@ -58,44 +69,53 @@ const newThread = (workerData?: 'preload') =>
     workerData,
   });
 
-let early: Worker | undefined;
+let earlyThread: Worker | undefined;
 
-/** Starts the first thread now, so that it loads the grader while the command is still loading itself. */
+/**
+ * Starts the first thread now, so that it loads the grader while the command is still loading
+ * itself.
+ */
 export function startThreadEarly(): void {
-  if (early || computeThreadCount() === 1) return;
-  early = newThread('preload');
+  if (earlyThread || computeThreadCount() === 1) return;
+  earlyThread = newThread('preload');
   // The command may turn out not to need it.
-  early.unref();
+  earlyThread.unref();
 }
 
 export class Workers {
   private readonly idle: Worker[] = [];
-  private readonly waiting: Waiting[] = [];
+  private readonly waiting: JobRequest[] = [];
   private readonly all = new Set<Worker>();
-  private readonly running = new Set<Waiting>();
-  private readonly lastKinds = new WeakMap<Worker, GradingJob['kind']>();
+  private readonly running = new Set<JobRequest>();
+  private readonly lastJobKinds = new WeakMap<Worker, GradingJob['kind']>();
   private readonly size: number;
   private readonly maxCpuMs: number;
 
-  /** Without threads, jobs run in this process. A single one is done sooner that way, because nothing is loaded twice. */
-  constructor(size = computeThreadCount(), maxCpuMs = usualMaxCpuMs) {
+  /**
+   * With a `size` of 0, jobs run on the calling thread. A single job is done sooner that way,
+   * because nothing is loaded twice.
+   */
+  constructor(size = computeThreadCount(), maxCpuMs = defaultMaxCpuMs) {
     this.size = size;
     this.maxCpuMs = maxCpuMs;
   }
 
-  run(job: GradingJob, following: JobObserver = {}): Promise<JobResult> {
-    const { onCrash } = following;
+  run(job: GradingJob, observer: JobObserver = {}): Promise<JobResult> {
+    const { onCrash } = observer;
     // Without a thread, only the sandbox can end an endless loop.
     if (this.size === 0) {
-      return import('./worker.ts').then(({ runGradingJob: work }) =>
-        work({ ...job, skipsSandbox: false, tellsCrash: onCrash !== undefined }, (told) => {
-          if ('crash' in told) onCrash?.(told.crash);
-        }),
+      return import('./worker.ts').then(({ runGradingJob }) =>
+        runGradingJob(
+          { ...job, skipsSandbox: false, tellsCrash: onCrash !== undefined },
+          (message) => {
+            if ('crash' in message) onCrash?.(message.crash);
+          },
+        ),
       );
     }
     return new Promise((resolve) => {
-      this.waiting.push({ ...following, job, resolve });
-      this.next();
+      this.waiting.push({ ...observer, job, resolve });
+      this.startWaitingJobs();
     });
   }
 
@@ -103,90 +123,110 @@ export class Workers {
     await Promise.all([...this.all].map((worker) => worker.terminate()));
   }
 
-  private next(): void {
+  /** Starts as many of the waiting jobs as can run now. */
+  private startWaitingJobs(): void {
     while (this.waiting[0]?.signal?.aborted) this.waiting.shift()?.resolve(cancelled);
-    const [next] = this.waiting;
-    if (!next || [...this.running].some(({ job }) => job.isAlone || next.job.isAlone)) return;
-    // A thread is fastest at what it has done before. If none has done this, -1 takes the last one.
-    const place = this.idle.findLastIndex((each) => this.lastKinds.get(each) === next.job.kind);
-    const [idle] = this.idle.splice(place, 1);
-    const worker = idle ?? (this.all.size < this.size ? this.start() : undefined);
+    const [request] = this.waiting;
+    if (!request) return;
+
+    const mustWait = [...this.running].some(({ job }) => job.isAlone || request.job.isAlone);
+    if (mustWait) return;
+
+    const worker = this.takeThread(request.job.kind);
     if (!worker) return;
+
     this.waiting.shift();
-    this.lastKinds.set(worker, next.job.kind);
-    this.running.add(next);
-    this.give(worker, next);
+    this.lastJobKinds.set(worker, request.job.kind);
+    this.running.add(request);
+    this.runOnThread(worker, request);
     // After a job that ran alone, all threads are free.
-    this.next();
+    this.startWaitingJobs();
   }
 
-  private start(): Worker {
-    const worker = early ?? newThread();
-    early = undefined;
+  /** Returns undefined if all threads are busy. */
+  private takeThread(kind: GradingJob['kind']): Worker | undefined {
+    // A thread is fastest at the kind of job that it has done before.
+    const position = this.idle.findLastIndex((worker) => this.lastJobKinds.get(worker) === kind);
+    if (position >= 0) return this.idle.splice(position, 1)[0];
+    if (this.idle.length > 0) return this.idle.pop();
+    return this.all.size < this.size ? this.startThread() : undefined;
+  }
+
+  private startThread(): Worker {
+    const worker = earlyThread ?? newThread();
+    earlyThread = undefined;
     worker.ref();
     this.all.add(worker);
     return worker;
   }
 
-  private give(worker: Worker, waiting: Waiting): void {
-    const { job, resolve, signal, onAttacks, onSmokeTest, onCrash } = waiting;
-    const pulse = new StepWatchdog();
-    let cancelling: NodeJS.Timeout | undefined;
-    const cancel = () => {
-      pulse.cancel();
-      // A check of types can't be interrupted. It writes nothing, so the next save need not wait for it.
-      if (job.kind === 'types') resolve(cancelled);
-      cancelling = setTimeout(() => done(cancelled, true), maxMsToCancel);
-    };
-    const usedMs = stopwatchOf(pulse);
-    let judged: JobResult | undefined;
-    const done = (result: JobResult, isBroken: boolean) => {
-      this.running.delete(waiting);
-      clearInterval(watch);
-      clearTimeout(cancelling);
+  /** Sends a job to a thread, and watches it until it ends, is cancelled, or exceeds a limit. */
+  private runOnThread(worker: Worker, request: JobRequest): void {
+    const { job, resolve, signal, onAttacks, onSmokeTest, onCrash } = request;
+    const watchdog = new StepWatchdog();
+    const readCpuMs = createCpuStopwatch(watchdog);
+    let cancelTimer: NodeJS.Timeout | undefined;
+    // These are the points without a diagnosis. They stand if the thread has to be terminated.
+    let interimResult: JobResult | undefined;
+
+    const finish = (result: JobResult, { keepsThread }: { keepsThread: boolean }) => {
+      this.running.delete(request);
+      clearInterval(limitTimer);
+      clearTimeout(cancelTimer);
       signal?.removeEventListener('abort', cancel);
-      worker.off('message', succeed).off('error', fail);
-      if (isBroken) {
+      worker.off('message', onMessage).off('error', onError);
+
+      if (keepsThread) {
+        this.idle.push(worker);
+      } else {
         this.all.delete(worker);
         void worker.terminate();
-      } else this.idle.push(worker);
-      // The sandbox stops only the step that is at fault, and so comes to the verdict that `grade` gives.
-      const needsSandbox = 'stopped' in result && job.skipsSandbox && !('command' in job.submitted);
-      if (needsSandbox) this.waiting.unshift({ ...waiting, job: { ...job, skipsSandbox: false } });
-      else resolve(isBroken ? (judged ?? result) : result);
-      this.next();
-    };
-    const watch = setInterval(() => {
-      const cpuMs = usedMs();
-      if (cpuMs > this.maxCpuMs || pulse.isStuck(cpuMs)) {
-        done(
-          {
-            stopped: `it takes too long: more than ${this.maxCpuMs / 1000} s of CPU time`,
-            wasTooSlow: true,
-          },
-          true,
-        );
       }
-    }, 200);
-    const succeed = (message: InterimMessage | JobResult) => {
-      if ('interim' in message) judged = { results: message.interim };
+
+      // A script that was stopped outside the sandbox is tried again inside it. The sandbox stops
+      // only the step at fault, and so comes to the verdict that the `grade` command gives.
+      const needsSandbox = 'stopped' in result && job.skipsSandbox && !('command' in job.submitted);
+      if (needsSandbox) this.waiting.unshift({ ...request, job: { ...job, skipsSandbox: false } });
+      else resolve(keepsThread ? result : (interimResult ?? result));
+      this.startWaitingJobs();
+    };
+
+    const cancel = () => {
+      watchdog.cancel();
+      // A type check can't be interrupted. It writes nothing, so the caller need not wait for it.
+      if (job.kind === 'types') resolve(cancelled);
+      cancelTimer = setTimeout(() => finish(cancelled, { keepsThread: false }), maxMsToCancel);
+    };
+
+    const limitTimer = setInterval(() => {
+      const cpuMs = readCpuMs();
+      if (cpuMs > this.maxCpuMs || watchdog.isStuck(cpuMs)) {
+        const stopped = `it takes too long: more than ${this.maxCpuMs / 1000} s of CPU time`;
+        finish({ stopped, wasTooSlow: true }, { keepsThread: false });
+      }
+    }, limitPollMs);
+
+    const onMessage = (message: InterimMessage | JobResult) => {
+      if ('interim' in message) interimResult = { results: message.interim };
       else if ('attacks' in message) onAttacks?.(message.attacks);
       else if ('smokeTest' in message) onSmokeTest?.(message.smokeTest);
       else if ('crash' in message) onCrash?.(message.crash);
-      else done(message, false);
+      else finish(message, { keepsThread: true });
     };
-    const fail = ({ message, code }: NodeJS.ErrnoException) =>
-      done(
+
+    const onError = ({ message, code }: NodeJS.ErrnoException) => {
+      const result =
         code === 'ERR_WORKER_OUT_OF_MEMORY'
           ? { stopped: `it needs too much memory: more than ${maxHeapMegabytes} MB in the grader` }
-          : { failed: message },
-        true,
-      );
-    worker.on('message', succeed).on('error', fail);
+          : { failed: message };
+      finish(result, { keepsThread: false });
+    };
+
+    worker.on('message', onMessage).on('error', onError);
     signal?.addEventListener('abort', cancel);
     worker.postMessage({
       ...job,
-      pulse: pulse.memory,
+      pulse: watchdog.memory,
       tellsSmokeTest: onSmokeTest !== undefined,
       tellsCrash: onCrash !== undefined,
       tellsAttacks: onAttacks !== undefined,
