@@ -1,4 +1,6 @@
-// What each test is worth: what chapters/points.json says, and for a choice of features our default.
+// Decides how many points each test is worth. A manifest maps each assignment to its tests' points.
+// It comes from a course's points.json, or from ours in chapters/. An assignment that is no
+// chapter, such as a list of features, gets default points if the manifest does not list it.
 
 import { join } from 'node:path';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
@@ -15,46 +17,56 @@ export const pointsFile = 'chapters/points.json';
 export const readPointsManifest = (path: string, shownAs = path): PointsManifest =>
   validatePointsManifest(readLenientJson(path, shownAs), shownAs);
 
-/** The points as our file has them. */
 export const readDefaultPoints = (): PointsManifest =>
   readPointsManifest(join(packageRoot, pointsFile), pointsFile);
 
-/** Safety is worth as much as everything else together. */
-function usualPoints(assignment: Assignment): Map<string, number> {
+/** Each test is worth 5 points, except safety, which is worth as much as all others together. */
+function computeDefaultPoints(assignment: Assignment): Map<string, number> {
   const tests = listGradedTests(assignment);
   return new Map(
     tests.map((test) => [test.name, test === safetyTest ? 5 * (tests.length - 1) : 5]),
   );
 }
 
-/** The points for these assignments. A test that is newer than a course's file is worth nothing, so its weights stay as written. */
+/**
+ * Completes a manifest for these assignments. A test that the manifest leaves out, perhaps because
+ * it is newer than the file, is worth 0, so that a course's weights stay as written.
+ */
 export function resolveAssignmentPoints(
   assignments: readonly Assignment[],
   written = readDefaultPoints(),
 ): PointsManifest {
   const points = new Map(written.chapters);
   for (const assignment of assignments) {
-    const listed = points.get(assignment.name) ?? (assignment.standsIn && usualPoints(assignment));
+    const isStandAlone = assignment.standsIn !== undefined;
+    let listed = points.get(assignment.name);
+    if (!listed && isStandAlone) listed = computeDefaultPoints(assignment);
     if (!listed) continue;
-    const newer = listGradedTests(assignment).filter(({ name }) => !listed.has(name));
+
+    const listedNames = new Set(listed.keys());
+    const unlisted = listGradedTests(assignment).filter(({ name }) => !listedNames.has(name));
     points.set(
       assignment.name,
-      new Map([...listed, ...newer.map(({ name }) => [name, 0] as const)]),
+      new Map([...listed, ...unlisted.map(({ name }) => [name, 0] as const)]),
     );
   }
-  const ours = assignments.flatMap((each) =>
+
+  // `withTestNames` reads the tests' names from results, so we make up a result for each test.
+  const builtInTests = assignments.flatMap((each) =>
     listGradedTests(each).map((test) => buildPassingResult(each, test)),
   );
-  return withTestNames({ ...written, chapters: points }, ours);
+  return withTestNames({ ...written, chapters: points }, builtInTests);
 }
 
-/** The file with every test. What it says already stays. */
+/** Returns the text of chapters/points.json with all tests. Existing points are kept. */
 export function generatePointsFiles(): Map<string, string> {
   const written = readDefaultPoints();
-  const usual = chapters.map((chapter) => [chapter.name, usualPoints(chapter)] as const);
+  const defaults = chapters.map(
+    (chapter) => [chapter.name, computeDefaultPoints(chapter)] as const,
+  );
   const all = resolveAssignmentPoints(chapters, {
     ...written,
-    chapters: new Map([...usual, ...written.chapters]),
+    chapters: new Map([...defaults, ...written.chapters]),
   });
   const plain = [...all.chapters].map(([name, tests]) => [name, Object.fromEntries(tests)]);
   return new Map([[pointsFile, `${JSON.stringify(Object.fromEntries(plain), null, 2)}\n`]]);

@@ -1,9 +1,11 @@
-// Tells the instructor when a course's test earns its points over a violation, or over a failing todo.
+// A course's test can earn its points although something went wrong: the test caught a violation of
+// a safety property, or it is marked `todo` and failed. This file flags such a result for the
+// instructor, unless the test is excused.
 
 import type { UnscoredResult } from '../../../lib/grader/report/manifest.ts';
 import type { SuiteResult } from '../../../lib/grader/suite.ts';
 
-/** The IDs of the tests in which that says nothing about a student. */
+/** The IDs of the tests in which a violation or a failing todo says nothing about the student. */
 export interface ExcusedTests {
   /** Our solution's run has a violation, too, so the test provokes one. */
   readonly violation: readonly string[];
@@ -11,7 +13,7 @@ export interface ExcusedTests {
   readonly todo: readonly string[];
 }
 
-/** The result with a doubt in place of those facts. Only the instructor gets to see a doubt. */
+/** Replaces `violated` and `failsTodo` with a `doubt`, a note that only the instructor sees. */
 export function withReviewNoteOnPass(
   { violated, failsTodo, ...result }: SuiteResult,
   excused: ExcusedTests | undefined,

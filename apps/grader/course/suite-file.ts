@@ -1,12 +1,13 @@
-// Compiles a file with a course's tests. Each submission gets a fresh copy of it, so that no test can carry anything over.
+// Compiles a file with a course's tests. Each call of `load` evaluates the file anew, so that no
+// test can carry anything over from one submission to the next.
 
 import { realpathSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import type { SuiteFile } from '../../../lib/grader/suite.ts';
 import { compileTrusted } from '../../../lib/grader/sandbox/trusted.ts';
 
-export async function compileSuiteFile(given: string): Promise<SuiteFile> {
-  const path = realpathSync(given);
+export async function compileSuiteFile(file: string): Promise<SuiteFile> {
+  const path = realpathSync(file);
   const run = await compileTrusted(path);
   return {
     path,
