@@ -1,5 +1,7 @@
-// Lets a node in TypeScript answer one request in Node's debugger: node debug.cjs raft.ts 7.json
-// Every debug.cjs that a grading has written stores the path of this file, so it can't move.
+// Lets a student repeat one step of a TypeScript node in Node's debugger: `node debug.cjs raft.ts
+// 7.json`. The JSON file has the step's input (see debug/write-steps.ts). The script restarts
+// itself under `node inspect`, and stops in the student's code. Every debug.cjs that a grading has
+// written stores the path of this file, so it can't move.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -14,12 +16,13 @@ interface Request {
   readonly step?: { readonly state: object; readonly event: NodeEvent };
 }
 
-/** A `debugger` statement would stop in our code instead. */
-function stopIn(functions: readonly unknown[]): void {
+/** Sets a breakpoint on each function. A `debugger` statement would stop in our code instead. */
+function setBreakpoints(functions: readonly unknown[]): void {
   const session = new Session();
   session.connect();
   session.post('Debugger.enable');
   for (const called of functions) {
+    // The inspector needs an ID for the function, which it gives out for a global expression.
     Reflect.set(globalThis, 'called', called);
     session.post('Runtime.evaluate', { expression: 'called' }, (_, { result: { objectId } }) =>
       session.post('Debugger.setBreakpointOnFunctionCall', { objectId }),
@@ -27,18 +30,26 @@ function stopIn(functions: readonly unknown[]): void {
   }
 }
 
-async function answer(program: string, file: string, { place }: DebugStepOptions): Promise<void> {
+async function runRequest(
+  program: string,
+  file: string,
+  { place }: DebugStepOptions,
+): Promise<void> {
   const { init, step } = JSON.parse(readFileSync(file, 'utf8')) as Request;
-  const { loadForDebugger: debuggedAt } = await import('./debug/load-for-debugger.ts');
-  const { node, stops } = await debuggedAt(program, place);
-  const ask = inside({ node });
-  const name = step ? 'step' : 'init';
-  stopIn(stops[name].length > 0 ? stops[name] : [Reflect.get(node, name)]);
-  const parts = step ? [step.state, step.event] : [init];
-  console.log(ask(parts.map((part) => JSON.stringify(part)).join('\n')));
+  const { loadForDebugger } = await import('./debug/load-for-debugger.ts');
+  const { node, stops } = await loadForDebugger(program, place);
+  const callNode = inside({ node });
+
+  // In a node of rules, stop in the student's rules. In any other node, stop in the method itself.
+  const method = step ? 'step' : 'init';
+  setBreakpoints(stops[method].length > 0 ? stops[method] : [Reflect.get(node, method)]);
+
+  // As in the sandbox, the node gets each argument as a line of JSON.
+  const args = step ? [step.state, step.event] : [init];
+  console.log(callNode(args.map((arg) => JSON.stringify(arg)).join('\n')));
 }
 
-async function isTrusted(program: string): Promise<boolean> {
+async function askForTrust(program: string): Promise<boolean> {
   console.log(`The debugger runs ${program} without the sandbox, with all your rights.`);
   process.stdout.write('Do you trust this file? [y/N] ');
   const lines = createInterface({ input: process.stdin, terminal: false });
@@ -54,25 +65,27 @@ function refuse(message: string): void {
   process.exitCode = 2;
 }
 
-export async function debugStep(graded: DebugStepOptions): Promise<void> {
-  const [, starter = '', program = '', file = '', flag] = process.argv;
-  const allowed = '--allow-unsandboxed';
+export async function debugStep(options: DebugStepOptions): Promise<void> {
+  const [, debugScript = '', program = '', file = '', flag] = process.argv;
+  const trustFlag = '--allow-unsandboxed';
   if (!existsSync(program)) return refuse(`There is no file ${program}.`);
   if (!existsSync(file)) {
     return refuse(`There is no file ${file}. Only a step in which a node runs has one.`);
   }
-  if (graded.asksFirst && flag !== allowed && !(await isTrusted(program))) {
+  if (options.asksFirst && flag !== trustFlag && !(await askForTrust(program))) {
     return refuse(`${program} was not run.`);
   }
-  // A debugger is attached already: the one below, or that of an editor.
+
+  // The inspector has a URL if a debugger is attached: `node inspect` from below, or an editor.
   if (url() !== undefined) {
-    return answer(program, file, graded).catch((error: unknown) =>
+    return runRequest(program, file, options).catch((error: unknown) =>
       refuse(
         `${program} cannot be loaded: ${error instanceof Error ? error.message : String(error)}`,
       ),
     );
   }
-  spawnSync(process.execPath, ['inspect', '--port=0', starter, program, file, allowed], {
+
+  spawnSync(process.execPath, ['inspect', '--port=0', debugScript, program, file, trustFlag], {
     stdio: 'inherit',
     env: { ...process.env, NODE_INSPECT_RESUME_ON_START: '1' },
   });

@@ -1,4 +1,7 @@
-// Grades our next chapter on top of a student's exercise, for `watch` and `progress`.
+// Some mistakes in an exercise show only once the next chapter builds on it. So `watch` and
+// `progress` also grade our solution to the next chapter on top of the student's exercise. A
+// failure there must be reported without giving away that solution, which is the student's next
+// exercise.
 
 import type { NextChapterCheck } from '../../chapters/teaching/exercises/next-chapter.ts';
 import {
@@ -20,7 +23,9 @@ import type { Submission } from './submission/submissions.ts';
 
 export interface NextChapterFailure extends Problem {
   readonly run?: {
-    /** The text of a trace. Its header has the full verdict, which may give the next exercise away. */
+    /**
+     * The text of a trace. Its header has the full verdict, which may give the next exercise away.
+     */
     readonly trace: string;
     /** The step at fault. */
     readonly step: number | undefined;
@@ -29,41 +34,53 @@ export interface NextChapterFailure extends Problem {
   };
 }
 
-/** Undefined if the exercise can't be carried there. */
+/**
+ * Builds our next chapter on top of the student's exercise. Returns undefined if some of the
+ * student's code would not run there, because then a failure proves nothing.
+ */
 export function buildNextChapterSubmission(
   check: NextChapterCheck,
-  own: SubmittedProgram,
+  studentProgram: SubmittedProgram,
 ): SubmittedProgram | undefined {
   const { chapter, next } = check;
-  const { name, text } = requireSubmissionFile(own, own.place);
-  const exercise = { chapter: chapter.name, name, text, written: text, files: own.files };
-  const ours = buildSubmittedFromText(next, check.text);
+  const { name, text } = requireSubmissionFile(studentProgram, studentProgram.place);
+  const exercise = {
+    chapter: chapter.name,
+    name,
+    text,
+    written: text,
+    files: studentProgram.files,
+  };
+
+  const reference = buildSubmittedFromText(next, check.text);
   const submitted = {
-    ...ours,
-    // Excerpts are told apart by file name, and the student's may be a bare exercise.ts.
-    files: new Map([[ours.place, { name: next.name, text: check.text }]]),
-    allowed: [...ours.allowed, chapterRulesFile(next.name)],
+    ...reference,
+    // Excerpts are failure apart by file name, and the student's may be a bare exercise.ts.
+    files: new Map([[reference.place, { name: next.name, text: check.text }]]),
+    allowed: [...reference.allowed, chapterRulesFile(next.name)],
     carried: [exercise],
   };
   return isCarriedWhole(check, exercise, linkSubmittedSource(submitted)) ? submitted : undefined;
 }
 
+/** Returns a failure that leads to the student's code, or undefined if there is none to show. */
 export async function tryInNextChapter(
   check: NextChapterCheck,
   { title, exercises }: Submission,
   { workers, signal }: Pick<GradingOptions, 'workers' | 'signal'>,
 ): Promise<NextChapterFailure | undefined> {
   const { chapter, next } = check;
-  const own = exercises.get(chapter)?.submitted;
-  if (!own || 'command' in own) return undefined;
-  const submitted = buildNextChapterSubmission(check, own);
+  const studentProgram = exercises.get(chapter)?.submitted;
+  if (!studentProgram || 'command' in studentProgram) return undefined;
+  const submitted = buildNextChapterSubmission(check, studentProgram);
   if (!submitted) return undefined;
-  const carried = {
+
+  const combined = {
     title,
     chapters: [next],
     exercises: new Map([[next, { submitted, notes: [] }]]),
   };
-  const { tests } = await gradeSubmission(carried, {
+  const { tests } = await gradeSubmission(combined, {
     course: await loadCourse(undefined, [next]),
     workers,
     signal,
@@ -75,17 +92,22 @@ export async function tryInNextChapter(
     skipTypes: true,
     skipsSandbox: true,
   });
+
   const { problem, failsToLoad, trace, finding } = findMainFailure(tests) ?? {};
   if (!problem || failsToLoad) return undefined;
-  const told = describeNextChapterFailure(
+  const failure = describeNextChapterFailure(
     check,
-    requireSubmissionFile(own, own.place).name,
+    requireSubmissionFile(studentProgram, studentProgram.place).name,
     problem,
   );
-  if (!told || trace === undefined) return told;
+  if (!failure || trace === undefined) return failure;
+
   const exercise = async () => {
-    const { buildSubmissionOpening: openingOf } = await import('./student-runs.ts');
-    return { ...(await openingOf(next, carried)).exercise, hidden: hiddenRulesOf(check) };
+    const { buildSubmissionOpening } = await import('./student-runs.ts');
+    return {
+      ...(await buildSubmissionOpening(next, combined)).exercise,
+      hidden: hiddenRulesOf(check),
+    };
   };
-  return { ...told, run: { trace, step: finding?.step, exercise } };
+  return { ...failure, run: { trace, step: finding?.step, exercise } };
 }

@@ -1,4 +1,7 @@
-// Plays the scenarios of a chapter with a student's own node, for the stepper.
+// Lets the stepper, our viewer for runs, show a chapter's scenarios with a student's node in
+// place of ours. A scenario is a scripted run. We record it with our node, and then repeat its
+// timeouts, requests, and faults with the student's. The result is an "opening": the options with
+// which the stepper is opened.
 
 import { readdirSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -36,9 +39,8 @@ import { openSubmissionAtPath, exerciseTextOf } from './submission/submissions.t
 export async function loadOpeningFromFile(chapter: Chapter, file: string, { own = false } = {}) {
   const submission = await openSubmissionAtPath(file, { chapters: [chapter] }).catch(
     async (error: unknown) => {
-      throw (
-        (error instanceof SubmissionRefusedError && (await adviceOnProgram(file, chapter))) || error
-      );
+      if (!(error instanceof SubmissionRefusedError)) throw error;
+      throw (await adviseOnExternalProgram(file, chapter)) ?? error;
     },
   );
   if (!own) return buildSubmissionOpening(chapter, { ...submission, title: file });
@@ -46,105 +48,141 @@ export async function loadOpeningFromFile(chapter: Chapter, file: string, { own 
   return buildSubmissionOpening(chapter, built.submission, describeAuthorship(built.authorship));
 }
 
-/** The node gets the same timeouts, requests, and faults as ours. A message that it does not send is not delivered. */
+/**
+ * Builds the opening for a submission. The `notes` are put before each scenario's description. A
+ * message of the scenario that the student's node does not send is not delivered.
+ */
 export async function buildSubmissionOpening(
   chapter: Chapter,
   submission: Submission,
   notes: readonly string[] = [],
 ): Promise<Required<Omit<StepperOptions, 'write'>>> {
-  const { sandbox, unwritten, loaded } = await sandboxOf(chapter, submission);
+  const { sandbox, unwritten, loaded } = await loadSandbox(chapter, submission);
+
+  // In a checkout, the student may have edited our rules, too, so those may throw.
   const edited = listEditedRuleFiles();
-  const ours = edited.length > 0 ? guardChapter(chapter, edited) : chapter;
+  const reference = edited.length > 0 ? guardChapter(chapter, edited) : chapter;
+
   const bundle =
     loaded && 'files' in loaded
       ? await bundleWithSourceMap(loaded, exerciseTextOf(submission, chapter))
       : undefined;
   const traced =
     bundle && (await Sandbox.loadTraced(bundle.program, bundle.map).catch(() => undefined));
-  const node = dropFiredRulesIfDifferent(withErrorPlaces(sandbox, traced), ours.node);
+  const node = dropFiredRulesIfDifferent(withErrorLocations(sandbox, traced), reference.node);
+
   const play = (scenario: Scenario): RerunResult => {
+    // Edited rules could change the scenario, so then we prefer its stored trace.
     const stored = edited.length > 0 ? readStoredTrace(chapter, scenario) : undefined;
     const {
       header: { variant, ...header },
       steps,
-    } = stored ?? recordScenario(ours, scenario).trace;
+    } = stored ?? recordScenario(reference, scenario).trace;
     const lesson = { header, steps };
-    // A correct exercise behaves like the chapter's node, not like a variant.
-    const expected = variant === undefined ? lesson : rerunLesson(chapter, lesson, ours.node).trace;
+    // A scenario may use a variant, an altered node. A correct exercise behaves like the chapter's
+    // node instead, so that is what it is compared with.
+    const expected =
+      variant === undefined ? lesson : rerunLesson(chapter, lesson, reference.node).trace;
     return rerunLesson(chapter, lesson, node, { expected });
   };
+
   const reruns = new Map<Scenario, RerunResult>();
-  const rerunOf = (scenario: Scenario) => {
+  const playOnce = (scenario: Scenario) => {
     const played = reruns.get(scenario) ?? play(scenario);
     reruns.set(scenario, played);
     return played;
   };
-  const recordOwn = (scenario: Scenario): Trace => {
-    const { header, steps } = rerunOf(scenario).trace;
+  const recordWithStudentNode = (scenario: Scenario): Trace => {
+    const { header, steps } = playOnce(scenario).trace;
     const title = `${header.title}, with your node`;
     return { header: { ...header, title, about: [...notes, header.about].join(' ') }, steps };
   };
-  const describeChanges = () => describeChangedRuns(chapter.scenarios.map(rerunOf));
+  const describeChanges = () => describeChangedRuns(chapter.scenarios.map(playOnce));
+
   const submitted = submission.exercises.get(chapter)?.submitted;
   const module = submitted && 'files' in submitted ? linkSubmittedSource(submitted) : undefined;
   const printer = bundle && (await loadPrintCapturer(bundle.program));
   const student = { node, byRule: sandbox.byRule(), printsIn: printer?.inStep };
-  return { record: recordOwn, describeChanges, exercise: { module, hidden: unwritten, student } };
+  return {
+    record: recordWithStudentNode,
+    describeChanges,
+    exercise: { module, hidden: unwritten, student },
+  };
 }
 
-/** Adds the file and the line to an error, which only the slower, `traced` copy of the node knows. Also refuses a faulty `init`. */
-function withErrorPlaces(node: RaftNode, traced: RaftNode | undefined): RaftNode {
-  const placed = <T>(call: (each: RaftNode) => T, toError: (says: string) => Error): T => {
+/**
+ * Adds the file and the line to an error, which only the slower, `traced` copy of the node knows.
+ * Also refuses a faulty `init`.
+ */
+function withErrorLocations(node: RaftNode, traced: RaftNode | undefined): RaftNode {
+  const callWithLocation = <T>(
+    call: (each: RaftNode) => T,
+    toError: (says: string) => Error,
+  ): T => {
     try {
       return call(node);
     } catch (error) {
       if (!(error instanceof ThrownError)) throw error;
       try {
         if (traced) call(traced);
-      } catch (again) {
-        const [place] = again instanceof ThrownError ? again.locations : [];
-        if (place) throw toError(`${error.message} (${place.file}:${place.line})`);
+      } catch (tracedError) {
+        const [location] = tracedError instanceof ThrownError ? tracedError.locations : [];
+        if (location) throw toError(`${error.message} (${location.file}:${location.line})`);
       }
       throw toError(error.message);
     }
   };
   return {
     init(id, ...more) {
-      const state = placed(
+      const state = callWithLocation(
         (each) => each.init(id, ...more),
         (says) => new UsageError(`Your init throws an error: ${says}.`),
       );
-      // Any other faulty state can be shown, but the story needs `id` to name the node, and `peers` to count a majority.
+      // Any other faulty state can be shown, but the narration needs `id` to name the node, and
+      // `peers` to count a majority.
       if (isRecord(state) && state.id === id && Array.isArray(state.peers)) return state;
       throw new UsageError('Your init must return a state with its id and peers.');
     },
-    step: (...given) =>
-      placed(
-        (each) => each.step(...given),
+    step: (...args) =>
+      callWithLocation(
+        (each) => each.step(...args),
         (says) => new Error(says),
       ),
   };
 }
 
-/** What to do instead, if the path is a program in Python or Go, or a folder with one. */
-async function adviceOnProgram(path: string, { name }: Chapter): Promise<UsageError | undefined> {
-  const found = statSync(path, { throwIfNoEntry: false });
-  const files = found?.isDirectory()
+/**
+ * If the path is a Python or Go program, or a folder with one, returns an error that says how to
+ * grade it instead.
+ */
+async function adviseOnExternalProgram(
+  path: string,
+  { name }: Chapter,
+): Promise<UsageError | undefined> {
+  const stats = statSync(path, { throwIfNoEntry: false });
+  const files = stats?.isDirectory()
     ? readdirSync(path)
         .filter((name) => !isJunkFile({ name }))
         .map((each) => join(path, each))
     : [path];
-  const file = found && files.find((each) => /(\.py|(?<!_test)\.go)$/.test(each));
+  // A Go file such as raft_test.go is not the program.
+  const file = stats && files.find((each) => /(\.py|(?<!_test)\.go)$/.test(each));
   if (file === undefined) return undefined;
+
   const { build, exec = '' } = (await import('./capstone.ts')).inferProgramFlags(file);
-  const flags = `${build === undefined ? '' : `--build ${quoteForShell(build)} `}--exec ${quoteForShell(exec)}`;
+  const buildFlag = build === undefined ? '' : `--build ${quoteForShell(build)} `;
+  const flags = `${buildFlag}--exec ${quoteForShell(exec)}`;
   return new UsageError(
     `--exercise takes only TypeScript or JavaScript. Grade ${file} instead. If it fails, the result has a command that opens that run:\n` +
       `  ${formatCommand('grade')} ${quoteForShell(dirname(file))} ${flags} --chapter ${name}`,
   );
 }
 
-async function sandboxOf(chapter: Chapter, submission: Submission) {
+/**
+ * Loads the student's node. Our rules replace those that are still `unwritten`, and `loaded` is the
+ * program after that replacement.
+ */
+async function loadSandbox(chapter: Chapter, submission: Submission) {
   const submitted = submission.exercises.get(chapter)?.submitted;
   const written = exerciseTextOf(submission, chapter);
   if (!submitted || 'command' in submitted || findTodoLines(written).size === 0) {
@@ -154,8 +192,8 @@ async function sandboxOf(chapter: Chapter, submission: Submission) {
       loaded: submitted,
     };
   }
-  const { fillInExercise: filledInExercise } = await import('./exercises/exercises.ts');
-  const { text, unwritten } = filledInExercise(chapter, written);
+  const { fillInExercise } = await import('./exercises/exercises.ts');
+  const { text, unwritten } = fillInExercise(chapter, written);
   const loaded = withExerciseText(submitted, text);
   return { sandbox: await requireSubmittedNode(loaded, submission.title), unwritten, loaded };
 }

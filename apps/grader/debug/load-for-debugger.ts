@@ -1,4 +1,7 @@
-// Loads a file for the debugger, without a sandbox: the node that the grader makes of it, and its author's functions to stop in.
+// Loads a student's file for the debugger, without a sandbox. The result is the same node that the
+// grader makes of the file, and the "stops": the student's functions that get a breakpoint. Most
+// nodes are lists of rules, whose `init` and `step` are our code, so the stops are inside the
+// rules.
 
 import { relative, resolve } from 'node:path';
 import { compileFunction } from 'node:vm';
@@ -26,42 +29,53 @@ import { openSubmissionAtPath, allowReferenceRuleImports } from '../submission/s
 
 type Stops = Record<keyof RaftNode, unknown[]>;
 
-/** Reads the file anew, so that a fix can be tried on the same step. Throws if it cannot be loaded. */
-export async function loadForDebugger(path: string, place: string | undefined) {
-  const chapter = gradedChapters.find((each) => exerciseFile(each) === `${place}.ts`);
-  const found =
+/**
+ * Reads the file anew, so that a fix can be tried on the same step. `modulePath` is where the
+ * grader had put the file, and so identifies the chapter. Throws if the file cannot be loaded.
+ */
+export async function loadForDebugger(path: string, modulePath: string | undefined) {
+  const chapter = gradedChapters.find((each) => exerciseFile(each) === `${modulePath}.ts`);
+  const submission =
     chapter && allowReferenceRuleImports(await openSubmissionAtPath(path, { chapters: [chapter] }));
-  const submitted = chapter && found?.exercises.get(chapter)?.submitted;
+  const submitted = chapter && submission?.exercises.get(chapter)?.submitted;
   if (!submitted || 'command' in submitted) throw new Error('grade it again first');
+
   const stops: Stops = { init: [], step: [] };
-  const node = loaded(submitted, resolve(path), noting(stops));
+  const node = loadNode(submitted, resolve(path), createStopRecorders(stops));
   const { text: written } = requireSubmissionFile(submitted, submitted.place);
   if (!hasRules(node) || findTodoLines(written).size === 0) return { node, stops };
-  // Our rules stand in for the unwritten ones, as in the run. They come from a second copy, so that no stop shows a solution.
+
+  // Our rules replace the unwritten ones, as in the graded run. They come from a second copy of the
+  // program, so that no breakpoint shows a solution.
   const { text, unwritten } = fillInExercise(chapter, written);
   const filledIn =
-    unwritten.length > 0 ? loaded(withExerciseText(submitted, text), 'our rules', {}) : node;
-  const ours = hasRules(filledIn)
+    unwritten.length > 0 ? loadNode(withExerciseText(submitted, text), 'our rules', {}) : node;
+  const referenceRules = hasRules(filledIn)
     ? filledIn.rules.filter(({ name }) => unwritten.includes(name))
     : [];
-  const rules = node.rules.map((rule) => ours.find(({ name }) => name === rule.name) ?? rule);
+  const rules = node.rules.map(
+    (rule) => referenceRules.find(({ name }) => name === rule.name) ?? rule,
+  );
   return { node: nodeFromRules({ ...node, rules }), stops };
 }
 
 const hasRules = (node: RaftNode): node is ProtocolNode<Protocol> => 'edited' in node;
 
-/** In a node of rules, `init` and `step` are our code. These stand-ins note the functions that the author passes to us. */
-function noting(stops: Stops) {
+/**
+ * Returns replacements for `rulesFor` and `nodeFromRules` that add to `stops` each function that
+ * the student passes to them.
+ */
+function createStopRecorders(stops: Stops) {
   const { rule, refine } = rulesFor<Protocol>();
-  const noted = <Parts extends { when?: object }>(parts: Parts): Parts => {
+  const recordStops = <Parts extends { when?: object }>(parts: Parts): Parts => {
     const all: unknown[] = [...Object.values(parts), ...Object.values<unknown>({ ...parts.when })];
     stops.step.push(...all.filter((each) => typeof each === 'function'));
     return parts;
   };
   return {
     rulesFor: (): ReturnType<typeof rulesFor<Protocol>> => ({
-      rule: (definition) => rule(noted(definition)),
-      refine: (base, changes) => refine(base, noted(changes)),
+      rule: (definition) => rule(recordStops(definition)),
+      refine: (base, changes) => refine(base, recordStops(changes)),
     }),
     nodeFromRules(list: Parameters<typeof nodeFromRules>[0]) {
       stops.init.push(Reflect.get(list, 'init'));
@@ -70,22 +84,29 @@ function noting(stops: Stops) {
   };
 }
 
-/** Each file is compiled by itself, so that it keeps its name and its lines. */
-function loaded(submitted: SubmittedProgram, mainName: string, standIns: object): RaftNode {
+/**
+ * A small CommonJS loader. It compiles each file by itself, so that the file keeps its name and its
+ * line numbers. `overrides` replace exports of our package.
+ */
+function loadNode(submitted: SubmittedProgram, mainName: string, overrides: object): RaftNode {
   const modules = new Map<string, { exports: unknown }>();
-  const imported = (path: string, importer: string): unknown => {
-    const meant = resolveSubmissionImport(submitted, path, importer);
-    if ('own' in meant) return exportsAt(meant.own);
+
+  const importModule = (path: string, importer: string): unknown => {
+    const resolved = resolveSubmissionImport(submitted, path, importer);
+    // An import is either a student's file (`own`), or a file of our package (`ours`).
+    if ('own' in resolved) return loadStudentModule(resolved.own);
     const isBuiltIn = resolveImportPath(path, importer) === undefined;
     if (isBuiltIn) return require(path);
-    return { ...require(resolveRuntimeFile(relative(packageRoot, meant.ours))), ...standIns };
+    return { ...require(resolveRuntimeFile(relative(packageRoot, resolved.ours))), ...overrides };
   };
-  const exportsAt = (place: string): unknown => {
-    if (modules.has(place)) return modules.get(place)?.exports;
+
+  const loadStudentModule = (modulePath: string): unknown => {
+    if (modules.has(modulePath)) return modules.get(modulePath)?.exports;
     const module = { exports: {} };
-    modules.set(place, module);
-    const { name, text } = requireSubmissionFile(submitted, place);
-    const filename = place === submitted.place ? mainName : resolve(name);
+    modules.set(modulePath, module);
+
+    const { name, text } = requireSubmissionFile(submitted, modulePath);
+    const filename = modulePath === submitted.place ? mainName : resolve(name);
     const { code } = transformSync(text, {
       loader: 'ts',
       format: 'cjs',
@@ -100,9 +121,10 @@ function loaded(submitted: SubmittedProgram, mainName: string, standIns: object)
     Reflect.apply(run, undefined, [
       module,
       module.exports,
-      (path: string) => imported(path, place),
+      (path: string) => importModule(path, modulePath),
     ]);
     return module.exports;
   };
-  return nodeIn(exportsAt(submitted.place));
+
+  return nodeIn(loadStudentModule(submitted.place));
 }

@@ -1,4 +1,5 @@
-// Writes a run that went wrong as a trace for the stepper, and draws it.
+// Saves a failing run as a trace, the file that the stepper (our viewer for runs) opens. It also
+// returns what a test result needs to show that run: a command, a diagram, and the trace's text.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -11,17 +12,22 @@ import { normalizeTrace } from '../../../lib/trace/readable.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
 
-/** A longer trace is not put into a page. */
+/** A longer trace is not embedded in an HTML report. */
 const maxCharactersInPage = 2_000_000;
 
 export interface RunOutputOptions {
-  /** The commands in a result have it as it is written here. */
+  /** The folder to write into. A result's commands use this path as it is written here. */
   readonly folder: string;
-  /** Where the caller will move that folder. Then the commands have this path instead. */
+  /** Where the caller will move that folder. If given, the commands use this path instead. */
   readonly finalFolder?: string | undefined;
-  /** The file of the node, if the verdict is read on this computer, where a step can be debugged. */
+  /**
+   * The file of the node, if the verdict is read on this computer, where a step can be debugged.
+   */
   readonly program?: string | undefined;
-  /** Whether that file may be somebody else's, so that the debugger asks before it runs it outside the sandbox. */
+  /**
+   * Whether that file may be somebody else's, so that the debugger asks before it runs it outside
+   * the sandbox.
+   */
   readonly asksFirst?: boolean;
 }
 
@@ -29,8 +35,9 @@ export interface RunOutputOptions {
 export const runsSubfolderOf = ({ name }: Assignment): string => name.replace(/^capstone-/, '');
 
 /**
- * Writes `03-voting/safety.trace.jsonl` into a folder. Returns the command that opens it at a step, a picture as SVG, and its text.
- * A node may do what the format of a trace or a picture has no place for. Then its result goes without them.
+ * Writes a file such as `03-voting/safety.trace.jsonl`. Returns the command that opens it at
+ * `step`, a picture as SVG, and its text. A faulty node may do something that a trace or a picture
+ * cannot represent, and then the result goes without it.
  */
 export function writeRunTrace(
   trace: Trace,
@@ -45,26 +52,30 @@ export function writeRunTrace(
   try {
     text = formatTrace(trace, name);
   } catch (error) {
-    return cannotShow(error);
+    return explainMissingTrace(error);
   }
-  // Scripts written against 0.4.0 or earlier look for every run under the chapter whose stepper shows it.
+
+  // Scripts written against 0.4.0 or earlier look for every run under the chapter whose stepper
+  // shows it.
   for (const each of new Set([subfolder, chapter])) {
     mkdirSync(join(folder, each), { recursive: true });
     writeAtomically(join(folder, each, file), text);
   }
-  const at = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
+
+  const stepFlag = step === undefined ? '' : ` --step ${Math.min(step, steps)}`;
   // A path that begins with a dash would be taken for a flag.
   const path = join(finalFolder, name).replace(/^-/, './-');
-  // Most of a long trace may be `$private`, which a page does not need.
+
+  // Most of a long trace may be the node's private state (`$private`), which a page does not need.
   const inPage =
     text.length <= maxCharactersInPage ? text : formatTraceUnchecked(normalizeTrace(trace));
   return {
-    command: `${formatCommand('run')} ${quoteForShell(path)}${at}`,
-    ...(inPage.length <= maxCharactersInPage && { ...pictureOf(trace, step), trace: inPage }),
+    command: `${formatCommand('run')} ${quoteForShell(path)}${stepFlag}`,
+    ...(inPage.length <= maxCharactersInPage && { ...drawDiagram(trace, step), trace: inPage }),
   };
 }
 
-/** The same for the text of a trace. */
+/** Like `writeRunTrace`, but takes the text of a trace. */
 export function writeRunTraceText(
   text: string,
   runs: RunOutputOptions,
@@ -74,20 +85,21 @@ export function writeRunTraceText(
   try {
     trace = parseTrace(text, 'the run');
   } catch (error) {
-    return cannotShow(error);
+    return explainMissingTrace(error);
   }
   return writeRunTrace(trace, runs, step);
 }
 
-function cannotShow(error: unknown) {
+function explainMissingTrace(error: unknown) {
   const reason = error instanceof Error ? error.message : String(error);
   return { notes: [`The stepper cannot show this run: ${reason}`] };
 }
 
-function pictureOf(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
+function drawDiagram(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
   const { violation } = trace.header;
   const facts = violation && [violation.earlier, violation.later];
-  // A diagram gives the step with the last note a caption, and never folds it.
+  // A diagram captions the last step that has a note, and never hides that step. So the step at
+  // fault gets the only note.
   const shown = trace.steps.map(({ note: _note, question: _question, ...each }) => ({
     ...each,
     ...(each.step === step && { note: 'The mistake shows here.' }),

@@ -1,4 +1,6 @@
-// Writes what a node was asked in each step of a failing run, and words the command that takes one of these steps in a debugger.
+// Lets a student repeat a step of a failing run in a debugger. For each step, it writes the
+// request, which is the input of the node's `init` or `step`, to a JSON file. It also writes a
+// starter file for the language's debugger, and returns the command that starts it.
 
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { extname, join, relative } from 'node:path';
@@ -13,14 +15,18 @@ import type { RunOutputOptions } from './write-run.ts';
 
 /** What debug.cjs remembers of the grading. */
 export interface DebugStepOptions {
-  /** Where the grader has put the file, which decides what its imports mean. */
+  /** The module path at which the grader has put the file, which decides what its imports mean. */
   readonly place: string | undefined;
+  /** Whether to ask before running the file outside the sandbox. */
   readonly asksFirst: boolean | undefined;
 }
 
-/** A node that notes its requests. A trace can't tell them: it lacks the fields that a node deletes, and the form of its log. */
+/**
+ * Wraps a node, and records its requests. They can't be rebuilt from a trace, which lacks the
+ * fields that a node deletes, and the form of its log.
+ */
 export class RequestRecorder implements RaftNode {
-  /** A step in which no node runs, such as a crash, has none. */
+  /** The requests by step number. A step in which no node runs, such as a crash, has none. */
   readonly byStep = new Map<number, string>();
   private readonly node: JsonNode;
   private latest: string | undefined;
@@ -39,6 +45,7 @@ export class RequestRecorder implements RaftNode {
     return this.node.step(state, event);
   }
 
+  /** Call this after each step of the run, to file the step's request under its number. */
   readonly onStep = (step: number): void => {
     if (this.latest !== undefined) this.byStep.set(step, this.latest);
     this.latest = undefined;
@@ -46,9 +53,9 @@ export class RequestRecorder implements RaftNode {
 }
 
 interface Debugger {
-  /** The file that makes it stop in the student's function. */
+  /** The name of the starter file, which makes the debugger stop in the student's function. */
   readonly name: string;
-  readonly text: (graded: DebugStepOptions) => string;
+  readonly text: (options: DebugStepOptions) => string;
   readonly command: (starter: string, program: string, request: string) => string;
 }
 
@@ -67,38 +74,55 @@ const delve: Debugger = {
 
 const inspector: Debugger = {
   name: 'debug.cjs',
-  text: (graded) =>
-    `require(${JSON.stringify(resolveRuntimeFile('apps/grader/debug-step.ts'))}).debugStep(${JSON.stringify(graded)});\n`,
+  text: (options) =>
+    `require(${JSON.stringify(resolveRuntimeFile('apps/grader/debug-step.ts'))}).debugStep(${JSON.stringify(options)});\n`,
   command: (...paths) => ['node', ...paths].join(' '),
 };
 
 const debuggers: Readonly<Record<string, Debugger>> = { '.py': pdb, '.go': delve };
 
 /** A path that begins with a dash would be taken for a flag. */
-const asWord = (path: string) => quoteForShell(relative('', path).replace(/^-/, './-'));
+const formatPathArgument = (path: string) => quoteForShell(relative('', path).replace(/^-/, './-'));
 
-/** Writes `03-voting/steps/7.json` and so on. Each command is for the last step up to a wanted one in which a node runs. */
+/**
+ * Writes `03-voting/steps/7.json` and so on. Returns a command for each of the first two
+ * `suspects`, the steps that may be at fault. If no node ran in such a step, the command is for the
+ * last step before it in which one did.
+ */
 export function writeDebugSteps(
   requests: ReadonlyMap<number, string>,
   { folder, program, asksFirst }: RunOutputOptions,
   subfolder: string,
-  wanted: readonly number[],
+  suspects: readonly number[],
   place?: DebugStepOptions['place'],
 ): Pick<TestResult, 'debug'> {
-  const [step, other] = wanted.map((last) => [...requests.keys()].findLast((each) => each <= last));
+  const [step, other] = suspects.map((suspect) =>
+    [...requests.keys()].findLast((each) => each <= suspect),
+  );
   if (program === undefined || step === undefined) return {};
-  const steps = join(folder, subfolder, 'steps');
-  const fileOf = (number: number) => join(steps, `${number}.json`);
+
+  const stepsFolder = join(folder, subfolder, 'steps');
+  const fileOf = (number: number) => join(stepsFolder, `${number}.json`);
   const { name, text, command } = debuggers[extname(program).toLowerCase()] ?? inspector;
-  mkdirSync(steps, { recursive: true });
+
+  mkdirSync(stepsFolder, { recursive: true });
   // An earlier run may have had more steps. Other files may be the user's.
-  for (const file of readdirSync(steps)) if (/^\d+\.json$/.test(file)) rmSync(join(steps, file));
+  for (const file of readdirSync(stepsFolder)) {
+    if (/^\d+\.json$/.test(file)) rmSync(join(stepsFolder, file));
+  }
   for (const [number, request] of requests) writeFileSync(fileOf(number), `${request}\n`);
-  writeFileSync(join(steps, name), text({ place, asksFirst }));
-  const sources = chooseFilesToBuild(program, offlineGoEnv).map(asWord).join(' ');
-  const debugging = (number: number) => ({
+  writeFileSync(join(stepsFolder, name), text({ place, asksFirst }));
+
+  const sources = chooseFilesToBuild(program, offlineGoEnv).map(formatPathArgument).join(' ');
+  const buildCommand = (number: number) => ({
     step: number,
-    command: command(asWord(join(steps, name)), sources, asWord(fileOf(number))),
+    command: command(
+      formatPathArgument(join(stepsFolder, name)),
+      sources,
+      formatPathArgument(fileOf(number)),
+    ),
   });
-  return { debug: { ...debugging(step), ...(other !== undefined && { other: debugging(other) }) } };
+  return {
+    debug: { ...buildCommand(step), ...(other !== undefined && { other: buildCommand(other) }) },
+  };
 }
