@@ -1,4 +1,6 @@
-// Makes each chapter's bug.ts: a few of its rules with one mistake, in a node that has our rules otherwise.
+// Generates each chapter's bug.ts, in which a student hunts for a planted mistake. The file shows a
+// few of the chapter's rules, with one piece of their code replaced by a wrong one. It exports a
+// node that takes all its other rules from the reference solution.
 
 import { posix } from 'node:path';
 import { plantedBugs } from '../../../chapters/teaching/exercises/planted-bugs.ts';
@@ -8,19 +10,27 @@ import { parseChapterNumber, chapterRulesFile } from '../../../lib/chapter/files
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { readChapterRuleFiles } from './exercises.ts';
 
-/** The text of a chapter's bug.ts, before it is formatted. Throws if the mistake no longer fits the rules. */
+/** Returns the unformatted text of bug.ts. Throws if the planted bug does not fit the rules. */
 export function generateBugHuntSource(chapter: Chapter): string {
-  const { rules = [], right = '', wrong = '' } = plantedBugs[chapter.name] ?? {};
-  const exported = Object.entries(solutions[chapter.name] ?? {});
-  const node = exported.find(([, value]) => value === chapter.node)?.[0];
+  const {
+    rules: shownRules = [],
+    right: rightCode = '',
+    wrong: wrongCode = '',
+  } = plantedBugs[chapter.name] ?? {};
+  const solutionExports = Object.entries(solutions[chapter.name] ?? {});
+  const nodeName = solutionExports.find(([, value]) => value === chapter.node)?.[0];
+
   const files = readChapterRuleFiles(chapter);
-  const others = files
-    .flatMap(({ text }) => [...text.matchAll(/^export \w+ (\w+)/gm)].map(([, name = '']) => name))
-    .filter((name) => !rules.includes(name));
-  const { text } = mergeSources(files, new Set(others));
-  if (text.split(right).length !== 2) {
-    throw new Error(`the rules for the bug of ${chapter.name} must say once: ${right}`);
+  const namesToOmit = files
+    .flatMap(({ text }) => listExportedNames(text))
+    .filter((name) => !shownRules.includes(name));
+  const { text } = mergeSources(files, new Set(namesToOmit));
+
+  const occurrences = text.split(rightCode).length - 1;
+  if (occurrences !== 1) {
+    throw new Error(`the rules for the bug of ${chapter.name} must say once: ${rightCode}`);
   }
+
   const number = parseChapterNumber(chapter.name);
   return `// Chapter ${number}, ${chapter.title}: find the bug. The code below has one mistake, and the node's
 // other rules are right. Do the exercise first, because this file shows a part of its solution.
@@ -30,8 +40,13 @@ export function generateBugHuntSource(chapter: Chapter): string {
 // To start over, delete this file and run: npm run generate -- exercises
 
 import { replacing } from '../../lib/rules/node.ts';
-import { ${node} } from './${posix.basename(chapterRulesFile(chapter.name))}';
-${text.replace(right, wrong)}
-export default replacing(${[node, ...rules].join(', ')});
+import { ${nodeName} } from './${posix.basename(chapterRulesFile(chapter.name))}';
+${text.replace(rightCode, wrongCode)}
+export default replacing(${[nodeName, ...shownRules].join(', ')});
 `;
+}
+
+/** Finds `grantVote` in a line that begins with `export const grantVote`. */
+function listExportedNames(source: string): string[] {
+  return [...source.matchAll(/^export \w+ (\w+)/gm)].map(([, name = '']) => name);
 }

@@ -1,4 +1,6 @@
-// What a student can use in a chapter's exercise. This starts the compiler, so grading does without it.
+// Lists the fields and functions that a student needs for a chapter's exercise, by looking at what
+// the reference solution uses in the rules that the student must write (the "gaps"). This starts
+// the TypeScript compiler, which is slow, so it is kept apart from the code that grading loads.
 
 import { join } from 'node:path';
 import ts from 'typescript';
@@ -11,13 +13,53 @@ import { packageRoot } from '../../../lib/root.ts';
 import { chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import type { DeclaredRule } from './exercises.ts';
 import { listDeclaredRules, readChapterRuleFiles } from './exercises.ts';
 
-let program: ts.Program | undefined;
+let cachedProgram: ts.Program | undefined;
 
-/** One list for the whole file, because a list for each rule would say what the rule has to check. */
+/** Returns one list for all gaps, because a list for each would reveal what its rule must check. */
 export function listExerciseApiEntries(chapter: Chapter): ApiEntry[] {
-  program ??= ts.createProgram(
+  const program = loadSolutionsProgram();
+  const checker = program.getTypeChecker();
+  const statements = readChapterRuleFiles(chapter).flatMap(({ file }) => {
+    const sourceFile = program.getSourceFile(join(packageRoot, file));
+    return sourceFile?.statements ?? [];
+  });
+
+  const gapRules = listGaps(chapter).map(({ rule }) => rule);
+  const entries = listDeclaredRules(chapter, statements)
+    .filter(({ rule }) => gapRules.includes(rule))
+    .flatMap((declared) => listEntriesForRule(chapter, declared, checker));
+  return mergeApiEntries(entries);
+}
+
+function listEntriesForRule(
+  chapter: Chapter,
+  { rule, declaration, helpers, hiddenHelpers }: DeclaredRule,
+  checker: ts.TypeChecker,
+): ApiEntry[] {
+  // A task names the actions (such as `then`) and the helpers that the student writes, and the
+  // exercise supplies the others. Without a task, nothing counts as supplied.
+  const task = chapter.tasks?.[rule.name];
+  const isWrittenByStudent = (name: string) => !task || (task.writes?.includes(name) ?? false);
+  const isSuppliedAction = (node: ts.Node) =>
+    ts.isMethodDeclaration(node) &&
+    isActionName(node.name.getText()) &&
+    !isWrittenByStudent(node.name.getText());
+
+  // The student can't call a hidden helper, and so needs whatever the helper itself uses.
+  const hiddenNames = hiddenHelpers.flatMap(listDeclaredNames);
+  const isCallable = (name: string) => !hiddenNames.includes(name);
+  const helpersToWrite = helpers.filter(
+    (helper) =>
+      hiddenHelpers.includes(helper) || listDeclaredNames(helper).some(isWrittenByStudent),
+  );
+  return buildApiReference(checker, [...helpersToWrite, declaration], isCallable, isSuppliedAction);
+}
+
+function loadSolutionsProgram(): ts.Program {
+  cachedProgram ??= ts.createProgram(
     chapters.map(({ name }) => join(packageRoot, chapterRulesFile(name))),
     {
       strict: true,
@@ -27,24 +69,5 @@ export function listExerciseApiEntries(chapter: Chapter): ApiEntry[] {
       types: [],
     },
   );
-  const checker = program.getTypeChecker();
-  const statements = readChapterRuleFiles(chapter).flatMap(({ file }) => [
-    ...(program?.getSourceFile(join(packageRoot, file))?.statements ?? []),
-  ]);
-  const asked = listGaps(chapter).map(({ rule }) => rule);
-  const parts = listDeclaredRules(chapter, statements).filter(({ rule }) => asked.includes(rule));
-  const needs = parts.flatMap(({ rule, declaration, helpers, hidden }) => {
-    const task = chapter.tasks?.[rule.name];
-    const isGiven = (name: string) => !hidden.flatMap(listDeclaredNames).includes(name);
-    const isWritten = (name: string) => !task || (task.writes?.includes(name) ?? false);
-    const isFinished = (part: ts.Node) =>
-      ts.isMethodDeclaration(part) &&
-      isActionName(part.name.getText()) &&
-      !isWritten(part.name.getText());
-    const own = helpers.filter(
-      (each) => hidden.includes(each) || listDeclaredNames(each).some(isWritten),
-    );
-    return buildApiReference(checker, [...own, declaration], isGiven, isFinished);
-  });
-  return mergeApiEntries(needs);
+  return cachedProgram;
 }

@@ -1,4 +1,8 @@
-// The comments in an exercise: how to work on it, above each rule what a student needs to know, and last a reference.
+// Writes the comments in a generated exercise: the instructions at the top, what a student needs to
+// know above each rule, and the API reference at the end.
+//
+// In some chapters, a rule has a "task", which states the rule's purpose but leaves the decisions
+// to the student. The `says` of a rule or of an API entry is its description.
 
 import { posix } from 'node:path';
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
@@ -10,55 +14,83 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import type { InheritedRuleCode } from './inherited.ts';
 
-/** `files` are those of the solution. */
-export function formatExerciseHeader(chapter: Chapter, files: readonly SourceText[]): string {
+const maxCommentColumns = 100;
+
+export function formatExerciseHeader(
+  chapter: Chapter,
+  solutionFiles: readonly SourceText[],
+): string {
   const number = parseChapterNumber(chapter.name);
-  const solution = files.map(({ file }) => posix.basename(file));
-  const task = chapter.tasks
+  const solutionNames = solutionFiles.map(({ file }) => posix.basename(file));
+  const instruction = chapter.tasks
     ? 'Replace each todo with the simplest code that could work, and save. If the network beats it, work out why. You may add conditions under any name.'
     : 'Replace each todo with your code, and save.';
+
   return [
-    wrapAsComment(`Chapter ${number}, ${chapter.title}. ${task}`),
+    wrapAsComment(`Chapter ${number}, ${chapter.title}. ${instruction}`),
     '//',
     `//   npx raft-notebook watch ${number}          checks each save, and has hints`,
     `//   npx raft-notebook watch ${number} --bug    afterward: bug.ts has a mistake to find`,
     '//',
     '// To start over, delete this file and run: npm run generate -- exercises',
     wrapAsComment(
-      `You may import from lib/node/, lib/rules/, and earlier chapters, but not from ${list(solution)}, the solution.`,
+      `You may import from lib/node/, lib/rules/, and earlier chapters, but not from ${list(solutionNames)}, the solution.`,
     ),
     '// The end of this file lists the fields and functions that you can use.',
   ].join('\n');
 }
 
-/** The comment lines below the code. They leave out what `files` declare, because the exercise has that, with its comments. */
-export const formatApiReferenceComment = (
-  files: readonly SourceText[],
-  needs: readonly ApiEntry[],
-): string[] => [
-  '// Besides what this file declares, you can use these (docs/api.md has more):',
-  ...needs.filter((need) => !files.some(({ file }) => need.file.endsWith(file))).map(aboutNeed),
-];
+/**
+ * Omits the entries that `solutionFiles` declare, because the exercise has those declarations, with
+ * their comments.
+ */
+export function formatApiReferenceComment(
+  solutionFiles: readonly SourceText[],
+  entries: readonly ApiEntry[],
+): string[] {
+  const isInSolution = (entry: ApiEntry) =>
+    solutionFiles.some(({ file }) => entry.file.endsWith(file));
+  return [
+    '// Besides what this file declares, you can use these (docs/api.md has more):',
+    ...entries.filter((entry) => !isInSolution(entry)).map(formatApiEntry),
+  ];
+}
 
-/** What stands above a rule: what else the grader requires, and what it has from the rule that it refines. */
+function formatApiEntry({ signature, says }: ApiEntry): string {
+  const description = wrapAsComment(says, '//      ');
+  return `//   ${signature}\n${description}`;
+}
+
+/**
+ * Formats the comment above a rule's `code`: its description, what else the grader requires, and
+ * the code that it inherits from an earlier chapter.
+ */
 export function formatRuleComment(
   chapter: Chapter,
   { name, says }: RuleInfo,
   code: string,
   inherited: InheritedRuleCode | undefined,
 ): string {
+  const lines: string[] = [];
+  const codeHasDescription = code.includes('says: ');
+  if (!codeHasDescription) lines.push(wrapAsComment(says));
+
   const note = findRuleNote(chapter, name);
-  const { lines = [], task } = inherited ?? {};
-  return [
-    ...(code.includes('says: ') ? [] : [wrapAsComment(says)]),
-    ...(note === undefined ? [] : [wrapAsComment(note)]),
-    ...(lines.length === 0 ? [] : ['// The rule already has this code:']),
-    ...lines.map((line) => `//   ${line}`),
-    ...(task === undefined ? [] : [wrapAsComment(task)]),
-  ].join('\n');
+  if (note !== undefined) lines.push(wrapAsComment(note));
+
+  if (inherited && inherited.lines.length > 0) {
+    lines.push('// The rule already has this code:');
+    lines.push(...inherited.lines.map((line) => `//   ${line}`));
+  }
+  if (inherited?.task !== undefined) lines.push(wrapAsComment(inherited.task));
+
+  return lines.join('\n');
 }
 
-/** What stands above a line that comes ready-made. Undefined for any other line. */
+/**
+ * Explains a line of a rule that the exercise supplies ready-made. `line` is a condition's name or
+ * a statement's code. Returns undefined if the line is not ready-made.
+ */
 export function formatReadyMadeComment(
   { name }: Chapter,
   rule: RuleInfo,
@@ -68,22 +100,25 @@ export function formatReadyMadeComment(
   return why && `// Given: ${why}`;
 }
 
-/** The lesson's note about a rule may explain a decision, so a task has its own. */
+/**
+ * Finds the note on a rule's edge cases. A rule with a task uses the task's note, because the
+ * lesson's note may give a decision away.
+ */
 export function findRuleNote({ name, tasks }: Chapter, rule: string): string | undefined {
   const task = tasks?.[rule];
   return task ? task.note : exercisePlans[name]?.notes?.[rule];
 }
 
-const aboutNeed = ({ signature, says }: ApiEntry) =>
-  `//   ${signature}\n${wrapAsComment(says, '//      ')}`;
-
-/** A text as comment lines no wider than the code. */
-export function wrapAsComment(text: string, margin = '//'): string {
-  const lines = [margin];
+/** Wraps a text into comment lines that each begin with `prefix`. */
+export function wrapAsComment(text: string, prefix = '//'): string {
+  const fullLines: string[] = [];
+  let line = prefix;
   for (const word of text.split(' ')) {
-    const longer = `${lines.at(-1)} ${word}`;
-    if (longer.length <= 100) lines.splice(-1, 1, longer);
-    else lines.push(`${margin} ${word}`);
+    if (`${line} ${word}`.length > maxCommentColumns) {
+      fullLines.push(line);
+      line = prefix;
+    }
+    line += ` ${word}`;
   }
-  return lines.join('\n');
+  return [...fullLines, line].join('\n');
 }

@@ -1,57 +1,92 @@
-// What a rule of an exercise keeps from earlier chapters, and what is left for the student to add.
+// A chapter's rule may refine a rule of an earlier chapter, and then inherits code that the
+// exercise does not contain. This file collects that code, and says what the student must add.
+//
+// A rule has conditions (`when`) and actions. In a refinement, a `then` replaces the earlier
+// action, and an `also` runs after it.
 
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { isActionName } from '../../../lib/exercise/blanks.ts';
 import { listRulesWithHints } from '../../../lib/exercise/gaps.ts';
-import type { Excerpt } from '../../../lib/exercise/rule-source.ts';
+import type { Excerpt, RuleSource } from '../../../lib/exercise/rule-source.ts';
 import { actionsOf, findRuleInModule } from '../../../lib/exercise/rule-source.ts';
 import { chapterRulesFile } from '../../../lib/chapter/files.ts';
+import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { readPackageModule } from '../../../lib/stepper/sources.ts';
 
 export interface InheritedRuleCode {
-  /** The conditions and actions that still run, and `last` if the rule keeps it. */
+  /** The inherited conditions and actions that still run, and `last` if the rule keeps it. */
   readonly lines: readonly string[];
-  /** What to write beside them. Code in it stands between backticks. */
+  /** Tells the student what to write besides those lines. Code in it is between backticks. */
   readonly task: string | undefined;
 }
 
 const lastLine = "last: true, // If this rule fires, later rules don't see the event.";
 
-/** By name, for each rule that refines an earlier one. */
+/** Maps the name of each of the chapter's refining rules to the code that the rule inherits. */
 export function collectInheritedCode(
   chapter: Chapter,
 ): Readonly<Record<string, InheritedRuleCode>> {
   const module = readPackageModule(chapterRulesFile(chapter.name));
-  const isEarlier = ({ file }: Excerpt) => !file.startsWith(`chapters/${chapter.name}/`);
-  const linesOf = (excerpts: readonly Excerpt[]) =>
+  const codeByRule: Record<string, InheritedRuleCode> = {};
+
+  for (const { rule } of listRulesWithHints(chapter)) {
+    if (!rule.refines) continue;
+
+    const source = module && findRuleInModule(rule.name, module);
+    if (!source) throw new Error(`the source of ${rule.name} in ${chapter.name} was not found`);
+    codeByRule[rule.name] = buildInheritedCode(chapter, rule, source);
+  }
+  return codeByRule;
+}
+
+function buildInheritedCode(
+  chapter: Chapter,
+  rule: RuleInfo,
+  source: RuleSource,
+): InheritedRuleCode {
+  const lines = listInheritedLines(chapter, rule, source);
+
+  // A rule with an entry in `tasks` comes finished, except for the parts that the entry names.
+  const exerciseTask = chapter.tasks?.[rule.name];
+  const studentWritesAction = !exerciseTask || exerciseTask.writes?.some(isActionName);
+  if (studentWritesAction) return { lines, task: describeActionToWrite(chapter, rule, source) };
+
+  const studentWritesConditions = exerciseTask.when !== undefined;
+  if (studentWritesConditions) return { lines, task: undefined };
+
+  // The student writes only a function that the rule calls.
+  return { lines: [], task: undefined };
+}
+
+function listInheritedLines(chapter: Chapter, rule: RuleInfo, source: RuleSource): string[] {
+  // Each excerpt is a member of an object literal, so it gets a comma. Comments are dropped.
+  const formatInherited = (excerpts: readonly Excerpt[]) =>
     excerpts
-      .filter(isEarlier)
+      .filter((excerpt) => isInherited(excerpt, chapter))
       .flatMap(({ lines }) => `${lines.join('\n')},`.split('\n'))
       .filter((line) => !line.trim().startsWith('//'));
-  const refined = listRulesWithHints(chapter).filter(({ rule }) => rule.refines);
-  return Object.fromEntries(
-    refined.map(({ rule: { name, last, refines } }) => {
-      const source = module && findRuleInModule(name, module);
-      if (!source) throw new Error(`the source of ${name} in ${chapter.name} was not found`);
-      const { conditions, actions } = source;
-      const when = linesOf([...conditions.values()]).map((line) => `  ${line}`);
-      const lines = [
-        ...(when.length > 0 ? ['when: {', ...when, '},'] : []),
-        ...linesOf(actionsOf(source)),
-        ...(last && refines?.last ? [lastLine] : []),
-      ];
-      const adds = exercisePlans[chapter.name]?.adds?.[name];
-      const what = chapter.tasks?.[name] ? ', if anything' : adds ? `: ${adds}` : '';
-      const task = actions.every(isEarlier)
-        ? 'The earlier action stays.'
-        : actions.some(isEarlier)
-          ? `\`also\` runs after that, so write only what is new${what}.`
-          : 'Your `then` replaces the earlier one.';
-      const isGiven = chapter.tasks?.[name] && !chapter.tasks[name].writes?.some(isActionName);
-      // Then the student writes only a function that the rule calls.
-      const isWhole = isGiven && !chapter.tasks[name]?.when;
-      return [name, { lines: isWhole ? [] : lines, task: isGiven ? undefined : task }];
-    }),
-  );
+
+  const conditions = formatInherited([...source.conditions.values()]).map((line) => `  ${line}`);
+  const lines = conditions.length > 0 ? ['when: {', ...conditions, '},'] : [];
+  lines.push(...formatInherited(actionsOf(source)));
+  if (rule.last && rule.refines?.last) lines.push(lastLine);
+  return lines;
+}
+
+function describeActionToWrite(chapter: Chapter, rule: RuleInfo, { actions }: RuleSource): string {
+  const inheritedActions = actions.filter((action) => isInherited(action, chapter));
+  if (inheritedActions.length === actions.length) return 'The earlier action stays.';
+  if (inheritedActions.length === 0) return 'Your `then` replaces the earlier one.';
+
+  const instruction = '`also` runs after that, so write only what is new';
+  // A task leaves it to the student to work out what is new.
+  if (chapter.tasks?.[rule.name]) return `${instruction}, if anything.`;
+
+  const whatIsNew = exercisePlans[chapter.name]?.adds?.[rule.name];
+  return whatIsNew ? `${instruction}: ${whatIsNew}.` : `${instruction}.`;
+}
+
+function isInherited({ file }: Excerpt, chapter: Chapter): boolean {
+  return !file.startsWith(`chapters/${chapter.name}/`);
 }
