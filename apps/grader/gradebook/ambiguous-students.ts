@@ -1,29 +1,17 @@
-// Finds the rows of a class that may share a student with another row, or may be no student at all.
+// Warns the teacher about rows of the gradebook that may belong to the same student as another row,
+// or to no student at all. A row is the result of one submission. It has a `student` if the course
+// platform (such as Canvas or Gradescope) identified one, and otherwise just a name that was taken
+// from the submitted file or folder.
 
 import { list } from '../../../lib/trace/format-values.ts';
+import type { Student } from '../intake/origin.ts';
 import { isWorkFolder } from '../intake/project.ts';
 import type { StoredRow } from './results-folder.ts';
 
-/** Canvas writes a name in lowercase, without spaces or punctuation. */
-const lettersOf = (name: string) =>
-  name
-    .normalize()
-    .toLowerCase()
-    .replace(/[^\p{L}\d]/gu, '');
-
-/** Work that came by mail has no ID, and two students may have one name, so the rows are not merged. */
-function doubtsOnNamesakes(name: string, rows: readonly StoredRow[]): string[] {
-  const others = rows.filter(
-    ({ student }) => student?.name && lettersOf(student.name) === lettersOf(name),
-  );
-  if (others.length === 0) return [];
-  const names = list(others.map((other) => other.name));
-  return [
-    `It is named like the student of ${names}, but counts as another student. If it replaces that work, enter its points by hand, after any upload.`,
-  ];
-}
-
-/** Notes for "Please check". Rows with the very same ID are attempts, which have a note of their own. */
+/**
+ * Returns the row's notes for the "Please check" section of the output. Rows with the very same ID
+ * are several attempts of one student, and grade-all.ts has a note for those.
+ */
 export function describeStudentAmbiguities(
   { name, student }: Pick<StoredRow, 'name' | 'student'>,
   rows: readonly StoredRow[],
@@ -33,22 +21,52 @@ export function describeStudentAmbiguities(
       'It is named like a part of a project, so it may be no student. Each download must have a file or folder for each student.',
     ];
   }
-  if (!student) return doubtsOnNamesakes(name, rows);
+  if (!student) return describeNamesakes(name, rows);
   if (!student.id) return [];
-  // Canvas gives a group the ID of one member, who can change. Gradescope lists all members.
-  const isCanvas = student.platform === 'canvas';
-  const members = student.id.split('; ').filter(Boolean);
-  const others = rows.filter(({ student: other }) => {
-    if (!other?.id || other.id === student.id || other.platform !== student.platform) return false;
-    return isCanvas
-      ? other.name !== '' && other.name === student.name
-      : other.id.split('; ').some((id) => members.includes(id));
-  });
-  if (others.length === 0) return [];
-  const names = list(others.map((other) => other.name));
+
+  const overlapping = rows.filter((row) => row.student && mayShareMember(student, row.student));
+  if (overlapping.length === 0) return [];
+
+  const names = list(overlapping.map((row) => row.name));
   return [
-    isCanvas
+    student.platform === 'canvas'
       ? `It has the same name in Canvas as ${names}, but another ID. If they are one group, delete the row that doesn't count from canvas.csv before you upload it.`
       : `It shares a student with ${names}. Enter the points of the one that counts on your platform.`,
   ];
 }
+
+/** A `Student` may stand for a group. This tells whether two with different IDs may overlap. */
+function mayShareMember(group: Student, other: Student): boolean {
+  if (!other.id || other.id === group.id) return false;
+  if (other.platform !== group.platform) return false;
+
+  // Canvas gives a group the ID of one member, who can change, so the group's name must decide.
+  if (group.platform === 'canvas') return other.name !== '' && other.name === group.name;
+
+  // For Gradescope, the ID lists all members, as in `101; 102`.
+  const memberIds = group.id.split('; ').filter(Boolean);
+  return other.id.split('; ').some((id) => memberIds.includes(id));
+}
+
+/**
+ * Warns if a row without a student, such as work that came by email, is named like the student of
+ * another row. The rows are not merged, because two students may have the same name.
+ */
+function describeNamesakes(rowName: string, rows: readonly StoredRow[]): string[] {
+  const namesakes = rows.filter(
+    ({ student }) => student?.name && normalizeName(student.name) === normalizeName(rowName),
+  );
+  if (namesakes.length === 0) return [];
+
+  const names = list(namesakes.map((row) => row.name));
+  return [
+    `It is named like the student of ${names}, but counts as another student. If it replaces that work, enter its points by hand, after any upload.`,
+  ];
+}
+
+/** Writes a name as Canvas does in its file names: `Doe, Jane` becomes `doejane`. */
+const normalizeName = (name: string) =>
+  name
+    .normalize()
+    .toLowerCase()
+    .replace(/[^\p{L}\d]/gu, '');

@@ -1,30 +1,39 @@
-// Names the column of points in Canvas's gradebook. Canvas finds an assignment by that title, so two assignments must not share it.
+// Chooses the title of the points column in the file for Canvas's gradebook, such as `Raft
+// notebook: 03-voting`. Canvas finds an assignment by that title, so two assignments must not share
+// a title, and regrading an assignment must not change it.
 
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import type { StoredRow } from './results-folder.ts';
 
-/** Up to 0.9.0, this was the whole title, and rows didn't store it. */
-const prefix = 'Raft notebook';
+const titlePrefix = 'Raft notebook';
 
-/** While the same things are graded, the title stays, because a new one would make a second assignment. */
+/** Takes the class's results (its "rows") from the previous grading, and from this grading. */
 export function chooseCanvasColumn(
-  before: readonly StoredRow[],
-  after: readonly StoredRow[],
+  previousRows: readonly StoredRow[],
+  rows: readonly StoredRow[],
 ): string {
-  const graded = sayGraded(after);
-  return graded === sayGraded(before) ? (before[0]?.column ?? prefix) : `${prefix}: ${graded}`;
+  const gradedParts = formatGradedParts(rows);
+  // Parentheses are avoided, because Canvas would take a number in them for the assignment's ID.
+  if (gradedParts !== formatGradedParts(previousRows)) return `${titlePrefix}: ${gradedParts}`;
+
+  // Releases up to 0.9.0 stored no title in the rows, and used the bare prefix.
+  return previousRows[0]?.column ?? titlePrefix;
 }
 
-/** `03-voting`, or `capstone`. Canvas would take a number in parentheses for the assignment's ID. */
-function sayGraded(rows: readonly StoredRow[]): string {
-  const tests = rows.flatMap(({ byTest = {} }) => Object.keys(byTest));
-  const names = new Set(tests.map((id) => id.slice(0, id.indexOf('/'))));
-  const wholes = { capstone: milestones, 'all chapters': gradedChapters };
-  for (const [whole, parts] of Object.entries(wholes)) {
-    if (!parts.every(({ name }) => names.has(name))) continue;
-    for (const { name } of parts) names.delete(name);
-    names.add(whole);
+/** Names what was graded, as in `03-voting`, `01-roles + 03-voting`, or `capstone`. */
+function formatGradedParts(rows: readonly StoredRow[]): string {
+  // A test's ID begins with its chapter, or with its milestone of the capstone: `03-voting/…`.
+  const testIds = rows.flatMap(({ byTest = {} }) => Object.keys(byTest));
+  const names = new Set(testIds.map((id) => id.slice(0, id.indexOf('/'))));
+
+  // If all members of a group were graded, the group's name replaces their names.
+  const groups = { capstone: milestones, 'all chapters': gradedChapters };
+  for (const [groupName, members] of Object.entries(groups)) {
+    if (!members.every(({ name }) => names.has(name))) continue;
+
+    for (const { name } of members) names.delete(name);
+    names.add(groupName);
   }
   return [...names].sort().join(' + ');
 }

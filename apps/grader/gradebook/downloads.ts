@@ -1,4 +1,6 @@
-// Opens the downloads of a class, in the order that the teacher has stated.
+// Opens the downloads that a teacher passes to `grade --all`, oldest first, and refuses paths that
+// would be misread. A "download" is a folder or zip file with a file or folder for each student, as
+// a course platform exports it. The "original names" are the names of those files and folders.
 
 import { readdirSync } from 'node:fs';
 import { dirname, join, resolve, sep } from 'node:path';
@@ -13,61 +15,89 @@ export interface Download extends ClassDownload {
   readonly path: string;
 }
 
-/** Closes them after `use`. `out` and `classmates` are those of `openClassDownload`. */
+/**
+ * Opens the downloads, calls `use`, and closes them. `earlierNames` are the original names in the
+ * grading that is being continued, if there is one.
+ */
 export async function withDownloads<Result>(
   paths: readonly string[],
-  out: string,
-  classmates: readonly string[],
+  resultsPath: string,
+  earlierNames: readonly string[],
   use: (downloads: readonly Download[]) => Promise<Result>,
 ): Promise<Result> {
   refuseNested(paths);
-  // A file name can often be read only in view of the others, and a late download may have just one.
-  const names = new Set(classmates);
-  for (const path of paths.length > 1 ? paths : []) {
-    const download = await openClassDownload(path, out);
-    download.close();
-    for (const name of listOriginalNames(download.handedIn)) names.add(name);
+
+  // Telling whose a file is often takes the names of the classmates' files, and a late download may
+  // have just one file. So if there are several downloads, a first pass collects all names.
+  const namesInClass = new Set(earlierNames);
+  if (paths.length > 1) {
+    for (const path of paths) {
+      const download = await openClassDownload(path, resultsPath);
+      download.close();
+      for (const name of listOriginalNames(download.handedIn)) namesInClass.add(name);
+    }
   }
+
   const downloads: Download[] = [];
   try {
     for (const path of paths) {
-      downloads.push({
-        ...ignoreProgramWrites(await openClassDownload(path, out, [...names]), out),
-        path,
-      });
+      const download = await openClassDownload(path, resultsPath, [...namesInClass]);
+      downloads.push({ ...ignoreProgramWrites(download, resultsPath), path });
     }
-    refuseProjects(downloads, classmates);
+    refuseProjects(downloads, earlierNames);
     return await use(downloads);
   } finally {
     for (const download of downloads) download.close();
   }
 }
 
-function refuseProjects(downloads: readonly Download[], classmates: readonly string[]): void {
-  // In a class, even a plain `exercise.ts` is somebody's, and they may hand it in again.
-  const known = new Set([
-    ...(classmates.length > 1 ? classmates : []),
-    ...downloads.flatMap(({ projectWork, handedIn }) =>
-      projectWork ? [] : listOriginalNames(handedIn),
-    ),
-  ]);
-  const projects = downloads.filter(
-    ({ projectWork: work }) => work && !(work.kind === 'file' && known.has(work.name)),
-  );
+/**
+ * Throws if a download is really one student's project, whose parts would be taken for students.
+ * Such a download has a `projectWork`, such as `src` or `exercise.ts`.
+ */
+function refuseProjects(downloads: readonly Download[], earlierNames: readonly string[]): void {
+  // In a class, even a plain `exercise.ts` is some student's submission, and may be handed in
+  // again. A single earlier name does not make a class.
+  const namesInClass = new Set(earlierNames.length > 1 ? earlierNames : []);
+  for (const { projectWork, handedIn } of downloads) {
+    if (projectWork) continue;
+    for (const name of listOriginalNames(handedIn)) namesInClass.add(name);
+  }
+
+  const projects = downloads.filter(({ projectWork }) => {
+    if (!projectWork) return false;
+    const isResubmission = projectWork.kind === 'file' && namesInClass.has(projectWork.name);
+    return !isResubmission;
+  });
   const [first] = projects;
   if (!first) return;
-  const parent = dirname(first.path);
-  const named = new Set(projects.map(({ path }) => resolve(path)));
-  const isWholeFolder = readdirSync(parent).every(
-    (name) => name.startsWith('.') || named.has(resolve(parent, name)),
-  );
-  const paths = new Set(downloads.map(({ path }) => (dirname(path) === parent ? parent : path)));
-  const advice = isWholeFolder
-    ? `Name the folder around it, and keep your other flags:\n  ${formatCommand('grade')} ${[...paths].map(quoteForShell).join(' ')} --all`
-    : "Put it into a folder that has only submissions, each under its student's name, and name that folder instead. To grade it alone, leave out --all.";
+
+  const advice = describeRemedy(dirname(first.path), projects, downloads);
   throw new UsageError(
     `${first.path} looks like one student's project, so --all would take its ${first.projectWork?.name} for a student. ${advice}`,
   );
+}
+
+/**
+ * If the projects are all that `parent` holds, as after `grade class/ada class/bob --all`, this
+ * suggests the same command with `parent` in their place.
+ */
+function describeRemedy(
+  parent: string,
+  projects: readonly Download[],
+  downloads: readonly Download[],
+): string {
+  const projectPaths = new Set(projects.map(({ path }) => resolve(path)));
+  const hasOnlyProjects = readdirSync(parent).every(
+    (name) => name.startsWith('.') || projectPaths.has(resolve(parent, name)),
+  );
+  if (!hasOnlyProjects) {
+    return "Put it into a folder that has only submissions, each under its student's name, and name that folder instead. To grade it alone, leave out --all.";
+  }
+
+  const paths = new Set(downloads.map(({ path }) => (dirname(path) === parent ? parent : path)));
+  const args = [...paths].map(quoteForShell).join(' ');
+  return `Name the folder around it, and keep your other flags:\n  ${formatCommand('grade')} ${args} --all`;
 }
 
 function refuseNested(paths: readonly string[]): void {

@@ -1,4 +1,5 @@
-// Hashes everything that a result depends on, so that `--continue` can tell whether it is out of date.
+// `grade --all --continue` keeps a stored result unless it is out of date. To tell, it compares two
+// hashes that this file computes: one of the grading's settings, and one of the student's files.
 
 import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -14,8 +15,9 @@ import { resolveAssignmentPoints } from '../course/points.ts';
 import type { ProgramCommands } from '../submission/programs.ts';
 import type { GradingScope } from '../submission/submissions.ts';
 
-/** What is graded, and how. It is the same for the whole class. */
+/** Says what is graded, and how. The settings are the same for the whole class. */
 export interface GradingSettings {
+  /** The chapters, or the milestones of the capstone, that the teacher asked to grade. */
   readonly asked: GradingScope;
   /** How to start each submission, if they are programs in another language. */
   readonly commands: ProgramCommands | undefined;
@@ -26,26 +28,31 @@ export interface GradingSettings {
 
 const sha256 = (data: string | Buffer) => createHash('sha256').update(data).digest('hex');
 
-/** Covers only the chapters that count, so a teacher can prepare next week's tests while late work still arrives. */
+/**
+ * Hashes the settings. Of the course, this covers only the chapters that are graded, so a teacher
+ * can prepare next week's tests while late work still arrives.
+ */
 export async function hashGrading(settings: GradingSettings, seed: number): Promise<string> {
   const { asked, commands, course, format, skipTypes } = settings;
   const assignments = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
-  const points = resolveAssignmentPoints(assignments, course.points).chapters;
-  const chapters = await Promise.all(
+  const pointsByChapter = resolveAssignmentPoints(assignments, course.points).chapters;
+  const chapterSettings = await Promise.all(
     assignments.map(async ({ name }) => [
       name,
-      [...(points.get(name) ?? [])],
+      [...(pointsByChapter.get(name) ?? [])],
       course.hidden.filter((id) => id.startsWith(`${name}/`)),
       await hashSuite(course.suites.get(name)),
     ]),
   );
   const { version } = JSON.parse(readPackageFile('package.json')) as { version: string };
-  // The loop follows from the command, and has the path at which this package is installed.
-  const started = commands && { ...commands, loop: undefined };
-  const how = [asked.importsAs?.name, asked.isCapstone, started, format, skipTypes];
-  return sha256(JSON.stringify([version, seed, chapters, course.visibility, how]));
+
+  // `loop` is left out: it follows from the command, and contains this package's install path.
+  const portableCommands = commands && { ...commands, loop: undefined };
+  const options = [asked.importsAs?.name, asked.isCapstone, portableCommands, format, skipTypes];
+  return sha256(JSON.stringify([version, seed, chapterSettings, course.visibility, options]));
 }
 
+/** Hashes the file with a teacher's own tests, and the files that it imports. */
 async function hashSuite(file: string | undefined): Promise<string[]> {
   if (file === undefined) return [];
   const { listImportedFiles } = await import('../../../lib/grader/sandbox/trusted.ts');
@@ -53,38 +60,53 @@ async function hashSuite(file: string | undefined): Promise<string[]> {
 }
 
 /**
- * Hashes the names and bytes of files, so a zip file and the folder that it unpacks to have the same hash.
- * What is too large or can't be read gets a random hash, so its result is never kept.
+ * Hashes the names and bytes of one student's files, so a zip file and the folder that it unpacks
+ * to have the same hash. Work that is too large or can't be read gets a random hash, so its result
+ * is never kept.
  */
 export async function hashContent(submissions: readonly StudentUpload[]): Promise<string> {
   const hash = createHash('sha256');
-  const left = { files: submissionLimits.files, bytes: submissionLimits.unpackedBytes };
-  // An empty folder doesn't count, because zipping may drop it. So a folder waits here for its first file.
-  const waiting: string[] = [];
-  const add = async (item: IntakeItem, depth: number): Promise<void> => {
+  let remainingItems = submissionLimits.files;
+  let remainingBytes = submissionLimits.unpackedBytes;
+
+  // An empty folder must not count, because zipping may drop it. So a folder's header waits here,
+  // and is hashed only when something other than a folder turns up below it.
+  const pendingHeaders: string[] = [];
+
+  const addItem = async (item: IntakeItem, depth: number): Promise<void> => {
     const bytes = item.kind === 'file' ? item.bytes : 0;
-    left.bytes -= bytes;
-    if (--left.files < 0 || left.bytes < 0 || depth > submissionLimits.folderDepth) {
+    remainingItems--;
+    remainingBytes -= bytes;
+    if (remainingItems < 0 || remainingBytes < 0 || depth > submissionLimits.folderDepth) {
       throw new RangeError();
     }
-    waiting.push(JSON.stringify([depth, item.kind, item.name, bytes]));
+
+    pendingHeaders.push(JSON.stringify([depth, item.kind, item.name, bytes]));
     if (item.kind === 'folder') {
-      for (const each of item.items()) if (!isJunkFile(each)) await add(each, depth + 1);
-      waiting.pop();
+      for (const child of item.items()) {
+        if (!isJunkFile(child)) await addItem(child, depth + 1);
+      }
+      // This drops the header of an empty folder. After any other folder, the list is empty.
+      pendingHeaders.pop();
       return;
     }
-    hash.update(waiting.splice(0).join(''));
+
+    hash.update(pendingHeaders.join(''));
+    pendingHeaders.length = 0;
     if (item.kind === 'file') hash.update(await item.read());
   };
+
   try {
     for (const { folder, originals } of submissions) {
       hash.update(JSON.stringify(originals));
-      await add(folder, 0);
+      await addItem(folder, 0);
     }
-    const found = hash.digest('hex');
-    return submissions[0]?.originalHash?.(found) ?? found;
+    const currentHash = hash.digest('hex');
+    // Files that the student's program wrote during an earlier grading don't make it new work (see
+    // program-writes.ts).
+    return submissions[0]?.originalHash?.(currentHash) ?? currentHash;
   } catch {
-    // Grading it will say what is wrong.
+    // Grading the submission will report what is wrong with it.
     return randomUUID();
   }
 }

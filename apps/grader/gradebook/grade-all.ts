@@ -1,4 +1,14 @@
-// Grades a class, a few submissions at a time, and writes a result for each and the gradebook.
+// Carries out `grade --all`: grades a class, a few submissions at a time, and writes a report for
+// each submission and a gradebook for the teacher.
+//
+// A "download" is a folder or zip file of submissions, as a course platform exports it. A "row" is
+// the stored result of one submission. Work that was "set aside" is a version of a student's work
+// other than the version that counts. Read this file first, and then follow the phases:
+// 1. downloads.ts opens the downloads.
+// 2. regrading.ts plans what to grade. It asks latest-work.ts which work of each student counts.
+// 3. results-folder.ts stores the results, and written-files.ts protects the teacher's edits.
+// 4. set-aside.ts grades the other versions, which versions.ts lists.
+// 5. summary.ts, platform-exports.ts, and grade-changes.ts write what the teacher gets.
 
 import { rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -20,8 +30,9 @@ import type { RegradingPlan } from './regrading.ts';
 import { planRegrading } from './regrading.ts';
 import type { ResultsFolder, StoredRow } from './results-folder.ts';
 import { gradeSetAside, formatBetterWorkReminder, describeSetAsideWork } from './set-aside.ts';
+import type { Submission } from '../submission/submissions.ts';
 import { emptySubmission, openSubmissionInFolder } from '../submission/submissions.ts';
-import type { GradebookEntry } from './summary.ts';
+import type { GradebookEntry, GradebookRow } from './summary.ts';
 import {
   buildGraderFailureRow,
   buildGradebookRow,
@@ -31,13 +42,13 @@ import {
 import { computeThreadCount } from '../jobs/thread-count.ts';
 import type { Workers } from '../jobs/workers.ts';
 
-/** What a command line leads to. */
+/** The outcome of a `grade` command. */
 export interface GradingOutcome {
-  /** For standard output. */
+  /** The text for standard output. */
   readonly text: string;
   /** Whether every test passed. */
   readonly ok: boolean;
-  /** Whether the grader has failed for somebody. */
+  /** Whether the grader itself failed on some submission. */
   readonly isIncomplete?: boolean;
 }
 
@@ -48,8 +59,8 @@ export interface GradingBatch extends GradingSettings {
   readonly workers: Workers;
 }
 
-/** How often the rows are saved, and how often a log gets a line of progress. */
-const everyMs = { save: 1000, log: 10_000 };
+const saveIntervalMs = 1000;
+const progressIntervalMs = { terminal: 200, log: 10_000 };
 
 export async function gradeAll(
   downloads: readonly Download[],
@@ -58,208 +69,274 @@ export async function gradeAll(
   const { results, course, isContinued } = batch;
   const plan = await planRegrading(downloads, results, batch, isContinued);
   results.assertSafeToOverwrite(plan.toGrade.map(({ name }) => name));
+
   results.beginGrading();
-  const stored = await withSetAside(await updateResults(plan, batch), downloads, plan, batch);
-  const column = chooseCanvasColumn(results.finishedRows, stored);
-  results.saveRows(stored.map((row) => ({ ...row, column })));
-  const changes = listGradeChanges(results.finishedRows, stored);
-  const previous = changes.some(({ isOtherGrade }) => isOtherGrade) && results.keepSummary();
-  const lines = withWhoseItIs(stored);
-  const toUpload = await results.replaceGradebooks(lines, column);
+  const gradedRows = await updateResults(plan, batch);
+  const storedRows = await addSetAsideResults(gradedRows, downloads, plan, batch);
+  const column = chooseCanvasColumn(results.finishedRows, storedRows);
+  results.saveRows(storedRows.map((row) => ({ ...row, column })));
+
+  const changes = listGradeChanges(results.finishedRows, storedRows);
+  const hasGradeChanged = changes.some(({ isOtherGrade }) => isOtherGrade);
+  const previousSummary = hasGradeChanged ? results.moveSummaryAside() : undefined;
+  const entries = buildGradebookEntries(storedRows);
+  const uploadAdvice = await results.replaceGradebooks(entries, column);
   results.finishGrading();
-  const rows = lines.map(([, row]) => row);
+
+  const rows = entries.map(([, row]) => row);
   const leftOut = [...new Set(downloads.flatMap((each) => each.leftOut)), ...plan.superseded];
-  const text = [
-    formatGradebookTable(rows, leftOut, [
-      ...describeSetAsideWork(stored),
-      ...course.warnings,
-      ...plan.reviewNotes,
-    ]),
-    isContinued || results.earlierRows.length > 0 ? sayCounts(plan) : '',
+  const classNotes = [...describeSetAsideWork(storedRows), ...course.warnings, ...plan.reviewNotes];
+  const sections = [
+    formatGradebookTable(rows, leftOut, classNotes),
+    isContinued || results.earlierRows.length > 0 ? formatCounts(plan) : '',
     results.finishedRows.length > 0 ? describeGradeChanges(changes) : '',
-    previous ? `The previous summary is now ${previous}.\n` : '',
+    previousSummary ? `The previous summary is now ${previousSummary}.\n` : '',
     plan.removed.length > 0
       ? 'To get back those who were removed, name their downloads, too, oldest first.\n'
       : '',
     results.takeKeptFilesNotice(),
-    toUpload,
-    formatBetterWorkReminder(stored),
+    uploadAdvice,
+    formatBetterWorkReminder(storedRows),
   ];
   return {
-    text: text.join(''),
-    ok: rows.every(({ passed, tests }) => passed === tests && Boolean(tests)),
+    text: sections.join(''),
+    ok: rows.every(hasPassedAllTests),
     isIncomplete: rows.some(({ hasGraderFailed }) => hasGraderFailed),
   };
 }
 
-const sayCounts = ({ kept, toGrade, removed }: RegradingPlan): string =>
+/** An ungraded row has null for both counts, and must not pass. */
+const hasPassedAllTests = ({ passed, tests }: GradebookRow) => Boolean(tests) && passed === tests;
+
+const formatCounts = ({ kept, toGrade, removed }: RegradingPlan): string =>
   `\nResults: ${kept.length} kept, ${toGrade.length} graded, ${removed.length} removed.\n`;
 
-/** Carries out the plan, and returns the class's rows. It can be killed at any point: the saved rows say what is still to do. */
+/**
+ * Carries out the plan, and returns the class's rows. The process can be killed at any point,
+ * because the saved rows say what is left to do: a row without a `gradingHash` is out of date.
+ */
 async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<StoredRow[]> {
   const { seed, gradingHash, kept, toGrade, removed } = plan;
   const { results } = batch;
-  const rows = new Map(kept.map((row) => [row.name, row]));
-  const setRow = ({ folder: _folder, ...about }: HashedUpload, row: StoredRow) =>
-    rows.set(row.name, { ...row, ...about });
-  for (const each of toGrade) {
-    setRow(each, buildUngradedRow(each.name, seed, 'The grading is not finished.'));
+
+  // A row is stored with everything that is known about its upload, except the files.
+  const rowByName = new Map(kept.map((row) => [row.name, row]));
+  const setRow = ({ folder: _folder, ...metadata }: HashedUpload, row: StoredRow) =>
+    rowByName.set(row.name, { ...row, ...metadata });
+  for (const upload of toGrade) {
+    setRow(upload, buildUngradedRow(upload.name, seed, 'The grading is not finished.'));
   }
-  // These stay until the end. Those that aren't removed have a replacement under another name, which outdates them.
-  const obsolete = results.earlierRows
-    .filter(({ name }) => !rows.has(name))
+
+  // Obsolete rows stay in the saved list until their files are deleted. Unless the student was
+  // removed, such a row has a replacement under another name, so it is marked as out of date.
+  const obsoleteRows = results.earlierRows
+    .filter(({ name }) => !rowByName.has(name))
     .map((row) => (removed.includes(row) ? row : { ...row, gradingHash: undefined }));
-  const save = () => results.saveRows([...rows.values(), ...obsolete]);
+  const save = () => results.saveRows([...rowByName.values(), ...obsoleteRows]);
   save();
-  // On some disks, `Ada.html` is `ada.html`, so removing the old one later would remove the new one.
+
+  // On some disks, `Ada.html` is `ada.html`. Such an obsolete result is deleted before the grading,
+  // because deleting it afterward would delete the new result.
   const newNames = new Set(toGrade.map(({ name }) => name.toLowerCase()));
-  const sharesFiles = ({ name }: StoredRow) => newNames.has(name.toLowerCase());
-  for (const row of obsolete) if (sharesFiles(row)) results.removeResult(row.name);
-  await withProgress(toGrade, 'graded', save, async (each) => {
-    setRow(each, { ...(await rowFor(each, batch, seed)), gradingHash });
-    if (batch.commands) await recordProgramWrites(each, toGrade, results.path);
+  const collidesWithNewRow = ({ name }: StoredRow) => newNames.has(name.toLowerCase());
+  for (const row of obsoleteRows) {
+    if (collidesWithNewRow(row)) results.removeResult(row.name);
+  }
+
+  await forEachWithProgress(toGrade, { label: 'graded', save }, async (upload) => {
+    const row = await gradeUpload(upload, batch, seed);
+    setRow(upload, { ...row, gradingHash });
+    if (batch.commands) await recordProgramWrites(upload, toGrade, results.path);
   });
-  for (const row of obsolete) if (!sharesFiles(row)) results.removeResult(row.name);
-  const inDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
-  return [...rows.values()].sort((a, b) => byItemName(inDownload(a), inDownload(b)));
+
+  for (const row of obsoleteRows) {
+    if (!collidesWithNewRow(row)) results.removeResult(row.name);
+  }
+
+  const asItemInDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
+  return [...rowByName.values()].sort((a, b) =>
+    byItemName(asItemInDownload(a), asItemInDownload(b)),
+  );
 }
 
-async function withSetAside(
-  graded: readonly StoredRow[],
+/** Adds to each row without full marks what the student's other versions would earn. */
+async function addSetAsideResults(
+  gradedRows: readonly StoredRow[],
   downloads: readonly Download[],
   { latest }: RegradingPlan,
   batch: GradingBatch,
 ): Promise<StoredRow[]> {
   const { results, isContinued } = batch;
-  const comparison = {
-    ...batch,
-    downloads,
-    latest,
-    earlier: isContinued ? results.earlierRows : [],
-  };
-  const rows = [...graded];
-  const lacking = rows.filter(
-    ({ points, maxPoints, needsRetry }) => !needsRetry && (points === null || points !== maxPoints),
-  );
+  const earlierRows = isContinued ? results.earlierRows : [];
+  const context = { ...batch, downloads, latest, earlierRows };
+
+  const hasFullMarks = ({ points, maxPoints }: StoredRow) =>
+    points !== null && points === maxPoints;
+  const rowsToCheck = gradedRows.filter((row) => !row.needsRetry && !hasFullMarks(row));
+
+  const rows = [...gradedRows];
   const save = () => results.saveRows(rows);
-  await withProgress(lacking, 'checked for other work', save, async (row) => {
-    const setAside = await gradeSetAside(row, comparison);
-    rows[graded.indexOf(row)] = { ...row, setAside: setAside.length > 0 ? setAside : undefined };
+  await forEachWithProgress(rowsToCheck, { label: 'checked for other work', save }, async (row) => {
+    const setAside = await gradeSetAside(row, context);
+    rows[gradedRows.indexOf(row)] = {
+      ...row,
+      setAside: setAside.length > 0 ? setAside : undefined,
+    };
   });
   return rows;
 }
 
-async function withProgress<Work>(
-  submissions: readonly Work[],
-  verb: string,
-  save: () => void,
-  grade: (each: Work) => Promise<void>,
+/**
+ * Processes several items at a time. Meanwhile, it regularly calls `save`, and shows a line such as
+ * `3 of 40 graded`. A terminal gets that line redrawn, and a log gets a new line each time.
+ */
+async function forEachWithProgress<Item>(
+  items: readonly Item[],
+  { label, save }: { label: string; save: () => void },
+  processItem: (item: Item) => Promise<void>,
 ): Promise<void> {
   const { isTTY } = process.stderr;
-  let done = 0;
-  const show = (end = isTTY ? '' : '\n') =>
-    process.stderr.write(`${isTTY ? '\r' : ''}${done} of ${submissions.length} ${verb}${end}`);
-  const timers = [setInterval(save, everyMs.save), setInterval(show, isTTY ? 200 : everyMs.log)];
-  const waiting = submissions.values();
-  const work = async () => {
-    for (const each of waiting) await grade(each).then(() => done++);
+  let doneCount = 0;
+  const formatProgress = () => `${doneCount} of ${items.length} ${label}`;
+  const showProgress = () =>
+    process.stderr.write(isTTY ? `\r${formatProgress()}` : `${formatProgress()}\n`);
+  const timers = [
+    setInterval(save, saveIntervalMs),
+    setInterval(showProgress, isTTY ? progressIntervalMs.terminal : progressIntervalMs.log),
+  ];
+
+  // The loops share one iterator, so each item goes to exactly one of them.
+  const queue = items.values();
+  const drainQueue = async () => {
+    for (const item of queue) {
+      await processItem(item);
+      doneCount++;
+    }
   };
-  // Enough to keep every thread busy. All of them at once would not fit into memory.
-  const outcomes = await Promise.allSettled(Array.from({ length: 2 * computeThreadCount() }, work));
+  // This keeps every thread busy. All submissions at once would not fit into memory.
+  const concurrency = 2 * computeThreadCount();
+  const outcomes = await Promise.allSettled(Array.from({ length: concurrency }, drainQueue));
+
   timers.forEach(clearInterval);
   save();
-  for (const outcome of outcomes) if (outcome.status === 'rejected') throw outcome.reason;
-  if (isTTY && done > 0) show('\n');
+  for (const outcome of outcomes) {
+    if (outcome.status === 'rejected') throw outcome.reason;
+  }
+  if (isTTY && doneCount > 0) process.stderr.write(`\r${formatProgress()}\n`);
 }
 
-const withoutWork =
+const missingWorkAdvice =
   'If that is all, enter 0 on your platform. If you get the work, save it in a new folder, under the same name but for the ending, and name that folder as the last download.';
 
-async function rowFor(
-  handedIn: StudentUpload,
+/** Grades one submission, writes its report files, and returns its row. */
+async function gradeUpload(
+  upload: StudentUpload,
   batch: GradingBatch,
   seed: number,
 ): Promise<StoredRow> {
   const { asked, commands, course, results, skipTypes, workers } = batch;
-  const { name, originals, folder } = handedIn;
-  const [title = name] = originals;
-  const scratch = join(results.path, '.unpacked', name);
-  // An interrupted grading may have left runs there.
-  rmSync(scratch, { recursive: true, force: true });
+  const { name } = upload;
+  const scratchFolder = join(results.path, '.unpacked', name);
+  // An interrupted grading may have left files there.
+  rmSync(scratchFolder, { recursive: true, force: true });
+
   try {
-    const finding = commands
-      ? openProgramInFolder(title, folder, asked, commands, join(scratch, 'program'))
-      : openSubmissionInFolder(title, folder, asked);
-    const submission = await finding.catch((error: unknown) => {
-      // One empty folder is no reason to grade nobody. Its row gets no points, and the message as advice.
-      if (error instanceof NoWorkError) {
-        return emptySubmission(title, asked, `${error.message} ${withoutWork}`);
-      }
-      if (error instanceof SubmissionRefusedError && !(error instanceof NotRunError)) {
-        return emptySubmission(title, asked, error.message);
-      }
-      throw error;
-    });
-    // Students get these results, so the path starts at the course's folder, and not at the root of this computer.
-    const runs = { finalFolder: relative('', results.runsOf(name)), folder: join(scratch, 'runs') };
-    const report = await gradeAndCloseSubmission(submission, asked, {
-      course,
-      seed,
-      skipTypes,
-      workers,
-      runs,
-    });
-    const result = await prepareReportForClass(report, submission, handedIn);
-    results.replaceResult(name, result, runs.folder);
-    const program = [...submission.exercises.values()][0]?.submitted;
-    const toolVersion = !commands && program && 'command' in program && program.version;
-    return {
-      ...buildGradebookRow(
-        name,
-        seed,
-        result,
-        listSubmissionReviewNotes(submission, handedIn, result),
-      ),
-      ...(toolVersion && { toolVersion }),
+    const submission = await openUpload(upload, batch, scratchFolder);
+    // Failing simulation runs are saved for replay. Students see their path in the report, so it
+    // starts at the course's folder, and not at the root of this computer.
+    const runs = {
+      finalFolder: relative('', results.runsFolderOf(name)),
+      folder: join(scratchFolder, 'runs'),
     };
+    const options = { course, seed, skipTypes, workers, runs };
+    const rawReport = await gradeAndCloseSubmission(submission, asked, options);
+    const report = await prepareReportForClass(rawReport, submission, upload);
+    results.replaceResult(name, report, runs.folder);
+
+    const notes = listSubmissionReviewNotes(submission, upload, report);
+    const row = buildGradebookRow(name, seed, report, notes);
+    // With `--exec`, the teacher's command decides what runs, so the grader has chosen no tool.
+    const toolVersion = commands ? undefined : findToolVersion(submission);
+    return toolVersion ? { ...row, toolVersion } : row;
   } catch (error) {
     results.removeResult(name);
-    const why = error instanceof Error ? error.message : String(error);
-    if (error instanceof NotRunError) {
-      return { ...buildUngradedRow(name, seed, why), needsRetry: true };
-    }
-
-    const [edited] = listEditedRuleFiles();
-    const suspicion = edited === undefined ? '' : `Your edit of ${edited} may be the cause. `;
-    return { ...buildGraderFailureRow(name, seed, suspicion + why), needsRetry: true };
+    return { ...buildRowForError(name, seed, error), needsRetry: true };
   } finally {
-    rmSync(scratch, { recursive: true, force: true });
+    rmSync(scratchFolder, { recursive: true, force: true });
   }
 }
 
-/** Only the instructor knows whose an ambiguous name is, and which attempt counts. Blackboard's download has them all. */
-function withWhoseItIs(rows: readonly StoredRow[]): GradebookEntry[] {
-  const attempts = new Map<string | undefined, number>();
+/**
+ * One unusable upload is no reason to stop grading the class. It becomes an empty submission, whose
+ * row gets no points, and the reason as advice.
+ */
+function openUpload(
+  { name, originals, folder }: StudentUpload,
+  { asked, commands }: GradingSettings,
+  scratchFolder: string,
+): Promise<Submission> {
+  const title = originals[0] ?? name;
+  const opening = commands
+    ? openProgramInFolder(title, folder, asked, commands, join(scratchFolder, 'program'))
+    : openSubmissionInFolder(title, folder, asked);
+
+  return opening.catch((error: unknown) => {
+    if (error instanceof NoWorkError) {
+      return emptySubmission(title, asked, `${error.message} ${missingWorkAdvice}`);
+    }
+    // A NotRunError is a refusal that is not the student's fault, so the row must await a retry.
+    if (error instanceof SubmissionRefusedError && !(error instanceof NotRunError)) {
+      return emptySubmission(title, asked, error.message);
+    }
+    throw error;
+  });
+}
+
+/** Returns the version of Python or Go that runs the submission, if it is such a program. */
+function findToolVersion({ exercises }: Submission): string | undefined {
+  const program = [...exercises.values()][0]?.submitted;
+  return program && 'command' in program ? program.version : undefined;
+}
+
+function buildRowForError(name: string, seed: number, error: unknown): GradebookRow {
+  const reason = error instanceof Error ? error.message : String(error);
+  if (error instanceof NotRunError) return buildUngradedRow(name, seed, reason);
+
+  const [editedFile] = listEditedRuleFiles();
+  const suspicion = editedFile === undefined ? '' : `Your edit of ${editedFile} may be the cause. `;
+  return buildGraderFailureRow(name, seed, suspicion + reason);
+}
+
+/**
+ * Pairs each row with its student, and adds notes on what only the teacher can decide: whose an
+ * ambiguous name is, and which attempt counts. (Blackboard's download has all attempts.)
+ */
+function buildGradebookEntries(rows: readonly StoredRow[]): GradebookEntry[] {
+  const attemptsById = new Map<string | undefined, number>();
   for (const { student } of rows) {
-    if (student?.id) attempts.set(student.id, (attempts.get(student.id) ?? 0) + 1);
+    if (student?.id) attemptsById.set(student.id, (attemptsById.get(student.id) ?? 0) + 1);
   }
+
   return rows.map(({ originals = [], student, ...row }) => {
-    const count = attempts.get(student?.id) ?? 1;
-    const ids = student?.possibleIds?.join(' or ');
     const notes = [
       ...(row.notes ?? []),
       ...describeStudentAmbiguities({ name: row.name, student }, rows),
-      ...(count > 1
-        ? [
-            `This student has ${count} submissions. Enter the points of the one that counts on your platform.`,
-          ]
-        : []),
-      ...(ids
-        ? [
-            `Its name is ambiguous: the ID in Canvas may be ${ids}. Look up whose it is, and enter the points in Canvas.`,
-          ]
-        : []),
     ];
+
+    const attempts = attemptsById.get(student?.id) ?? 1;
+    if (attempts > 1) {
+      notes.push(
+        `This student has ${attempts} submissions. Enter the points of the one that counts on your platform.`,
+      );
+    }
+
+    const possibleIds = student?.possibleIds?.join(' or ');
+    if (possibleIds) {
+      notes.push(
+        `Its name is ambiguous: the ID in Canvas may be ${possibleIds}. Look up whose it is, and enter the points in Canvas.`,
+      );
+    }
+
     return [
       { originals, student },
       { ...row, notes },

@@ -1,105 +1,145 @@
-// Compares a class's rows with those of the grading before, and says whose grade has changed, and why.
+// Tells the teacher whose grade has changed since the previous grading of a class, and why. A "row"
+// is the stored result of one submission. Its `contentHash` identifies the student's work, and its
+// `gradingHash` identifies the settings with which the work was graded.
 
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { isSameStudent } from './work-history.ts';
 import type { StoredRow } from './results-folder.ts';
 
-/** In the order in which they are listed. */
+/**
+ * The kinds of change, in the order of the output. `removed` means that the row is gone, `lost`
+ * that it has no grade, and `new` that it has a grade for the first time.
+ */
 const kinds = ['removed', 'lost', 'fell', 'rose', 'new', 'same'] as const;
 
 export interface GradeChange {
   readonly kind: (typeof kinds)[number];
-  /** False for new work with the grade of the old. */
+  /** False if new work has the same grade as the old work. */
   readonly isOtherGrade: boolean;
+  /** The line for the teacher, as in `ada: 12 → 20, because the settings changed`. */
   readonly line: string;
 }
 
 export function listGradeChanges(
-  before: readonly StoredRow[],
-  after: readonly StoredRow[],
+  oldRows: readonly StoredRow[],
+  newRows: readonly StoredRow[],
 ): GradeChange[] {
-  // A student may have several rows, so those that have kept their name are paired first.
-  const unpaired = new Set(before);
-  const pairs = new Map<StoredRow, StoredRow>();
-  for (const needsName of [true, false]) {
-    for (const row of after.filter((each) => !pairs.has(each))) {
-      const old = [...unpaired].find(
-        (each) => (!needsName || each.name === row.name) && isSameStudent(each, row),
-      );
-      if (old && unpaired.delete(old)) pairs.set(row, old);
-    }
+  const { oldRowOf, removedRows } = pairRows(oldRows, newRows);
+  const allRows = [...removedRows, ...newRows];
+
+  const changes = removedRows.map((old) =>
+    buildRemoval(chooseDisplayName(old, allRows), old, newRows),
+  );
+  for (const row of newRows) {
+    const change = findChange(chooseDisplayName(row, allRows), oldRowOf.get(row), row);
+    if (change) changes.push(change);
   }
-  const everybody = [...unpaired, ...after];
-  const nameOf = ({ name, student }: StoredRow) =>
-    student?.name && everybody.filter((each) => each.student?.name === student.name).length === 1
-      ? student.name
-      : name;
-  const removals = [...unpaired].map((old): GradeChange => ({
-    kind: 'removed',
-    isOtherGrade: true,
-    line: `${nameOf(old)}: ${gradeOf(old)} → removed, because ${
-      after.some((row) => isSameStudent(old, row))
-        ? 'other work of theirs has replaced it'
-        : 'no download has anything of theirs'
-    }`,
-  }));
-  return [
-    ...removals,
-    ...after.flatMap((row) => changeOf(nameOf(row), pairs.get(row), row) ?? []),
-  ].sort((one, other) => kinds.indexOf(one.kind) - kinds.indexOf(other.kind));
+  return changes.sort((one, other) => kinds.indexOf(one.kind) - kinds.indexOf(other.kind));
 }
 
-const gradeOf = ({ points, maxPoints }: StoredRow, showsMaximum = false): string =>
-  points === null ? 'no grade' : showsMaximum ? `${points} / ${maxPoints}` : String(points);
+/** Pairs each new row with an old row of the same student, if one is left. */
+function pairRows(oldRows: readonly StoredRow[], newRows: readonly StoredRow[]) {
+  const unpaired = new Set(oldRows);
+  const oldRowOf = new Map<StoredRow, StoredRow>();
+  const pairWhere = (matches: (old: StoredRow, row: StoredRow) => boolean) => {
+    for (const row of newRows.filter((each) => !oldRowOf.has(each))) {
+      const old = [...unpaired].find((each) => matches(each, row));
+      if (!old) continue;
+      unpaired.delete(old);
+      oldRowOf.set(row, old);
+    }
+  };
 
-function changeOf(
+  // A student may have several rows, so the rows that have kept their name are paired first.
+  pairWhere((old, row) => old.name === row.name && isSameStudent(old, row));
+  pairWhere(isSameStudent);
+  return { oldRowOf, removedRows: [...unpaired] };
+}
+
+/** Prefers the student's name to the row's name, unless several rows have that student's name. */
+function chooseDisplayName({ name, student }: StoredRow, allRows: readonly StoredRow[]): string {
+  if (!student?.name) return name;
+  const rowsWithName = allRows.filter((row) => row.student?.name === student.name);
+  return rowsWithName.length === 1 ? student.name : name;
+}
+
+function buildRemoval(name: string, old: StoredRow, newRows: readonly StoredRow[]): GradeChange {
+  const reason = newRows.some((row) => isSameStudent(old, row))
+    ? 'other work of theirs has replaced it'
+    : 'no download has anything of theirs';
+  const line = `${name}: ${formatGrade(old)} → removed, because ${reason}`;
+  return { kind: 'removed', isOtherGrade: true, line };
+}
+
+function formatGrade({ points, maxPoints }: StoredRow, showsMaximum = false): string {
+  if (points === null) return 'no grade';
+  return showsMaximum ? `${points} / ${maxPoints}` : String(points);
+}
+
+/** Returns undefined if both the work and the grade are the same. */
+function findChange(
   name: string,
   old: StoredRow | undefined,
   row: StoredRow,
 ): GradeChange | undefined {
-  // Releases before 0.8.0 stored no hash of the work.
-  const isNewWork = !old || (old.contentHash ?? row.contentHash) !== row.contentHash;
-  const work = isNewWork ? `. Now graded: ${row.originals?.join(', ')}` : '';
-  const showsMaximum = Boolean(old?.maxPoints && row.maxPoints && old.maxPoints !== row.maxPoints);
-  const from = old ? gradeOf(old, showsMaximum) : 'no grade';
-  const to = gradeOf(row, showsMaximum);
-  if (from === to) {
-    return isNewWork
-      ? { kind: 'same', isOtherGrade: false, line: `${name}: ${to}${work}` }
-      : undefined;
+  const isNewWork = !old || hasWorkChanged(old, row);
+  const workNote = isNewWork ? `. Now graded: ${row.originals?.join(', ')}` : '';
+
+  const hasMaximumChanged = Boolean(
+    old?.maxPoints && row.maxPoints && old.maxPoints !== row.maxPoints,
+  );
+  const oldGrade = old ? formatGrade(old, hasMaximumChanged) : 'no grade';
+  const newGrade = formatGrade(row, hasMaximumChanged);
+  if (oldGrade === newGrade) {
+    if (!isNewWork) return undefined;
+    return { kind: 'same', isOtherGrade: false, line: `${name}: ${newGrade}${workNote}` };
   }
-  const line = `${name}: ${from} → ${to}${old ? `, ${causeOf(old, row, isNewWork)}` : ''}${work}`;
+
+  const cause = old ? `, ${describeCause(old, row)}` : '';
+  const line = `${name}: ${oldGrade} → ${newGrade}${cause}${workNote}`;
   return { kind: kindOf(old, row), isOtherGrade: true, line };
+}
+
+/** Releases before 0.8.0 stored no hash of the work, so their work is taken to be unchanged. */
+function hasWorkChanged(old: StoredRow, row: StoredRow): boolean {
+  return old.contentHash !== undefined && old.contentHash !== row.contentHash;
 }
 
 function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): GradeChange['kind'] {
   if (points === null) return 'lost';
   if (!old || old.points === null) return 'new';
+
+  // This is `points / maxPoints < old.points / old.maxPoints`, without dividing by zero.
   const isSmallerShare = points * (old.maxPoints ?? 0) < old.points * (maxPoints ?? 0);
   return points < old.points || isSmallerShare ? 'fell' : 'rose';
 }
 
-function causeOf(old: StoredRow, row: StoredRow, isNewWork: boolean): string {
+function describeCause(old: StoredRow, row: StoredRow): string {
   if (old.contentHash === undefined) return 'because the settings changed, and perhaps the work';
-  const isNewTool = old.toolVersion && row.toolVersion && old.toolVersion !== row.toolVersion;
-  if (old.gradingHash !== row.gradingHash || (isNewTool && !isNewWork)) {
-    return `because the ${isNewWork ? 'work and the ' : ''}settings changed`;
+
+  const haveSettingsChanged = old.gradingHash !== row.gradingHash;
+  if (hasWorkChanged(old, row)) {
+    return haveSettingsChanged
+      ? 'because the work and the settings changed'
+      : 'because the work changed';
   }
-  if (isNewWork) return 'because the work changed';
+
+  // For the same work, another version of Python or Go counts as a change of the settings.
+  const hasToolChanged = old.toolVersion && row.toolVersion && old.toolVersion !== row.toolVersion;
+  if (haveSettingsChanged || hasToolChanged) return 'because the settings changed';
+
   return old.needsRetry
     ? 'because it could not be graded before'
     : 'although the work and the settings are the same';
 }
 
 export function describeGradeChanges(changes: readonly GradeChange[]): string {
-  const linesOf = (isWanted: boolean) =>
-    changes
-      .filter(({ isOtherGrade }) => isOtherGrade === isWanted)
-      .map(({ line }) => `  ${sanitizeLine(line, Infinity)}\n`)
-      .join('');
-  const [other, same] = [linesOf(true), linesOf(false)];
-  return (
-    (other ? `Grades that changed:\n${other}` : 'No grade changed.\n') +
-    (same && `Grades that stay the same:\n${same}`)
-  );
+  const changed = formatLines(changes.filter(({ isOtherGrade }) => isOtherGrade));
+  const unchanged = formatLines(changes.filter(({ isOtherGrade }) => !isOtherGrade));
+
+  const text = changed ? `Grades that changed:\n${changed}` : 'No grade changed.\n';
+  return unchanged ? `${text}Grades that stay the same:\n${unchanged}` : text;
 }
+
+const formatLines = (changes: readonly GradeChange[]) =>
+  changes.map(({ line }) => `  ${sanitizeLine(line, Infinity)}\n`).join('');

@@ -1,4 +1,8 @@
-// Finds the work that counts for each student: that of the last download in which they have any.
+// Decides which work counts for each student: the work in the last download in which they have any.
+//
+// A "download" is a folder or zip file of submissions, and a "hand-in" is all that one student has
+// in one download. A submission's `originals` are the names of its files there. A "row" is a stored
+// result of an earlier grading, which also remembers the work that the student has replaced.
 
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import { list } from '../../../lib/trace/format-values.ts';
@@ -20,7 +24,7 @@ import {
   listWorkBefore,
 } from './work-history.ts';
 
-/** A submission at hand, with what its row will say about its content. */
+/** A submission, with the hash of the student's work and the list of the work that it replaces. */
 export type HashedUpload = StudentUpload & Required<Pick<StoredRow, 'contentHash' | 'replaced'>>;
 
 export interface LatestWork {
@@ -31,164 +35,259 @@ export interface LatestWork {
   readonly reviewNotes: readonly string[];
 }
 
-/** All that one student has in one download. */
 interface HandIn {
+  /** The path of the download. */
   readonly path: string;
   readonly submissions: readonly StudentUpload[];
 }
 
-/** `downloads` are oldest first. One download states no order, so then the history in the `earlier` rows says which work is old. */
+interface HandInChoice {
+  /** Undefined if the work of an earlier grading still counts. */
+  readonly counting: HandIn | undefined;
+  /** The hand-ins before the counting hand-in, oldest first. */
+  readonly older: readonly HandIn[];
+  readonly warnings: readonly string[];
+}
+
+/**
+ * `downloads` must be oldest first. A single download implies no order, so in that case the history
+ * in `earlierRows` says which work is old.
+ */
 export async function findLatestWork(
   downloads: readonly Download[],
-  earlier: readonly StoredRow[],
+  earlierRows: readonly StoredRow[],
   settings: GradingSettings,
 ): Promise<LatestWork> {
-  const single = downloads.length === 1 ? downloads[0] : undefined;
-  const filtered = single && { ...single, ...(await withoutReplacedFiles(single, earlier)) };
-  const superseded = filtered?.superseded ?? [];
   const latest: HashedUpload[] = [];
-  const doubts: string[] = [];
-  for (const handIns of byStudent(filtered ? [filtered] : downloads)) {
-    const all = handIns.flatMap(({ submissions }) => submissions);
-    const row = earlier.find((other) => all.some((each) => isSameStudent(other, each)));
-    const history = row && buildWorkHistory(row, earlier);
-    const graded = row && hasWork(row) ? history?.current : undefined;
-    const { counting, older, warnings } = await chooseHandIn(handIns, graded, settings);
-    doubts.push(...warnings);
+  const superseded: string[] = [];
+  const reviewNotes: string[] = [];
+
+  const onlyDownload = downloads.length === 1 ? downloads[0] : undefined;
+  let downloadsToSearch = downloads;
+  if (onlyDownload) {
+    const filtered = await withoutReplacedFiles(onlyDownload, earlierRows);
+    downloadsToSearch = [{ ...onlyDownload, handedIn: filtered.handedIn }];
+    superseded.push(...filtered.superseded);
+  }
+
+  for (const handIns of groupByStudent(downloadsToSearch)) {
+    const uploads = handIns.flatMap(({ submissions }) => submissions);
+    const row = earlierRows.find((each) => uploads.some((upload) => isSameStudent(each, upload)));
+    const history = row && buildWorkHistory(row, earlierRows);
+    const gradedWork = row && mayHaveWork(row) ? history?.current : undefined;
+
+    const { counting, older, warnings } = await chooseHandIn(handIns, gradedWork, settings);
+    reviewNotes.push(...warnings);
     if (!counting) continue;
-    const { contentHash, originals } = await workOf(counting);
-    if (single && history?.replaced.some((work) => work.contentHash === contentHash)) {
+
+    const { contentHash, originals } = await hashHandIn(counting);
+    if (onlyDownload && history?.replaced.some((work) => work.contentHash === contentHash)) {
       superseded.push(describeReplacedWork(originals, history.current));
       continue;
     }
-    const replaced = history ? listWorkBefore(contentHash, history) : [];
-    for (const handIn of older) {
-      const work = await workOf(handIn);
-      if (work.contentHash === contentHash) continue;
-      if (!replaced.some((known) => known.contentHash === work.contentHash)) replaced.push(work);
-      superseded.push(`${sayHandIn(handIn)}: replaced by ${sayHandIn(counting)}`);
-      if (lastAttachmentOf(handIn) > lastAttachmentOf(counting)) {
-        doubts.push(
-          `${sayHandIn(counting)} counts, but ${sayHandIn(handIn)} has a higher attachment ID in Canvas. Are the downloads named oldest first?`,
-        );
-      }
-    }
-    // A folder that is copied out of Gradescope's export no longer says whose it is.
-    const known = [...all, row].find((each) => each?.student);
-    for (const each of counting.submissions) {
-      const { student, owner = each.owner } = each.student ? each : (known ?? each);
-      latest.push({ ...each, student, owner, contentHash, replaced });
+
+    const replacedEarlier = history ? listWorkBefore(contentHash, history) : [];
+    const replacement = await replaceOlderHandIns(older, counting, contentHash, replacedEarlier);
+    superseded.push(...replacement.superseded);
+    reviewNotes.push(...replacement.warnings);
+
+    for (const upload of counting.submissions) {
+      const { student, owner } = identifyStudent(upload, uploads, row);
+      latest.push({ ...upload, student, owner, contentHash, replaced: replacement.replaced });
     }
   }
-  return { latest, superseded, reviewNotes: doubts };
+  return { latest, superseded, reviewNotes };
 }
 
-/** Each student's hand-ins, oldest first. */
-function byStudent(downloads: readonly Download[]): HandIn[][] {
-  const students: HandIn[][] = [];
-  for (const { path, handedIn } of downloads) {
-    const known = [...students];
-    const byOwner = new Map<string, StudentUpload[]>();
-    for (const each of handedIn) {
-      byOwner.set(each.owner, [...(byOwner.get(each.owner) ?? []), each]);
-    }
-    for (const submissions of byOwner.values()) {
-      const isTheirs = (other: StudentUpload) =>
-        submissions.some((each) => isSameStudent(other, each));
-      const own = known.find((handIns) => handIns.some((old) => old.submissions.some(isTheirs)));
-      if (own) own.push({ path, submissions });
-      else students.push([{ path, submissions }]);
-    }
-  }
-  return students;
-}
+/** Adds the older hand-ins to the list of replaced work, and describes them for the teacher. */
+async function replaceOlderHandIns(
+  older: readonly HandIn[],
+  counting: HandIn,
+  countingHash: string,
+  replacedEarlier: readonly StudentWork[],
+) {
+  const replaced = [...replacedEarlier];
+  const superseded: string[] = [];
+  const warnings: string[] = [];
 
-/** The last hand-in with work counts. If none has any, the work that was `graded` stays, and without that, the last hand-in gets a row. */
-async function chooseHandIn(
-  handIns: readonly HandIn[],
-  graded: StudentWork | undefined,
-  settings: GradingSettings,
-): Promise<{ counting: HandIn | undefined; older: readonly HandIn[]; warnings: string[] }> {
-  const last = handIns.at(-1);
-  const lastCounts = { counting: last, older: handIns.slice(0, -1), warnings: [] };
-  const other = graded && last && (await workOf(last)).contentHash !== graded.contentHash && graded;
-  // Looking for work unpacks archives, so it is skipped where there is nothing to choose from.
-  if (!other && handIns.length === 1 && last?.submissions.length === 1) return lastCounts;
-  const reasons = new Set<string>();
-  const warningsFor = (originals: readonly string[]) =>
-    [...reasons].map((why) => `${why} It does not replace the work in ${list(originals)}.`);
-  for (const [index, { path, submissions: all }] of [...handIns.entries()].reverse()) {
-    const submissions: StudentUpload[] = [];
-    for (const each of all) {
-      const why = await explainMissingWork(each, settings);
-      if (why === undefined) submissions.push(each);
-      else reasons.add(handIns.length > 1 ? `In ${path}, ${why}` : why);
-    }
-    if (submissions.length === 0) continue;
-    // Canvas marks a late attempt in its name, so in one folder, it is another submission than the one on time.
-    const lastId = lastAttachmentOf({ path, submissions });
-    const outdated = submissions.filter((each) => lastAttachmentIn(each) < lastId);
-    const counting = { path, submissions: submissions.filter((each) => !outdated.includes(each)) };
-    const names = listOriginalNames(counting.submissions);
-    const warnings = warningsFor(names);
-    if (outdated.length > 0) {
+  for (const handIn of older) {
+    const work = await hashHandIn(handIn);
+    if (work.contentHash === countingHash) continue;
+
+    if (!replaced.some((known) => known.contentHash === work.contentHash)) replaced.push(work);
+    superseded.push(`${formatHandIn(handIn)}: replaced by ${formatHandIn(counting)}`);
+    if (hasHigherAttachmentId(handIn.submissions, counting.submissions)) {
       warnings.push(
-        `It is unclear which submission is meant. ${list(names)} has the higher attachment ID in Canvas, so it was graded, and not ${list(listOriginalNames(outdated))}.`,
+        `${formatHandIn(counting)} counts, but ${formatHandIn(handIn)} has a higher attachment ID in Canvas. Are the downloads named oldest first?`,
       );
     }
-    return { counting, older: handIns.slice(0, index), warnings };
   }
-  return other
-    ? { counting: undefined, older: [], warnings: warningsFor(other.originals) }
-    : lastCounts;
+  return { replaced, superseded, warnings };
 }
 
-const workOf = async ({ submissions }: HandIn): Promise<StudentWork> => ({
-  originals: listOriginalNames(submissions),
-  contentHash: await hashContent(submissions),
-});
+/**
+ * A folder that was copied out of Gradescope's export does not say whose it is. Such an upload
+ * borrows the identity from the student's other uploads, or from their row.
+ */
+function identifyStudent(
+  upload: StudentUpload,
+  studentUploads: readonly StudentUpload[],
+  row: StoredRow | undefined,
+): Pick<StudentUpload, 'student' | 'owner'> {
+  if (upload.student) return upload;
 
-const sayHandIn = ({ path, submissions }: HandIn) =>
-  `${list(listOriginalNames(submissions))} in ${path}`;
+  const identified = [...studentUploads, row].find((each) => each?.student);
+  if (!identified) return upload;
+  return { student: identified.student, owner: identified.owner ?? upload.owner };
+}
 
-/** Canvas counts its attachments upward. Each file is one, so a submission may have several. NaN if it has none. */
-function lastAttachmentIn({ student, folder }: StudentUpload): number {
+/** Returns a list of hand-ins for each student, oldest first. */
+function groupByStudent(downloads: readonly Download[]): HandIn[][] {
+  const groups: HandIn[][] = [];
+  for (const { path, handedIn } of downloads) {
+    // `owner` is the student's ID, or else the name of the upload without its extension.
+    const uploadsByOwner = new Map<string, StudentUpload[]>();
+    for (const upload of handedIn) {
+      uploadsByOwner.set(upload.owner, [...(uploadsByOwner.get(upload.owner) ?? []), upload]);
+    }
+
+    const groupsFromEarlierDownloads = [...groups];
+    for (const submissions of uploadsByOwner.values()) {
+      const isFromSameStudent = (handIn: HandIn) =>
+        handIn.submissions.some((old) => submissions.some((each) => isSameStudent(old, each)));
+      const group = groupsFromEarlierDownloads.find((handIns) => handIns.some(isFromSameStudent));
+      if (group) group.push({ path, submissions });
+      else groups.push([{ path, submissions }]);
+    }
+  }
+  return groups;
+}
+
+/**
+ * Chooses the student's last hand-in that has something to grade. If none has, `gradedWork` from
+ * the earlier grading stays. Without that, the last hand-in is chosen, so that it gets a row.
+ */
+async function chooseHandIn(
+  handIns: readonly HandIn[],
+  gradedWork: StudentWork | undefined,
+  settings: GradingSettings,
+): Promise<HandInChoice> {
+  const last = handIns.at(-1);
+  const choiceOfLast = { counting: last, older: handIns.slice(0, -1), warnings: [] };
+
+  // The graded work is an alternative only if it differs from the last hand-in.
+  let fallbackWork: StudentWork | undefined;
+  if (gradedWork && last) {
+    const { contentHash } = await hashHandIn(last);
+    if (contentHash !== gradedWork.contentHash) fallbackWork = gradedWork;
+  }
+
+  // Looking for work unpacks archives, so it is skipped if there is nothing to choose from.
+  const hasOneSubmission = handIns.length === 1 && last?.submissions.length === 1;
+  if (hasOneSubmission && !fallbackWork) return choiceOfLast;
+
+  const skipReasons = new Set<string>();
+  const describeSkipped = (countingNames: readonly string[]) =>
+    [...skipReasons].map(
+      (reason) => `${reason} It does not replace the work in ${list(countingNames)}.`,
+    );
+
+  for (const [position, { path, submissions }] of [...handIns.entries()].reverse()) {
+    const gradable: StudentUpload[] = [];
+    for (const upload of submissions) {
+      const reason = await explainMissingWork(upload, settings);
+      if (reason === undefined) gradable.push(upload);
+      else skipReasons.add(handIns.length > 1 ? `In ${path}, ${reason}` : reason);
+    }
+    if (gradable.length === 0) continue;
+
+    const { newest, warnings } = dropOutdatedAttempts(gradable);
+    return {
+      counting: { path, submissions: newest },
+      older: handIns.slice(0, position),
+      warnings: [...describeSkipped(listOriginalNames(newest)), ...warnings],
+    };
+  }
+
+  if (!fallbackWork) return choiceOfLast;
+  return { counting: undefined, older: [], warnings: describeSkipped(fallbackWork.originals) };
+}
+
+/**
+ * Canvas marks a late attempt in its file name, so one folder can hold a student's late attempt and
+ * on-time attempt as two submissions. The attempt that was uploaded last counts.
+ */
+function dropOutdatedAttempts(attempts: readonly StudentUpload[]) {
+  const outdated = attempts.filter((attempt) => hasHigherAttachmentId(attempts, [attempt]));
+  const newest = attempts.filter((attempt) => !outdated.includes(attempt));
+  if (outdated.length === 0) return { newest, warnings: [] };
+
+  const warning = `It is unclear which submission is meant. ${list(listOriginalNames(newest))} has the higher attachment ID in Canvas, so it was graded, and not ${list(listOriginalNames(outdated))}.`;
+  return { newest, warnings: [warning] };
+}
+
+/**
+ * Canvas gives each uploaded file an attachment ID, and counts upward, so a higher ID means a later
+ * upload. The result is false if any of the submissions has no such ID.
+ */
+function hasHigherAttachmentId(
+  submissions: readonly StudentUpload[],
+  others: readonly StudentUpload[],
+): boolean {
+  return (
+    Math.max(...submissions.map(highestAttachmentId)) > Math.max(...others.map(highestAttachmentId))
+  );
+}
+
+/** Returns NaN if the submission has no ID, which makes every comparison false. */
+function highestAttachmentId({ student, folder }: StudentUpload): number {
   if (student?.attachment === undefined) return NaN;
   const files = folder.items().filter((item) => item.kind === 'file');
   return Math.max(Number(student.attachment), ...files.map(({ attachment = 0 }) => attachment));
 }
 
-const lastAttachmentOf = ({ submissions }: HandIn) =>
-  Math.max(...submissions.map(lastAttachmentIn));
+const hashHandIn = async ({ submissions }: HandIn): Promise<StudentWork> => ({
+  originals: listOriginalNames(submissions),
+  contentHash: await hashContent(submissions),
+});
 
-/** A row that is unfinished, or that waits for another attempt, may still get points. */
-const hasWork = ({ points, needsRetry, contentHash, gradingHash }: StoredRow): boolean =>
-  points !== null || needsRetry === true || (contentHash !== undefined && !gradingHash);
+const formatHandIn = ({ path, submissions }: HandIn) =>
+  `${list(listOriginalNames(submissions))} in ${path}`;
 
-/** With `--exec`, we don't know the language, so any other file may be the program. */
-const documentEnding = /\.(txt|md|pdf|docx?|odt|rtf|html?|png|jpe?g)$/i;
+/** True if the row has points, or may still get some because it is unfinished or awaits a retry. */
+function mayHaveWork({ points, needsRetry, contentHash, gradingHash }: StoredRow): boolean {
+  const isUnfinished = contentHash !== undefined && !gradingHash;
+  return points !== null || needsRetry === true || isUnfinished;
+}
 
-/** Undefined if there is something to grade. It runs nothing. */
+const documentExtension = /\.(txt|md|pdf|docx?|odt|rtf|html?|png|jpe?g)$/i;
+
+/** Says why an upload has nothing to grade, or returns undefined. It runs no student code. */
 export async function explainMissingWork(
-  { name, originals: [original = name], folder }: StudentUpload,
+  { name, originals, folder }: StudentUpload,
   { asked, commands }: GradingSettings,
 ): Promise<string | undefined> {
-  const title = sanitizeLine(original);
+  const title = sanitizeLine(originals[0] ?? name);
   try {
-    if (!commands) {
-      await openSubmissionInFolder(title, folder, { ...asked, allowsUnsandboxed: false });
-    } else {
+    if (commands) {
+      // With `--exec`, we don't know the language, so any file may be the program, except a
+      // document or an archive that we can't open.
       const { files } = await listSubmissionContents(folder);
-      const isDocument = ({ file }: (typeof files)[number]) =>
-        documentEnding.test(file.name) || unsupportedArchivePattern.test(file.name);
-      if (files.every(isDocument)) return `${title} holds no program.`;
+      const hasNoProgram = files.every(
+        ({ file }) =>
+          documentExtension.test(file.name) || unsupportedArchivePattern.test(file.name),
+      );
+      return hasNoProgram ? `${title} holds no program.` : undefined;
     }
+
+    await openSubmissionInFolder(title, folder, { ...asked, allowsUnsandboxed: false });
     return undefined;
   } catch (error) {
-    // If the fault is ours, grading it will say so.
-    if (!(error instanceof SubmissionRefusedError) || error instanceof NotRunError) {
-      return undefined;
-    }
+    // If the student is not at fault, the upload counts as work, and grading it reports the error.
+    const isStudentsFault =
+      error instanceof SubmissionRefusedError && !(error instanceof NotRunError);
+    if (!isStudentsFault) return undefined;
+
     return error instanceof NoWorkError
       ? error.message
       : `${title} cannot be graded. ${error.message}`;

@@ -1,4 +1,6 @@
-// Prepares what takes a grading back to Canvas or Moodle: a file for the gradebook, and a zip file with each student's page.
+// Prepares the files with which a teacher returns grades to Canvas or Moodle: a CSV file for the
+// platform's gradebook, and a zip file with each student's HTML report as feedback. Both platforms
+// match these files to students by the IDs that were in the names of the submitted files.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,70 +10,85 @@ import type { Student } from '../intake/origin.ts';
 import type { GradebookEntry, GradebookRow } from './summary.ts';
 import { formatCsv } from './summary.ts';
 
-type Graded = readonly [Student, GradebookRow];
+type StudentResult = readonly [Student, GradebookRow];
 
 interface Platform {
   readonly name: Student['platform'];
-  readonly gradebook: (graded: readonly Graded[], column: string) => string;
-  /** Undefined if the platform has no place for it. */
+  /** Formats the CSV file. `column` is the title of the column with the points. */
+  readonly formatGradebook: (results: readonly StudentResult[], column: string) => string;
+  /** Names a student's report in the zip file. Undefined if the platform could not assign it. */
   readonly feedbackName: (student: Student) => string | undefined;
-  readonly beforePage: string;
-  readonly advice: (column: string) => string;
+  /** Text to put before the HTML of each report. */
+  readonly feedbackPrefix: string;
+  readonly describeUpload: (column: string) => string;
   /** Where a teacher enters points by hand. */
-  readonly placeForPoints: string;
-  /** Whether it shows that the numbers in the download are not those of students. */
-  readonly isNoStudent: (student: Student) => boolean;
+  readonly whereToEnterPoints: string;
+  /** True if the ID is not a student's, because the assignment is anonymous or for groups. */
+  readonly lacksStudentId: (student: Student) => boolean;
 }
 
-/** As lib/gradebook_importer.rb and Assignment#infer_comment_context_from_filename of canvas-lms read them. */
+/**
+ * The formats follow lib/gradebook_importer.rb and Assignment#infer_comment_context_from_filename
+ * in canvas-lms.
+ */
 const canvas: Platform = {
   name: 'canvas',
-  // No BOM: the importer does not remove it, and then the quotes after it are malformed.
-  gradebook: (graded, column) =>
+  // There is no BOM, because the importer keeps it, and then finds the first quote malformed.
+  // The ID is a BigInt so that it is written as a number, without rounding.
+  formatGradebook: (results, column) =>
     formatCsv([
       ['Student', 'ID', 'Section', column],
-      ['Points Possible', '', '', graded[0]?.[1].maxPoints],
-      ...graded.map(([{ name, id }, { points }]) => [name, BigInt(id), '', points]),
+      ['Points Possible', '', '', results[0]?.[1].maxPoints],
+      ...results.map(([{ name, id }, { points }]) => [name, BigInt(id), '', points]),
     ]),
-  // The first two numbers between underscores count.
+  // Canvas reads the first two numbers between underscores as the student and the attachment.
   feedbackName: ({ name, id, attachment }) =>
-    attachment && `${wordOf(name)}_${id}_${attachment}_feedback.html`,
-  // Canvas shows it under the name of the file that the student has handed in.
-  beforePage:
+    attachment && `${toNameSegment(name)}_${id}_${attachment}_feedback.html`,
+  // Canvas shows the feedback under the name of the file that the student handed in.
+  feedbackPrefix:
     '<!-- This is your feedback. Rename this file to feedback.html, and open it in a browser. -->\n',
-  advice: (column) =>
+  describeUpload: (column) =>
     `Canvas gives the points to the assignment "${column}", or asks if it has none of that name.`,
-  placeForPoints: 'in Canvas, under Grades',
-  isNoStudent: ({ id }) => id.startsWith('anon'),
+  whereToEnterPoints: 'in Canvas, under Grades',
+  lacksStudentId: ({ id }) => id.startsWith('anon'),
 };
 
-/** As mod/assign/feedback/offline/importgradeslib.php and file/importziplib.php of Moodle read them. */
+/**
+ * The formats follow mod/assign/feedback/offline/importgradeslib.php and file/importziplib.php in
+ * Moodle.
+ */
 const moodle: Platform = {
   name: 'moodle',
-  gradebook: (graded) =>
+  formatGradebook: (results) =>
     formatCsv([
       ['Identifier', 'Full name', 'Grade', 'Maximum Grade', 'Last modified (grade)'],
-      ...graded.map(([{ name, id }, row]) => [
+      ...results.map(([{ name, id }, row]) => [
         `Participant ${id}`,
         name,
         row.points,
         row.maxPoints,
-        // Moodle skips a student whose record is newer than this, or has any while this is empty, and feedback makes such a record.
-        // PHP's strtotime reads it, so the Z keeps it independent of time zones.
+        // Moodle skips a student whose grade record is newer than this time. With an empty cell, it
+        // skips everyone who has a record, and uploading feedback creates a record. PHP's strtotime
+        // reads the time, so the final Z keeps it independent of time zones.
         new Date().toISOString().replace(/\.\d+/, ''),
       ]),
     ]),
-  feedbackName: ({ name, id }) => `${wordOf(name)}_${id}_assignsubmission_file_feedback.html`,
-  beforePage: '',
-  placeForPoints: 'in Moodle, in the assignment',
-  advice: () =>
+  feedbackName: ({ name, id }) =>
+    `${toNameSegment(name)}_${id}_assignsubmission_file_feedback.html`,
+  feedbackPrefix: '',
+  whereToEnterPoints: 'in Moodle, in the assignment',
+  describeUpload: () =>
     'Upload the worksheet first. Do not upload them for a group assignment: Moodle would take the number of a group for that of a student.',
-  // Older versions write `Group A-Jane Doe`, with the number of the student.
-  isNoStudent: ({ name, id }) => id === '' || /^(group|team)(?!\p{L})[^-]*$/iu.test(name),
+  // A name such as `Group A` or `Team 3` comes with a group's ID. But older versions of Moodle
+  // write `Group A-Jane Doe`, with the student's ID, so a name with a hyphen passes.
+  lacksStudentId: ({ name, id }) => id === '' || /^(group|team)(?!\p{L})[^-]*$/iu.test(name),
 };
 
-/** Both platforms split a name at its underscores, and look for numbers. */
-const wordOf = (name: string) =>
+/**
+ * Makes a student's name safe as the first segment of a feedback file's name. Both platforms split
+ * that name at underscores and look for numbers, so `7_up` becomes `student 7 up`.
+ */
+const toNameSegment = (name: string) =>
   toSafeFileName(name)
     .replaceAll('_', ' ')
     .trim()
@@ -80,81 +97,111 @@ const wordOf = (name: string) =>
 
 const platforms = [canvas, moodle];
 
-const filesOf = (out: string, { name }: Platform) =>
-  [join(out, `${name}.csv`), join(out, `${name}-feedback.zip`)] as const;
+const exportPathsOf = (resultsPath: string, { name }: Platform) => ({
+  gradebook: join(resultsPath, `${name}.csv`),
+  feedback: join(resultsPath, `${name}-feedback.zip`),
+});
 
-export const listPlatformExportPaths = (out: string): string[] =>
-  platforms.flatMap((each) => filesOf(out, each));
+export const listPlatformExportPaths = (resultsPath: string): string[] =>
+  platforms.flatMap((platform) => Object.values(exportPathsOf(resultsPath, platform)));
 
-/** The pages must be in `out`. Returns the content of each file by its path, and what to tell the instructor. */
+/**
+ * Returns the content of each file by its path, and advice for the teacher. It writes nothing. The
+ * students' HTML reports must already be in `resultsPath`.
+ */
 export async function preparePlatformExports(
-  lines: readonly GradebookEntry[],
-  out: string,
+  entries: readonly GradebookEntry[],
+  resultsPath: string,
   column: string,
 ) {
   const files = new Map<string, string | Buffer>();
-  const said: string[] = [];
+  const adviceLines: string[] = [];
+
   for (const platform of platforms) {
-    const all = lines.flatMap(([{ student }, row]): Graded[] =>
-      student && student.platform === platform.name ? [[student, row]] : [],
-    );
-    if (all.length === 0) continue;
-    const [gradebook, feedback] = filesOf(out, platform);
-    const unnumbered = all.find(([student]) => platform.isNoStudent(student));
-    if (unnumbered) {
-      said.push(
-        `There is no ${gradebook}: ${unnumbered[1].name} has no student's number, so the assignment is anonymous or for groups. Enter the points from summary.csv ${platform.placeForPoints}.`,
+    const results = listResultsOnPlatform(entries, platform);
+    if (results.length === 0) continue;
+
+    const { gradebook, feedback } = exportPathsOf(resultsPath, platform);
+    const resultWithoutId = results.find(([student]) => platform.lacksStudentId(student));
+    if (resultWithoutId) {
+      const [, row] = resultWithoutId;
+      adviceLines.push(
+        `There is no ${gradebook}: ${row.name} has no student's number, so the assignment is anonymous or for groups. Enter the points from summary.csv ${platform.whereToEnterPoints}.`,
       );
       continue;
     }
-    // An empty cell would remove a grade that was entered in the meantime, so there is no row.
-    const graded = all.filter(
-      ([{ id }, { points }]) =>
-        points !== null &&
-        id !== '' &&
-        all.filter(([other]) => (other.possibleIds ?? [other.id]).includes(id)).length === 1,
-    );
-    if (graded.length === 0) {
-      said.push(
+
+    const exported = results.filter((result) => isExportable(result, results));
+    if (exported.length === 0) {
+      adviceLines.push(
         `There is no ${gradebook}, because nobody could be put into it. See "Please check".`,
       );
       continue;
     }
-    files.set(gradebook, platform.gradebook(graded, column));
-    files.set(feedback, await feedbackOf(graded, platform, out));
-    const missing = lines
-      .filter(([, row]) => !graded.some(([, each]) => each === row))
-      .map(([, { name }]) => name);
-    said.push(
-      `To upload: ${gradebook} and ${feedback}. ${platform.advice(column)}`,
-      ...(missing.length > 0
-        ? [
-            `Not in these files: ${missing.join(', ')}. Enter their points by hand ${platform.placeForPoints}.`,
-          ]
-        : []),
-    );
+
+    files.set(gradebook, platform.formatGradebook(exported, column));
+    files.set(feedback, await zipFeedback(exported, platform, resultsPath));
+    adviceLines.push(`To upload: ${gradebook} and ${feedback}. ${platform.describeUpload(column)}`);
+
+    const exportedRows = new Set(exported.map(([, row]) => row));
+    const missingNames = entries
+      .filter(([, row]) => !exportedRows.has(row))
+      .map(([, row]) => row.name);
+    if (missingNames.length > 0) {
+      adviceLines.push(
+        `Not in these files: ${missingNames.join(', ')}. Enter their points by hand ${platform.whereToEnterPoints}.`,
+      );
+    }
   }
-  const advice = said.map((each) => `${sanitizeLine(each, Infinity)}\n`).join('');
-  return { files, advice: advice && `\n${advice}` };
+
+  const advice = adviceLines.map((line) => `${sanitizeLine(line, Infinity)}\n`).join('');
+  return { files, advice: advice === '' ? '' : `\n${advice}` };
 }
 
-async function feedbackOf(
-  graded: readonly Graded[],
+function listResultsOnPlatform(
+  entries: readonly GradebookEntry[],
   platform: Platform,
-  out: string,
+): StudentResult[] {
+  const results: StudentResult[] = [];
+  for (const [{ student }, row] of entries) {
+    if (student && student.platform === platform.name) results.push([student, row]);
+  }
+  return results;
+}
+
+function isExportable(
+  [{ id }, { points }]: StudentResult,
+  results: readonly StudentResult[],
+): boolean {
+  // An empty cell would remove a grade that the teacher has entered in the meantime.
+  if (points === null) return false;
+  // The ID is empty if the name of the submitted file allows several `possibleIds`.
+  if (id === '') return false;
+
+  // If another result may belong to the same student, the teacher must decide which counts.
+  const resultsForId = results.filter(([other]) => (other.possibleIds ?? [other.id]).includes(id));
+  return resultsForId.length === 1;
+}
+
+async function zipFeedback(
+  results: readonly StudentResult[],
+  platform: Platform,
+  resultsPath: string,
 ): Promise<Buffer> {
   const { TextReader, Uint8ArrayWriter, ZipWriter } = await import('@zip.js/zip.js');
-  // Each size goes before its file, where any reader finds it.
+  // Without data descriptors, each file's size precedes its data, where any unzipper finds it.
   const zip = new ZipWriter(new Uint8ArrayWriter(), {
     useWebWorkers: false,
     dataDescriptor: false,
   });
-  for (const [student, { name }] of graded) {
-    const page = join(out, `${name}.html`);
-    const packed = platform.feedbackName(student);
-    if (packed !== undefined && existsSync(page)) {
-      await zip.add(packed, new TextReader(platform.beforePage + readFileSync(page, 'utf8')));
-    }
+
+  for (const [student, { name }] of results) {
+    const reportFile = join(resultsPath, `${name}.html`);
+    const nameInZip = platform.feedbackName(student);
+    if (nameInZip === undefined || !existsSync(reportFile)) continue;
+
+    const html = platform.feedbackPrefix + readFileSync(reportFile, 'utf8');
+    await zip.add(nameInZip, new TextReader(html));
   }
   return Buffer.from(await zip.close());
 }

@@ -1,34 +1,52 @@
-// `--exec` and `--build` may write into a student's folder. This remembers what they made of it, so that it still counts as the same work.
+// The commands of `--exec` and `--build` may write into a student's folder. That changes the hash
+// of the folder, so the next grading would take it for new work. To prevent this, a file among the
+// results maps each changed hash back to the hash of the work as it was handed in.
 
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ClassDownload, StudentUpload } from '../intake/class-download.ts';
 import { hashContent } from './fingerprints.ts';
 
-type Graded = StudentUpload & { readonly contentHash: string };
+type GradedUpload = StudentUpload & { readonly contentHash: string };
 
-/** Each line has the hash of some work after it ran, and then its hash as it was handed in. */
-const listIn = (out: string) => join(out, '.after-exec');
+/** Each line of this file is `<SHA-256 after the program ran> <SHA-256 as handed in>`. */
+const hashListFile = (resultsPath: string) => join(resultsPath, '.after-exec');
 
-/** Call it right after the program has run, so that a teacher's later edit is not taken for its output. */
-export async function recordProgramWrites(ran: Graded, all: readonly Graded[], out: string) {
-  if (ran.folder.path === undefined) return;
+/**
+ * Call this right after the program has run, so that a teacher's later edit is not taken for the
+ * program's output.
+ */
+export async function recordProgramWrites(
+  upload: GradedUpload,
+  allUploads: readonly GradedUpload[],
+  resultsPath: string,
+) {
+  const isFolderOnDisk = upload.folder.path !== undefined;
+  if (!isFolderOnDisk) return;
+
   // One hash covers all submissions of a student.
-  const after = await hashContent(all.filter((each) => each.contentHash === ran.contentHash));
-  if (after !== ran.contentHash) appendFileSync(listIn(out), `${after} ${ran.contentHash}\n`);
+  const { contentHash } = upload;
+  const studentUploads = allUploads.filter((each) => each.contentHash === contentHash);
+  const hashAfterRun = await hashContent(studentUploads);
+  if (hashAfterRun !== contentHash) {
+    appendFileSync(hashListFile(resultsPath), `${hashAfterRun} ${contentHash}\n`);
+  }
 }
 
-/** The same download, whose submissions have the hashes that they had before they ran. */
-export function ignoreProgramWrites(download: ClassDownload, out: string): ClassDownload {
-  if (!existsSync(listIn(out))) return download;
-  const lines = readFileSync(listIn(out), 'utf8').matchAll(/^(\w{64}) (\w{64})$/gm);
-  const before = new Map([...lines].map(([, after, original]) => [after, original]));
-  const originalHash = (hash: string) => before.get(hash) ?? hash;
-  const restored = (all: readonly StudentUpload[]) =>
-    all.map((each) => ({ ...each, originalHash }));
+/** Gives each submission an `originalHash`, with which `hashContent` maps a changed hash back. */
+export function ignoreProgramWrites(download: ClassDownload, resultsPath: string): ClassDownload {
+  const listFile = hashListFile(resultsPath);
+  if (!existsSync(listFile)) return download;
+
+  const lines = readFileSync(listFile, 'utf8').matchAll(/^(\w{64}) (\w{64})$/gm);
+  const originalByChanged = new Map([...lines].map(([, changed, original]) => [changed, original]));
+  const originalHash = (hash: string) => originalByChanged.get(hash) ?? hash;
+  const withOriginalHash = (uploads: readonly StudentUpload[]) =>
+    uploads.map((upload) => ({ ...upload, originalHash }));
+
   return {
     ...download,
-    handedIn: restored(download.handedIn),
-    selectUploads: async (originals) => restored(await download.selectUploads(originals)),
+    handedIn: withOriginalHash(download.handedIn),
+    selectUploads: async (originals) => withOriginalHash(await download.selectUploads(originals)),
   };
 }

@@ -1,4 +1,8 @@
-// The folder with a class's results: each student's files, the gradebooks, and the rows from which a grading can be continued.
+// Manages the folder with a class's results. For each submission, it holds report files and the
+// failing simulation runs. For the class, it holds the gradebooks (summary.csv and the uploads for
+// Canvas or Moodle), and the "rows": one stored result for each submission, from which a later
+// grading can continue. Reports and gradebooks are written through WrittenFiles, which moves a file
+// aside if the teacher has edited it, and recognizes the grader's files by "claiming" them.
 
 import { existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -21,40 +25,54 @@ import {
   WrittenFiles,
 } from './written-files.ts';
 
-/** All that one student has in a download. */
+/** Identifies all that one student has in a download (a folder or zip file of submissions). */
 export interface StudentWork {
+  /** The names of the student's files and folders in the download. */
   readonly originals: readonly string[];
   readonly contentHash: string;
 }
 
-/** A row, with whose it is and what it depends on. Earlier releases stored less, so their rows are out of date. */
+/**
+ * A row of the gradebook, with its student and with what the result depends on. Earlier releases
+ * stored fewer fields, so their rows count as out of date.
+ */
 export interface StoredRow
   extends GradebookRow, Partial<Pick<StudentUpload, 'originals' | 'owner' | 'student'>> {
-  /** Missing until the student's files are written, so a row never vouches for the files of another grading. */
+  /**
+   * A hash of the grading's settings. It is missing until the report files are written, so a row
+   * never vouches for the files of another grading.
+   */
   readonly gradingHash?: string | undefined;
+  /** A hash of the student's files. */
   readonly contentHash?: string;
   /** The student's earlier work, which no longer counts. */
   readonly replaced?: readonly StudentWork[];
-  /** What 0.8.0 stored instead: for the path of each download, the hash of the student's work there. */
+  /**
+   * Release 0.8.0 stored this instead of `replaced`. It maps the path of each download to the hash
+   * of the student's work there.
+   */
   readonly seenIn?: Readonly<Record<string, string>>;
-  /** The Python or Go that we chose to run it, as in `Go 1.22.3`. */
+  /** The version of Python or Go that the grader chose for the program, as in `Go 1.22.3`. */
   readonly toolVersion?: string;
-  /** Whether it has no result through no fault of the student, so that another attempt may succeed. */
+  /** Set if there is no result through no fault of the student, so that a retry may succeed. */
   readonly needsRetry?: true;
-  /** The title under which Canvas got its points. */
+  /** The title of the points column in the file for Canvas. */
   readonly column?: string;
 }
 
 export class ResultsFolder {
   readonly path: string;
-  /** As they were before this grading. */
+  /** The rows as they were before this grading. */
   readonly earlierRows: readonly StoredRow[];
-  /** As the last finished grading left them. They differ from `earlierRows` after an interruption. */
+  /**
+   * The rows as the last finished grading left them. They differ from `earlierRows` after an
+   * interruption.
+   */
   readonly finishedRows: readonly StoredRow[];
   readonly #formats;
   readonly #files;
   readonly #rowsFile;
-  /** Exists only while a grading is unfinished. */
+  /** Holds `finishedRows`, and exists only while a grading is unfinished. */
   readonly #finishedRowsFile;
 
   /** Writes nothing. Throws UsageError if the stored rows are damaged. */
@@ -62,51 +80,59 @@ export class ResultsFolder {
     this.path = path;
     this.#formats = [...new Set([reportFormats[format], reportFormats.html])];
     this.#files = new WrittenFiles(path);
+
     // No result can have this name, because no submission's name begins with a dot.
     this.#rowsFile = join(path, '.rows.json');
     this.#finishedRowsFile = join(path, '.finished-rows.json');
-    this.earlierRows = rowsIn(this.#rowsFile) ?? [];
-    this.finishedRows = rowsIn(this.#finishedRowsFile) ?? this.earlierRows;
+    this.earlierRows = readRows(this.#rowsFile) ?? [];
+    this.finishedRows = readRows(this.#finishedRowsFile) ?? this.earlierRows;
   }
 
-  /** Throws UsageError if results with these names would overwrite somebody's own files. */
+  /** Throws UsageError if results with these names would overwrite unrelated files. */
   assertSafeToOverwrite(names: readonly string[]): void {
     const known = new Set(this.earlierRows.map(({ name }) => name));
     for (const name of names.filter((each) => !known.has(each))) {
-      for (const file of this.#pagesOf(name)) assertReplaceable(file, 'result');
+      for (const file of this.#reportFilesOf(name)) assertReplaceable(file, 'result');
     }
-    // In a folder that has had a grading, a gradebook that is not ours is kept instead.
+
+    // If the folder has had a grading, an unknown gradebook is no error. It will be moved aside.
     if (!existsSync(this.#rowsFile)) {
-      for (const file of this.#gradebooks()) assertReplaceable(file, 'gradebook');
+      for (const file of this.#gradebookFiles()) assertReplaceable(file, 'gradebook');
     }
   }
 
   hasResult(name: string): boolean {
-    return this.#pagesOf(name).every(existsSync);
-  }
-
-  /** Comes before any other change, so that a grading that is interrupted and continued still knows which grades it has changed. */
-  beginGrading(): void {
-    mkdirSync(this.path, { recursive: true });
-    writeAtomically(this.#finishedRowsFile, `${JSON.stringify(this.finishedRows)}\n`);
-    if (!this.#files.hadList) this.#claimByRows();
+    return this.#reportFilesOf(name).every(existsSync);
   }
 
   /**
-   * Releases up to 0.9.0 kept no list, but their rows say whose pages and runs they wrote.
-   * The rows don't tell the format, and anybody's JSON, TAP, or XML can look like ours, so those are never claimed.
+   * Must be called before any other change. It saves the last finished rows, so that a grading that
+   * is interrupted and continued still knows which grades it has changed.
    */
-  #claimByRows(): void {
-    const written = this.#formats.filter(
-      (each) => each === reportFormats.html || each === reportFormats.text,
+  beginGrading(): void {
+    mkdirSync(this.path, { recursive: true });
+    writeAtomically(this.#finishedRowsFile, `${JSON.stringify(this.finishedRows)}\n`);
+    if (!this.#files.hadList) this.#claimFilesOfOldRelease();
+  }
+
+  /**
+   * Releases up to 0.9.0 kept no list of written files, but their rows say whose reports and runs
+   * they wrote. The rows don't record the format, and unrelated JSON, TAP, or XML can look like a
+   * report, so reports in those formats are never claimed.
+   */
+  #claimFilesOfOldRelease(): void {
+    const recognizableFormats = this.#formats.filter(
+      (format) => format === reportFormats.html || format === reportFormats.text,
     );
     for (const { name } of this.finishedRows) {
-      const pages = this.#pagesOf(name, written).filter((file) => isOutputOfKind(file, 'result'));
-      const chapterFolders = listFolderEntries(this.runsOf(name));
+      const reports = this.#reportFilesOf(name, recognizableFormats).filter((file) =>
+        isOutputOfKind(file, 'result'),
+      );
+      const chapterFolders = listFolderEntries(this.runsFolderOf(name));
       const runs = chapterFolders
         .flatMap(listRegularFilesBelow)
         .filter((file) => isOutputOfKind(file, 'trace'));
-      for (const file of [...pages, ...runs]) this.#files.claim(file, readFileSync(file));
+      for (const file of [...reports, ...runs]) this.#files.claim(file, readFileSync(file));
     }
   }
 
@@ -118,45 +144,55 @@ export class ResultsFolder {
     writeAtomically(this.#rowsFile, `${JSON.stringify(rows)}\n`);
   }
 
-  runsOf(name: string): string {
+  runsFolderOf(name: string): string {
     return join(this.path, 'runs', name);
   }
 
-  /** `newRuns` is the folder in which the report's failing runs were written, if it has any. */
-  replaceResult(name: string, report: Report, newRuns: string): void {
+  /** `newRunsFolder` is where the report's failing runs were written, if it has any. */
+  replaceResult(name: string, report: Report, newRunsFolder: string): void {
     for (const { extension, write } of this.#formats) {
       this.#files.write(join(this.path, `${name}.${extension}`), write(report));
     }
-    this.removeResult(name, this.#pagesOf(name));
-    for (const run of listRegularFilesBelow(newRuns)) {
-      this.#files.write(join(this.runsOf(name), relative(newRuns, run)), readFileSync(run));
+
+    // This deletes the old runs, and any old reports in other formats.
+    this.removeResult(name, this.#reportFilesOf(name));
+    for (const run of listRegularFilesBelow(newRunsFolder)) {
+      this.#files.write(
+        join(this.runsFolderOf(name), relative(newRunsFolder, run)),
+        readFileSync(run),
+      );
     }
   }
 
-  removeResult(name: string, except: readonly string[] = []): void {
-    // Under its own name, an edited page would pass for the current one.
-    for (const file of this.#pagesOf(name)) this.#files.keepIfEdited(file);
-    for (const file of this.#pagesOf(name, Object.values(reportFormats))) {
-      if (!except.includes(file)) this.#files.remove(file);
+  removeResult(name: string, filesToKeep: readonly string[] = []): void {
+    // An edited report is moved aside, because under this name it would pass for the current one.
+    for (const file of this.#reportFilesOf(name)) this.#files.keepIfEdited(file);
+    for (const file of this.#reportFilesOf(name, Object.values(reportFormats))) {
+      if (!filesToKeep.includes(file)) this.#files.remove(file);
     }
-    this.#files.remove(this.runsOf(name));
+    this.#files.remove(this.runsFolderOf(name));
   }
 
-  /** Moves the summary aside, and returns its new path. `sayKept` tells of an edited one instead. */
-  keepSummary(): string | undefined {
+  /**
+   * Moves summary.csv aside, and returns its new path. Returns undefined if there is no summary, or
+   * if it was edited, because `takeKeptFilesNotice` reports an edited file.
+   */
+  moveSummaryAside(): string | undefined {
     const summary = join(this.path, 'summary.csv');
     this.#files.keepIfEdited(summary);
     return existsSync(summary) ? moveAside(summary) : undefined;
   }
 
-  /** Returns what to upload. */
-  async replaceGradebooks(lines: readonly GradebookEntry[], column: string): Promise<string> {
-    const { files, advice } = await preparePlatformExports(lines, this.path, column);
-    files.set(join(this.path, 'summary.csv'), formatSummaryCsv(lines));
-    // An old gradebook that equals the new one has nothing to lose.
+  /** Writes the gradebooks, and returns advice on what to upload. `column` is for Canvas. */
+  async replaceGradebooks(entries: readonly GradebookEntry[], column: string): Promise<string> {
+    const { files, advice } = await preparePlatformExports(entries, this.path, column);
+    files.set(join(this.path, 'summary.csv'), formatSummaryCsv(entries));
+
+    // An old gradebook that equals the new one has no edits to lose, so it may be deleted.
     for (const [file, content] of files) this.#files.claim(file, content);
-    // All old ones go first, so an interruption can't leave old points beside new feedback.
-    for (const file of this.#gradebooks()) {
+
+    // All old gradebooks go first, so an interruption can't leave old points beside new feedback.
+    for (const file of this.#gradebookFiles()) {
       this.#files.keepIfEdited(file);
       this.#files.remove(file);
     }
@@ -164,36 +200,38 @@ export class ResultsFolder {
     return advice;
   }
 
-  /** Tells of each edited file once. */
+  /** Lists the edited files that were moved aside. Each file is reported only once. */
   takeKeptFilesNotice(): string {
     const lines = this.#files.takeKeptLines();
-    return (
-      lines &&
-      `\nYou may have edited these files, so they were kept. No edit is carried over to the new ones:\n${lines}`
-    );
+    if (lines === '') return '';
+    return `\nYou may have edited these files, so they were kept. No edit is carried over to the new ones:\n${lines}`;
   }
 
-  #pagesOf(name: string, written = this.#formats): string[] {
-    return written.map(({ extension }) => join(this.path, `${name}.${extension}`));
+  #reportFilesOf(name: string, formats = this.#formats): string[] {
+    return formats.map(({ extension }) => join(this.path, `${name}.${extension}`));
   }
 
-  #gradebooks(): string[] {
+  #gradebookFiles(): string[] {
     return [join(this.path, 'summary.csv'), ...listPlatformExportPaths(this.path)];
   }
 }
 
-function rowsIn(file: string): StoredRow[] | undefined {
+function readRows(file: string): StoredRow[] | undefined {
   if (!existsSync(file)) return undefined;
   const rows = readLenientJson(file);
   if (Array.isArray(rows) && rows.every(isRow)) return rows;
   throw new UsageError(`${file} is damaged. Grade the class into a new folder.`);
 }
 
-/** Files are removed by a row's name, so that must not lead out of the folder. */
-const isRow = (value: unknown): value is StoredRow =>
-  isRecord(value) &&
-  typeof value.name === 'string' &&
-  !/[\\/]|^\.*$/.test(value.name) &&
-  (value.replaced === undefined || (Array.isArray(value.replaced) && value.replaced.every(isWork)));
+function isRow(value: unknown): value is StoredRow {
+  if (!isRecord(value) || typeof value.name !== 'string') return false;
+
+  // Files are deleted by a row's name, so a name such as `a/b`, `..`, or the empty string must not
+  // lead to another folder.
+  if (/[\\/]|^\.*$/.test(value.name)) return false;
+
+  const { replaced } = value;
+  return replaced === undefined || (Array.isArray(replaced) && replaced.every(isWork));
+}
 
 const isWork = (value: unknown) => isRecord(value) && Array.isArray(value.originals);

@@ -1,5 +1,9 @@
-// Finds what an instructor must know about a result in a class: what could not be read, what was not looked at, what is copied,
-// and what the points don't say about the attacks.
+// Finds what a teacher must know about one result in a class, beyond its points: files that could
+// not be read or were not used, copies of the solution, and attacks that the points don't reflect.
+//
+// An "attack" is a scripted test of one rule of an exercise, and by default it earns no points. A
+// test's `doubt` is a note for the teacher. A submitted program has either source `files`, or a
+// `command` if it runs as an external process.
 
 import { chapterOf } from '../../../lib/chapter/assignment.ts';
 import { hasAttacks } from '../../../lib/grader/judge/attacks.ts';
@@ -15,98 +19,132 @@ import { isOnlineTextEntry } from '../intake/platforms.ts';
 import { isScriptFileName } from '../intake/sources.ts';
 import type { Submission } from '../submission/submissions.ts';
 
-/** The report as the class gets it. Where the work may be in something that could not be read, there is no grade. */
+/**
+ * Adds the student's name and the notes on attacks to a report. If the work may be in a file that
+ * could not be read, the report is marked as ungraded.
+ */
 export async function prepareReportForClass(
   report: Report,
   submission: Submission,
-  handedIn: StudentUpload,
+  upload: StudentUpload,
 ): Promise<Report> {
-  const error = await whyUngraded(report, submission, handedIn);
-  const student = handedIn.student?.name || handedIn.name;
-  const tests = withDoubtsOnAttacks(report.tests, submission);
-  return { ...report, tests, student, ...(error !== undefined && { error, isUngraded: true }) };
+  const error = await findReasonForNoGrade(report, submission, upload);
+  const student = upload.student?.name || upload.name;
+  const tests = addAttackNotes(report.tests, submission);
+
+  const prepared = { ...report, tests, student };
+  return error === undefined ? prepared : { ...prepared, error, isUngraded: true };
 }
 
-function withDoubtsOnAttacks(tests: readonly TestResult[], { exercises }: Submission) {
-  const doubts = new Map<string, string | undefined>();
+/** Attaches each chapter's note on attacks to that chapter's safety test. */
+function addAttackNotes(tests: readonly TestResult[], { exercises }: Submission) {
+  const noteByTestId = new Map<string, string | undefined>();
   for (const [assignment, { submitted }] of exercises) {
     if (!hasAttacks(assignment) || 'command' in submitted) continue;
+
     const { name } = assignment;
-    const ofChapter = tests.filter(({ chapter }) => chapter === name);
-    doubts.set(`${name}/${safetyTest.name}`, doubtOnAttacks(name, ofChapter));
+    const chapterTests = tests.filter(({ chapter }) => chapter === name);
+    noteByTestId.set(`${name}/${safetyTest.name}`, describeAttacks(name, chapterTests));
   }
+
   return tests.map((test) => {
-    const doubt = doubts.get(test.id);
-    return doubt === undefined ? test : { ...test, doubt };
+    const note = noteByTestId.get(test.id);
+    return note === undefined ? test : { ...test, doubt: note };
   });
 }
 
-const howToCount = 'See "Make the attacks count" in node_modules/raft-notebook/docs/grader.md.';
+const attacksHelp = 'See "Make the attacks count" in node_modules/raft-notebook/docs/grader.md.';
 
-function doubtOnAttacks(chapter: string, tests: readonly TestResult[]): string | undefined {
-  // Another chapter's file faces no attacks either, but it is listed already.
+/** Warns if the node faced no attacks, or if it has full marks although it lost some. */
+function describeAttacks(chapter: string, tests: readonly TestResult[]): string | undefined {
+  // A failed test with a note already gets the teacher's attention. For example, a file from the
+  // wrong chapter has such a note, and faces no attacks either.
   if (tests.some((test) => test.doubt !== undefined && !isPassed(test))) return undefined;
+
   const attacks = tests.flatMap((test) => test.attacks ?? []);
-  const hasRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
-  if (attacks.length === 0 && hasRun) {
-    return `It faces no attacks in ${chapter}, because the node that it exports shows none of the rules that they test. So its points don't compare with the others'. ${howToCount}`;
+  // A node that has run passes a test, or has a main failure, or stops at an unwritten rule.
+  const hasNodeRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
+  if (attacks.length === 0 && hasNodeRun) {
+    return `It faces no attacks in ${chapter}, because the node that it exports shows none of the rules that they test. So its points don't compare with the others'. ${attacksHelp}`;
   }
+
   const lost = attacks.filter(({ status }) => status === 'lost');
   const { points, maxPoints } = computeScore(tests);
   if (lost.length === 0 || points < maxPoints) return undefined;
+
   const rules = list([...new Set(lost.map(({ rule }) => rule))]);
-  return `It has full marks in ${chapter}, but loses ${lost.length} of ${attacks.length} attacks, in ${rules}. ${howToCount}`;
+  return `It has full marks in ${chapter}, but loses ${lost.length} of ${attacks.length} attacks, in ${rules}. ${attacksHelp}`;
 }
 
-async function whyUngraded(
+async function findReasonForNoGrade(
   { error, tests }: Report,
-  { exercises }: Submission,
+  submission: Submission,
   { originals, folder }: StudentUpload,
-) {
+): Promise<string | undefined> {
   if (error !== undefined && originals.every(isOnlineTextEntry)) {
     return 'It is a text entry or a link, not a file. Ask for the file, and download the submissions again.';
   }
   if (error !== undefined) return error;
-  const isZero = computeScore(tests).points === 0;
-  const unread = [...exercises.values()].flatMap(({ submitted }) =>
-    'files' in submitted
-      ? [...submitted.files].flatMap(([place, { problem }]) =>
-          problem !== undefined && (isZero || place === submitted.place)
-            ? `${problem}. Hand it in again.`
-            : [],
-        )
-      : [],
-  );
-  if (unread.length > 0 || !isZero) return unread[0];
-  const [unopened] = (await listSubmissionContents(folder)).problems;
-  return unopened && `${unopened} The rest would get 0 points.`;
+
+  // An unreadable main file always prevents a grade. Other files do so only if the score is zero.
+  const hasZeroPoints = computeScore(tests).points === 0;
+  for (const program of listSourcePrograms(submission)) {
+    for (const [modulePath, { problem }] of program.files) {
+      if (problem === undefined) continue;
+      const isMainFile = modulePath === program.place;
+      if (isMainFile || hasZeroPoints) return `${problem}. Hand it in again.`;
+    }
+  }
+  if (!hasZeroPoints) return undefined;
+
+  // The real work may be in a part of the upload that could not be opened, such as an archive.
+  const [openingProblem] = (await listSubmissionContents(folder)).problems;
+  return openingProblem && `${openingProblem} The rest would get 0 points.`;
 }
 
-/** The notes on how the work was found, and on copies. If names alone have put files together, those that played no part are named, too. */
+/** Lists the notes on how the work was found, on copied solutions, and on unused files. */
 export function listSubmissionReviewNotes(
-  { exercises }: Submission,
-  { originals, folder }: StudentUpload,
+  submission: Submission,
+  upload: StudentUpload,
   { tests }: Report,
 ): string[] {
-  const all = [...exercises.values()];
-  const copies = [...exercises].flatMap(([assignment, { submitted }]) =>
-    'files' in submitted ? describeSolutionCopies(chapterOf(assignment), submitted) : [],
-  );
   const { points, maxPoints } = computeScore(tests);
-  const found = all.flatMap(({ notes, backupNote }) =>
-    notes.filter((note) => points < maxPoints || note !== backupNote),
-  );
-  const notes = [...new Set([...found, ...copies])];
-  if (originals.length === 1 || all.some(({ submitted }) => 'command' in submitted)) return notes;
-  const used = all
-    .flatMap(({ submitted }) => ('files' in submitted ? [...submitted.files.values()] : []))
-    .map(({ name }) => name.split('/')[0]);
-  const unused = folder
-    .items()
-    .filter(
-      (item) =>
-        (isScriptFileName(item.name) || isSupportedArchive(item)) && !used.includes(item.name),
-    )
-    .map(({ name }) => name);
-  return unused.length > 0 ? [...notes, `The grade does not depend on ${list(unused)}.`] : notes;
+  const intakeNotes: string[] = [];
+  const copyNotes: string[] = [];
+  for (const [assignment, { submitted, notes, backupNote }] of submission.exercises) {
+    // The note that names backup files is dropped at full marks, which a backup can't improve on.
+    intakeNotes.push(...notes.filter((note) => points < maxPoints || note !== backupNote));
+    if ('files' in submitted) {
+      copyNotes.push(...describeSolutionCopies(chapterOf(assignment), submitted));
+    }
+  }
+
+  const notes = [...new Set([...intakeNotes, ...copyNotes])];
+  const unusedFiles = listUnusedFiles(submission, upload);
+  if (unusedFiles.length > 0) notes.push(`The grade does not depend on ${list(unusedFiles)}.`);
+  return notes;
 }
+
+/**
+ * Several files of a download may have been joined into one submission by their names alone. This
+ * lists the scripts and archives among them that played no part in the grade.
+ */
+function listUnusedFiles(submission: Submission, { originals, folder }: StudentUpload): string[] {
+  if (originals.length === 1) return [];
+
+  // We can't tell which files an external program uses.
+  const programs = [...submission.exercises.values()];
+  if (programs.some(({ submitted }) => 'command' in submitted)) return [];
+
+  const usedTopLevelNames = listSourcePrograms(submission)
+    .flatMap(({ files }) => [...files.values()])
+    .map(({ name }) => name.split('/')[0]);
+  return folder
+    .items()
+    .filter((item) => isScriptFileName(item.name) || isSupportedArchive(item))
+    .map(({ name }) => name)
+    .filter((name) => !usedTopLevelNames.includes(name));
+}
+
+const listSourcePrograms = ({ exercises }: Submission) =>
+  [...exercises.values()].map(({ submitted }) => submitted).filter((program) => 'files' in program);

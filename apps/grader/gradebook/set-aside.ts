@@ -1,4 +1,9 @@
-// Grades the work that was set aside, and tells the teacher if it earns more. No rule can always know which work a student meant.
+// No rule can always know which version of their work a student meant to have graded. So if a
+// student lacks points, this file grades the versions that were "set aside" (older uploads, or
+// copies such as `exercise (1).ts`), and tells the teacher if one earns more. It changes no grade.
+//
+// A "row" is the result of the version that counts. A "download" is a folder or zip file of
+// submissions. A "part" is what is compared on its own, usually one chapter.
 
 import { hash } from 'node:crypto';
 import { gradedChapters } from '../../../chapters/chapters.ts';
@@ -19,149 +24,238 @@ import type { OpenedUpload, SubmissionVersion } from './versions.ts';
 import { listExecVersions, listSubmissionVersions } from './versions.ts';
 import { isSameStudent } from './work-history.ts';
 
-/** Of each chapter, so a student costs at most this many more gradings of the assignment. */
+/**
+ * The limit for each part, so a student costs at most this many more gradings of the assignment.
+ */
 const maxGradings = 3;
 
-interface Comparison extends GradingSettings {
+interface SetAsideContext extends GradingSettings {
   readonly workers: Workers;
+  /** The downloads, oldest first. */
   readonly downloads: readonly Download[];
   /** The submissions that count, with the names of their rows. */
   readonly latest: readonly StudentUpload[];
-  /** The rows whose gradings may be reused. */
-  readonly earlier: readonly StoredRow[];
+  /** The rows of an earlier grading, whose `setAside` results may be reused. */
+  readonly earlierRows: readonly StoredRow[];
 }
 
-/** The student's other work, in the chapters in which the row lacks points. */
+interface Part {
+  /** The name for the teacher, as in `03-voting` or `the capstone`. */
+  readonly name: string;
+  readonly scope: GradingScope;
+  readonly maxPoints: number;
+  /** What the version that counts earns in this part. */
+  readonly countedPoints: number;
+}
+
+type Outcome = Pick<SetAsideResult, 'points' | 'whyNotTried'>;
+
+/** Grades the student's other versions, in each part in which the row lacks points. */
 export async function gradeSetAside(
   row: StoredRow,
-  comparison: Comparison,
+  context: SetAsideContext,
 ): Promise<SetAsideResult[]> {
-  const { asked, commands, course, earlier, latest } = comparison;
-  const handIns = await openHandIns(row, comparison);
-  const known = earlier.flatMap((each) => (isSameStudent(each, row) && each.setAside) || []);
-  // If the work that counts is in none of the downloads, what was found beside it still holds.
-  const all = latest.some(({ name }) => name === row.name) ? [] : [...(row.setAside ?? [])];
-  const wanted = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
-  const worth = resolveAssignmentPoints(wanted, course.points).chapters;
-  for (const chapters of asked.isCapstone || commands ? [wanted] : wanted.map((each) => [each])) {
-    const names = chapters.map(({ name }) => name);
-    const part = asked.isCapstone ? 'the capstone' : list(names);
-    const maxPoints = sumPoints(names.flatMap((name) => [...(worth.get(name)?.values() ?? [])]));
-    const countedPoints = pointsIn(row, names);
-    if (countedPoints >= maxPoints) continue;
-    const only = { ...asked, chapters };
-    const versions = await (commands
-      ? listExecVersions(handIns)
-      : listSubmissionVersions(handIns, only));
-    const keyOf = ({ code }: SubmissionVersion) =>
-      hash('sha256', JSON.stringify([row.gradingHash, row.toolVersion, part, code]));
-    const graded = versions.filter(({ isGraded }) => isGraded).map(keyOf);
-    let gradings = 0;
-    for (const version of versions) {
-      const key = keyOf(version);
-      if (graded.includes(key) || all.some((each) => each.key === key)) continue;
-      const points = known.find((each) => each.key === key)?.points;
-      const outcome: Outcome =
-        version.open && gradings === maxGradings
-          ? { whyNotTried: `At most ${maxGradings} other versions are graded.` }
-          : points === undefined
-            ? await gradeVersion(version, only, row.seed, comparison)
-            : { points };
-      all.push({ key, label: version.label, part, countedPoints, ...outcome });
-      if (version.open && gradings < maxGradings) gradings++;
-      if (outcome.points === maxPoints) break;
-    }
+  const uploads = await openStudentUploads(row, context);
+
+  // If the work that counts is in none of the downloads, the results found beside it still hold.
+  const isInDownloads = context.latest.some(({ name }) => name === row.name);
+  let results = isInDownloads ? [] : [...(row.setAside ?? [])];
+
+  for (const part of listParts(row, context)) {
+    if (part.countedPoints >= part.maxPoints) continue;
+
+    const versions = context.commands
+      ? await listExecVersions(uploads)
+      : await listSubmissionVersions(uploads, part.scope);
+    const newResults = await gradeVersions(versions, { row, part, listed: results }, context);
+    results = [...results, ...newResults];
   }
-  return all;
+  return results;
 }
 
-const pointsIn = ({ byTest = {} }: GradebookRow, chapters: readonly string[]) =>
-  sumPoints(
-    Object.entries(byTest).flatMap(([id, points]) =>
-      chapters.some((name) => id.startsWith(`${name}/`)) ? points : [],
-    ),
-  );
+function listParts(row: StoredRow, { asked, commands, course }: SetAsideContext): Part[] {
+  const allChapters = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
+  const testPointsByChapter = resolveAssignmentPoints(allChapters, course.points).chapters;
 
-/** Newest first. Another attempt that has a row of its own was not set aside. */
-async function openHandIns(row: StoredRow, comparison: Comparison): Promise<OpenedUpload[]> {
-  const { commands, downloads, latest } = comparison;
-  const own = latest.filter((each) => isSameStudent(row, each));
-  const counting = own.find(({ name }) => name === row.name);
+  // The capstone, like a program for `--exec`, is one program for all that is graded.
+  const isOneProgram = asked.isCapstone || commands !== undefined;
+  const chaptersByPart = isOneProgram ? [allChapters] : allChapters.map((chapter) => [chapter]);
+
+  return chaptersByPart.map((chapters) => {
+    const names = chapters.map(({ name }) => name);
+    const testPoints = names.flatMap((name) => [
+      ...(testPointsByChapter.get(name)?.values() ?? []),
+    ]);
+    return {
+      name: asked.isCapstone ? 'the capstone' : list(names),
+      scope: { ...asked, chapters },
+      maxPoints: sumPoints(testPoints),
+      countedPoints: sumEarnedPoints(row, names),
+    };
+  });
+}
+
+function sumEarnedPoints({ byTest = {} }: GradebookRow, chapterNames: readonly string[]): number {
+  const isInChapters = (testId: string) =>
+    chapterNames.some((name) => testId.startsWith(`${name}/`));
+  const tests = Object.entries(byTest).filter(([testId]) => isInChapters(testId));
+  return sumPoints(tests.map(([, points]) => points));
+}
+
+/**
+ * Tries the versions of one part in order, until one has full marks. It skips a version whose code
+ * is that of the version that counts, or of a result that is already `listed`.
+ */
+async function gradeVersions(
+  versions: readonly SubmissionVersion[],
+  { row, part, listed }: { row: StoredRow; part: Part; listed: readonly SetAsideResult[] },
+  context: SetAsideContext,
+): Promise<SetAsideResult[]> {
+  const computeKey = ({ code }: SubmissionVersion) =>
+    hash('sha256', JSON.stringify([row.gradingHash, row.toolVersion, part.name, code]));
+  const seenKeys = new Set([
+    ...versions.filter(({ isGraded }) => isGraded).map(computeKey),
+    ...listed.map(({ key }) => key),
+  ]);
+  const earlierResults = context.earlierRows
+    .filter((earlierRow) => isSameStudent(earlierRow, row))
+    .flatMap(({ setAside }) => setAside ?? []);
+
+  const results: SetAsideResult[] = [];
+  let gradableCount = 0;
+  for (const version of versions) {
+    const key = computeKey(version);
+    if (seenKeys.has(key)) continue;
+    seenKeys.add(key);
+
+    // A version with a reused result counts toward the limit, too.
+    const isGradable = version.open !== undefined;
+    if (isGradable) gradableCount++;
+
+    const earlierPoints = earlierResults.find((result) => result.key === key)?.points;
+    let outcome: Outcome;
+    if (isGradable && gradableCount > maxGradings) {
+      outcome = { whyNotTried: `At most ${maxGradings} other versions are graded.` };
+    } else if (earlierPoints !== undefined) {
+      outcome = { points: earlierPoints };
+    } else {
+      outcome = await gradeVersion(version, part.scope, row.seed, context);
+    }
+
+    results.push({
+      key,
+      label: version.label,
+      part: part.name,
+      countedPoints: part.countedPoints,
+      ...outcome,
+    });
+    if (outcome.points === part.maxPoints) break;
+  }
+  return results;
+}
+
+async function gradeVersion(
+  { open, whyNotTried }: SubmissionVersion,
+  asked: GradingScope,
+  seed: number,
+  { course, workers }: SetAsideContext,
+): Promise<Outcome> {
+  // The versions from listExecVersions can't be opened, and come without a reason.
+  if (!open) return { whyNotTried: whyNotTried ?? 'With --exec, only one version is graded.' };
+
+  try {
+    const options = { course, workers, seed, skipTypes: true, runs: undefined };
+    const report = await gradeAndCloseSubmission(await open(), asked, options);
+    return { points: computeScore(report.tests).points };
+  } catch (error) {
+    // An error in work that doesn't count must not cost the class its gradebook.
+    return { whyNotTried: error instanceof Error ? error.message : String(error) };
+  }
+}
+
+/** Opens the upload that counts, and then the student's other uploads, newest download first. */
+async function openStudentUploads(
+  row: StoredRow,
+  context: SetAsideContext,
+): Promise<OpenedUpload[]> {
+  const { commands, downloads, latest } = context;
+  const uploadsWithRows = latest.filter((upload) => isSameStudent(row, upload));
   const opened: OpenedUpload[] = [];
-  const open = async (handIn: StudentUpload, label: string, graded?: readonly string[]) => {
-    // What can't be opened is reported where a hand-in is chosen.
-    const { files } = await listSubmissionContents(handIn.folder).catch(() => ({ files: [] }));
-    opened.push({ ...handIn, label, files, graded });
-  };
-  if (counting) await open(counting, 'the same submission', row.files ?? []);
+
+  const counting = uploadsWithRows.find(({ name }) => name === row.name);
+  if (counting) {
+    const files = await listFiles(counting);
+    opened.push({ ...counting, label: 'the same submission', files, graded: row.files ?? [] });
+  }
+
   for (const { path, handedIn } of downloads.toReversed()) {
-    for (const each of handedIn.filter((other) => isSameStudent(row, other))) {
-      if (own.some(({ folder }) => folder === each.folder)) continue;
-      if (commands && (await explainMissingWork(each, comparison)) !== undefined) continue;
-      await open(each, `${list(each.originals)} in ${path}`);
+    for (const upload of handedIn.filter((each) => isSameStudent(row, each))) {
+      // An attempt that has a row of its own was not set aside.
+      if (uploadsWithRows.some(({ folder }) => folder === upload.folder)) continue;
+      // With `--exec`, each upload is reported as a version, so it must hold a program.
+      if (commands && (await explainMissingWork(upload, context)) !== undefined) continue;
+
+      const label = `${list(upload.originals)} in ${path}`;
+      opened.push({ ...upload, label, files: await listFiles(upload), graded: undefined });
     }
   }
   return opened;
 }
 
-type Outcome = Pick<SetAsideResult, 'points' | 'whyNotTried'>;
-
-async function gradeVersion(
-  { open, whyNotTried = 'With --exec, only one version is graded.' }: SubmissionVersion,
-  asked: GradingScope,
-  seed: number,
-  { course, workers }: Comparison,
-): Promise<Outcome> {
-  if (!open) return { whyNotTried };
-  try {
-    const grading = { course, workers, seed, skipTypes: true, runs: undefined };
-    return {
-      points: computeScore((await gradeAndCloseSubmission(await open(), asked, grading)).tests)
-        .points,
-    };
-  } catch (error) {
-    // Work that doesn't count must not cost the class its gradebook.
-    return { whyNotTried: error instanceof Error ? error.message : String(error) };
-  }
+async function listFiles({ folder }: StudentUpload): Promise<OpenedUpload['files']> {
+  // latest-work.ts reports an upload that can't be opened, when it chooses the work that counts.
+  const { files } = await listSubmissionContents(folder).catch(() => ({ files: [] }));
+  return files;
 }
 
-/** The best version of each part, if it earns more than what counts. */
-const betterWorkOf = ({ setAside = [] }: GradebookRow) =>
-  setAside
-    .filter(({ points = 0, countedPoints }) => points > countedPoints)
-    .sort((one, other) => (other.points ?? 0) - (one.points ?? 0))
-    .filter((each, _, all) => all.find(({ part }) => part === each.part) === each);
-
-/** The first lines under "Please check". */
+/** Returns the first lines of the "Please check" section of the output. */
 export function describeSetAsideWork(rows: readonly StoredRow[]): string[] {
-  const better = rows.flatMap((row) =>
-    betterWorkOf(row).map(({ part, label, points, countedPoints }) => {
-      const counted = row.points === null ? 'has no grade' : `earns ${countedPoints}`;
-      return `${row.name}: Other work earns more in ${part}. What counts ${counted}, but ${label} earns ${points}.`;
-    }),
-  );
-  const untried = rows.flatMap(({ name, setAside = [] }) =>
-    [...new Set(setAside.flatMap(({ whyNotTried }) => whyNotTried ?? []))].map((why) => {
-      const labels = setAside.flatMap(({ whyNotTried, label }) =>
-        whyNotTried === why ? label : [],
-      );
-      return `${name}: Other work was not tried: ${[...new Set(labels)].join('; ')}. ${why}`;
-    }),
-  );
-  if (better.length + untried.length === 0) return [];
-  const isCanvas = rows.some(
+  const lines = [...rows.flatMap(describeBetterVersions), ...rows.flatMap(describeUntriedVersions)];
+  if (lines.length === 0) return [];
+
+  const concernsCanvas = rows.some(
     ({ student, setAside }) => student?.platform === 'canvas' && setAside?.length,
   );
   const advice =
     'To make other work count, copy its submission into a new folder, under the same name. There, move the file that you want over its other version, if it has one, and add any chapter or imported file that is missing. Then add that folder to this command, as the last download.';
-  const onCanvas =
+  const canvasAdvice =
     " Either all of a student's files there must have LATE_ in their names, or none.";
-  return [...better, ...untried, isCanvas ? advice + onCanvas : advice];
+  return [...lines, concernsCanvas ? advice + canvasAdvice : advice];
 }
 
-/** For the end of the output, where a teacher reads what to upload. */
+function describeBetterVersions(row: GradebookRow): string[] {
+  return listBetterVersions(row).map(({ part, label, points, countedPoints }) => {
+    const counted = row.points === null ? 'has no grade' : `earns ${countedPoints}`;
+    return `${row.name}: Other work earns more in ${part}. What counts ${counted}, but ${label} earns ${points}.`;
+  });
+}
+
+/** Returns one line for each reason why versions were not graded. */
+function describeUntriedVersions({ name, setAside = [] }: GradebookRow): string[] {
+  const labelsByReason = new Map<string, Set<string>>();
+  for (const { whyNotTried, label } of setAside) {
+    if (whyNotTried === undefined) continue;
+    const labels = labelsByReason.get(whyNotTried) ?? new Set<string>();
+    labels.add(label);
+    labelsByReason.set(whyNotTried, labels);
+  }
+  return [...labelsByReason].map(
+    ([reason, labels]) => `${name}: Other work was not tried: ${[...labels].join('; ')}. ${reason}`,
+  );
+}
+
+/** Lists the best version of each part, if it earns more than the version that counts. */
+function listBetterVersions({ setAside = [] }: GradebookRow): SetAsideResult[] {
+  const bestFirst = setAside
+    .filter(({ points = 0, countedPoints }) => points > countedPoints)
+    .sort((one, other) => (other.points ?? 0) - (one.points ?? 0));
+  const bestOfPart = (part: string) => bestFirst.find((result) => result.part === part);
+  return bestFirst.filter((result) => result === bestOfPart(result.part));
+}
+
+/** Returns a reminder for the end of the output, where a teacher reads what to upload. */
 export function formatBetterWorkReminder(rows: readonly GradebookRow[]): string {
-  const names = rows.filter((row) => betterWorkOf(row).length > 0).map(({ name }) => name);
+  const names = rows.filter((row) => listBetterVersions(row).length > 0).map(({ name }) => name);
   return names.length > 0
     ? `Before you return the grades, see "Please check": other work earns more for ${list(names)}.\n`
     : '';

@@ -1,4 +1,6 @@
-// The gradebook of a class: a row for each submission, as a spreadsheet and as a table for the terminal.
+// Builds the gradebook of a class, with one row for each submission, and formats it as a CSV file
+// (summary.csv) and as a table for the terminal. Names and messages come from students' files, so
+// they are sanitized, and kept from being read as spreadsheet formulas.
 
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
 import type { Report } from '../../../lib/grader/report/report.ts';
@@ -11,39 +13,54 @@ import {
 } from '../../../lib/grader/report/report.ts';
 import type { StudentUpload } from '../intake/class-download.ts';
 
-/** How one submission fared. */
+/** The result of one submission. */
 export interface GradebookRow {
   readonly name: string;
-  /** Null if it was not graded. An empty cell is not a zero. */
+  /** Null, like the next three fields, if the submission was not graded. That is not a zero. */
   readonly points: number | null;
   readonly maxPoints: number | null;
+  /** The number of tests that passed, out of `tests`. */
   readonly passed: number | null;
   readonly tests: number | null;
   readonly seed: number;
   /** The worst problem, in one line. */
   readonly problem: string;
-  /** What the instructor should look at. */
+  /** What the teacher should look at. The terminal lists these under "Please check". */
   readonly notes?: readonly string[];
+  /** The points for each test, by the test's ID. */
   readonly byTest?: Readonly<Record<string, number>>;
   /** The files that were graded. */
   readonly files?: readonly string[];
   readonly hasGraderFailed?: true;
-  /** Only for the terminal: no file that is passed on tells of it. */
+  /**
+   * The results of the student's other versions. Only the terminal shows them; no file that is
+   * passed on mentions them.
+   */
   readonly setAside?: readonly SetAsideResult[] | undefined;
 }
 
-/** A version of a student's work that doesn't count. */
+/** The result of a version of a student's work that doesn't count (see set-aside.ts). */
 export interface SetAsideResult {
-  /** A hash of all that its points depend on. */
+  /** A hash of everything that the version's points depend on. */
   readonly key: string;
+  /** Tells the teacher where to find the version. */
   readonly label: string;
-  /** A chapter, or the capstone. */
+  /** What was compared: usually a chapter, or the capstone. */
   readonly part: string;
   /** What the work that counts earns in that part. */
   readonly countedPoints: number;
+  /** Missing if the version was not graded. Then `whyNotTried` gives the reason. */
   readonly points?: number;
   readonly whyNotTried?: string;
 }
+
+/** A row, together with its student and the names of the files that they submitted. */
+export type GradebookEntry = readonly [Pick<StudentUpload, 'originals' | 'student'>, GradebookRow];
+
+const maxCharactersInProblem = 200;
+/** This is too long to cut any advice. It only stops a text that a submission has blown up. */
+const maxCharactersInNote = 2000;
+const maxCharactersInCell = 2000;
 
 export function buildGradebookRow(
   name: string,
@@ -53,9 +70,11 @@ export function buildGradebookRow(
 ): GradebookRow {
   const { error, tests } = report;
   if (error !== undefined) return buildUngradedRow(name, seed, error);
+
   const failed = tests.filter((test) => !isPassed(test));
-  const problem = sanitizeLine((findMainFailureInReport(report) ?? failed[0])?.verdict ?? '', 200);
-  const doubts = tests.flatMap(({ doubt }) => doubt ?? []);
+  const worstFailure = findMainFailureInReport(report) ?? failed[0];
+  const problem = sanitizeLine(worstFailure?.verdict ?? '', maxCharactersInProblem);
+  const testNotes = tests.map(({ doubt }) => doubt).filter((note) => note !== undefined);
   const byTest = Object.fromEntries(tests.map(({ id, points }) => [id, points]));
   return {
     name,
@@ -64,50 +83,53 @@ export function buildGradebookRow(
     tests: tests.length,
     seed,
     problem,
-    notes: [...listTimeLimitNotes(tests), ...notes, ...new Set(doubts)],
+    notes: [...listTimeLimitNotes(tests), ...notes, ...new Set(testNotes)],
     byTest,
     files: listGradedFiles(report),
   };
 }
 
-/** Advice is never cut. This only stops a text that a submission has blown up. */
-const maxCharactersInNote = 2000;
-
-/** A row without points. `advice` says why, and what to do; it is listed under "Please check". */
+/** Builds a row without points. `advice` tells the teacher why, and what to do. */
 export function buildUngradedRow(name: string, seed: number, advice: string): GradebookRow {
-  const nothing = { points: null, maxPoints: null, passed: null, tests: null };
-  const said = sanitizeLine(advice, maxCharactersInNote);
-  return { name, ...nothing, seed, problem: `NOT GRADED: ${said}`, notes: [said] };
+  const noScore = { points: null, maxPoints: null, passed: null, tests: null };
+  const note = sanitizeLine(advice, maxCharactersInNote);
+  return { name, ...noScore, seed, problem: `NOT GRADED: ${note}`, notes: [note] };
 }
 
 export const buildGraderFailureRow = (name: string, seed: number, why: string): GradebookRow => ({
   ...buildUngradedRow(name, seed, `The grader failed: ${why}`),
-  problem: `NOT GRADED, because the grader failed: ${sanitizeLine(why, 200)}`,
+  problem: `NOT GRADED, because the grader failed: ${sanitizeLine(why, maxCharactersInProblem)}`,
   hasGraderFailed: true,
 });
 
-export type GradebookEntry = readonly [Pick<StudentUpload, 'originals' | 'student'>, GradebookRow];
-
-/** What a spreadsheet would take for a formula, or change: `=A1`, `007`, `3e5`, `1-2`, `mar-3`, `true`. */
-const notText =
-  /^\s*[=+\-@]|^[\t\r]|^(?!(0|[1-9]\d{0,10})$)\d[\d\s.,:/e%+-]*$|^(true|false|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ ./-]?\d+)$/i;
+/** Text that a spreadsheet would evaluate or convert, and so would not show as it is. */
+const misreadPatterns = [
+  // A formula, such as `=A1`. A leading tab or carriage return can start one, too.
+  /^\s*[=+\-@]|^[\t\r]/,
+  // A number, date, or time: `007`, `3e5`, `1-2`. Plain integers of up to 11 digits are safe.
+  /^(?!(0|[1-9]\d{0,10})$)\d[\d\s.,:/e%+-]*$/i,
+  /^(true|false)$/i,
+  // A date with the name of a month, such as `mar-3`.
+  /^(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*[ ./-]?\d+$/i,
+];
 
 type Cell = string | number | bigint | null | undefined;
 
-/** An apostrophe keeps such a cell text. */
-function cell(value: Cell): string {
+function formatCell(value: Cell): string {
   if (typeof value !== 'string') return String(value ?? '');
-  const text = sanitizeLine(value, 2000);
-  return `"${notText.test(text) ? "'" : ''}${text.replaceAll('"', '""')}"`;
+
+  const text = sanitizeLine(value, maxCharactersInCell);
+  // A leading apostrophe makes a spreadsheet treat the cell as text.
+  const apostrophe = misreadPatterns.some((pattern) => pattern.test(text)) ? "'" : '';
+  return `"${apostrophe}${text.replaceAll('"', '""')}"`;
 }
 
 export const formatCsv = (rows: readonly (readonly Cell[])[]): string =>
-  rows.map((row) => `${row.map(cell).join(',')}\r\n`).join('');
+  rows.map((row) => `${row.map(formatCell).join(',')}\r\n`).join('');
 
-/** Without a BOM, Excel does not read it as UTF-8. */
-export function formatSummaryCsv(lines: readonly GradebookEntry[]): string {
-  const ids = [...new Set(lines.flatMap(([, { byTest = {} }]) => Object.keys(byTest)))];
-  const head = [
+export function formatSummaryCsv(entries: readonly GradebookEntry[]): string {
+  const testIds = [...new Set(entries.flatMap(([, { byTest = {} }]) => Object.keys(byTest)))];
+  const header = [
     'submission',
     'points',
     'out of',
@@ -120,45 +142,68 @@ export function formatSummaryCsv(lines: readonly GradebookEntry[]): string {
     'student id',
     'late',
     'notes',
-    ...ids,
+    ...testIds,
     'graded file',
   ];
-  const rows = lines.map(([{ originals, student }, row]) => [
-    ...[row.name, row.points, row.maxPoints, row.passed, row.tests, row.problem, row.seed],
-    ...[originals.join('; '), student?.name, student?.id, student?.isLate ? 'late' : undefined],
+  const rows = entries.map(([{ originals, student }, row]) => [
+    row.name,
+    row.points,
+    row.maxPoints,
+    row.passed,
+    row.tests,
+    row.problem,
+    row.seed,
+    originals.join('; '),
+    student?.name,
+    student?.id,
+    student?.isLate ? 'late' : undefined,
     row.notes?.join(' '),
-    ...ids.map((id) => row.byTest?.[id]),
+    ...testIds.map((id) => row.byTest?.[id]),
     row.files?.join('; '),
   ]);
-  return `\uFEFF${formatCsv([head, ...rows])}`;
+
+  // Without a byte order mark, Excel does not read the file as UTF-8.
+  return `\uFEFF${formatCsv([header, ...rows])}`;
 }
 
-/** `doubts` come before the notes of the rows. */
+const columnWidths = { minName: 'submission'.length, points: 11, maxProblem: 120 };
+
+/**
+ * Formats the table, followed by the notes to check, and by the files that were `leftOut` of the
+ * grading. `classNotes` come before the notes of the rows.
+ */
 export function formatGradebookTable(
   rows: readonly GradebookRow[],
   leftOut: readonly string[],
-  doubts: readonly string[] = [],
+  classNotes: readonly string[] = [],
 ): string {
-  const width = rows.reduce((most, { name }) => Math.max(most, name.length), 10);
-  const line = (name: string, points: string, problem: string) =>
-    `${name.padEnd(width)}  ${points.padStart(11)}  ${problem.slice(0, 120)}`;
-  const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0
-      ? []
-      : ['', title, ...lines.map((each) => `  ${sanitizeLine(each, Infinity)}`)];
-  return [
-    line('submission', 'points', 'problem'),
-    ...rows.map(({ name, points, maxPoints, problem }) =>
-      points === null
-        ? line(name, '', 'NOT GRADED; see below')
-        : line(name, `${points} / ${maxPoints}`, problem),
-    ),
-    ...section('Please check:', [
-      ...doubts,
-      ...rows.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`)),
-    ]),
-    ...section('Left out:', leftOut),
-  ]
-    .map((each) => `${each.trimEnd()}\n`)
-    .join('');
+  const nameWidth = rows.reduce(
+    (widest, { name }) => Math.max(widest, name.length),
+    columnWidths.minName,
+  );
+  const formatLine = (name: string, points: string, problem: string) =>
+    [
+      name.padEnd(nameWidth),
+      points.padStart(columnWidths.points),
+      problem.slice(0, columnWidths.maxProblem),
+    ].join('  ');
+  const tableLines = rows.map(({ name, points, maxPoints, problem }) =>
+    points === null
+      ? formatLine(name, '', 'NOT GRADED; see below')
+      : formatLine(name, `${points} / ${maxPoints}`, problem),
+  );
+
+  const rowNotes = rows.flatMap(({ name, notes = [] }) => notes.map((note) => `${name}: ${note}`));
+  const lines = [
+    formatLine('submission', 'points', 'problem'),
+    ...tableLines,
+    ...formatSection('Please check:', [...classNotes, ...rowNotes]),
+    ...formatSection('Left out:', leftOut),
+  ];
+  return lines.map((line) => `${line.trimEnd()}\n`).join('');
+}
+
+function formatSection(title: string, lines: readonly string[]): string[] {
+  if (lines.length === 0) return [];
+  return ['', title, ...lines.map((line) => `  ${sanitizeLine(line, Infinity)}`)];
 }
