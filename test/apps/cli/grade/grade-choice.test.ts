@@ -1,5 +1,8 @@
 // What the arguments of `grade` ask for.
 
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import test from 'tape';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { parseGradeChoice } from '../../../../apps/cli/grade/grade-choice.ts';
@@ -33,6 +36,23 @@ test('a milestone is named after capstone, or like a chapter', (t) => {
 test("a program outside the project's capstone folder is not trusted", (t) => {
   const { isLocalCapstone: isOwn, asked } = chosen('capstone test/cases/capstone/correct.py');
   t.deepEqual([isOwn, asked.allowsUnsandboxed, asked.chapters.length], [false, undefined, 5]);
+  t.end();
+});
+
+test('Capstone means the capstone, unless a folder has exactly that name', (t) => {
+  const originalFolder = process.cwd();
+  const folder = mkdtempSync(join(tmpdir(), 'grade-choice-'));
+  process.chdir(folder);
+  t.teardown(() => {
+    process.chdir(originalFolder);
+    rmSync(folder, { recursive: true });
+  });
+
+  t.deepEqual(chosen('Capstone'), chosen('capstone'), 'without such a folder');
+
+  mkdirSync('Capstone');
+  writeFileSync('Capstone/raft.ts', '');
+  t.equal(chosen('Capstone').path, 'Capstone', 'with such a folder');
   t.end();
 });
 
