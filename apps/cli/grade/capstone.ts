@@ -1,4 +1,8 @@
-// The capstone on the command line: its stages, and what `grade` and `progress` say about it.
+// What `grade`, `progress`, and `watch` say about the capstone, the Raft that a student writes from
+// scratch. It is graded in "stages": the milestones, and then any extensions that were chosen.
+// A stage is "reached" if its safety test passes, which lets the grader go on to the next stage,
+// and "flawless" if all of our tests pass. `nextOf` gives the stage to work on: the first that is
+// not reached, or else the first that is not flawless.
 
 import { existsSync } from 'node:fs';
 import { relative } from 'node:path';
@@ -38,20 +42,24 @@ import {
 import { list } from '../../../lib/trace/format-values.ts';
 import { resolveInProject } from '../common/project.ts';
 
-/** What it is called on a command line, and its folder in a project. */
+const textColumns = 80;
+
+/** The capstone's name on a command line, and its folder in a project. */
 export const capstoneName = 'capstone';
 
-/** Throws UsageError if the project has none. */
+/** Throws UsageError if the project has no folder for the capstone. */
 export function requireCapstoneFolder(): string {
+  // The paths are relative, so the current folder is the empty string.
   const folder = resolveInProject(capstoneName) || '.';
   if (existsSync(folder)) return folder;
+
   const project = quoteForShell(resolveInProject('') || '.');
   throw new UsageError(
     `There is no folder ${folder}. Add it with: ${formatCommand('init')} ${project}`,
   );
 }
 
-/** The milestones that were chosen, in order, or else all stages. */
+/** Returns the chosen milestones in their order, or all stages if none were chosen. */
 export function selectCapstoneStages(
   chosen: readonly Assignment[],
   features: Assignment | undefined,
@@ -66,20 +74,14 @@ export function selectCapstoneStages(
 export const listStageTests = ({ name }: Assignment, report: Report): TestResult[] =>
   redactHiddenTests(report).tests.filter(({ chapter }) => chapter === name);
 
-/** A stage that is reached, and what has cost points in it. */
+/** Returns a line for a stage that is reached, followed by what has cost points in it. */
 export function describeReachedStage(stage: Assignment, report: Report): string {
   if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
-  const tests = listStageTests(stage, report);
-  const head = `✗ ${stage.title}: ${formatScore(tests)}. A test fails, but you can go on.`;
-  return [head, ...quoteBehindBar(findMainFailure(tests)?.verdict ?? ''), ''].join('\n');
-}
 
-/** The first failure in a stage that is reached, if the verdict is about a later one. */
-function sayEarlier(stages: readonly Assignment[], report: Report, color: boolean): string[] {
-  const first = stages.find((stage) => !isFlawless(stage, report.tests));
-  if (!first || first === nextOf(stages, report.tests)) return [];
-  const main = findMainFailure(listStageTests(first, report));
-  return main ? ['', formatTestFailure(main, color).trimEnd()] : [];
+  const tests = listStageTests(stage, report);
+  const heading = `✗ ${stage.title}: ${formatScore(tests)}. A test fails, but you can go on.`;
+  const verdict = findMainFailure(tests)?.verdict ?? '';
+  return [heading, ...quoteBehindBar(verdict), ''].join('\n');
 }
 
 export const formatStageTitle = (stage: Assignment) =>
@@ -89,80 +91,122 @@ export const formatStageTitle = (stage: Assignment) =>
 
 export const formatCapstoneLessonLine = () => `The lesson: ${formatPageCommand(capstoneName)}`;
 
-/** What a stage asks for, and where to read about it. */
+/** Returns a line with what a stage asks for, and then lines that say where to read about it. */
 export const describeStageTask = (stage: Assignment) => [
   `${formatStageTitle(stage)}: ${stage.adds}`,
   `The names to use: ${formatPageCommand('figure-2')}`,
   formatCapstoneLessonLine(),
 ];
 
-export const describeAllStagesPassed = (stages: readonly Assignment[], { submission }: Report) =>
-  milestones.every((each) => stages.includes(each))
-    ? `${submission} passes every milestone. Now run it as a database.`
-    : `${submission} passes ${list(stages.map(({ title }) => title))}. No other milestone was checked.`;
-
-/** The verdict on the stage to work on. */
-function sayVerdict(stages: readonly Assignment[], report: Report, color: boolean): string {
-  const { tests } = redactHiddenTests(report);
-  const next = nextOf(stages, report.tests);
-  const notes = [...new Set(tests.flatMap((test) => test.notes ?? []))];
-  if (!next) {
-    const done = describeAllStagesPassed(stages, report);
-    return [
-      '',
-      ...notes.flatMap((note) => wrapToColumns(`Note: ${note}`, 80)),
-      done,
-      formatCapstoneLessonLine(),
-      '',
-    ].join('\n');
+export function describeAllStagesPassed(
+  stages: readonly Assignment[],
+  { submission }: Report,
+): string {
+  if (milestones.every((each) => stages.includes(each))) {
+    return `${submission} passes every milestone. Now run it as a database.`;
   }
-  const own = tests.filter(({ chapter }) => chapter === next.name);
-  const noted = own.find(({ status }) => status === 'failed') ?? own[0];
-  const shown = tests.map((test) => ({
-    ...test,
-    notes: test === noted ? notes : [],
-  }));
-  const about = isReached(next, report.tests) ? 'the first test that fails, in' : 'the next step,';
-  const [task = '', ...pages] = describeStageTask(next);
-  const isFirstLine = !stages.some((stage) => isReached(stage, report.tests));
+  const titles = list(stages.map(({ title }) => title));
+  return `${submission} passes ${titles}. No other milestone was checked.`;
+}
+
+/** Formats the output of `grade capstone`: the stages that are reached, and what to do next. */
+export function formatCapstoneReport(
+  stages: readonly Assignment[],
+  report: Report,
+  color: boolean,
+): string {
+  const reached = stages.filter((stage) => isReached(stage, report.tests));
+  const next = nextOf(stages, report.tests);
+  const otherReached = reached.filter((stage) => stage !== next);
+
   return [
-    ...sayEarlier(stages, report, color),
-    ...(isFirstLine ? [] : ['', `What follows is about ${about} ${next.title}.`, '']),
-    // The failure fills a small screen, so it comes last.
-    ...wrapToColumns(task, 80),
-    ...pages,
+    ...reached.map((stage) => describeReachedStage(stage, report)),
+    describeCourseFailures(otherReached, report, color),
+    next ? describeNextStage(next, stages, report, color) : describeSuccess(stages, report),
+  ].join('');
+}
+
+/** The tests that a teacher adds decide nothing about a stage, so they are listed apart. */
+function describeCourseFailures(
+  stages: readonly Assignment[],
+  report: Report,
+  color: boolean,
+): string {
+  const builtInTestIds = stages.flatMap((stage) =>
+    listGradedTests(stage).map(({ name }) => `${stage.name}/${name}`),
+  );
+  const tests = stages
+    .flatMap((stage) => listStageTests(stage, report))
+    .filter((test) => !isPassed(test) && !builtInTestIds.includes(test.id));
+  if (tests.length === 0) return '';
+
+  return `\nThese tests of the course fail:\n${formatTextReport({ ...report, tests }, { color })}`;
+}
+
+function describeSuccess(stages: readonly Assignment[], report: Report): string {
+  const notes = listDistinctNotes(redactHiddenTests(report).tests);
+  return [
     '',
-    formatTextReport({ ...report, tests: shown }, { color, only: next.name }).trimEnd(),
+    ...notes.flatMap((note) => wrapToColumns(`Note: ${note}`, textColumns)),
+    describeAllStagesPassed(stages, report),
+    formatCapstoneLessonLine(),
     '',
   ].join('\n');
 }
 
-/** The course's own tests decide nothing about a stage, so their failures are told apart. */
-function sayCourseFailures(stages: readonly Assignment[], report: Report, color: boolean): string {
-  const next = nextOf(stages, report.tests);
-  const told = stages.filter((stage) => stage !== next && isReached(stage, report.tests));
-  const ours = told.flatMap((stage) =>
-    listGradedTests(stage).map(({ name }) => `${stage.name}/${name}`),
-  );
-  const tests = told
-    .flatMap((stage) => listStageTests(stage, report))
-    .filter((test) => !isPassed(test) && !ours.includes(test.id));
-  if (tests.length === 0) return '';
-  return `\nThese tests of the course fail:\n${formatTextReport({ ...report, tests }, { color })}`;
-}
-
-export const formatCapstoneReport = (
+/** Describes the stage to work on: its task, and then its failure. */
+function describeNextStage(
+  next: Assignment,
   stages: readonly Assignment[],
   report: Report,
   color: boolean,
-): string =>
-  stages
-    .filter((stage) => isReached(stage, report.tests))
-    .map((stage) => describeReachedStage(stage, report))
-    .join('') +
-  sayCourseFailures(stages, report, color) +
-  sayVerdict(stages, report, color);
+): string {
+  const lines = describeEarlierFailure(next, stages, report, color);
 
+  // The output begins with the reached stages, if there are any, so the change of subject is named.
+  if (stages.some((stage) => isReached(stage, report.tests))) {
+    const subject = isReached(next, report.tests)
+      ? 'the first test that fails, in'
+      : 'the next step,';
+    lines.push('', `What follows is about ${subject} ${next.title}.`, '');
+  }
+
+  const [task = '', ...references] = describeStageTask(next);
+  lines.push(...wrapToColumns(task, textColumns), ...references, '');
+
+  // The failure fills a small screen, so it comes last.
+  const tests = moveNotesToStage(next, redactHiddenTests(report).tests);
+  lines.push(formatTextReport({ ...report, tests }, { color, only: next.name }).trimEnd(), '');
+  return lines.join('\n');
+}
+
+/** Explains the first failure in a reached stage, if the stage to work on is a later one. */
+function describeEarlierFailure(
+  next: Assignment,
+  stages: readonly Assignment[],
+  report: Report,
+  color: boolean,
+): string[] {
+  const firstFlawed = stages.find((stage) => !isFlawless(stage, report.tests));
+  if (!firstFlawed || firstFlawed === next) return [];
+
+  const failure = findMainFailure(listStageTests(firstFlawed, report));
+  return failure ? ['', formatTestFailure(failure, color).trimEnd()] : [];
+}
+
+/** Only one stage's tests are printed, so one of them gets all notes, such as type errors. */
+function moveNotesToStage(stage: Assignment, tests: readonly TestResult[]): TestResult[] {
+  const notes = listDistinctNotes(tests);
+  const stageTests = tests.filter(({ chapter }) => chapter === stage.name);
+  const recipient = stageTests.find(({ status }) => status === 'failed') ?? stageTests[0];
+  return tests.map((test) => ({ ...test, notes: test === recipient ? notes : [] }));
+}
+
+function listDistinctNotes(tests: readonly TestResult[]): string[] {
+  return [...new Set(tests.flatMap((test) => test.notes ?? []))];
+}
+
+/** Builds the options for grading a capstone on its author's computer, which needs no sandbox. */
 export const buildLocalCapstoneGrading = async (
   stages: readonly Assignment[],
   workers: Workers,
@@ -174,31 +218,38 @@ export const buildLocalCapstoneGrading = async (
   skipsSandbox: true,
 });
 
-/** A line for `progress`. Empty if there is no such folder. */
+/** Grades the capstone, and returns a line for `progress`, or '' if the folder doesn't exist. */
 export async function checkCapstoneProgress(path: string, workers: Workers): Promise<string> {
   if (!existsSync(path)) return '';
-  const argument =
-    relative(path, resolveInProject(capstoneName)) === '' ? '' : ` ${quoteForShell(path)}`;
-  const watch = `${formatCommand('watch')} ${capstoneName}${argument}`;
+
+  const isDefaultFolder = relative(path, resolveInProject(capstoneName)) === '';
+  const pathArgument = isDefaultFolder ? '' : ` ${quoteForShell(path)}`;
+  const watchCommand = `${formatCommand('watch')} ${capstoneName}${pathArgument}`;
   if (findBegunCapstoneFile(path) === undefined) {
-    return `Capstone: not begun. After chapter 8: ${watch}\n`;
+    return `Capstone: not begun. After chapter 8: ${watchCommand}\n`;
   }
+
   let typeErrors: readonly TypeMistake[] = [];
   const { tests } = await gradeCapstoneStages({ path }, milestones, {
     ...(await buildLocalCapstoneGrading(milestones, workers)),
     seed: 1,
     skipTypes: false,
-    onTypeErrors: (found) => (typeErrors = found),
+    onTypeErrors(errors) {
+      typeErrors = errors;
+    },
   });
+
   const reached = milestones.filter((stage) => isReached(stage, tests));
+  const count = `${reached.length} of ${milestones.length} milestones`;
   const next = nextOf(milestones, tests);
-  const count = `Capstone: ${reached.length} of ${milestones.length} milestones`;
-  const [typeError] = triageTypeErrors(typeErrors).blocking;
-  if (!next && typeError) {
-    return `${count}, but ${typeError.file}:${typeError.line} has a type error: ${watch}\n`;
+  if (next && reached.includes(next)) {
+    return `Capstone: a test of "${next.title}" fails, with ${count} reached: ${watchCommand}\n`;
   }
-  if (!next) return `${count} ✓ solved\n`;
-  return reached.includes(next)
-    ? `Capstone: a test of "${next.title}" fails, with ${reached.length} of ${milestones.length} milestones reached: ${watch}\n`
-    : `${count}. For "${next.title}": ${watch}\n`;
+  if (next) return `Capstone: ${count}. For "${next.title}": ${watchCommand}\n`;
+
+  const [typeError] = triageTypeErrors(typeErrors).blocking;
+  if (typeError) {
+    return `Capstone: ${count}, but ${typeError.file}:${typeError.line} has a type error: ${watchCommand}\n`;
+  }
+  return `Capstone: ${count} ✓ solved\n`;
 }

@@ -1,4 +1,13 @@
-// `raft-notebook grade [PATH]`: its arguments and flags. The grader is loaded only once there is something to grade.
+// This folder has two commands: `grade`, which gives points to one submission or to a class, and
+// `test`, which runs a tape suite on a submission and prints TAP. This file declares the arguments
+// and flags of `grade`. It loads the grader, which is slow, only once there is something to grade.
+//
+// Read the rest in this order:
+// 1. grade-choice.ts decides what the arguments name.
+// 2. run-grade.ts grades that, and writes the result. first-crash.ts reports a crash meanwhile.
+// 3. capstone.ts words the result for the capstone, the Raft that a student writes from scratch.
+// 4. test.ts is the `test` command. Its helpers are test-trace.ts, test-suites.ts, and
+//    used-by-path.ts.
 
 import { Option } from 'commander';
 import { featureNames, milestoneNames } from '../../../chapters/teaching/feature-names.ts';
@@ -11,8 +20,14 @@ import type { RawGradeFlags } from './run-grade.ts';
 export const allowUnsandboxedHelp =
   'run a Python or Go program that is found in a submission, with all your rights';
 
-/** The command line; `tell` is given what it leads to. It uses threads of its own, unless they are `borrowed`. */
-export const createGradeCommand = (tell: (outcome: GradingOutcome) => void, borrowed?: Workers) =>
+/**
+ * The command passes its result to `onOutcome`. It starts and stops worker threads of its own,
+ * unless the caller lends it `sharedWorkers`.
+ */
+export const createGradeCommand = (
+  onOutcome: (outcome: GradingOutcome) => void,
+  sharedWorkers?: Workers,
+) =>
   createSubcommand(
     'grade',
     'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, 2 if the command line or the course is wrong, and 3 if the grader itself failed.',
@@ -59,12 +74,21 @@ export const createGradeCommand = (tell: (outcome: GradingOutcome) => void, borr
     .option('--seed <number>', 'repeat a grading with the number in its result', parseSeedFlag)
     .option('--skip-types', 'do not type-check')
     .action(async (first: string | undefined, more: string[], flags: RawGradeFlags) => {
-      if (!borrowed) (await import('../../grader/jobs/workers.ts')).startThreadEarly();
-      const { runGradeCommand: gradeAsTyped } = await import('./run-grade.ts');
-      tell(await gradeAsTyped(first === undefined ? [] : [first, ...more], flags, borrowed));
+      if (!sharedWorkers) {
+        // The thread starts up while this one loads the grader.
+        const { startThreadEarly } = await import('../../grader/jobs/workers.ts');
+        startThreadEarly();
+      }
+
+      const { runGradeCommand } = await import('./run-grade.ts');
+      const args = first === undefined ? [] : [first, ...more];
+      onOutcome(await runGradeCommand(args, flags, sharedWorkers));
     });
+
+const exitCodes = { passed: 0, testFailed: 1, graderFailed: 3 };
 
 export const command = createGradeCommand(({ text, ok, isIncomplete }) => {
   process.stdout.write(text);
-  process.exitCode = isIncomplete ? 3 : Number(!ok);
+  if (isIncomplete) process.exitCode = exitCodes.graderFailed;
+  else process.exitCode = ok ? exitCodes.passed : exitCodes.testFailed;
 });

@@ -1,4 +1,7 @@
-// Does the work of `grade`: grades what is at a path, and writes the verdicts in the format that a course uses.
+// Does the work of the `grade` command: grades what the arguments name, and writes the result in
+// the format that a course's platform reads. There are four modes: our reference solution, the
+// user's capstone (a Raft written from scratch), a class, and one submission. A "course" holds a
+// teacher's seed, points, and tests. The "runs folder" gets the failing runs and an HTML report.
 
 import {
   accessSync,
@@ -11,7 +14,7 @@ import {
 } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { randomInt } from 'node:crypto';
-import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
+import { gradedChapters } from '../../../chapters/chapters.ts';
 import { formatClassroomOutput } from '../../../lib/grader/report/classroom.ts';
 import type { ReportFormatName } from '../../../lib/grader/report/formats.ts';
 import { reportFormats } from '../../../lib/grader/report/formats.ts';
@@ -33,6 +36,7 @@ import { gradeAndCloseSubmission, gradeCapstoneStages } from '../../grader/capst
 import { NotRunError } from '../../grader/submission/process-limits.ts';
 import type { GradingOutcome } from '../../grader/gradebook/grade-all.ts';
 import { gradeAll } from '../../grader/gradebook/grade-all.ts';
+import type { Course } from '../../grader/course/course.ts';
 import {
   loadCourse,
   resolveFileIgnoringCase,
@@ -42,7 +46,7 @@ import { collectLateWarnings } from '../../grader/course/late-events.ts';
 import { withDownloads } from '../../grader/gradebook/downloads.ts';
 import { SubmissionRefusedError } from '../../grader/intake/items.ts';
 import { buildReferenceSubmission } from '../../grader/submission/reference-solution.ts';
-import type { ProgramFlags } from '../../grader/submission/programs.ts';
+import type { ProgramCommands, ProgramFlags } from '../../grader/submission/programs.ts';
 import { parseProgramCommands, openProgramAtPath } from '../../grader/submission/programs.ts';
 import { ResultsFolder } from '../../grader/gradebook/results-folder.ts';
 import { findDebuggableFile } from '../../grader/submission/single-file.ts';
@@ -51,9 +55,11 @@ import {
   formatSubmissionPath,
   openSubmissionAtPath,
 } from '../../grader/submission/submissions.ts';
+import type { GradingScope, Submission } from '../../grader/submission/submissions.ts';
 import { computeThreadCount } from '../../grader/jobs/thread-count.ts';
 import { Workers } from '../../grader/jobs/workers.ts';
 
+/** grade.ts has the help text for each flag. */
 interface Flags extends ProgramFlags {
   readonly chapter?: readonly string[];
   readonly allowUnsandboxed?: true;
@@ -71,123 +77,173 @@ interface Flags extends ProgramFlags {
 
 export type RawGradeFlags = Omit<Flags, 'features'> & { readonly features?: string };
 
-/** It stops its threads afterward, unless they are `borrowed`. */
+/** Starts and stops worker threads of its own, unless the caller lends it `sharedWorkers`. */
 export async function runGradeCommand(
-  words: readonly string[],
-  { features, ...others }: RawGradeFlags,
-  borrowed?: Workers,
+  args: readonly string[],
+  { features, ...otherFlags }: RawGradeFlags,
+  sharedWorkers?: Workers,
 ): Promise<GradingOutcome> {
-  const flags = {
-    ...others,
-    ...(features !== undefined && { features: parseFeatureList(features) }),
-  };
-  const own = new Workers();
+  const flags: Flags =
+    features === undefined ? otherFlags : { ...otherFlags, features: parseFeatureList(features) };
+
+  const privateWorkers = new Workers();
   const takeLateWarnings = collectLateWarnings();
   try {
-    return await gradeAt(parseGradeChoice(words, flags), flags, borrowed ?? own);
+    return await gradeChoice(parseGradeChoice(args, flags), flags, sharedWorkers ?? privateWorkers);
   } finally {
-    await own.stop();
+    await privateWorkers.stop();
     for (const warning of takeLateWarnings()) console.error(warning);
   }
 }
 
-async function gradeAt(
+async function gradeChoice(
   choice: GradeChoice,
   flags: Flags,
   workers: Workers,
 ): Promise<GradingOutcome> {
-  const { path: given, asked, isLocalCapstone: isOwn, isForAuthor } = choice;
   if (choice.warning) console.error(choice.warning);
   if (flags.solution) return gradeSolution(choice, flags, workers);
-  if (isOwn) return gradeCapstone(choice, flags, workers);
-  if (asked.isCapstone && given === undefined) {
-    throw new UsageError('Say which folder or zip file has the submissions.');
-  }
-  const { features, exec, format, out, runs, skipTypes = false } = flags;
-  if (features && given === undefined && exec === undefined) {
+  if (choice.isLocalCapstone) return gradeLocalCapstone(choice, flags, workers);
+
+  if (choice.path !== undefined) rejectOverlookedCourse(flags);
+  const path = choice.path ?? requireDefaultPath(choice.asked, flags);
+  const target = { path, commands: parseProgramCommands(flags, choice.asked) };
+  return flags.all
+    ? gradeClass(target, choice, flags, workers)
+    : gradeOneSubmission(target, choice, flags, workers);
+}
+
+interface Target {
+  readonly path: string;
+  /** How to build and start the program, if `--exec` is given. */
+  readonly commands: ProgramCommands | undefined;
+}
+
+/** Returns what to grade if the arguments name no path. */
+function requireDefaultPath(scope: GradingScope, flags: Flags): string {
+  // One's own capstone has been handled, so this is `--all`.
+  if (scope.isCapstone) throw new UsageError('Say which folder or zip file has the submissions.');
+  if (flags.exec !== undefined) return '.';
+  if (flags.features) {
     throw new UsageError(
       `Say which file to grade: ${formatCommand('grade')} FILE --features figure-2`,
     );
   }
-  if (given !== undefined) rejectOverlookedCourse(flags);
-  const path = given ?? (exec === undefined ? requireProjectPath('chapters') : '.');
-  const commands = parseProgramCommands(flags, asked);
-  if (flags.all) {
-    if (runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
-    const course = await courseFor(flags, asked.chapters.length > 0 ? asked.chapters : chapters);
-    const folder = out ?? resolveInProject('graded');
-    const paths = [path, ...choice.laterPaths];
-    assertReplaceable(folder, 'result', paths);
-    const results = new ResultsFolder(folder, format);
-    const isContinued = flags.continue ?? false;
-    const classmates = results.earlierRows.flatMap(({ originals = [] }) => originals);
-    const batch = { asked, commands, course, format, results, skipTypes, isContinued, workers };
-    return withDownloads(paths, folder, isContinued ? classmates : [], (downloads) =>
-      gradeAll(downloads, batch),
-    );
-  }
-  const runsFolder = runs ?? usualRuns(flags);
-  mustLoseNothing(out, runsFolder, path);
-  const scratch = join(runsFolder, '.unpacked');
-  const finding = commands
-    ? openProgramAtPath(path, asked, commands, scratch)
-    : openSubmissionAtPath(path, asked);
-  const submission = await finding.catch((error: unknown) => {
-    // Where a result is awaited, somebody who handed in nothing that can be graded gets one, too: no points, and why.
-    if (
-      out === undefined ||
-      !(error instanceof SubmissionRefusedError) ||
-      error instanceof NotRunError
-    ) {
-      throw error;
-    }
-    return emptySubmission(formatSubmissionPath(path), asked, error.message);
-  });
-  const course = await courseFor(flags, submission.chapters);
-  if (out !== undefined) mustBeWritable(out);
-  mustBeWritable(join(runsFolder, 'index.html'));
-  const program = isReadHere(flags) ? findDebuggableFile(path, submission, flags) : undefined;
-  const asksFirst = given !== undefined && !flags.allowUnsandboxed;
+  return requireProjectPath('chapters');
+}
+
+/** Each path is a "download": a folder or zip file with the submissions of a class. */
+async function gradeClass(
+  { path, commands }: Target,
+  { asked, laterPaths }: GradeChoice,
+  flags: Flags,
+  workers: Workers,
+): Promise<GradingOutcome> {
+  const { format, skipTypes = false } = flags;
+  if (flags.runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
+  const course = await loadCourseAndWarn(flags, chosenOrAllChapters(asked));
+
+  const outFolder = flags.out ?? resolveInProject('graded');
+  const paths = [path, ...laterPaths];
+  assertReplaceable(outFolder, 'result', paths);
+  const results = new ResultsFolder(outFolder, format);
+
+  // A file's name can often be parsed only by comparison with the names of the other students'
+  // files. With `--continue`, the names from the earlier grading help with that.
+  const isContinued = flags.continue ?? false;
+  const earlierNames = results.earlierRows.flatMap((row) => row.originals ?? []);
+
+  const batch = { asked, commands, course, format, results, skipTypes, isContinued, workers };
+  return withDownloads(paths, outFolder, isContinued ? earlierNames : [], (downloads) =>
+    gradeAll(downloads, batch),
+  );
+}
+
+async function gradeOneSubmission(
+  target: Target,
+  choice: GradeChoice,
+  flags: Flags,
+  workers: Workers,
+): Promise<GradingOutcome> {
+  const { path, commands } = target;
+  const { asked } = choice;
+  const runsFolder = flags.runs ?? defaultRunsFolder(flags);
+  assertOutputsReplaceable(flags, runsFolder, [path]);
+
+  const scratchFolder = join(runsFolder, '.unpacked');
+  const submission = await openSubmission(target, asked, flags, scratchFolder);
+  const course = await loadCourseAndWarn(flags, submission.chapters);
+  assertOutputsWritable(flags, runsFolder);
+
+  const program = isForTerminal(flags) ? findDebuggableFile(path, submission, flags) : undefined;
+  // A path may name somebody else's code, so the debugger asks before it leaves the sandbox.
+  const asksFirst = choice.path !== undefined && !flags.allowUnsandboxed;
+  const gradesOneAtATime = asked.isCapstone === true || submission.exercises.size === 1;
   const report = await gradeAndCloseSubmission(submission, asked, {
     course,
-    // Programs have their own processes and their own limits.
+    // A program that `--exec` starts has its own processes and its own limits, and needs no thread.
     workers: commands ? new Workers(0) : workers,
-    seed: course.seed ?? randomInt(1_000_000),
-    skipTypes,
+    seed: chooseSeed(course),
+    skipTypes: flags.skipTypes ?? false,
     runs: { folder: runsFolder, program, asksFirst },
-    ...(isReadHere(flags) && createFirstCrashPrinter()),
-    hasSpareThread:
-      (asked.isCapstone === true || submission.exercises.size === 1) && computeThreadCount() > 1,
-  }).finally(() => rmSync(scratch, { recursive: true, force: true }));
-  return delivered(report, flags, runsFolder, (color) =>
-    isForAuthor && report.error === undefined
+    ...(isForTerminal(flags) && createFirstCrashPrinter()),
+    hasSpareThread: gradesOneAtATime && computeThreadCount() > 1,
+  }).finally(() => rmSync(scratchFolder, { recursive: true, force: true }));
+
+  return publishReport(report, flags, runsFolder, (color) =>
+    choice.isForAuthor && report.error === undefined
       ? formatCapstoneReport(asked.chapters, report, color)
       : formatTextReport(redactHiddenTests(report), { color }),
   );
 }
 
-async function gradeCapstone(
-  { path = requireCapstoneFolder(), asked }: GradeChoice,
+async function openSubmission(
+  { path, commands }: Target,
+  scope: GradingScope,
+  flags: Flags,
+  scratchFolder: string,
+): Promise<Submission> {
+  const opening = commands
+    ? openProgramAtPath(path, scope, commands, scratchFolder)
+    : openSubmissionAtPath(path, scope);
+
+  return opening.catch((error: unknown) => {
+    if (!(error instanceof SubmissionRefusedError)) throw error;
+    // This refusal is not the student's mistake, so it must not look like zero points.
+    if (error instanceof NotRunError) throw error;
+    if (flags.out === undefined) throw error;
+
+    // A platform awaits the file of `--out`, so the student gets a result: no points, and why.
+    return emptySubmission(formatSubmissionPath(path), scope, error.message);
+  });
+}
+
+async function gradeLocalCapstone(
+  choice: GradeChoice,
   flags: Flags,
   workers: Workers,
 ): Promise<GradingOutcome> {
-  const { out, runs = join(usualRuns(flags), capstoneName), skipTypes = false } = flags;
-  const work = { ...flags, path, offersDebugger: isReadHere(flags) };
-  const stages = asked.chapters;
-  mustLoseNothing(out, runs, path);
-  const course = await courseFor(flags, stages);
-  if (out !== undefined) mustBeWritable(out);
-  mustBeWritable(join(runs, 'index.html'));
-  const report = await gradeCapstoneStages(work, stages, {
+  const path = choice.path ?? requireCapstoneFolder();
+  const stages = choice.asked.chapters;
+  const runsFolder = flags.runs ?? join(defaultRunsFolder(flags), capstoneName);
+  assertOutputsReplaceable(flags, runsFolder, [path]);
+
+  const course = await loadCourseAndWarn(flags, stages);
+  assertOutputsWritable(flags, runsFolder);
+
+  const program = { ...flags, path, offersDebugger: isForTerminal(flags) };
+  const report = await gradeCapstoneStages(program, stages, {
     course,
     workers,
-    seed: course.seed ?? randomInt(1_000_000),
-    skipTypes,
-    runs: { folder: runs },
-    ...(isReadHere(flags) && createFirstCrashPrinter()),
+    seed: chooseSeed(course),
+    skipTypes: flags.skipTypes ?? false,
+    runs: { folder: runsFolder },
+    ...(isForTerminal(flags) && createFirstCrashPrinter()),
     hasSpareThread: computeThreadCount() > 1,
   });
-  return delivered(report, flags, runs, (color) => formatCapstoneReport(stages, report, color));
+  return publishReport(report, flags, runsFolder, (color) =>
+    formatCapstoneReport(stages, report, color),
+  );
 }
 
 /** Rehearses a grade: the report is the one that a student with a correct node would get. */
@@ -196,31 +252,31 @@ async function gradeSolution(
   flags: Flags,
   workers: Workers,
 ): Promise<GradingOutcome> {
-  const { out, runs = usualRuns(flags) } = flags;
+  const runsFolder = flags.runs ?? defaultRunsFolder(flags);
   rejectOverlookedCourse(flags);
-  mustLoseNothing(out, runs);
+  assertOutputsReplaceable(flags, runsFolder);
 
-  const submission = buildReferenceSubmission(
-    asked.chapters.length > 0 ? asked.chapters : chapters,
-  );
-  const course = await courseFor(flags, submission.chapters);
-  if (out !== undefined) mustBeWritable(out);
-  mustBeWritable(join(runs, 'index.html'));
+  const submission = buildReferenceSubmission(chosenOrAllChapters(asked));
+  const course = await loadCourseAndWarn(flags, submission.chapters);
+  assertOutputsWritable(flags, runsFolder);
 
   const report = await gradeAndCloseSubmission(submission, asked, {
     course,
     workers,
-    seed: course.seed ?? randomInt(1_000_000),
+    seed: chooseSeed(course),
     // Type errors cost no points, and a teacher has no code here to correct.
     skipTypes: true,
-    runs: { folder: runs },
+    runs: { folder: runsFolder },
   });
-  return delivered(report, flags, runs, (color) =>
+  return publishReport(report, flags, runsFolder, (color) =>
     formatTextReport(redactHiddenTests(report), { color }),
   );
 }
 
-/** A course's tests run without the sandbox, so they are never picked up by accident. */
+/**
+ * A course's tests run without the sandbox, so a course in the current folder is not loaded unless
+ * `--course` names it. Ignoring it silently would give the wrong points.
+ */
 function rejectOverlookedCourse({ course }: Flags): void {
   if (course === undefined && existsSync(resolveFileIgnoringCase('.', courseSettingsFile))) {
     throw new UsageError(
@@ -229,56 +285,99 @@ function rejectOverlookedCourse({ course }: Flags): void {
   }
 }
 
-async function courseFor(flags: Flags, counting: readonly Assignment[]) {
-  const course = await loadCourse(flags.course, counting, flags.seed);
+async function loadCourseAndWarn(
+  flags: Flags,
+  assignments: readonly Assignment[],
+): Promise<Course> {
+  const course = await loadCourse(flags.course, assignments, flags.seed);
   for (const warning of course.warnings) console.error(warning);
   return course;
 }
 
-/** A result in a file or in another format goes to a platform, where a command for a debugger is of no use. */
-const isReadHere = ({ out, format }: Flags) => out === undefined && format === 'text';
+const chosenOrAllChapters = ({ chapters }: GradingScope): readonly Assignment[] =>
+  chapters.length > 0 ? chapters : gradedChapters;
 
-const usualRuns = ({ out }: Flags) =>
-  join(out === undefined || isStream(out) ? resolveInProject('graded') : dirname(out), 'runs');
+const chooseSeed = (course: Course) => course.seed ?? randomInt(1_000_000);
 
-/** Writes the files of a result. `say` puts it into words for a terminal. */
-function delivered(
+/**
+ * A result in a file or in another format goes to a platform, where a command for a debugger is of
+ * no use.
+ */
+const isForTerminal = ({ out, format }: Flags) => out === undefined && format === 'text';
+
+/** The runs go beside the result, if that is a regular file. */
+function defaultRunsFolder({ out }: Flags): string {
+  const parent = out === undefined || isStream(out) ? resolveInProject('graded') : dirname(out);
+  return join(parent, 'runs');
+}
+
+/** Writes the files of a result, and returns the text for standard output. */
+function publishReport(
   report: Report,
   { format, out }: Flags,
   runsFolder: string,
-  say: (color: boolean) => string,
+  formatForTerminal: (color: boolean) => string,
 ): GradingOutcome {
-  // The doubt of a failed test is in its verdict. Only Gradescope keeps what we print from students.
-  for (const test of (format === 'gradescope' ? report : redactHiddenTests(report)).tests) {
+  printReviewNotes(report, format);
+
+  writeReport(report, 'html', join(runsFolder, 'index.html'));
+  if (out !== undefined) writeReport(report, format, out);
+  if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
+    appendFileSync(process.env.GITHUB_OUTPUT, formatClassroomOutput(redactHiddenTests(report)));
+  }
+
+  // Without `--out`, standard output is the only place for a result in a platform's format.
+  const printsPlatformFormat = out === undefined && format !== 'text';
+  const color = format === 'text' && process.stdout.isTTY && process.env.NO_COLOR === undefined;
+  const text = printsPlatformFormat
+    ? reportFormats[format].write(report)
+    : formatForTerminal(color);
+  return { text, ok: report.tests.length > 0 && report.tests.every(isPassed) };
+}
+
+/**
+ * A test's `doubt` says why an instructor should review it. A failed test has that in its verdict
+ * already, so this prints it for the passed tests.
+ */
+function printReviewNotes(report: Report, format: ReportFormatName): void {
+  // Only Gradescope hides what we print from students, so elsewhere, hidden tests are redacted.
+  const { tests } = format === 'gradescope' ? report : redactHiddenTests(report);
+  for (const test of tests) {
     if (isPassed(test) && test.doubt !== undefined) {
       console.error(`For the instructor: ${test.doubt}`);
     }
   }
-  write(report, 'html', join(runsFolder, 'index.html'));
-  if (out !== undefined) write(report, format, out);
-  if (format === 'classroom' && process.env.GITHUB_OUTPUT) {
-    appendFileSync(process.env.GITHUB_OUTPUT, formatClassroomOutput(redactHiddenTests(report)));
-  }
-  const color = format === 'text' && process.stdout.isTTY && process.env.NO_COLOR === undefined;
-  const text =
-    out !== undefined || format === 'text' ? say(color) : reportFormats[format].write(report);
-  return { text, ok: report.tests.length > 0 && report.tests.every(isPassed) };
 }
 
-function mustLoseNothing(out: string | undefined, runsFolder: string, ...inputs: string[]): void {
+/** Throws if the result would overwrite an input, or a file that is not an earlier result. */
+function assertOutputsReplaceable(
+  { out }: Flags,
+  runsFolder: string,
+  inputs: readonly string[] = [],
+): void {
   if (out !== undefined) assertReplaceable(out, 'result', inputs);
   assertReplaceable(join(runsFolder, 'index.html'), 'result');
 }
 
-/** Nothing is written before the grading is over, because a result without points would look like a zero. */
-function mustBeWritable(file: string): void {
+function assertOutputsWritable({ out }: Flags, runsFolder: string): void {
+  if (out !== undefined) assertWritable(out);
+  assertWritable(join(runsFolder, 'index.html'));
+}
+
+/**
+ * Creates the file's folder, but not the file itself: before the grading is over, a result would
+ * have no points, and so look like a zero.
+ */
+function assertWritable(file: string): void {
   mkdirSync(dirname(file), { recursive: true });
   if (isStream(file)) return;
+
   accessSync(dirname(file), constants.W_OK);
   if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) {
     throw new UsageError(`${file} is a folder. Without --all, --out names a file.`);
   }
 }
 
-const write = (report: Report, format: ReportFormatName, file: string): void =>
+function writeReport(report: Report, format: ReportFormatName, file: string): void {
   writeAtomically(file, reportFormats[format].write(report));
+}

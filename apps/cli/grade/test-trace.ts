@@ -1,4 +1,6 @@
-// `raft-notebook test run.trace.jsonl`: replays a recorded run as a test, and words the result as TAP.
+// `raft-notebook test run.trace.jsonl` replays a trace, which is a recorded run of a simulated
+// cluster, as a test. The test passes if a node repeats the recorded states and effects. This file
+// reads the trace, replays it, and prints the result as TAP.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { exerciseFile } from '../../../lib/chapter/files.ts';
@@ -19,7 +21,7 @@ import type { Trace } from '../../../lib/trace/trace.ts';
 import { chapterIn } from '../../../myths/myths.ts';
 import { resolveInProject } from '../common/project.ts';
 
-/** A node that replays a trace, and what to call it. */
+/** A node that replays a trace, and its name in the output. */
 export interface Replayer {
   readonly node: RaftNode;
   readonly title: string;
@@ -29,36 +31,79 @@ interface StoredRun {
   readonly file: string;
   readonly trace: Trace;
   readonly chapter: Chapter;
-  /** The rules that its header names. */
-  readonly rules: Replayer;
+  /** Our own node, with the rules that the trace's header names. */
+  readonly defaultReplayer: Replayer;
 }
 
-/** Throws if the file is no trace, or one that can't be replayed. */
+/** Throws if the file is not a trace, or if the trace can't be replayed. */
 export function readReplayableRun(file: string): StoredRun {
   const trace = readTrace(file);
   const { header } = trace;
-  const { log, myth, variant, without } = header;
-  if (log) throw new UsageError(`${file} is the log of a real system, so no node can replay it.`);
-  const title = [
-    `the rules of ${header.chapter}`,
-    myth && `as the myth ${myth} changes them`,
-    variant && `in the variant ${variant}`,
-    without && `without ${partName(without)}`,
-  ];
+  if (header.log) {
+    throw new UsageError(`${file} is the log of a real system, so no node can replay it.`);
+  }
+
+  const title = describeRules(header);
   try {
     const chapter = chapterIn(header);
-    const rules = {
-      node: resolveChapterNode(chapter, header),
-      title: title.filter(Boolean).join(', '),
-    };
-    return { file, trace, chapter, rules };
+    const node = resolveChapterNode(chapter, header);
+    return { file, trace, chapter, defaultReplayer: { node, title } };
   } catch (error) {
-    throw new UsageError(`${file}: ${error instanceof Error ? error.message : String(error)}.`);
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new UsageError(`${file}: ${reason}.`);
   }
 }
 
-/** A trace doesn't name the file that has recorded it, so the command is only an offer. */
-function offerOtherNode({ file, trace, chapter }: StoredRun): string {
+/** A header names a chapter's rules, and how they were changed, as for a myth (a misconception). */
+function describeRules({ chapter, myth, variant, without }: Trace['header']): string {
+  const phrases = [`the rules of ${chapter}`];
+  if (myth) phrases.push(`as the myth ${myth} changes them`);
+  if (variant) phrases.push(`in the variant ${variant}`);
+  if (without) phrases.push(`without ${partName(without)}`);
+  return phrases.join(', ');
+}
+
+/** Prints TAP, and returns whether the node repeats the run. */
+export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultReplayer): boolean {
+  const { file, trace, defaultReplayer } = stored;
+  const testName = escapeTestName(`${file} repeats with ${replayer.title}`);
+
+  const mismatch = findReplayMismatch(trace, replayer.node);
+  if (!mismatch) {
+    const comments = describeSuccess(trace).map((note) => `# ${blankControlCharacters(note)}`);
+    printTap([`ok 1 - ${testName}`, ...comments]);
+    return true;
+  }
+
+  const notes = [
+    ...describeReplayMismatch(trace, mismatch).split('\n'),
+    `See the recorded step: ${formatCommand('run')} ${quoteForShell(file)} --step ${mismatch.step}`,
+    'A correct node of another design may differ, too.',
+    replayer.node === defaultReplayer.node
+      ? suggestOtherNode(stored)
+      : `To find out whether a node is correct, use ${formatCommand('grade')}.`,
+  ];
+  const cause = formatYamlCause(notes.map(blankControlCharacters).join('\n'));
+  // tap-spec crashes at a failure that has no comment as its heading.
+  printTap(['# Replay', `not ok 1 - ${testName}`, ...formatYamlBlock(cause)]);
+  return false;
+}
+
+function describeSuccess(trace: Trace): string[] {
+  const { steps, violation, outcome } = trace.header;
+  const notes = [
+    `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety; a suite does.`,
+  ];
+
+  const brokenProperty = violation?.property ?? outcome.violates;
+  if (brokenProperty !== undefined) {
+    notes.push(`The recording says that this run breaks "${brokenProperty}".`);
+  }
+  return notes;
+}
+
+/** A trace doesn't say which file's node recorded it, so the suggested command is a guess. */
+function suggestOtherNode({ file, trace, chapter }: StoredRun): string {
   const command = `${formatCommand('test')} ${quoteForShell(file)}`;
   const exercise = resolveInProject(exerciseFile(chapter));
   const isBegun = existsSync(exercise) && !isBlankExercise(chapter, readFileSync(exercise, 'utf8'));
@@ -67,32 +112,15 @@ function offerOtherNode({ file, trace, chapter }: StoredRun): string {
     : `If another node recorded this run, replay it with that node's file: ${command} FILE`;
 }
 
-/** Prints TAP, and returns whether the run repeats. */
-export function replayTraceAsTest(stored: StoredRun, { node, title } = stored.rules): boolean {
-  const { file, trace, rules } = stored;
-  const mismatch = findReplayMismatch(trace, node);
-  const { steps, violation, outcome } = trace.header;
-  const broken = violation?.property ?? outcome.violates;
-  const notes = mismatch
-    ? [
-        ...describeReplayMismatch(trace, mismatch).split('\n'),
-        `See the recorded step: ${formatCommand('run')} ${quoteForShell(file)} --step ${mismatch.step}`,
-        'A correct node of another design may differ, too.',
-        node === rules.node
-          ? offerOtherNode(stored)
-          : `To find out whether a node is correct, use ${formatCommand('grade')}.`,
-      ]
-    : [
-        `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety; a suite does.`,
-        ...(broken === undefined ? [] : [`The recording says that this run breaks "${broken}".`]),
-      ];
-  // In the name of a test, `# TODO` would turn a failure into a pass.
-  const name = sanitizeLine(`${file} repeats with ${title}`).replace(/[\\#]/g, '\\$&');
-  const lines = notes.map((note) => note.replace(/\p{Cc}/gu, ' '));
-  // tap-spec crashes at a failure that has no comment as its heading.
-  const result = mismatch
-    ? ['# Replay', `not ok 1 - ${name}`, ...formatYamlBlock(formatYamlCause(lines.join('\n')))]
-    : [`ok 1 - ${name}`, ...lines.map((line) => `# ${line}`)];
-  console.log(['TAP version 13', ...result, '1..1'].join('\n'));
-  return !mismatch;
+/** Escapes `#` and `\`. In the name of a test, `# TODO` would turn a failure into a pass. */
+function escapeTestName(name: string): string {
+  return sanitizeLine(name).replace(/[\\#]/g, '\\$&');
+}
+
+function blankControlCharacters(text: string): string {
+  return text.replace(/\p{Cc}/gu, ' ');
+}
+
+function printTap(linesOfTest: readonly string[]): void {
+  console.log(['TAP version 13', ...linesOfTest, '1..1'].join('\n'));
 }

@@ -1,4 +1,6 @@
-// Tells whether a suite loads its submission by itself, with an import or with `gradeFile`, instead of through `underTest`.
+// A tape suite normally gets the submission from our helper `underTest`. But a suite can also load
+// the submission by its path, with an import or with `gradeFile`. This detects such a use, so that
+// `raft-notebook test` can tell whether a suite has used the submission at all.
 
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, dirname, relative, resolve, sep } from 'node:path';
@@ -6,22 +8,41 @@ import { gradedPaths } from '../../api/grade.ts';
 import { listImportedFiles } from '../../../lib/grader/sandbox/trusted.ts';
 import { packageRoot, resolveRuntimeFile } from '../../../lib/root.ts';
 
-const canonical = (path: string) => (existsSync(path) ? realpathSync.native(path) : resolve(path));
-
-/** `paths` are the names of one submission. Call the result after the tests have run. */
+/**
+ * `submissionPaths` all name the same submission, such as a folder and the file chosen in it. Call
+ * the returned function after the tests have run, because `gradeFile` adds to `gradedPaths`.
+ */
 export async function watchUseByPath(
   suite: string,
-  paths: readonly string[],
+  submissionPaths: readonly string[],
 ): Promise<() => boolean> {
-  const imported = await listImportedFiles(suite);
-  const wanted = paths.map(canonical);
-  // A suite gets one of our own files in its compiled form.
-  wanted.push(...wanted.map((path) => resolveRuntimeFile(relative(packageRoot, path))));
-  // A suite may test only a helper in the submission's own folder. Beside an `ada.ts`, or with the suite, it may be anybody's.
-  const folders = wanted
-    .map((path) => (/^(exercise|raft)\./.test(basename(path)) ? dirname(path) : path) + sep)
-    .filter((folder) => !canonical(suite).startsWith(folder));
-  const isWanted = (path: string) =>
-    wanted.includes(path) || folders.some((folder) => path.startsWith(folder));
-  return () => [...imported, ...gradedPaths].map(canonical).some(isWanted);
+  const importedPaths = await listImportedFiles(suite);
+
+  // If the submission is a file of this package, a suite imports its compiled form.
+  const sourcePaths = submissionPaths.map(canonicalize);
+  const compiledPaths = sourcePaths.map((path) => resolveRuntimeFile(relative(packageRoot, path)));
+  const paths = [...sourcePaths, ...compiledPaths];
+
+  // A suite may test only a helper in the submission's folder, so those files count, too. But in a
+  // folder that also holds the suite, a helper may be anybody's.
+  const folders = paths
+    .map(folderPrefixOf)
+    .filter((folder) => !canonicalize(suite).startsWith(folder));
+
+  const isInSubmission = (path: string) =>
+    paths.includes(path) || folders.some((folder) => path.startsWith(folder));
+  return () => [...importedPaths, ...gradedPaths].map(canonicalize).some(isInSubmission);
+}
+
+/**
+ * Returns the prefix of the paths that belong to a submission: `ada/` for `ada`, `ada/exercise.ts`,
+ * or `ada/raft.py`. The files beside an `ada.ts` may be anybody's, and `ada.ts/` matches none.
+ */
+function folderPrefixOf(path: string): string {
+  const hasStandardName = /^(exercise|raft)\./.test(basename(path));
+  return (hasStandardName ? dirname(path) : path) + sep;
+}
+
+function canonicalize(path: string): string {
+  return existsSync(path) ? realpathSync.native(path) : resolve(path);
 }
