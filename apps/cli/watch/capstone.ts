@@ -1,10 +1,15 @@
-// What `watch` says about the capstone: the milestones that are reached, and the failure in the one to work on.
+// What `watch` says about the capstone, the Raft that a student writes from scratch. It is graded
+// in "stages": the milestones, and then any extensions that were chosen. A stage is "reached" if
+// its safety test passes, which lets the grader go on, and "flawless" if all of our tests pass.
+// `nextOf` gives the stage to work on: the first that is not reached, or else the first that is not
+// flawless. The "answer" to a save (answer.ts) shows the progress, and the failure in that stage.
 
 import { randomInt } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
 import { isFlawless, isReached, nextOf } from '../../../chapters/capstone/teaching/reached.ts';
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
+import type { Report } from '../../../lib/grader/report/report.ts';
 import {
   formatScore,
   findMainFailure,
@@ -29,7 +34,13 @@ import {
   listStageTests,
   formatStageTitle,
 } from '../grade/capstone.ts';
-import type { WatchAnswer, WatchAnswerBody, CheckedSave, WatchTarget } from './answer.ts';
+import type {
+  WatchAnswer,
+  WatchAnswerBody,
+  CheckedSave,
+  WatchListener,
+  WatchTarget,
+} from './answer.ts';
 import {
   buildFailureAnswer,
   findBlockingCompilerError,
@@ -43,118 +54,164 @@ import {
 import { createCourseReloader } from './inputs.ts';
 import { attachProgramSources } from './source.ts';
 
-/** The failure in the stage to work on. */
-function findingIn(stages: readonly Assignment[], checked: CheckedSave): WatchAnswerBody {
-  const { report, typeCheckerCrash } = checked;
-  const next = nextOf(stages, report.tests);
-  const test = next && findMainFailure(listStageTests(next, report));
-  if (!test && typeCheckerCrash) return { kind: 'wrong', problem: typeCheckerCrash };
-  if (!test) {
-    return withPrintedSample(
-      {
-        kind: 'solved',
-        problem: buildPlainProblem(
-          describeAllStagesPassed(stages, report),
-          formatCapstoneLessonLine(),
-        ),
-      },
-      report,
-    );
-  }
-  const failure = buildFailureAnswer(test);
-  // A node without a failing run or a faulty line has hardly begun this stage, so its author needs the task.
-  return test.isMain || test.line !== undefined
-    ? failure
-    : { ...failure, problem: { ...buildTestProblem(test), background: describeStageTask(next) } };
-}
-
-function answerTo(stages: readonly Assignment[], checked: CheckedSave): WatchAnswer {
-  const { report } = checked;
-  const next = nextOf(stages, report.tests);
-  const finding = findingIn(stages, checked);
-  const error = findBlockingCompilerError(checked, next && finding.problem);
-  const reached = stages.filter((stage) => isReached(stage, report.tests));
-  const bar = `${formatProgressDots(reached.length, stages.length)} reached`;
-  const score = next && formatScore(listStageTests(next, report));
-  // A full bar would look like success.
-  const progress =
-    next && reached.includes(next)
-      ? [
-          `${applyStyle('bad', `${next.title} fails a test`)}: ${score}`,
-          `${reached.length} of ${stages.length} reached`,
-        ]
-      : [bar, ...(next ? [`${formatStageTitle(next)}: ${score}`] : [])];
-  const losses = reached
-    .filter((stage) => stage !== next && !isFlawless(stage, report.tests))
-    .map((stage) => `${stage.title} (${formatScore(listStageTests(stage, report))})`);
-  return {
-    ...(!error && losses.length > 0 && { note: `A test still fails in ${list(losses)}.` }),
-    ...(error ?? withTypeNotes(finding, checked)),
-    progress: [applyStyle('strong', 'Capstone'), ...(error ? [] : progress)].join(' · '),
-    tests:
-      reached.map((stage) => describeReachedStage(stage, report)).join('') +
-      formatTextReport(redactHiddenTests(report), {
-        color: true,
-        isList: true,
-        ...(next && { only: next.name }),
-      }),
-    passes: next === undefined,
-  };
-}
-
 export async function createCapstoneWatchTarget(
-  given: string | undefined,
+  pathOrMilestone: string | undefined,
   { features, ...flags }: ProgramFlags & { readonly features?: Assignment },
   workers: Workers,
 ): Promise<WatchTarget> {
-  const { path = requireCapstoneFolder(), milestone } = parsePathOrMilestone(given);
+  const choice = parsePathOrMilestone(pathOrMilestone);
+  const path = choice.path ?? requireCapstoneFolder();
   if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
   const folder = statSync(path).isDirectory() ? path : dirname(path);
-  const stages = selectCapstoneStages(milestone ? [milestone] : [], features);
-  const currentCourse = await createCourseReloader(stages);
+
+  const stages = selectCapstoneStages(choice.milestone ? [choice.milestone] : [], features);
+  const loadCurrentCourse = await createCourseReloader(stages);
+  // All saves share one seed, so that an unchanged program keeps its verdict.
   const seed = randomInt(1_000_000);
-  /** The most stages that a save has passed. */
-  let best: number | undefined;
-  const check: WatchTarget['check'] = async (listener) => {
-    const grading = await buildLocalCapstoneGrading(stages, workers, await currentCourse());
-    const options = { ...grading, seed, skipTypes: false };
-    const work = { path, ...flags, offersDebugger: true };
-    const checked = await gradeWithDiagnostics(listener, (told) =>
-      gradeCapstoneStages(work, stages, { ...options, ...told }, ({ title }) =>
-        told.onMilestone?.(title),
-      ).then((graded) => attachProgramSources(graded, folder)),
-    );
-    const { report } = checked;
-    // The stage that this save has passed has no failing run.
-    const error = findBlockingCompilerError(checked, undefined);
-    const next = nextOf(stages, report.tests);
-    const count = next
-      ? stages.findIndex((stage) => !isFlawless(stage, report.tests))
-      : stages.length;
-    const passed =
-      count > (best ?? count) && next === stages[count] ? stages[count - 1] : undefined;
-    const answer = answerTo(stages, checked);
-    if (listener.signal?.aborted || (passed && error)) return answer;
-    best = Math.max(best ?? 0, count);
-    if (!passed || !next) return answer;
-    // For the save that passes a stage, it is no news that the next one fails.
-    const news: WatchAnswer = {
-      progress: `${applyStyle('strong', 'Capstone')} · ${formatProgressDots(count, stages.length)} reached`,
-      ...withPrintedSample(
-        {
-          kind: 'solved',
-          problem: buildPlainProblem(
-            `Your node passes ${passed.title}.`,
-            `Next is ${next.title}. ${next.adds}`,
-          ),
-        },
-        report,
-      ),
+
+  async function grade(listener: WatchListener): Promise<CheckedSave> {
+    const grading = await buildLocalCapstoneGrading(stages, workers, await loadCurrentCourse());
+    const program = { path, ...flags, offersDebugger: true };
+    return gradeWithDiagnostics(listener, async (observers) => {
+      const options = { ...grading, seed, skipTypes: false, ...observers };
+      const onReached = ({ title }: Assignment) => observers.onMilestone?.(title);
+      const report = await gradeCapstoneStages(program, stages, options, onReached);
+      return attachProgramSources(report, folder);
+    });
+  }
+
+  // The most stages that any save has passed. It is undefined until the first check has ended.
+  let bestCount: number | undefined;
+
+  async function check(listener: WatchListener): Promise<WatchAnswer> {
+    const checked = await grade(listener);
+    const answer = buildCapstoneAnswer(stages, checked);
+    if (listener.signal?.aborted) return answer;
+
+    const passedCount = countPassedStages(stages, checked.report);
+    const isRecord = bestCount !== undefined && passedCount > bestCount;
+    // If the stage to work on is not the one right after the passed stages, a stage in between has
+    // a failing test, and nothing is announced.
+    const next = nextOf(stages, checked.report.tests);
+    const newlyPassed =
+      isRecord && next === stages[passedCount] ? stages[passedCount - 1] : undefined;
+
+    // A compiler error postpones the announcement to a later save, so the record stays as it is.
+    // No failure is given here, because the stage that was passed has no failing run.
+    if (newlyPassed && findBlockingCompilerError(checked, undefined)) return answer;
+
+    bestCount = Math.max(bestCount ?? 0, passedCount);
+    if (!newlyPassed || !next) return answer;
+
+    // Right after a stage is passed, it is no surprise that the next one fails. So that failure
+    // waits for a key or for another save.
+    const announcement: WatchAnswer = {
+      progress: `${applyStyle('strong', 'Capstone')} · ${formatProgressDots(passedCount, stages.length)} reached`,
+      ...announcePassedStage(newlyPassed, next, checked.report),
       commands: ['Save again to see what is still missing.'],
       nextMilestone: answer,
     };
-    return withTypeNotes(news, checked);
+    return withTypeNotes(announcement, checked);
+  }
+
+  const script = folder === path ? resolve(path, 'raft.ts') : resolve(path);
+  return { name: path, folder, scripts: [script], check };
+}
+
+/** Counts the flawless stages before the first stage with a failure. */
+function countPassedStages(stages: readonly Assignment[], { tests }: Report): number {
+  if (!nextOf(stages, tests)) return stages.length;
+  return stages.findIndex((stage) => !isFlawless(stage, tests));
+}
+
+function announcePassedStage(
+  passed: Assignment,
+  next: Assignment,
+  report: Report,
+): WatchAnswerBody {
+  const problem = buildPlainProblem(
+    `Your node passes ${passed.title}.`,
+    `Next is ${next.title}. ${next.adds}`,
+  );
+  return withPrintedSample({ kind: 'solved', problem }, report);
+}
+
+function buildCapstoneAnswer(stages: readonly Assignment[], checked: CheckedSave): WatchAnswer {
+  const { report } = checked;
+  const next = nextOf(stages, report.tests);
+  const reached = stages.filter((stage) => isReached(stage, report.tests));
+  const title = applyStyle('strong', 'Capstone');
+  const summary = { tests: formatTestList(reached, next, report), passes: next === undefined };
+
+  const body = explainStage(next, stages, checked);
+  const error = findBlockingCompilerError(checked, next ? body.problem : undefined);
+  if (error) return { ...error, progress: title, ...summary };
+
+  const answer = {
+    ...withTypeNotes(body, checked),
+    progress: [title, ...describeProgress(stages, reached, next, report)].join(' · '),
+    ...summary,
   };
-  const scripts = [folder === path ? resolve(path, 'raft.ts') : resolve(path)];
-  return { name: path, folder, scripts, check };
+  const otherFlawedStages = reached
+    .filter((stage) => stage !== next && !isFlawless(stage, report.tests))
+    .map((stage) => `${stage.title} (${formatScore(listStageTests(stage, report))})`);
+  if (otherFlawedStages.length === 0) return answer;
+  return { note: `A test still fails in ${list(otherFlawedStages)}.`, ...answer };
+}
+
+/** Explains the failure in the stage to work on, or says that all stages are passed. */
+function explainStage(
+  next: Assignment | undefined,
+  stages: readonly Assignment[],
+  checked: CheckedSave,
+): WatchAnswerBody {
+  const { report, typeCheckerCrash } = checked;
+  const test = next && findMainFailure(listStageTests(next, report));
+  if (!test) {
+    if (typeCheckerCrash) return { kind: 'wrong', problem: typeCheckerCrash };
+
+    const problem = buildPlainProblem(
+      describeAllStagesPassed(stages, report),
+      formatCapstoneLessonLine(),
+    );
+    return withPrintedSample({ kind: 'solved', problem }, report);
+  }
+
+  const failure = buildFailureAnswer(test);
+  const hasFailingRunOrLine = test.isMain || test.line !== undefined;
+  if (hasFailingRunOrLine) return failure;
+
+  // Otherwise, the node has hardly begun this stage, so its author needs to see the task.
+  return {
+    ...failure,
+    problem: { ...buildTestProblem(test), background: describeStageTask(next) },
+  };
+}
+
+/** Returns the parts of the line of progress. */
+function describeProgress(
+  stages: readonly Assignment[],
+  reached: readonly Assignment[],
+  next: Assignment | undefined,
+  report: Report,
+): string[] {
+  const bar = `${formatProgressDots(reached.length, stages.length)} reached`;
+  if (!next) return [bar];
+
+  const score = formatScore(listStageTests(next, report));
+  if (!reached.includes(next)) return [bar, `${formatStageTitle(next)}: ${score}`];
+
+  // All stages are reached, but a test fails. A full bar would look like success.
+  const warning = applyStyle('bad', `${next.title} fails a test`);
+  return [`${warning}: ${score}`, `${reached.length} of ${stages.length} reached`];
+}
+
+function formatTestList(
+  reached: readonly Assignment[],
+  next: Assignment | undefined,
+  report: Report,
+): string {
+  const reachedLines = reached.map((stage) => describeReachedStage(stage, report)).join('');
+  const options = { color: true, isList: true, ...(next && { only: next.name }) };
+  return reachedLines + formatTextReport(redactHiddenTests(report), options);
 }

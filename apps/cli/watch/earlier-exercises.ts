@@ -1,4 +1,7 @@
-// Grades an exercise on top of the student's earlier ones, and finds the chapter that makes it fail.
+// An exercise normally builds on our solutions of the earlier chapters. A `StudentRaft` is the same
+// exercise on top of the student's own earlier exercises, so a failure may be caused by any of
+// them. This file finds out which, by grading again with fewer of them, and words the result as an
+// answer of `watch` (answer.ts).
 
 import { isDeepStrictEqual } from 'node:util';
 import { gradedChapters } from '../../../chapters/chapters.ts';
@@ -11,7 +14,7 @@ import {
   showsCodeFromExercises,
 } from '../../../lib/exercise/faulty-exercise.ts';
 import { formatChapterNumbers, describeAuthorship } from '../../../lib/exercise/authorship.ts';
-import type { Report } from '../../../lib/grader/report/report.ts';
+import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { findFailingTest } from '../../../lib/grader/exercise-status.ts';
 import type { StudentRaft } from '../../grader/submission/earlier-exercises.ts';
 import { buildSubmissionOpening } from '../../grader/student-runs.ts';
@@ -20,68 +23,81 @@ import type { WatchAnswerBody } from './answer.ts';
 import { buildFailureAnswer, buildTestProblem, buildPlainProblem } from './answer.ts';
 import { withRuleHints } from './exercise.ts';
 
-/** Each call has the same seed. */
+/** Grades with the same seed on each call. With `writesRun`, the failing run is saved to a file. */
 export type Regrade = (submission: Submission, options: { writesRun: boolean }) => Promise<Report>;
 
-const failureIn = ({ tests }: Report) => findFailingTest(tests, { excusesTodos: true });
+const findFailure = ({ tests }: Report) => findFailingTest(tests, { excusesTodos: true });
 
-/** The failure to tell in place of a report's, if an earlier exercise brings it in, or if the report blames one without proof. */
+/**
+ * Returns a failure to show in place of the report's, in two cases: an earlier exercise causes the
+ * failure, or the report quotes an earlier exercise although the node fails without it, too.
+ */
 export async function findEarlierMistake(
   chapter: Chapter,
-  own: StudentRaft,
+  studentRaft: StudentRaft,
   report: Report,
   regrade: Regrade,
 ): Promise<WatchAnswerBody | undefined> {
-  const withAll = failureIn(report);
-  if (!withAll) return undefined;
-  const { exercise, carried, problem } = await findFaultyExercise(
-    own.earlierExercises,
-    buildTestProblem(withAll),
-    async (some) => {
-      const failure = failureIn(await regrade(own.withExercises(some), { writesRun: false }));
-      return failure && buildTestProblem(failure);
-    },
-  );
-  if (!exercise && !showsCodeFromExercises(own.earlierExercises, buildTestProblem(withAll))) {
-    return undefined;
+  const originalFailure = findFailure(report);
+  if (!originalFailure) return undefined;
+
+  const { earlierExercises, source } = studentRaft;
+  const originalProblem = buildTestProblem(originalFailure);
+  const fault = await findFaultyExercise(earlierExercises, originalProblem, async (subset) => {
+    const subsetReport = await regrade(studentRaft.withExercises(subset), { writesRun: false });
+    const failure = findFailure(subsetReport);
+    return failure && buildTestProblem(failure);
+  });
+  const { exercise } = fault;
+  if (!exercise && !showsCodeFromExercises(earlierExercises, originalProblem)) return undefined;
+
+  // The search saved no runs. If it has found another problem, grade once more to save that run.
+  let submission = studentRaft.submission;
+  let failure: TestResult | undefined = originalFailure;
+  if (!isDeepStrictEqual(fault.problem, originalProblem)) {
+    submission = studentRaft.withExercises(fault.carried);
+    failure = findFailure(await regrade(submission, { writesRun: true }));
   }
-  const shown = own.withExercises(carried);
-  const isSame = isDeepStrictEqual(problem, buildTestProblem(withAll));
-  const test = isSame ? withAll : failureIn(await regrade(shown, { writesRun: true }));
-  if (!test) return undefined;
-  const told = exercise ? blameExercise(exercise, problem, own.source) : problem;
-  const finding = {
-    ...buildFailureAnswer(
-      test,
-      async () => (await buildSubmissionOpening(chapter, isSame ? own.submission : shown)).exercise,
-    ),
-    problem: told,
-  };
-  const faulty =
-    findChapterAtFault({ exercise, problem: told }, own.source, gradedChapters) ?? chapter;
-  return withRuleHints(finding, [test.finding?.rule ?? []].flat(), faulty);
+  if (!failure) return undefined;
+
+  const problem = exercise ? blameExercise(exercise, fault.problem, source) : fault.problem;
+  const loadExercise = async () => (await buildSubmissionOpening(chapter, submission)).exercise;
+  const answer = { ...buildFailureAnswer(failure, loadExercise), problem };
+
+  const blamedRule = failure.finding?.rule;
+  const chapterForHints =
+    findChapterAtFault({ exercise, problem }, source, gradedChapters) ?? chapter;
+  return withRuleHints(answer, blamedRule === undefined ? [] : [blamedRule], chapterForHints);
 }
 
-/** What there is to add once a chapter is solved. Undefined if no earlier exercise is begun. */
+/**
+ * Tries a solved exercise on top of the student's earlier ones, and returns what there is to add to
+ * the answer. That is undefined if no earlier exercise is begun.
+ */
 export async function checkWithEarlierExercises(
   chapter: Chapter,
-  own: StudentRaft,
+  studentRaft: StudentRaft,
   regrade: Regrade,
 ): Promise<WatchAnswerBody | undefined> {
-  const share = describeAuthorship(own.authorship);
-  if (own.earlierExercises.length === 0) {
-    const isBegun = own.authorship.standIns.some(({ why }) => why !== 'unwritten');
-    return isBegun ? { kind: 'solved', problem: buildPlainProblem(share.join(' ')) } : undefined;
+  const { authorship, earlierExercises } = studentRaft;
+  const whoseRules = describeAuthorship(authorship);
+
+  if (earlierExercises.length === 0) {
+    // `standIns` says where our solution is used, and why. If the student has begun an exercise
+    // that can't be used, that deserves an explanation.
+    const isAnyBegun = authorship.standIns.some(({ why }) => why !== 'unwritten');
+    if (!isAnyBegun) return undefined;
+    return { kind: 'solved', problem: buildPlainProblem(whoseRules.join(' ')) };
   }
-  const report = await regrade(own.submission, { writesRun: true });
-  if (!failureIn(report)) {
-    const yours = formatChapterNumbers(own.earlierExercises.map((each) => each.chapter));
-    return {
-      kind: 'solved',
-      problem: buildPlainProblem(`It also works on your ${yours}.`, ...share),
-    };
+
+  const report = await regrade(studentRaft.submission, { writesRun: true });
+  if (!findFailure(report)) {
+    const chapters = formatChapterNumbers(earlierExercises.map((each) => each.chapter));
+    const problem = buildPlainProblem(`It also works on your ${chapters}.`, ...whoseRules);
+    return { kind: 'solved', problem };
   }
-  const mistake = await findEarlierMistake(chapter, own, report, regrade);
-  const solved = `Chapter ${parseChapterNumber(chapter.name)} is solved, and what follows costs no points.`;
-  return mistake && { ...mistake, note: [solved, ...share].join(' ') };
+
+  const mistake = await findEarlierMistake(chapter, studentRaft, report, regrade);
+  const reassurance = `Chapter ${parseChapterNumber(chapter.name)} is solved, and what follows costs no points.`;
+  return mistake && { ...mistake, note: [reassurance, ...whoseRules].join(' ') };
 }

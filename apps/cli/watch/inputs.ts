@@ -1,4 +1,7 @@
-// Finds what a verdict depends on, so that `watch` notices every save that can change it.
+// Finds the files that a grading depends on, so that `watch` notices every save that can change the
+// result: the scripts that an exercise imports, the sources of a Python or Go program, and the
+// "course", which is the points and any tests that a teacher has added. A file's "stamp" is a
+// string that changes whenever the file is saved.
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, dirname, join, posix, relative, resolve } from 'node:path';
@@ -19,96 +22,141 @@ import { isPackageModule } from '../../grader/intake/imports.ts';
 import { isScriptFileName, originalStemOf, stemOf } from '../../grader/intake/sources.ts';
 import { tryOrUndefined, readFileStamp } from './saves.ts';
 
-/** In a checkout, a student can also edit the points, and our code that exercises build on. */
-const ourFolders = (): string[] =>
-  existsSync(join(packageRoot, 'tools'))
-    ? ['lib/node', 'lib/rules', 'chapters', ...gradedChapters.map(({ name }) => `chapters/${name}`)]
-    : [];
-
 /**
- * The folders of these scripts and of all that they import, directly or not. A folder is listed even if the imported file is missing,
- * because creating that file changes the verdict, too.
+ * Lists the folders of these scripts and of everything that they import, directly or not. The first
+ * script is the exercise. A folder is listed even if the imported file is missing, because creating
+ * that file changes the result, too.
  */
 export function listScriptInputFolders(scripts: readonly string[]): string[] {
-  const folders = new Set(ourFolders().map((folder) => join(packageRoot, folder)));
+  const folders = new Set(listEditablePackageFolders());
   const files = new Set<string>();
-  const add = (folder: string, name: string) => {
+  const addModule = (folder: string, name: string) => {
     folders.add(folder);
-    for (const each of tryOrUndefined(() => readdirSync(folder)) ?? []) {
-      if (isScriptFileName(each) && [stemOf(each), originalStemOf(each)].includes(stemOf(name))) {
-        files.add(join(folder, each));
-      }
-    }
+    for (const file of listMatchingScripts(folder, name)) files.add(file);
   };
-  for (const script of scripts) add(resolve(script, '..'), basename(script));
+  for (const script of scripts) addModule(resolve(script, '..'), basename(script));
+
+  // The exercise is at <project>/chapters/<chapter>/exercise.ts.
   const project = resolve(scripts[0] ?? '', '../../..');
+
+  // The loop also visits the files that are added to the set while it runs.
   for (const file of files) {
-    for (const path of tryOrUndefined(() => importsIn(file)) ?? []) {
-      const inProject = resolvePackageImport(path);
-      if (inProject === undefined ? !path.startsWith('.') : isPackageModule(stemOf(inProject))) {
-        continue;
-      }
-      const target = pathIn(inProject === undefined ? dirname(file) : project, inProject ?? path);
-      add(dirname(target), basename(target));
-      if (!isScriptFileName(basename(target))) add(target, 'index');
+    for (const specifier of tryOrUndefined(() => readImports(file)) ?? []) {
+      const target = resolveStudentImport(specifier, file, project);
+      if (target === undefined) continue;
+
+      addModule(dirname(target), basename(target));
+      // An import without an extension may also name a folder.
+      if (!isScriptFileName(basename(target))) addModule(target, 'index');
     }
   }
   return [...folders];
 }
 
-/** The folders with Python or Go, from this one down. It enters only those that the code above them names, so a virtual environment costs nothing. */
-export function listProgramFolders(folder: string, codeAbove = ''): string[] {
-  const items = tryOrUndefined(() => readdirSync(folder, { withFileTypes: true })) ?? [];
-  const sources = items.filter(({ name }) => /\.(py|go)$/.test(name));
-  const code =
-    codeAbove +
-    sources
-      .map(({ name }) => tryOrUndefined(() => readFileSync(join(folder, name), 'utf8')))
-      .join('\n');
-  const below = items
-    // Each check writes a debug.py into graded.
-    .filter((item) => item.isDirectory() && item.name !== 'graded' && code.includes(item.name))
-    .flatMap(({ name }) => listProgramFolders(join(folder, name), code));
-  return sources.length > 0 ? [folder, ...below] : below;
+/** In a checkout, a student can also edit the points, and our code that exercises build on. */
+function listEditablePackageFolders(): string[] {
+  const isCheckout = existsSync(join(packageRoot, 'tools'));
+  if (!isCheckout) return [];
+
+  const chapterFolders = gradedChapters.map(({ name }) => `chapters/${name}`);
+  return ['lib/node', 'lib/rules', 'chapters', ...chapterFolders].map((folder) =>
+    join(packageRoot, folder),
+  );
 }
 
-/** By each file's stamp, so that a save doesn't parse all earlier exercises again. */
-const knownImports = new LruCache<string[]>(200);
+/** Lists the files that a module's name may mean. For `util.js`: `util.ts`, or `Util (1).ts`. */
+function listMatchingScripts(folder: string, moduleName: string): string[] {
+  const stem = stemOf(moduleName);
+  const names = tryOrUndefined(() => readdirSync(folder)) ?? [];
+  return names
+    .filter(
+      (name) => isScriptFileName(name) && (stemOf(name) === stem || originalStemOf(name) === stem),
+    )
+    .map((name) => join(folder, name));
+}
 
-/** Our own files are not parsed, because that would delay each verdict, and `ourFolders` has what they import. */
-function importsIn(file: string): string[] {
-  if (isPackageModule(stemOf(relative(packageRoot, file).replaceAll('\\', '/')))) return [];
+/** Returns undefined for an import of another package, or of one of our own modules. */
+function resolveStudentImport(
+  specifier: string,
+  importer: string,
+  project: string,
+): string | undefined {
+  // `raft-notebook/mine/half.ts` is a path from the project's root.
+  const pathInProject = resolvePackageImport(specifier);
+  if (pathInProject !== undefined) {
+    return isPackageModule(stemOf(pathInProject))
+      ? undefined
+      : joinIgnoringCase(project, pathInProject);
+  }
+  return specifier.startsWith('.') ? joinIgnoringCase(dirname(importer), specifier) : undefined;
+}
+
+/** This cache spares each save from parsing all earlier exercises again. */
+const importsByStamp = new LruCache<string[]>(200);
+
+function readImports(file: string): string[] {
+  // Parsing our own files would delay each result. `listEditablePackageFolders` has their imports.
+  const pathInPackage = relative(packageRoot, file).replaceAll('\\', '/');
+  if (isPackageModule(stemOf(pathInPackage))) return [];
+
   const stamp = readFileStamp(file);
   if (stamp === undefined) return [];
-  const paths =
-    knownImports.get(stamp) ??
+
+  const specifiers =
+    importsByStamp.get(stamp) ??
     listImportedPaths(decodeSavedText(readFileSync(file)).slice(0, maxSourceCharacters));
-  knownImports.set(stamp, paths);
-  return paths;
+  importsByStamp.set(stamp, specifiers);
+  return specifiers;
 }
 
-/** Like the grader, this ignores the letter case of an import. */
-const pathIn = (folder: string, path: string): string =>
-  posix
-    .normalize(path)
-    .split('/')
-    .reduce((at, name) => {
-      const found = tryOrUndefined(() => resolveFileIgnoringCase(at, name.toLowerCase()));
-      return found !== undefined && existsSync(found) ? found : join(at, name);
-    }, folder);
+/** Like the grader, this ignores the letter case of a path. Missing parts keep their spelling. */
+function joinIgnoringCase(folder: string, path: string): string {
+  let joined = folder;
+  for (const name of posix.normalize(path).split('/')) {
+    const match = tryOrUndefined(() => resolveFileIgnoringCase(joined, name.toLowerCase()));
+    joined = match !== undefined && existsSync(match) ? match : join(joined, name);
+  }
+  return joined;
+}
 
-/** Returns a function that gives the course as it is saved now. Reading a course runs its tests, so that is only done after a change. */
+/**
+ * Lists the folders with Python or Go files, from this folder down. It enters a subfolder only if
+ * the code above mentions its name, so a virtual environment costs nothing.
+ */
+export function listProgramFolders(folder: string, codeAbove = ''): string[] {
+  const entries = tryOrUndefined(() => readdirSync(folder, { withFileTypes: true })) ?? [];
+  const sources = entries.filter(({ name }) => /\.(py|go)$/.test(name));
+  const texts = sources.map(({ name }) =>
+    tryOrUndefined(() => readFileSync(join(folder, name), 'utf8')),
+  );
+  const code = codeAbove + texts.join('\n');
+
+  // Each check writes a debug.py into `graded`, which must not count as a save.
+  const subfolders = entries
+    .filter((entry) => entry.isDirectory() && entry.name !== 'graded' && code.includes(entry.name))
+    .flatMap(({ name }) => listProgramFolders(join(folder, name), code));
+  return sources.length > 0 ? [folder, ...subfolders] : subfolders;
+}
+
+/**
+ * Returns a function that gives the course as it is saved at that moment. Loading a course runs its
+ * tests, so it is loaded again only after one of its files has changed.
+ */
 export async function createCourseReloader(
-  counting: readonly Assignment[],
+  assignments: readonly Assignment[],
 ): Promise<() => Promise<Course>> {
-  const suites = counting.flatMap(({ name }) => [`${name}/course.ts`, `${name}/course.js`]);
+  const suites = assignments.flatMap(({ name }) => [`${name}/course.ts`, `${name}/course.js`]);
   const files = ['points.json', courseSettingsFile, ...suites];
-  const stamps = () =>
-    files.map((file) => readFileStamp(pathIn(packageRoot, `chapters/${file}`))).join();
-  const read = async () => ({ stamps: stamps(), course: await loadCourse(undefined, counting) });
-  let latest = await read();
+  const readStamps = () =>
+    files.map((file) => readFileStamp(joinIgnoringCase(packageRoot, `chapters/${file}`))).join();
+  const load = async () => ({
+    stamps: readStamps(),
+    course: await loadCourse(undefined, assignments),
+  });
+
+  let latest = await load();
   return async () => {
-    if (stamps() !== latest.stamps) latest = await read();
+    if (readStamps() !== latest.stamps) latest = await load();
     return latest.course;
   };
 }

@@ -1,4 +1,5 @@
-// What `watch` says about a solved exercise: what the node has survived, what to try with it, and which chapter is next.
+// What `watch` says about a solved exercise: which attacks (scripted runs against one rule each)
+// the node has survived, what the student can try with the node, and which chapter is next.
 
 import { resolve } from 'node:path';
 import {
@@ -15,70 +16,77 @@ import { resolveInProject } from '../common/project.ts';
 import type { WatchAnswerBody } from './answer.ts';
 import { buildPlainProblem } from './answer.ts';
 
-interface Solved {
+interface SolvedExercise {
   readonly chapter: Chapter;
   readonly next: Chapter | undefined;
+  /** Whether the task was to fix a planted bug, with `watch --bug`. */
   readonly isBugHunt: boolean;
   readonly attacks: readonly AttackResult[];
   readonly report: Report;
 }
 
-export function buildSolvedAnswer({
-  chapter,
-  next,
-  isBugHunt,
-  attacks,
-  report,
-}: Solved): WatchAnswerBody {
+/** What a screen of 24 rows has left below two rows of news about the latest save. */
+const availableRows = 20;
+
+/** The width that a line of this text gets on a screen of 80 columns. */
+const availableColumns = 76;
+
+export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
+  const { chapter, next, isBugHunt, attacks } = solved;
   if (isBugHunt) return { kind: 'solved', problem: buildPlainProblem('You fixed the bug.') };
-  const survived = attacks.flatMap(({ name, status }) =>
-    status === 'survived' ? `• ${name}` : [],
-  );
-  const notes = report.tests.flatMap((test) => test.notes ?? []);
-  const isInProject =
-    resolve(report.submission) === resolve(resolveInProject(exerciseFile(chapter)));
-  const says = [
-    `Chapter ${parseChapterNumber(chapter.name)} is solved.`,
-    ...(next ? [] : ['It has the last exercise.']),
-    ...(survived.length > 0 ? [survivedHeading] : []),
-  ].join(' ');
-  const facts = [
-    ...notes.map((note) => `Note, at no cost in points: ${note}`),
-    ...offersAfter(chapter, isInProject).map(({ says, command: [subcommand, args] }) =>
-      withCommand(says, `${formatCommand(subcommand)} ${args}`),
-    ),
-    withCommand(
-      'Find a planted bug',
-      `${formatCommand('watch')} ${parseChapterNumber(chapter.name)} --bug`,
-    ),
-    ...(next
-      ? [
-          `Next: chapter ${parseChapterNumber(next.name)}, ${next.title}.`,
-          `The lesson: ${formatPageCommand(parseChapterNumber(next.name))}`,
-        ]
-      : []),
-  ];
-  const rows = [says, ...survived, ...facts]
-    .flatMap((text) => text.split('\n'))
-    .flatMap((line) => wrapToColumns(line, usualColumns));
-  const bullets = rows.length > usualRows ? packIntoLines(survived, usualColumns) : survived;
-  return {
-    kind: 'solved',
-    problem: buildPlainProblem(says, ...bullets, ...facts),
-    ...(next && {
-      commands: [`The exercise: ${formatCommand('watch')} ${parseChapterNumber(next.name)}`],
-    }),
-  };
+
+  const bullets = attacks
+    .filter(({ status }) => status === 'survived')
+    .map(({ name }) => `• ${name}`);
+
+  let headline = `Chapter ${parseChapterNumber(chapter.name)} is solved.`;
+  if (!next) headline += ' It has the last exercise.';
+  if (bullets.length > 0) headline += ` ${survivedHeading}`;
+
+  // If a row for each attack would push the next chapter off the screen, the attacks share rows.
+  const advice = listAdvice(solved);
+  const fits = countRows([headline, ...bullets, ...advice]) <= availableRows;
+  const bulletLines = fits ? bullets : packIntoLines(bullets, availableColumns);
+
+  const problem = buildPlainProblem(headline, ...bulletLines, ...advice);
+  if (!next) return { kind: 'solved', problem };
+
+  const watchNext = `The exercise: ${formatCommand('watch')} ${parseChapterNumber(next.name)}`;
+  return { kind: 'solved', problem, commands: [watchNext] };
 }
 
-/** What a screen of 24 rows has left below two rows of news. More would push the next chapter off it. */
-const usualRows = 20;
+/** Lists the grader's notes, the things to try, and the next chapter. */
+function listAdvice({ chapter, next, report }: SolvedExercise): string[] {
+  const notes = report.tests.flatMap((test) => test.notes ?? []);
+  const advice = notes.map((note) => `Note, at no cost in points: ${note}`);
 
-/** What a fact has on a screen of 80 columns. */
-const usualColumns = 76;
+  const isInProject =
+    resolve(report.submission) === resolve(resolveInProject(exerciseFile(chapter)));
+  for (const offer of offersAfter(chapter, isInProject)) {
+    const [subcommand, args] = offer.command;
+    advice.push(formatSuggestion(offer.says, `${formatCommand(subcommand)} ${args}`));
+  }
 
-/** A command that wraps can't be copied. */
-function withCommand(says: string, command: string): string {
-  const line = `${says}: ${command}`;
-  return line.length <= usualColumns ? line : `${says}:\n${command}`;
+  const bugHuntCommand = `${formatCommand('watch')} ${parseChapterNumber(chapter.name)} --bug`;
+  advice.push(formatSuggestion('Find a planted bug', bugHuntCommand));
+
+  if (next) {
+    const nextNumber = parseChapterNumber(next.name);
+    advice.push(
+      `Next: chapter ${nextNumber}, ${next.title}.`,
+      `The lesson: ${formatPageCommand(nextNumber)}`,
+    );
+  }
+  return advice;
+}
+
+function countRows(texts: readonly string[]): number {
+  const lines = texts.flatMap((text) => text.split('\n'));
+  return lines.flatMap((line) => wrapToColumns(line, availableColumns)).length;
+}
+
+/** A command that wraps can't be copied, so a long one gets a line of its own. */
+function formatSuggestion(label: string, command: string): string {
+  const line = `${label}: ${command}`;
+  return line.length <= availableColumns ? line : `${label}:\n${command}`;
 }

@@ -1,4 +1,5 @@
-// Adds the source to an error of a program in another language, whose files the grader does not read.
+// The grader runs a program in another language, such as Python or Go, without reading its files.
+// So it can name the line of an error, but not quote it. This adds those lines for `watch`.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
@@ -6,21 +7,34 @@ import { buildProblemAtLine } from '../../../lib/grader/compiler-errors/problem-
 import type { Report, TestResult } from '../../../lib/grader/report/report.ts';
 import { buildTestProblem } from './answer.ts';
 
-/** Such a program names its files from the folder in which it runs, and an editor needs them from the current one. */
+/** `folder` is where the program runs. */
 export const attachProgramSources = (report: Report, folder: string): Report => ({
   ...report,
-  tests: report.tests.map((test) => withSource(test, folder)),
+  tests: report.tests.map((test) => attachSource(test, folder)),
 });
 
-function withSource(test: TestResult, folder: string): TestResult {
-  // A compiler's message begins with the place: `./raft.go:70:9: syntax error`.
-  const inMessage = test.failsToLoad ? /([^\s:]+):(\d+):/.exec(test.verdict) : null;
-  const { file: name = inMessage?.[1], line = Number(inMessage?.[2]) } = test;
-  if (name === undefined || !line || test.problem?.code.some(({ lines }) => lines.length > 0)) {
-    return test;
-  }
-  const file = relative('', resolve(folder, name));
+function attachSource(test: TestResult, folder: string): TestResult {
+  const location = findErrorLocation(test);
+  if (!location) return test;
+
+  const quotesCodeAlready = test.problem?.code.some(({ lines }) => lines.length > 0);
+  if (quotesCodeAlready) return test;
+
+  // The program names a file relative to its folder, but an editor needs it from the current one.
+  const file = relative('', resolve(folder, location.file));
   if (!existsSync(file) || !statSync(file).isFile()) return test;
-  const { code } = buildProblemAtLine('', { file, text: readFileSync(file, 'utf8') }, line);
+
+  const source = { file, text: readFileSync(file, 'utf8') };
+  const { code } = buildProblemAtLine('', source, location.line);
   return { ...test, problem: { ...buildTestProblem(test), code } };
+}
+
+function findErrorLocation(test: TestResult): { file: string; line: number } | undefined {
+  // A compiler's message begins with the location: `./raft.go:70:9: syntax error`.
+  const match = test.failsToLoad ? /([^\s:]+):(\d+):/.exec(test.verdict) : null;
+  const file = test.file ?? match?.[1];
+  const line = test.line ?? Number(match?.[2]);
+
+  // The line is NaN if neither the test nor the message has one.
+  return file === undefined || !line ? undefined : { file, line };
 }

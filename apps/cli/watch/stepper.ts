@@ -1,4 +1,6 @@
-// Opens the run that `watch` complains about in the stepper.
+// Opens the failing run that `watch` has described in the stepper, our terminal viewer for traces
+// (recorded runs). There, the student can also make moves, and so continue the run differently.
+// An `ExerciseView` gives the stepper the student's rules, and says which of ours it must not show.
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { Lineup } from '../../../lib/exercise/attack-progress.ts';
@@ -16,49 +18,58 @@ import { parseTrace } from '../../../lib/trace/format.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 import { loadChapterByName, parseChapterName } from '../common/chapter-names.ts';
 
-/** Without a step, it opens at the last one. */
+/** Without a step, the stepper opens at the last one. */
 export async function openFailureInStepper(
-  text: string,
+  traceText: string,
   problem: Problem,
   step = Infinity,
-  own?: ExerciseView,
+  exercise?: ExerciseView,
 ): Promise<void> {
-  const trace = parseTrace(text, 'the failing run');
-  await openTraceInStepper(
-    problem.answer ? withProblemAsFinding(problem, trace, step) : trace,
-    step,
-    own,
-  );
+  const trace = parseTrace(traceText, 'the failing run');
+
+  // If `watch` holds back the fix (`problem.answer`) as a hint, the trace must not give it away.
+  const shownTrace = problem.answer ? withProblemAsFinding(problem, trace, step) : trace;
+  await openTraceInStepper(shownTrace, step, exercise);
 }
 
+/** Resolves when the student leaves the stepper. */
 export async function openTraceInStepper(
   trace: Trace,
   step: number,
-  own?: ExerciseView,
+  exercise?: ExerciseView,
 ): Promise<void> {
   const chapter = await loadChapterByName(parseChapterName(trace.header.chapter));
-  const loaded = hideExerciseSpoilers(
+  const run = hideExerciseSpoilers(
     buildLoadedRun(chapter, trace),
-    own ?? buildUnsolvedView(chapter),
+    exercise ?? buildUnsolvedView(chapter),
   );
-  const view = createStepperView(
-    0,
-    findStopOfStep(loaded.stops, Math.min(step, trace.header.steps)),
-  );
-  const at = () => makeRunInteractive(loaded);
-  await stepThrough({ count: 1, at }, { interactive: at(), view, hints: 0 });
+
+  // The stepper can page through a list of runs. Here, that list has only this run.
+  const createInteractiveRun = () => makeRunInteractive(run);
+  const runs = { count: 1, at: createInteractiveRun };
+  const runPosition = 0;
+
+  // A "stop" is a point of the run at which the stepper can pause.
+  const stop = findStopOfStep(run.stops, Math.min(step, trace.header.steps));
+  const view = createStepperView(runPosition, stop);
+  await stepThrough(runs, { interactive: createInteractiveRun(), view, hints: 0 });
 }
 
-/** A move after an attack has to go on with the attack's mix of rules. The student's whole node would take other steps. */
+/**
+ * An attack is a scripted run that mixes the student's rules with ours, as its `lineup` says. A
+ * move after an attack has to go on with that mix, because the student's whole node would take
+ * other steps.
+ */
 export function withAttackLineup(
   view: ExerciseView,
   chapter: Chapter,
-  name: string,
+  attackName: string,
   lineup: Lineup,
 ): ExerciseView {
   const { student } = view;
-  const attack = chapter.attacks?.find((each) => each.name === name);
+  const attack = chapter.attacks?.find(({ name }) => name === attackName);
   if (!student?.byRule || !attack) return view;
+
   const { node } = buildLineupNode(chapter, attack, lineup, {
     node: student.node,
     rules: student.byRule,
@@ -66,15 +77,19 @@ export function withAttackLineup(
   return { ...view, student: { ...student, node: dropFiredRulesIfDifferent(node, chapter.node) } };
 }
 
-/** A trace has the full verdict. This puts in its place what the screen of `watch` has said. */
+/**
+ * A trace has the grader's full verdict, in the `findings` that the stepper shows at certain steps,
+ * and in the closing text, `story.teaches`. This replaces them with what `watch` has shown.
+ */
 export function withProblemAsFinding({ says, facts }: Problem, trace: Trace, step: number): Trace {
   const { story, steps } = trace.header;
-  const told = [says, ...facts.map((fact) => clauseToSentence(fact.replace(/\.$/, '')))].join(' ');
-  const findings = [
-    { step: Math.min(step, steps), title: 'What the grader has found', says: told },
-  ];
-  return {
-    ...trace,
-    header: { ...trace.header, findings, ...(story && { story: { ...story, teaches: '' } }) },
+  const sentences = facts.map((fact) => clauseToSentence(fact.replace(/\.$/, '')));
+  const finding = {
+    step: Math.min(step, steps),
+    title: 'What the grader has found',
+    says: [says, ...sentences].join(' '),
   };
+
+  const header = { ...trace.header, findings: [finding] };
+  return { ...trace, header: story ? { ...header, story: { ...story, teaches: '' } } : header };
 }
