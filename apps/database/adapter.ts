@@ -1,5 +1,7 @@
-// Makes a database of a node that has only Figure 2. The adapter keeps the key-value store, and finds out which request an applied
-// entry belongs to. It is as pure as the node, so a replay uses it, too.
+// A node that implements only Figure 2 of the Raft paper replicates commands, but has no key-value
+// store and doesn't know which client sent which command. This adapter wraps such a node, keeps the
+// store, and matches each applied entry to the request that waits for it. The adapter is as pure as
+// the node, so a replay of a recorded run can use it, too.
 
 import { clientOf, configurationOf, normalizeEffects } from '../../lib/meaning/fields.ts';
 import type {
@@ -17,24 +19,24 @@ import { Log, logOf } from '../../lib/node/log.ts';
 import { tableOf } from '../../lib/node/table.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
 
-/** A request that the leader has taken. */
-interface Waiting {
+/** A request that the leader has accepted, but not yet applied. */
+interface PendingRequest {
   readonly request: Omit<ClientCommand, 'read'>;
-  /** Where the log ended when it arrived. An equal command up to there belongs to somebody else. */
+  /** The last log index when it arrived. An equal command up to there is somebody else's. */
   readonly after: number;
 }
 
-interface Kept {
+interface AdapterState {
   /** The store after the entries up to `applied`. After a restart, the node applies them again. */
   readonly machine: KeyValues;
   readonly applied: number;
   /** Oldest first, all from the current term. */
-  readonly waiting: readonly Waiting[];
+  readonly waiting: readonly PendingRequest[];
 }
 
 export interface AdaptedState extends NodeState {
   /** The node never sees this field. */
-  readonly adapter: Kept;
+  readonly adapter: AdapterState;
 }
 
 export const isAdapted = (state: NodeState): state is AdaptedState => 'adapter' in state;
@@ -42,39 +44,53 @@ export const isAdapted = (state: NodeState): state is AdaptedState => 'adapter' 
 export const adaptToDatabase = (node: RaftNode): RaftNode<AdaptedState> => ({
   init(id, peers, saved) {
     const state = node.init(id, peers, copyOf(saved));
-    if (saved) mustFit(state, saved);
+    if (saved) expectReadableDisk(state, saved);
+
     const empty = { machine: tableOf({}), applied: 0, waiting: [] };
-    return { ...state, adapter: restored(empty, state) };
+    return { ...state, adapter: restoreNewerSnapshot(empty, state) };
   },
 
   step({ adapter, ...before }, event) {
     const request = requestIn(event);
-    const taken = request ? [{ request, after: logOf(before).lastIndex }] : [];
-    // Without `read`, a read goes through the log like any other command.
-    const plain: NodeEvent = request ? { type: 'ClientRequest', command: request.command } : event;
-    const result = node.step(copyOf(before), copyOf(plain));
-    const [state, effects] = [result.state, normalizeEffects(result)];
-    const others = effects.filter(({ type }) => type !== 'answer');
+    const arrived = request ? [{ request, after: logOf(before).lastIndex }] : [];
+
+    // The node gets only the command. Without the `read` flag, a read goes through the log, too.
+    const nodeEvent: NodeEvent = request
+      ? { type: 'ClientRequest', command: request.command }
+      : event;
+    const result = node.step(copyOf(before), copyOf(nodeEvent));
+    const { state } = result;
+    const effects = normalizeEffects(result);
+
+    // The adapter replaces the node's answers with answers that name the client.
+    const otherEffects = effects.filter(({ type }) => type !== 'answer');
     const refusal = effects
       .filter((effect) => effect.type === 'answer')
       .find(({ applied, command }) => !applied && command === request?.command);
-    // Once another node may have led, an equal command at the same index may be somebody else's. So the outcome stays unknown.
+    const accepted = refusal ? [] : arrived;
+
+    // Once another node may have led, an equal command at the same index may be somebody else's.
+    // So the waiting requests are dropped, and their outcome stays unknown.
     const stillLeads = state.role === 'leader' && state.currentTerm === before.currentTerm;
-    const waiting = stillLeads ? [...adapter.waiting, ...(refusal ? [] : taken)] : [];
-    const { kept, answers } = afterApplying({ ...adapter, waiting }, state, effects);
+    const waiting = stillLeads ? [...adapter.waiting, ...accepted] : [];
+    const { next, answers } = executeApplied({ ...adapter, waiting }, state, effects);
     if (request && refusal) answers.push({ ...refusal, ...request });
+
     // The answers come last, so they wait for every write of this step.
-    return { state: { ...state, adapter: kept }, effects: [...others, ...answers] };
+    return { state: { ...state, adapter: next }, effects: [...otherEffects, ...answers] };
   },
 });
 
-function requestIn(event: NodeEvent): Waiting['request'] | undefined {
+function requestIn(event: NodeEvent): PendingRequest['request'] | undefined {
   if (isMessage(event) || event.type !== 'ClientRequest') return undefined;
   const { type: _, read: __, ...request } = event;
   return request;
 }
 
-/** In grading, a node gets copies, so it passes even if it changes them. A Log cannot be changed. */
+/**
+ * Copies a value for the node. The grader gives a node copies, so a node that mutates its arguments
+ * passes there, and has to work here as well. A Log is immutable, and needs no copy.
+ */
 function copyOf<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null || value instanceof Log) return value;
   // To copy each entry of a long log, too, would take much longer than the step.
@@ -84,45 +100,56 @@ function copyOf<Value>(value: Value): Value {
   return copy;
 }
 
-/** Executes what a step has applied, and answers the requests that it belongs to. */
-function afterApplying(before: Kept, state: NodeState, effects: readonly Effect[]) {
-  const { lastIncludedIndex = 0 } = state.snapshot ?? {};
-  const fromSnapshot = restored(before, state);
+/** Executes the entries that a step has applied, and answers the requests that they belong to. */
+function executeApplied(before: AdapterState, state: NodeState, effects: readonly Effect[]) {
+  const snapshotIndex = state.snapshot?.lastIncludedIndex ?? 0;
+  const fromSnapshot = restoreNewerSnapshot(before, state);
+  const hasNewerSnapshot = fromSnapshot !== before;
   const answers: Effect[] = [];
-  let kept = before;
-  const skipTo = (index: number) => {
-    if (fromSnapshot === before || kept.applied > lastIncludedIndex) return;
-    if (index > lastIncludedIndex) kept = { ...fromSnapshot, waiting: kept.waiting };
+  let next = before;
+
+  // A step may apply entries on both sides of a new snapshot. The snapshot's store takes over just
+  // before the first entry that follows it, or else at the end of the step.
+  const catchUpWithSnapshot = () => {
+    if (!hasNewerSnapshot || next.applied > snapshotIndex) return;
+    next = { ...fromSnapshot, waiting: next.waiting };
   };
+
   for (const effect of effects) {
     if (effect.type !== 'apply') continue;
     const { index, command } = effect;
-    skipTo(index);
-    const { store, result } = execute(kept.machine, command);
-    const own = kept.waiting.find((each) => each.after < index && each.request.command === command);
-    const waiting = kept.waiting.filter((each) => each !== own);
-    kept = { ...kept, machine: store, applied: index, waiting };
-    if (own) {
-      answers.push({ type: 'answer', ...own.request, applied: true, leaderId: state.id, result });
+    if (index > snapshotIndex) catchUpWithSnapshot();
+
+    const { store, result } = execute(next.machine, command);
+    const match = next.waiting.find(
+      (pending) => pending.after < index && pending.request.command === command,
+    );
+    const waiting = next.waiting.filter((pending) => pending !== match);
+    next = { ...next, machine: store, applied: index, waiting };
+    if (match) {
+      answers.push({ type: 'answer', ...match.request, applied: true, leaderId: state.id, result });
     }
   }
-  skipTo(Infinity);
-  return { kept, answers };
+
+  catchUpWithSnapshot();
+  return { next, answers };
 }
 
-/** A node that also has snapshots never applies the entries that one has replaced. */
-const restored = (kept: Kept, { snapshot }: NodeState): Kept =>
-  snapshot && snapshot.lastIncludedIndex > kept.applied
-    ? { ...kept, machine: tableOf(snapshot.machine), applied: snapshot.lastIncludedIndex }
-    : kept;
+/** A node with snapshots never applies the entries that a snapshot has replaced. */
+function restoreNewerSnapshot(adapter: AdapterState, { snapshot }: NodeState): AdapterState {
+  if (snapshot && snapshot.lastIncludedIndex > adapter.applied) {
+    return { ...adapter, machine: tableOf(snapshot.machine), applied: snapshot.lastIncludedIndex };
+  }
+  return adapter;
+}
 
-/** Without sessions, snapshots, and changes of members, the node would misread what our rules have written. */
-function mustFit(state: NodeState, saved: Saved): void {
+/** Throws if the node would misread the disk's sessions, snapshot, or changes of members. */
+function expectReadableDisk(state: NodeState, saved: Saved): void {
   const log = logOf(saved);
-  const isMisread =
-    log.lastIncludedIndex > logOf(state).lastIncludedIndex ||
+  const hasIgnoredSnapshot = log.lastIncludedIndex > logOf(state).lastIncludedIndex;
+  const hasExtendedEntries = () =>
     log.entriesFrom(1).some((entry) => clientOf(entry) ?? configurationOf(entry));
-  if (isMisread) {
+  if (hasIgnoredSnapshot || hasExtendedEntries()) {
     throw new UsageError('Its disk is from a node with more than Figure 2. Choose another --data.');
   }
 }

@@ -1,11 +1,14 @@
-// A client of a real cluster, for scripts. It asks until there is an answer, and none of its commands is executed twice.
+// A client of the database's HTTP API, for scripts. It retries on one node after another until it
+// gets an answer. Each write carries the name of a session and a sequence number, by which the
+// cluster recognizes a retry, so that no write is executed twice (§8 of the Raft paper).
 
 import { randomUUID } from 'node:crypto';
 import { setTimeout } from 'node:timers/promises';
 
-/** After this time, it asks another node. */
-const patienceMs = 2000;
+/** After this time without a reply, the client asks another node. */
+const requestTimeoutMs = 2000;
 
+// The HTTP statuses with a special meaning in this API.
 const sessionGone = 410;
 const noAnswerYet = 504;
 const storeFull = 507;
@@ -18,54 +21,59 @@ export class OutcomeUnknown extends Error {}
 
 export class Client {
   /** The name of its session, from the first write on. */
-  private name: string | undefined;
+  private sessionName: string | undefined;
   private readonly urls: () => readonly string[];
   private sequence = 0;
-  /** How many nodes did not help. The next one is asked instead. */
+  /** Counts the failed attempts, and so selects the node to ask next. */
   private failures = 0;
+  /** Settles when the latest command is over. */
   private previous: Promise<unknown> = Promise.resolve();
 
-  /** The addresses of some nodes, such as `http://localhost:8001/`. They say who leads. Pass a function if they change. */
+  /**
+   * Takes the addresses of some nodes, such as `http://localhost:8001/`, which redirect to the
+   * leader. Pass a function if the addresses change.
+   */
   constructor(urls: readonly string[] | (() => readonly string[])) {
     this.urls = typeof urls === 'function' ? urls : () => urls;
   }
 
   /** The value of a key; undefined if it has none. */
   async get(key: string): Promise<string | undefined> {
-    const { status, text } = await this.ask(key, { method: 'GET' });
+    const { status, text } = await this.enqueue(key, { method: 'GET' });
     return status === 404 ? undefined : text;
   }
 
   async set(key: string, value: string): Promise<void> {
     if (/\p{Surrogate}/u.test(value)) throw new Error('Expected text that UTF-8 can encode.');
-    await this.ask(key, { method: 'PUT', body: value });
+    await this.enqueue(key, { method: 'PUT', body: value });
   }
 
   async delete(key: string): Promise<void> {
-    await this.ask(key, { method: 'DELETE' });
+    await this.enqueue(key, { method: 'DELETE' });
   }
 
-  /** One command at a time, because the nodes refuse a number once a later one was executed. */
-  private ask(key: string, request: RequestInit) {
+  /** Runs one command at a time, because nodes refuse a number once a later one was executed. */
+  private enqueue(key: string, request: RequestInit) {
     const reply = this.previous.then(() => this.execute(key, request));
     this.previous = reply.catch(() => undefined);
     return reply;
   }
 
-  /** With the same number, a command is executed only once (§8). */
+  /** Numbers a write, sends the request, and turns a refusal into an error. */
   private async execute(key: string, request: RequestInit) {
     // In a path, `fetch` would drop the keys `.` and `..`.
     let path = `?key=${encodeURIComponent(key)}&exact`;
     if (request.method !== 'GET') {
-      this.name ??= await this.register();
+      this.sessionName ??= await this.register();
       this.sequence += 1;
-      path += `&client=${this.name}&sequence=${this.sequence}`;
+      path += `&client=${this.sessionName}&sequence=${this.sequence}`;
     }
+
     const reply = await this.askUntilAnswered(path, request);
     if (reply.status < 400 || reply.status === 404) return reply;
 
     if (reply.status === sessionGone) {
-      this.name = undefined;
+      this.sessionName = undefined;
       throw new OutcomeUnknown(
         'The session has expired, so the outcome of this write is unknown. Read the key to find out.',
       );
@@ -82,7 +90,10 @@ export class Client {
     throw new Error(reason);
   }
 
-  /** A cluster of your own nodes, or of an earlier version, registers nobody. There, the client names itself. */
+  /**
+   * Opens a session, and returns its name. Custom nodes (--node or --exec) and earlier releases
+   * register no sessions, so with them the client makes up a name.
+   */
   private async register(): Promise<string> {
     const { status, text } = await this.askUntilAnswered('?session', { method: 'POST' });
     return status === 200 ? text.trimEnd() : `c${randomUUID().replaceAll('-', '')}`;
@@ -119,7 +130,7 @@ function isConnectionRefused(error: unknown): boolean {
 
 /** Follows redirects to the leader. */
 async function send(url: string, request: RequestInit) {
-  const response = await fetch(url, { ...request, signal: AbortSignal.timeout(patienceMs) });
+  const response = await fetch(url, { ...request, signal: AbortSignal.timeout(requestTimeoutMs) });
   // `response.text()` would drop a byte order mark.
   return { status: response.status, text: Buffer.from(await response.arrayBuffer()).toString() };
 }

@@ -1,4 +1,5 @@
-// The file that says which nodes there are, and where. All nodes of a cluster need the same one.
+// Reads and writes cluster.json, which lists the nodes of a database and their addresses. All nodes
+// of a cluster need the same file.
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
@@ -17,13 +18,13 @@ export interface ClusterFile {
   readonly nodes: Readonly<
     Record<NodeId, { readonly clients: NetworkAddress; readonly peers: NetworkAddress }>
   >;
-  /** What nodes say to each other so that nobody else is taken for one. */
+  /** The password with which a node proves to its peers that it belongs to the cluster. */
   readonly secret: string;
 }
 
 const isLocal = ({ host }: NetworkAddress) => ['localhost', '127.0.0.1', '::1'].includes(host);
 
-/** Returns when the file is safe. Without its secret, no node would open its folder again. */
+/** Returns once the file is durable, because no node would open its folder without the secret. */
 export function writeClusterFile(path: string, cluster: ClusterFile): void {
   replaceFileDurably(path, Buffer.from(`${JSON.stringify(cluster, null, 2)}\n`));
 }
@@ -34,9 +35,12 @@ export function readClusterFile(path: string): ClusterFile {
   if (!voters || !nodes || secret === undefined) {
     throw new UsageError(`${path}: expected the fields voters, nodes, and secret`);
   }
+
   const missing = voters.find((id) => !nodes[id]);
   if (missing !== undefined) throw new UsageError(`${path}: expected the addresses of ${missing}`);
-  if (secret.length < 16 && !Object.values(nodes).every(({ peers }) => isLocal(peers))) {
+
+  const isOnOneComputer = () => Object.values(nodes).every(({ peers }) => isLocal(peers));
+  if (secret.length < 16 && !isOnOneComputer()) {
     throw new UsageError(
       `${path}: expected a secret of at least 16 characters for other computers`,
     );

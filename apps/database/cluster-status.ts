@@ -1,22 +1,29 @@
-// Says what the nodes of a cluster show, for somebody who is waiting for an answer.
+// When a request to the database takes long, the user wants to know why. This file sums up in one
+// sentence whether the cluster has a majority and a leader.
 
 import { list } from '../../lib/trace/format-values.ts';
 import type { DatabaseNodeStatus } from './processes.ts';
 
-/** Takes the status of each node that answers. Until one of them leads, the one that has committed the most says who votes. */
+/** Takes the status of each node that answers. */
 export function describeClusterAvailability(statuses: readonly DatabaseNodeStatus[]): string {
   const [leader] = statuses
     .filter(({ role }) => role === 'leader')
     .sort((a, b) => b.currentTerm - a.currentTerm);
-  const [furthest] = statuses.toSorted((a, b) => b.commitIndex - a.commitIndex);
-  const voters = (leader ?? furthest)?.voters;
+
+  // Without a leader, the node that has committed the most is trusted to know the voters.
+  const [mostCommitted] = statuses.toSorted((a, b) => b.commitIndex - a.commitIndex);
+  const voters = (leader ?? mostCommitted)?.voters;
   if (!voters) return 'No node answers.';
+
   const silent = voters.filter((voter) => !statuses.some(({ id }) => id === voter));
   if (2 * silent.length >= voters.length) {
     return `A majority of the voters has to be running, but there is no answer from ${list(silent)}.`;
   }
   if (!leader) return 'A majority of the voters is running, but there is no leader.';
-  const { id, commitIndex, lastApplied = commitIndex } = leader;
+
+  // A node written by a user may not report `lastApplied`.
+  const { id, commitIndex } = leader;
+  const lastApplied = leader.lastApplied === undefined ? commitIndex : leader.lastApplied;
   return lastApplied < commitIndex
     ? `${id} leads, but has applied only ${lastApplied} of ${commitIndex} committed entries.`
     : `${id} leads, and a majority of the voters is running.`;

@@ -1,5 +1,7 @@
 // Decides when the real database compacts its log. Chapter 13 counts entries, but a real command
-// can have 64,000 bytes, so these versions of its rules also count bytes.
+// can have 64,000 bytes, so this file refines three of its rules to count bytes, too. `refine`
+// replaces the conditions in `when` by their names, and runs `also` in addition to a rule's action.
+// `me` is the node's state.
 
 import type { Membership, MembershipState } from '../../chapters/11-membership/state.ts';
 import {
@@ -15,9 +17,11 @@ import { measureStore } from './store.ts';
 
 /** A log is also full once its large applied commands have this many bytes. */
 const compactAboveBytes = 1_000_000;
+
+/** Only a command that is longer than this counts as large. */
 export const largeCommandBytes = 1000;
 
-/** While any follower lacks applied entries, the leader lets its log grow this many times as large. */
+/** While a follower lacks applied entries, the leader's log may be this many times as large. */
 const logGrowthFactor = 10;
 
 /**
@@ -26,7 +30,7 @@ const logGrowthFactor = 10;
  */
 const baseKeptBytes = 25_000_000;
 
-/** A message has at most 1,000 items and 300,000 bytes, so even a tiny item takes this share of it. */
+/** A message has at most 1,000 items and 300,000 bytes, so even a tiny item uses up this many. */
 const minItemBytes = 300;
 
 /** The bytes of the entries between two indexes: after `from`, and up to `upTo`. */
@@ -36,11 +40,11 @@ interface CountedBytes {
   readonly bytes: number;
 }
 
-/** The fields are missing until they are needed, so that an ordinary run looks as in the chapter. */
+/** The fields are absent until needed, so that an ordinary run looks as it does in the chapter. */
 export interface CompactionState extends MembershipState {
   /** The bytes of the large commands that were applied since this node last took a snapshot. */
   appliedBytes?: number;
-  /** The latest count of the entries that are kept for a follower. The next one goes on from it. */
+  /** The latest count of the bytes that are kept for a follower. The next count continues it. */
   kept?: CountedBytes;
 }
 
@@ -58,13 +62,15 @@ function isLogFull(me: Readonly<CompactionState>): boolean {
   const fullness = Math.max(entries / compactAfter, appliedBytes / compactAboveBytes);
   if (fullness < 1) return false;
 
-  const isNeeded = role === 'leader' && peers.some((id) => (matchIndex[id] ?? 0) < lastApplied);
-  return !isNeeded || fullness >= logGrowthFactor;
+  const isFollowerBehind =
+    role === 'leader' && peers.some((id) => (matchIndex[id] ?? 0) < lastApplied);
+  return !isFollowerBehind || fullness >= logGrowthFactor;
 }
 
 /** Counts the bytes of the applied entries in the log. */
-function countKept({ log, lastApplied, kept }: Readonly<CompactionState>): CountedBytes {
+function countKeptBytes({ log, lastApplied, kept }: Readonly<CompactionState>): CountedBytes {
   const from = log.lastIncludedIndex;
+  // The previous count is valid as long as the log still begins at the same index.
   const counted = kept?.from === from ? kept : { upTo: from, bytes: 0 };
 
   let { bytes } = counted;
@@ -101,10 +107,10 @@ const trimByBytes = refine(trimLog, {
 const postponeByBytes = refine(postponeCompaction, {
   when: {
     'the log has enough applied entries': (me) => isLogFull(me),
-    'the log is not too long yet': (me) => countKept(me).bytes < maxKeptBytes(me),
+    'the log is not too long yet': (me) => countKeptBytes(me).bytes < maxKeptBytes(me),
   },
   also(me: CompactionState) {
-    me.kept = countKept(me);
+    me.kept = countKeptBytes(me);
   },
 });
 

@@ -1,13 +1,16 @@
-// Tells the requests of other websites from those of people, scripts, and pages on this computer.
+// Any website that a user visits can make the browser send requests to localhost. This file tells
+// such requests from those of people, scripts, and pages on this computer.
 
 import type { IncomingHttpHeaders } from 'node:http';
 import { isIP } from 'node:net';
 import { hostname } from 'node:os';
 import type { ClusterFile } from './cluster-file.ts';
 
-const nameIn = (url: string): string =>
+/** Returns `::1` for `http://[::1]:8001`. An invalid URL gives '', which matches no host. */
+const parseHostname = (url: string): string =>
   URL.canParse(url) ? new URL(url).hostname.replace(/^\[|\]$/g, '') : '';
 
+/** Matches `localhost`, `app.localhost`, `127.0.0.1`, and `::1`. */
 const isLocal = (name: string): boolean => /^((.+\.)?localhost|127(\.\d+){3}|::1)$/.test(name);
 
 /** Why the request must not be served; undefined if it may be. */
@@ -15,14 +18,17 @@ export function findCrossOriginProblem(
   { origin, host }: IncomingHttpHeaders,
   { nodes }: ClusterFile,
 ): string | undefined {
-  if (origin !== undefined && !isLocal(nameIn(origin))) {
+  if (origin !== undefined && !isLocal(parseHostname(origin))) {
     return 'Other websites may not use this database.';
   }
-  // A website can point its own name at this computer. Then the browser sends no origin, but it does send that name.
-  const name = host === undefined ? 'localhost' : nameIn(`http://${host}`);
+
+  // A website can point its own name at this computer (DNS rebinding). Then the browser may send
+  // no Origin header, but the Host header has that name.
+  const name = host === undefined ? 'localhost' : parseHostname(`http://${host}`);
   if (isLocal(name) || isIP(name) !== 0) return undefined;
-  const ours = [hostname(), ...Object.values(nodes).map(({ clients }) => clients.host)];
-  if (ours.some((each) => each.toLowerCase() === name)) return undefined;
+
+  const knownHosts = [hostname(), ...Object.values(nodes).map(({ clients }) => clients.host)];
+  if (knownHosts.some((each) => each.toLowerCase() === name)) return undefined;
   return 'Expected localhost, an IP address, or a host from the file of the cluster.';
 }
 

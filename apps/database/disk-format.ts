@@ -1,5 +1,8 @@
-// What the disk of a node looks like: a header, and then one line for each write. Each line has a checksum in front of it. To read
-// it, the node carries out every write again.
+// The format of a node's disk file. Each line is a CRC-32 checksum, a space, and JSON. The first
+// line is a header, and each later line is a numbered batch of writes:
+//   <checksum> {"version":3,"node":"A","cluster":"…","first":1}
+//   <checksum> [1,{"currentTerm":1,"votedFor":"A"}]
+// Zeros may follow, because disk.ts allocates space ahead. Reading replays all writes in order.
 
 import { crc32 } from 'node:zlib';
 import type { NodeId, Saved, Write } from '../../lib/node/contract.ts';
@@ -12,8 +15,9 @@ import { fromStoredWrite } from './disk-snapshots.ts';
 import { parseLongJson } from './long-json.ts';
 
 /**
- * The format of all files of a node. In version 2, the store has no limit, and no session is registered. In version 1, every snapshot
- * is whole. Files without a version also lack the header.
+ * The format of all files of a node. In version 2, the store has no limit, and no session is
+ * registered. In version 1, every snapshot is written in full. Files without a version also lack
+ * the header.
  */
 export const diskFormatVersion = 3;
 
@@ -23,21 +27,21 @@ export interface DiskOwner {
   readonly cluster: string;
 }
 
-/** The first line. Later versions must keep its checksum and its `version`, so that this one recognizes them. */
+/** The first line. Later versions must keep its checksum and `version`, so they are recognized. */
 interface Header extends DiskOwner {
   readonly version: number;
   /** The number of the line that follows. */
   readonly first: number;
 }
 
-/** Its number, and what was written together. */
+/** A line's number, and the writes that reached the disk together. */
 type WriteBatch = readonly [number: number, ...writes: StoredWrite[]];
 
 export interface DiskContents {
   readonly header: Header | undefined;
   /** What the writes add up to; undefined if there are none. */
   readonly saved: Saved | undefined;
-  /** The numbers of the first and the last line. */
+  /** The numbers of the first and the last batch. Without any batch, they are 1 and 0. */
   readonly first: number;
   readonly last: number;
   /** The finished lines after the header. */
@@ -49,6 +53,9 @@ export class DiskDamaged extends Error {}
 
 const newline = 10;
 
+/** Eight hex digits and a space. */
+const checksumPrefixBytes = 9;
+
 export const formatChecksum = (sum: number): string => sum.toString(16).padStart(8, '0');
 
 const checksum = (text: string | Buffer) => formatChecksum(crc32(text));
@@ -58,14 +65,15 @@ export function formatDiskLine(line: WriteBatch | Header): string {
   return `${checksum(json)} ${json}\n`;
 }
 
-/** Undefined if the checksum does not fit. */
-function parse(line: Buffer): WriteBatch | Header | undefined {
-  const json = line.subarray(9);
-  if (json.length === 0 || line.toString('latin1', 0, 9) !== `${checksum(json)} `) return undefined;
+/** Returns undefined if the checksum does not match. */
+function parseLine(line: Buffer): WriteBatch | Header | undefined {
+  const json = line.subarray(checksumPrefixBytes);
+  if (json.length === 0) return undefined;
+  if (line.toString('latin1', 0, checksumPrefixBytes) !== `${checksum(json)} `) return undefined;
   return parseLongJson(json) as WriteBatch | Header;
 }
 
-/** Throws UsageError for a file of a later version, which may mean something else by the same lines. */
+/** Throws UsageError for a file of a later version, whose lines may mean something else. */
 export function expectKnownFormatVersion(found: number | undefined, path: string): void {
   if (found === undefined || found <= diskFormatVersion) return;
   throw new UsageError(
@@ -83,65 +91,99 @@ export function toSingleWrite(saved: Saved): Write {
   return { ...fields, log };
 }
 
-/** Leaves out a last write that a crash has left unfinished. Throws Damage if anything else is wrong. */
+/**
+ * Replays a disk file. Leaves out a last write that a crash has left unfinished, and throws
+ * DiskDamaged if anything else is wrong.
+ */
 export function parseDiskFile(file: Buffer, path: string): DiskContents {
   const bytes = file.subarray(0, file.findLastIndex((byte) => byte !== 0) + 1);
   let disk: Disk = { synced: {}, latest: {} };
   let header: Header | undefined;
   let first = 1;
   let last = 0;
-  let begin = 0;
-  let size = 0;
-  for (let row = 1; size < bytes.length; row++) {
+  let bodyOffset = 0;
+  let offset = 0;
+
+  for (let row = 1; offset < bytes.length; row++) {
     const damage = (what: string) =>
       new DiskDamaged(`${path}:${row}: ${what}, so the disk is damaged.`);
-    const found = bytes.indexOf(newline, size);
-    let end = found < 0 ? bytes.length : found;
-    let line = parse(bytes.subarray(size, end));
-    // If only the line break is damaged, the write is complete.
-    if (!line && found < 0) line = parse(bytes.subarray(size, --end));
+
+    const { line, nextOffset } = readLineAt(bytes, offset);
     // The first line is there before the file has its name, so no crash leaves it unfinished.
-    if (!line && row > 1 && isUnfinished(bytes, size)) break;
+    if (!line && row > 1 && isUnfinished(bytes, offset)) break;
     if (!line) throw damage('the checksum does not match');
-    size = found < 0 ? end : end + 1;
+    offset = nextOffset;
+
     if ('version' in line) {
       if (row > 1) throw damage('there is a second header');
       expectKnownFormatVersion(line.version, path);
-      [header, first, last, begin] = [line, line.first, line.first - 1, size];
+      header = line;
+      first = line.first;
+      last = first - 1;
+      bodyOffset = offset;
       continue;
     }
+
     const [number, ...writes] = line;
     // A file without a header begins with a later number only if it was compacted.
-    if (row === 1 && writes[0] && isWhole(writes[0])) [first, last] = [number, number - 1];
+    if (row === 1 && writes[0] && holdsEntireState(writes[0])) {
+      first = number;
+      last = first - 1;
+    }
     if (number !== last + 1) throw damage(`expected write ${last + 1}, found ${number}`);
+
     for (const stored of writes) {
       const fields = fromStoredWrite(stored, disk.synced.snapshot);
       disk = afterWrite(disk, { type: 'persist', fields });
     }
     last = number;
   }
-  if (last < first && first > 1) {
+
+  // A compacted file is created together with its first batch, so that batch can't be missing.
+  const wasCompacted = first > 1;
+  if (wasCompacted && last < first) {
     throw new DiskDamaged(`${path} was cut short, so the disk is damaged.`);
   }
+
   const saved = last === 0 ? undefined : { ...disk.synced, log: logOf(disk.synced) };
-  return { header, saved, first, last, body: bytes.subarray(begin, size) };
+  return { header, saved, first, last, body: bytes.subarray(bodyOffset, offset) };
 }
 
-const isWhole = ({ currentTerm, log }: Write) =>
+/** Parses the line that begins at an offset. `line` is undefined if its checksum doesn't match. */
+function readLineAt(bytes: Buffer, offset: number) {
+  const lineBreak = bytes.indexOf(newline, offset);
+  if (lineBreak >= 0) {
+    return { line: parseLine(bytes.subarray(offset, lineBreak)), nextOffset: lineBreak + 1 };
+  }
+
+  // The write is complete if only its line break is missing, or damaged.
+  const line = parseLine(bytes.subarray(offset));
+  if (line) return { line, nextOffset: bytes.length };
+  const lastByte = bytes.length - 1;
+  return { line: parseLine(bytes.subarray(offset, lastByte)), nextOffset: lastByte };
+}
+
+/** True for a write such as `toSingleWrite` makes. */
+const holdsEntireState = ({ currentTerm, log }: Write) =>
   currentTerm !== undefined && log?.lastIncludedIndex !== undefined;
 
 /**
- * True for the last line if its end never reached the disk: it has no line break, or there are zeros in place of some blocks. A
- * write that was finished ends with a line break, so damage to it is noticed.
+ * True for the last line if a part of it never reached the disk: it has no line break, or there are
+ * zeros in place of some blocks. A finished write ends with a line break, so its damage is noticed.
  */
 function isUnfinished(bytes: Buffer, start: number): boolean {
-  const end = bytes.indexOf(newline, start);
-  const isLast = end < 0 || end === bytes.length - 1;
-  // A block may end right after the line's first byte. Elsewhere, a single zero is damage, such as a flipped bit in a space.
-  return isLast && (end < 0 || bytes[start] === 0 || bytes.includes('\0\0', start));
+  const lineBreak = bytes.indexOf(newline, start);
+  if (lineBreak < 0) return true;
+
+  const isLastLine = lineBreak === bytes.length - 1;
+  if (!isLastLine) return false;
+
+  // A block may end right after the line's first byte. Elsewhere, a single zero is damage, such as
+  // a flipped bit in a space.
+  return bytes[start] === 0 || bytes.includes('\0\0', start);
 }
 
-/** A disk without a header, after a change to what it holds. Any other disk stays as it is. */
+/** Applies `change` to the state on a disk without a header. Any other disk is returned as is. */
 export function migrateHeaderlessDisk(
   contents: DiskContents,
   change: (saved: Saved) => Saved,

@@ -1,4 +1,6 @@
-// Writes snapshots without stopping a node for long: as the changes since the one before, or piece by piece.
+// Writing a large snapshot at once would stop a node for too long. So the disk stores a snapshot as
+// its changes since the previous one, and a full snapshot can be turned into JSON piece by piece.
+// A snapshot has the key-value store (`machine`) and each client's latest result (`sessions`).
 
 import type { Snapshot, Write } from '../../lib/node/contract.ts';
 import { Log } from '../../lib/node/log.ts';
@@ -7,21 +9,28 @@ import type { Session } from './session-table.ts';
 import { SessionTable } from './session-table.ts';
 
 interface SnapshotChanges extends Omit<Snapshot, 'machine' | 'sessions'> {
+  /** The keys that were written since the previous snapshot. */
   readonly values: readonly (readonly [key: string, value: string])[];
-  /** The latest clients in their order. Only a session that has changed is written. */
+  /** The clients that were active since then, oldest first. An unchanged session is left out. */
   readonly clients: readonly (readonly [client: string, session?: Session])[];
-  /** How many clients there are. The others are the latest of the snapshot before. Until version 3, all were listed. */
+  /**
+   * The total number of clients. Those not listed are the most recent of the previous snapshot.
+   * Before format version 3, this field was absent, and all clients were listed.
+   */
   readonly clientCount?: number;
 }
 
 /** A write as it is in the file. */
 export type StoredWrite = Write & { readonly snapshotChanges?: SnapshotChanges };
 
-/** The write with only the changes in place of its snapshot, if that comes from the one on the disk. */
+/** Replaces the write's snapshot by its changes, if it descends from the snapshot on the disk. */
 export function toStoredWrite(write: Write, before: Snapshot | null | undefined): StoredWrite {
   const { snapshot, ...fields } = write;
-  const values = before && snapshot && changesSince(before.machine, snapshot.machine);
+  if (!before || !snapshot) return write;
+
+  const values = changesSince(before.machine, snapshot.machine);
   if (!values) return write;
+
   const { machine: _, sessions, ...rest } = snapshot;
   const earlier = SessionTable.of(before.sessions);
   const table = SessionTable.of(sessions);
@@ -33,31 +42,39 @@ export function toStoredWrite(write: Write, before: Snapshot | null | undefined)
   return { ...fields, snapshotChanges: { ...rest, values, clients, clientCount: table.size } };
 }
 
-/** The opposite. It changes the earlier snapshot, because a copy for each line would make a start slow. */
+/** Undoes `toStoredWrite`. It mutates `before`, since a copy per line would make startup slow. */
 export function fromStoredWrite(stored: StoredWrite, before: Snapshot | null | undefined): Write {
   const { snapshotChanges, ...fields } = stored;
   if (!snapshotChanges) return fields;
   const { values, clients, clientCount = clients.length, ...rest } = snapshotChanges;
+
   const machine = before?.machine ?? {};
   for (const [key, value] of values) {
     // An assignment would lose the key __proto__.
     const property = { value, enumerable: true, writable: true, configurable: true };
     Object.defineProperty(machine, key, property);
   }
+
   let table = SessionTable.of(before?.sessions ?? {});
-  for (const [client, session = table.get(client)] of clients) {
+  for (const [client, changedSession] of clients) {
+    // An unchanged session is put back, too, which makes its client the most recent.
+    const session = changedSession ?? table.get(client);
     if (session) table = table.with(client, session);
   }
   const sessions = table.latest(clientCount).asRecord();
   return { ...fields, snapshot: { ...rest, machine, sessions } };
 }
 
-/** The JSON of a value in short parts. A store and a log are at most this deep in a line. */
+/**
+ * Yields the JSON of a value in short parts, by splitting `depth` levels of lists and objects. Four
+ * levels reach a single value of the store: batch, write, snapshot, machine.
+ */
 export function* stringifyInChunks(value: unknown, depth = 4): Generator<string, void> {
   if (depth === 0 || typeof value !== 'object' || value === null || value instanceof Log) {
     yield JSON.stringify(value) ?? 'null';
     return;
   }
+
   const isList = Array.isArray(value);
   const fields = value as Readonly<Record<string, string>>;
   let comma = '';

@@ -1,4 +1,6 @@
-// The disk of a node: a file to which it adds a line for each write.
+// A node's durable storage: one file, to which each batch of writes is appended as a numbered line
+// (see disk-format.ts). A line is *safe* once it is synced, so that it survives a power failure.
+// When the file grows large, it is compacted: rewritten as one line with the current state.
 
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
@@ -14,6 +16,7 @@ import {
   diskFormatVersion,
   toSingleWrite,
 } from './disk-format.ts';
+import type { StoredWrite } from './disk-snapshots.ts';
 import { stringifyInChunks, toStoredWrite } from './disk-snapshots.ts';
 import {
   readBytesOrEmpty,
@@ -24,19 +27,19 @@ import {
   writeAllBytes,
 } from './files.ts';
 
-/** A file that is larger than this, and than twice its last compact size, is written again without what is obsolete. */
-const compactAbove = 8_000_000;
+/** A file is compacted once it exceeds both this size and twice its size after the last time. */
+const compactAboveBytes = 8_000_000;
 
-/** That happens in slices of this size, at least one with each write, so that the node keeps sending heartbeats. */
+/** Compaction writes slices of this size between writes, so the node keeps sending heartbeats. */
 const sliceBytes = 128_000;
 
 /**
- * The file grows by this many zeros at a time, and writes replace them. A write that changes the size of a file takes much longer,
- * because the file system has to write that down, too.
+ * The file grows by this many zeros at a time, and writes replace them. A write that changes the
+ * size of a file takes much longer, because the file system has to store the new size, too.
  */
-const growBy = 1_000_000;
+const growByBytes = 1_000_000;
 
-/** How long simulated unsynced writes (`losesUnsynced`) stay in memory, where a crash loses them. */
+/** With `losesUnsynced`, writes stay in memory for this long, where a crash loses them. */
 const unsyncedMs = 1000;
 
 interface Options {
@@ -61,19 +64,23 @@ export class DiskFile {
   private readonly owner: DiskOwner;
   private readonly losesUnsynced: boolean;
   private readonly onSafe: Options['onSafe'];
+  /** With `losesUnsynced`, the lines that are still only in memory. */
   private unsynced = '';
   private file: number;
-  /** Where the next line begins, and where the zeros end. */
-  private size = 0;
-  private end = 0;
-  private compactSize = 0;
+  /** The offset at which the next line begins. */
+  private usedBytes = 0;
+  /** The size of the file, including the zeros at its end. */
+  private allocatedBytes = 0;
+  private bytesAfterCompaction = 0;
+  /** The compaction in progress. Each `next()` writes one slice. */
   private compacting: Generator<void, void> | undefined;
   /** What all writes add up to. */
-  private held: Disk;
+  private state: Disk;
 
   /**
-   * Opens the disk by writing it anew, with today's header and without a last write that a crash has left unfinished. That also
-   * migrates a file without a header. Throws Damage, and changes nothing, if anything else is wrong.
+   * Opens the disk by rewriting it, with the current header and without a last write that a crash
+   * has left unfinished. That also migrates a file without a header. Throws DiskDamaged, and
+   * changes nothing, if anything else is wrong.
    */
   constructor(path: string, owner: DiskOwner, options: Options = {}) {
     const { saved, first, last, body } =
@@ -83,14 +90,20 @@ export class DiskFile {
     this.losesUnsynced = options.losesUnsynced ?? false;
     this.onSafe = options.onSafe;
     this.saved = saved;
-    this.held = { synced: saved ?? {}, latest: saved ?? {} };
+    this.state = { synced: saved ?? {}, latest: saved ?? {} };
     this.isNew = !fs.existsSync(path);
     this.lastLineNumber = last;
+
     makeFolderDurably(dirname(path));
     const lacksBreak = body.length > 0 && body.toString('latin1', body.length - 1) !== '\n';
-    const bytes = Buffer.concat([this.headerFor(first), body, Buffer.from(lacksBreak ? '\n' : '')]);
+    const bytes = Buffer.concat([
+      this.formatHeader(first),
+      body,
+      Buffer.from(lacksBreak ? '\n' : ''),
+    ]);
     replaceFileDurably(path, bytes);
-    this.size = this.end = bytes.length;
+    this.usedBytes = bytes.length;
+    this.allocatedBytes = bytes.length;
     this.file = fs.openSync(path, 'r+');
     this.onSafe?.(last);
   }
@@ -98,76 +111,101 @@ export class DiskFile {
   /** Returns when all of these writes are safe. A crash keeps either all of them or none. */
   write(writes: readonly Write[]): void {
     this.lastLineNumber += 1;
-    const stored = writes.map((fields) => {
-      const before = this.held.synced.snapshot;
-      this.held = afterWrite(this.held, { type: 'persist', fields });
-      return toStoredWrite(fields, before);
-    });
+    const stored: StoredWrite[] = [];
+    for (const fields of writes) {
+      const previousSnapshot = this.state.synced.snapshot;
+      this.state = afterWrite(this.state, { type: 'persist', fields });
+      stored.push(toStoredWrite(fields, previousSnapshot));
+    }
     const line = formatDiskLine([this.lastLineNumber, ...stored]);
+
     if (this.losesUnsynced) {
-      if (this.unsynced === '') setTimeout(() => this.sync(), unsyncedMs).unref();
+      if (this.unsynced === '') setTimeout(() => this.appendUnsynced(), unsyncedMs).unref();
       this.unsynced += line;
       return;
     }
+
     this.append(line);
     fs.fdatasyncSync(this.file);
     this.onSafe?.(this.lastLineNumber);
-    if (this.size > Math.max(compactAbove, 2 * this.compactSize)) {
+    this.advanceCompaction(line.length);
+  }
+
+  /** Starts a compaction if the file is too large, and continues one that is in progress. */
+  private advanceCompaction(appendedBytes: number): void {
+    if (this.usedBytes > Math.max(compactAboveBytes, 2 * this.bytesAfterCompaction)) {
       this.compacting ??= this.compact();
     }
-    // Compact at least twice as much as was appended, so that compaction catches up with the writes.
-    for (let due = 2 * line.length; due > 0 && this.compacting; due -= sliceBytes) {
+
+    // Compact at least twice as much as was appended, so that compaction catches up with writes.
+    for (
+      let dueBytes = 2 * appendedBytes;
+      dueBytes > 0 && this.compacting;
+      dueBytes -= sliceBytes
+    ) {
       if (this.compacting.next().done) this.compacting = undefined;
     }
   }
 
-  private sync(): void {
+  private appendUnsynced(): void {
     this.append(this.unsynced);
     this.unsynced = '';
   }
 
   private append(text: string): void {
     const bytes = Buffer.from(text);
-    if (this.size + bytes.length >= this.end) {
-      const zeros = Buffer.alloc(bytes.length + growBy);
-      writeAllBytes(this.file, zeros, this.size);
-      this.end = this.size + zeros.length;
+    if (this.usedBytes + bytes.length >= this.allocatedBytes) {
+      const zeros = Buffer.alloc(bytes.length + growByBytes);
+      writeAllBytes(this.file, zeros, this.usedBytes);
+      this.allocatedBytes = this.usedBytes + zeros.length;
     }
-    const fits = this.isFull ? bytes.length >> 1 : bytes.length;
-    writeAllBytes(this.file, bytes.subarray(0, fits), this.size);
+
+    const fittingBytes = this.isFull ? Math.floor(bytes.length / 2) : bytes.length;
+    writeAllBytes(this.file, bytes.subarray(0, fittingBytes), this.usedBytes);
     if (this.isFull) throw new Error('ENOSPC: no space left on device, write');
-    this.size += bytes.length;
+    this.usedBytes += bytes.length;
   }
 
-  private headerFor(first: number): Buffer {
+  private formatHeader(first: number): Buffer {
     return Buffer.from(formatDiskLine({ version: diskFormatVersion, ...this.owner, first }));
   }
 
-  /** Replaces the file by one with a single write, and the lines that are added meanwhile. It pauses after each slice. */
+  /**
+   * Replaces the file by one that has the current state as a single line, followed by the lines
+   * that are appended meanwhile. Pauses after each slice.
+   */
   private *compact(): Generator<void, void> {
-    const header = this.headerFor(this.lastLineNumber);
-    const begin = this.size;
+    const header = this.formatHeader(this.lastLineNumber);
+    const usedBytesAtStart = this.usedBytes;
     const file = openReplacement(this.path);
+
     // The checksum comes first in the line, but is known last.
     writeAllBytes(file, Buffer.concat([header, Buffer.from(`${formatChecksum(0)} `)]));
+
     let slice = '';
-    let sum = 0;
-    for (const part of stringifyInChunks([this.lastLineNumber, toSingleWrite(this.held.synced)])) {
+    let checksum = 0;
+    for (const part of stringifyInChunks([this.lastLineNumber, toSingleWrite(this.state.synced)])) {
       slice += part;
       if (slice.length < sliceBytes) continue;
-      sum = crc32(slice, sum);
+      checksum = crc32(slice, checksum);
       writeAllBytes(file, Buffer.from(slice));
       fs.fdatasyncSync(file);
       slice = '';
       yield;
     }
-    const added = Buffer.alloc(this.size - begin);
-    if (fs.readSync(this.file, added, 0, added.length, begin) < added.length) {
+
+    // Copy the lines that were appended during the pauses, and fill in the checksum.
+    const added = Buffer.alloc(this.usedBytes - usedBytesAtStart);
+    if (fs.readSync(this.file, added, 0, added.length, usedBytesAtStart) < added.length) {
       throw new Error(`${this.path} was cut short`);
     }
     writeAllBytes(file, Buffer.concat([Buffer.from(`${slice}\n`), added]));
-    writeAllBytes(file, Buffer.from(formatChecksum(crc32(slice, sum))), header.length);
-    this.size = this.end = this.compactSize = fs.fstatSync(file).size;
+    writeAllBytes(file, Buffer.from(formatChecksum(crc32(slice, checksum))), header.length);
+
+    const newSize = fs.fstatSync(file).size;
+    this.usedBytes = newSize;
+    this.allocatedBytes = newSize;
+    this.bytesAfterCompaction = newSize;
     fs.closeSync(this.file);
     finishReplacement(this.path, file);
     this.file = fs.openSync(this.path, 'r+');

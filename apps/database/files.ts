@@ -1,17 +1,19 @@
-// Writes files so that neither a short write nor a power failure loses a part of them.
+// File helpers for the database. The system may write fewer bytes than it was given, and a power
+// failure loses whatever was not synced, including a file's name in its folder.
 
 import fs from 'node:fs';
 import { dirname, resolve } from 'node:path';
 
-/** Writes all bytes, although the system may take only some at a time. Without a place, they go to the end. */
-export function writeAllBytes(file: number, bytes: Buffer, place?: number): void {
-  for (let done = 0; done < bytes.length;) {
-    const at = place === undefined ? null : place + done;
-    done += fs.writeSync(file, bytes, done, bytes.length - done, at);
+/** Writes all bytes at an offset, or else at the file's current position. */
+export function writeAllBytes(file: number, bytes: Buffer, offset?: number): void {
+  let written = 0;
+  while (written < bytes.length) {
+    const position = offset === undefined ? null : offset + written;
+    written += fs.writeSync(file, bytes, written, bytes.length - written, position);
   }
 }
 
-/** Makes a folder and those above it. Each is safe only once its parent knows it. */
+/** Creates a folder and its ancestors. A new folder is durable only once its parent is synced. */
 export function makeFolderDurably(path: string): void {
   const folder = resolve(path);
   if (!fs.existsSync(dirname(folder))) makeFolderDurably(dirname(folder));
@@ -19,13 +21,14 @@ export function makeFolderDurably(path: string): void {
   syncFolder(dirname(folder));
 }
 
-/** Replaces a file all at once: until the new one has the name, the old one counts. */
+/** Replaces a file atomically: a crash leaves either the old contents or the new. */
 export function replaceFileDurably(path: string, bytes: Buffer): void {
   const file = openReplacement(path);
   writeAllBytes(file, bytes);
   finishReplacement(path, file);
 }
 
+/** Opens a temporary file, which `finishReplacement` later renames to `path`. */
 export const openReplacement = (path: string): number => fs.openSync(`${path}.part`, 'w');
 
 export function finishReplacement(path: string, file: number): void {
@@ -39,27 +42,28 @@ export function finishReplacement(path: string, file: number): void {
 export const readBytesOrEmpty = (path: string): Buffer =>
   fs.existsSync(path) ? fs.readFileSync(path) : Buffer.alloc(0);
 
-/** The lines in the first bytes of a file, read piece by piece. The last one may be cut off. */
+/** Yields the lines in the first `size` bytes of a file. The last line may be cut off. */
 export function* readLinesSync(path: string, size: number): Generator<string> {
-  let parts: Buffer[] = [];
-  for (let place = 0; place < size; place += pieceBytes) {
-    const buffer = Buffer.allocUnsafe(Math.min(pieceBytes, size - place));
+  let lineParts: Buffer[] = [];
+  for (let offset = 0; offset < size; offset += pieceBytes) {
+    const buffer = Buffer.allocUnsafe(Math.min(pieceBytes, size - offset));
     // The file is open only for a moment, because the caller may never ask for the next line.
     const file = fs.openSync(path, 'r');
-    const piece = buffer.subarray(0, fs.readSync(file, buffer, 0, buffer.length, place));
+    const piece = buffer.subarray(0, fs.readSync(file, buffer, 0, buffer.length, offset));
     fs.closeSync(file);
+
     let start = 0;
     for (let end = piece.indexOf('\n'); end >= 0; end = piece.indexOf('\n', start)) {
-      yield Buffer.concat([...parts, piece.subarray(start, end)]).toString();
-      parts = [];
+      yield Buffer.concat([...lineParts, piece.subarray(start, end)]).toString();
+      lineParts = [];
       start = end + 1;
     }
-    parts.push(piece.subarray(start));
+    lineParts.push(piece.subarray(start));
   }
-  yield Buffer.concat(parts).toString();
+  yield Buffer.concat(lineParts).toString();
 }
 
-const pieceBytes = 1 << 18;
+const pieceBytes = 256 * 1024;
 
 function syncFolder(path: string): void {
   // Windows cannot sync a folder.

@@ -1,5 +1,7 @@
-// Opens the folder of a node, unless it belongs to someone else or has lost something. A node that has forgotten a vote or an
-// entry can make the whole cluster lose what it has acknowledged (thesis §3.8).
+// Opens a node's folder, unless it belongs to another node or cluster, or has lost writes. A node
+// that forgets a vote or an entry can make the cluster lose acknowledged writes (thesis §3.8).
+// To notice a deleted or outdated disk file, the node keeps a *receipt*: a small file with the
+// number of the last line that was synced. `data` is the folder that holds all nodes' folders.
 
 import { createHash } from 'node:crypto';
 import { existsSync, openSync, readdirSync, rmdirSync } from 'node:fs';
@@ -23,7 +25,7 @@ import { tryLock } from './lock.ts';
 import { describeNodeReplacement } from './lost-entries.ts';
 import { readFirstReceiver } from './read-records.ts';
 
-/** Addresses and members change, but the secret is what makes nodes one cluster. Its hash does not give it away. */
+/** Identifies the cluster by a hash of its secret, since addresses and members can change. */
 export const computeDiskOwner = (node: NodeId, { secret }: ClusterFile): DiskOwner => ({
   node,
   cluster: createHash('sha256').update(secret).digest('hex').slice(0, 16),
@@ -32,9 +34,10 @@ export const computeDiskOwner = (node: NodeId, { secret }: ClusterFile): DiskOwn
 const pathsOf = (data: string, node: NodeId) => ({
   folder: join(data, node),
   disk: join(data, node, 'disk.log'),
-  /** It is outside of the folder, so that it is still there after the folder was deleted or replaced. */
+  /** The receipt is outside the folder, so it survives if the folder is deleted or replaced. */
   receipt: join(data, `${node}.receipt`),
-  former: join(data, 'former-clusters.txt'),
+  /** An operator who changes the secret lists the hashes of the earlier secrets here. */
+  formerClusters: join(data, 'former-clusters.txt'),
 });
 
 /** Keeps other processes out of a node's folder. Throws UsageError if one is there already. */
@@ -42,12 +45,14 @@ export async function lockNodeFolder(data: string, node: NodeId): Promise<Unlock
   const { folder } = pathsOf(data, node);
   const isNew = !existsSync(folder);
   if (isNew) makeFolderDurably(folder);
+
   const unlock = await tryLock(folder);
   if (!unlock) {
     throw new UsageError(
       `${folder} is in use by a node that is already running, or paused. Nothing was changed. Use that node, or stop it first.`,
     );
   }
+
   return () => {
     // An empty folder would be in the way of the right one, if someone puts that back.
     if (isNew && readdirSync(folder).length === 0) rmdirSync(folder);
@@ -55,7 +60,11 @@ export async function lockNodeFolder(data: string, node: NodeId): Promise<Unlock
   };
 }
 
-/** Throws UsageError, and changes nothing, if the node must not start with this folder. `migrate` changes what a disk without a header holds. */
+/**
+ * Opens the node's disk. Throws UsageError, and changes nothing, if the node must not start with
+ * this folder. `migrate` converts the state on a disk from the first release, which has no header.
+ * `losesUnsynced` simulates a faulty disk.
+ */
 export function openNodeFolder(
   data: string,
   owner: DiskOwner,
@@ -65,9 +74,10 @@ export function openNodeFolder(
   const { node } = owner;
   const { disk, receipt } = pathsOf(data, node);
   try {
-    const read = checked(data, owner);
-    const contents = migrate ? migrateHeaderlessDisk(read, migrate) : read;
-    return new DiskFile(disk, owner, { contents, losesUnsynced, onSafe: receipts(receipt, owner) });
+    const stored = readVerifiedDisk(data, owner);
+    const contents = migrate ? migrateHeaderlessDisk(stored, migrate) : stored;
+    const onSafe = createReceiptWriter(receipt, owner);
+    return new DiskFile(disk, owner, { contents, losesUnsynced, onSafe });
   } catch (error) {
     if (!(error instanceof DiskDamaged)) throw error;
     throw new UsageError(
@@ -76,50 +86,68 @@ export function openNodeFolder(
   }
 }
 
-function checked(data: string, { node, cluster }: DiskOwner): DiskContents {
-  const { folder, disk, receipt, former } = pathsOf(data, node);
+/** Reads the disk, and throws unless it is this node's and reaches the line in the receipt. */
+function readVerifiedDisk(data: string, owner: DiskOwner): DiskContents {
+  const { node } = owner;
+  const { disk, receipt } = pathsOf(data, node);
   const bytes = readBytesOrEmpty(disk);
   const contents = parseDiskFile(bytes, disk);
   const { header, last } = contents;
-  if (header && header.cluster !== cluster) {
-    if (!decodeSavedText(readBytesOrEmpty(former)).split(/\s+/).includes(header.cluster)) {
-      throw new UsageError(
-        `${folder} belongs to another cluster: it was written with another secret than the one in cluster.json. Nothing was ` +
-          `changed. Put back the right folder or the right cluster.json. If you have only changed the secret, add the line ` +
-          `${header.cluster} to ${former}.`,
-      );
-    }
-  }
-  // Without a header, only the messages that the node has received tell whose folder it is.
-  const writer = header?.node ?? readFirstReceiver(join(folder, 'record.jsonl'));
-  if (writer !== undefined && writer !== node) {
-    throw new UsageError(
-      `${folder} belongs to node ${writer}, not to ${node}. Nothing was changed. Move it back to ${join(data, writer)}, and ` +
-        `put the folder of ${node} in its place.`,
-    );
-  }
-  const safe = readReceipt(receipt);
-  if (safe === undefined) return contents;
+  if (header) expectSameCluster(data, owner, header.cluster);
+  expectSameNode(data, node, header?.node);
+
+  const lastSafeLine = readReceipt(receipt);
+  if (lastSafeLine === undefined) return contents;
+
   if (bytes.length === 0) {
     throw new DiskDamaged(`${disk} is missing or empty, but ${node} has run before.`);
   }
   if (!header) {
     throw new DiskDamaged(`${disk} has no header, so it is not the file that ${node} wrote last.`);
   }
-  if (last < safe) {
+  if (last < lastSafeLine) {
     throw new DiskDamaged(
-      `${disk} ends at write ${last}, but ${node} has made ${safe}, so it was cut short or is an old copy.`,
+      `${disk} ends at write ${last}, but ${node} has made ${lastSafeLine}, so it was cut short or is an old copy.`,
     );
   }
   return contents;
+}
+
+function expectSameCluster(data: string, owner: DiskOwner, clusterOnDisk: string): void {
+  if (clusterOnDisk === owner.cluster) return;
+
+  const { folder, formerClusters } = pathsOf(data, owner.node);
+  const formerHashes = decodeSavedText(readBytesOrEmpty(formerClusters)).split(/\s+/);
+  if (formerHashes.includes(clusterOnDisk)) return;
+
+  throw new UsageError(
+    `${folder} belongs to another cluster: it was written with another secret than the one in cluster.json. Nothing was ` +
+      `changed. Put back the right folder or the right cluster.json. If you have only changed the secret, add the line ` +
+      `${clusterOnDisk} to ${formerClusters}.`,
+  );
+}
+
+function expectSameNode(data: string, node: NodeId, nodeInHeader: NodeId | undefined): void {
+  const { folder } = pathsOf(data, node);
+  // Without a header, only the messages that the node has received tell whose folder it is.
+  const writer = nodeInHeader ?? readFirstReceiver(join(folder, 'record.jsonl'));
+  if (writer === undefined || writer === node) return;
+
+  throw new UsageError(
+    `${folder} belongs to node ${writer}, not to ${node}. Nothing was changed. Move it back to ${join(data, writer)}, and ` +
+      `put the folder of ${node} in its place.`,
+  );
 }
 
 /** The last line that is known to have been safe; undefined if there is no receipt. */
 function readReceipt(path: string): number | undefined {
   const text = readBytesOrEmpty(path).toString();
   if (text === '') return undefined;
-  const [, found, line] = /^\{"version":(\d+)(?:.*"line":(\d+)\})?/.exec(text) ?? [];
-  if (found !== undefined) expectKnownFormatVersion(Number(found), path);
+
+  // A receipt looks like {"version":3,"node":"A","cluster":"…","line":17}. The line is optional in
+  // the pattern, so that a later version is recognized even if its other fields differ.
+  const [, version, line] = /^\{"version":(\d+)(?:.*"line":(\d+)\})?/.exec(text) ?? [];
+  if (version !== undefined) expectKnownFormatVersion(Number(version), path);
   if (line !== undefined) return Number(line);
   throw new UsageError(
     `${path} is damaged. Nothing was changed. If you are sure that nobody has touched the node's folder, delete this file.`,
@@ -127,18 +155,19 @@ function readReceipt(path: string): number | undefined {
 }
 
 /**
- * Notes each line that is safe. Only the first note waits for the disk. After a power failure, the receipt may name an earlier line,
- * but never a later one.
+ * Returns a function that writes a line number to the receipt. Only its first call syncs. So after
+ * a power failure, the receipt may name an earlier line than the disk has, but never a later one.
  */
-function receipts(path: string, owner: DiskOwner): (line: number) => void {
+function createReceiptWriter(path: string, owner: DiskOwner): (line: number) => void {
   let file: number | undefined;
   return (line) => {
-    // Its size never changes, so it is either the old or the new one.
-    const room = ' '.repeat(16 - String(line).length);
-    const bytes = Buffer.from(
-      `${JSON.stringify({ version: diskFormatVersion, ...owner, line })}${room}\n`,
-    );
+    // Padding to the 16 digits of the largest safe integer keeps the file's size constant, so a
+    // crash leaves either the old receipt or the new one.
+    const padding = ' '.repeat(16 - String(line).length);
+    const json = JSON.stringify({ version: diskFormatVersion, ...owner, line });
+    const bytes = Buffer.from(`${json}${padding}\n`);
     if (file !== undefined) return writeAllBytes(file, bytes, 0);
+
     replaceFileDurably(path, bytes);
     file = openSync(path, 'r+');
   };

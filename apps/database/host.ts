@@ -1,4 +1,6 @@
-// Runs a node for real. The node only says what to do. The host does it, in the same order, and tells the node what happens.
+// A Raft node is a pure function that returns *effects*, such as "write this" or "send that". The
+// host gives it real timers, a disk, and a network. It handles events in batches, so that many
+// writes share one sync, and holds back messages and answers until the writes before them are safe.
 
 import { normalizeEffects } from '../../lib/meaning/fields.ts';
 import type {
@@ -22,6 +24,7 @@ const shortestElectionMs = 225;
 const durationMs: Readonly<Record<TimerName, () => number>> = {
   election: () => shortestElectionMs * (1 + Math.random()),
   heartbeat: () => heartbeatMs,
+  // While this timer runs, a node counts its contact with the leader as recent.
   contact: () => shortestElectionMs,
 };
 
@@ -39,73 +42,99 @@ export interface HostEnvironment {
   readonly changed: (state: NodeState) => void;
 }
 
-/** An event that waits for the node: a message with its number, a timer that has run out, or a request. */
-interface Waiting {
+/** An event that waits for the node: a message, a timeout, or a request. */
+interface QueuedEvent {
   readonly event: NodeEvent;
+  /** For a message, its identity in the recording. */
   readonly sent?: MessageStamp;
+  /** For a timeout, the timer that has run out. */
   readonly timer?: NodeJS.Timeout;
 }
 
 /** An effect that the host has yet to perform, and the event that led to it. */
-interface Pending {
+interface PendingEffect {
   readonly effect: Effect;
   readonly cause: NodeEvent;
 }
 
 /**
- * Of all events that wait, requests come first, so that the next message to each follower contains them. Timers come last: if a
- * heartbeat waits, too, the node still hears from the leader.
+ * In a batch, requests come first, so that the next message to each follower contains them.
+ * Timeouts come last, so that a heartbeat in the same batch can still prevent an election.
  */
-const rankOf = ({ event, timer }: Waiting): number => (timer ? 2 : isMessage(event) ? 1 : 0);
+function rankOf({ event, timer }: QueuedEvent): number {
+  if (timer) return 2;
+  return isMessage(event) ? 1 : 0;
+}
 
 export class Host {
   state: NodeState;
   private readonly node: RaftNode;
-  private readonly around: HostEnvironment;
+  private readonly environment: HostEnvironment;
   private readonly timers = new Map<TimerName, NodeJS.Timeout>();
-  private waiting: Waiting[] = [];
+  private queue: QueuedEvent[] = [];
 
   /** Runs a node in the state in which it starts. */
-  constructor(node: RaftNode, state: NodeState, around: HostEnvironment) {
+  constructor(node: RaftNode, state: NodeState, environment: HostEnvironment) {
     this.node = node;
     this.state = state;
-    this.around = around;
+    this.environment = environment;
     this.restartTimer('election');
   }
 
   /** Gives an event to the node as soon as it has time. */
   handle(event: NodeEvent, sent?: MessageStamp): void {
-    this.add({ event, ...(sent && { sent }) });
+    this.enqueue({ event, ...(sent && { sent }) });
   }
 
-  private add(waiting: Waiting): void {
+  private enqueue(queued: QueuedEvent): void {
     // Everything that arrives at the same time, or while the disk is busy, becomes one batch.
-    if (this.waiting.push(waiting) === 1) setImmediate(() => this.work());
+    this.queue.push(queued);
+    if (this.queue.length === 1) setImmediate(() => this.processBatch());
   }
 
-  /** Handles all waiting events. Their writes go to the disk together, because waiting for it takes the longest. */
-  private work(): void {
-    const { disk, recorder, changed } = this.around;
-    const { role } = this.state;
-    const batch = this.waiting.sort((one, other) => rankOf(one) - rankOf(other));
-    this.waiting = [];
-    const early: Pending[] = [];
-    const late: Pending[] = [];
+  /** Handles all queued events. Their writes go to the disk together, because a sync is slow. */
+  private processBatch(): void {
+    const { disk, recorder, changed } = this.environment;
+    const roleBefore = this.state.role;
+    const batch = this.queue.sort((one, other) => rankOf(one) - rankOf(other));
+    this.queue = [];
+
+    const { beforeWrites, writes, afterWrites } = this.stepThrough(batch);
+
+    // The recording comes first, so that it explains whatever leaves this process.
+    recorder.write();
+    for (const pending of beforeWrites) this.perform(pending);
+    if (writes.length > 0) disk.write(writes);
+    for (const pending of afterWrites) this.perform(pending);
+
+    if (this.state.role !== roleBefore) changed(this.state);
+  }
+
+  /** Gives each event to the node. Sets timers at once, and returns the other effects. */
+  private stepThrough(batch: readonly QueuedEvent[]) {
+    const { disk, recorder } = this.environment;
+    const beforeWrites: PendingEffect[] = [];
     const writes: Write[] = [];
+    const afterWrites: PendingEffect[] = [];
+
     for (const { event, sent, timer } of batch) {
-      // The timer may have been restarted since it ran out.
-      if (timer && !this.hasRunOut(timer)) continue;
-      const result = this.node.step(this.state, event);
-      const [state, effects] = [result.state, normalizeEffects(result)];
-      if (state.snapshot !== this.state.snapshot) this.around.compacted?.(this.state, state);
-      this.state = state;
+      if (timer) {
+        const name = this.findTimerName(timer);
+        // The timer may have been stopped or restarted since it ran out.
+        if (name === undefined) continue;
+        this.timers.delete(name);
+      }
+
+      const effects = this.stepNode(event);
       for (const effect of effects) {
         if (effect.type === 'persist') writes.push(effect.fields);
         else if (effect.type === 'restartTimer') this.restartTimer(effect.timer);
         else if (effect.type === 'stopTimer') this.stopTimer(effect.timer);
-        // What comes after a write has to wait until the write is safe.
-        else (writes.length > 0 ? late : early).push({ effect, cause: event });
+        else if (writes.length > 0) afterWrites.push({ effect, cause: event });
+        else beforeWrites.push({ effect, cause: event });
       }
+
+      // All writes of the batch will be the next line of the disk file.
       const line = disk.lastLineNumber + (writes.length > 0 ? 1 : 0);
       recorder.note({
         event,
@@ -115,23 +144,28 @@ export class Host {
         ...(sent && { sent }),
       });
     }
-    recorder.write();
-    early.forEach((pending) => this.perform(pending));
-    if (writes.length > 0) disk.write(writes);
-    late.forEach((pending) => this.perform(pending));
-    if (this.state.role !== role) changed(this.state);
+    return { beforeWrites, writes, afterWrites };
   }
 
-  /** The state machine is part of the node's state, or of its adapter's, so there is nothing left to do for `apply`. */
-  private perform({ effect, cause }: Pending): void {
-    if (effect.type === 'send') this.around.send(effect.message);
-    else if (effect.type === 'answer') this.around.answer(effect, cause);
+  private stepNode(event: NodeEvent): readonly Effect[] {
+    const result = this.node.step(this.state, event);
+    const { state } = result;
+    const effects = normalizeEffects(result);
+    if (state.snapshot !== this.state.snapshot) this.environment.compacted?.(this.state, state);
+    this.state = state;
+    return effects;
+  }
+
+  /** An `apply` effect needs nothing, because the state machine is part of the node's state. */
+  private perform({ effect, cause }: PendingEffect): void {
+    if (effect.type === 'send') this.environment.send(effect.message);
+    else if (effect.type === 'answer') this.environment.answer(effect, cause);
   }
 
   private restartTimer(name: TimerName): void {
     this.stopTimer(name);
     const timer = setTimeout(
-      () => this.add({ event: timeoutEvent[name], timer }),
+      () => this.enqueue({ event: timeoutEvent[name], timer }),
       durationMs[name](),
     );
     this.timers.set(name, timer);
@@ -142,11 +176,11 @@ export class Host {
     this.timers.delete(name);
   }
 
-  /** True if the timer is still the latest one of its name. Then it is no longer running. */
-  private hasRunOut(timer: NodeJS.Timeout): boolean {
+  /** Returns undefined unless the timer is still the latest one of its name. */
+  private findTimerName(timer: NodeJS.Timeout): TimerName | undefined {
     for (const [name, latest] of this.timers) {
-      if (latest === timer) return this.timers.delete(name);
+      if (latest === timer) return name;
     }
-    return false;
+    return undefined;
   }
 }

@@ -1,4 +1,7 @@
-// HTTP for people and their programs: `PUT /x` sets x, `GET /x` reads it, and `GET /` tells how the node is.
+// The HTTP API of a node: `PUT /x` sets x, `GET /x` reads it, `GET /` shows the node's status, and
+// `POST /` is for administrators. A client may add `?client=ann&sequence=1` to a write, so that a
+// retry is not executed twice. Each HTTP request is then one *attempt* at that write, and the
+// client's *session* is the cluster's memory of its latest number and result.
 
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
@@ -51,19 +54,24 @@ interface Reply {
   readonly isExact?: boolean;
 }
 
+interface AnonymousClient {
+  readonly client: string;
+  sequence: number;
+}
+
 export class HttpApi {
   private readonly id: NodeId;
   private readonly cluster: ClusterFile;
   private readonly host: Host;
   private readonly peers: PeerConnections;
   private readonly disk: DiskFile;
-  /** False for a node of somebody's own, which knows neither our limits nor registered sessions. */
-  private readonly isOurs: boolean;
+  /** False for a user's node, which has neither the store's limits nor registered sessions. */
+  private readonly isBuiltIn: boolean;
   private readonly attempts = new PendingAttempts();
-  /** Names for clients that have none. A name is used again, so that the nodes do not have to remember more and more of them. */
-  private readonly unused: { readonly client: string; sequence: number }[] = [];
-  private names = 0;
-  /** What the status tells an operator to do. */
+  /** Idle names for anonymous requests. Reusing them keeps the number of sessions small. */
+  private readonly idleNames: AnonymousClient[] = [];
+  private nameCount = 0;
+  /** Supplies further warnings for the status. It can be replaced after construction. */
   warnings = (): readonly string[] => [];
   readonly usedSequenceNumbers = new UsedSequenceNumbers();
 
@@ -73,21 +81,21 @@ export class HttpApi {
     host: Host,
     peers: PeerConnections,
     disk: DiskFile,
-    isOurs: boolean,
+    isBuiltIn: boolean,
   ) {
     this.id = id;
     this.cluster = cluster;
     this.host = host;
     this.peers = peers;
     this.disk = disk;
-    this.isOurs = isOurs;
+    this.isBuiltIn = isBuiltIn;
   }
 
   readonly listener: RequestListener = (request, response) => {
     this.reply(request).then(
       (reply) => send(response, reply),
       (error: Error) => {
-        // The node handles its events elsewhere, so anything else is wrong with the request, too.
+        // The node runs outside this promise, so any other error is the request's fault, too.
         const status = error instanceof HttpRefusal ? error.status : 400;
         send(response, { status, text: error.message });
       },
@@ -101,57 +109,76 @@ export class HttpApi {
 
   private async reply(request: IncomingMessage): Promise<Reply> {
     const { method = '', url = '/' } = request;
-    const objection = findCrossOriginProblem(request.headers, this.cluster);
-    if (objection) throw new HttpRefusal(403, objection);
+    const crossOriginProblem = findCrossOriginProblem(request.headers, this.cluster);
+    if (crossOriginProblem) throw new HttpRefusal(403, crossOriginProblem);
+
     const { key, parameters } = parseRequestTarget(url);
     const body = await readRequestBody(request);
-    if (key === undefined) {
-      if (method === 'POST' && parameters.has('session')) return this.register(parameters);
-      allowOnlyParameters(parameters, method === 'GET' ? ['all'] : []);
-      if (method === 'POST') return this.administer(body, request);
-      if (method !== 'GET') {
-        throw new HttpRefusal(405, 'Expected GET, or POST from an administrator.');
-      }
-      const text = parameters.has('all') ? JSON.stringify(this.host.state) : this.status();
-      return { status: 200, text };
-    }
+    if (key === undefined) return this.replyWithoutKey(request, parameters, body);
+
     const command = buildStoreCommand(method, key, body, parameters);
-    const number = parseClientSequence(parameters);
+    const clientSequence = parseClientSequence(parameters);
     const path = buildRedirectPath(key, parameters);
-    if (number) this.checkNumber({ command, ...number });
-    // A read changes nothing, so it needs no session.
-    const answer = await (number && method !== 'GET'
-      ? this.executeNumbered({ command, ...number })
-      : this.execute(command));
+    if (clientSequence) this.expectUsableNumber({ command, ...clientSequence });
+
+    // A read changes nothing, so it doesn't need the client's session.
+    const answer = await (clientSequence && method !== 'GET'
+      ? this.executeNumbered({ command, ...clientSequence })
+      : this.executeAnonymously(command));
     return { ...this.replyTo(command, answer, path), isExact: parameters.has('exact') };
+  }
+
+  /** Handles a request for `/`: a new session, an administrator's order, or the status. */
+  private replyWithoutKey(
+    request: IncomingMessage,
+    parameters: URLSearchParams,
+    body: string,
+  ): Reply | Promise<Reply> {
+    const { method } = request;
+    if (method === 'POST' && parameters.has('session')) return this.register(parameters);
+
+    allowOnlyParameters(parameters, method === 'GET' ? ['all'] : []);
+    if (method === 'POST') return this.administer(body, request);
+    if (method !== 'GET') {
+      throw new HttpRefusal(405, 'Expected GET, or POST from an administrator.');
+    }
+
+    const text = parameters.has('all') ? JSON.stringify(this.host.state) : this.formatStatus();
+    return { status: 200, text };
   }
 
   /** Each request gets a new name, so a session that is gone never comes back (thesis §6.3). */
   private async register(parameters: URLSearchParams): Promise<Reply> {
     allowOnlyParameters(parameters, ['session']);
-    if (!this.isOurs) {
+    if (!this.isBuiltIn) {
       throw new HttpRefusal(
         400,
         'This node registers no sessions. Choose a name: ?client=ann&sequence=1.',
       );
     }
+
     const client = `session-${randomBytes(16).toString('hex')}`;
-    const answer = await this.execute(buildRegisterCommand(client));
+    const answer = await this.executeAnonymously(buildRegisterCommand(client));
     if (!answer) return { status: 504, text: 'No answer yet. Ask for another session.' };
-    if (!answer.applied) return this.elsewhere(answer.leaderId, '/?session');
+    if (!answer.applied) return this.redirectOrRefuse(answer.leaderId, '/?session');
     return { status: 200, text: client };
   }
 
-  /** Puts `useLimitsCommand` into the log before this leader's first write, unless it is known to be there. */
-  private request(command: ClientCommand): Promise<ClientAnswer | undefined> {
+  /**
+   * Gives a command to the node. The store enforces its size limits only after `useLimitsCommand`,
+   * so a leader puts that command before each write until it has been applied.
+   */
+  private submitCommand(command: ClientCommand): Promise<ClientAnswer | undefined> {
     const { state } = this.host;
-    if (this.isOurs && state.role === 'leader' && !isRead(command.command) && !usesLimits(state)) {
+    const isWriteOnLeader = state.role === 'leader' && !isRead(command.command);
+    if (this.isBuiltIn && isWriteOnLeader && !usesLimits(state)) {
       this.host.handle({ type: 'ClientRequest', command: useLimitsCommand });
     }
-    return this.ask({ type: 'ClientRequest', ...command }, requestKeyOf(command));
+    return this.submitEvent({ type: 'ClientRequest', ...command }, requestKeyOf(command));
   }
 
-  private checkNumber(command: Required<Omit<ClientCommand, 'read'>>): void {
+  /** Refuses a sequence number that is outdated, or that belongs to another command. */
+  private expectUsableNumber(command: Required<Omit<ClientCommand, 'read'>>): void {
     const latest = latestSequenceOf(this.host.state, command.client);
     if (latest > command.sequence) {
       throw new HttpRefusal(409, `This client is already at number ${latest}. ${writeRefused}`);
@@ -160,44 +187,50 @@ export class HttpApi {
       this.usedSequenceNumbers.isHeldByAnother(command) ||
       this.usedSequenceNumbers.isReused(this.host.state, command)
     ) {
-      throw reused();
+      throw buildReusedNumberRefusal();
     }
   }
 
   /** Executes a write that its client has numbered. */
   private executeNumbered(command: ClientCommand): Promise<ClientAnswer | undefined> {
-    // A node without sessions executes every attempt, perhaps with different results. Under a name
-    // of its own, each attempt gets its own result.
+    // An adapted node (see adapter.ts) has no sessions, so it executes every attempt, perhaps with
+    // different results. Under a separate name, each attempt gets its own result.
     if (isAdapted(this.host.state)) {
-      return this.usedSequenceNumbers.hold(command, () => this.execute(command.command));
+      return this.usedSequenceNumbers.hold(command, () => this.executeAnonymously(command.command));
     }
     return this.usedSequenceNumbers.hold(command, () => this.executeOnce(command));
   }
 
   private async executeOnce(command: ClientCommand): Promise<ClientAnswer | undefined> {
-    const answer = await this.request(command);
+    const answer = await this.submitCommand(command);
     // Another command with this number may have been in the log, but not yet applied.
-    const isOther =
+    const isOtherCommand =
       answer?.command !== command.command ||
       this.usedSequenceNumbers.isReused(this.host.state, command);
-    if (answer?.applied && isOther) throw reused();
+    if (answer?.applied && isOtherCommand) throw buildReusedNumberRefusal();
     return answer;
   }
 
-  /** Executes a command under a name of this node. */
-  private async execute(command: string): Promise<ClientAnswer | undefined> {
-    const name = this.unused.pop() ?? {
-      client: `${this.id}${this.peers.life}n${++this.names}`,
-      sequence: 0,
-    };
+  /** Executes a command under a client name that this node makes up. */
+  private async executeAnonymously(command: string): Promise<ClientAnswer | undefined> {
+    const name = this.idleNames.pop() ?? this.createAnonymousClient();
     name.sequence += 1;
-    // A lease would not be safe here: a process that was paused does not notice that time has passed.
+
+    // Reads use ReadIndex. A lease would not be safe here, because a process that was paused does
+    // not notice that time has passed.
     const request = { command, ...name, ...(isRead(command) && ({ read: 'index' } as const)) };
-    const answer = await this.request(request);
-    this.unused.push(name);
+    const answer = await this.submitCommand(request);
+    this.idleNames.push(name);
     return answer;
   }
 
+  /** The name has this process's start time (`life`), so it is not used again after a restart. */
+  private createAnonymousClient(): AnonymousClient {
+    this.nameCount += 1;
+    return { client: `${this.id}${this.peers.life}n${this.nameCount}`, sequence: 0 };
+  }
+
+  /** Translates the node's answer into HTTP. `answer` is undefined if none came in time. */
   private replyTo(command: string, answer: ClientAnswer | undefined, path: string): Reply {
     if (!answer) {
       return {
@@ -205,10 +238,16 @@ export class HttpApi {
         text: 'No answer yet. The command may have been executed, or may still be.',
       };
     }
+
     const { applied, result = null } = answer;
     if (!applied) {
-      return this.elsewhere(answer.leaderId, path, isRead(command) ? undefined : writeRefused);
+      return this.redirectOrRefuse(
+        answer.leaderId,
+        path,
+        isRead(command) ? undefined : writeRefused,
+      );
     }
+
     if (result === storeFullResult) {
       const text = `The store is full: it holds at most ${maxStoreBytes / 1e6} MB. This attempt changed nothing. Delete some keys.`;
       return { status: 507, text };
@@ -218,8 +257,11 @@ export class HttpApi {
         'This session has expired, or never existed. If this command was sent before, it may have been executed then. Find out with GET, and register a new session.';
       return { status: 410, text };
     }
+
     const hasValue = result !== null && result !== deletedMarker;
     if (isRead(command) && !hasValue) return { status: 404, text: 'There is no such key.' };
+
+    // The result of a compare and set, such as `x=2 if x=1`, is `yes` or `no`.
     const isConditional = command.includes(' if ');
     if (isConditional && result === 'no') {
       return { status: 412, text: 'The key does not have that value.' };
@@ -227,11 +269,13 @@ export class HttpApi {
     return { status: 200, text: hasValue && !isConditional ? decodeURIComponent(result) : 'OK' };
   }
 
-  /** Refuses an attempt, and names the leader if possible. `outcome` says what that leaves open. */
-  private elsewhere(leader: NodeId | null, url: string, outcome?: string): Reply {
+  /** Redirects to the leader, or else refuses. `outcome` says what a refusal leaves open. */
+  private redirectOrRefuse(leader: NodeId | null, url: string, outcome?: string): Reply {
     const address = leader === null ? undefined : this.cluster.nodes[leader]?.clients;
+    // These are the peers with an incompatible version, each with advice for the operator.
     const { refusals } = this.peers;
-    if (!address || leader === null || leader === this.id || refusals.has(leader)) {
+    const isUsableLeader = leader !== null && leader !== this.id && !refusals.has(leader);
+    if (!address || !isUsableLeader) {
       const reason =
         this.host.state.role === 'leader'
           ? 'This node leads, but is busy with a new term, a change of members, or a transfer.'
@@ -239,27 +283,26 @@ export class HttpApi {
       const text = [reason, outcome, 'Try again.'].filter(Boolean).join(' ');
       return { status: 503, text: [text, ...refusals.values()].join('\n') };
     }
+
     const location = `http://${address.host}:${address.port}${url}`;
     return { status: 307, text: `${leader} leads: ${location}`, location };
   }
 
-  private ask(event: LocalEvent, key: string): Promise<ClientAnswer | undefined> {
+  /** Gives an event to the node, and waits for the answer with this key. */
+  private submitEvent(event: LocalEvent, key: string): Promise<ClientAnswer | undefined> {
     const answer = this.attempts.waitFor(key, event);
     this.host.handle(event);
     return answer;
   }
 
-  private status(): string {
+  private formatStatus(): string {
     const { id, role, currentTerm, commitIndex, lastApplied, configuration, ...others } =
       this.host.state;
     const leaderId: unknown = 'leaderId' in others ? others.leaderId : undefined;
     const voters = configuration?.at(-1) ?? this.cluster.voters;
     const { pid } = process;
     const { user, system } = process.cpuUsage();
-    const used = {
-      cpuMs: Math.round((user + system) / 1000),
-      receivedBytes: this.peers.receivedBytes,
-    };
+
     const status = {
       id,
       role,
@@ -269,37 +312,46 @@ export class HttpApi {
       lastApplied,
       voters,
       pid,
-      ...used,
+      cpuMs: Math.round((user + system) / 1000),
+      receivedBytes: this.peers.receivedBytes,
     };
+
     const { applyVersion } = this.peers.version;
     const warnings = [...this.peers.refusals.values(), ...this.warnings()];
     return JSON.stringify({ ...status, applyVersion, ...(warnings.length > 0 && { warnings }) });
   }
 
-  /** What only somebody on this computer may ask for, and no website: other voters or another leader, or a fault. */
+  /**
+   * Changes the voters or the leader, or injects a fault: cut links or a full disk. The request
+   * must come from this computer, and not from a web page, which would send an Origin header.
+   */
   private async administer(body: string, { socket, headers }: IncomingMessage): Promise<Reply> {
-    const isHere = /^(::1|(::ffff:)?127\..*)$/.test(socket.remoteAddress ?? '');
-    if (!isHere || headers.origin !== undefined) {
+    // This matches ::1, 127.0.0.1, and ::ffff:127.0.0.1.
+    const isLoopback = /^(::1|(::ffff:)?127\..*)$/.test(socket.remoteAddress ?? '');
+    if (!isLoopback || headers.origin !== undefined) {
       throw new HttpRefusal(403, 'Expected an administrator on the same computer.');
     }
+
     const { voters, leader, cut, isFull } = parseAdminRequest(body, this.cluster);
     if ((voters ?? leader) && !supportsMembershipChanges(this.host.state)) {
       throw new HttpRefusal(400, fixedMembersMessage);
     }
+
     if (cut) this.peers.cut = cut;
     if (isFull) this.disk.isFull = true;
     if (leader !== undefined) this.host.handle({ type: 'TransferLeadership', target: leader });
     if (!voters) return { status: 200, text: 'OK' };
+
     const sorted = [...voters].sort();
     const command = `voters ${sorted.join(' ')}`;
-    const answer = await this.ask({ type: 'ChangeConfiguration', voters: sorted }, command);
+    const answer = await this.submitEvent({ type: 'ChangeConfiguration', voters: sorted }, command);
     if (!answer) return { status: 504, text: 'No answer yet. The change may still happen.' };
-    if (!answer.applied) return this.elsewhere(answer.leaderId, '/', changeRefused);
+    if (!answer.applied) return this.redirectOrRefuse(answer.leaderId, '/', changeRefused);
     return { status: 200, text: command };
   }
 }
 
-const reused = () =>
+const buildReusedNumberRefusal = () =>
   new HttpRefusal(
     409,
     'This client has used this number for another command. This attempt changed nothing.',

@@ -1,5 +1,5 @@
-// Lets only one process use a folder. The kernel holds the lock, so it lasts while its process is paused, and ends with that process.
-// Node.js has no `flock`, so each system gets what it offers instead.
+// Lets only one process use a folder. The kernel holds the lock, so it lasts while its process is
+// paused, and ends with that process. Node.js has no `flock`, so each system needs a substitute.
 
 import fs from 'node:fs';
 import { once } from 'node:events';
@@ -8,10 +8,13 @@ import { createServer } from 'node:net';
 /** Gives up a lock before the process ends. */
 export type Unlock = () => void;
 
-/** With this flag of macOS and the BSDs, `open` also takes an exclusive `flock`. Node.js passes it on, but has no name for it. */
+/** Makes `open` take an exclusive `flock` on macOS and the BSDs. Node.js has no name for it. */
 const O_EXLOCK = 0x20;
 
-/** The longest name of a socket on Linux. Some versions of Node.js pad a shorter one and others don't, so they would not meet. */
+/**
+ * The longest name of a socket on Linux. Some versions of Node.js pad a shorter name and others
+ * don't, so their locks on the same folder would not collide.
+ */
 const socketNameBytes = 108;
 
 const codeOf = (error: unknown) => (error as NodeJS.ErrnoException).code;
@@ -33,9 +36,13 @@ function lockByOpening(folder: string): Unlock | undefined {
   }
 }
 
-/** Only one process can listen on an abstract socket of Linux, or on a named pipe of Windows. Neither is a file that could stay behind. */
+/**
+ * Only one process can listen on an abstract socket of Linux (whose name begins with a zero byte),
+ * or on a named pipe of Windows. Neither is a file that could stay behind after a crash.
+ */
 async function lockByListening(folder: string): Promise<Unlock | undefined> {
-  // These numbers are the same by every path. While the folder is open, no other gets them, even if it is deleted.
+  // The device and inode numbers are the same by every path to the folder. While it is open, no
+  // other folder gets them, even if it is deleted.
   const file = fs.openSync(folder, 'r');
   const { dev, ino } = fs.fstatSync(file, { bigint: true });
   const name = `raft-notebook-${dev}-${ino}`;
@@ -43,6 +50,7 @@ async function lockByListening(folder: string): Promise<Unlock | undefined> {
     process.platform === 'win32'
       ? `\\\\.\\pipe\\${name}`
       : `\0${name}`.padEnd(socketNameBytes, '.');
+
   const server = createServer((socket) => socket.destroy()).unref();
   try {
     await once(server.listen(address), 'listening');

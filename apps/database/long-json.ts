@@ -1,11 +1,12 @@
-// Parses JSON that is longer than the longest string, as on the disk of a store from before there was a limit to its size.
+// Parses JSON that is longer than the longest string that Node.js allows. Early releases did not
+// limit the size of the store, so a snapshot on their disks can be that long.
 
 import { constants } from 'node:buffer';
 
 const [quote, backslash, comma, colon, openList, closeList, openObject, closeObject] =
   Buffer.from('"\\,:[]{}');
 
-/** Expects valid JSON without spaces between its parts. A list or an object that is too long is parsed item by item. */
+/** Expects valid JSON without whitespace. A list or object that is too long is parsed by item. */
 export function parseLongJson(
   json: Buffer,
   maxBytes: number = constants.MAX_STRING_LENGTH,
@@ -14,32 +15,39 @@ export function parseLongJson(
   if (json.length <= maxBytes || !(isList || json[0] === openObject)) {
     return JSON.parse(json.toString());
   }
-  const parts = partsOf(json).map((part) => parseLongJson(part, maxBytes));
+
+  const parts = splitTopLevel(json).map((part) => parseLongJson(part, maxBytes));
   if (isList) return parts;
-  return Object.fromEntries(
-    parts.flatMap((name, place) => (place % 2 === 0 ? [[String(name), parts[place + 1]]] : [])),
-  );
+
+  const fields: [string, unknown][] = [];
+  for (let position = 0; position < parts.length; position += 2) {
+    fields.push([String(parts[position]), parts[position + 1]]);
+  }
+  return Object.fromEntries(fields);
 }
 
-/** The items of a list, or the names and values of an object in turns. */
-function partsOf(json: Buffer): Buffer[] {
+/** Splits `[1,[2,3]]` into `1` and `[2,3]`, and `{"a":1}` into `"a"` and `1`. */
+function splitTopLevel(json: Buffer): Buffer[] {
   const parts: Buffer[] = [];
   let depth = 0;
   let begin = 1;
-  for (let place = 1; place < json.length - 1; place++) {
-    const byte = json[place];
-    if (byte === quote) place = endOfString(json, place);
+  for (let offset = 1; offset < json.length - 1; offset++) {
+    const byte = json[offset];
+    if (byte === quote) offset = findEndOfString(json, offset);
     else if (byte === openList || byte === openObject) depth += 1;
     else if (byte === closeList || byte === closeObject) depth -= 1;
     else if (depth === 0 && (byte === comma || byte === colon)) {
-      parts.push(json.subarray(begin, place));
-      begin = place + 1;
+      parts.push(json.subarray(begin, offset));
+      begin = offset + 1;
     }
   }
-  return json.length > 2 ? [...parts, json.subarray(begin, -1)] : [];
+
+  const isEmpty = json.length <= 2;
+  return isEmpty ? [] : [...parts, json.subarray(begin, -1)];
 }
 
-function endOfString(json: Buffer, begin: number): number {
+/** Finds the closing quote. A quote after an odd number of backslashes is escaped. */
+function findEndOfString(json: Buffer, begin: number): number {
   for (let end = json.indexOf('"', begin + 1); end >= 0; end = json.indexOf('"', end + 1)) {
     let backslashes = 0;
     while (json[end - backslashes - 1] === backslash) backslashes += 1;

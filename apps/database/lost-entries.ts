@@ -1,5 +1,7 @@
-// Notices on a leader that a follower has lost entries that it acknowledged. Raft assumes that this never happens, so the rules take
-// each of its rejections for a late one, and still count it as a reply that confirms their leadership.
+// Notices on a leader that a follower has lost entries that it acknowledged. Raft assumes that this
+// never happens, so the leader would take each of that follower's rejections for a delayed one, and
+// still count it as a reply that confirms its leadership. To rule out a delay, this file uses
+// *rounds*: the leader numbers its heartbeats, and each reply echoes the number.
 
 import type { Membership, MembershipState } from '../../chapters/11-membership/state.ts';
 import type { Message, NodeId } from '../../lib/node/contract.ts';
@@ -7,7 +9,7 @@ import type { MessageOf } from '../../lib/rules/rule.ts';
 
 type Leader = Readonly<MembershipState>;
 
-/** In this round of this term, the leader already had the follower's acknowledgment up to this index. */
+/** In this term and round, the follower had already acknowledged `matchIndex`. */
 interface Suspicion {
   readonly term: number;
   readonly round: number;
@@ -15,7 +17,7 @@ interface Suspicion {
   isProven: boolean;
 }
 
-const isReply = (message: Message): message is MessageOf<Membership, 'AppendEntriesReply'> =>
+const isAppendReply = (message: Message): message is MessageOf<Membership, 'AppendEntriesReply'> =>
   message.type === 'AppendEntriesReply';
 
 /** What to do about a node that has lost its disk, or a part of it (thesis §3.8). */
@@ -34,16 +36,23 @@ export class LostEntryDetector {
   }
 
   /**
-   * Looks at a message that has arrived. False if it is a rejection from a follower that has lost entries. If the node never gets
-   * those, it treats the follower like one that is down: it sends only heartbeats, and doesn't count its replies.
+   * Updates the suspicions with a message that has arrived, and returns whether the node should get
+   * it. Rejections from a follower that has lost entries are withheld, so that the leader treats it
+   * like a follower that is down: it sends only heartbeats, and doesn't count its replies.
    */
   admits(message: Message): boolean {
     const me = this.state();
     this.forgetOutdated(me);
-    if (!isReply(message) || message.success || message.term !== me.currentTerm) return true;
+
+    const isRejection = isAppendReply(message) && !message.success;
+    if (!isRejection || message.term !== me.currentTerm) return true;
+
     const { from, prevLogIndex, round } = message;
     const matchIndex = matchIndexOf(me, from);
-    if (matchIndex === undefined || prevLogIndex > matchIndex) return true;
+    if (matchIndex === undefined) return true;
+    // It is normal for a follower to lack entries that it has not acknowledged.
+    if (prevLogIndex > matchIndex) return true;
+
     const suspicion = this.suspicions.get(from);
     if (!suspicion) {
       // So far, the rejection may just be older than the acknowledgment.
@@ -55,10 +64,12 @@ export class LostEntryDetector {
       });
       return true;
     }
-    // A later round began after the acknowledgment had arrived, so the follower had those entries before it rejected this message.
+
+    // A later round began after the acknowledgment had arrived, so the follower had those entries
+    // before it rejected this message.
     if (!suspicion.isProven && round > suspicion.round) {
       suspicion.isProven = true;
-      this.warn(warningAbout(from, suspicion));
+      this.warn(describeLoss(from, suspicion));
     }
     return !suspicion.isProven;
   }
@@ -68,7 +79,7 @@ export class LostEntryDetector {
     this.forgetOutdated(this.state());
     return [...this.suspicions]
       .filter(([, { isProven }]) => isProven)
-      .map(([node, suspicion]) => warningAbout(node, suspicion));
+      .map(([node, suspicion]) => describeLoss(node, suspicion));
   }
 
   private forgetOutdated(me: Leader): void {
@@ -80,10 +91,10 @@ export class LostEntryDetector {
   }
 }
 
-/** Undefined unless this node leads, and sends to that one. */
+/** Returns undefined unless `me` leads, and `node` is one of its peers. */
 const matchIndexOf = (me: Leader, node: NodeId) =>
   me.role === 'leader' && me.peers.includes(node) ? me.matchIndex[node] : undefined;
 
-const warningAbout = (node: NodeId, { matchIndex }: Suspicion) =>
+const describeLoss = (node: NodeId, { matchIndex }: Suspicion) =>
   `${node} has lost entries: it acknowledged the log up to index ${matchIndex}, and no longer has all of that. ` +
   `Its vote could now cost acknowledged writes. Stop ${node}, ${describeNodeReplacement(node)}.`;

@@ -1,4 +1,5 @@
-// Runs each node of a cluster as a process of this computer, and breaks what it is asked to break.
+// Runs each node of a database cluster as a child process on this computer. It can change the
+// voters, and inject faults: crashes, pauses, cut links, and full disks.
 
 import type { ChildProcess } from 'node:child_process';
 import { fork } from 'node:child_process';
@@ -25,14 +26,15 @@ export interface DatabaseNodeStatus {
 export class ClusterProcesses {
   readonly cluster: ClusterFile;
   private readonly program: readonly string[];
-  private readonly say: (text: string) => void;
+  private readonly print: (text: string) => void;
   private readonly running = new Map<NodeId, ChildProcess>();
   private readonly started = new Set<NodeId>();
+  /** Settles when the latest change of the voters is over. */
   private changing: Promise<unknown> = Promise.resolve();
 
-  /** The program is a file and its arguments. It gets the name of the node as one more. `say` takes what there is to tell. */
-  constructor(cluster: ClusterFile, program: readonly string[], say: (text: string) => void) {
-    this.say = say;
+  /** `program` is a file and its arguments. Each process gets its node's name as one more. */
+  constructor(cluster: ClusterFile, program: readonly string[], print: (text: string) => void) {
+    this.print = print;
     this.cluster = cluster;
     this.program = program;
   }
@@ -40,17 +42,19 @@ export class ClusterProcesses {
   start(id: NodeId): void {
     if (this.running.has(id)) throw new Error(`${id} is already running`);
     if (!this.cluster.nodes[id]) throw new Error(`There is no node ${id}`);
+
     const [file = '', ...args] = this.program;
     const child = fork(file, [...args, id], {
       execArgv: [],
       stdio: ['ignore', 'pipe', 'inherit', 'ipc'],
     });
-    child.stdout?.setEncoding('utf8').on('data', (text: string) => this.say(text.trimEnd()));
+    child.stdout?.setEncoding('utf8').on('data', (text: string) => this.print(text.trimEnd()));
+
     this.running.set(id, child);
     this.started.add(id);
     child.on('exit', () => {
       this.running.delete(id);
-      this.say(`${id} has ended.`);
+      this.print(`${id} has ended.`);
     });
   }
 
@@ -72,7 +76,7 @@ export class ClusterProcesses {
     if (process.platform !== 'win32') this.processOf(id).kill('SIGCONT');
   }
 
-  /** Cuts the links from a node to others: to some, or to all and back. */
+  /** Stops a node from sending to the nodes in `to`. Without `to`, isolates it completely. */
   async cut(id: NodeId, to?: readonly NodeId[]): Promise<void> {
     const others = [...this.running.keys()].filter((other) => other !== id);
     await this.administer(id, { cut: to ?? others });
@@ -93,24 +97,24 @@ export class ClusterProcesses {
   /** Makes a node a voter, and starts it if it is not running. */
   async add(id: NodeId): Promise<void> {
     if (!this.running.has(id)) this.start(id);
-    await this.inTurn(async () => {
-      const end = performance.now() + 30_000;
+    await this.enqueueChange(async () => {
+      const deadline = performance.now() + 30_000;
       while (!(await this.statusOf(id))) {
-        this.processOf(id);
-        if (performance.now() > end) throw new Error(`${id} does not answer.`);
+        this.expectRunning(id);
+        if (performance.now() > deadline) throw new Error(`${id} does not answer.`);
         await setTimeout(50);
       }
-      await this.change((voters) => [...voters.filter((voter) => voter !== id), id]);
+      await this.changeVoters((voters) => [...voters.filter((voter) => voter !== id), id]);
     });
   }
 
   /** Takes a node out of the voters, unless the others could not go on without it. */
   async remove(id: NodeId): Promise<void> {
     const remainingOf = (voters: readonly NodeId[]) => voters.filter((voter) => voter !== id);
-    await this.inTurn(async () => {
+    await this.enqueueChange(async () => {
       const { voters } = await this.leader();
       await this.expectMajority(remainingOf(voters), id);
-      await this.change(remainingOf);
+      await this.changeVoters(remainingOf);
     });
   }
 
@@ -126,8 +130,8 @@ export class ClusterProcesses {
 
   /** The leader, once there is one. Throws if that takes too long. */
   async leader(withinMs = 10_000): Promise<DatabaseNodeStatus> {
-    const end = performance.now() + withinMs;
-    while (performance.now() < end && this.running.size > 0) {
+    const deadline = performance.now() + withinMs;
+    while (performance.now() < deadline && this.running.size > 0) {
       const leader = (await this.statuses()).find(({ role }) => role === 'leader');
       if (leader) return leader;
       await setTimeout(50);
@@ -149,8 +153,8 @@ export class ClusterProcesses {
     return Object.fromEntries(await Promise.all(states));
   }
 
-  /** Each change of the voters starts from the result of the one before. */
-  private inTurn(change: () => Promise<void>): Promise<void> {
+  /** Queues a change of the voters, so that each starts from the result of the one before. */
+  private enqueueChange(change: () => Promise<void>): Promise<void> {
     const done = this.changing.then(change);
     this.changing = done.catch(() => undefined);
     return done;
@@ -168,13 +172,13 @@ export class ClusterProcesses {
       );
     }
 
-    const end = performance.now() + majorityWaitMs;
+    const deadline = performance.now() + majorityWaitMs;
     for (;;) {
       const answering = (await this.statuses()).map(({ id }) => id);
       const silent = remaining.filter((voter) => !answering.includes(voter));
       if (2 * silent.length < remaining.length) return;
 
-      if (performance.now() > end) {
+      if (performance.now() > deadline) {
         throw new Error(
           `No answer from ${list(silent)} within ${majorityWaitMs / 1000} seconds. ` +
             `The remaining voters (${list(remaining)}) would have no majority, so ${removed} was not removed. ` +
@@ -185,14 +189,18 @@ export class ClusterProcesses {
     }
   }
 
-  private async change(next: (voters: readonly NodeId[]) => readonly NodeId[]): Promise<void> {
+  private async changeVoters(
+    next: (voters: readonly NodeId[]) => readonly NodeId[],
+  ): Promise<void> {
     const { id, voters } = await this.leader();
     await this.administer(id, { voters: next(voters) });
   }
 
+  /** Posts an order to a node's HTTP API. `parseAdminRequest` in requests.ts lists the fields. */
   private async administer(id: NodeId, order: object): Promise<void> {
     // If the node is not running, its port may belong to another program.
-    this.processOf(id);
+    this.expectRunning(id);
+
     const request = {
       method: 'POST',
       body: JSON.stringify(order),
@@ -224,6 +232,10 @@ export class ClusterProcesses {
   urlOf(id: NodeId): string {
     const { host = '', port = 0 } = this.cluster.nodes[id]?.clients ?? {};
     return `http://${host}:${port}/`;
+  }
+
+  private expectRunning(id: NodeId): void {
+    if (!this.running.has(id)) throw new Error(`${id} is not running`);
   }
 
   private processOf(id: NodeId): ChildProcess {

@@ -1,5 +1,6 @@
-// Runs a program in any language as the node of a real cluster (docs/protocol.md). Unlike in grading, one process answers
-// everything, for as long as the node runs.
+// Runs a program in any language as the Raft node of a real cluster. Each call of `init` or `step`
+// is a line of JSON to the program, which answers with a line (docs/protocol.md). Unlike in
+// grading, one process answers everything, for as long as the node runs.
 
 import { isRecord } from '../../lib/node/canonical.ts';
 import type { NodeId, NodeState, RaftNode, StepResult } from '../../lib/node/contract.ts';
@@ -18,8 +19,8 @@ export class ProgramFailed extends UsageError {}
 export class ProgramNode implements RaftNode {
   private readonly command: string;
   private readonly process: ProgramProcess;
-  /** In a replay, one program is every node. */
-  private readonly logs = new Map<NodeId, LogJsonCache>();
+  /** Each node has its own cache, because in a replay one program plays every node. */
+  private readonly logCaches = new Map<NodeId, LogJsonCache>();
 
   /** Runs a shell command in the current folder. */
   constructor(command: string) {
@@ -32,35 +33,41 @@ export class ProgramNode implements RaftNode {
   }
 
   step(...[state, event]: Parameters<RaftNode['step']>): StepResult<NodeState> {
-    return this.ask(state.id, this.logOf(state.id).formatStepRequest(state, event), event.type);
+    return this.ask(
+      state.id,
+      this.logCacheOf(state.id).formatStepRequest(state, event),
+      event.type,
+    );
   }
 
   stop(): void {
     this.process.stop();
   }
 
-  private logOf(id: NodeId): LogJsonCache {
-    const log = this.logs.get(id) ?? new LogJsonCache();
-    this.logs.set(id, log);
+  private logCacheOf(id: NodeId): LogJsonCache {
+    const log = this.logCaches.get(id) ?? new LogJsonCache();
+    this.logCaches.set(id, log);
     return log;
   }
 
-  private ask(id: NodeId, request: string, name: string): StepResult<NodeState> {
+  private ask(id: NodeId, request: string, requestType: string): StepResult<NodeState> {
     try {
       const line = this.process.ask(request, secondsPerAnswer);
-      return checked(this.logOf(id).parse(line), line);
+      return validateAnswer(this.logCacheOf(id).parse(line), line);
     } catch (error) {
-      const why = error instanceof Error ? error.message : String(error);
+      const reason = error instanceof Error ? error.message : String(error);
       const advice =
         error instanceof AnswerTooLong
           ? '. Each answer has the whole log, so that may have grown too long. For a new cluster, choose another --data.'
           : '';
-      throw new ProgramFailed(`'${this.command}' failed on ${name}: ${why}${advice}`);
+      throw new ProgramFailed(`'${this.command}' failed on ${requestType}: ${reason}${advice}`);
     }
   }
 }
 
-function checked(answer: unknown, line: string): StepResult<NodeState> {
+/** Throws unless the answer, which was parsed from `line`, follows the protocol. */
+function validateAnswer(answer: unknown, line: string): StepResult<NodeState> {
+  // A program may leave out `effects` if there are none.
   const { state, effects = [] } = isRecord(answer) ? answer : {};
   if (!isRecord(state) || !Array.isArray(effects)) {
     throw new Error(
@@ -70,6 +77,7 @@ function checked(answer: unknown, line: string): StepResult<NodeState> {
   if (typeof state.id !== 'string' || typeof state.role !== 'string') {
     throw new Error(`expected a state with id and role, but it printed: ${truncateOutput(line)}`);
   }
+
   for (const effect of effects) {
     if (isEffect(effect)) continue;
     const found = truncateOutput(JSON.stringify(effect));
@@ -80,7 +88,7 @@ function checked(answer: unknown, line: string): StepResult<NodeState> {
   return { effects, ...(answer as Pick<StepResult<NodeState>, 'state'>) };
 }
 
-/** Whether the host can carry it out. */
+/** Whether the effect has the fields that are needed to perform it. */
 function isEffect(effect: unknown): boolean {
   if (!isRecord(effect)) return false;
   const { type, message, fields, timer, index, command } = effect;

@@ -1,4 +1,7 @@
-// Reads what the nodes of a cluster have written down, line by line, and leaves out what a crash has undone.
+// Reads each node's *record* (see record.ts), the file of its starts and the events that it has
+// handled, for a replay. A record doesn't mention crashes, so this file infers them from the next
+// start, and leaves out the steps that a crash has undone. The fields `line` and `safe` count the
+// lines of the node's disk file, which has a line for each batch of writes.
 
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,30 +19,37 @@ export type RecordedNodeEvent = {
   readonly node: NodeId;
   /** In milliseconds, on a clock that all nodes share. */
   readonly at: number;
-} &
-  /** The number of writes that the disk had called safe, and has lost. */
-  (
-    | { readonly start: StartRecord; readonly lost: number }
-    /** In an unfinished step, the node crashed before its first write was safe. */
-    | { readonly step: StepRecord; readonly isUnfinished?: true }
-    | { readonly crash: true }
-    /** Why nobody can tell what happened from here on. */
-    | { readonly end: string }
-  );
+} & (
+  | {
+      readonly start: StartRecord;
+      /** The number of lines that the disk had reported as durable, and has lost. */
+      readonly lost: number;
+    }
+  | {
+      readonly step: StepRecord;
+      /** The node crashed before the step's first write was durable. */
+      readonly isUnfinished?: true;
+    }
+  | { readonly crash: true }
+  | {
+      /** Why nobody can tell what happened from here on. */
+      readonly end: string;
+    }
+);
 
 export interface ClusterRecords {
   /** The nodes that have run, or that others have heard of. */
   readonly nodes: ReadonlySet<NodeId>;
   /** For each node with a record, the times when it started. */
   readonly incarnations: ReadonlyMap<NodeId, readonly number[]>;
-  /** The names of the messages that arrived somewhere. All others were lost. */
+  /** The keys of the messages that arrived somewhere. All others were lost. */
   readonly received: ReadonlySet<string>;
   /** What happened to each node, in order. Each call begins anew. */
   readonly read: () => Iterator<RecordedNodeEvent, void>[];
 }
 
 /** The record of a node as it was at one moment, since the node may still be running. */
-interface Source {
+interface RecordFile {
   readonly node: NodeId;
   readonly path: string;
   readonly size: number;
@@ -48,10 +58,11 @@ interface Source {
   readonly starts: readonly StartRecord[];
 }
 
+/** Identifies a message by its sender, the sender's start time, and its number since then. */
 export const sentMessageKey = (from: NodeId, [life, number]: MessageStamp): string =>
   `${from} ${life} ${number}`;
 
-/** The name of the message that a step handled. */
+/** The key of the message that a step handled; undefined for any other event. */
 export const receivedMessageKey = ({ event, sent }: StepRecord): string | undefined =>
   sent && isMessage(event) ? sentMessageKey(event.from, sent) : undefined;
 
@@ -59,28 +70,35 @@ export const receivedMessageKey = ({ event, sent }: StepRecord): string | undefi
 export function readRecords(data: string, known: readonly NodeId[]): ClusterRecords {
   const clocks = new Map<string, number>();
   const sources = known
-    .map((node) => sourceOf(node, join(data, node, 'record.jsonl'), clocks))
+    .map((node) => scanRecordFile(node, join(data, node, 'record.jsonl'), clocks))
     .filter(({ starts }) => starts.length > 0);
-  const lives = new Map(sources.map(({ node, starts }) => [node, starts.map(({ life }) => life)]));
-  const nodes = new Set(lives.keys());
+  const incarnations = new Map(
+    sources.map(({ node, starts }) => [node, starts.map(({ life }) => life)]),
+  );
+
+  const nodes = new Set(incarnations.keys());
   const received = new Set<string>();
   for (const source of sources) {
-    for (const happening of happenings(source)) {
-      if (!('step' in happening)) continue;
-      const { event } = happening.step;
-      const key = receivedMessageKey(happening.step);
+    for (const recorded of readEvents(source)) {
+      if (!('step' in recorded)) continue;
+      const key = receivedMessageKey(recorded.step);
       if (key !== undefined) received.add(key);
-      if (isMessage(event)) nodes.add(event.from);
-      else if ('voters' in event) for (const voter of event.voters) nodes.add(voter);
+      for (const node of listMentionedNodes(recorded.step)) nodes.add(node);
     }
   }
-  return { nodes, incarnations: lives, received, read: () => sources.map(happenings) };
+
+  return { nodes, incarnations, received, read: () => sources.map(readEvents) };
+}
+
+function listMentionedNodes({ event }: StepRecord): readonly NodeId[] {
+  if (isMessage(event)) return [event.from];
+  return 'voters' in event ? event.voters : [];
 }
 
 /** The node to which the first message in a record was sent. */
 export function readFirstReceiver(path: string): NodeId | undefined {
   for (const line of readLinesSync(path, sizeOf(path))) {
-    const record = parse(line);
+    const record = parseLine(line);
     if (record && 'event' in record && isMessage(record.event)) return record.event.to;
   }
   return undefined;
@@ -88,74 +106,98 @@ export function readFirstReceiver(path: string): NodeId | undefined {
 
 const sizeOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.size ?? 0;
 
-function sourceOf(node: NodeId, path: string, clocks: Map<string, number>): Source {
+function scanRecordFile(node: NodeId, path: string, clocks: Map<string, number>): RecordFile {
   const size = Math.min(sizeOf(path), maxRecordBytes);
   const starts: StartRecord[] = [];
   for (const line of readLinesSync(path, size)) {
-    const start = line.startsWith('{"life"') ? parse(line) : undefined;
+    // Parsing every step just to find the starts would be slow.
+    if (!line.startsWith('{"life"')) continue;
+    const start = parseLine(line);
     if (!start || !('life' in start)) continue;
+
     expectKnownFormatVersion(start.version, path);
-    if ((start.node ?? node) !== node) {
+    // The earliest records don't name their node.
+    const writer = start.node ?? node;
+    if (writer !== node) {
       throw new UsageError(`${path} belongs to node ${start.node}. Move its folder back.`);
     }
-    starts.push({ ...start, clockMs: clockOf(start, clocks) });
+    starts.push({ ...start, clockMs: unifyClock(start, clocks) });
   }
   return { node, path, size, isFull: size === maxRecordBytes, starts };
 }
 
-function* happenings({
-  node,
-  path,
-  size,
-  isFull,
-  starts,
-}: Source): Generator<RecordedNodeEvent, void> {
-  let lives = 0;
+function* readEvents(source: RecordFile): Generator<RecordedNodeEvent, void> {
+  const { node, path, size, isFull, starts } = source;
+  let startCount = 0;
   let clockMs = 0;
   let at = 0;
-  let safe = 0;
-  let written = 0;
+  // According to the record so far, the disk has at least the first of these lines, and at most
+  // the second.
+  let lastSafeLine = 0;
+  let lastWrittenLine = 0;
+  // True from an unfinished step, which stands for the crash, until the next start.
   let hasCrashed = false;
+
   for (const line of readLinesSync(path, size)) {
-    const record = parse(line);
+    const record = parseLine(line);
     if (!record) continue;
-    const next = starts[lives];
+    const isBeforeFirstStart = startCount === 0;
+    const nextStart = starts[startCount];
+
     if ('life' in record) {
-      const end = gapBefore(record, lives === 0, written);
-      if (lives > 0 && !hasCrashed) yield { node, at, crash: true };
-      clockMs = next?.clockMs ?? record.clockMs;
+      if (!isBeforeFirstStart && !hasCrashed) yield { node, at, crash: true };
+
+      // `nextStart` is this very start, with the clock that the computer's processes share.
+      clockMs = nextStart?.clockMs ?? record.clockMs;
       at = record.timeMs + clockMs;
-      if (end !== undefined) {
-        yield { node, at, end: `${node} ${end}` };
+      const gap = describeGapBefore(record, isBeforeFirstStart, lastWrittenLine);
+      if (gap !== undefined) {
+        yield { node, at, end: `${node} ${gap}` };
         return;
       }
-      yield { node, at, start: record, lost: Math.max(0, safe - record.line) };
+      yield { node, at, start: record, lost: Math.max(0, lastSafeLine - record.line) };
+
+      startCount += 1;
+      lastSafeLine = 0;
       // A node that finds nothing on its disk writes its first line at once.
-      [lives, safe, written, hasCrashed] = [lives + 1, 0, Math.max(1, record.line), false];
+      lastWrittenLine = Math.max(1, record.line);
+      hasCrashed = false;
       continue;
     }
-    [safe, written] = [record.safe, record.line];
-    if (hasCrashed || lives === 0) continue;
+
+    lastSafeLine = record.safe;
+    lastWrittenLine = record.line;
+    if (hasCrashed || isBeforeFirstStart) continue;
+
     at = record.timeMs + clockMs;
-    // The next start tells which line was the last one on the disk. What needed a later one has not happened.
-    hasCrashed = next !== undefined && !next.isNew && record.line > next.line;
+    hasCrashed = wasCutOffByCrash(record, nextStart);
     yield { node, at, step: record, ...(hasCrashed && { isUnfinished: true }) };
   }
+
   if (isFull) yield { node, at, end: `the record of ${node} is full` };
 }
 
-/** Why the steps before a start do not lead to what the node found on its disk. */
-function gapBefore({ line, isNew }: StartRecord, isFirst: boolean, written: number) {
-  if (isNew && !isFirst) return 'started again with a new disk';
-  return line > written ? 'has done more than its record says' : undefined;
+/** True if the step needed a line that was not on the same disk at the node's next start. */
+function wasCutOffByCrash(step: StepRecord, nextStart: StartRecord | undefined): boolean {
+  if (!nextStart || nextStart.isNew) return false;
+  return step.line > nextStart.line;
+}
+
+/** Says why the steps before a start don't explain the node's disk. Undefined if they do. */
+function describeGapBefore(start: StartRecord, isFirstStart: boolean, lastWrittenLine: number) {
+  if (start.isNew && !isFirstStart) return 'started again with a new disk';
+  return start.line > lastWrittenLine ? 'has done more than its record says' : undefined;
 }
 
 /** Undefined for a line that a crash has cut off. */
-const parse = (line: string) =>
+const parseLine = (line: string) =>
   line.startsWith('{') ? (tryParseJson(line) as StartRecord | StepRecord | undefined) : undefined;
 
-/** All processes of a computer share a clock until it restarts. */
-function clockOf({ machine, clockMs }: StartRecord, clocks: Map<string, number>): number {
+/**
+ * Gives the processes of a computer the same clock offset, which `clocks` remembers by host name.
+ * Their monotonic clock is shared until the computer restarts, which shows as a jump of the offset.
+ */
+function unifyClock({ machine, clockMs }: StartRecord, clocks: Map<string, number>): number {
   const known = clocks.get(machine);
   if (known !== undefined && Math.abs(known - clockMs) < 60_000) return known;
   clocks.set(machine, clockMs);

@@ -1,4 +1,6 @@
-// Writes down what happens to a node, so that the run can be replayed later.
+// Appends every start of a node, and every event that it handles, to its *record*: a file of JSON
+// lines from which replay.ts can repeat the run in the simulator. The fields `line` and `safe`
+// count the lines of another file, the node's disk, which has a line for each batch of writes.
 
 import { fstatSync, openSync } from 'node:fs';
 import { hostname } from 'node:os';
@@ -9,25 +11,28 @@ import type { DiskOwner } from './disk-format.ts';
 import { diskFormatVersion } from './disk-format.ts';
 import { writeAllBytes } from './files.ts';
 
-/** A record ends at this size, and the node goes on without it. It keeps the beginning, because a replay has to start there. */
+/** Recording stops at this size. The beginning is kept, because a replay has to start there. */
 export const maxRecordBytes = 100_000_000;
 
 /** Names a message: the time when its sender started, and its number since then. */
 export type MessageStamp = readonly [life: number, number: number];
 
-/** The first line after a start. Records from before version 1 name neither their version nor their owner. */
+/** The first line after a start. Records from before version 1 have no version and no owner. */
 export interface StartRecord extends Partial<DiskOwner> {
+  /** The time when the process started, which tells it from other runs of the same node. */
   readonly life: number;
   readonly version?: number;
-  /** The revision of chapter 13's rules, for `buildDatabaseAtRevision`. The earliest records name none. */
+  /** The revision of chapter 13's rules that the node ran. The earliest records name none. */
   readonly rules?: number;
   /** True if the node had no disk yet. */
   readonly isNew?: boolean;
   /** True if it runs other rules than those of chapter 13. */
   readonly isOwn?: boolean;
-  /** The computer, and by how much its clock differs from `timeMs`. */
+  /** The host name of the computer. */
   readonly machine: string;
+  /** Add this to any `timeMs` of this process to get the time of day, as from `Date.now()`. */
   readonly clockMs: number;
+  /** The time on the computer's monotonic clock. */
   readonly timeMs: number;
   /** The last line that the node found on its disk; 0 if it started for the first time. */
   readonly line: number;
@@ -46,9 +51,9 @@ export interface StepRecord {
   readonly timeMs: number;
   readonly event: NodeEvent;
   readonly sent?: MessageStamp;
-  /** This line must be on the disk, or the effects after its first write did not happen. */
+  /** The disk must have this line, or else the effects after the step's first write never ran. */
   readonly line: number;
-  /** The last line that the disk had called safe before. */
+  /** The last line that the disk had reported as durable before this step. */
   readonly safe: number;
   /** The number of effects. */
   readonly effects: number;
@@ -59,30 +64,30 @@ export const summarizeRecoveredState = (state: NodeState): RecoveredState => {
   return { currentTerm: state.currentTerm ?? 0, lastIndex, lastTerm };
 };
 
-/** Milliseconds on a clock that is the same for all processes of a computer, and never goes back. */
-const now = () => Number(process.hrtime.bigint()) / 1e6;
+/** Milliseconds on a clock that all processes of a computer share, and that never goes back. */
+const monotonicMs = () => Number(process.hrtime.bigint()) / 1e6;
 
 export class NodeRecorder {
   private readonly file: number;
-  /** How many more bytes fit. */
-  private room: number;
-  private lines = '';
+  private remainingBytes: number;
+  private buffered = '';
 
-  constructor(path: string, limit = maxRecordBytes) {
+  constructor(path: string, maxBytes = maxRecordBytes) {
     this.file = openSync(path, 'a');
-    this.room = limit - fstatSync(this.file).size;
+    this.remainingBytes = maxBytes - fstatSync(this.file).size;
   }
 
   start(
     state: NodeState,
     start: Omit<StartRecord, 'machine' | 'clockMs' | 'timeMs' | 'found'>,
   ): void {
-    const timeMs = now();
+    const timeMs = monotonicMs();
     const clockMs = Date.now() - timeMs;
-    // The reader recognizes a start by its first field.
+
+    // read-records.ts recognizes a start by its first field, which must be `life`.
     const { life, ...others } = start;
     // A crash may have left an unfinished line.
-    this.lines = '\n';
+    this.buffered = '\n';
     this.add({
       life,
       version: diskFormatVersion,
@@ -96,19 +101,20 @@ export class NodeRecorder {
     this.write();
   }
 
+  /** Buffers a step until the next `write`. */
   note(step: Omit<StepRecord, 'timeMs'>): void {
-    this.add({ timeMs: now(), ...step });
+    this.add({ timeMs: monotonicMs(), ...step });
   }
 
-  /** Hands over the lines to the operating system, which keeps them even if this process is killed. */
+  /** Hands the lines to the operating system, which keeps them even if this process is killed. */
   write(): void {
-    const bytes = Buffer.from(this.lines).subarray(0, Math.max(0, this.room));
+    const bytes = Buffer.from(this.buffered).subarray(0, Math.max(0, this.remainingBytes));
     writeAllBytes(this.file, bytes);
-    this.room -= bytes.length;
-    this.lines = '';
+    this.remainingBytes -= bytes.length;
+    this.buffered = '';
   }
 
   private add(record: StartRecord | StepRecord): void {
-    if (this.room > 0) this.lines += `${JSON.stringify(record)}\n`;
+    if (this.remainingBytes > 0) this.buffered += `${JSON.stringify(record)}\n`;
   }
 }

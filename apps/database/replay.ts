@@ -1,4 +1,7 @@
-// Replays what a real cluster did on the pure rules. If the rules would have done anything else, it says so.
+// Replays what a real cluster did in the simulator, and reports where the pure node (the "rules")
+// would have done anything else. Each real node has left a *record* of its starts and events. This
+// file merges the records by time, and turns each event into an *act* for the simulated `Run`.
+// A *custom* node is one that a user supplied with --node or --exec, in place of chapter 13's.
 
 import { normalizeEffects } from '../../lib/meaning/fields.ts';
 import { latestRulesRevision } from '../../compat/revisions.ts';
@@ -33,7 +36,9 @@ class Gap extends Error {}
 
 /** Why a replay ended before the records did. */
 export interface ReplayEndReason {
+  /** The cluster did something that it should not have done. */
   readonly problem?: string;
+  /** The records can't be followed any further, which is nobody's fault. */
   readonly gap?: string;
 }
 
@@ -45,42 +50,45 @@ const firstExactVersion = 2;
 
 const timers: readonly TimerName[] = ['election', 'heartbeat', 'contact'];
 
+/** A position in one node's record. */
+interface RecordCursor {
+  readonly rest: Iterator<RecordedNodeEvent, void>;
+  next: RecordedNodeEvent | void;
+}
+
 export class ClusterReplay {
   private run: Run;
   private readonly node: RaftNode;
-  /** What is still to come, for each node. */
-  private readonly coming: readonly {
-    readonly rest: Iterator<RecordedNodeEvent, void>;
-    next: RecordedNodeEvent | void;
-  }[];
+  private readonly cursors: readonly RecordCursor[];
   private readonly records: ClusterRecords;
-  private readonly runsOwnNode: boolean;
+  private readonly runsCustomNode: boolean;
   private readonly onStart: OnStart;
-  /** True once a node has started whose record has an earlier version. Its rules may have been corrected since. */
-  private isOld = false;
+  /** True once a node has started with rules that may have been corrected since. */
+  private hasOutdatedRules = false;
+  /** The messages that were sent and will arrive, by `sentMessageKey`. */
   private readonly inFlight = new Map<string, Envelope>();
-  /** For each node, the life in which it is, and how many messages it has sent since. */
+  /** For each node, the time of its latest start, and how many messages it has sent since. */
   private readonly senders = new Map<NodeId, { readonly life: number; sent: number }>();
-  private readonly begin: number;
+  private readonly startMs: number;
 
-  /** The cluster of the run consists of these nodes, and has done nothing yet. An own node is not that of chapter 13. */
+  /** The run must use `node` for all its nodes, and must not have taken any step yet. */
   constructor(
     run: Run,
     node: RaftNode,
     records: ClusterRecords,
-    runsOwnNode: boolean,
+    runsCustomNode: boolean,
     onStart: OnStart,
   ) {
     this.run = run;
     this.node = node;
     this.records = records;
-    this.runsOwnNode = runsOwnNode;
+    this.runsCustomNode = runsCustomNode;
     this.onStart = onStart;
-    this.coming = records.read().map((rest) => ({ rest, next: rest.next().value }));
-    this.begin = Math.min(...this.coming.map(({ next }) => next?.at ?? Infinity));
+    this.cursors = records.read().map((rest) => ({ rest, next: rest.next().value }));
+    this.startMs = Math.min(...this.cursors.map(({ next }) => next?.at ?? Infinity));
   }
 
-  /** Continues in another run, whose nodes start in the states of this moment. Nothing may be in flight. */
+  /** Continues in another run that starts from the current states. Nothing may be in flight. */
   continueIn(run: Run): this {
     this.run = run;
     return this;
@@ -91,84 +99,120 @@ export class ClusterReplay {
     const { run } = this;
     try {
       while (run.steps < maxSteps && !run.violation) {
-        const happening = this.takeNext();
-        if (!happening) break;
-        run.cluster.advanceTo(Math.round(happening.at - this.begin));
-        this.happen(happening);
+        const recorded = this.takeNext();
+        if (!recorded) break;
+        run.cluster.advanceTo(Math.round(recorded.at - this.startMs));
+        this.replayEvent(recorded);
       }
       return {};
     } catch (error) {
-      if (error instanceof Gap) return { gap: error.message };
-      const differs = error instanceof Difference || error instanceof ImpossibleAct;
-      if (!differs && !(error instanceof LostWrite)) throw error;
-      if (!differs || !this.isOld) return { problem: `After step ${run.steps}: ${error.message}` };
+      return this.explainError(error);
+    }
+  }
+
+  /** Rethrows an error that is not a finding of the replay. */
+  private explainError(error: unknown): ReplayEndReason {
+    if (error instanceof Gap) return { gap: error.message };
+
+    const differs = error instanceof Difference || error instanceof ImpossibleAct;
+    if (differs && this.hasOutdatedRules) {
       return {
         gap: `an earlier version wrote the record, and its rules, or those given with --node, acted differently (${error.message})`,
       };
     }
+    if (differs || error instanceof LostWrite) {
+      return { problem: `After step ${this.run.steps}: ${error.message}` };
+    }
+    throw error;
   }
 
-  /** The earliest thing that can happen now. The clocks of computers differ, but no message arrives before it is sent. */
+  /**
+   * Takes the earliest event that can happen now, or undefined at the end of the records. The
+   * clocks of computers differ, so a message must also have been sent before it can arrive.
+   */
   private takeNext(): RecordedNodeEvent | undefined {
-    const heads = this.coming.flatMap((queue) =>
-      queue.next ? [{ queue, happening: queue.next }] : [],
-    );
-    heads.sort((one, other) => one.happening.at - other.happening.at);
-    const next = heads.find(({ happening }) => {
-      const message = 'step' in happening ? receivedMessageKey(happening.step) : undefined;
-      return message === undefined || this.inFlight.has(message);
-    });
-    if (next) next.queue.next = next.queue.rest.next().value;
-    else this.explainWaiting(heads.map(({ happening }) => happening));
-    return next?.happening;
+    const heads: { cursor: RecordCursor; recorded: RecordedNodeEvent }[] = [];
+    for (const cursor of this.cursors) {
+      if (cursor.next) heads.push({ cursor, recorded: cursor.next });
+    }
+    heads.sort((one, other) => one.recorded.at - other.recorded.at);
+
+    const ready = heads.find(({ recorded }) => this.canHappen(recorded));
+    if (!ready) {
+      this.throwIfWaiting(heads.map(({ recorded }) => recorded));
+      return undefined;
+    }
+
+    ready.cursor.next = ready.cursor.rest.next().value;
+    return ready.recorded;
+  }
+
+  private canHappen(recorded: RecordedNodeEvent): boolean {
+    const messageKey = 'step' in recorded ? receivedMessageKey(recorded.step) : undefined;
+    return messageKey === undefined || this.inFlight.has(messageKey);
   }
 
   /** Throws if nodes wait for messages that will never be sent. */
-  private explainWaiting(heads: readonly RecordedNodeEvent[]): void {
+  private throwIfWaiting(heads: readonly RecordedNodeEvent[]): void {
     const waiting = heads.filter((head) => 'step' in head);
-    for (const { event, sent } of waiting.map(({ step }) => step)) {
-      if (
-        sent &&
-        isMessage(event) &&
-        !this.records.incarnations.get(event.from)?.includes(sent[0])
-      ) {
-        throw new Gap(`the record of what ${event.from} did then is missing`);
+    for (const { step } of waiting) {
+      if (!step.sent || !isMessage(step.event)) continue;
+
+      const sender = step.event.from;
+      const [senderStartTime] = step.sent;
+      const isSenderRecorded = this.records.incarnations.get(sender)?.includes(senderStartTime);
+      if (!isSenderRecorded) {
+        throw new Gap(`the record of what ${sender} did then is missing`);
       }
     }
+
     if (!waiting[0]) return;
     const { node, step } = waiting[0];
     throw new Difference(`${node} received what nobody has sent: ${canonical(step.event)}`);
   }
 
-  private happen(happening: RecordedNodeEvent): void {
+  private replayEvent(recorded: RecordedNodeEvent): void {
+    const { node } = recorded;
+    if ('step' in recorded) this.replayStep(node, recorded.step, recorded.isUnfinished);
+    else if ('crash' in recorded) this.run.crash(node);
+    else if ('end' in recorded) throw new Gap(recorded.end);
+    else this.replayStart(node, recorded.start, recorded.lost);
+  }
+
+  /** `lost` counts the writes that the disk had reported as durable, and no longer has. */
+  private replayStart(node: NodeId, start: StartRecord, lost: number): void {
     const { run } = this;
-    const { node } = happening;
-    if ('step' in happening) return this.handle(node, happening.step, happening.isUnfinished);
-    if ('crash' in happening) return void run.crash(node);
-    if ('end' in happening) throw new Gap(happening.end);
-    const { start, lost } = happening;
-    const { life, found, line, version, isOwn: ranOwnNode = this.runsOwnNode } = start;
+    const { life, found, line, version } = start;
     if (lost > 0) {
       const writes = lost === 1 ? 'write' : `${lost} writes`;
       throw new LostWrite(
         `${node} restarted without the last ${writes} that its disk had called safe`,
       );
     }
-    if (ranOwnNode && !this.runsOwnNode) {
+
+    // A record that doesn't say which node it ran is assumed to match.
+    const ranCustomNode = start.isOwn ?? this.runsCustomNode;
+    if (ranCustomNode && !this.runsCustomNode) {
       throw new Gap(
         `${node} ran your own node, so replay needs --node or --exec with the same program`,
       );
     }
-    if (!ranOwnNode && this.runsOwnNode) throw new Gap(`${node} ran without --node or --exec`);
-    // An own node may import our rules, and then it gets their corrections.
-    const isCorrected = ranOwnNode && (start.rules ?? 0) < latestRulesRevision;
-    this.isOld ||= (version ?? 0) < firstExactVersion || isCorrected;
+    if (!ranCustomNode && this.runsCustomNode) {
+      throw new Gap(`${node} ran without --node or --exec`);
+    }
+
+    // A custom node may import our rules, and then it gets their corrections.
+    const isCorrected = ranCustomNode && (start.rules ?? 0) < latestRulesRevision;
+    this.hasOutdatedRules ||= (version ?? 0) < firstExactVersion || isCorrected;
     this.onStart(node, start);
+
     const isFirst = !this.senders.has(node);
     this.senders.set(node, { life, sent: 0 });
     if (isFirst) return;
+
     run.restart(node);
     const expected = summarizeRecoveredState(run.stateOf(node));
+    // With line 0, the disk was still empty, so there is nothing to compare.
     if (line > 0 && !sameContent(expected, found)) {
       throw new Difference(
         `${node} restarted with ${canonical(found)}, but ${canonical(expected)} was safe on its disk`,
@@ -176,22 +220,25 @@ export class ClusterReplay {
     }
   }
 
-  private handle(node: NodeId, record: StepRecord, isUnfinished = false): void {
-    const act = this.actOf(node, record);
+  /** In an unfinished step, the node crashes just before its first write. */
+  private replayStep(node: NodeId, record: StepRecord, isUnfinished = false): void {
+    const act = this.takeAct(node, record);
     if (isUnfinished) {
       const effects = normalizeEffects(this.node.step(this.run.stateOf(node), record.event));
       const crashAfter = effects.findIndex(({ type }) => type === 'persist');
-      this.launch(this.run.act({ ...act, crashAfter }));
+      this.trackSentMessages(this.run.act({ ...act, crashAfter }));
       return;
     }
+
     const step = this.run.act(act);
     if (step.effects?.length !== record.effects) {
       throw new Difference(`${node} had ${record.effects} effects, but the rules have others`);
     }
-    this.launch(step);
+    this.trackSentMessages(step);
   }
 
-  private actOf(node: NodeId, record: StepRecord): NodeAct {
+  /** Builds the simulator's act for a recorded step. A delivered message leaves `inFlight`. */
+  private takeAct(node: NodeId, record: StepRecord): NodeAct {
     const { event } = record;
     const key = receivedMessageKey(record);
     const envelope = key === undefined ? undefined : this.inFlight.get(key);
@@ -204,6 +251,7 @@ export class ClusterReplay {
       }
       return { type: 'deliver', message: this.run.cluster.addressOf(envelope) };
     }
+
     const timer = timers.find((each) => timeoutEvent[each].type === event.type);
     if (timer) return { type: 'timeout', node, timer };
     if (event.type === 'ClientRequest' && 'command' in event) {
@@ -218,8 +266,8 @@ export class ClusterReplay {
     throw new Difference(`${node} handled an unknown event: ${canonical(event)}`);
   }
 
-  /** Numbers the messages as the node did, and loses those that never arrived. */
-  private launch({ node = '', sent = [] }: Step): void {
+  /** Numbers a step's messages as the real node did, and drops those that never arrived. */
+  private trackSentMessages({ node = '', sent = [] }: Step): void {
     const sender = this.senders.get(node);
     if (!sender) return;
     for (const envelope of sent) {

@@ -1,4 +1,5 @@
-// Reads what an HTTP request asks for, and refuses a wrong one before anything has changed.
+// Parses the HTTP requests of the database, such as `PUT /x?if=1&client=ann&sequence=2`. An invalid
+// request is refused with an HttpRefusal before it has changed anything.
 
 import { isUtf8 } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
@@ -9,7 +10,7 @@ import type { ClusterFile } from './cluster-file.ts';
 import { deletedMarker, escapeForStore, isRegisteredClientName } from './commands.ts';
 
 /** The longest value. Node.js itself limits the URL, and with it the key. */
-const maxBytes = 64_000;
+const maxBodyBytes = 64_000;
 
 /** Something that is wrong with a request, and its status code. */
 export class HttpRefusal extends Error {
@@ -26,16 +27,22 @@ export interface RequestTarget {
   readonly parameters: URLSearchParams;
 }
 
-/** Splits the URL by hand, because `new URL` would turn `//users/z` into `z`, and `a\b` into `a/b`. */
+/** Splits the URL by hand: `new URL` would turn `//users/z` into `z`, and `a\b` into `a/b`. */
 export function parseRequestTarget(url: string): RequestTarget {
-  // Node.js gives one character for each byte.
+  // Node.js gives one character for each byte, so raw UTF-8 is percent-encoded to be decoded below.
   const ascii = url.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`);
+  // Both `/x?if=1` and `http://host/x?if=1` have the path `x` and the query `if=1`.
   const [, path, query = ''] = /^(?:http:\/\/[^/]*)?\/([^?]*)\??(.*)$/.exec(ascii) ?? [];
   if (path === undefined) throw new HttpRefusal(400, 'Expected a path, such as /x.');
-  // URLSearchParams would silently replace what it cannot decode.
-  decoded(query.replace(/%(?![0-9a-f]{2})/gi, ''));
+
+  // URLSearchParams would silently replace invalid UTF-8, so the query is decoded once as a check.
+  // A `%` that begins no escape is allowed.
+  const queryWithoutBarePercents = query.replace(/%(?![0-9a-f]{2})/gi, '');
+  decodeOrRefuse(queryWithoutBarePercents);
   const parameters = new URLSearchParams(query);
-  if (path !== '') return { key: decoded(path), parameters };
+  if (path !== '') return { key: decodeOrRefuse(path), parameters };
+
+  // The key may also be given as `/?key=x`.
   const [key, ...others] = parameters.getAll('key');
   if (key === '' || others.length > 0) throw new HttpRefusal(400, 'Expected one key, not empty.');
   parameters.delete('key');
@@ -45,11 +52,14 @@ export function parseRequestTarget(url: string): RequestTarget {
 /** The path of the same request, in a form that no client rewrites when it follows a redirect. */
 export function buildRedirectPath(key: string, parameters: URLSearchParams): string {
   const query = parameters.toString();
-  if (/^\.\.?$/.test(key)) return `/?key=${key}${query && `&${query}`}`;
-  return `/${escapeForStore(key)}${query && `?${query}`}`;
+  // In a path, a client would take these keys for folders.
+  if (key === '.' || key === '..') return query ? `/?key=${key}&${query}` : `/?key=${key}`;
+
+  const path = `/${escapeForStore(key)}`;
+  return query ? `${path}?${query}` : path;
 }
 
-function decoded(text: string): string {
+function decodeOrRefuse(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
@@ -70,6 +80,7 @@ export function allowOnlyParameters(parameters: URLSearchParams, allowed: readon
   }
 }
 
+/** Builds `x?` for GET, `x=1` for PUT, and `x=1 if x=0` for a PUT with `?if=0`. */
 export function buildStoreCommand(
   method: string,
   key: string,
@@ -85,9 +96,12 @@ export function buildStoreCommand(
     'exact',
     ...(method === 'GET' ? [] : ['if']),
   ]);
+
   const name = escapeForStore(key);
   if (method === 'GET') return `${name}?`;
-  const write = `${name}=${method === 'PUT' ? escapeForStore(value) : deletedMarker}`;
+
+  const storedValue = method === 'PUT' ? escapeForStore(value) : deletedMarker;
+  const write = `${name}=${storedValue}`;
   const expected = parameters.get('if');
   return expected === null ? write : `${write} if ${name}=${escapeForStore(expected)}`;
 }
@@ -95,6 +109,7 @@ export function buildStoreCommand(
 /** The name of the client and the number of its command, if it has given them. */
 export function parseClientSequence(parameters: URLSearchParams) {
   if (!parameters.has('client') && !parameters.has('sequence')) return undefined;
+
   const client = parameters.get('client') ?? '';
   const sequence = Number(parameters.get('sequence'));
   const isName = /^[a-z][a-zA-Z0-9]{0,63}$/.test(client) || isRegisteredClientName(client);
@@ -114,8 +129,8 @@ export function readRequestBody(request: IncomingMessage): Promise<string> {
     request.on('error', reject);
     request.on('data', (part: Buffer) => {
       length += part.length;
-      if (length <= maxBytes) parts.push(part);
-      else reject(new HttpRefusal(413, `Expected at most ${maxBytes} bytes.`));
+      if (length <= maxBodyBytes) parts.push(part);
+      else reject(new HttpRefusal(413, `Expected at most ${maxBodyBytes} bytes.`));
     });
     request.on('end', () => {
       const body = Buffer.concat(parts);
@@ -128,8 +143,11 @@ export function readRequestBody(request: IncomingMessage): Promise<string> {
 /** What an administrator asks for. */
 interface Order {
   readonly voters?: readonly NodeId[];
+  /** The node to which leadership is to be transferred. */
   readonly leader?: NodeId;
+  /** Simulates a broken network: the node sends nothing to these peers. */
   readonly cut?: readonly NodeId[];
+  /** Simulates a full disk. */
   readonly isFull?: boolean;
 }
 
@@ -138,19 +156,27 @@ export function parseAdminRequest(body: string, { nodes }: ClusterFile): Order {
   const areNodes = (ids: unknown): ids is NodeId[] => Array.isArray(ids) && ids.every(isNode);
   const areVoters = (ids: unknown) =>
     areNodes(ids) && ids.length > 0 && new Set(ids).size === ids.length;
-  const fields = new Map<string, readonly [(value: unknown) => boolean, string]>([
-    ['voters', [areVoters, 'a list of different nodes from the file of the cluster']],
-    ['leader', [isNode, 'a node from the file of the cluster']],
-    ['cut', [areNodes, 'a list of nodes from the file of the cluster']],
-    ['isFull', [(value) => typeof value === 'boolean', 'true or false']],
+  const isBoolean = (value: unknown) => typeof value === 'boolean';
+  const fields = new Map<string, { isValid: (value: unknown) => boolean; expected: string }>([
+    [
+      'voters',
+      { isValid: areVoters, expected: 'a list of different nodes from the file of the cluster' },
+    ],
+    ['leader', { isValid: isNode, expected: 'a node from the file of the cluster' }],
+    ['cut', { isValid: areNodes, expected: 'a list of nodes from the file of the cluster' }],
+    ['isFull', { isValid: isBoolean, expected: 'true or false' }],
   ]);
-  const unknown = new HttpRefusal(400, 'Expected JSON with voters, leader, cut, or isFull.');
+
+  const unknownOrder = new HttpRefusal(400, 'Expected JSON with voters, leader, cut, or isFull.');
   const order = tryParseJson(body);
-  if (!isRecord(order) || Object.keys(order).length === 0) throw unknown;
+  if (!isRecord(order) || Object.keys(order).length === 0) throw unknownOrder;
+
   for (const [name, value] of Object.entries(order)) {
-    const [isRight, expected] = fields.get(name) ?? [];
-    if (!isRight) throw unknown;
-    if (!isRight(value)) throw new HttpRefusal(400, `Expected ${name} to be ${expected}.`);
+    const field = fields.get(name);
+    if (!field) throw unknownOrder;
+    if (!field.isValid(value)) {
+      throw new HttpRefusal(400, `Expected ${name} to be ${field.expected}.`);
+    }
   }
   return order;
 }

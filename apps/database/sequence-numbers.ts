@@ -1,4 +1,7 @@
-// Notices when a client uses a number again for another command. The rules would answer with the old result, and execute nothing.
+// A client numbers its writes, and its *session* stores the latest number and result, so that a
+// retry is not executed twice. If a client reuses a number for another command, the node would
+// answer with the old result and execute nothing. This file notices such a reuse. A session doesn't
+// store the command, so it has to be found in the log, or remembered when the log is compacted.
 
 import { createHash } from 'node:crypto';
 import type { ClientCommand, NodeState, Snapshot } from '../../lib/node/contract.ts';
@@ -18,7 +21,7 @@ export const latestSequenceOf = ({ sessions }: State, client: string): number =>
 const hashOf = (command: string) => createHash('sha256').update(command).digest('base64');
 
 export class UsedSequenceNumbers {
-  /** For the sessions whose commands have left the log. A hash goes away with its session. */
+  /** The hashes of the commands that have left the log. A hash goes away with its session. */
   private readonly hashes = new WeakMap<Session, string>();
 
   /** The numbers whose writes wait for an answer, and how many attempts wait under each. */
@@ -49,14 +52,20 @@ export class UsedSequenceNumbers {
   rememberCompactedCommands(before: State, after: State): void {
     const log = logOf(before);
     const { snapshot } = after;
-    // With a snapshot from the leader, the entries that were here may never have been committed.
     if (!snapshot) return;
-    const isOwn = log.termAt(snapshot.lastIncludedIndex) === snapshot.lastIncludedTerm;
-    const last = isOwn ? snapshot.lastIncludedIndex : (before.commitIndex ?? 0);
-    for (const { client = '', sequence, command } of log.upTo(last).entriesFrom(1)) {
+
+    // If a snapshot from the leader doesn't match this log, only the entries up to `commitIndex`
+    // are known to be committed.
+    const matchesLog = log.termAt(snapshot.lastIncludedIndex) === snapshot.lastIncludedTerm;
+    const lastCommitted = matchesLog ? snapshot.lastIncludedIndex : (before.commitIndex ?? 0);
+
+    for (const { client = '', sequence, command } of log.upTo(lastCommitted).entriesFrom(1)) {
       const session = after.sessions?.[client];
-      // Of several commands with the same number, the first was executed.
-      if (!session || session.sequence !== sequence || this.hashes.has(session)) continue;
+      if (!session || session.sequence !== sequence) continue;
+
+      // Of several commands with the same number, the first was executed. It may have come earlier
+      // in this log, or before the previous snapshot.
+      if (this.hashes.has(session)) continue;
       if (before.snapshot?.sessions[client]?.sequence === sequence) continue;
       this.hashes.set(session, hashOf(command));
     }
@@ -66,10 +75,13 @@ export class UsedSequenceNumbers {
   isReused(state: State, { client = '', sequence, command }: ClientCommand): boolean {
     const session = state.sessions?.[client];
     if (!session || session.sequence !== sequence) return false;
+
     const hash = this.hashes.get(session);
     if (hash !== undefined) return hash !== hashOf(command);
+
     const log = logOf(state);
-    if (state.snapshot?.sessions[client]?.sequence !== sequence) {
+    const wasCompacted = state.snapshot?.sessions[client]?.sequence === sequence;
+    if (!wasCompacted) {
       for (let index = log.lastIncludedIndex + 1; index <= log.lastIndex; index++) {
         const entry = log.entryAt(index);
         if (entry?.client === client && entry.sequence === sequence) {
@@ -77,16 +89,24 @@ export class UsedSequenceNumbers {
         }
       }
     }
-    return !couldHaveLeft(session, command, state);
+    return !couldHaveProduced(session, command, state);
   }
 }
 
-/** A snapshot from the disk or from the leader has only the result, so all that is left to ask is whether this command could have had it. */
-function couldHaveLeft(session: Session, command: string, state: State): boolean {
+/**
+ * Whether this command could have produced the session's result. That is all that can be checked
+ * after a snapshot from the disk or from the leader, which has results but no commands.
+ */
+function couldHaveProduced(session: Session, command: string, state: State): boolean {
+  // A read is not executed under the client's number.
   if (isRead(command)) return false;
+  // Any write can find the store full, and any compare and set can fail.
   if (session.result === storeFullResult) return true;
-  if (expectedBy(command) !== undefined && session.result === 'no') return true;
-  const result = expectedBy(command) === undefined ? execute({}, command).result : 'yes';
+  const isConditional = expectedBy(command) !== undefined;
+  if (isConditional && session.result === 'no') return true;
+
+  // The write has succeeded, so its result must match, and its key must be in the store.
+  const result = isConditional ? 'yes' : execute({}, command).result;
   const isStored = !state.machine || Object.hasOwn(state.machine, keyOf(command) ?? '');
   return hashResultIfLong(session.result) === hashResultIfLong(result) && isStored;
 }

@@ -1,25 +1,30 @@
-// The sessions of all clients, in the order of their latest commands. A table never changes, but the next one shares almost
-// everything with it, so neither a write nor a snapshot takes longer because there are many clients.
+// An immutable map from each client to its *session* (the number and result of its latest command),
+// ordered from the least to the most recently active. Copying it for each write or snapshot would
+// be slow with many clients. So tables share an append-only *journal* of rows, and each table is a
+// range of that journal. Within the range, a client's last row counts, and the others are obsolete.
 
 import type { Snapshot } from '../../lib/node/contract.ts';
 
 type Sessions = Snapshot['sessions'];
 export type Session = Sessions[string];
 
+/** Comes before every position and every row number. */
+const none = -1;
+
 interface Row {
   readonly client: string;
   readonly session: Session;
   /** Grows with each row, also from one journal to the next. */
   readonly number: number;
-  /** The place of this client's row before; -1 if there is none. */
+  /** The position of this client's previous row in the journal, or `none`. */
   readonly previous: number;
 }
 
 /** Later tables add rows to the same journal. Each table sees only a range of them. */
 class Journal {
   readonly rows: Row[] = [];
-  readonly lastPlaces = new Map<string, number>();
-  /** Tables with the same origin come from one another. */
+  readonly lastPositions = new Map<string, number>();
+  /** Survives when obsolete rows are dropped. Row numbers are comparable within one origin. */
   readonly origin: symbol;
 
   constructor(origin = Symbol()) {
@@ -27,19 +32,22 @@ class Journal {
   }
 
   add(client: string, session: Session, number: number): void {
-    const previous = this.lastPlaces.get(client) ?? -1;
-    this.lastPlaces.set(client, this.rows.push({ client, session, number, previous }) - 1);
+    const previous = this.lastPositions.get(client) ?? none;
+    this.lastPositions.set(client, this.rows.length);
+    this.rows.push({ client, session, number, previous });
   }
 }
 
-/** A journal may have this many obsolete rows besides one for each session. Then it is copied without them. */
+/** With more obsolete rows than this, plus one per session, a journal is copied without them. */
 const spareRows = 100;
 
+/** The table behind each record that was converted by `of`, or made by `asRecord`. */
 const tables = new WeakMap<Sessions, SessionTable>();
 
 export class SessionTable {
   readonly size: number;
   private readonly journal: Journal;
+  /** This table sees the rows from `begin` up to, but not including, `end`. */
   private readonly begin: number;
   private readonly end: number;
 
@@ -50,7 +58,7 @@ export class SessionTable {
     this.size = size;
   }
 
-  /** A plain record is converted only once, so all tables that come from it have the same origin. */
+  /** A plain record is converted only once, so all tables that come from it share an origin. */
   static of(record: Sessions): SessionTable {
     const known = tables.get(record);
     if (known) return known;
@@ -74,20 +82,24 @@ export class SessionTable {
     return this.rowOf(client)?.session;
   }
 
-  /** The table in which this client is the latest. */
+  /** Returns a table in which this client has this session, and is the most recent. */
   with(client: string, session: Session): SessionTable {
     const { journal, begin, end, size } = this;
-    // Another table that comes from this one has taken the next place.
+
+    // If another table has already appended to the journal, this one branches off with a copy.
     if (end < journal.rows.length) return SessionTable.from(this.rows()).with(client, session);
-    if (end > 2 * size + spareRows) {
+
+    const hasManyObsoleteRows = end > 2 * size + spareRows;
+    if (hasManyObsoleteRows) {
       return SessionTable.from(this.rows(), journal.origin).with(client, session);
     }
+
     const added = this.rowOf(client) ? 0 : 1;
     journal.add(client, session, this.lastNumber + 1);
     return new SessionTable(journal, begin, end + 1, size + added);
   }
 
-  /** The table with only so many of the latest clients. */
+  /** Returns a table with only the `count` most recent clients. */
   latest(count: number): SessionTable {
     let { begin, size } = this;
     for (; size > count; begin++) {
@@ -97,14 +109,17 @@ export class SessionTable {
     return size === this.size ? this : new SessionTable(this.journal, begin, this.end, size);
   }
 
-  /** The clients that have had a command since an earlier table, oldest first. All of them if this one comes from elsewhere. */
+  /**
+   * Lists the clients that were active since an earlier table, oldest first. Lists all clients if
+   * no table is given, or if this table does not descend from it.
+   */
   since(earlier?: SessionTable): (readonly [client: string, session: Session])[] {
     const isRelated = earlier?.journal.origin === this.journal.origin;
-    const rows = this.rows(isRelated ? earlier.lastNumber : -1);
+    const rows = this.rows(isRelated ? earlier.lastNumber : none);
     return rows.map(({ client, session }) => [client, session]);
   }
 
-  /** Reads like a plain record, which is what the rules expect. */
+  /** Returns a read-only proxy that looks like the plain record that a node's state has. */
   asRecord(): Sessions {
     const find = (key: string | symbol) => (typeof key === 'string' ? this.get(key) : undefined);
     const record = new Proxy<Sessions>(
@@ -125,24 +140,25 @@ export class SessionTable {
   }
 
   private get lastNumber(): number {
-    return this.journal.rows[this.end - 1]?.number ?? -1;
+    return this.journal.rows[this.end - 1]?.number ?? none;
   }
 
   private rowOf(client: string): Row | undefined {
-    const { rows, lastPlaces } = this.journal;
-    let place = lastPlaces.get(client) ?? -1;
-    while (place >= this.end) place = rows[place]?.previous ?? -1;
-    return place < this.begin ? undefined : rows[place];
+    const { rows, lastPositions } = this.journal;
+    let position = lastPositions.get(client) ?? none;
+    // Skip the rows that later tables have appended.
+    while (position >= this.end) position = rows[position]?.previous ?? none;
+    return position < this.begin ? undefined : rows[position];
   }
 
-  /** The latest row of each client, if it comes after a number. */
-  private rows(after = -1): Row[] {
-    const found = new Map<string, Row>();
-    for (let place = this.end - 1; place >= this.begin; place--) {
-      const row = this.journal.rows[place];
-      if (!row || row.number <= after) break;
-      if (!found.has(row.client)) found.set(row.client, row);
+  /** Lists the latest row of each client, oldest first, leaving out rows up to `afterNumber`. */
+  private rows(afterNumber = none): Row[] {
+    const rowByClient = new Map<string, Row>();
+    for (let position = this.end - 1; position >= this.begin; position--) {
+      const row = this.journal.rows[position];
+      if (!row || row.number <= afterNumber) break;
+      if (!rowByClient.has(row.client)) rowByClient.set(row.client, row);
     }
-    return [...found.values()].reverse();
+    return [...rowByClient.values()].reverse();
   }
 }

@@ -1,4 +1,13 @@
-// Starts a node of a cluster in this process: its disk, its connections, and its HTTP.
+// This folder turns a pure Raft node, `step(state, event)`, into a real key-value database with a
+// disk, TCP connections, and an HTTP API. This file wires up one node in the current process.
+// The node is either built in (chapter 13's rules) or custom (a user's, from --node or --exec).
+//
+// Read the rest in this order:
+// 1. host.ts feeds events to the node and performs its effects.
+// 2. disk.ts, disk-format.ts, and folder.ts store its writes, and peers.ts carries its messages.
+// 3. http.ts serves clients, such as client.ts.
+// 4. limits.ts and store.ts are the built-in node, and adapter.ts and program.ts wrap custom nodes.
+// 5. record.ts, read-records.ts, and replay.ts replay a real run in the simulator.
 
 import { createServer } from 'node:http';
 import type { Server } from 'node:net';
@@ -23,13 +32,13 @@ export interface DatabaseNodeSettings {
   readonly cluster: ClusterFile;
   /** The folder of the cluster. Each node has a folder of its own in it. */
   readonly data: string;
-  /** The fields in which the node does not start like any other, the first time. */
+  /** Overrides fields of the node's initial state, if its disk is still empty. */
   readonly start?: Partial<NodeState>;
   /** Called after the node has changed its role. */
   readonly changed: (state: NodeState) => void;
   /** Called with what an operator has to know. */
   readonly warn: (text: string) => void;
-  /** Makes the disk break its promise. */
+  /** Simulates a faulty disk, which reports writes as durable before they are. */
   readonly losesUnsynced?: boolean;
 }
 
@@ -42,48 +51,61 @@ export async function startDatabaseNode(
   const { cluster, data, start, changed, warn, losesUnsynced } = settings;
   const addresses = cluster.nodes[id];
   if (!addresses) throw new Error(`There is no node ${id} in the file of the cluster`);
-  const life = Date.now();
-  const isOwn = node !== limitedDatabase;
-  const peers = new PeerConnections(id, cluster, life, { applyVersion, isOwn }, warn);
+
+  // The start time tells this process from earlier and later runs of the same node.
+  const incarnation = Date.now();
+  const isCustom = node !== limitedDatabase;
+  const version = { applyVersion, isOwn: isCustom };
+  const peers = new PeerConnections(id, cluster, incarnation, version, warn);
+
   let host: Host | undefined;
-  // In someone else's node, we don't know what the state and the rejections mean.
-  const lost = isOwn
+  // In a custom node, we don't know what the state and the rejections mean.
+  const lossDetector = isCustom
     ? undefined
     : new LostEntryDetector(() => host?.state as MembershipState, warn);
-  const server = peers.listen((message, sent) => {
-    if (host && (!lost || lost.admits(message))) host.handle(message, sent);
+  const peerServer = peers.listen((message, stamp) => {
+    // A message that arrives before the node runs is dropped, which Raft tolerates.
+    if (!host) return;
+    if (lossDetector && !lossDetector.admits(message)) return;
+    host.handle(message, stamp);
   });
+
+  // Opening the disk rewrites it, so the folder's lock and the port are claimed first.
   const unlock = await lockNodeFolder(data, id);
   const owner = computeDiskOwner(id, cluster);
+  const migrate = isCustom ? undefined : withSessionsKept;
   let disk: DiskFile;
   try {
-    await listen(server, addresses.peers);
-    disk = openNodeFolder(data, owner, losesUnsynced, isOwn ? undefined : withSessionsKept);
+    await listen(peerServer, addresses.peers);
+    disk = openNodeFolder(data, owner, losesUnsynced, migrate);
   } catch (error) {
-    server.close();
+    peerServer.close();
     unlock();
     throw error;
   }
+
   const recorder = new NodeRecorder(join(data, id, 'record.jsonl'));
   const others = cluster.voters.filter((other) => other !== id);
   const state = disk.saved
     ? node.init(id, others, disk.saved)
     : { ...node.init(id, others), ...start };
   const { lastLineNumber: line, isNew } = disk;
-  recorder.start(state, { life, ...owner, line, isNew, isOwn });
+  recorder.start(state, { life: incarnation, ...owner, line, isNew, isOwn: isCustom });
   if (!disk.saved) disk.write([toSingleWrite(diskOf(state).synced)]);
+
+  // The host calls back in later turns of the event loop, when `api` exists.
   host = new Host(node, state, {
     disk,
     recorder,
     changed,
-    compacted: (before, after) =>
-      front.usedSequenceNumbers.rememberCompactedCommands(before, after),
+    compacted: (before, after) => api.usedSequenceNumbers.rememberCompactedCommands(before, after),
     send: (message) => peers.send(message),
-    answer: (answer, cause) => front.answer(answer, cause),
+    answer: (answer, cause) => api.answer(answer, cause),
   });
-  const front = new HttpApi(id, cluster, host, peers, disk, !isOwn);
-  if (lost) front.warnings = () => lost.warnings();
-  await listen(createServer(front.listener), addresses.clients);
+  const isBuiltIn = !isCustom;
+  const api = new HttpApi(id, cluster, host, peers, disk, isBuiltIn);
+  if (lossDetector) api.warnings = () => lossDetector.warnings();
+  await listen(createServer(api.listener), addresses.clients);
 }
 
 const listen = (server: Server, { host, port }: NetworkAddress): Promise<void> =>

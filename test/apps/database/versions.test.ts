@@ -22,7 +22,7 @@ import { longTest } from '../../tiers.ts';
 const outcomes = { 1: '23c90f6368978f61' };
 
 /** The code of the store, when somebody last decided whether it needs a new version. */
-const reviewedCode = 'ebef6f412e1eea02';
+const reviewedCode = 'eb7443d6c7d4f74e';
 
 const hashOf = (text) => createHash('sha256').update(text).digest('hex').slice(0, 16);
 
