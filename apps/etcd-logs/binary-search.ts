@@ -1,6 +1,9 @@
-// A binary search, so that a long log takes no longer for each line than a short one.
+// A binary search, which keeps the cost of each lookup low even in a very long log.
 
-/** The index of the first item that passes a test, or else the length. All items after that one must pass it too. */
+/**
+ * Returns the position of the first item that passes the test, or `items.length` if none does. The
+ * items must be ordered so that those that fail come before those that pass.
+ */
 export function binarySearchFirst<Item>(
   items: readonly Item[],
   passes: (item: Item) => boolean,

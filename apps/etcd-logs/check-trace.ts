@@ -1,4 +1,6 @@
-// Checks a whole log while it is read: every property that it can show, and who led when.
+// Checks an event trace in a single pass. Each line is parsed into an "observation", which is one
+// event of one node. The observation updates what is known about leaders and logs, and then goes to
+// every check. A "gap" is a point at which events may be missing from the trace.
 
 import type { Violation } from '../../lib/checks/property.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
@@ -12,7 +14,7 @@ import type { KeyEventCollector } from './key-events.ts';
 import { LeadershipTimeline } from './timeline.ts';
 import type { ObservationReader, Observation, UnreadableLogLine } from './observation.ts';
 
-/** Every property that such a log can show, at least in part. Those whose loss does harm at once come first. */
+/** All checks of a trace. Those whose violation does immediate harm come first. */
 export const allLogChecks: readonly LogCheck[] = [
   ...electionChecks,
   ...commitChecks,
@@ -22,7 +24,7 @@ export const allLogChecks: readonly LogCheck[] = [
 export interface LogCheckReport {
   readonly events: number;
   readonly nodes: readonly NodeId[];
-  /** The nodes that others mention, but of which the log has no event. */
+  /** The nodes that appear in messages, but have no events in the trace. */
   readonly missing: readonly NodeId[];
   readonly timeline: LeadershipTimeline;
   /** The first violation of each property that does not hold, by its name. */
@@ -30,90 +32,149 @@ export interface LogCheckReport {
   /** The first lines that could not be read, and how many there are. */
   readonly unreadable: readonly UnreadableLogLine[];
   readonly unreadableCount: number;
-  /** How often events may be missing elsewhere. */
+  /** The number of gaps, not counting unreadable lines. */
   readonly gaps: number;
-  /** True if the events of a node all come after those of a node that has heard from it, as when files are joined. */
+  /**
+   * True if all events of some node come after all events of a node that has heard from it. That
+   * happens when the files of several nodes were joined end to end.
+   */
   readonly isConcatenated: boolean;
 }
 
-const maxUnreadable = 5;
+const maxUnreadableLinesListed = 5;
 
-/** Reads a log to its end. If there is a story, it is told on the way. */
+/** Checks a trace to its end, and passes its events on to `timeline` and `keyEvents`. */
 export async function checkEventLog(
-  lines: AsyncIterable<readonly string[]>,
+  batches: AsyncIterable<readonly string[]>,
   read: ObservationReader,
-  story?: KeyEventCollector,
+  keyEvents?: KeyEventCollector,
   timeline = new LeadershipTimeline(),
 ): Promise<LogCheckReport> {
-  const watches = allLogChecks.map(({ property, watch }) => ({ property, watch: watch() }));
-  const violations = new Map<string, Violation>();
-  const latest = new Map<NodeId, { readonly now: Observation; readonly gaps: number }>();
-  const leaders = new ObservedLeaders();
-  const logs = new LogTermTracker();
-  const seen = { leaders, logs };
-  const firstLines = new Map<NodeId, number>();
-  /** Who has received a message of a node before the first event of that node. */
-  const early = new Map<NodeId, NodeId>();
-  const unreadable: UnreadableLogLine[] = [];
-  const mentioned = new Set<NodeId>();
+  const checker = new TraceChecker(timeline, keyEvents);
   let line = 0;
-  let events = 0;
-  let gaps = 0;
-  let unreadableCount = 0;
-
-  for await (const some of lines) {
-    for (const text of some) {
-      const found = read(text, ++line);
-      if (!found) continue;
-      if ('expected' in found) {
-        gaps++;
-        if (++unreadableCount <= maxUnreadable) unreadable.push(found);
-      } else observe(found);
+  for await (const batch of batches) {
+    for (const text of batch) {
+      line++;
+      const parsed = read(text, line);
+      if (!parsed) continue;
+      if ('expected' in parsed) checker.addUnreadableLine(parsed);
+      else checker.addObservation(parsed);
     }
   }
-  story?.flushLogChanges();
-  const inOrder = (some: Iterable<NodeId>) =>
-    [...some].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  return {
-    events,
-    nodes: inOrder(latest.keys()),
-    missing: inOrder(mentioned).filter((node) => !latest.has(node)),
-    timeline,
-    violations,
-    unreadable,
-    unreadableCount,
-    gaps: gaps - unreadableCount,
-    isConcatenated: [...early].some(
-      ([from, to]) => (latest.get(to)?.now.line ?? 0) < (firstLines.get(from) ?? 0),
-    ),
-  };
 
-  function observe(found: Observation): void {
-    events++;
-    if (found.message) mentioned.add(found.message.from).add(found.message.to);
-    if (found.isAfterGap) gaps++;
-    const last = latest.get(found.node);
-    const isAfterGap = last !== undefined && last.gaps < gaps;
-    const now = isAfterGap === (found.isAfterGap ?? false) ? found : { ...found, isAfterGap };
-    const before = isAfterGap || now.event === 'start' ? undefined : last?.now;
-    latest.set(now.node, { now, gaps });
-    if (!last) firstLines.set(now.node, now.line);
-    if (now.message && !latest.has(now.message.from)) early.set(now.message.from, now.node);
-    if (!last) leaders.initialLastIndex = Math.max(leaders.initialLastIndex, now.lastIndex ?? 0);
-    leaders.see(now, before, logs.of(now.node));
-    logs.see(now, before, leaders);
-    for (const { property, watch } of watches) {
-      const contradiction = violations.has(property.name) ? undefined : watch(now, before, seen);
+  keyEvents?.flushLogChanges();
+  return checker.buildReport();
+}
+
+interface LatestEvent {
+  readonly observation: Observation;
+  /** The number of gaps in the trace up to this event. */
+  readonly gapCount: number;
+}
+
+class TraceChecker {
+  private readonly timeline: LeadershipTimeline;
+  private readonly keyEvents: KeyEventCollector | undefined;
+  private readonly checks = allLogChecks.map(({ property, watch }) => ({
+    property,
+    check: watch(),
+  }));
+  private readonly context = { leaders: new ObservedLeaders(), logs: new LogTermTracker() };
+  private readonly violations = new Map<string, Violation>();
+  private readonly latestEvents = new Map<NodeId, LatestEvent>();
+  private readonly firstLines = new Map<NodeId, number>();
+  /** Maps a sender to a node that received its message before the sender's first event. */
+  private readonly earlyReceivers = new Map<NodeId, NodeId>();
+  private readonly mentionedNodes = new Set<NodeId>();
+  private readonly unreadable: UnreadableLogLine[] = [];
+  private unreadableCount = 0;
+  private eventCount = 0;
+  /** Includes the unreadable lines, since each may have been an event. */
+  private gapCount = 0;
+
+  constructor(timeline: LeadershipTimeline, keyEvents: KeyEventCollector | undefined) {
+    this.timeline = timeline;
+    this.keyEvents = keyEvents;
+  }
+
+  addUnreadableLine(line: UnreadableLogLine): void {
+    this.gapCount++;
+    this.unreadableCount++;
+    if (this.unreadableCount <= maxUnreadableLinesListed) this.unreadable.push(line);
+  }
+
+  addObservation(parsed: Observation): void {
+    this.eventCount++;
+    if (parsed.isAfterGap) this.gapCount++;
+
+    // A gap may hide events of any node, so it affects the next event of every node.
+    const latest = this.latestEvents.get(parsed.node);
+    const isAfterGap = latest !== undefined && latest.gapCount < this.gapCount;
+    const isFlagCorrect = isAfterGap === (parsed.isAfterGap ?? false);
+    const now = isFlagCorrect ? parsed : { ...parsed, isAfterGap };
+    const before = isAfterGap || now.event === 'start' ? undefined : latest?.observation;
+
+    this.latestEvents.set(now.node, { observation: now, gapCount: this.gapCount });
+    if (!latest) this.recordFirstEvent(now);
+    this.recordMessage(now);
+
+    // The order matters: `leaders` needs the node's log from before this event, and everything
+    // after it needs the updated leaders.
+    const { leaders, logs } = this.context;
+    leaders.observe(now, before, logs.of(now.node));
+    logs.observe(now, before, leaders);
+    this.runChecks(now, before);
+    this.timeline.observe(now, before, leaders);
+    this.keyEvents?.observe(now, before, this.context, this.timeline);
+  }
+
+  private recordFirstEvent({ node, line, lastIndex }: Observation): void {
+    const { leaders } = this.context;
+    this.firstLines.set(node, line);
+    leaders.initialLastIndex = Math.max(leaders.initialLastIndex, lastIndex ?? 0);
+  }
+
+  private recordMessage({ node, message }: Observation): void {
+    if (!message) return;
+    this.mentionedNodes.add(message.from).add(message.to);
+    if (!this.latestEvents.has(message.from)) this.earlyReceivers.set(message.from, node);
+  }
+
+  private runChecks(now: Observation, before: Observation | undefined): void {
+    for (const { property, check } of this.checks) {
+      if (this.violations.has(property.name)) continue;
+      const contradiction = check(now, before, this.context);
       if (!contradiction) continue;
+
       const [earlier, says] = contradiction;
-      violations.set(property.name, {
+      this.violations.set(property.name, {
         property: property.name,
         paper: property.paper,
         earlier: typeof earlier === 'string' ? { step: now.line, says: earlier } : earlier,
         later: { step: now.line, says },
       });
     }
-    timeline.see(now, before, leaders);
-    story?.see(now, before, seen, timeline);
+  }
+
+  buildReport(): LogCheckReport {
+    const isConcatenated = [...this.earlyReceivers].some(([sender, receiver]) => {
+      const receiverLastLine = this.latestEvents.get(receiver)?.observation.line ?? 0;
+      const senderFirstLine = this.firstLines.get(sender);
+      return senderFirstLine !== undefined && receiverLastLine < senderFirstLine;
+    });
+    return {
+      events: this.eventCount,
+      nodes: sortNodes(this.latestEvents.keys()),
+      missing: sortNodes(this.mentionedNodes).filter((node) => !this.latestEvents.has(node)),
+      timeline: this.timeline,
+      violations: this.violations,
+      unreadable: this.unreadable,
+      unreadableCount: this.unreadableCount,
+      gaps: this.gapCount - this.unreadableCount,
+      isConcatenated,
+    };
   }
 }
+
+const sortNodes = (nodes: Iterable<NodeId>): NodeId[] =>
+  [...nodes].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));

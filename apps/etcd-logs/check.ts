@@ -1,4 +1,7 @@
-// What a check of a log is, and how the properties that judge the states of nodes judge a log as well.
+// Defines a check of an event trace. A check tests one of Raft's properties on the trace's events
+// ("observations"). The simulator's properties need a node's full state, which a trace lacks, so
+// most checks borrow only a property's name. `checkBetweenRestarts` adapts those that need no more
+// than the role, the term, and the vote.
 
 import type { Contradiction, NodeStep, Property, Watch } from '../../lib/checks/property.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
@@ -9,31 +12,34 @@ import type { Observation } from './observation.ts';
 /** Checks one property as far as a log shows it. */
 export interface LogCheck {
   readonly property: Pick<Property, 'name' | 'paper' | 'says'>;
-  /** What it cannot see, if it does not see everything: `the log does not show the entries`. */
+  /** A sentence for the report that says what the check cannot see, if it is incomplete. */
   readonly limitation?: string;
+  /** Starts checking one trace. */
   watch(): LogWatch;
 }
 
-/** What a check cannot see that compares entries. */
+/** The limitation of the checks that compare entries. */
 export const onlyTermsLimitation = 'It knows the terms of entries, but not their commands.';
 
-/** What several checks need of the observations up to this one. */
+/** What has been inferred from all observations up to and including the current one. */
 export interface LogCheckContext {
   readonly leaders: ObservedLeaders;
   readonly logs: LogTermTracker;
 }
 
 /**
- * Judges one observation after another. `before` is the previous one of the same node. There is none if the node has just
- * started, or if events may be missing in between. The steps of a contradiction are lines.
+ * Is called for each observation in order, and reports a violation as two statements that
+ * contradict each other. Their `step` is a line number, and a plain string is about the current
+ * line. `before` is the same node's previous observation. It is undefined if the node has just
+ * started, or if events may be missing in between.
  */
 export type LogWatch = (
   now: Observation,
   before: Observation | undefined,
-  seen: LogCheckContext,
+  context: LogCheckContext,
 ) => Contradiction | undefined;
 
-/** What an observation shows of a node, as properties of states see it. */
+/** Converts an observation to the input of the simulator's properties. */
 export const toObservedNodeStep = ({
   line,
   node,
@@ -46,21 +52,27 @@ export const toObservedNodeStep = ({
   state: { id: node, peers: [], role, currentTerm, votedFor },
 });
 
-/** A property of the role, the term and the vote of one node while it runs. A restart is a new beginning. */
+/** Checks a property of one node's role, term, and vote, and starts afresh after each restart. */
 export const checkBetweenRestarts = (property: Property): LogCheck => ({
   property,
   watch() {
-    const lives = new Map<NodeId, Watch>();
+    const checkersSinceRestart = new Map<NodeId, Watch>();
     return (now, before) => {
       const { node, currentTerm, votedFor, role } = now;
       if (currentTerm === undefined) return undefined;
-      const last = before?.currentTerm === undefined ? undefined : before;
-      const isSame =
-        last?.currentTerm === currentTerm && last.votedFor === votedFor && last.role === role;
-      if (isSame) return undefined;
-      const watch = (last && lives.get(node)) ?? property.watch();
-      lives.set(node, watch);
-      return watch(toObservedNodeStep(now), last && toObservedNodeStep(last));
+
+      // The event with which a node starts has no term yet, so it is no basis for a comparison.
+      const previous = before?.currentTerm === undefined ? undefined : before;
+      const isUnchanged =
+        previous?.currentTerm === currentTerm &&
+        previous.votedFor === votedFor &&
+        previous.role === role;
+      if (isUnchanged) return undefined;
+
+      if (!previous) checkersSinceRestart.delete(node);
+      const checker = checkersSinceRestart.get(node) ?? property.watch();
+      checkersSinceRestart.set(node, checker);
+      return checker(toObservedNodeStep(now), previous && toObservedNodeStep(previous));
     };
   },
 });

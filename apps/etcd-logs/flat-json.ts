@@ -1,85 +1,125 @@
-// Reads a log that was exported as a JSON array, or as indented JSON, as if it had one record in each line.
+// Log viewers often export a log as a JSON array, or as indented JSON, but our parsers expect one
+// record on each line. This file converts such an export while it is read. It scans brackets rather
+// than calling JSON.parse, so the export may be large or cut off.
 
 import type { LineSource } from '../../lib/lines.ts';
 import { tryParseJson, createLineTooLongError, maxLineLength } from '../../lib/lines.ts';
 import { parseLogPhrase } from './server-logs/phrases.ts';
 
-/** A prefix such as `[pod/etcd-0]` also begins with a bracket. */
-const opening = /^\s*(?:\[\s*(?:[{"]|$)|\{\s*$)/;
+/** Matches `[`, `[{`, `["`, or a lone `{`, but not a prefix such as `[pod/etcd-0]`. */
+const exportOpening = /^\s*(?:\[\s*(?:[{"]|$)|\{\s*$)/;
 
-/** The same log, with a line for each record. Any other log stays as it is. */
+/** Matches what can come between two records: `]`, `{`, `"`, a comma, or a blank line. */
+const exportContinuation = /^\s*(?:[\]{",]|$)/;
+
+/** Returns the same log with one line for each record. A log in another format is unchanged. */
 export const withFlatJson = (source: LineSource): LineSource => ({
   name: source.name,
   async *lines() {
-    const records = new Records(source.name);
-    let isJson: boolean | undefined;
-    for await (const some of source.lines()) {
-      const first = isJson === undefined ? some.find((text) => text.trim() !== '') : undefined;
-      if (first !== undefined) isJson = opening.test(first);
-      yield isJson ? some.flatMap((text) => records.endingIn(text)) : some;
+    const splitter = new RecordSplitter(source.name);
+    // The first line that is not blank decides.
+    let isExport: boolean | undefined;
+    for await (const batch of source.lines()) {
+      if (isExport === undefined) {
+        const firstLine = batch.find((text) => text.trim() !== '');
+        if (firstLine !== undefined) isExport = exportOpening.test(firstLine);
+      }
+      yield isExport ? batch.flatMap((text) => splitter.addLine(text)) : batch;
     }
-    // An export may be cut off.
-    if (isJson) yield records.close();
+    // An export may be cut off in the middle of a record.
+    if (isExport) yield splitter.finishRecord();
   },
 });
 
-class Records {
-  private readonly name: string;
-  /** The record that has begun: a piece for each of its lines. */
+/** A record is an object, or a string that holds a line of the log. */
+class RecordSplitter {
+  private readonly fileName: string;
+  /** The unfinished record, with a piece for each of its lines. */
   private pieces: string[] = [];
-  private length = 0;
+  private recordLength = 0;
+  private recordCount = 0;
+  /** The number of open brackets in the unfinished record. It is 0 between records. */
   private depth = 0;
-  private count = 0;
-  private isInArray = false;
+  private isInOuterArray = false;
 
-  constructor(name: string) {
-    this.name = name;
+  constructor(fileName: string) {
+    this.fileName = fileName;
   }
 
-  /** The records that end in the next line of the file. */
-  endingIn(text: string): string[] {
-    if (this.depth === 0 && !/^\s*(?:[\]{",]|$)/.test(text) && !opening.test(text)) return [text];
-    const done: string[][] = [];
-    let from = 0;
-    for (let at = 0; at < text.length; at++) {
-      const char = text[at];
-      if (this.depth === 0) from = at;
+  /** Takes the next line of the file, and returns the records that end in it. */
+  addLine(text: string): string[] {
+    const isPlainText =
+      this.depth === 0 && !exportContinuation.test(text) && !exportOpening.test(text);
+    if (isPlainText) return [text];
+
+    const finished: string[][] = [];
+    let recordStart = 0;
+    for (let position = 0; position < text.length; position++) {
+      const char = text[position];
+      const isBetweenRecords = this.depth === 0;
+      if (isBetweenRecords) recordStart = position;
+
       if (char === '"') {
-        for (at++; at < text.length && text[at] !== '"'; at++) if (text[at] === '\\') at++;
-        if (this.depth === 0) done.push([unquoted(text.slice(from, at + 1))]);
-      } else if (this.depth === 0 && char === (this.isInArray ? ']' : '[')) {
-        this.isInArray = !this.isInArray;
-      } else if (char === '{' || char === '[') this.depth++;
-      else if ((char === '}' || char === ']') && this.depth > 0 && --this.depth === 0) {
-        this.add(text.slice(from, at + 1));
-        done.push(this.close());
+        position = findClosingQuote(text, position);
+        if (isBetweenRecords) finished.push([unquote(text.slice(recordStart, position + 1))]);
+      } else if (isBetweenRecords && char === (this.isInOuterArray ? ']' : '[')) {
+        this.isInOuterArray = !this.isInOuterArray;
+      } else if (char === '{' || char === '[') {
+        this.depth++;
+      } else if (!isBetweenRecords && (char === '}' || char === ']')) {
+        this.depth--;
+        if (this.depth > 0) continue;
+        this.addPiece(text.slice(recordStart, position + 1));
+        finished.push(this.finishRecord());
       }
     }
-    if (this.depth > 0) this.add(text.slice(from));
-    return done.flat();
+
+    if (this.depth > 0) this.addPiece(text.slice(recordStart));
+    return finished.flat();
   }
 
-  private add(piece: string): void {
-    this.length += piece.length;
-    if (this.length > maxLineLength) throw createLineTooLongError(this.name, this.count + 1);
-    // PowerShell puts two spaces after a key.
+  private addPiece(piece: string): void {
+    this.recordLength += piece.length;
+    if (this.recordLength > maxLineLength) {
+      throw createLineTooLongError(this.fileName, this.recordCount + 1);
+    }
+    // PowerShell puts two spaces after a key, so `"msg":  "x"` becomes `"msg":"x"`.
     this.pieces.push(piece.trim().replace(/^("[^"]*") *: +/, '$1:'));
   }
 
-  close(): string[] {
+  /** Ends the current record, and returns the lines that it becomes. */
+  finishRecord(): string[] {
     const { pieces } = this;
-    [this.pieces, this.length] = [[], 0];
-    this.count++;
+    this.pieces = [];
+    this.recordLength = 0;
+    this.recordCount++;
     if (pieces.length <= 1) return pieces;
-    // What wraps many messages is no record. As one line, all but one of them would be lost.
-    const phrases = pieces.flatMap((piece) =>
-      piece.includes(' term ') ? (JSON.stringify(parseLogPhrase(piece)) ?? []) : [],
-    );
-    return new Set(phrases).size > 1 ? pieces : [pieces.join('')];
+
+    // An object may wrap many log messages. Joined into one line, all but one would be lost.
+    return countDistinctPhrases(pieces) > 1 ? pieces : [pieces.join('')];
   }
 }
 
-function unquoted(text: string): string {
+/** Counts the different statements about terms, such as "became leader at term 2". */
+function countDistinctPhrases(pieces: readonly string[]): number {
+  const phrases = new Set<string>();
+  for (const piece of pieces) {
+    const phrase = piece.includes(' term ') ? parseLogPhrase(piece) : undefined;
+    if (phrase) phrases.add(JSON.stringify(phrase));
+  }
+  return phrases.size;
+}
+
+/** Returns a position at or past the end of the text if the string is not closed. */
+function findClosingQuote(text: string, openingQuote: number): number {
+  let position = openingQuote + 1;
+  while (position < text.length && text[position] !== '"') {
+    position += text[position] === '\\' ? 2 : 1;
+  }
+  return position;
+}
+
+function unquote(text: string): string {
   const value = tryParseJson(text);
   return typeof value === 'string' ? value.trimEnd() : text;
 }

@@ -1,5 +1,7 @@
-// Picks from a log what its story is about, so that thousands of events become a few scenes: who stood for election, who voted,
-// who led, what was committed, and what failed.
+// Reduces the thousands of events in a trace ("observations") to the few that a person wants to
+// step through: who stood for election, who voted, who led, what was committed, and what failed.
+// These are the "key events". A run of appends and commits between two of them is summarized in at
+// most two more. trace.ts turns the result into steps.
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { LogCheckContext } from './check.ts';
@@ -22,7 +24,7 @@ export interface KeyEvent {
   readonly line: number;
   readonly says: string;
   readonly node?: NodeId;
-  /** The nodes right after it; as before if it changes none. */
+  /** The states of all nodes right after the event. If absent, they are unchanged. */
   readonly states?: KnownNodeStates;
   /** The last entry of a leader that has not committed it yet. */
   readonly uncommitted?: number;
@@ -30,129 +32,149 @@ export interface KeyEvent {
   readonly votesFor?: NodeId;
   /** Whose vote makes the node leader. */
   readonly electedBy?: NodeId | undefined;
-  /** How the network or a node fails or recovers. */
-  readonly fault?: 'crash' | 'restart' | 'heal' | readonly (readonly NodeId[])[];
+  /** A failure or a recovery. An array is a network partition, and lists the nodes on each side. */
+  readonly fault?: 'crash' | 'restart' | 'heal' | Partition;
 }
 
-/** Of a longer story, only the end is told. */
-const maxScenes = 300;
+type Partition = readonly (readonly NodeId[])[];
+type EventDescription = Omit<KeyEvent, 'line'>;
+
+/** Once there are more than twice this many key events, this many of the oldest are dropped. */
+const trimCount = 300;
 
 export class KeyEventCollector {
-  /** In the order of the log. */
+  /** The key events, in the order of the trace. */
   keyEvents: KeyEvent[] = [];
-  /** The nodes before the first scene. */
+  /** The states of the nodes before the first key event. */
   initial: KnownNodeStates = new Map();
   private states: KnownNodeStates = new Map();
-  /** What has happened to the logs since the last scene. */
-  private committed: KeyEvent | undefined;
-  private grown: KeyEvent | undefined;
-  private readonly lastSeen = new Map<NodeId, number>();
-  /** The sides of the network while it is split. */
-  private sides: readonly (readonly NodeId[])[] | undefined;
+  /** These two summarize the commits and the uncommitted appends since the last key event. */
+  private pendingCommit: KeyEvent | undefined;
+  private pendingAppend: KeyEvent | undefined;
+  private readonly lastLines = new Map<NodeId, number>();
+  private partition: Partition | undefined;
 
-  see(
+  /** `before` is the node's previous observation, or undefined after a start or missing events. */
+  observe(
     now: Observation,
     before: Observation | undefined,
-    seen: LogCheckContext,
+    context: LogCheckContext,
     timeline: LeadershipTimeline,
   ): void {
     const { node, line, currentTerm } = now;
     if (currentTerm === undefined) return;
-    const last = this.states.get(node);
-    const scene = this.faultIn(now, before) ?? sceneIn(now, before, last, seen, timeline);
-    if (scene) {
-      const split = now.role === 'candidate' ? timeline.findPartitionBefore(node) : undefined;
-      if (split) this.split(split.line, split.sides);
+
+    const oldState = this.states.get(node);
+    const keyEvent =
+      this.recordRecovery(now, before) ?? describeEvent(now, before, oldState, context, timeline);
+    if (keyEvent) {
+      if (now.role === 'candidate') this.recordPartition(node, timeline);
       this.flushLogChanges();
     }
-    const state = { ...knownOf(now), ...(scene?.votesFor && { votedFor: scene.votesFor }) };
-    if (!last || fields.some((field) => last[field] !== state[field])) {
+
+    let state = stateOf(now);
+    if (keyEvent?.votesFor) state = { ...state, votedFor: keyEvent.votesFor };
+    const hasChanged = !oldState || stateFields.some((field) => oldState[field] !== state[field]);
+    if (hasChanged) {
       this.states = new Map([...this.states, [node, state]]);
-      if (this.keyEvents.length === 0 && !last) this.initial = this.states;
-      if (last && !scene) this.follow(now, last);
+      if (this.keyEvents.length === 0 && !oldState) this.initial = this.states;
+      if (oldState && !keyEvent) this.recordLogChange(now, oldState);
     }
-    if (scene) this.add({ line, node, states: this.states, ...scene });
-    this.lastSeen.set(node, line);
+
+    if (keyEvent) this.append({ line, node, states: this.states, ...keyEvent });
+    this.lastLines.set(node, line);
   }
 
-  /** Tells what has happened to the logs since the last scene. */
+  /** Turns the pending commits and appends into key events. Call it at the end of a trace, too. */
   flushLogChanges(): void {
-    if (this.committed) this.add(this.committed);
-    // It is worth telling that a log has grown only if its leader never commits that.
-    const { node, states } = this.committed ?? {};
-    const { commitIndex = 0 } = states?.get(node ?? '') ?? {};
-    this.keyEvents = this.keyEvents.filter(
-      (each) => each.node !== node || (each.uncommitted ?? Infinity) > commitIndex,
-    );
-    if (this.grown) this.add(this.grown);
-    this.committed = undefined;
-    this.grown = undefined;
+    if (this.pendingCommit) {
+      this.append(this.pendingCommit);
+      this.dropAppendsCoveredBy(this.pendingCommit);
+    }
+    if (this.pendingAppend) this.append(this.pendingAppend);
+    this.pendingCommit = undefined;
+    this.pendingAppend = undefined;
   }
 
-  /** Notes that a log has grown, or that more is committed. */
-  private follow(
-    { node, line, role, commitIndex = 0, lastIndex = 0 }: Observation,
-    last: KnownNodeState,
-  ) {
+  /** An append is worth showing only if its leader never commits it. */
+  private dropAppendsCoveredBy({ node, states }: KeyEvent): void {
+    if (node === undefined) return;
+    const commitIndex = states?.get(node)?.commitIndex ?? 0;
+    const isCovered = (event: KeyEvent) =>
+      event.node === node && event.uncommitted !== undefined && event.uncommitted <= commitIndex;
+    this.keyEvents = this.keyEvents.filter((event) => !isCovered(event));
+  }
+
+  /** A leader's change rewords the pending event. A follower's change just moves it later. */
+  private recordLogChange(now: Observation, oldState: KnownNodeState): void {
+    const { node, line, role, commitIndex = 0, lastIndex = 0 } = now;
     const { states } = this;
-    if (commitIndex > (last.commitIndex ?? 0)) {
-      const says = role === 'leader' ? `${node} commits up to ${commitIndex}` : undefined;
-      const known = this.committed ?? {
-        node,
-        says: `${node} learns that ${commitIndex} is committed`,
-      };
-      this.committed = { ...known, line, states, ...(says !== undefined && { node, says }) };
-      this.grown = undefined;
-    } else if (lastIndex > (last.lastIndex ?? 0)) {
+
+    if (commitIndex > (oldState.commitIndex ?? 0)) {
+      const wording =
+        role === 'leader'
+          ? { node, says: `${node} commits up to ${commitIndex}` }
+          : (this.pendingCommit ?? {
+              node,
+              says: `${node} learns that ${commitIndex} is committed`,
+            });
+      this.pendingCommit = { ...wording, line, states };
+      this.pendingAppend = undefined;
+    } else if (lastIndex > (oldState.lastIndex ?? 0)) {
       const says = `The log of ${node} grows to ${lastIndex}, but ${node} commits only up to ${commitIndex}`;
-      const known = role === 'leader' ? { node, says, uncommitted: lastIndex } : this.grown;
-      if (known) this.grown = { ...known, line, states };
+      const wording =
+        role === 'leader' ? { node, says, uncommitted: lastIndex } : this.pendingAppend;
+      if (wording) this.pendingAppend = { ...wording, line, states };
     }
   }
 
-  private faultIn(
+  /**
+   * Notices that a node has restarted, or that a partition has healed, and returns that event. A
+   * restart also reveals a crash, which is inserted at the node's last line before it.
+   */
+  private recordRecovery(
     { node, line, event, message }: Observation,
     before: Observation | undefined,
-  ): Omit<KeyEvent, 'line'> | undefined {
+  ): EventDescription | undefined {
     if (before?.event === 'start' && this.states.has(node)) {
-      const crashedAt = this.lastSeen.get(node) ?? line;
-      this.insert({ line: crashedAt, node, says: `${node} crashes`, fault: 'crash' });
+      const crashLine = this.lastLines.get(node) ?? line;
+      this.insertByLine({ line: crashLine, node, says: `${node} crashes`, fault: 'crash' });
       return { says: `${node} restarts`, fault: 'restart' };
     }
-    const sideOf = (id: NodeId) => this.sides?.find((side) => side.includes(id)) ?? this.sides?.[0];
-    if (event !== 'receive' || !message || sideOf(message.from) === sideOf(message.to)) {
-      return undefined;
-    }
-    this.sides = undefined;
+
+    const { partition } = this;
+    if (!partition || event !== 'receive' || !message) return undefined;
+    // A node that joined after the split counts as being on the first side, which is the leader's.
+    const sideOf = (id: NodeId) => partition.find((side) => side.includes(id)) ?? partition[0];
+    if (sideOf(message.from) === sideOf(message.to)) return undefined;
+    this.partition = undefined;
     return { says: 'The network heals', fault: 'heal' };
   }
 
-  private add(scene: KeyEvent): void {
-    this.keyEvents.push(scene);
-    if (this.keyEvents.length <= 2 * maxScenes) return;
-    const dropped = this.keyEvents.splice(0, maxScenes);
+  /** A partition shows only when a node stands for election because of it. */
+  private recordPartition(candidate: NodeId, timeline: LeadershipTimeline): void {
+    const split = timeline.findPartitionBefore(candidate);
+    if (!split || this.partition) return;
+    this.partition = split.sides;
+    this.insertByLine({ line: split.line, says: 'The network splits', fault: split.sides });
+  }
+
+  private append(event: KeyEvent): void {
+    this.keyEvents.push(event);
+    if (this.keyEvents.length <= 2 * trimCount) return;
+    const dropped = this.keyEvents.splice(0, trimCount);
     this.initial = dropped.findLast(({ states }) => states)?.states ?? this.initial;
   }
 
-  /** Adds a scene that is noticed only later. */
-  private insert(scene: KeyEvent): void {
+  /** Adds an event that was noticed only after later ones. */
+  private insertByLine(event: KeyEvent): void {
     this.flushLogChanges();
-    this.keyEvents.splice(
-      this.keyEvents.findLastIndex(({ line }) => line <= scene.line) + 1,
-      0,
-      scene,
-    );
-  }
-
-  /** A network that is split shows only when a node stands for election because of it. */
-  private split(line: number, sides: readonly (readonly NodeId[])[]): void {
-    if (this.sides) return;
-    this.sides = sides;
-    this.insert({ line, says: 'The network splits', fault: sides });
+    const position = this.keyEvents.findLastIndex(({ line }) => line <= event.line) + 1;
+    this.keyEvents.splice(position, 0, event);
   }
 }
 
-const fields = [
+const stateFields = [
   'role',
   'currentTerm',
   'votedFor',
@@ -161,64 +183,62 @@ const fields = [
   'configuration',
 ] as const;
 
-const knownOf = ({
-  role,
-  currentTerm,
-  votedFor,
-  commitIndex,
-  lastIndex,
-  configuration,
-}: Observation): KnownNodeState => ({
-  role,
-  currentTerm,
-  votedFor,
-  commitIndex,
-  lastIndex,
-  configuration,
-});
+function stateOf(observation: Observation): KnownNodeState {
+  const { role, currentTerm, votedFor, commitIndex, lastIndex, configuration } = observation;
+  return { role, currentTerm, votedFor, commitIndex, lastIndex, configuration };
+}
 
-/** What a node does that belongs to the story. */
-function sceneIn(
+/** Describes what a node does, if that is a key event. */
+function describeEvent(
   now: Observation,
   before: Observation | undefined,
-  last: KnownNodeState | undefined,
+  oldState: KnownNodeState | undefined,
   { logs }: LogCheckContext,
   timeline: LeadershipTimeline,
-): Omit<KeyEvent, 'line'> | undefined {
-  const { node, role, currentTerm: term, event, message, configuration } = now;
-  const cause = before?.event === 'receive' ? before.message : undefined;
+): EventDescription | undefined {
+  const { node, role, event, message, configuration } = now;
   if (event === 'send' && message?.type === 'RequestVoteReply' && message.to !== node) {
-    return message.voteGranted
-      ? { says: `${node} votes for ${message.to}`, votesFor: message.to }
-      : undefined;
+    if (!message.voteGranted) return undefined;
+    return { says: `${node} votes for ${message.to}`, votesFor: message.to };
   }
-  if (role === 'candidate' && (last?.role !== 'candidate' || last.currentTerm !== term)) {
+
+  const received = before?.event === 'receive' ? before.message : undefined;
+  const roleChange = describeRoleChange(now, oldState, received, timeline);
+  if (roleChange) return roleChange;
+
+  const oldConfiguration = oldState?.configuration;
+  const haveVotersChanged = configuration && oldConfiguration && configuration !== oldConfiguration;
+  if (role === 'leader' && haveVotersChanged) {
+    const voters = configuration.map((group) => group.join(' ')).join(' and ');
+    return { says: `The voters are now ${voters}` };
+  }
+
+  const firstReplaced = findFirstReplacedIndex(logs.previousLog, logs.of(node));
+  if (firstReplaced === undefined) return undefined;
+  const leader = received?.from ?? 'the leader';
+  return { says: `${node} replaces its entries from ${firstReplaced} on with those of ${leader}` };
+}
+
+/** `received` is the message that the node has just handled, if any. */
+function describeRoleChange(
+  { node, role, currentTerm: term }: Observation,
+  oldState: KnownNodeState | undefined,
+  received: Observation['message'],
+  timeline: LeadershipTimeline,
+): EventDescription | undefined {
+  const oldRole = oldState?.role;
+  if (role === 'candidate' && (oldRole !== 'candidate' || oldState?.currentTerm !== term)) {
     return { says: `${node} stands for election in term ${term}` };
   }
-  if (role === 'leader' && last?.role !== 'leader') {
-    const electedBy = cause?.type === 'RequestVoteReply' ? cause.from : undefined;
-    const says = `${node} becomes leader of term ${term}`;
-    return { says, electedBy };
+  if (role === 'leader' && oldRole !== 'leader') {
+    const electedBy = received?.type === 'RequestVoteReply' ? received.from : undefined;
+    return { says: `${node} becomes leader of term ${term}`, electedBy };
   }
-  if (role !== 'leader' && last?.role === 'leader') {
+  if (role !== 'leader' && oldRole === 'leader') {
     return { says: timeline.describeLeadershipEnd(node) };
   }
-  if (role === 'follower' && last?.role === 'candidate' && cause && isFromLeader(cause)) {
-    return { says: `${node} hears from ${cause.from} and follows it` };
+  if (role === 'follower' && oldRole === 'candidate' && received && isFromLeader(received)) {
+    return { says: `${node} hears from ${received.from} and follows it` };
   }
-  if (
-    role === 'leader' &&
-    configuration &&
-    last?.configuration &&
-    configuration !== last.configuration
-  ) {
-    return {
-      says: `The voters are now ${configuration.map((each) => each.join(' ')).join(' and ')}`,
-    };
-  }
-  const from = findFirstReplacedIndex(logs.before, logs.of(node));
-  if (from === undefined) return undefined;
-  return {
-    says: `${node} replaces its entries from ${from} on with those of ${cause?.from ?? 'the leader'}`,
-  };
+  return undefined;
 }

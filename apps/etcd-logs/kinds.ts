@@ -1,4 +1,6 @@
-// Tells what kind of log a file is: a trace of etcd's library, an ordinary log of etcd, or something else.
+// Detects what kind of log a user has given us. We can check an event trace of etcd's Raft library,
+// and an ordinary log of an etcd server. For anything else, we try to name the system that wrote
+// it, so that the error message helps.
 
 import { createEtcdTraceReader } from './trace-reader.ts';
 import type { LineSource } from '../../lib/lines.ts';
@@ -6,16 +8,16 @@ import { cleanLogLine, parseLogPhrase } from './server-logs/phrases.ts';
 
 export type LogFileKind =
   | { readonly is: 'trace' | 'ordinary' }
-  /** `quiet` is an ordinary log of etcd without a line about elections. */
+  /** `quiet` is an ordinary log without a line about elections. `says` is the error message. */
   | { readonly is: 'quiet' | 'other'; readonly says: string };
 
-/** These log in the words of etcd's library, but for many Raft groups at once, whose terms have nothing to do with each other. */
-const manyGroups: readonly (readonly [string, RegExp])[] = [
+/** These systems log like etcd, but for many Raft groups at once, whose terms are unrelated. */
+const multiGroupSystems: readonly (readonly [string, RegExp])[] = [
   ['CockroachDB', /\[(?:T\w+,(?:V\w+,)?)?n\d+,s\d+,r\d+\//],
   ['TiKV', /\[(?:raft_id|region_id)=\d+\]|\[region \d+\]/],
 ];
 
-const others: readonly (readonly [string, RegExp])[] = [
+const otherSystems: readonly (readonly [string, RegExp])[] = [
   ["Vault, which uses HashiCorp's Raft library", /\bstorage\.raft: /],
   ["Consul, which uses HashiCorp's Raft library", /\bagent\.server(?:\.raft)?: /],
   ["Nomad, which uses HashiCorp's Raft library", /\bnomad(?:\.raft)?: /],
@@ -30,59 +32,86 @@ const others: readonly (readonly [string, RegExp])[] = [
   ['NATS', /\] RAFT \[|JetStream cluster/],
 ];
 
-const client = /"logger": ?"etcd-client"|\bleaderelection\.go:/;
+const clientPattern = /"logger": ?"etcd-client"|\bleaderelection\.go:/;
 
-/** Only a member writes these. It may also be a client, as in k3s, and a client quotes errors that begin with "etcdserver:". */
-const member =
+/**
+ * Matches what only a member of the cluster writes. A member may also be a client, as in k3s. The
+ * prefix "etcdserver:" is not enough, because a client quotes errors that begin with it.
+ */
+const memberPattern =
   /"(?:local-member-id|remote-peer-id)"|\b(?:etcdserver|rafthttp|mvcc|wal)\/\w+\.go:\d+["\t]/;
 
-const etcd = /\b(?:etcdserver|etcdmain|rafthttp)[:/]|"local-member-id"|\betcd\[\d+\]:/;
+const etcdPattern = /\b(?:etcdserver|etcdmain|rafthttp)[:/]|"local-member-id"|\betcd\[\d+\]:/;
 
-/** A trace can share its file with ordinary lines, and shows more than they do. So only a trace ends the search. */
+/** What the lines so far suggest about a file that is neither a trace nor an ordinary log. */
+interface Clues {
+  isEmpty: boolean;
+  mentionsEtcd: boolean;
+  isClient: boolean;
+  isMember: boolean;
+  otherSystem: string | undefined;
+  /** A sentence about the first line that looks like a trace event but cannot be parsed. */
+  parseError: string;
+}
+
+/** A trace can share its file with ordinary lines, and shows more, so a trace takes precedence. */
 export async function detectLogFileKind(source: LineSource): Promise<LogFileKind> {
-  const read = createEtcdTraceReader();
+  const readEvent = createEtcdTraceReader();
+  const clues: Clues = {
+    isEmpty: true,
+    mentionsEtcd: false,
+    isClient: false,
+    isMember: false,
+    otherSystem: undefined,
+    parseError: '',
+  };
   let isOrdinary = false;
-  let isEtcd = false;
-  let isEmpty = true;
   let line = 0;
-  let isClient = false;
-  let isMember = false;
-  let system: string | undefined;
-  let damaged = '';
-  for await (const some of source.lines()) {
-    for (const text of some) {
+
+  for await (const batch of source.lines()) {
+    for (const text of batch) {
       line++;
-      const found = text.includes('"nid"') ? read(text, line) : undefined;
-      if (found && 'node' in found) return { is: 'trace' };
-      if (found) damaged ||= ` Line ${line}: ${found.expected}.`;
+      // Every trace event has a node ID, "nid".
+      const parsed = text.includes('"nid"') ? readEvent(text, line) : undefined;
+      if (parsed && 'node' in parsed) return { is: 'trace' };
+      if (parsed) clues.parseError ||= ` Line ${line}: ${parsed.expected}.`;
       if (isOrdinary) continue;
-      const shared = manyGroups.find(([, mark]) => mark.test(text))?.[0];
-      if (shared !== undefined) return foreign(`${shared}, which runs many Raft groups at once`);
+
+      const system = multiGroupSystems.find(([, pattern]) => pattern.test(text))?.[0];
+      if (system !== undefined) {
+        return rejectSystem(`${system}, which runs many Raft groups at once`);
+      }
       isOrdinary = parseLogPhrase(cleanLogLine(text))?.term !== undefined;
-      isEmpty &&= text.trim() === '';
-      isEtcd ||= etcd.test(text);
-      isClient ||= client.test(text);
-      isMember ||= member.test(text);
-      system ??= others.find(([, mark]) => mark.test(text))?.[0];
+      collectClues(clues, text);
     }
   }
-  if (isOrdinary) return { is: 'ordinary' };
-  if (isClient && !isMember) system ??= 'a client of etcd, not of a member';
-  if ((isEtcd || isMember) && system === undefined) {
+  return isOrdinary ? { is: 'ordinary' } : explainUnusableLog(clues);
+}
+
+function collectClues(clues: Clues, text: string): void {
+  clues.isEmpty &&= text.trim() === '';
+  clues.mentionsEtcd ||= etcdPattern.test(text);
+  clues.isClient ||= clientPattern.test(text);
+  clues.isMember ||= memberPattern.test(text);
+  clues.otherSystem ??= otherSystems.find(([, pattern]) => pattern.test(text))?.[0];
+}
+
+function explainUnusableLog(clues: Clues): LogFileKind {
+  if (clues.otherSystem !== undefined) return rejectSystem(clues.otherSystem);
+  if (clues.isClient && !clues.isMember) return rejectSystem('a client of etcd, not of a member');
+  if (clues.mentionsEtcd || clues.isMember) {
     return {
       is: 'quiet',
       says: 'this seems to be a log of etcd, but it has no line about an election. etcd logs those at the level "info", and only when something changes.',
     };
   }
-  if (system !== undefined) return foreign(system);
+
   const expected = "expected events of etcd's Raft library, or a log of etcd";
-  return {
-    is: 'other',
-    says: `${expected}, but ${isEmpty ? 'it is empty' : 'found neither'}.${damaged}`,
-  };
+  const actual = clues.isEmpty ? 'it is empty' : 'found neither';
+  return { is: 'other', says: `${expected}, but ${actual}.${clues.parseError}` };
 }
 
-const foreign = (system: string): LogFileKind => ({
+const rejectSystem = (system: string): LogFileKind => ({
   is: 'other',
   says: `this seems to be a log of ${system}. Only the logs of etcd and the traces of its Raft library can be read.`,
 });

@@ -1,5 +1,6 @@
-// The terms of the entries in every log. No event tells them, but they follow: a leader creates entries of its own term, and a
-// follower that has accepted entries has the same log as its leader up to there.
+// Infers the terms of the entries in every node's Raft log, which a trace does not record. A leader
+// creates entries of its own term, and a follower that accepts entries has the same log as its
+// leader up to the last of them. An "observation" is one event of the trace.
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { LogMessage, Observation } from './observation.ts';
@@ -8,138 +9,154 @@ import {
   listDifferingRangeStarts,
   joinTermRanges,
   findTermRangeAt,
+  unknownTerm,
   unknownTermRange,
   withTermFrom,
 } from './term-ranges.ts';
 
 export interface KnownLog {
-  readonly parts: TermRange;
+  /** The terms of the entries, some of which may be unknown. */
+  readonly ranges: TermRange;
   readonly lastIndex: number;
 }
 
-/** The term of an entry, or undefined if it is not known. */
-export const knownTermAt = ({ parts, lastIndex }: KnownLog, index: number): number | undefined =>
-  index < 1 || index > lastIndex ? undefined : findTermRangeAt(parts, index)?.term || undefined;
-
-interface Cause {
-  readonly message: LogMessage;
-  readonly line: number;
+/** Returns the term of an entry, or undefined if there is no such entry or its term is unknown. */
+export function knownTermAt({ ranges, lastIndex }: KnownLog, index: number): number | undefined {
+  if (index < 1 || index > lastIndex) return undefined;
+  const term = findTermRangeAt(ranges, index)?.term;
+  return term === unknownTerm ? undefined : term;
 }
 
-/** The first entry of a log that another one has replaced, if the terms show it. */
+/** Finds the first index at which two versions of a log are known to have different terms. */
 export function findFirstReplacedIndex(
   before: KnownLog | undefined,
   now: KnownLog | undefined,
 ): number | undefined {
-  if (!before || !now || before.parts === now.parts) return undefined;
-  return listDifferingRangeStarts(before.parts, now.parts).find((from) => {
-    const old = knownTermAt(before, from);
-    const next = knownTermAt(now, from);
-    return old !== undefined && next !== undefined && old !== next;
+  if (!before || !now || before.ranges === now.ranges) return undefined;
+  return listDifferingRangeStarts(before.ranges, now.ranges).find((index) => {
+    const oldTerm = knownTermAt(before, index);
+    const newTerm = knownTermAt(now, index);
+    return oldTerm !== undefined && newTerm !== undefined && oldTerm !== newTerm;
   });
 }
 
-/** Who led a term, and the terms in its log. */
-interface LeadersLogs {
-  of(term: number): { readonly node: NodeId; readonly parts: TermRange } | undefined;
+interface ReceivedMessage {
+  readonly message: LogMessage;
+  readonly line: number;
+}
+
+/** Looks up who led a term, and the terms in that leader's log. */
+interface LeaderLookup {
+  of(term: number): { readonly node: NodeId; readonly ranges: TermRange } | undefined;
 }
 
 export class LogTermTracker {
   private readonly logs = new Map<NodeId, KnownLog>();
-  private readonly causes = new Map<NodeId, Cause>();
-  private readonly terms = new Map<NodeId, number>();
-  /** What a crash cannot undo, because a leader knows that it is stored. */
-  private readonly stored = new Map<NodeId, TermRange>();
-  /** The log of the node that is observed, as it was before. */
-  before: KnownLog | undefined;
+  private readonly lastReceived = new Map<NodeId, ReceivedMessage>();
+  private readonly currentTerms = new Map<NodeId, number>();
+  /** Each node's log when a leader last got its acknowledgment. A crash cannot undo that log. */
+  private readonly durableRanges = new Map<NodeId, TermRange>();
+  /** The log of the latest observation's node, as it was just before that observation. */
+  previousLog: KnownLog | undefined;
 
   of(node: NodeId): KnownLog | undefined {
     return this.logs.get(node);
   }
 
-  /** The message that a node has received last since it started. */
-  lastReceivedBy(node: NodeId): Cause | undefined {
-    return this.causes.get(node);
+  /** Returns the last message that a node has received since it started. */
+  lastReceivedBy(node: NodeId): ReceivedMessage | undefined {
+    return this.lastReceived.get(node);
   }
 
-  see(now: Observation, before: Observation | undefined, leaders: LeadersLogs): void {
+  /** `before` is the node's previous observation, or undefined after a start or missing events. */
+  observe(now: Observation, before: Observation | undefined, leaders: LeaderLookup): void {
     const { node, event, message, lastIndex, currentTerm, line } = now;
-    const known = this.logs.get(node);
-    this.before = before && known;
-    if (!before) this.causes.delete(node);
+    const oldLog = this.logs.get(node);
+    this.previousLog = before ? oldLog : undefined;
+    if (!before) this.lastReceived.delete(node);
+
     if (lastIndex !== undefined) {
-      const parts =
+      const ranges =
         event === 'start'
-          ? this.afterCrash(node)
-          : before && known
-            ? this.changed(now, known, leaders)
-            : unknownTermRange;
-      if (parts !== known?.parts || lastIndex !== known.lastIndex) {
-        this.logs.set(node, { parts, lastIndex });
+          ? this.inferAfterCrash(node)
+          : this.inferAfterEvent(now, this.previousLog, leaders);
+      if (ranges !== oldLog?.ranges || lastIndex !== oldLog.lastIndex) {
+        this.logs.set(node, { ranges, lastIndex });
       }
     }
-    if (currentTerm !== undefined) this.terms.set(node, currentTerm);
-    if (event !== 'receive' || !message) return;
-    this.causes.set(node, { message, line });
-    const isStored = message.type === 'AppendEntriesReply' && message.success;
+    if (currentTerm !== undefined) this.currentTerms.set(node, currentTerm);
+
+    if (event === 'receive' && message) {
+      this.lastReceived.set(node, { message, line });
+      this.recordAcknowledgment(message);
+    }
+  }
+
+  private recordAcknowledgment(message: LogMessage): void {
+    if (message.type !== 'AppendEntriesReply' || !message.success) return;
+    // In another term, the sender's log may no longer be the one that it acknowledged.
+    if (this.currentTerms.get(message.from) !== message.term) return;
+
     const log = this.logs.get(message.from);
-    if (isStored && log && this.terms.get(message.from) === message.term) {
-      this.stored.set(message.from, log.parts);
-    }
+    if (log) this.durableRanges.set(message.from, log.ranges);
   }
 
-  /** A crash may undo changes that nobody has heard of. What they changed is unknown. */
-  private afterCrash(node: NodeId): TermRange {
-    const [stored = unknownTermRange, known = unknownTermRange] = [
-      this.stored.get(node),
-      this.logs.get(node)?.parts,
-    ];
-    const [from] = listDifferingRangeStarts(stored, known);
-    return from === undefined ? known : withTermFrom(known, from, 0);
+  /** A crash may undo unacknowledged changes, so the terms from the first one on become unknown. */
+  private inferAfterCrash(node: NodeId): TermRange {
+    const durable = this.durableRanges.get(node) ?? unknownTermRange;
+    const latest = this.logs.get(node)?.ranges ?? unknownTermRange;
+    const [firstChanged] = listDifferingRangeStarts(durable, latest);
+    return firstChanged === undefined ? latest : withTermFrom(latest, firstChanged, unknownTerm);
   }
 
-  /** The terms in a log after an event of a node that keeps running. */
-  private changed(now: Observation, known: KnownLog, leaders: LeadersLogs): TermRange {
+  /** Infers the terms in the log of a node that has kept running. */
+  private inferAfterEvent(
+    now: Observation,
+    oldLog: KnownLog | undefined,
+    leaders: LeaderLookup,
+  ): TermRange {
+    if (!oldLog) return unknownTermRange;
     const { node, event, message, role, currentTerm = 0, lastIndex = 0 } = now;
-    const { parts } = known;
-    const own = leaders.of(currentTerm);
-    if (role === 'leader') return own?.node === node ? own.parts : unknownTermRange;
-    const cause = this.causes.get(node)?.message;
-    const upTo = cause && acceptedUpTo(cause, now);
-    if (cause && upTo !== undefined) {
-      return joinTermRanges(
-        leaders.of(cause.term)?.parts ?? unknownTermRange,
-        upTo,
-        parts,
-        lastIndex,
-      );
+    const { ranges } = oldLog;
+
+    if (role === 'leader') {
+      const leader = leaders.of(currentTerm);
+      return leader?.node === node ? leader.ranges : unknownTermRange;
     }
-    if (
-      event === 'send' &&
-      message?.type === 'RequestVote' &&
-      lastIndex > 0 &&
-      knownTermAt({ parts, lastIndex }, lastIndex) === undefined
-    ) {
-      return withTermFrom(parts, lastIndex, message.lastLogTerm);
+
+    const request = this.lastReceived.get(node)?.message;
+    const acceptedUpTo = request && findLastAcceptedIndex(request, now);
+    if (request && acceptedUpTo !== undefined) {
+      const leaderRanges = leaders.of(request.term)?.ranges ?? unknownTermRange;
+      return joinTermRanges(leaderRanges, acceptedUpTo, ranges, lastIndex);
     }
-    return lastIndex > known.lastIndex
-      ? joinTermRanges(parts, known.lastIndex, unknownTermRange, lastIndex)
-      : parts;
+
+    // A candidate reveals the term of its last entry.
+    if (event === 'send' && message?.type === 'RequestVote' && lastIndex > 0) {
+      const isUnknown = knownTermAt({ ranges, lastIndex }, lastIndex) === undefined;
+      if (isUnknown) return withTermFrom(ranges, lastIndex, message.lastLogTerm);
+    }
+
+    // If the log has grown without an explanation, the terms of the new entries are unknown.
+    return lastIndex > oldLog.lastIndex
+      ? joinTermRanges(ranges, oldLog.lastIndex, unknownTermRange, lastIndex)
+      : ranges;
   }
 }
 
-/** Up to where a follower has taken over the log of its leader, if an observation shows that it has handled this message. */
-function acceptedUpTo(
-  cause: LogMessage,
+/** If the observation shows that a follower accepted `request`, returns the last index in it. */
+function findLastAcceptedIndex(
+  request: LogMessage,
   { event, message: reply, commitIndex = 0 }: Observation,
 ): number | undefined {
-  if (cause.type === 'InstallSnapshot') {
-    return commitIndex === cause.lastIncludedIndex ? commitIndex : undefined;
+  if (request.type === 'InstallSnapshot') {
+    return commitIndex === request.lastIncludedIndex ? commitIndex : undefined;
   }
-  if (event !== 'send' || reply?.type !== 'AppendEntriesReply' || cause.type !== 'AppendEntries') {
-    return undefined;
-  }
-  // A follower that has committed more than that changes nothing, and answers with what it has committed.
-  const upTo = cause.prevLogIndex + cause.entries;
-  return reply.success && reply.term === cause.term && reply.matchIndex === upTo ? upTo : undefined;
+  if (request.type !== 'AppendEntries') return undefined;
+  if (event !== 'send' || reply?.type !== 'AppendEntriesReply') return undefined;
+  if (!reply.success || reply.term !== request.term) return undefined;
+
+  // A follower that has already committed more changes nothing, and replies with its commitIndex.
+  const lastSentIndex = request.prevLogIndex + request.entries;
+  return reply.matchIndex === lastSentIndex ? lastSentIndex : undefined;
 }

@@ -1,16 +1,26 @@
-// What a log of a real system shows, whatever its format: something that happened to a node, and what is known about that node.
+// Start here. This folder is the core of the `check-log` command, which reads the logs of a real
+// etcd cluster, reports who led when and why, and checks Raft's properties. It accepts two inputs:
+//
+// - An event trace, in which etcd's Raft library records messages and changes of state. This file
+//   defines an Observation, which is one such event in a form that is independent of etcd. Then
+//   read trace-reader.ts (parsing), check-trace.ts (the main loop), check.ts and checks/ (the
+//   properties), and summary.ts (the report). merge.ts is the entry point for several files.
+// - An ordinary server log, which shows little more than elections. See server-logs/summary.ts.
+//
+// kinds.ts tells the two inputs apart.
 
 import type { NodeId, NodeState } from '../../lib/node/contract.ts';
 import type { Configuration } from '../../lib/node/log.ts';
 
 /**
- * One event of a log. The fields have the names of Figure 2 and say what is true right after the event; a message that is
- * received has not been handled yet. A reader leaves out what its log does not say, and never guesses.
+ * One event of a trace. The fields are named as in Figure 2 and hold the node's state right after
+ * the event, except that a received message has not been handled yet. A parser omits what its input
+ * does not say, and never guesses.
  */
 export interface Observation {
-  /** Where it is in the file, from 1. */
+  /** The line number in the file, counted from 1. */
   readonly line: number;
-  /** True if events may be missing before this one. Then nothing is concluded from what the log does not show. */
+  /** True if events may be missing before this one, so that an absent event proves nothing. */
   readonly isAfterGap?: boolean | undefined;
   readonly node: NodeId;
   readonly event: 'start' | 'send' | 'receive' | 'other';
@@ -45,10 +55,10 @@ export type LogMessage = Address &
     | {
         readonly type: 'AppendEntriesReply';
         readonly success: boolean;
-        /** If it succeeded: the follower stores the log of the leader up to here. */
+        /** On success, the follower stores the leader's log up to this index. */
         readonly matchIndex: number;
       }
-    /** An AppendEntries that compares no logs. It commits only what the follower is known to store. */
+    /** Compares no logs, so it commits only what the follower is known to store. */
     | { readonly type: 'Heartbeat'; readonly leaderCommit: number }
     | { readonly type: 'HeartbeatReply' }
     | { readonly type: 'InstallSnapshot'; readonly lastIncludedIndex: number }
@@ -60,15 +70,15 @@ interface Address {
   readonly term: number;
 }
 
-/** A line that a reader cannot use, and what it expected there. The rest of the log is read all the same. */
+/** A line that cannot be parsed, and what was expected there. Parsing continues after it. */
 export interface UnreadableLogLine {
   readonly line: number;
   readonly expected: string;
 }
 
 /**
- * Reads a log of one format, line after line. It returns nothing for a line that is about something else. To check the logs of
- * another system, write one of these.
+ * Parses a file of one format, and is called for each line in order. Returns undefined for a line
+ * that is about something else. To check the logs of another system, write such a function.
  */
 export type ObservationReader = (
   text: string,

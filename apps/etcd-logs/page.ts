@@ -1,4 +1,6 @@
-// Writes what a log shows as a page of its own: the summary, a diagram, and every step. It needs no other file and no network.
+// Renders the result of `check-log` as a standalone HTML page, which needs no other file and no
+// network. The page has the summary and, if the input was an event trace, a diagram and a list of
+// steps. In such a trace, a step's `time` is a line number of the input.
 
 import { renderDiagramSvg } from '../../lib/presentation/diagram/diagram.ts';
 import { escapeMarkup } from '../../lib/presentation/diagram/markup.ts';
@@ -20,52 +22,52 @@ svg { max-width: 100%; height: auto; }
 li { margin: 0.6rem 0; }
 `;
 
-/** The page as HTML. Without a trace, it has only the summary. */
 export function renderLogReportPage(
   title: string,
   summary: readonly SummarySection[],
   trace?: Trace,
-  placeOf = (line: number) => `line ${line}`,
+  formatLocation = (line: number) => `line ${line}`,
 ): string {
-  const parts = [
-    `<h1>${escapeMarkup(title)}</h1>`,
-    ...summary.map(
-      ({ heading, isBad, lines }) =>
-        `<h2${isBad ? ' class="bad"' : ''}>${escapeMarkup(heading)}</h2>\n<dl>\n${lines
-          .map(lineItem)
-          .join('\n')}\n</dl>`,
-    ),
-    ...(trace
-      ? [
-          '<h2>What happened</h2>',
-          `<p>${escapeMarkup(trace.header.about)}</p>`,
-          renderDiagramSvg(trace),
-          `<ol>\n${trace.steps.map((step) => stepItem(step, trace, placeOf(step.time))).join('\n')}\n</ol>`,
-        ]
-      : []),
-  ];
-  return renderStandalonePage(title, style, parts.join('\n'));
+  const blocks = [`<h1>${escapeMarkup(title)}</h1>`, ...summary.map(renderSection)];
+  if (trace) {
+    const steps = trace.steps.map((step) => renderStep(step, trace, formatLocation(step.time)));
+    blocks.push(
+      '<h2>What happened</h2>',
+      `<p>${escapeMarkup(trace.header.about)}</p>`,
+      renderDiagramSvg(trace),
+      `<ol>\n${steps.join('\n')}\n</ol>`,
+    );
+  }
+  return renderStandalonePage(title, style, blocks.join('\n'));
 }
 
-function lineItem([label, text, { linkText, address = text } = {}]: LabeledLine): string {
-  const content = linkText
-    ? `<a href="${escapeMarkup(address)}">${escapeMarkup(linkText)}</a>`
+function renderSection({ heading, isBad, lines }: SummarySection): string {
+  const classAttribute = isBad ? ' class="bad"' : '';
+  const items = lines.map(renderLine).join('\n');
+  return `<h2${classAttribute}>${escapeMarkup(heading)}</h2>\n<dl>\n${items}\n</dl>`;
+}
+
+function renderLine([label, text, options]: LabeledLine): string {
+  const content = options?.linkText
+    ? `<a href="${escapeMarkup(options.address ?? text)}">${escapeMarkup(options.linkText)}</a>`
     : escapeMarkup(text);
   return `<dt>${escapeMarkup(label)}</dt><dd>${content}</dd>`;
 }
 
-/** What a step did: on the node that acted, and on those that followed. */
-function stepItem(step: TraceStep, trace: Trace, place: string): string {
-  const before = computeStatesByStep(trace)[step.step - 1];
-  const all = { ...(step.node !== undefined && { [step.node]: step.changed }), ...step.others };
-  const changes = Object.entries(all).flatMap(([node, changed]) => {
-    const says = listFieldChanges(before?.[node], changed).map(formatFieldChange).join(', ');
-    return says === '' ? [] : [`${node}: ${says}`];
-  });
-  return [
-    `<li id="step-${step.step}"><b>${escapeMarkup(describeActBriefly(step))}</b> <span class="quiet">${escapeMarkup(place)}</span>`,
-    ...(step.note === undefined ? [] : [`<br>${escapeMarkup(step.note)}`]),
-    ...changes.map((each) => `<br><span class="quiet">${escapeMarkup(each)}</span>`),
-    '</li>',
-  ].join('');
+/** Lists what a step changed: first on the node that acted, and then on the others. */
+function renderStep(step: TraceStep, trace: Trace, location: string): string {
+  let html = `<li id="step-${step.step}"><b>${escapeMarkup(describeActBriefly(step))}</b> <span class="quiet">${escapeMarkup(location)}</span>`;
+  if (step.note !== undefined) html += `<br>${escapeMarkup(step.note)}`;
+
+  const statesBefore = computeStatesByStep(trace)[step.step - 1];
+  const actorChanges = step.node === undefined ? {} : { [step.node]: step.changed };
+  for (const [node, changed] of Object.entries({ ...actorChanges, ...step.others })) {
+    const changes = listFieldChanges(statesBefore?.[node], changed)
+      .map(formatFieldChange)
+      .join(', ');
+    if (changes === '') continue;
+    const text = `${node}: ${changes}`;
+    html += `<br><span class="quiet">${escapeMarkup(text)}</span>`;
+  }
+  return `${html}</li>`;
 }

@@ -1,113 +1,114 @@
-// Says in a few lines what a log shows: what is broken, who led when, and how much of each property was checked.
+// Summarizes a checked event trace for the terminal or a page: which properties are broken, what
+// could not be read, who led when, and how completely each property was checked. A section is a
+// heading with lines of the form [label, text].
 
 import { electionSafety } from '../../lib/checks/properties/election.ts';
 import type { Violation } from '../../lib/checks/property.ts';
-import type { SummarySection } from '../../lib/terminal/section.ts';
+import type { LabeledLine, SummarySection } from '../../lib/terminal/section.ts';
 import { onlyTermsLimitation } from './check.ts';
 import type { LogCheckReport } from './check-trace.ts';
 import { allLogChecks } from './check-trace.ts';
-import type { TimelineLeadership } from './timeline.ts';
+import type { LeadershipTimeline, TimelineLeadership } from './timeline.ts';
 
-/** Leaders seldom change. If there are more of them, only the first and the last are shown. */
-const maxReigns = 8;
+/** If there are more leaderships than this, only the first few and the last few are shown. */
+const maxLeadershipsShown = 8;
 
-/** The most important part comes first. */
+/** Returns the sections, with the most important first. */
 export const summarizeEtcdTraces = (report: LogCheckReport): SummarySection[] => [
-  ...violationSections(report),
-  ...troubleSection(report),
-  leaderSection(report),
-  propertySection(report),
+  ...buildViolationSections(report),
+  ...buildLeftOutSections(report),
+  { heading: 'Who led when, and why', lines: describeLeaderships(report.timeline) },
+  buildPropertySection(report),
 ];
 
-/** The broken properties: first those of Figure 3, then those that may have led to it. */
+/** Lists violations of the guarantees in Figure 3 first, and then those that may have led there. */
 export function listViolationsSafetyFirst({ violations }: LogCheckReport): readonly Violation[] {
   const isSafety = ({ paper }: Violation) => paper.includes('Fig. 3');
   const all = [...violations.values()];
-  return [...all.filter(isSafety), ...all.filter((each) => !isSafety(each))];
+  return [...all.filter(isSafety), ...all.filter((violation) => !isSafety(violation))];
 }
 
-const violationSections = (report: LogCheckReport): SummarySection[] =>
-  listViolationsSafetyFirst(report).map(({ property, paper, earlier, later }, place) => ({
-    heading: `${place === 0 ? 'Broken' : 'Also broken'}: ${property} (${paper})`,
+const buildViolationSections = (report: LogCheckReport): SummarySection[] =>
+  listViolationsSafetyFirst(report).map(({ property, paper, earlier, later }, position) => ({
+    heading: `${position === 0 ? 'Broken' : 'Also broken'}: ${property} (${paper})`,
     isBad: true,
     lines: [earlier, later].map(
       ({ step, says }) => [report.timeline.formatLocation(step), says] as const,
     ),
   }));
 
-/** What could not be read. */
-function troubleSection({
-  unreadable,
-  unreadableCount,
-  gaps,
-  missing,
-  timeline,
-}: LogCheckReport): SummarySection[] {
-  const more = unreadableCount - unreadable.length;
-  const lines = [
-    ...unreadable.map(({ line, expected }) => [timeline.formatLocation(line), expected] as const),
-    ...(more > 0 ? [['', `and ${more} more such lines`] as const] : []),
-    ...(gaps > 0 ? [['', `Lines are missing in ${gaps} places.`] as const] : []),
-    ...(missing.length > 0
-      ? [['', `There are no events of ${missing.join(' ')}, so less is known of them.`] as const]
-      : []),
-  ];
+function buildLeftOutSections(report: LogCheckReport): SummarySection[] {
+  const { unreadable, unreadableCount, gaps, missing, timeline } = report;
+  const lines = unreadable.map(({ line, expected }): LabeledLine => [
+    timeline.formatLocation(line),
+    expected,
+  ]);
+
+  const unlistedCount = unreadableCount - unreadable.length;
+  if (unlistedCount > 0) lines.push(['', `and ${unlistedCount} more such lines`]);
+  if (gaps > 0) lines.push(['', `Lines are missing in ${gaps} places.`]);
+  if (missing.length > 0) {
+    lines.push(['', `There are no events of ${missing.join(' ')}, so less is known of them.`]);
+  }
   return lines.length === 0 ? [] : [{ heading: 'Left out', lines }];
 }
 
-function leaderSection({ timeline }: LogCheckReport): SummarySection {
-  const { leaderships: reigns } = timeline;
-  const hidden = reigns.length - maxReigns;
-  const say = (reign: TimelineLeadership) => {
-    const { leader, end } = reign;
-    const { node, term, line, voters } = leader;
-    const votes = voters ? `, elected by ${[...voters].sort().join(' ')}` : '';
-    const why = timeline.describeElectionCause(reign);
-    return [
-      [`term ${term}`, `${node} leads from ${timeline.formatLocation(line)}${votes}`] as const,
-      ...(why === undefined ? [] : [['', `Why: ${why}.`] as const]),
-      ...(end ? [['', `Until ${timeline.formatLocation(end.line)}: ${end.says}.`] as const] : []),
-    ];
-  };
-  return {
-    heading: 'Who led when, and why',
-    lines:
-      reigns.length === 0
-        ? [['', 'No node became leader.']]
-        : hidden <= 0
-          ? reigns.flatMap(say)
-          : [
-              ...reigns.slice(0, maxReigns / 2).flatMap(say),
-              ['', `… ${hidden} more leaders …`],
-              ...reigns.slice(-maxReigns / 2).flatMap(say),
-            ],
-  };
+function describeLeaderships(timeline: LeadershipTimeline): LabeledLine[] {
+  const { leaderships } = timeline;
+  if (leaderships.length === 0) return [['', 'No node became leader.']];
+
+  const describe = (leadership: TimelineLeadership) => describeLeadership(leadership, timeline);
+  const hiddenCount = leaderships.length - maxLeadershipsShown;
+  if (hiddenCount <= 0) return leaderships.flatMap(describe);
+  return [
+    ...leaderships.slice(0, maxLeadershipsShown / 2).flatMap(describe),
+    ['', `… ${hiddenCount} more leaders …`],
+    ...leaderships.slice(-maxLeadershipsShown / 2).flatMap(describe),
+  ];
 }
 
-const twoLeaders = 'With two leaders in one term, terms no longer tell entries apart.';
+function describeLeadership(
+  leadership: TimelineLeadership,
+  timeline: LeadershipTimeline,
+): LabeledLine[] {
+  const { leader, end } = leadership;
+  const { node, term, line, voters } = leader;
+  const votes = voters ? `, elected by ${[...voters].sort().join(' ')}` : '';
+  const lines: LabeledLine[] = [
+    [`term ${term}`, `${node} leads from ${timeline.formatLocation(line)}${votes}`],
+  ];
 
-function propertySection({ violations }: LogCheckReport): SummarySection {
-  const holding = allLogChecks.filter(({ property }) => !violations.has(property.name));
-  const reasons = new Map<string, string[]>();
-  for (const { property, limitation: hidden = '' } of holding) {
-    reasons.set(hidden, [...(reasons.get(hidden) ?? []), property.name]);
-  }
-  const whole = reasons.get('') ?? [];
-  reasons.delete('');
+  const cause = timeline.describeElectionCause(leadership);
+  if (cause !== undefined) lines.push(['', `Why: ${cause}.`]);
+  if (end) lines.push(['', `Until ${timeline.formatLocation(end.line)}: ${end.says}.`]);
+  return lines;
+}
+
+const twoLeadersNote = 'With two leaders in one term, terms no longer tell entries apart.';
+
+/** Lists the properties that are not violated, grouped by what their checks cannot see. */
+function buildPropertySection({ violations }: LogCheckReport): SummarySection {
   // Two leaders of one term can append different entries with the same index and term.
-  const ambiguous = violations.has(electionSafety.name)
-    ? reasons.get(onlyTermsLimitation)
-    : undefined;
-  if (ambiguous) reasons.delete(onlyTermsLimitation);
+  const areTermsAmbiguous = violations.has(electionSafety.name);
+  const fullyChecked: string[] = [];
+  const undecided: string[] = [];
+  const namesByLimitation = new Map<string, string[]>();
+  for (const { property, limitation } of allLogChecks) {
+    const { name } = property;
+    if (violations.has(name)) continue;
+    if (limitation === undefined) fullyChecked.push(name);
+    else if (areTermsAmbiguous && limitation === onlyTermsLimitation) undecided.push(name);
+    else namesByLimitation.set(limitation, [...(namesByLimitation.get(limitation) ?? []), name]);
+  }
+
+  const lines: LabeledLine[] = [['yes', fullyChecked.join(', ')]];
+  for (const [limitation, names] of namesByLimitation) {
+    lines.push(['in part', `${names.join(', ')}. ${limitation}`]);
+  }
+  if (undecided.length > 0) lines.push(['unknown', `${undecided.join(', ')}. ${twoLeadersNote}`]);
+  lines.push(['unknown', 'Everything about commands, clients and disks, such as Linearizability']);
   return {
     heading: violations.size === 0 ? 'Every property that this log can show holds' : 'What holds',
-    lines: [
-      ['yes', whole.join(', ')],
-      ...[...reasons].map(
-        ([reason, names]) => ['in part', `${names.join(', ')}. ${reason}`] as const,
-      ),
-      ...(ambiguous ? [['unknown', `${ambiguous.join(', ')}. ${twoLeaders}`] as const] : []),
-      ['unknown', 'Everything about commands, clients and disks, such as Linearizability'],
-    ],
+    lines,
   };
 }

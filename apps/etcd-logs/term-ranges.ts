@@ -1,77 +1,97 @@
-// The terms in a log, as a chain from its end to its start. Logs share what they have in common, so a new term costs the same
-// however many came before it.
+// Stores the terms of a Raft log's entries as an immutable linked list of ranges, last range first.
+// A log with the terms 1 1 1 4 4 is {from: 4, term: 4} -> {from: 1, term: 1}. The last range stands
+// for the whole list, and has no end: callers keep the log's last index. Logs share their common
+// prefix, so adding a term costs the same however many terms came before it.
 
-/** Entries of one term, from an index up to the next part. The term 0 stands for an unknown one. */
+/** The term of a range whose real term is not known. No real entry has term 0. */
+export const unknownTerm = 0;
+
+/** Consecutive entries of one term, from the index `from` up to the next range. */
 export interface TermRange {
   readonly from: number;
   readonly term: number;
   readonly before: TermRange | undefined;
-  /** An earlier part. The distances are those of a skew-binary list, so a search takes logarithmic time. */
+  /**
+   * A shortcut to an earlier range. The shortcuts skip 1, 3, 7, 15, ... ranges, as in a skew-binary
+   * list, so a search takes logarithmic time.
+   */
   readonly jump: TermRange | undefined;
+  /** The number of ranges before this one. */
   readonly depth: number;
 }
 
+/** A log in which no entry's term is known. */
 export const unknownTermRange: TermRange = {
   from: 1,
-  term: 0,
+  term: unknownTerm,
   before: undefined,
   jump: undefined,
   depth: 0,
 };
 
-/** The part that an index is in. It is also the last part of the log up to there. */
+/** Finds the range that contains an index. That range also stands for the log up to the index. */
 export function findTermRangeAt(last: TermRange, index: number): TermRange | undefined {
-  let part: TermRange | undefined = last;
-  while (part && part.from > index) {
-    part = part.jump && part.jump.from > index ? part.jump : part.before;
+  let range: TermRange | undefined = last;
+  while (range && range.from > index) {
+    range = range.jump && range.jump.from > index ? range.jump : range.before;
   }
-  return part;
+  return range;
 }
 
-/** The same log, but from an index on all entries are of this term. */
+/** Returns the same log, except that all entries from the index `from` on have the given term. */
 export function withTermFrom(last: TermRange, from: number, term: number): TermRange {
   const before = findTermRangeAt(last, from - 1);
-  if (!before) return term === 0 ? unknownTermRange : { ...unknownTermRange, term };
-  const { jump: near, depth } = before;
-  const isEven = near?.jump && depth - near.depth === near.depth - near.jump.depth;
-  return { from, term, before, jump: isEven ? near.jump : before, depth: depth + 1 };
+  if (!before) return term === unknownTerm ? unknownTermRange : { ...unknownTermRange, term };
+
+  // Two consecutive jumps of equal length merge into one, such as 1 + 3 + 3 = 7.
+  const { jump: target, depth } = before;
+  const areJumpsEqual = target?.jump && depth - target.depth === target.depth - target.jump.depth;
+  return { from, term, before, jump: areJumpsEqual ? target.jump : before, depth: depth + 1 };
 }
 
-/** One log up to an index, and after it the other. */
+/** Returns the terms of `head` up to the index `upTo`, and then those of `tail` to `lastIndex`. */
 export function joinTermRanges(
   head: TermRange,
   upTo: number,
   tail: TermRange,
   lastIndex: number,
 ): TermRange {
-  const first = findTermRangeAt(head, upTo) ?? unknownTermRange;
-  if (lastIndex <= upTo) return first;
-  if (first === findTermRangeAt(tail, upTo)) return tail;
-  const rest: TermRange[] = [];
-  for (let part: TermRange | undefined = tail; part && part.from > upTo + 1; part = part.before) {
-    rest.push(part);
+  const prefix = findTermRangeAt(head, upTo) ?? unknownTermRange;
+  if (lastIndex <= upTo) return prefix;
+  if (prefix === findTermRangeAt(tail, upTo)) return tail;
+
+  const laterRanges: TermRange[] = [];
+  let range: TermRange | undefined = tail;
+  while (range && range.from > upTo + 1) {
+    laterRanges.push(range);
+    range = range.before;
   }
-  const next = findTermRangeAt(tail, upTo + 1)?.term ?? 0;
-  return rest.reduceRight(
-    (log, { from, term }) => withTermFrom(log, from, term),
-    first.term === next ? first : withTermFrom(first, upTo + 1, next),
-  );
+
+  const nextTerm = findTermRangeAt(tail, upTo + 1)?.term ?? unknownTerm;
+  let joined = prefix.term === nextTerm ? prefix : withTermFrom(prefix, upTo + 1, nextTerm);
+  for (const { from, term } of laterRanges.reverse()) joined = withTermFrom(joined, from, term);
+  return joined;
 }
 
-/** The indexes at which a part begins that only one of two logs has, lowest first. Where one knows nothing, that is just 1. */
+/**
+ * Lists, in ascending order, the first index of each range that only one of two logs has. If one
+ * log is entirely unknown, the result is [1].
+ */
 export function listDifferingRangeStarts(one: TermRange, other: TermRange): number[] {
-  const found: number[] = [];
+  const starts: number[] = [];
   let a: TermRange | undefined = one;
   let b: TermRange | undefined = other;
+
+  // Walk both lists backward until they reach their shared prefix.
   while (a && b && a !== b) {
-    const from = Math.max(a.from, b.from);
     if (a === unknownTermRange || b === unknownTermRange) {
-      found.push(1);
+      starts.push(1);
       break;
     }
-    if (a.from !== b.from || a.term !== b.term) found.push(from);
+    const from = Math.max(a.from, b.from);
+    if (a.from !== b.from || a.term !== b.term) starts.push(from);
     if (a.from === from) a = a.before;
     if (b.from === from) b = b.before;
   }
-  return found.reverse();
+  return starts.reverse();
 }

@@ -1,4 +1,7 @@
-// Tells who led when, and why the leader changed, as far as a log shows it.
+// Follows the events of a trace ("observations") to tell who led when, and why the leader changed.
+// A trace records neither timeouts nor lost messages. So when a node starts to campaign, we note
+// what it knew of its former leader, and later see what that leader did next. Together, these show
+// whether the former leader was down, cut off, silent, or still running.
 
 import type { NodeId } from '../../lib/node/contract.ts';
 import type { ObservedLeader, ObservedLeaders } from './leaders.ts';
@@ -14,138 +17,194 @@ export interface TimelineLeadership {
   end?: { readonly line: number; readonly says: string };
 }
 
-/** What a node knew of the leader before it, when it decided to stand for election. */
+/** What was known about a node's former leader when the node stopped being a follower. */
 interface Campaign {
   readonly line: number;
-  /** The leader from which it had heard last, and where. */
+  /** The leader from which the node had last heard, which may be the node itself. */
   readonly former: NodeId | undefined;
+  /** The line at which it had last heard from that leader. */
   readonly heardAt: number;
-  /** How many messages of that leader to it had not arrived. */
-  readonly unheard: number;
-  /** The last thing that the former leader did before. */
-  readonly lastSeen: number | undefined;
+  /** How many messages the former leader had sent to the node since then. */
+  readonly undeliveredCount: number;
+  /** The line of the former leader's last event before the campaign. */
+  readonly formerLastLine: number | undefined;
   /** True if the node had seen the former leader leave the voters. */
-  readonly isRemoved: boolean;
-  /** Where the node started, if it has heard from no leader since, and nothing is missing. */
-  readonly start: Start | undefined;
-  /** True if the former leader has voted for the node. */
-  isBacked?: true;
-  /** The first thing that it did afterward. */
-  next?: { readonly line: number; readonly isRestart: boolean };
+  readonly isFormerRemoved: boolean;
+  /** The node's latest start, unless events are missing since then. */
+  readonly start: EventPosition | undefined;
+  /** Is set later, if the former leader votes for the node. */
+  hasVoteOfFormer?: true;
+  /** Is set later, to the former leader's first event after the campaign began. */
+  formerNextEvent?: EventPosition;
 }
 
-interface Start {
+interface EventPosition {
   readonly line: number;
   readonly isRestart: boolean;
 }
 
-/** An election timeout is much longer than the time between two heartbeats, so that one or two may still be on the way. */
-const maxOnTheWay = 2;
+/**
+ * One or two heartbeats may simply be in flight. An election timeout spans many more, so a higher
+ * number of undelivered messages means that they were lost.
+ */
+const maxInFlight = 2;
+
+const noFormerLeader = {
+  former: undefined,
+  heardAt: 0,
+  undeliveredCount: 0,
+  formerLastLine: undefined,
+  isFormerRemoved: false,
+};
 
 export class LeadershipTimeline {
   readonly leaderships: TimelineLeadership[] = [];
-  private readonly current = new Map<NodeId, TimelineLeadership>();
-  private readonly heard = new Map<NodeId, { readonly from: NodeId; readonly line: number }>();
-  private readonly unheard = new Map<NodeId, Map<NodeId, number>>();
-  private readonly lastSeen = new Map<NodeId, number>();
+  private readonly ongoing = new Map<NodeId, TimelineLeadership>();
+  private readonly lastHeard = new Map<NodeId, { readonly from: NodeId; readonly line: number }>();
+  /** By leader and then by follower: the number of messages sent since one last arrived. */
+  private readonly undelivered = new Map<NodeId, Map<NodeId, number>>();
+  private readonly lastLines = new Map<NodeId, number>();
   private readonly campaigns = new Map<NodeId, Campaign>();
-  /** By the former leader: those who wait to learn what it does next. */
-  private readonly waiting = new Map<NodeId, Campaign[]>();
-  private readonly starts = new Map<NodeId, Start>();
-  /** By node: all voters that it has known. */
-  private readonly voters = new Map<NodeId, Set<NodeId>>();
-  /** Names a line for a reader: `line 12`. */
+  /** By former leader: the campaigns whose `formerNextEvent` is still to come. */
+  private readonly awaitingNextEvent = new Map<NodeId, Campaign[]>();
+  private readonly starts = new Map<NodeId, EventPosition>();
+  /** By node: every voter that has ever been in its configuration. */
+  private readonly knownVoters = new Map<NodeId, Set<NodeId>>();
+  /** Names a line for the user, such as `line 12`. */
   readonly formatLocation: (line: number) => string;
-  /** False if only messages tell which of two nodes did something first. Then a silence or a loss does not show. */
+  /** False if files were merged without timestamps. Then a silence or a loss cannot be seen. */
   readonly isOrdered: boolean;
 
-  constructor(placeOf = (line: number) => `line ${line}`, isOrdered = true) {
-    this.formatLocation = placeOf;
+  constructor(formatLocation = (line: number) => `line ${line}`, isOrdered = true) {
+    this.formatLocation = formatLocation;
     this.isOrdered = isOrdered;
   }
 
-  see(now: Observation, before: Observation | undefined, leaders: ObservedLeaders): void {
-    const { node, line, event, message, role, currentTerm = 0 } = now;
-    for (const campaign of this.waiting.get(node) ?? []) {
-      campaign.next = { line, isRestart: event === 'start' };
-    }
-    this.waiting.delete(node);
+  /** `before` is the node's previous observation, or undefined after a start or missing events. */
+  observe(now: Observation, before: Observation | undefined, leaders: ObservedLeaders): void {
+    this.updateCampaignsAgainst(now);
+    this.forgetAfterInterruption(now);
+    this.recordVoters(now, before);
+    this.recordLeadershipEnd(now, before);
+    this.recordLeaderMessage(now);
+    this.recordRole(now, leaders);
+    // This comes last, because the steps above need the line of the node's previous event.
+    this.lastLines.set(now.node, now.line);
+  }
 
-    // What seems lost or unheard may be in the missing lines.
-    if (now.isAfterGap) {
-      this.starts.delete(node);
-      for (const sent of this.unheard.values()) sent.delete(node);
+  /** Adds this event to the campaigns in which its node is the former leader. */
+  private updateCampaignsAgainst({ node, line, event, message }: Observation): void {
+    for (const campaign of this.awaitingNextEvent.get(node) ?? []) {
+      campaign.formerNextEvent = { line, isRestart: event === 'start' };
     }
-    if (now.configuration && now.configuration !== before?.configuration) {
-      this.voters.set(
-        node,
-        new Set([...(this.voters.get(node) ?? []), ...now.configuration.flat()]),
-      );
-    }
+    this.awaitingNextEvent.delete(node);
+
     if (event === 'send' && message?.type === 'RequestVoteReply' && message.voteGranted) {
       const campaign = this.campaigns.get(message.to);
-      if (campaign?.former === node) campaign.isBacked = true;
+      if (campaign?.former === node) campaign.hasVoteOfFormer = true;
+    }
+  }
+
+  private forgetAfterInterruption({ node, line, event, isAfterGap }: Observation): void {
+    // Messages that seem lost may have arrived in the missing lines.
+    if (isAfterGap) {
+      this.starts.delete(node);
+      for (const counts of this.undelivered.values()) counts.delete(node);
     }
 
     // While a node was down, it could not hear anybody.
     if (event === 'start') {
-      this.starts.set(node, { line, isRestart: this.lastSeen.has(node) });
-      this.heard.delete(node);
+      this.starts.set(node, { line, isRestart: this.lastLines.has(node) });
+      this.lastHeard.delete(node);
       this.campaigns.delete(node);
-      for (const sent of this.unheard.values()) sent.delete(node);
+      for (const counts of this.undelivered.values()) counts.delete(node);
     }
-    const reign = this.current.get(node);
-    if (reign && (role !== 'leader' || event === 'start')) {
-      reign.end = {
-        line,
-        says: sayEnd(now, before, this.formatLocation(this.lastSeen.get(node) ?? line)),
-      };
-      if (event !== 'start') this.heard.set(node, { from: node, line });
-      this.current.delete(node);
-    }
-    if (message && isFromLeader(message)) this.count(message.from, message.to, event, line);
-    if (role === 'follower') this.campaigns.delete(node);
-    else if (role !== 'leader' && !this.campaigns.has(node)) this.campaign(now);
-    if (role === 'leader' && this.current.get(node)?.leader.term !== currentTerm) {
-      const leader = leaders.latestOf(node);
-      if (leader) {
-        const next = { leader, cause: this.campaigns.get(node) };
-        this.leaderships.push(next);
-        this.current.set(node, next);
-      }
-      this.campaigns.delete(node);
-    }
-    this.lastSeen.set(node, line);
   }
 
-  private count(from: NodeId, to: NodeId, event: Observation['event'], line: number): void {
-    const sent = this.unheard.get(from) ?? new Map<NodeId, number>();
-    this.unheard.set(from, sent);
-    sent.set(to, event === 'receive' ? 0 : (sent.get(to) ?? 0) + 1);
-    if (event === 'receive') this.heard.set(to, { from, line });
+  private recordVoters(
+    { node, configuration }: Observation,
+    before: Observation | undefined,
+  ): void {
+    if (!configuration || configuration === before?.configuration) return;
+    const known = this.knownVoters.get(node) ?? [];
+    this.knownVoters.set(node, new Set([...known, ...configuration.flat()]));
   }
 
-  private campaign({ node, line, configuration }: Observation): void {
-    const { from: former, line: heardAt = 0 } = this.heard.get(node) ?? {};
+  private recordLeadershipEnd(now: Observation, before: Observation | undefined): void {
+    const { node, line, event, role } = now;
+    const leadership = this.ongoing.get(node);
+    const stillLeads = role === 'leader' && event !== 'start';
+    if (!leadership || stillLeads) return;
+
+    const lastLocation = this.formatLocation(this.lastLines.get(node) ?? line);
+    leadership.end = { line, says: describeStepDown(now, before, lastLocation) };
+    // A leader that steps down is itself the last leader that it knows of.
+    if (event !== 'start') this.lastHeard.set(node, { from: node, line });
+    this.ongoing.delete(node);
+  }
+
+  private recordLeaderMessage({ line, event, message }: Observation): void {
+    if (!message || !isFromLeader(message)) return;
+    const { from, to } = message;
+    const counts = this.undelivered.get(from) ?? new Map<NodeId, number>();
+    this.undelivered.set(from, counts);
+
+    if (event === 'receive') {
+      counts.set(to, 0);
+      this.lastHeard.set(to, { from, line });
+    } else {
+      counts.set(to, (counts.get(to) ?? 0) + 1);
+    }
+  }
+
+  private recordRole(now: Observation, leaders: ObservedLeaders): void {
+    const { node, role, currentTerm = 0 } = now;
+    if (role === 'follower') {
+      this.campaigns.delete(node);
+      return;
+    }
+    if (role !== 'leader') {
+      if (!this.campaigns.has(node)) this.startCampaign(now);
+      return;
+    }
+    if (this.ongoing.get(node)?.leader.term === currentTerm) return;
+
+    const leader = leaders.latestOf(node);
+    if (leader) {
+      const leadership = { leader, cause: this.campaigns.get(node) };
+      this.leaderships.push(leadership);
+      this.ongoing.set(node, leadership);
+    }
+    this.campaigns.delete(node);
+  }
+
+  private startCampaign({ node, line, configuration }: Observation): void {
+    const start = this.starts.get(node);
+    const heard = this.lastHeard.get(node);
+    if (!heard) {
+      this.campaigns.set(node, { ...noFormerLeader, line, start });
+      return;
+    }
+
+    const former = heard.from;
+    const wasVoter = this.knownVoters.get(node)?.has(former) === true;
     const campaign: Campaign = {
       line,
       former,
-      heardAt,
-      unheard: this.unheard.get(former ?? '')?.get(node) ?? 0,
-      lastSeen: this.lastSeen.get(former ?? ''),
-      isRemoved:
-        this.voters.get(node)?.has(former ?? '') === true &&
-        configuration?.flat().includes(former ?? '') === false,
-      start: this.starts.get(node),
+      heardAt: heard.line,
+      undeliveredCount: this.undelivered.get(former)?.get(node) ?? 0,
+      formerLastLine: this.lastLines.get(former),
+      isFormerRemoved: wasVoter && configuration?.flat().includes(former) === false,
+      start,
     };
     this.campaigns.set(node, campaign);
-    if (former === undefined) return;
-    const waiting = this.waiting.get(former) ?? [];
-    this.waiting.set(former, waiting);
-    waiting.push(campaign);
+
+    const awaiting = this.awaitingNextEvent.get(former) ?? [];
+    awaiting.push(campaign);
+    this.awaitingNextEvent.set(former, awaiting);
   }
 
-  /** Why a node does not lead any longer. */
+  /** Says why a node's latest leadership ended. */
   describeLeadershipEnd(node: NodeId): string {
     return (
       this.leaderships.findLast(({ leader }) => leader.node === node)?.end?.says ??
@@ -153,64 +212,87 @@ export class LeadershipTimeline {
     );
   }
 
-  /** The sides of the network, and the line from which on it was split, if a node stands for election because of that. */
+  /**
+   * If a node is campaigning because of a network partition, returns the line at which that began,
+   * and its two sides. The former leader's side is the first.
+   */
   findPartitionBefore(node: NodeId): { line: number; sides: NodeId[][] } | undefined {
-    const { former = '', heardAt = 0, unheard = 0 } = this.campaigns.get(node) ?? {};
-    if (unheard <= maxOnTheWay || !this.isOrdered) return undefined;
-    const lost = this.unheard.get(former);
-    const all = [...this.lastSeen.keys()].sort();
-    const isCutOff = (each: NodeId) => (lost?.get(each) ?? 0) > maxOnTheWay;
-    const sides = [all.filter((each) => !isCutOff(each)), all.filter(isCutOff)];
-    return { line: heardAt, sides };
+    const campaign = this.campaigns.get(node);
+    if (!this.isOrdered || campaign?.former === undefined) return undefined;
+    if (campaign.undeliveredCount <= maxInFlight) return undefined;
+
+    const counts = this.undelivered.get(campaign.former);
+    const isCutOff = (id: NodeId) => (counts?.get(id) ?? 0) > maxInFlight;
+    const nodes = [...this.lastLines.keys()].sort();
+    const sides = [nodes.filter((id) => !isCutOff(id)), nodes.filter(isCutOff)];
+    return { line: campaign.heardAt, sides };
   }
 
-  /** Why a leader took over from the one before it. */
+  /** Says why a leader took over from the one before it. The first explanation that fits wins. */
   describeElectionCause({ leader, cause }: TimelineLeadership): string | undefined {
     if (!cause) return undefined;
     const { node } = leader;
     const at = this.formatLocation;
-    const { line, former, heardAt, unheard, lastSeen, next, start } = cause;
+    const { line, former, heardAt, undeliveredCount, formerLastLine, formerNextEvent, start } =
+      cause;
+
     if (former === undefined) {
       if (!start) return `unknown, because the log does not show what ${node} had heard before`;
       const since = start.isRestart ? ` since it restarted at ${at(start.line)}` : '';
       return `${node} had not heard from any leader${since}`;
     }
-    const end = this.leaderships.findLast(
-      (each) => each.leader.node === former && each.end && each.end.line < line,
+
+    const formerEnd = this.leaderships.findLast(
+      (other) => other.leader.node === former && other.end && other.end.line < line,
     )?.end;
-    if (end && former === node) {
-      return `${node} had led until ${at(end.line)}, and had heard from no other leader since`;
+    if (formerEnd && former === node) {
+      return `${node} had led until ${at(formerEnd.line)}, and had heard from no other leader since`;
     }
-    if (cause.isRemoved) return `${former} had been removed from the voters`;
+    if (cause.isFormerRemoved) return `${former} had been removed from the voters`;
+
+    // The remaining explanations need the former leader's events, in their true order.
     const heard = `${node} last heard from ${former} at ${at(heardAt)}`;
-    if (lastSeen === undefined) {
+    if (formerLastLine === undefined) {
       return `unknown, because the log has no events of ${former} from that time. ${heard}`;
     }
     if (!this.isOrdered) {
       return `unknown, because no times show what ${former} did meanwhile. ${heard}`;
     }
-    if (end && end.line > heardAt) return `${former} no longer led: ${end.says} (${at(end.line)})`;
-    if (next?.isRestart) {
-      return `${former} was down: it did nothing after ${at(lastSeen)} until it restarted at ${at(next.line)}`;
+
+    if (formerEnd && formerEnd.line > heardAt) {
+      return `${former} no longer led: ${formerEnd.says} (${at(formerEnd.line)})`;
     }
-    if (unheard > maxOnTheWay) {
-      return `${former} was cut off from ${node}: ${unheard} of its messages did not arrive after ${at(heardAt)}`;
+    if (formerNextEvent?.isRestart) {
+      return `${former} was down: it did nothing after ${at(formerLastLine)} until it restarted at ${at(formerNextEvent.line)}`;
     }
-    if (!next) return `${former} was silent: the log has no event of it after ${at(lastSeen)}`;
-    if (next.line > leader.line) {
-      return `${former} was silent: the log has no event of it between ${at(lastSeen)} and ${at(next.line)}`;
+    if (undeliveredCount > maxInFlight) {
+      return `${former} was cut off from ${node}: ${undeliveredCount} of its messages did not arrive after ${at(heardAt)}`;
     }
+    if (!formerNextEvent) {
+      return `${former} was silent: the log has no event of it after ${at(formerLastLine)}`;
+    }
+    if (formerNextEvent.line > leader.line) {
+      return `${former} was silent: the log has no event of it between ${at(formerLastLine)} and ${at(formerNextEvent.line)}`;
+    }
+
     const stood = `${node} stood for election while ${former} was running`;
-    return cause.isBacked
+    return cause.hasVoteOfFormer
       ? `${stood}, and ${former} voted for it. That fits a leadership transfer or a timeout; such a log records neither`
       : `${stood}. The log does not show what made it do so`;
   }
 }
 
-/** Why a node is no longer leader. */
-function sayEnd(now: Observation, before: Observation | undefined, lastSeen: string): string {
+/** Says why a node has stopped leading. `lastLocation` names the line of its previous event. */
+function describeStepDown(
+  now: Observation,
+  before: Observation | undefined,
+  lastLocation: string,
+): string {
   const { node, event, currentTerm = 0, configuration } = now;
-  if (event === 'start') return `${node} restarted, after it had done nothing since ${lastSeen}`;
+  if (event === 'start') {
+    return `${node} restarted, after it had done nothing since ${lastLocation}`;
+  }
+
   const message = before?.event === 'receive' ? before.message : undefined;
   if (message && message.term > (before?.currentTerm ?? 0)) {
     return `${node} learned of term ${message.term} from ${message.from}`;

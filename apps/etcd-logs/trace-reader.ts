@@ -1,4 +1,7 @@
-// Reads the log that etcd's Raft library writes for TLA+ validation: one event a line, as JSON.
+// Parses the event trace that etcd's Raft library writes for TLA+ validation. Each line has one
+// event as JSON, either bare or in the field `event`, and becomes an Observation, which has the
+// paper's names. The parser also notices missing lines, since the checks must not reason across
+// them.
 
 import { tryParseJson } from '../../lib/lines.ts';
 import type { NodeId, NodeState } from '../../lib/node/contract.ts';
@@ -8,11 +11,13 @@ import type { ObservationReader, LogMessage, Observation } from './observation.t
 /** An event as the library writes it. */
 interface TracingEvent {
   readonly name: string;
+  /** The ID of the node, in decimal. */
   readonly nid: string;
   readonly state: { readonly term: number; readonly vote: string; readonly commit: number };
   readonly role: string;
   /** The last index of the log. */
   readonly log: number;
+  /** The new voters, and then the old voters while the configuration is joint. */
   readonly conf?: readonly (readonly string[] | null)[] | null;
   readonly msg?: TracingMessage | null;
 }
@@ -40,65 +45,67 @@ const roles: Readonly<Record<string, NodeState['role']>> = {
 const eventNames =
   /^(InitState|Become(Follower|Candidate|Leader)|Commit|Replicate|ChangeConf|ApplyConfChange|Ready|(Send|Receive)(AppendEntriesRe(quest|sponse)|RequestVoteRe(quest|sponse)|Snapshot))$/;
 
-/** zap's console format, in which a line without fields has no JSON. */
+/** Matches the console format of zap, etcd's logger, in which a line without fields has no JSON. */
 const consoleLine = /^\S+\t(debug|info|warn|error)\t/i;
 
-/** Starts reading a log of etcd's library. */
+/** Creates a parser for one file. `nameOf` turns the library's node IDs into names. */
 export function createEtcdTraceReader(nameOf = createEtcdNodeNamer()): ObservationReader {
-  /** What each node was in its latest event; nothing while it loads its term and its vote. */
-  const known = new Map<string, TracingEvent | undefined>();
-  const kinds = new Map<string, Observation['event']>();
-  const configurations = new Map<string, Configuration>();
-  let number: unknown;
+  const latestEvents = new Map<string, TracingEvent>();
+  /** The nodes that have started, but are still loading their term, vote, and voters. */
+  const loadingNodes = new Set<string>();
+  const kindCache = new Map<string, Observation['event']>();
+  const configurationCache = new Map<string, Configuration>();
+  /** Loggers can number their lines in the field `n`, which reveals a missing line. */
+  let lastSequence: number | undefined;
 
   return (text, line) => {
     if (text.trim() === '') return undefined;
-    const parsed = parse(text);
-    if (!isObject(parsed)) {
+    const record = parseJsonAfterPrefix(text);
+    if (!isObject(record)) {
       if (consoleLine.test(text) && !text.includes('{')) return undefined;
-      if (typeof number === 'number') number++;
-      return {
-        line,
-        expected: text.startsWith('{')
-          ? `expected a whole line, but it is cut off: ${excerpt(text)}`
-          : `expected a line of JSON, found ${excerpt(text)}`,
-      };
+      // The damaged line is reported here, so its number should not count as missing, too.
+      if (lastSequence !== undefined) lastSequence++;
+      const expected = text.startsWith('{')
+        ? `expected a whole line, but it is cut off: ${excerpt(text)}`
+        : `expected a line of JSON, found ${excerpt(text)}`;
+      return { line, expected };
     }
-    const event = 'event' in parsed ? parsed.event : parsed;
+
+    const event = 'event' in record ? record.event : record;
     if (!isObject(event) || !('nid' in event)) return undefined;
     if (!isEvent(event)) {
       return { line, expected: 'expected an event with name, nid, role, log and state' };
     }
-    // Loggers can number their lines. Then a missing line is noticed.
-    const before = number;
-    number = 'n' in parsed ? parsed.n : undefined;
-    const isSkipped =
-      typeof before === 'number' && typeof number === 'number' && number > before + 1;
-    return observe(event, line, isSkipped);
+
+    const sequence = 'n' in record && typeof record.n === 'number' ? record.n : undefined;
+    const skipsNumber =
+      lastSequence !== undefined && sequence !== undefined && sequence > lastSequence + 1;
+    lastSequence = sequence;
+    return toObservation(event, line, skipsNumber);
   };
 
-  function observe(event: TracingEvent, line: number, isSkipped: boolean) {
+  function toObservation(event: TracingEvent, line: number, skipsNumber: boolean) {
     const { name, nid, state, log, conf, msg } = event;
     const role = roles[event.role];
+    if (!role) return { line, expected: `expected a role, found ${event.role}` };
     const kind = kindOf(name);
-    if (!role || !kind) {
-      const expected = role
-        ? `an event of the library, found ${name}`
-        : `a role, found ${event.role}`;
-      return { line, expected: `expected ${expected}` };
-    }
+    if (!kind) return { line, expected: `expected an event of the library, found ${name}` };
+
     const node = nameOf(nid);
-    // The library writes InitState before it has loaded the term, the vote and the voters.
+    // The library writes InitState before it has loaded the term, the vote, and the voters.
     if (kind === 'start') {
-      known.set(nid, undefined);
-      return { line, isAfterGap: isSkipped, node, event: kind, role, lastIndex: log };
+      latestEvents.delete(nid);
+      loadingNodes.add(nid);
+      return { line, isAfterGap: skipsNumber, node, event: kind, role, lastIndex: log };
     }
-    const before = known.get(nid);
-    if (name === 'ApplyConfChange' && known.has(nid) && !before) return undefined;
-    known.set(nid, event);
+    if (name === 'ApplyConfChange' && loadingNodes.has(nid)) return undefined;
+    loadingNodes.delete(nid);
+
+    const before = latestEvents.get(nid);
+    latestEvents.set(nid, event);
     return {
       line,
-      isAfterGap: isSkipped || (before !== undefined && hasJumped(before, event)),
+      isAfterGap: skipsNumber || (before !== undefined && hasUnexplainedChange(before, event)),
       node,
       event: kind,
       message: msg ? messageOf(msg, nameOf) : undefined,
@@ -111,36 +118,41 @@ export function createEtcdTraceReader(nameOf = createEtcdNodeNamer()): Observati
     };
   }
 
-  /** The library names the new voters first, then the old ones. The same voters are the same object. */
+  /** Returns the same object for the same voters, so that callers can compare with `===`. */
   function configurationOf(conf: TracingEvent['conf']): Configuration | undefined {
     const key = `${conf?.[0]?.join(' ')}, ${conf?.[1]?.join(' ')}`;
-    const seen = configurations.get(key);
-    if (seen) return seen;
-    const groups = (conf ?? []).flatMap((group) => (group?.length ? [group.map(nameOf)] : []));
-    if (groups.length > 0) configurations.set(key, groups.reverse());
-    return configurations.get(key);
+    const cached = configurationCache.get(key);
+    if (cached) return cached;
+
+    // A Configuration has the old voters first, which is the reverse of the library's order.
+    const groups: NodeId[][] = [];
+    for (const group of conf ?? []) {
+      if (group?.length) groups.unshift(group.map(nameOf));
+    }
+    if (groups.length > 0) configurationCache.set(key, groups);
+    return configurationCache.get(key);
   }
 
   function kindOf(name: string): Observation['event'] | undefined {
-    const seen = kinds.get(name);
-    if (seen || !eventNames.test(name)) return seen;
-    const kind =
-      name === 'InitState'
-        ? 'start'
-        : name.startsWith('Send')
-          ? 'send'
-          : name.startsWith('Receive')
-            ? 'receive'
-            : 'other';
-    kinds.set(name, kind);
-    return kind;
+    if (!kindCache.has(name) && eventNames.test(name)) kindCache.set(name, classifyEvent(name));
+    return kindCache.get(name);
   }
 }
 
-/** True if a node has a new term or role without the event that tells of it, so that lines must be missing. */
-const hasJumped = (before: TracingEvent, { name, state, role }: TracingEvent): boolean =>
-  !name.startsWith('Become') &&
-  (state.term > before.state.term || (role !== before.role && role !== 'StatePreCandidate'));
+function classifyEvent(name: string): Observation['event'] {
+  if (name === 'InitState') return 'start';
+  if (name.startsWith('Send')) return 'send';
+  if (name.startsWith('Receive')) return 'receive';
+  return 'other';
+}
+
+/** True if a node has a new term or role without a "Become" event, so lines must be missing. */
+function hasUnexplainedChange(before: TracingEvent, { name, state, role }: TracingEvent): boolean {
+  if (name.startsWith('Become')) return false;
+  // The library has no event for becoming a pre-candidate.
+  const hasNewRole = role !== before.role && role !== 'StatePreCandidate';
+  return state.term > before.state.term || hasNewRole;
+}
 
 function messageOf(
   message: TracingMessage,
@@ -164,7 +176,7 @@ function messageOf(
     case 'MsgHeartbeatResp':
       return { type: 'HeartbeatReply', ...address };
     case 'MsgSnap':
-      // Some traces have the index of a snapshot in place of the number of entries, and others in `index`.
+      // Some traces have the index of a snapshot in `entries`, and others in `index`.
       return { type: 'InstallSnapshot', ...address, lastIncludedIndex: entries || index };
     default:
       return undefined;
@@ -172,8 +184,8 @@ function messageOf(
 }
 
 /**
- * Names nodes by their numbers: `N3`. Of a long number, it takes the first digits as etcd prints them: `N8e9e` for
- * 8e9e05c52164694d.
+ * Creates a function that gives each node ID a short name, such as `N3` for 3. A long ID is cut to
+ * its first hexadecimal digits, as etcd prints them, such as `N8e9e` for 8e9e05c52164694d.
  */
 export function createEtcdNodeNamer(): (id: string) => NodeId {
   const names = new Map<string, NodeId>();
@@ -181,9 +193,11 @@ export function createEtcdNodeNamer(): (id: string) => NodeId {
   return (id) => {
     const known = names.get(id);
     if (known !== undefined) return known;
+
     const digits = /^\d{6,}$/.test(id)
       ? BigInt(id).toString(16)
       : id.replaceAll(/[^A-Za-z0-9]/g, '');
+    // An ID that needed no conversion is kept whole. Others get four digits, or more to be unique.
     let length = digits === id ? id.length : 4;
     while (taken.has(`N${digits.slice(0, length)}`) && length < digits.length) length++;
     const name = `N${digits.slice(0, length)}`;
@@ -193,8 +207,8 @@ export function createEtcdNodeNamer(): (id: string) => NodeId {
   };
 }
 
-/** The JSON in a line, also behind a prefix such as that of zap's console format or journald. */
-function parse(text: string): unknown {
+/** Parses the JSON in a line, even behind a prefix such as zap's or journald's. */
+function parseJsonAfterPrefix(text: string): unknown {
   const start = text.indexOf('{');
   return start < 0 ? undefined : tryParseJson(text.slice(start));
 }

@@ -1,4 +1,6 @@
-// Turns the story of a log into a trace, so that the stepper, a page and the notebook can show it like any other run.
+// Converts the key events of an etcd log (elections, commits, and faults; see key-events.ts) into a
+// Trace, which is this project's format for a recorded run. The terminal stepper and the web pages
+// can then show a real cluster like any simulated one. Each key event becomes one step.
 
 import { nodeFromRules } from '../../lib/rules/node.ts';
 import type { Protocol } from '../../lib/rules/rule.ts';
@@ -15,7 +17,7 @@ import type { LogCheckReport } from './check-trace.ts';
 import type { KnownNodeState, KeyEvent, KnownNodeStates, KeyEventCollector } from './key-events.ts';
 import { listViolationsSafetyFirst } from './summary.ts';
 
-/** Takes the place of a chapter. It has no rules, because nobody knows those of a real system. */
+/** Every Trace belongs to a chapter. This stand-in has no rules, since etcd's are not known. */
 export const logChapter: Chapter = {
   name: '00-log',
   title: 'Log of a real cluster',
@@ -31,42 +33,22 @@ export const logChapter: Chapter = {
   hints: {},
 };
 
-/** The story of a log as a trace. Nothing is invented: where the log holds no entries, there is only a last index. */
+/** Invents nothing: etcd's log has no entries, so a node's state has only its last index. */
 export function buildTraceFromKeyEvents(
-  story: KeyEventCollector,
+  collector: KeyEventCollector,
   report: LogCheckReport,
   file: string,
 ): Trace {
   const { nodes, events } = report;
-  const scenes = withViolations(story.keyEvents, report);
-  const messages = votesIn(scenes);
-  let states = story.initial;
-  const steps = scenes.map((scene, index): TraceStep => {
-    const { node, line, fault } = scene;
-    const before = states;
-    states = scene.states ?? states;
-    const { [node ?? '']: changed, ...others } = changesBetween(before, states);
-    const delivered = messages.delivered.get(scene);
-    const note = noteOn(scene, report);
-    return {
-      step: index + 1,
-      time: line,
-      act: actOf(scene, nodes, delivered?.message),
-      ...(delivered && { message: delivered.id }),
-      ...(node !== undefined && fault !== 'heal' && { node }),
-      ...(delivered && { event: delivered.message }),
-      effects: messages.sent.get(scene) ?? [],
-      ...(changed && { changed }),
-      ...(Object.keys(others).length > 0 && { others }),
-      ...(note !== undefined && { note }),
-    };
-  });
+  const keyEvents = withViolationEvents(collector.keyEvents, report);
+  const steps = buildSteps(keyEvents, collector.initial, report);
   const [broken] = listViolationsSafetyFirst(report);
   const initial = nodes.map((id) => {
     const peers = nodes.filter((other) => other !== id);
-    const { role = 'follower', ...known } = story.initial.get(id) ?? {};
-    return [id, { id, peers, role, ...changesOf({}, known) }] as const;
+    const { role = 'follower', ...otherFields } = collector.initial.get(id) ?? {};
+    return [id, { id, peers, role, ...diffState({}, otherFields) }] as const;
   });
+
   return {
     header: {
       format: 'raft-notebook-trace',
@@ -91,7 +73,46 @@ export function buildTraceFromKeyEvents(
   };
 }
 
-function actOf(
+function buildSteps(
+  keyEvents: readonly KeyEvent[],
+  initialStates: KnownNodeStates,
+  report: LogCheckReport,
+): TraceStep[] {
+  const messages = reconstructVoteMessages(keyEvents);
+  const steps: TraceStep[] = [];
+  let states = initialStates;
+
+  for (const keyEvent of keyEvents) {
+    const { node, line, fault } = keyEvent;
+    const newStates = keyEvent.states ?? states;
+    const others = diffStates(states, newStates);
+    states = newStates;
+
+    // A step lists the changes of its own node apart from those of the other nodes.
+    const changed = node === undefined ? undefined : others.get(node);
+    if (node !== undefined) others.delete(node);
+
+    const delivered = messages.delivered.get(keyEvent);
+    const note = composeNote(keyEvent, report);
+    const isOnOneNode = node !== undefined && fault !== 'heal';
+    steps.push({
+      step: steps.length + 1,
+      time: line,
+      act: toAct(keyEvent, report.nodes, delivered?.message),
+      ...(delivered && { message: delivered.id }),
+      ...(isOnOneNode && { node }),
+      ...(delivered && { event: delivered.message }),
+      effects: messages.sent.get(keyEvent) ?? [],
+      ...(changed && { changed }),
+      ...(others.size > 0 && { others: Object.fromEntries(others) }),
+      ...(note !== undefined && { note }),
+    });
+  }
+  return steps;
+}
+
+/** Returns the step's "act", which is what is done to the cluster, such as a crash. */
+function toAct(
   { says, node = '', fault }: KeyEvent,
   nodes: readonly string[],
   delivered?: MessageRecord,
@@ -99,13 +120,15 @@ function actOf(
   if (fault === 'heal') return { type: 'heal' };
   if (fault === 'crash' || fault === 'restart') return { type: fault, node };
   if (fault) {
-    // A partition must place every node. One that joins later has lost no message of the leader, whose side is the first.
-    const later = nodes.filter((id) => !fault.flat().includes(id));
-    return {
-      type: 'partition',
-      groups: fault.map((side, index) => [...side, ...(index === 0 ? later : [])]),
-    };
+    // The fault lists the sides of a partition, which must place every node. A node that joins
+    // later has lost no message from the leader, so it goes on the leader's side, the first.
+    const lateJoiners = nodes.filter((id) => !fault.flat().includes(id));
+    const groups = fault.map((side, position) =>
+      position === 0 ? [...side, ...lateJoiners] : [...side],
+    );
+    return { type: 'partition', groups };
   }
+
   if (!delivered) return { type: 'observed', says };
   const { type, from, to } = delivered;
   return { type: 'deliver', message: { type, from, to } };
@@ -113,80 +136,89 @@ function actOf(
 
 type Fields = Record<string, unknown>;
 
-/** The fields of each node that are not as before. */
-function changesBetween(before: KnownNodeStates, now: KnownNodeStates): Record<string, Fields> {
-  const changed = [...now].flatMap(([id, state]) => {
-    const changes = changesOf(before.get(id) ?? {}, state);
-    return Object.keys(changes).length > 0 ? [[id, changes] as const] : [];
-  });
-  return Object.fromEntries(changed);
+/** Returns the changed fields of each node that has any. */
+function diffStates(before: KnownNodeStates, now: KnownNodeStates): Map<string, Fields> {
+  const changesByNode = new Map<string, Fields>();
+  for (const [id, state] of now) {
+    const changes = diffState(before.get(id) ?? {}, state);
+    if (Object.keys(changes).length > 0) changesByNode.set(id, changes);
+  }
+  return changesByNode;
 }
 
-const changesOf = (before: KnownNodeState, now: KnownNodeState): Fields =>
+const diffState = (before: KnownNodeState, now: KnownNodeState): Fields =>
   Object.fromEntries(
     Object.entries(now).filter(
       ([field, value]) => value !== undefined && value !== Reflect.get(before, field),
     ),
   );
 
-interface Delivered {
+interface DeliveredMessage {
   readonly id: number;
   readonly message: MessageRecord;
 }
 
-/** The messages of elections: each request that got a vote, and the vote that made a node leader. */
-function votesIn(scenes: readonly KeyEvent[]) {
+/** Finds the messages to draw: each request that got a vote, and each vote that made a leader. */
+function reconstructVoteMessages(keyEvents: readonly KeyEvent[]) {
   const sent = new Map<KeyEvent, EffectRecord[]>();
-  const delivered = new Map<KeyEvent, Delivered>();
+  const delivered = new Map<KeyEvent, DeliveredMessage>();
   let id = 0;
-  const deliver = (from: KeyEvent | undefined, to: KeyEvent, message: MessageRecord) => {
-    if (!from) return;
-    sent.set(from, [...(sent.get(from) ?? []), { type: 'send', id: ++id, message }]);
-    delivered.set(to, { id, message });
+  const addMessage = (sentAt: KeyEvent, deliveredAt: KeyEvent, message: MessageRecord) => {
+    id++;
+    sent.set(sentAt, [...(sent.get(sentAt) ?? []), { type: 'send', id, message }]);
+    delivered.set(deliveredAt, { id, message });
   };
-  scenes.forEach((scene, index) => {
-    const { node = '', states, votesFor, electedBy } = scene;
+
+  for (const [position, keyEvent] of keyEvents.entries()) {
+    const { node = '', states, votesFor: candidate, electedBy: voter } = keyEvent;
     const term = states?.get(node)?.currentTerm ?? 0;
-    const earlier = (wanted: (each: KeyEvent) => boolean) =>
-      scenes.slice(0, index).findLast(wanted);
-    if (votesFor !== undefined) {
-      const asks = earlier(
-        ({ node: id, states: all, votesFor: other }) =>
-          id === votesFor && other === undefined && all?.get(id)?.role === 'candidate',
-      );
-      deliver(asks, scene, { type: 'RequestVote', from: votesFor, to: node, term });
+    const findEarlier = (matches: (earlier: KeyEvent) => boolean) =>
+      keyEvents.slice(0, position).findLast(matches);
+
+    if (candidate !== undefined) {
+      const candidacy = findEarlier((earlier) => isCandidacyOf(candidate, earlier));
+      const request = { type: 'RequestVote', from: candidate, to: node, term };
+      if (candidacy) addMessage(candidacy, keyEvent, request);
     }
-    if (electedBy !== undefined) {
-      const votes = earlier((each) => each.node === electedBy && each.votesFor === node);
-      const reply = { type: 'RequestVoteReply', from: electedBy, to: node, term };
-      deliver(votes, scene, { ...reply, voteGranted: true });
+    if (voter !== undefined) {
+      const vote = findEarlier((earlier) => earlier.node === voter && earlier.votesFor === node);
+      const reply = { type: 'RequestVoteReply', from: voter, to: node, term, voteGranted: true };
+      if (vote) addMessage(vote, keyEvent, reply);
     }
-  });
+  }
   return { sent, delivered };
 }
 
-/** The scenes, with those that contradict each other if a property is broken. */
-function withViolations(scenes: readonly KeyEvent[], report: LogCheckReport): KeyEvent[] {
-  const all = [...scenes];
+const isCandidacyOf = (candidate: string, { node, states, votesFor }: KeyEvent): boolean =>
+  node === candidate && votesFor === undefined && states?.get(node)?.role === 'candidate';
+
+/** Makes sure that both lines of the most important violation have a key event. */
+function withViolationEvents(keyEvents: readonly KeyEvent[], report: LogCheckReport): KeyEvent[] {
+  const events = [...keyEvents];
   const [broken] = listViolationsSafetyFirst(report);
-  for (const { step: line, says } of broken ? [broken.earlier, broken.later] : []) {
-    if (all.some((each) => each.line === line)) continue;
-    all.splice(all.findLastIndex((each) => each.line < line) + 1, 0, { line, says });
+  if (!broken) return events;
+
+  for (const { step: line, says } of [broken.earlier, broken.later]) {
+    if (events.some((event) => event.line === line)) continue;
+    const position = events.findLastIndex((event) => event.line < line) + 1;
+    events.splice(position, 0, { line, says });
   }
-  return all;
+  return events;
 }
 
-/** Why a node became leader, or what is wrong. */
-function noteOn({ line, electedBy }: KeyEvent, report: LogCheckReport): string | undefined {
-  const reign = report.timeline.leaderships.find(({ leader }) => leader.line === line);
-  const why =
-    reign && electedBy !== undefined ? report.timeline.describeElectionCause(reign) : undefined;
+/** Says why a node became leader at this event, and which property the event breaks. */
+function composeNote({ line, electedBy }: KeyEvent, report: LogCheckReport): string | undefined {
+  const sentences: string[] = [];
+  const leadership = report.timeline.leaderships.find(({ leader }) => leader.line === line);
+  if (leadership && electedBy !== undefined) {
+    const cause = report.timeline.describeElectionCause(leadership);
+    if (cause !== undefined) sentences.push(`${cause}.`);
+  }
+
   const [broken] = listViolationsSafetyFirst(report);
-  const notes = [
-    ...(why === undefined ? [] : [`${why}.`]),
-    ...(broken?.later.step === line
-      ? [`This breaks ${broken.property}: ${broken.earlier.says}, and ${broken.later.says}.`]
-      : []),
-  ];
-  return notes.length > 0 ? notes.join(' ') : undefined;
+  if (broken?.later.step === line) {
+    const { property, earlier, later } = broken;
+    sentences.push(`This breaks ${property}: ${earlier.says}, and ${later.says}.`);
+  }
+  return sentences.length > 0 ? sentences.join(' ') : undefined;
 }

@@ -1,4 +1,8 @@
-// Checks terms, votes and leaders, as far as a log shows them.
+// Checks terms, votes, and elections, as far as an event trace shows them. Each check sees one
+// event of a node (`now`), and that node's previous event (`before`), which is undefined after a
+// start or missing events. It reports a violation as two contradicting statements (see
+// ../check.ts). A "receive" event shows the state before the message is handled; the next event
+// shows its effect.
 
 import {
   candidateVotesForItself,
@@ -20,60 +24,66 @@ import type { LogCheck } from '../check.ts';
 import { checkBetweenRestarts, toObservedNodeStep } from '../check.ts';
 import { isFromLeader } from '../observation.ts';
 
-/** Who leads is in the state of a node, and in each message that only leaders send. */
-const oneLeader: LogCheck = {
+/** A leader shows in a node's own role, and also as the sender of a message only leaders send. */
+const electionSafetyCheck: LogCheck = {
   property: electionSafety,
   watch() {
-    const watch = electionSafety.watch();
-    const latest = new Map<NodeId, number>();
-    const leads = (node: NodeId, currentTerm: number, line: number) => {
-      if (latest.get(node) === currentTerm) return undefined;
-      latest.set(node, currentTerm);
-      return watch(toObservedNodeStep({ line, node, role: 'leader', currentTerm }), undefined);
+    const checker = electionSafety.watch();
+    const lastTermLed = new Map<NodeId, number>();
+    const recordLeader = (node: NodeId, currentTerm: number, line: number) => {
+      if (lastTermLed.get(node) === currentTerm) return undefined;
+      lastTermLed.set(node, currentTerm);
+      return checker(toObservedNodeStep({ line, node, role: 'leader', currentTerm }), undefined);
     };
-    return ({ line, node, role, currentTerm, message }) =>
-      (role === 'leader' && currentTerm !== undefined
-        ? leads(node, currentTerm, line)
-        : undefined) ??
-      (message && isFromLeader(message) ? leads(message.from, message.term, line) : undefined);
+
+    return ({ line, node, role, currentTerm, message }) => {
+      if (role === 'leader' && currentTerm !== undefined) {
+        const contradiction = recordLeader(node, currentTerm, line);
+        if (contradiction) return contradiction;
+      }
+      if (!message || !isFromLeader(message)) return undefined;
+      return recordLeader(message.from, message.term, line);
+    };
   },
 };
 
 /**
- * A crash can undo a vote that nobody has heard of, so the votes in the state of a node are compared only until it restarts. The
- * votes that candidates have received are compared for good.
+ * A crash can undo a vote that nobody has heard of. So the votes that a node holds or sends are
+ * compared only until it restarts, but the votes that candidates receive are compared for good.
  */
-const oneVote: LogCheck = {
+const oneVotePerTermCheck: LogCheck = {
   property: oneVotePerTerm,
   watch() {
-    const own = checkBetweenRestarts(oneVotePerTerm).watch();
-    const heard = oneVotePerTerm.watch();
-    const given = new Map<
+    const checkVotedFor = checkBetweenRestarts(oneVotePerTerm).watch();
+    const checkReceivedVote = oneVotePerTerm.watch();
+    const lastSentVotes = new Map<
       NodeId,
       { readonly to: NodeId; readonly term: number; readonly line: number }
     >();
-    return (now, before, seen) => {
+
+    return (now, before, context) => {
       const { event, line, node, message } = now;
-      if (!before) given.delete(node);
-      const wrong = own(now, before, seen);
-      if (wrong || message?.type !== 'RequestVoteReply' || !message.voteGranted) return wrong;
+      if (!before) lastSentVotes.delete(node);
+      const contradiction = checkVotedFor(now, before, context);
+      if (contradiction) return contradiction;
+
+      if (message?.type !== 'RequestVoteReply' || !message.voteGranted) return undefined;
       const { from, to, term } = message;
       if (event === 'receive') {
-        return heard(
-          toObservedNodeStep({ line, node: from, votedFor: to, currentTerm: term }),
-          undefined,
-        );
+        const voterStep = toObservedNodeStep({ line, node: from, votedFor: to, currentTerm: term });
+        return checkReceivedVote(voterStep, undefined);
       }
-      const last = given.get(node);
-      given.set(node, { to, term, line });
-      if (last?.term !== term || last.to === to) return undefined;
-      const votes = (candidate: NodeId) => `${node} votes for ${candidate} in term ${term}`;
-      return [{ step: last.line, says: votes(last.to) }, votes(to)];
+
+      const previousVote = lastSentVotes.get(node);
+      lastSentVotes.set(node, { to, term, line });
+      if (previousVote?.term !== term || previousVote.to === to) return undefined;
+      const describeVote = (candidate: NodeId) => `${node} votes for ${candidate} in term ${term}`;
+      return [{ step: previousVote.line, says: describeVote(previousVote.to) }, describeVote(to)];
     };
   },
 };
 
-const noVoteForOldTerms: LogCheck = {
+const staleCandidatesGetNoVoteCheck: LogCheck = {
   property: staleCandidatesGetNoVote,
   watch:
     () =>
@@ -89,50 +99,52 @@ const noVoteForOldTerms: LogCheck = {
     },
 };
 
-const elected: LogCheck = {
+/** A new leader must have been a candidate in the same term, with votes from a majority. */
+const leadersAreElectedCheck: LogCheck = {
   property: leadersAreElected,
-  watch:
-    () =>
-    ({ node, role, currentTerm: term, configuration: groups }, before, { leaders }) => {
-      if (role !== 'leader' || before?.currentTerm === undefined) return undefined;
-      if (before.role === 'leader' && before.currentTerm === term) return undefined;
-      const leads = `${node} leads term ${term}`;
-      if (before.role !== 'candidate' || before.currentTerm !== term) {
-        const was = `${node} is ${before.role} in term ${before.currentTerm}`;
-        return [{ step: before.line, says: was }, leads];
-      }
-      const candidacy = leaders.candidacyOf(node);
-      if (!candidacy || !groups || isMajority(groups, candidacy.voters)) return undefined;
-      const share = describeVoterCount(groups, 'nodes', candidacy.voters);
-      return [{ step: candidacy.line, says: `${share} voted for ${node} in term ${term}` }, leads];
-    },
+  watch: () => (now, before, context) => {
+    const { node, role, currentTerm: term, configuration } = now;
+    if (role !== 'leader' || before?.currentTerm === undefined) return undefined;
+    if (before.role === 'leader' && before.currentTerm === term) return undefined;
+
+    const leads = `${node} leads term ${term}`;
+    if (before.role !== 'candidate' || before.currentTerm !== term) {
+      const says = `${node} is ${before.role} in term ${before.currentTerm}`;
+      return [{ step: before.line, says }, leads];
+    }
+
+    const candidacy = context.leaders.candidacyOf(node);
+    if (!candidacy || !configuration) return undefined;
+    if (isMajority(configuration, candidacy.voters)) return undefined;
+    const count = describeVoterCount(configuration, 'nodes', candidacy.voters);
+    return [{ step: candidacy.line, says: `${count} voted for ${node} in term ${term}` }, leads];
+  },
 };
 
-const inNewTerm: LogCheck = {
+/** A node that becomes a candidate must move to a new term. */
+const timeoutsStartElectionsCheck: LogCheck = {
   property: timeoutsStartElections,
-  watch:
-    () =>
-    ({ node, role, currentTerm: term }, before) => {
-      if (role !== 'candidate' || before?.role === 'candidate' || before?.currentTerm !== term) {
-        return undefined;
-      }
-      return [
-        { step: before?.line ?? 0, says: `${node} is ${before?.role} in term ${term}` },
-        `${node} stands for election in term ${term}`,
-      ];
-    },
+  watch: () => (now, before) => {
+    const { node, role, currentTerm: term } = now;
+    const becomesCandidate = role === 'candidate' && before?.role !== 'candidate';
+    if (!becomesCandidate || before?.currentTerm !== term) return undefined;
+    return [
+      { step: before?.line ?? 0, says: `${node} is ${before?.role} in term ${term}` },
+      `${node} stands for election in term ${term}`,
+    ];
+  },
 };
 
-const adopted: LogCheck = {
+const newerTermIsAdoptedCheck: LogCheck = {
   property: newerTermIsAdopted,
   watch: () => (now, before) => {
-    const { message, currentTerm: was } = before ?? {};
-    if (before?.event !== 'receive' || !message || was === undefined) return undefined;
-    const { type, term } = message;
+    if (before?.event !== 'receive' || !before.message) return undefined;
+    if (before.currentTerm === undefined || now.currentTerm === undefined) return undefined;
+
+    const { type, term } = before.message;
     // A node that hears from a leader may ignore RequestVote (thesis §4.2.3).
-    if (type === 'RequestVote' || term <= was || (now.currentTerm ?? term) >= term) {
-      return undefined;
-    }
+    if (type === 'RequestVote') return undefined;
+    if (term <= before.currentTerm || now.currentTerm >= term) return undefined;
     return [
       { step: before.line, says: `${now.node} receives a message from term ${term}` },
       `${now.node} is in term ${now.currentTerm}`,
@@ -140,16 +152,17 @@ const adopted: LogCheck = {
   },
 };
 
-const oldLeadersIgnored: LogCheck = {
+const staleLeadersChangeNothingCheck: LogCheck = {
   property: staleLeadersChangeNothing,
   watch: () => (now, before) => {
+    if (before?.event !== 'receive') return undefined;
+    const { message, currentTerm: term = 0 } = before;
+    if (!message || !isFromLeader(message) || message.term >= term) return undefined;
+
     const { node, lastIndex, commitIndex, role } = now;
-    const { message, currentTerm: term = 0 } = before ?? {};
-    if (before?.event !== 'receive' || !message || !isFromLeader(message) || message.term >= term) {
-      return undefined;
-    }
-    const isSame = lastIndex === before.lastIndex && commitIndex === before.commitIndex;
-    if (role === 'leader' || isSame) return undefined;
+    // A leader appends and commits by itself, so a change need not come from the message.
+    if (role === 'leader') return undefined;
+    if (lastIndex === before.lastIndex && commitIndex === before.commitIndex) return undefined;
     return [
       { step: before.line, says: `${node} is in term ${term}` },
       `${node} obeys ${message.from}, which leads term ${message.term}`,
@@ -158,14 +171,14 @@ const oldLeadersIgnored: LogCheck = {
 };
 
 export const electionChecks: readonly LogCheck[] = [
-  oneLeader,
-  elected,
-  inNewTerm,
-  oneVote,
-  noVoteForOldTerms,
+  electionSafetyCheck,
+  leadersAreElectedCheck,
+  timeoutsStartElectionsCheck,
+  oneVotePerTermCheck,
+  staleCandidatesGetNoVoteCheck,
   checkBetweenRestarts(voteIsKept),
   checkBetweenRestarts(candidateVotesForItself),
   checkBetweenRestarts(termsNeverDecrease),
-  adopted,
-  oldLeadersIgnored,
+  newerTermIsAdoptedCheck,
+  staleLeadersChangeNothingCheck,
 ];

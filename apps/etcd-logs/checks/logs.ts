@@ -1,4 +1,7 @@
-// Checks how logs grow, and what nodes say about them, as far as a log of events shows it.
+// Checks how Raft logs grow, and what nodes say about their logs, as far as an event trace shows
+// it. Each check sees one event of a node (`now`), and that node's previous event (`before`), which
+// is undefined after a start or missing events. It reports a violation as two contradicting
+// statements (see ../check.ts). The terms of entries are inferred, so some are unknown.
 
 import { matchIndexIsReplicated } from '../../../lib/checks/properties/leader.ts';
 import { leaderAppendOnly, logMatching } from '../../../lib/checks/properties/log.ts';
@@ -9,253 +12,302 @@ import { isSafeTransition, isSameConfiguration } from '../../../lib/checks/quoru
 import { formatVoters } from '../../../lib/trace/format-values.ts';
 import { electionRestriction } from '../../../lib/checks/properties/rpc-handling.ts';
 import type { NodeId } from '../../../lib/node/contract.ts';
-import type { LogCheck } from '../check.ts';
+import type { LogCheck, LogCheckContext } from '../check.ts';
 import { onlyTermsLimitation } from '../check.ts';
 import type { LogTermTracker } from '../log-terms.ts';
 import { knownTermAt } from '../log-terms.ts';
 import type { LogMessage, Observation } from '../observation.ts';
 
-const appendOnly: LogCheck = {
+const leaderAppendOnlyCheck: LogCheck = {
   property: leaderAppendOnly,
   limitation: 'It sees only how long the log of a leader is.',
   watch: () => (now, before) => {
     const { node, role, currentTerm: term, lastIndex } = now;
-    if (role !== 'leader' || before?.role !== 'leader' || before.currentTerm !== term) {
-      return undefined;
-    }
+    const stillLeads =
+      role === 'leader' && before?.role === 'leader' && before.currentTerm === term;
+    if (!stillLeads) return undefined;
     if (lastIndex === undefined || lastIndex >= (before.lastIndex ?? 0)) return undefined;
-    const stores = `${node} leads term ${term} with a log that ends at ${before.lastIndex}`;
+
+    const says = `${node} leads term ${term} with a log that ends at ${before.lastIndex}`;
     return [
-      { step: before.line, says: stores },
+      { step: before.line, says },
       `${node} still leads term ${term}, and its log ends at ${lastIndex}`,
     ];
   },
 };
 
-const matching: LogCheck = {
+const logMatchingCheck: LogCheck = {
   property: logMatching,
   limitation: onlyTermsLimitation,
-  watch:
-    () =>
-    ({ node, event, message }, _before, { logs, leaders }) => {
-      if (event !== 'send' || !message) return undefined;
-      if (message.type === 'AppendEntriesReply') return accepted(node, message, logs);
-      const said =
-        message.type === 'AppendEntries'
-          ? { index: message.prevLogIndex, term: message.prevLogTerm }
-          : message.type === 'RequestVote'
-            ? { index: message.lastLogIndex, term: message.lastLogTerm }
-            : undefined;
-      const log = logs.of(node);
-      if (!said || !log) return undefined;
-      const { index, term } = said;
-      const says = `${node} says that its entry at ${index} is of term ${term}`;
-      const known = knownTermAt(log, index);
-      if (known !== undefined && known !== term) {
-        return [`${node} stores an entry of term ${known} at ${index}`, says];
-      }
-      // An entry can only be where the leader of its term has created it.
-      const creator = index > leaders.initialLastIndex ? leaders.of(term) : undefined;
-      if (creator?.lastIndexAtElection === undefined || index > creator.lastIndexAtElection) {
-        return undefined;
-      }
-      const begins = `the entries of term ${term} begin after ${creator.lastIndexAtElection}`;
-      return [{ step: creator.line, says: begins }, says];
-    },
+  watch: () => (now, _before, context) => {
+    const { node, event, message } = now;
+    if (event !== 'send' || !message) return undefined;
+
+    if (message.type === 'AppendEntriesReply') return checkAcceptance(node, message, context.logs);
+    if (message.type === 'AppendEntries') {
+      return checkClaim(node, { index: message.prevLogIndex, term: message.prevLogTerm }, context);
+    }
+    if (message.type === 'RequestVote') {
+      return checkClaim(node, { index: message.lastLogIndex, term: message.lastLogTerm }, context);
+    }
+    return undefined;
+  },
 };
 
-/** A follower must not store entries after one that it does not have. */
-function accepted(
+/** Checks a node's claim that its entry at `index` is of `term`. */
+function checkClaim(
+  node: NodeId,
+  { index, term }: { readonly index: number; readonly term: number },
+  { logs, leaders }: LogCheckContext,
+): Contradiction | undefined {
+  const log = logs.of(node);
+  if (!log) return undefined;
+
+  const claim = `${node} says that its entry at ${index} is of term ${term}`;
+  const storedTerm = knownTermAt(log, index);
+  if (storedTerm !== undefined && storedTerm !== term) {
+    return [`${node} stores an entry of term ${storedTerm} at ${index}`, claim];
+  }
+
+  // An entry can only be where the leader of its term created it. That is unknown for entries from
+  // before the trace, and for a leader whose election the trace does not show.
+  const creator = index > leaders.initialLastIndex ? leaders.of(term) : undefined;
+  if (creator?.lastIndexAtElection === undefined) return undefined;
+  if (index > creator.lastIndexAtElection) return undefined;
+  const says = `the entries of term ${term} begin after ${creator.lastIndexAtElection}`;
+  return [{ step: creator.line, says }, claim];
+}
+
+/** A follower must not accept entries that follow an entry that it does not have. */
+function checkAcceptance(
   node: NodeId,
   reply: LogMessage & { readonly type: 'AppendEntriesReply' },
   logs: LogTermTracker,
 ): Contradiction | undefined {
-  const cause = logs.lastReceivedBy(node);
-  const log = logs.before;
-  if (cause?.message.type !== 'AppendEntries' || cause.message.term !== reply.term) {
-    return undefined;
-  }
-  const { prevLogIndex: index, prevLogTerm: term, entries } = cause.message;
-  // A follower that has committed more than that answers with what it has committed.
-  if (!log || !reply.success || reply.matchIndex !== index + entries) return undefined;
+  const request = logs.lastReceivedBy(node)?.message;
+  if (request?.type !== 'AppendEntries' || request.term !== reply.term) return undefined;
+  const log = logs.previousLog;
+  if (!log || !reply.success) return undefined;
+
+  const { prevLogIndex: index, prevLogTerm: term, entries } = request;
+  // A follower that has already committed more accepts nothing, and replies with its commitIndex.
+  if (reply.matchIndex !== index + entries) return undefined;
+
   const accepts = `${node} accepts entries that follow one of term ${term} at ${index}`;
   if (index > log.lastIndex) return [`the log of ${node} ends at ${log.lastIndex}`, accepts];
-  const known = knownTermAt(log, index);
-  if (known === undefined || known === term) return undefined;
-  return [`${node} stores an entry of term ${known} at ${index}`, accepts];
+  const storedTerm = knownTermAt(log, index);
+  if (storedTerm === undefined || storedTerm === term) return undefined;
+  return [`${node} stores an entry of term ${storedTerm} at ${index}`, accepts];
 }
 
-const sayTold = (node: NodeId, upTo: number) =>
+/** A node has told the leader of `term` that it stores that leader's log up to the index `upTo`. */
+interface Acknowledgment {
+  readonly term: number;
+  readonly upTo: number;
+  readonly line: number;
+}
+
+const describeAcknowledgment = (node: NodeId, upTo: number) =>
   `${node} tells the leader that it stores its log up to ${upTo}`;
 
-const toldTruly: LogCheck = {
+/** A node must have the entries that it acknowledges, and keep them for the rest of the term. */
+const matchIndexIsReplicatedCheck: LogCheck = {
   property: matchIndexIsReplicated,
   watch() {
-    /** Up to where each node has told the leader of a term that it stores its log. */
-    const told = new Map<NodeId, Told>();
+    const highestAcknowledgments = new Map<NodeId, Acknowledgment>();
     return ({ node, line, event, message, currentTerm: term, lastIndex }, before) => {
-      if (!before) told.delete(node);
+      if (!before) highestAcknowledgments.delete(node);
       if (term === undefined || lastIndex === undefined) return undefined;
-      const known = told.get(node);
-      if (known?.term === term && lastIndex < known.upTo) {
+
+      const highest = highestAcknowledgments.get(node);
+      if (highest?.term === term && lastIndex < highest.upTo) {
         return [
-          { step: known.line, says: sayTold(node, known.upTo) },
+          { step: highest.line, says: describeAcknowledgment(node, highest.upTo) },
           `the log of ${node} ends at ${lastIndex}`,
         ];
       }
-      if (event !== 'send' || message?.type !== 'AppendEntriesReply' || !message.success) {
-        return undefined;
+
+      if (event !== 'send' || message?.type !== 'AppendEntriesReply') return undefined;
+      if (!message.success) return undefined;
+      const upTo = message.matchIndex;
+      if (upTo > lastIndex) {
+        return [`the log of ${node} ends at ${lastIndex}`, describeAcknowledgment(node, upTo)];
       }
-      const { matchIndex: upTo } = message;
-      if (upTo > lastIndex) return [`the log of ${node} ends at ${lastIndex}`, sayTold(node, upTo)];
-      if (known?.term !== term || upTo > known.upTo) told.set(node, { term, upTo, line });
+      if (highest?.term !== term || upTo > highest.upTo) {
+        highestAcknowledgments.set(node, { term, upTo, line });
+      }
       return undefined;
     };
   },
 };
 
-interface Told {
-  readonly term: number;
-  readonly upTo: number;
-  readonly line: number;
-}
-
-const votesGoToGood: LogCheck = {
+/** A node may vote only for a candidate whose log is at least as up-to-date as its own (§5.4.1). */
+const electionRestrictionCheck: LogCheck = {
   property: electionRestriction,
-  watch:
-    () =>
-    ({ node, event, message, lastIndex }, _before, { logs }) => {
-      if (event !== 'send' || message?.type !== 'RequestVoteReply' || !message.voteGranted) {
-        return undefined;
-      }
-      const cause = logs.lastReceivedBy(node);
-      const log = logs.of(node);
-      if (cause?.message.type !== 'RequestVote' || cause.message.from !== message.to) {
-        return undefined;
-      }
-      const own = log && lastIndex !== undefined ? knownTermAt(log, lastIndex) : undefined;
-      const { lastLogIndex: index, lastLogTerm: term } = cause.message;
-      if (own === undefined || lastIndex === undefined) return undefined;
-      if (term > own || (term === own && index >= lastIndex)) return undefined;
-      const says = (who: NodeId, at: number, of: number) =>
-        `the log of ${who} ends with term ${of} at ${at}`;
-      return [
-        {
-          step: cause.line,
-          says: `${says(message.to, index, term)}, and ${says(node, lastIndex, own)}`,
-        },
-        `${node} votes for ${message.to}`,
-      ];
-    },
+  watch: () => (now, _before, context) => {
+    const { node, event, message, lastIndex } = now;
+    if (event !== 'send' || message?.type !== 'RequestVoteReply') return undefined;
+    if (!message.voteGranted) return undefined;
+
+    const request = context.logs.lastReceivedBy(node);
+    if (request?.message.type !== 'RequestVote') return undefined;
+    const { from: candidate, lastLogIndex, lastLogTerm } = request.message;
+    if (candidate !== message.to) return undefined;
+
+    const log = context.logs.of(node);
+    if (!log || lastIndex === undefined) return undefined;
+    const voterLastTerm = knownTermAt(log, lastIndex);
+    if (voterLastTerm === undefined) return undefined;
+    if (lastLogTerm > voterLastTerm) return undefined;
+    if (lastLogTerm === voterLastTerm && lastLogIndex >= lastIndex) return undefined;
+
+    const candidateEnd = `the log of ${candidate} ends with term ${lastLogTerm} at ${lastLogIndex}`;
+    const voterEnd = `the log of ${node} ends with term ${voterLastTerm} at ${lastIndex}`;
+    return [
+      { step: request.line, says: `${candidateEnd}, and ${voterEnd}` },
+      `${node} votes for ${candidate}`,
+    ];
+  },
 };
 
-/** What a node has promised in replies that have arrived, so that it must be on its disk. */
-interface Promised {
-  readonly line: number;
-  readonly term: number;
-  readonly vote?: NodeId | undefined;
-  readonly upTo: number;
-}
-
-/** The voters that a node has dropped since its last event. */
-function removedBy({ configuration }: Observation, before: Observation | undefined): NodeId[] {
-  const was = before?.configuration;
-  if (!was || !configuration || was === configuration) return [];
-  return was.flat().filter((id) => !configuration.flat().includes(id));
-}
-
-const fromDisk: LogCheck = {
+const startsFromDiskCheck: LogCheck = {
   property: startsFromDisk,
   limitation: 'It sees only what the node has told others before the crash.',
   watch() {
-    const promises = new Map<NodeId, Promised>();
-    const terms = new Map<NodeId, number>();
-    /** A node that was removed may come back as a new member, with an empty disk. */
-    const removed = new Set<NodeId>();
-    return (now, before) => {
-      const { node, line, event, currentTerm: term, votedFor, lastIndex, message } = now;
-      if (now.isAfterGap) promises.delete(node);
-      for (const id of removedBy(now, before)) removed.add(id);
-      if (event === 'start' && removed.has(node)) {
-        promises.delete(node);
-        if (lastIndex === 0) removed.delete(node);
-      }
-      const promised = promises.get(node);
-      if (promised && lastIndex !== undefined && lastIndex < promised.upTo) {
-        // A leader of a later term may have deleted entries. Only a crash must not.
-        promises.set(node, { ...promised, upTo: lastIndex });
-        if (event === 'start') {
-          const stores = `${node} has told the leader that it stores its log up to ${promised.upTo}`;
-          return [
-            { step: promised.line, says: stores },
-            `${node} restarts with a log that ends at ${lastIndex}`,
-          ];
-        }
-      }
-      if (term !== undefined) terms.set(node, term);
-      if (promised && before?.event === 'start' && term !== undefined) {
-        const { vote } = promised;
-        if (term < promised.term) {
-          return [
-            { step: promised.line, says: `${node} has replied in term ${promised.term}` },
-            `${node} restarts in term ${term}`,
-          ];
-        }
-        if (term === promised.term && vote !== undefined && votedFor !== vote) {
-          return [
-            { step: promised.line, says: `${node} has voted for ${vote} in term ${term}` },
-            `${node} restarts with a vote for ${votedFor ?? 'nobody'} in term ${term}`,
-          ];
-        }
-      }
-      if (event === 'receive' && message) keep(message, line);
-      return undefined;
-    };
-
-    function keep(message: LogMessage, line: number): void {
-      const { type, from, to, term } = message;
-      const isReply = type === 'RequestVoteReply' || type === 'AppendEntriesReply';
-      // If nodes wrote separate logs, a reply may come before the node sends it. Then it proves nothing about a restart.
-      if (!isReply || (terms.get(from) ?? 0) < term) return;
-      const known = promises.get(from) ?? { line, term: 0, upTo: 0 };
-      if (term < known.term) return;
-      const votes = type === 'RequestVoteReply' && message.voteGranted;
-      const stores = type === 'AppendEntriesReply' && message.success && terms.get(from) === term;
-      const next = {
-        term,
-        vote: votes ? to : term === known.term ? known.vote : undefined,
-        upTo: stores ? Math.max(known.upTo, message.matchIndex) : known.upTo,
-      };
-      const isNew = next.term > known.term || next.vote !== known.vote || next.upTo > known.upTo;
-      if (isNew) promises.set(from, { line, ...next });
-    }
+    const checker = new PersistenceChecker();
+    return (now, before) => checker.observe(now, before);
   },
 };
 
-const overlapping: LogCheck = {
+/** What a node has promised in replies that others have received, and so must have on its disk. */
+interface PromisedState {
+  readonly line: number;
+  readonly term: number;
+  readonly vote?: NodeId | undefined;
+  /** The highest index that the node has acknowledged. */
+  readonly upTo: number;
+}
+
+/** Checks that a node restarts with the term, the vote, and the entries that it has promised. */
+class PersistenceChecker {
+  private readonly promises = new Map<NodeId, PromisedState>();
+  private readonly currentTerms = new Map<NodeId, number>();
+  private readonly removedNodes = new Set<NodeId>();
+
+  observe(now: Observation, before: Observation | undefined): Contradiction | undefined {
+    const { node, line, event, currentTerm, lastIndex, message } = now;
+    this.dropVoidPromises(now, before);
+
+    const promised = this.promises.get(node);
+    if (promised && lastIndex !== undefined && lastIndex < promised.upTo) {
+      // The leader of a later term may delete entries, but a crash must not.
+      this.promises.set(node, { ...promised, upTo: lastIndex });
+      if (event === 'start') {
+        const says = `${node} has told the leader that it stores its log up to ${promised.upTo}`;
+        return [
+          { step: promised.line, says },
+          `${node} restarts with a log that ends at ${lastIndex}`,
+        ];
+      }
+    }
+
+    if (currentTerm !== undefined) this.currentTerms.set(node, currentTerm);
+    // The term and the vote first show in the event after the start.
+    if (promised && before?.event === 'start') {
+      const contradiction = checkTermAndVote(now, promised);
+      if (contradiction) return contradiction;
+    }
+
+    if (event === 'receive' && message) this.recordPromise(message, line);
+    return undefined;
+  }
+
+  private dropVoidPromises(now: Observation, before: Observation | undefined): void {
+    const { node, event, lastIndex } = now;
+    if (now.isAfterGap) this.promises.delete(node);
+
+    // A node that was removed may come back as a new member, with an empty disk.
+    for (const id of listRemovedVoters(now, before)) this.removedNodes.add(id);
+    if (event === 'start' && this.removedNodes.has(node)) {
+      this.promises.delete(node);
+      if (lastIndex === 0) this.removedNodes.delete(node);
+    }
+  }
+
+  private recordPromise(message: LogMessage, line: number): void {
+    const { type, from, to, term } = message;
+    if (type !== 'RequestVoteReply' && type !== 'AppendEntriesReply') return;
+
+    // If nodes wrote separate files, a reply may appear before its sender has reached that term.
+    // Then it proves nothing about a restart.
+    const senderTerm = this.currentTerms.get(from);
+    if ((senderTerm ?? 0) < term) return;
+    const old = this.promises.get(from) ?? { line, term: 0, upTo: 0 };
+    if (term < old.term) return;
+
+    let vote = term === old.term ? old.vote : undefined;
+    if (type === 'RequestVoteReply' && message.voteGranted) vote = to;
+    const acknowledges = type === 'AppendEntriesReply' && message.success && senderTerm === term;
+    const upTo = acknowledges ? Math.max(old.upTo, message.matchIndex) : old.upTo;
+
+    const promisesMore = term > old.term || vote !== old.vote || upTo > old.upTo;
+    if (promisesMore) this.promises.set(from, { line, term, vote, upTo });
+  }
+}
+
+function checkTermAndVote(
+  { node, currentTerm: term, votedFor }: Observation,
+  promised: PromisedState,
+): Contradiction | undefined {
+  if (term === undefined) return undefined;
+  if (term < promised.term) {
+    return [
+      { step: promised.line, says: `${node} has replied in term ${promised.term}` },
+      `${node} restarts in term ${term}`,
+    ];
+  }
+
+  const { vote } = promised;
+  if (term !== promised.term || vote === undefined || votedFor === vote) return undefined;
+  return [
+    { step: promised.line, says: `${node} has voted for ${vote} in term ${term}` },
+    `${node} restarts with a vote for ${votedFor ?? 'nobody'} in term ${term}`,
+  ];
+}
+
+/** Lists the voters that have left a node's configuration since its previous event. */
+function listRemovedVoters(
+  { configuration }: Observation,
+  before: Observation | undefined,
+): NodeId[] {
+  const oldConfiguration = before?.configuration;
+  if (!oldConfiguration || !configuration || oldConfiguration === configuration) return [];
+  return oldConfiguration.flat().filter((id) => !configuration.flat().includes(id));
+}
+
+const changesOverlapCheck: LogCheck = {
   property: changesOverlap,
   watch:
     () =>
     ({ node, configuration }, before, { logs }) => {
-      const was = before?.configuration;
-      if (!was || !configuration || was === configuration) return undefined;
+      const previous = before?.configuration;
+      if (!previous || !configuration || previous === configuration) return undefined;
       // A snapshot skips the changes before it.
       if (logs.lastReceivedBy(node)?.message.type === 'InstallSnapshot') return undefined;
-      if (isSameConfiguration(was, configuration) || isSafeTransition(was, configuration)) {
-        return undefined;
-      }
+      if (isSameConfiguration(previous, configuration)) return undefined;
+      if (isSafeTransition(previous, configuration)) return undefined;
       return [
-        { step: before.line, says: `the voters of ${node} are ${formatVoters(was)}` },
+        { step: before.line, says: `the voters of ${node} are ${formatVoters(previous)}` },
         `the voters of ${node} are ${formatVoters(configuration)}`,
       ];
     },
 };
 
 export const logReplicationChecks: readonly LogCheck[] = [
-  appendOnly,
-  matching,
-  toldTruly,
-  votesGoToGood,
-  fromDisk,
-  overlapping,
+  leaderAppendOnlyCheck,
+  logMatchingCheck,
+  matchIndexIsReplicatedCheck,
+  electionRestrictionCheck,
+  startsFromDiskCheck,
+  changesOverlapCheck,
 ];

@@ -1,6 +1,8 @@
-// Finds members that start elections in vain. With Pre-Vote, that changes no term, so the list of leaders can't show it.
+// Finds members that start elections in vain. With Pre-Vote, that changes no term, so the list of
+// leaders cannot show it. The input is "facts": recognized log lines, each with its writer
+// (`node`), the member that it is about (`other`), and a `kind` (see phrases.ts).
 
-import { msBetween, formatApproximateDuration } from '../times.ts';
+import { compareTimes, msBetween, formatApproximateDuration } from '../times.ts';
 import type { ServerLogFact } from './facts.ts';
 import { formatTimeOrLine } from './facts.ts';
 
@@ -33,88 +35,107 @@ export interface FailedCampaign {
   readonly minority: { readonly answers: number; readonly voters: number } | undefined;
 }
 
-/** To lose one election to another candidate is normal, so that is left out. */
 export function findFailedCampaigns(facts: readonly ServerLogFact[]): FailedCampaign[] {
-  const running = new Map<string, Election[]>();
+  const electionsByMember = new Map<string, Election[]>();
   const campaigns: FailedCampaign[] = [];
-  const close = (node: string, end?: ServerLogFact) => {
-    const campaign = campaignOf(running.get(node) ?? [], end);
+  const endCampaign = (node: string, end?: ServerLogFact) => {
+    const campaign = summarizeElections(electionsByMember.get(node) ?? [], end);
     if (campaign) campaigns.push(campaign);
-    running.delete(node);
+    electionsByMember.delete(node);
   };
+
   for (const fact of facts) {
-    const { kind, node, other = '' } = fact;
-    const elections = running.get(node) ?? [];
+    const { kind, node } = fact;
+    const elections = electionsByMember.get(node) ?? [];
     if (kind === 'campaigns') {
       elections.push({ start: fact, asked: new Set(), answered: new Set(), rejected: new Set() });
-      running.set(node, elections);
+      electionsByMember.set(node, elections);
     }
     const election = elections.at(-1);
-    if (kind === 'loses' && election) election.lost = fact.former;
-    if (kind === 'asks') election?.asked.add(other);
-    if (kind === 'gets vote' || kind === 'gets answer') election?.answered.add(other);
-    if (kind === 'gets answer' && fact.detail !== undefined) election?.rejected.add(other);
-    if (kind === 'follower' && election) election.gaveUp ??= fact;
-    if (['leads', 'follows', 'starts', 'shuts down'].includes(kind)) close(node, fact);
+    if (election) updateElection(election, fact);
+    if (['leads', 'follows', 'starts', 'shuts down'].includes(kind)) endCampaign(node, fact);
   }
-  for (const node of running.keys()) close(node);
-  return campaigns.sort((a, b) => msBetween(b.first.time, a.first.time) || 0);
+
+  for (const node of electionsByMember.keys()) endCampaign(node);
+  return campaigns.sort((a, b) => compareTimes(a.first.time, b.first.time));
 }
 
-function campaignOf(
+function updateElection(election: Election, fact: ServerLogFact): void {
+  const { kind, other = '' } = fact;
+  const isRejection = kind === 'gets answer' && fact.detail !== undefined;
+  if (kind === 'loses') election.lost = fact.former;
+  if (kind === 'asks') election.asked.add(other);
+  if (kind === 'gets vote' || kind === 'gets answer') election.answered.add(other);
+  if (isRejection) election.rejected.add(other);
+  if (kind === 'follower') election.gaveUp ??= fact;
+}
+
+function summarizeElections(
   elections: readonly Election[],
   end: ServerLogFact | undefined,
 ): FailedCampaign | undefined {
-  const first = elections[0]?.start;
-  const last = elections.at(-1)?.start;
-  if (!first || !last) return undefined;
-  const isBack =
-    end?.kind === 'follows' && end.term === first.term && end.other === elections[0]?.lost;
+  const firstElection = elections[0];
+  const lastElection = elections.at(-1);
+  if (!firstElection || !lastElection) return undefined;
+
+  const first = firstElection.start;
+  const endsAsFollower = end?.kind === 'follows';
+  const isBack = endsAsFollower && end.term === first.term && end.other === firstElection.lost;
+  // Losing one election to another candidate is normal.
   if (elections.length === 1 && !isBack) return undefined;
-  const rejected = [...(elections.at(-1)?.rejected ?? [])].sort();
-  // A member also logs that it is a follower when it starts.
+
+  const rejected = [...lastElection.rejected].sort();
+  // A member also logs that it is a follower when it starts, which is not giving up.
   const isRestart = end?.kind === 'starts' && rejected.length === 0;
-  const gaveUp = isRestart ? undefined : elections.at(-1)?.gaveUp;
-  const isWon = end?.kind === 'leads' || (end?.kind === 'follows' && end.other === first.node);
-  const isLastLost = !isWon && (end?.kind === 'follows' || gaveUp !== undefined);
+  const gaveUp = isRestart ? undefined : lastElection.gaveUp;
+
+  const isWon = end?.kind === 'leads' || (endsAsFollower && end.other === first.node);
+  const isLastLost = !isWon && (endsAsFollower || gaveUp !== undefined);
   const failed = isLastLost ? elections : elections.slice(0, -1);
-  // Without its own vote and its requests, the log was filtered, and missing answers prove nothing.
-  const isMinority = failed.every(
-    ({ asked, answered }) => answered.has(first.node) && answered.size * 2 <= asked.size + 1,
-  );
-  const most = (size: (each: Election) => number) =>
-    failed.reduce((best, each) => Math.max(best, size(each)), 0);
-  const minority = isMinority
-    ? {
-        answers: most(({ answered }) => answered.size),
-        voters: most(({ asked }) => asked.size) + 1,
-      }
-    : undefined;
+  const minority = findMinority(failed, first.node);
+  const last = lastElection.start;
   return { first, last, end, rejected, gaveUp, failed: failed.length, isBack, minority };
+}
+
+function findMinority(failed: readonly Election[], candidate: string): FailedCampaign['minority'] {
+  let answers = 0;
+  let voters = 1;
+  for (const { asked, answered } of failed) {
+    // Without the candidate's own vote, the log was filtered, and missing answers prove nothing.
+    if (!answered.has(candidate)) return undefined;
+    // The voters are the members that it asked, and itself.
+    const voterCount = asked.size + 1;
+    if (answered.size * 2 > voterCount) return undefined;
+    answers = Math.max(answers, answered.size);
+    voters = Math.max(voters, voterCount);
+  }
+  return { answers, voters };
 }
 
 export function describeFailedCampaign(campaign: FailedCampaign): string {
   const { first, failed, minority } = campaign;
   const elections = failed === 1 ? 'an election in vain at' : `${failed} elections in vain from`;
-  const who =
+  const answerCount =
     minority?.answers === 1
       ? 'only its own vote'
       : `at most ${minority?.answers} answers, with its own`;
   const answers = minority
-    ? ` No majority of the ${minority.voters} voters answered: its log has ${who}.`
+    ? ` No majority of the ${minority.voters} voters answered: its log has ${answerCount}.`
     : '';
-  return `${first.node} started ${elections} ${formatTimeOrLine(first)}.${answers} ${sayEnd(campaign)}`;
+  return `${first.node} started ${elections} ${formatTimeOrLine(first)}.${answers} ${describeEnd(campaign)}`;
 }
 
-function sayEnd({ first, last, end, rejected, gaveUp, isBack }: FailedCampaign): string {
-  const by = rejected.join(' ');
+function describeEnd({ first, last, end, rejected, gaveUp, isBack }: FailedCampaign): string {
+  const rejecters = rejected.join(' ');
   if (!end && gaveUp) {
-    return `It gave up the last one at ${formatTimeOrLine(gaveUp)}${by && `, rejected by ${by}`}.`;
+    const rejection = rejected.length > 0 ? `, rejected by ${rejecters}` : '';
+    return `It gave up the last one at ${formatTimeOrLine(gaveUp)}${rejection}.`;
   }
-  if (!end && by) {
-    return `In the next one, at ${formatTimeOrLine(last)}, it was rejected by ${by}, and its log shows no more.`;
+  if (!end && rejected.length > 0) {
+    return `In the next one, at ${formatTimeOrLine(last)}, it was rejected by ${rejecters}, and its log shows no more.`;
   }
   if (!end) return `Its log doesn't show how the next one, at ${formatTimeOrLine(last)}, ended.`;
+
   const ms = msBetween(first.time, end.time);
   const after =
     ms >= 0 ? `, after ${formatApproximateDuration(ms, end.time?.isWholeSeconds === true)}` : '';

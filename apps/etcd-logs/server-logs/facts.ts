@@ -1,10 +1,13 @@
-// Collects what the members of a cluster say in their ordinary logs, and gives each statement its member and its term.
+// Reads etcd's ordinary logs into "facts". A fact is a line about elections or leadership (a
+// "phrase"; see phrases.ts), together with the member that wrote it and that member's term. Many
+// lines name neither, so both are inferred from neighboring lines. One file may mix several
+// members.
 
 import type { LineSource } from '../../../lib/lines.ts';
 import { UnusableLog } from '../../../lib/lines.ts';
 import { binarySearchFirst } from '../binary-search.ts';
 import type { LogTimestamp } from '../times.ts';
-import { msBetween, toUtcTimestamp, parseLogTimestamp } from '../times.ts';
+import { compareTimes, msBetween, toUtcTimestamp, parseLogTimestamp } from '../times.ts';
 import type { ServerLogPhrase } from './phrases.ts';
 import { cleanLogLine, parseLogPhrase } from './phrases.ts';
 import { findTemporaryEtcdRuns } from './temporary-etcd.ts';
@@ -22,16 +25,22 @@ export interface ServerLogFact extends LoggedPhrase {
   readonly term: number;
 }
 
-/** What tells the members in one file apart: the host in journald's prefix, or the name in that of Compose or kubectl. */
-const writer = /^[\w.-]+ +\| |^\[pod\/[^\]]+\]|(?<!\S)\S+ [\w.-]+(?=\[\d+\]: )/;
+/** Matches the writer in a prefix: `etcd1 | ` (Compose), `[pod/etcd-0]`, or `host etcd[12]: `. */
+const writerPattern = /^[\w.-]+ +\| |^\[pod\/[^\]]+\]|(?<!\S)\S+ [\w.-]+(?=\[\d+\]: )/;
 
 export interface ServerLogs {
-  /** Those of one member are in the order in which it wrote them. */
+  /** The facts of each member are in the order in which it wrote them. */
   readonly facts: readonly ServerLogFact[];
   readonly warnings: readonly EtcdWarning[];
-  /** The first and the last line of each temporary etcd of k3s. Its lines are neither facts nor warnings. */
+  /**
+   * The first and the last line of each temporary etcd of k3s. Its lines are neither facts nor
+   * warnings.
+   */
   readonly temporary: readonly (readonly [LoggedPhrase, LoggedPhrase])[];
-  /** Where a member was forced to start a new cluster, with that member and its term if the log shows them. */
+  /**
+   * Where a member was forced to start a new cluster, with that member and its term if the log
+   * shows them.
+   */
   readonly forced: readonly LoggedPhrase[];
 }
 
@@ -42,44 +51,59 @@ interface Stream {
 }
 
 export async function readServerLogs(sources: readonly LineSource[]): Promise<ServerLogs> {
-  const streams = new Map<string, Stream>();
-  const places: { time: LogTimestamp | undefined }[] = [];
-  for (const [index, source] of sources.entries()) {
-    let line = 0;
-    for await (const some of source.lines()) {
-      for (const text of some.map(cleanLogLine)) {
-        line++;
-        const phrase = parseLogPhrase(text);
-        const warned = phrase ? undefined : parseEtcdWarning(text);
-        if (!phrase && !warned) continue;
-        const key = `${index} ${writer.exec(text)?.[0]}`;
-        const stream = streams.get(key) ?? { lines: [], warnings: [] };
-        streams.set(key, stream);
-        const place = { file: source.name, line, time: parseLogTimestamp(text) };
-        places.push(place);
-        // Spreading two objects into a third would be the slowest part of reading a line.
-        if (phrase) stream.lines.push(Object.assign(place, phrase));
-        if (warned) stream.warnings.push(Object.assign(place, warned));
-      }
-    }
-  }
-  // Times from different zones can't be read side by side.
-  if (new Set(places.flatMap(({ time }) => time?.offsetMs ?? [])).size > 1) {
-    for (const place of places) place.time &&= toUtcTimestamp(place.time);
-  }
+  const streams = await readStreams(sources);
+  convertMixedZonesToUtc(streams);
+
   // Rotated files can be named in any order.
-  const inOrder = [...streams.values()]
+  const sorted = streams
     .map(withoutTemporary)
-    .sort((a, b) => msBetween(b.lines[0]?.time, a.lines[0]?.time) || 0);
-  refuseSeveralClusters(inOrder.flatMap(({ lines }) => lines));
+    .sort((a, b) => compareTimes(a.lines[0]?.time, b.lines[0]?.time));
+  refuseSeveralClusters(sorted.flatMap(({ lines }) => lines));
   return {
-    facts: withTerms(inOrder.flatMap(({ lines }) => withMembers(lines))),
-    warnings: inOrder.flatMap(warningsOf),
-    temporary: inOrder.flatMap(({ temporary }) => temporary),
-    forced: inOrder.flatMap(({ lines }) => forcedIn(lines)),
+    facts: inferTerms(sorted.flatMap(({ lines }) => inferMembers(lines))),
+    warnings: sorted.flatMap(completeWarnings),
+    temporary: sorted.flatMap(({ temporary }) => temporary),
+    forced: sorted.flatMap(({ lines }) => listForcedStarts(lines)),
   };
 }
 
+async function readStreams(sources: readonly LineSource[]): Promise<Stream[]> {
+  const streams = new Map<string, Stream>();
+  for (const [fileNumber, source] of sources.entries()) {
+    let line = 0;
+    const addLine = (text: string) => {
+      line++;
+      const phrase = parseLogPhrase(text);
+      const warning = phrase ? undefined : parseEtcdWarning(text);
+      if (!phrase && !warning) return;
+
+      const key = `${fileNumber} ${writerPattern.exec(text)?.[0]}`;
+      const stream = streams.get(key) ?? { lines: [], warnings: [] };
+      streams.set(key, stream);
+      const location = { file: source.name, line, time: parseLogTimestamp(text) };
+      // Spreading two objects into a third would be the slowest part of reading a line.
+      if (phrase) stream.lines.push(Object.assign(location, phrase));
+      if (warning) stream.warnings.push(Object.assign(location, warning));
+    };
+    for await (const batch of source.lines()) {
+      for (const text of batch) addLine(cleanLogLine(text));
+    }
+  }
+  return [...streams.values()];
+}
+
+/** Times from different zones cannot be read side by side. This changes the lines in place. */
+function convertMixedZonesToUtc(streams: readonly Stream[]): void {
+  const timed: { time: LogTimestamp | undefined }[] = streams.flatMap(({ lines, warnings }) => [
+    ...lines,
+    ...warnings,
+  ]);
+  const offsets = new Set(timed.flatMap(({ time }) => time?.offsetMs ?? []));
+  if (offsets.size <= 1) return;
+  for (const line of timed) line.time &&= toUtcTimestamp(line.time);
+}
+
+/** Puts a stream's oldest line first, and removes the lines of temporary etcds. */
 function withoutTemporary(stream: Stream): Stream & Pick<ServerLogs, 'temporary'> {
   const lines = oldestFirst(stream.lines);
   const temporary = findTemporaryEtcdRuns(lines);
@@ -87,43 +111,49 @@ function withoutTemporary(stream: Stream): Stream & Pick<ServerLogs, 'temporary'
   const ranges = temporary
     .map(([a, b]) => ({ from: Math.min(a.line, b.line), to: Math.max(a.line, b.line) }))
     .sort((a, b) => a.from - b.from);
-  const isReal = ({ line }: { readonly line: number }) =>
-    line < (ranges[binarySearchFirst(ranges, ({ to }) => to >= line)]?.from ?? Infinity);
+  const isReal = ({ line }: { readonly line: number }) => {
+    const range = ranges[binarySearchFirst(ranges, ({ to }) => to >= line)];
+    return !range || line < range.from;
+  };
   return { lines: lines.filter(isReal), warnings: stream.warnings.filter(isReal), temporary };
 }
 
-/** The member names its term only in the line in which its Raft starts. */
-function forcedIn(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
-  const marks = lines.filter(({ kind }) => kind === 'forced' || kind === 'starts');
-  return marks.flatMap((each, index) => {
-    if (each.kind !== 'forced') return [];
-    const next = marks[index + 1];
-    const node = each.detail ?? next?.node;
-    return [{ ...each, node, term: next?.node === node ? next?.term : undefined }];
-  });
+/** A forced member names its term only in the 'starts' line that follows the 'forced' line. */
+function listForcedStarts(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
+  const starts = lines.filter(({ kind }) => kind === 'forced' || kind === 'starts');
+  const forced: LoggedPhrase[] = [];
+  for (const [position, phrase] of starts.entries()) {
+    if (phrase.kind !== 'forced') continue;
+    const next = starts[position + 1];
+    const node = phrase.detail ?? next?.node;
+    forced.push({ ...phrase, node, term: next?.node === node ? next?.term : undefined });
+  }
+  return forced;
 }
 
-/** Most warnings name no member. They get one only if no other member writes to this stream. */
-function warningsOf({ lines, warnings }: Stream): EtcdWarning[] {
+/** Gives each warning its member, if the stream has only one, and each panic its term. */
+function completeWarnings({ lines, warnings }: Stream): EtcdWarning[] {
   const writers = new Set([...lines, ...warnings].flatMap(({ node }) => node ?? []));
-  const [only] = writers.size === 1 ? writers : [];
-  const named = lines.filter(({ term }) => term !== undefined);
-  const isReversed = (lines[0]?.line ?? 0) > (lines.at(-1)?.line ?? 0);
-  const termAt = (line: number) =>
-    named[
-      binarySearchFirst(named, (each) => (isReversed ? each.line < line : each.line > line)) - 1
-    ]?.term;
-  return warnings.map((each) => ({
-    ...each,
-    node: each.node ?? only,
-    term: each.kind === 'panic' ? termAt(each.line) : undefined,
+  const [onlyWriter] = writers.size === 1 ? writers : [];
+
+  const linesWithTerm = lines.filter(({ term }) => term !== undefined);
+  const isNewestFirst = (lines[0]?.line ?? 0) > (lines.at(-1)?.line ?? 0);
+  const findTermBefore = (line: number) => {
+    const isLater = (other: LoggedPhrase) =>
+      isNewestFirst ? other.line < line : other.line > line;
+    return linesWithTerm[binarySearchFirst(linesWithTerm, isLater) - 1]?.term;
+  };
+  return warnings.map((warning) => ({
+    ...warning,
+    node: warning.node ?? onlyWriter,
+    term: warning.kind === 'panic' ? findTermBefore(warning.line) : undefined,
   }));
 }
 
 /** `journalctl -r` and many log viewers put the newest line first. */
 function oldestFirst(lines: LoggedPhrase[]): LoggedPhrase[] {
-  const steps = lines.map(({ time }, index) => msBetween(lines[index - 1]?.time, time));
-  const isReversed = steps.filter((ms) => ms < 0).length > 1 && !steps.some((ms) => ms > 0);
+  const deltasMs = lines.map(({ time }, position) => msBetween(lines[position - 1]?.time, time));
+  const isReversed = deltasMs.filter((ms) => ms < 0).length > 1 && !deltasMs.some((ms) => ms > 0);
   return isReversed ? lines.reverse() : lines;
 }
 
@@ -131,40 +161,55 @@ function refuseSeveralClusters(lines: readonly LoggedPhrase[]): void {
   const [first, ...rest] = lines.filter(({ kind }) => kind === 'cluster');
   const other = rest.find(({ detail }) => detail !== first?.detail);
   if (!first || !other) return;
-  const say = ({ detail, line, file }: LoggedPhrase) => `${detail} (line ${line} of ${file})`;
+  const describe = ({ detail, line, file }: LoggedPhrase) => `${detail} (line ${line} of ${file})`;
   throw new UnusableLog(
-    `These logs are from two clusters, ${say(first)} and ${say(other)}. Their terms can't be compared, so check each cluster by itself.`,
+    `These logs are from two clusters, ${describe(first)} and ${describe(other)}. Their terms can't be compared, so check each cluster by itself.`,
   );
 }
 
-/** A line that names no member is from the one that wrote the line before it, unless members take turns in this stream. */
-function withMembers(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
-  const turns = lines.flatMap(({ node }) => node ?? []).filter((id, at, all) => id !== all[at - 1]);
+/** Attributes a line that names no member to the last member that was named. */
+function inferMembers(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
+  // That would be a guess if members take turns in this stream, as in A A B A.
+  const writers = lines.flatMap(({ node }) => node ?? []);
+  const turns = writers.filter((id, position) => id !== writers[position - 1]);
   if (new Set(turns).size < turns.length) return [...lines];
-  let last: LoggedPhrase | undefined;
-  return lines.map((each) => {
-    if (each.node !== undefined) return (last = each);
+
+  let lastNamed: LoggedPhrase | undefined;
+  return lines.map((phrase) => {
+    if (phrase.node !== undefined) {
+      lastNamed = phrase;
+      return phrase;
+    }
     // Where files were joined, the time jumps back.
-    return msBetween(last?.time, each.time) < -1000 ? each : { ...each, node: last?.node };
+    const isOtherFile = msBetween(lastNamed?.time, phrase.time) < -1000;
+    return isOtherFile ? phrase : { ...phrase, node: lastNamed?.node };
   });
 }
 
-function withTerms(lines: readonly LoggedPhrase[]): ServerLogFact[] {
-  const terms = new Map<string, number>();
-  return lines.flatMap((each, index) => {
-    const { node, kind } = each;
-    if (node === undefined || kind === 'cluster') return [];
+/** Gives a line without a term its member's last term. Drops lines that remain incomplete. */
+function inferTerms(lines: readonly LoggedPhrase[]): ServerLogFact[] {
+  const lastTerms = new Map<string, number>();
+  const facts: ServerLogFact[] = [];
+  for (const [position, phrase] of lines.entries()) {
+    const { node, kind } = phrase;
+    if (node === undefined || kind === 'cluster') continue;
+
+    let term = phrase.term;
     // A leader that steps down names its term in its next line, unless a filter has dropped that.
-    const next = kind === 'no majority' ? lines[index + 1] : undefined;
-    const isSameTerm =
-      next?.node === node &&
-      ['follower', 'loses', 'campaigns', 'pre-candidate'].includes(next.kind);
-    const term = each.term ?? (isSameTerm ? next.term : undefined) ?? terms.get(node);
-    if (term === undefined) return [];
-    terms.set(node, term);
-    return [{ ...each, node, term }];
-  });
+    const next = lines[position + 1];
+    if (kind === 'no majority' && next?.node === node && kindsAfterStepDown.includes(next.kind)) {
+      term ??= next.term;
+    }
+    term ??= lastTerms.get(node);
+    if (term === undefined) continue;
+
+    lastTerms.set(node, term);
+    facts.push({ ...phrase, node, term });
+  }
+  return facts;
 }
+
+const kindsAfterStepDown = ['follower', 'loses', 'campaigns', 'pre-candidate'];
 
 /** The fact with the earliest time, or the first one if they have no times. */
 export const findEarliestFact = (facts: readonly ServerLogFact[]): ServerLogFact | undefined =>

@@ -1,51 +1,43 @@
-// Finds where the logs show a member beyond a term, even if they don't show how it got there.
+// Answers whether etcd's logs show a member in a term after a given one, even if they don't show
+// how it got there. That proves that a leadership has ended. A "fact" is a recognized log line,
+// with the member that wrote it (`node`) and that member's term.
 
 import { binarySearchFirst } from '../binary-search.ts';
-import { msBetween } from '../times.ts';
+import { isKnownBefore } from '../times.ts';
 import type { LogTimestamp } from '../times.ts';
 import type { ServerLogFact } from './facts.ts';
 
-/** A fact, and the earliest one among it and all those of the same or later terms. */
-interface Step {
+interface IndexedFact {
   readonly fact: ServerLogFact;
+  /** In `writtenBy`, the fact with the earliest time among this one and those after it. */
   earliest: ServerLogFact;
 }
 
 export class LaterTermLookup {
-  /** By member, in the order of the terms. */
-  private readonly own = new Map<string, Step[]>();
-  /** What others have received from it. A message has the term of its sender. */
-  private readonly sent = new Map<string, Step[]>();
+  /** By member: the facts that it wrote. Like the other lists, they are ordered by term. */
+  private readonly writtenBy = new Map<string, IndexedFact[]>();
+  /** By member: the facts in which others receive a message from it, which has its term. */
+  private readonly sentBy = new Map<string, IndexedFact[]>();
   private readonly all: readonly ServerLogFact[];
 
   constructor(facts: readonly ServerLogFact[]) {
     this.all = facts.toSorted((a, b) => a.term - b.term);
-    const add = (lists: Map<string, Step[]>, node: string, fact: ServerLogFact) => {
-      const steps = lists.get(node) ?? [];
-      lists.set(node, steps);
-      steps.push({ fact, earliest: fact });
-    };
     for (const fact of this.all) {
-      add(this.own, fact.node, fact);
-      const { kind, other, detail } = fact;
-      // Only Pre-Vote names a term that nobody has to be in.
-      if (kind === 'newer term' && other !== undefined && !detail?.startsWith('MsgPreVote')) {
-        add(this.sent, other, fact);
-      }
+      addFact(this.writtenBy, fact.node, fact);
+      const { kind, other: sender, detail: messageType } = fact;
+      if (kind !== 'newer term' || sender === undefined) continue;
+      // Pre-Vote names a term that nobody has to be in.
+      if (!messageType?.startsWith('MsgPreVote')) addFact(this.sentBy, sender, fact);
     }
-    for (const steps of this.own.values()) {
-      steps.reduceRight((later, step) => {
-        if (!step.fact.time || msBetween(later.earliest.time, step.fact.time) > 0) {
-          step.earliest = later.earliest;
-        }
-        return step;
-      });
-    }
+    for (const list of this.writtenBy.values()) fillInEarliest(list);
   }
 
   /** The first fact that shows this member in a later term. */
   findForMember(node: string, term: number): ServerLogFact | undefined {
-    return (after(this.own.get(node), term) ?? after(this.sent.get(node), term))?.fact;
+    return (
+      findFirstAfterTerm(this.writtenBy.get(node), term) ??
+      findFirstAfterTerm(this.sentBy.get(node), term)
+    )?.fact;
   }
 
   /** The first fact of any member in a later term. */
@@ -55,9 +47,25 @@ export class LaterTermLookup {
 
   /** True if the member's own log shows it in a later term before a time. */
   wasAhead(node: string, term: number, time: LogTimestamp | undefined): boolean {
-    return msBetween(after(this.own.get(node), term)?.earliest.time, time) > 0;
+    const earliest = findFirstAfterTerm(this.writtenBy.get(node), term)?.earliest;
+    return isKnownBefore(earliest?.time, time);
   }
 }
 
-const after = (steps: readonly Step[] | undefined, term: number): Step | undefined =>
-  steps?.[binarySearchFirst(steps, ({ fact }) => fact.term > term)];
+function addFact(lists: Map<string, IndexedFact[]>, member: string, fact: ServerLogFact): void {
+  const list = lists.get(member) ?? [];
+  list.push({ fact, earliest: fact });
+  lists.set(member, list);
+}
+
+function fillInEarliest(list: readonly IndexedFact[]): void {
+  let earliest: ServerLogFact | undefined;
+  for (const item of list.toReversed()) {
+    const { time } = item.fact;
+    if (earliest && (!time || isKnownBefore(earliest.time, time))) item.earliest = earliest;
+    earliest = item.earliest;
+  }
+}
+
+const findFirstAfterTerm = (list: readonly IndexedFact[] | undefined, term: number) =>
+  list?.[binarySearchFirst(list, ({ fact }) => fact.term > term)];

@@ -1,6 +1,8 @@
-// Tells what ended a leadership, as far as members have logged it. That a log has no line proves nothing: heartbeats are never logged.
+// Works out what ended a leadership, as far as the members have logged it. Heartbeats are never
+// logged, so a missing line proves nothing. The input is "facts": recognized log lines, each with
+// its writer (`node`), the member that it is about (`other`), and a `kind` (see phrases.ts).
 
-import { msBetween } from '../times.ts';
+import { isKnownBefore, msBetween } from '../times.ts';
 import type { ServerLogFact } from './facts.ts';
 import { findEarliestFact, formatTimeOrLine } from './facts.ts';
 import type { PhraseKind } from './phrases.ts';
@@ -19,165 +21,240 @@ export interface LeadershipEnd {
     | 'newer term'
     | 'unknown';
   readonly says: string;
-  /** From here on, no leader is known. */
+  /** The line from which on no leader is known. */
   readonly at: ServerLogFact | undefined;
-  /** True if that is only when another member noticed. */
+  /** True if `at` is only the time at which another member noticed the loss. */
   readonly isNoticed?: true;
   /** True if a member has lost the leader, but nothing shows that the others did too. */
   readonly isUnsure?: boolean;
 }
 
-/** etcd gives up a transfer after one election timeout, which is one second unless it is set to more. */
+/**
+ * etcd gives up a transfer after one election timeout, which is one second unless it is set to
+ * more.
+ */
 const maxTransferMs = 10_000;
 
-/** What ended a reign; undefined if the logs show no end. `beyond` shows its leader in a later term. */
+/** A shutdown that is logged up to this long after a transfer began counts as its reason. */
+const maxShutdownDelayMs = 1000;
+
+const lostMajorityText = 'no longer heard from a majority, and stepped down';
+
+/**
+ * Tries the explanations in order, and returns undefined if the logs show no end. `next` is the
+ * following leadership, and `inLaterTerm` is a line that shows this leader in a later term.
+ */
 export function findLeadershipEnd(
-  reign: LoggedLeadership,
+  leadership: LoggedLeadership,
   next: LoggedLeadership | undefined,
-  beyond: ServerLogFact | undefined,
+  inLaterTerm: ServerLogFact | undefined,
 ): LeadershipEnd | undefined {
-  const { leader, term, facts } = reign;
-  const all = (kind: PhraseKind) =>
-    facts.filter((each) => each.kind === kind && each.term === term);
-  const own = (kind: PhraseKind) => all(kind).filter(({ node }) => node === leader);
-  /** False for what a leader logs when it has already been replaced. */
-  const inTime = (fact: ServerLogFact | undefined): fact is ServerLogFact =>
-    fact !== undefined && !(msBetween(next?.start?.time, fact.time) > 0);
-  const [restart] = own('starts');
+  const evidence = collectEvidence(leadership, next);
+  return (
+    explainByTransfer(evidence) ??
+    explainByLoggedCause(evidence) ??
+    explainByOtherMembers(evidence, listLaterSigns(evidence, inLaterTerm))
+  );
+}
+
+type Evidence = ReturnType<typeof collectEvidence>;
+
+/** Finds the line, if any, for each thing that can end a leadership. */
+function collectEvidence(leadership: LoggedLeadership, next: LoggedLeadership | undefined) {
+  const { leader, term, facts } = leadership;
+  const [restart] = listLeaderFacts(leadership, 'starts');
   // After a restart, a member is still in the term that it has led.
-  const whileLeading = facts.slice(0, restart ? facts.indexOf(restart) : undefined);
+  const whileLeading = restart ? facts.slice(0, facts.indexOf(restart)) : facts;
   const inOffice = new Set(whileLeading);
-  const shutdown = own('shuts down').find((each) => inOffice.has(each));
-  const deposed = whileLeading.find(({ node, was }) => node === leader && was === term);
-  const [noMajority] = own('no majority');
+  const removal =
+    facts.find((fact) => fact.kind === 'removes' && fact.term === term && fact.other === leader) ??
+    listLeaderFacts(leadership, 'voters').find(
+      (fact) => inOffice.has(fact) && omitsVoter(fact, leader),
+    );
 
-  const transfer = transferIn(reign, next);
-  if (transfer && !inTime(noMajority)) {
-    const to = transfer.kind === 'transfers' ? transfer.other : transfer.node;
-    const isLeaving = shutdown && !(msBetween(transfer.time, shutdown.time) > 1000);
-    const verb =
-      next?.leader === to ? 'handed its leadership to' : 'began to hand its leadership to';
-    const unsure =
-      own('transfers').length === 0
-        ? ` Only the log of ${leader} can show whether it was shutting down.`
-        : '';
-    return {
-      trigger: isLeaving ? 'transfer at shutdown' : 'transfer',
-      says: `${leader} ${isLeaving ? 'was shutting down, and ' : ''}${verb} ${to} at ${formatTimeOrLine(transfer)}.${unsure}`,
-      at: deposed ?? transfer,
-    };
-  }
+  return {
+    leadership,
+    next,
+    restart,
+    removal,
+    shutdown: listLeaderFacts(leadership, 'shuts down').find((fact) => inOffice.has(fact)),
+    newerTerm: whileLeading.find((fact) => fact.node === leader && fact.previousTerm === term),
+    noMajority: listLeaderFacts(leadership, 'no majority').at(0),
+    timeout: findTimeout(leadership, next),
+  };
+}
 
-  const timeout = timeoutIn(reign, next);
-  const timedOut =
-    timeout && `${timeout.node} timed out waiting for ${leader} at ${formatTimeOrLine(timeout)}.`;
-  const by = (
-    trigger: LeadershipEnd['trigger'],
-    at: ServerLogFact,
-    does: string,
-  ): LeadershipEnd => ({
+/** Lists the lines of one kind that the leader wrote in its term. */
+const listLeaderFacts = ({ leader, term, facts }: LoggedLeadership, kind: PhraseKind) =>
+  facts.filter((fact) => fact.kind === kind && fact.term === term && fact.node === leader);
+
+/** What a leader logs after it has been replaced cannot be the cause. */
+const precedesSuccessor = (
+  fact: ServerLogFact | undefined,
+  next: LoggedLeadership | undefined,
+): fact is ServerLogFact => fact !== undefined && !isKnownBefore(next?.start?.time, fact.time);
+
+const describeTimeout = (timeout: ServerLogFact, leader: string) =>
+  `${timeout.node} timed out waiting for ${leader} at ${formatTimeOrLine(timeout)}.`;
+
+const describeNewerTerm = ({ term, other }: ServerLogFact) =>
+  `learned of term ${term} from ${other}, and stepped down`;
+
+function explainByTransfer(evidence: Evidence): LeadershipEnd | undefined {
+  const { leadership, next, shutdown, newerTerm, noMajority } = evidence;
+  const transfer = findTransfer(leadership, next);
+  if (!transfer || precedesSuccessor(noMajority, next)) return undefined;
+
+  const { leader } = leadership;
+  const target = transfer.kind === 'transfers' ? transfer.other : transfer.node;
+  const isShutdownLate = msBetween(transfer.time, shutdown?.time) > maxShutdownDelayMs;
+  const isLeaving = shutdown !== undefined && !isShutdownLate;
+  const reason = isLeaving ? 'was shutting down, and ' : '';
+  const verb =
+    next?.leader === target ? 'handed its leadership to' : 'began to hand its leadership to';
+  const caveat =
+    listLeaderFacts(leadership, 'transfers').length === 0
+      ? ` Only the log of ${leader} can show whether it was shutting down.`
+      : '';
+  return {
+    trigger: isLeaving ? 'transfer at shutdown' : 'transfer',
+    says: `${leader} ${reason}${verb} ${target} at ${formatTimeOrLine(transfer)}.${caveat}`,
+    at: newerTerm ?? transfer,
+  };
+}
+
+function explainByLoggedCause(evidence: Evidence): LeadershipEnd | undefined {
+  const { next, removal, noMajority, shutdown, newerTerm, restart, timeout } = evidence;
+  const { leader } = evidence.leadership;
+  const timedOut = timeout ? ` ${describeTimeout(timeout, leader)}` : '';
+  const endBy = (trigger: LeadershipEnd['trigger'], at: ServerLogFact, action: string) => ({
     trigger,
-    says: `${leader} ${does} at ${formatTimeOrLine(at)}.${timedOut ? ` ${timedOut}` : ''}`,
+    says: `${leader} ${action} at ${formatTimeOrLine(at)}.${timedOut}`,
     at,
   });
-  const removal =
-    all('removes').find(({ other }) => other === leader) ??
-    own('voters').find((each) => inOffice.has(each) && lacks(each, leader));
-  if (inTime(removal)) return by('removal', removal, 'was removed from the cluster');
-  const stepsDown = 'no longer heard from a majority, and stepped down';
-  if (inTime(noMajority)) return by('lost majority', noMajority, stepsDown);
-  if (inTime(shutdown)) return by('shutdown', shutdown, 'began to shut down');
-  const learns = `learned of term ${deposed?.term} from ${deposed?.other}, and stepped down`;
-  if (inTime(deposed) && !isLeaderMessage(deposed)) return by('newer term', deposed, learns);
-  if (inTime(restart) && !(msBetween(timeout?.time, restart.time) > 0)) {
-    return { ...by('restart', restart, 'started again'), at: timeout, isNoticed: true };
+
+  if (precedesSuccessor(removal, next)) {
+    return endBy('removal', removal, 'was removed from the cluster');
+  }
+  if (precedesSuccessor(noMajority, next)) {
+    return endBy('lost majority', noMajority, lostMajorityText);
+  }
+  if (precedesSuccessor(shutdown, next)) return endBy('shutdown', shutdown, 'began to shut down');
+  // A message from a new leader means that this one had already been replaced.
+  if (precedesSuccessor(newerTerm, next) && !isLeaderMessage(newerTerm)) {
+    return endBy('newer term', newerTerm, describeNewerTerm(newerTerm));
+  }
+  if (precedesSuccessor(restart, next) && !isKnownBefore(timeout?.time, restart.time)) {
+    return { ...endBy('restart', restart, 'started again'), at: timeout, isNoticed: true };
+  }
+  return undefined;
+}
+
+/** Lists sentences that show that the leader stopped leading, although they don't show why. */
+function listLaterSigns(evidence: Evidence, inLaterTerm: ServerLogFact | undefined): string[] {
+  const { leadership, next, noMajority, newerTerm, restart } = evidence;
+  const { leader, term, start } = leadership;
+  const signs: string[] = [];
+  if (noMajority) signs.push(`${leader} ${lostMajorityText} at ${formatTimeOrLine(noMajority)}.`);
+  else if (newerTerm) {
+    signs.push(`${leader} ${describeNewerTerm(newerTerm)} at ${formatTimeOrLine(newerTerm)}.`);
+  }
+  if (restart) signs.push(`${leader} started again at ${formatTimeOrLine(restart)}.`);
+  if (next || signs.length > 0) return signs;
+
+  // A leader neither follows nor stands for election in its own term.
+  const proof = [
+    ...listLeaderFacts(leadership, 'follower'),
+    ...listLeaderFacts(leadership, 'campaigns'),
+    ...(inLaterTerm ? [inLaterTerm] : []),
+  ].find(({ time }) => !isKnownBefore(time, start?.time));
+  if (!proof) return [];
+  const status = proof.term > term ? `was in term ${proof.term}` : 'no longer led';
+  return [`By ${formatTimeOrLine(proof)}, ${leader} ${status}.`];
+}
+
+function explainByOtherMembers(
+  { leadership, next, timeout }: Evidence,
+  laterSigns: readonly string[],
+): LeadershipEnd | undefined {
+  const { leader, term, facts } = leadership;
+  const isUnsure = !next && laterSigns.length === 0;
+  if (timeout) {
+    const says = [describeTimeout(timeout, leader), ...laterSigns].join(' ');
+    return { trigger: 'silent leader', says, at: timeout, isNoticed: true, isUnsure };
   }
 
-  const later = [
-    noMajority && `${leader} ${stepsDown} at ${formatTimeOrLine(noMajority)}.`,
-    !noMajority && deposed && `${leader} ${learns} at ${formatTimeOrLine(deposed)}.`,
-    restart && `${leader} started again at ${formatTimeOrLine(restart)}.`,
-  ].filter((each) => typeof each === 'string');
-  // A leader neither follows nor stands for election in its own term.
-  const signs = [...own('follower'), ...own('campaigns'), ...(beyond ? [beyond] : [])];
-  const gone =
-    next || later.length > 0
-      ? undefined
-      : signs.find(({ time }) => !(msBetween(reign.start?.time, time) < 0));
-  if (gone) {
-    const was = gone.term > term ? `was in term ${gone.term}` : 'no longer led';
-    later.push(`By ${formatTimeOrLine(gone)}, ${leader} ${was}.`);
-  }
-  const isUnsure = !next && later.length === 0;
-  if (timedOut) {
-    return {
-      trigger: 'silent leader',
-      says: [timedOut, ...later].join(' '),
-      at: timeout,
-      isNoticed: true,
-      isUnsure,
-    };
-  }
-  const lost = findEarliestFact(
-    stillLost(reign).filter(({ kind, former }) => kind === 'loses' && former === leader),
+  const loss = findEarliestFact(
+    listFactsAfterFollowing(leadership).filter(
+      ({ kind, former }) => kind === 'loses' && former === leader,
+    ),
   );
   if (isUnsure) {
-    return (
-      lost && {
-        trigger: 'unknown',
-        says: `${lost.node} lost its leader at ${formatTimeOrLine(lost)}.`,
-        at: lost,
-        isUnsure,
-      }
-    );
+    if (!loss) return undefined;
+    const says = `${loss.node} lost its leader at ${formatTimeOrLine(loss)}.`;
+    return { trigger: 'unknown', says, at: loss, isUnsure };
   }
-  const asked = facts.find(({ was, detail }) => was === term && detail === 'MsgVote');
-  const says = asked
-    ? `${asked.other} stood for election in term ${asked.term}. These logs don't show what made it do so.`
+
+  const request = facts.find((fact) => fact.previousTerm === term && fact.detail === 'MsgVote');
+  const says = request
+    ? `${request.other} stood for election in term ${request.term}. These logs don't show what made it do so.`
     : `These logs don't show why ${leader} stopped leading.`;
-  return { trigger: 'unknown', says: [says, ...later].join(' '), at: lost, isNoticed: true };
+  return { trigger: 'unknown', says: [says, ...laterSigns].join(' '), at: loss, isNoticed: true };
 }
 
-/** The line that shows a transfer, unless that transfer came to nothing and the leader stayed. */
-function transferIn(
-  { leader, term, facts }: LoggedLeadership,
+/** Finds the line that shows a leadership transfer, unless the transfer came to nothing. */
+function findTransfer(
+  leadership: LoggedLeadership,
   next: LoggedLeadership | undefined,
 ): ServerLogFact | undefined {
-  const own = facts.filter((each) => each.term === term);
-  const asked = own.findLast(({ kind, node }) => kind === 'transfers' && node === leader);
-  const taken = own.findLast(({ kind }) => kind === 'takes over');
-  if (taken) return asked?.other === taken.node ? asked : taken;
-  if (!asked || own.some(({ kind, node }) => kind === 'campaigns' && node === asked.other)) {
+  const { term, facts } = leadership;
+  const factsInTerm = facts.filter((fact) => fact.term === term);
+  const offer = listLeaderFacts(leadership, 'transfers').at(-1);
+  const takeover = factsInTerm.findLast(({ kind }) => kind === 'takes over');
+  if (takeover) return offer?.other === takeover.node ? offer : takeover;
+  if (!offer) return undefined;
+
+  // A target that started an election without a takeover did so by itself.
+  const target = offer.other;
+  if (factsInTerm.some(({ kind, node }) => kind === 'campaigns' && node === target)) {
     return undefined;
   }
-  const answer =
-    facts.find(
-      ({ was, other, detail }) => was === term && other === asked.other && detail === 'MsgVote',
-    ) ?? (next?.leader === asked.other && next?.term === term + 1 ? next.start : undefined);
-  return answer && !(msBetween(asked.time, answer.time) > maxTransferMs) ? asked : undefined;
+
+  // Otherwise, the transfer worked if the target soon asked for votes, or won the next term.
+  const voteRequest = facts.find(
+    ({ previousTerm, other, detail }) =>
+      previousTerm === term && other === target && detail === 'MsgVote',
+  );
+  const win = next?.leader === target && next?.term === term + 1 ? next.start : undefined;
+  const reaction = voteRequest ?? win;
+  if (!reaction || msBetween(offer.time, reaction.time) > maxTransferMs) return undefined;
+  return offer;
 }
 
-/** What members say after they last followed the leader. With Pre-Vote, a member can time out and come back in the same term. */
-function stillLost({ term, facts }: LoggedLeadership): ServerLogFact[] {
-  const back = new Map<string, number>();
-  facts.forEach((each, index) => {
-    if (each.kind === 'follows' && each.term === term) back.set(each.node, index);
-  });
-  return facts.filter(({ node }, index) => index > (back.get(node) ?? -1));
+/**
+ * Lists what each member logged after it last began to follow this leader. With Pre-Vote, a member
+ * can time out and come back in the same term, and such a timeout ends nothing.
+ */
+function listFactsAfterFollowing({ term, facts }: LoggedLeadership): ServerLogFact[] {
+  const lastFollowPositions = new Map<string, number>();
+  for (const [position, fact] of facts.entries()) {
+    if (fact.kind === 'follows' && fact.term === term) lastFollowPositions.set(fact.node, position);
+  }
+  return facts.filter(({ node }, position) => position > (lastFollowPositions.get(node) ?? -1));
 }
 
-/** The timeout that began the election of the next leader. */
-function timeoutIn(
-  reign: LoggedLeadership,
+/** Finds the timeout that began the election of the next leader. */
+function findTimeout(
+  leadership: LoggedLeadership,
   next: LoggedLeadership | undefined,
 ): ServerLogFact | undefined {
-  const { leader, term, start } = reign;
-  const timeouts = stillLost(reign).filter(
+  const { leader, term, start } = leadership;
+  const timeouts = listFactsAfterFollowing(leadership).filter(
     (each) =>
       each.kind === 'campaigns' &&
       each.term === term &&
       each.node !== leader &&
-      !(msBetween(start?.time, each.time) < 0),
+      !isKnownBefore(each.time, start?.time),
   );
   // A member that is cut off times out long before the others, and that ends no leadership.
   const involved = timeouts.filter(
@@ -187,8 +264,10 @@ function timeoutIn(
   return isOutsider ? undefined : findEarliestFact(involved.length > 0 ? involved : timeouts);
 }
 
-/** The library lists voters in decimal. */
-function lacks({ detail = '' }: ServerLogFact, member: string): boolean {
+/**
+ * True if a 'voters' line lacks a member. It has IDs in decimal, but members are in hexadecimal.
+ */
+function omitsVoter({ detail = '' }: ServerLogFact, member: string): boolean {
   const voters = detail.match(/\d+/g)?.map((each) => BigInt(each).toString(16));
   return voters !== undefined && !voters.includes(member);
 }

@@ -1,7 +1,10 @@
-// Finds the leader of each term in etcd's ordinary logs. Terms give the order, because times may be whole seconds of different clocks.
+// Finds the leader of each term in etcd's ordinary logs. Leaderships are ordered by term, because
+// times may be whole seconds from different clocks. The input is "facts": recognized log lines,
+// each with its writer (`node`), the member that it is about (`other`), and a `kind` (see
+// phrases.ts).
 
 import { UnusableLog } from '../../../lib/lines.ts';
-import { msBetween } from '../times.ts';
+import { compareTimes, isKnownBefore, msBetween } from '../times.ts';
 import type { ServerLogFact } from './facts.ts';
 import { findEarliestFact, formatTimeOrLine } from './facts.ts';
 
@@ -36,116 +39,147 @@ export function findProvenLeader(fact: ServerLogFact): string | undefined {
   return kind === 'newer term' && isLeaderMessage(fact) ? other : undefined;
 }
 
-export function findLoggedLeaderships(facts: readonly ServerLogFact[]): LoggedLeaderships {
-  const byTerm = new Map<number, ServerLogFact[]>();
-  const file = (term: number, fact: ServerLogFact) => {
-    const list = byTerm.get(term) ?? [];
-    byTerm.set(term, list);
-    list.push(fact);
-  };
-  const lost: { leader: string; term: number; isTermUnsure: boolean }[] = [];
-  /** By member: the term in which it last knew a leader. */
-  const followed = new Map<string, ServerLogFact>();
-  /** By member: the term that it has left since. */
-  const left = new Map<string, number>();
-  for (const fact of facts) {
-    const { kind, node, term, was, former } = fact;
-    file(term, fact);
-    if (was !== undefined) file(was, fact);
-    const from =
-      kind === 'candidate'
-        ? term - 1
-        : kind === 'pre-candidate' || kind === 'no majority'
-          ? term
-          : was;
-    if (from !== undefined && !left.has(node)) left.set(node, from);
-    if (former !== undefined) {
-      const last = followed.get(node);
-      const known = left.get(node) ?? (last?.other === former ? last.term : undefined);
-      // Only the leader itself can be lost and followed in one term.
-      const led = known ?? (kind === 'follows' ? term - 1 : term);
-      lost.push({ leader: former, term: led, isTermUnsure: known === undefined });
-      if (led !== term) file(led, fact);
-    }
-    if (kind === 'follows') followed.set(node, fact);
-    if (kind === 'follows' || kind === 'starts' || kind === 'loses') left.delete(node);
-  }
+type TermLeader = Pick<LoggedLeadership, 'leader' | 'term' | 'isTermUnsure'>;
 
-  const reigns = new Map<string, LoggedLeadership>();
-  const firstTerms = new Map<string, number>();
-  const add = (leader: string, term: number, isTermUnsure: boolean) => {
-    firstTerms.set(leader, Math.min(term, firstTerms.get(leader) ?? term));
-    const all = byTerm.get(term) ?? [];
-    const own = all.filter((each) => each.term === term);
-    const proofs = own.filter((each) => findProvenLeader(each) === leader);
-    const voters = own.flatMap(({ kind, node, other = '' }) =>
-      kind === 'gets vote' && node === leader
-        ? [other]
-        : kind === 'votes' && other === leader
-          ? [node]
-          : [],
-    );
-    const start =
-      proofs.find(({ kind }) => kind === 'leads') ??
-      findEarliestFact(proofs.filter(({ kind }) => kind === 'follows' || kind === 'newer term'));
-    const reign = { leader, term, isTermUnsure, start, facts: all };
-    reigns.set(`${term} ${leader}`, { ...reign, voters: [...new Set(voters)].sort() });
+export function findLoggedLeaderships(facts: readonly ServerLogFact[]): LoggedLeaderships {
+  const { factsByTerm, lostLeaders } = groupFactsByTerm(facts);
+  const leaderships = new Map<string, LoggedLeadership>();
+  const firstTermLed = new Map<string, number>();
+  const add = (termLeader: TermLeader) => {
+    const { leader, term } = termLeader;
+    firstTermLed.set(leader, Math.min(term, firstTermLed.get(leader) ?? term));
+    leaderships.set(`${term} ${leader}`, buildLeadership(termLeader, factsByTerm.get(term) ?? []));
   };
-  const proven = new Map<number, ServerLogFact>();
+
+  const proofs = new Map<number, ServerLogFact>();
   let conflict: LoggedLeaderships['conflict'];
   for (const fact of facts) {
     const leader = findProvenLeader(fact);
-    if (leader === undefined || reigns.has(`${fact.term} ${leader}`)) continue;
-    const first = proven.get(fact.term);
-    if (first) conflict ??= [first, fact];
-    else proven.set(fact.term, fact);
-    add(leader, fact.term, false);
+    if (leader === undefined || leaderships.has(`${fact.term} ${leader}`)) continue;
+    const rivalProof = proofs.get(fact.term);
+    if (rivalProof) conflict ??= [rivalProof, fact];
+    else proofs.set(fact.term, fact);
+    add({ leader, term: fact.term, isTermUnsure: false });
   }
-  // A log that begins with the loss of a leader still names that leader. This is weaker evidence, so it contradicts nothing.
-  for (const { leader, term, isTermUnsure } of lost) {
-    if (reigns.has(`${term} ${leader}`)) continue;
-    const isKnown = (firstTerms.get(leader) ?? Infinity) <= term;
-    if (isTermUnsure && isKnown) continue;
-    if (!proven.has(term)) add(leader, term, isTermUnsure);
-    else if (isTermUnsure && !proven.has(term - 1)) add(leader, term - 1, true);
+
+  // A log that begins with the loss of a leader still names that leader. This is weaker evidence,
+  // so it only fills terms that have no proven leader.
+  for (const { leader, term, isTermUnsure } of lostLeaders) {
+    if (leaderships.has(`${term} ${leader}`)) continue;
+    const hasLedByThen = (firstTermLed.get(leader) ?? Infinity) <= term;
+    if (isTermUnsure && hasLedByThen) continue;
+    if (!proofs.has(term)) add({ leader, term, isTermUnsure });
+    else if (isTermUnsure && !proofs.has(term - 1)) add({ leader, term: term - 1, isTermUnsure });
   }
-  refuseRebuilt(facts, [...reigns.values()]);
-  const inOrder = [...reigns.values()].sort(
-    (a, b) => a.term - b.term || msBetween(b.start?.time, a.start?.time) || 0,
+
+  refuseRebuiltCluster(facts, [...leaderships.values()]);
+  const sorted = [...leaderships.values()].sort(
+    (a, b) => a.term - b.term || compareTimes(a.start?.time, b.start?.time),
   );
-  return { leaderships: inOrder, conflict };
+  return { leaderships: sorted, conflict };
 }
 
-/** A cluster that is restored or set up again keeps its IDs but counts its terms anew, so a term can have two leaders. */
-function refuseRebuilt(facts: readonly ServerLogFact[], reigns: readonly LoggedLeadership[]): void {
-  const terms = new Map<string, number>();
-  const again = facts.find(({ kind, node, term }) => {
-    const highest = terms.get(node) ?? 0;
-    terms.set(node, Math.max(highest, term));
-    return kind === 'starts' && term <= 1 && highest > 1;
-  });
-  if (!again) return;
-  const highestBefore = reigns.reduce(
-    (most, { start, term }) =>
-      msBetween(start?.time, again.time) > 0 ? Math.max(most, term) : most,
-    0,
-  );
-  const isMixed = reigns.some(
-    ({ start, facts: own, term }) =>
-      start &&
-      (own.some(
-        (each) =>
-          each.term === term &&
-          each.kind === 'leads' &&
-          msBetween(start.time, each.time) !== 0 &&
-          each !== start,
-      ) ||
-        (msBetween(again.time, start.time) > 0 &&
-          term < (terms.get(again.node) ?? 0) &&
-          term < highestBefore)),
-  );
-  if (!isMixed) return;
+/**
+ * Files each fact under its term, and under the term whose end it shows. Also lists the leaders
+ * that members say they have lost. Such a line has the new term, so the old one must be inferred.
+ */
+function groupFactsByTerm(facts: readonly ServerLogFact[]) {
+  const factsByTerm = new Map<number, ServerLogFact[]>();
+  const addToTerm = (term: number, fact: ServerLogFact) => {
+    const list = factsByTerm.get(term) ?? [];
+    list.push(fact);
+    factsByTerm.set(term, list);
+  };
+  const lostLeaders: TermLeader[] = [];
+  /**
+   * By member: the last line in which it followed a leader, and the term that it has left since.
+   */
+  const lastFollowed = new Map<string, ServerLogFact>();
+  const termsLeft = new Map<string, number>();
+
+  for (const fact of facts) {
+    const { kind, node, term, previousTerm, former } = fact;
+    addToTerm(term, fact);
+    if (previousTerm !== undefined) addToTerm(previousTerm, fact);
+    const termLeft = findTermLeft(fact);
+    if (termLeft !== undefined && !termsLeft.has(node)) termsLeft.set(node, termLeft);
+
+    if (former !== undefined) {
+      const followed = lastFollowed.get(node);
+      const termFollowed = followed?.other === former ? followed.term : undefined;
+      const knownTerm = termsLeft.get(node) ?? termFollowed;
+      // A member that follows a new leader must have lost the former one in an earlier term.
+      const latestPossibleTerm = kind === 'follows' ? term - 1 : term;
+      const termLed = knownTerm ?? latestPossibleTerm;
+      lostLeaders.push({ leader: former, term: termLed, isTermUnsure: knownTerm === undefined });
+      if (termLed !== term) addToTerm(termLed, fact);
+    }
+
+    if (kind === 'follows') lastFollowed.set(node, fact);
+    if (['follows', 'starts', 'loses'].includes(kind)) termsLeft.delete(node);
+  }
+  return { factsByTerm, lostLeaders };
+}
+
+/** Returns the term whose leader a member gives up in this line, if it does. */
+function findTermLeft({ kind, term, previousTerm }: ServerLogFact): number | undefined {
+  if (kind === 'candidate') return term - 1;
+  if (kind === 'pre-candidate' || kind === 'no majority') return term;
+  return previousTerm;
+}
+
+function buildLeadership(termLeader: TermLeader, facts: ServerLogFact[]): LoggedLeadership {
+  const { leader, term } = termLeader;
+  const factsInTerm = facts.filter((fact) => fact.term === term);
+  const voters = new Set<string>();
+  for (const { kind, node, other = '' } of factsInTerm) {
+    if (kind === 'gets vote' && node === leader) voters.add(other);
+    if (kind === 'votes' && other === leader) voters.add(node);
+  }
+
+  const proofs = factsInTerm.filter((fact) => findProvenLeader(fact) === leader);
+  const start =
+    proofs.find(({ kind }) => kind === 'leads') ??
+    findEarliestFact(proofs.filter(({ kind }) => kind === 'follows' || kind === 'newer term'));
+  return { ...termLeader, start, facts, voters: [...voters].sort() };
+}
+
+/** True if the term was won at two different times. */
+function isWonTwice({ start, facts, term }: LoggedLeadership): boolean {
+  if (!start) return false;
+  const wins = facts.filter((fact) => fact.term === term && fact.kind === 'leads');
+  return wins.some((win) => win !== start && msBetween(start.time, win.time) !== 0);
+}
+
+/**
+ * A cluster that is restored or set up again keeps its IDs but counts its terms anew, so a term
+ * could seem to have two leaders. Throws if a member starts over, and terms really are reused.
+ */
+function refuseRebuiltCluster(
+  facts: readonly ServerLogFact[],
+  leaderships: readonly LoggedLeadership[],
+): void {
+  const highestTerms = new Map<string, number>();
+  let reset: ServerLogFact | undefined;
+  for (const fact of facts) {
+    const highest = highestTerms.get(fact.node) ?? 0;
+    if (fact.kind === 'starts' && fact.term <= 1 && highest > 1) {
+      reset = fact;
+      break;
+    }
+    highestTerms.set(fact.node, Math.max(highest, fact.term));
+  }
+  if (!reset) return;
+
+  const resetTime = reset.time;
+  const highestTermLed = leaderships
+    .filter(({ start }) => isKnownBefore(start?.time, resetTime))
+    .reduce((highest, { term }) => Math.max(highest, term), 0);
+  const termReached = Math.min(highestTermLed, highestTerms.get(reset.node) ?? 0);
+  const reusesOldTerm = ({ start, term }: LoggedLeadership) =>
+    isKnownBefore(resetTime, start?.time) && term < termReached;
+  if (!leaderships.some(isWonTwice) && !leaderships.some(reusesOldTerm)) return;
   throw new UnusableLog(
-    `${again.node} begins again with term ${again.term} at ${formatTimeOrLine(again)}, as when a cluster is restored or set up anew. Check the lines before and after that separately.`,
+    `${reset.node} begins again with term ${reset.term} at ${formatTimeOrLine(reset)}, as when a cluster is restored or set up anew. Check the lines before and after that separately.`,
   );
 }

@@ -1,4 +1,6 @@
-// Recognizes the phrases about leadership in etcd's ordinary logs. They are the same in text, in JSON, and behind any prefix.
+// Recognizes the phrases about elections and leadership in etcd's ordinary logs, such as
+// "8e9e05c52164694d became leader at term 2". A phrase is the same in plain text, in JSON, and
+// behind any prefix, so the patterns search the whole line. A "member" is a node of the cluster.
 
 export type PhraseKind = (typeof phrases)[number][0];
 
@@ -13,8 +15,8 @@ export interface ServerLogPhrase {
   /** The leader that the member followed before. */
   readonly former: string | undefined;
   /** The term that the member was in before. */
-  readonly was: number | undefined;
-  /** The type of a message, a list of voters, a cluster, or the member that is forced to start one. */
+  readonly previousTerm: number | undefined;
+  /** Depends on `kind`: a message type, a list of voters, a cluster's ID, or a forced member. */
   readonly detail: string | undefined;
   /** What a member says when it refuses a vote. */
   readonly refusal?: LoggedVoteRefusal;
@@ -32,6 +34,7 @@ export interface LoggedVoteRefusal {
   readonly hasLeader: boolean;
 }
 
+// Pieces of the patterns. Their named groups become the fields of a ServerLogPhrase.
 const id = (name: string) => String.raw`\b(?<${name}>[0-9a-f]{1,16})\b`;
 const node = id('node');
 const other = id('other');
@@ -40,7 +43,7 @@ const term = String.raw`(?<term>\d+)`;
 const log = String.raw`\[logterm: [^\]]{0,100}\]`;
 const request = String.raw`(?<detail>MsgPreVote|MsgVote|vote) from ${other} \[logterm: (?<lastTerm>\d+), index: (?<lastIndex>\d+)\] at term ${term}`;
 const voter = String.raw`${node} \[logterm: (?<ownTerm>\d+), index: (?<ownIndex>\d+), vote: ${id('vote')}\]`;
-/** Other fields of the same record. With no limit, a long line would be searched again from each of its words. */
+/** Skips other fields. Without a limit, a long line would be rescanned from each of its words. */
 const fields = '.{0,4000}';
 
 /** etcd 3.0 and earlier say "vote" where later versions name the type of the message. */
@@ -55,6 +58,7 @@ const phrases = [
   ['loses', `${node} lost leader ${former} at term ${term}`],
   ['gets vote', `${node} received (?:MsgVoteResp|vote) from ${other} at term ${term}`],
   [
+    // This is a granted pre-vote, or any rejection. Only a rejection has a `detail`.
     'gets answer',
     `${node} received (?:MsgPreVoteResp|(?<detail>MsgPreVoteResp|MsgVoteResp|vote) rejection) from ${other} at term ${term}`,
   ],
@@ -76,7 +80,8 @@ const phrases = [
     String.raw`${node} switched to configuration voters=(?<detail>\([\d ]*\)(?:&&\([\d ]*\))?)`,
   ],
   ['removes', `removed member ${other} from cluster`],
-  // "removed remote peer" has the same field, but a member logs that for every peer when it installs a snapshot.
+  // "removed remote peer" has the same field, but a member logs that for every peer when it
+  // installs a snapshot.
   ['removes', `(?<!already )removed member${fields}"removed-remote-peer-id": ?"${other}"`],
   ['temporary starts', 'Starting temporary etcd'],
   [
@@ -95,37 +100,47 @@ const phrases = [
 const patterns = phrases.map(([kind, pattern]) => [kind, new RegExp(pattern)] as const);
 
 /** Most lines are about something else, and one test is enough to skip them. */
-const hint = /term|quorum|voters=|remove|shutting|closing|[sS]tarting|forcing|etcd-tmp/;
+const quickFilter = /term|quorum|voters=|remove|shutting|closing|[sS]tarting|forcing|etcd-tmp/;
 
 // eslint-disable-next-line no-control-regex
 const color = /\u001b\[[\d;]*m/g;
 
-/** A line without the colors of a terminal, and without the hard spaces of a web page from which it was copied. */
+/** Removes terminal colors, and the non-breaking spaces of text copied from a web page. */
 export const cleanLogLine = (line: string): string =>
   line.replace(color, '').replaceAll('\u00a0', ' ');
 
 /** What a line says about leadership, if anything. */
 export function parseLogPhrase(line: string): ServerLogPhrase | undefined {
-  if (!hint.test(line)) return undefined;
-  // JSON inside JSON, as Docker and journald write it, has escaped quotes, and Go escapes ampersands.
+  if (!quickFilter.test(line)) return undefined;
+
+  // Docker and journald nest JSON in JSON, which escapes quotes and tabs. Go escapes ampersands.
   const text = line.replaceAll('\\"', '"').replaceAll('\\u0026', '&').replaceAll('\\t', ' ');
   for (const [kind, pattern] of patterns) {
     const match = pattern.exec(text);
     if (!match) continue;
+
     const { node, other, former, detail, term, was } = match.groups ?? {};
-    const phrase = { kind, node, other, former, detail, term: numberOf(term), was: numberOf(was) };
+    const phrase = {
+      kind,
+      node,
+      other,
+      former,
+      detail,
+      term: parseNumber(term),
+      previousTerm: parseNumber(was),
+    };
     const isRefusal = kind === 'rejects' || kind === 'ignores';
-    return isRefusal ? { ...phrase, refusal: refusalIn(match.groups ?? {}) } : phrase;
+    return isRefusal ? { ...phrase, refusal: parseRefusal(match.groups ?? {}) } : phrase;
   }
   return undefined;
 }
 
-const refusalIn = (groups: Readonly<Record<string, string | undefined>>): LoggedVoteRefusal => ({
+const parseRefusal = (groups: Readonly<Record<string, string | undefined>>): LoggedVoteRefusal => ({
   voterLog: [Number(groups.ownTerm), Number(groups.ownIndex)],
   candidateLog: [Number(groups.lastTerm), Number(groups.lastIndex)],
   votedFor: groups.vote === '0' ? undefined : groups.vote,
   hasLeader: groups.lease !== undefined,
 });
 
-const numberOf = (digits: string | undefined) =>
+const parseNumber = (digits: string | undefined) =>
   digits === undefined ? undefined : Number(digits);

@@ -1,54 +1,79 @@
-// Tells who refused to vote for whom, and why, as far as the voter's own line shows it.
+// Reports who refused to vote for whom, and why. etcd names no reason for a rejection, but the
+// voter's line has the values that decide it. The input is "facts": recognized log lines, each with
+// its writer (`node`), the member that it is about (`other`), and a `kind` (see phrases.ts).
 
 import type { LabeledLine } from '../../../lib/terminal/section.ts';
-import { msBetween } from '../times.ts';
+import { compareTimes } from '../times.ts';
 import type { ServerLogFact } from './facts.ts';
 import { formatTimeOrLine } from './facts.ts';
 import type { LogEnd } from './phrases.ts';
 
-interface Refused {
+interface Refusal {
   readonly fact: ServerLogFact;
   readonly voter: string;
   readonly candidate: string;
-  /** Refusals for the same reason are told together. */
-  readonly reason: 'leader' | 'log' | 'vote' | 'term' | 'unknown' | 'unheard';
+  readonly reason:
+    | 'has leader'
+    | 'outdated log'
+    | 'already voted'
+    | 'stale term'
+    | 'unknown'
+    | 'not logged by voter';
 }
 
-/** One line for each candidate, voter, and reason, because a candidate asks again and again. */
+interface RefusalGroup {
+  readonly first: Refusal;
+  readonly last: ServerLogFact;
+  readonly count: number;
+}
+
+/** Returns one line for each candidate, voter, and reason, since a candidate asks repeatedly. */
 export function describeVoteRefusals(facts: readonly ServerLogFact[]): LabeledLine[] {
-  const keyOf = (voter = '', candidate = '', term: number) => `${voter} ${candidate} ${term}`;
-  const told = new Set(
-    facts.flatMap(({ kind, node, other, term }) =>
-      kind === 'rejects' ? keyOf(node, other, term) : [],
-    ),
-  );
-  const all = facts.flatMap((fact): Refused[] => {
-    const { kind, node, other = '', term, detail, refusal } = fact;
-    if (refusal) return [{ fact, voter: node, candidate: other, reason: reasonOf(fact) }];
-    const isRejection = kind === 'gets answer' && detail !== undefined;
-    return isRejection && !told.has(keyOf(other, node, term))
-      ? [{ fact, voter: other, candidate: node, reason: 'unheard' }]
-      : [];
-  });
-  all.sort((a, b) => a.fact.term - b.fact.term || msBetween(b.fact.time, a.fact.time) || 0);
-  const groups = new Map<string, { first: Refused; last: ServerLogFact; count: number }>();
-  for (const each of all) {
-    const key = `${each.voter} ${each.candidate} ${each.reason} ${each.fact.kind} ${isPreVote(each.fact)}`;
-    const { first = each, count = 0 } = groups.get(key) ?? {};
-    groups.set(key, { first, last: each.fact, count: count + 1 });
+  const refusals = listRefusals(facts);
+  refusals.sort((a, b) => a.fact.term - b.fact.term || compareTimes(a.fact.time, b.fact.time));
+
+  const groups = new Map<string, RefusalGroup>();
+  for (const refusal of refusals) {
+    const { voter, candidate, reason, fact } = refusal;
+    const key = `${voter} ${candidate} ${reason} ${fact.kind} ${isPreVote(fact)}`;
+    const group = groups.get(key);
+    groups.set(key, { first: group?.first ?? refusal, last: fact, count: (group?.count ?? 0) + 1 });
   }
-  return [...groups.values()].map(({ first, last, count }) => {
-    const { fact, voter, candidate } = first;
-    const does = fact.kind === 'ignores' ? 'ignored' : 'rejected';
-    const request = `${candidate}'s request for a ${isPreVote(fact) ? 'pre-vote' : 'vote'}`;
-    const times = count === 2 ? 'once more,' : `${count - 1} more times, the last`;
-    const more =
-      count > 1 ? ` That happened ${times} at ${formatTimeOrLine(last)} in term ${last.term}.` : '';
-    return [
-      `term ${fact.term}`,
-      `${voter} ${does} ${request} at ${formatTimeOrLine(fact)}${sayWhy(first)}.${more}`,
-    ];
-  });
+  return [...groups.values()].map(describeGroup);
+}
+
+/** Both sides log a rejection. The candidate's line is used only if the voter's is missing. */
+function listRefusals(facts: readonly ServerLogFact[]): Refusal[] {
+  const loggedByVoter = new Set(
+    facts
+      .filter(({ kind }) => kind === 'rejects')
+      .map(({ node, other, term }) => `${node} ${other} ${term}`),
+  );
+
+  const refusals: Refusal[] = [];
+  for (const fact of facts) {
+    const { kind, node, other = '', term, detail } = fact;
+    const receivesRejection = kind === 'gets answer' && detail !== undefined;
+    if (fact.refusal) {
+      refusals.push({ fact, voter: node, candidate: other, reason: inferReason(fact) });
+    } else if (receivesRejection && !loggedByVoter.has(`${other} ${node} ${term}`)) {
+      refusals.push({ fact, voter: other, candidate: node, reason: 'not logged by voter' });
+    }
+  }
+  return refusals;
+}
+
+function describeGroup({ first, last, count }: RefusalGroup): LabeledLine {
+  const { fact, voter, candidate } = first;
+  const verb = fact.kind === 'ignores' ? 'ignored' : 'rejected';
+  const request = `${candidate}'s request for a ${isPreVote(fact) ? 'pre-vote' : 'vote'}`;
+  const times = count === 2 ? 'once more,' : `${count - 1} more times, the last`;
+  const repeats =
+    count > 1 ? ` That happened ${times} at ${formatTimeOrLine(last)} in term ${last.term}.` : '';
+  return [
+    `term ${fact.term}`,
+    `${voter} ${verb} ${request} at ${formatTimeOrLine(fact)}${describeReason(first)}.${repeats}`,
+  ];
 }
 
 const isPreVote = ({ detail = '' }: ServerLogFact) => detail.startsWith('MsgPreVote');
@@ -57,31 +82,31 @@ const isPreVote = ({ detail = '' }: ServerLogFact) => detail.startsWith('MsgPreV
 const isBehind = ([term, index]: LogEnd, [otherTerm, otherIndex]: LogEnd) =>
   term < otherTerm || (term === otherTerm && index < otherIndex);
 
-/** A rejection names no reason, but it has the values that decide. Each of these is enough by itself. */
-function reasonOf(fact: ServerLogFact): Refused['reason'] {
+/** Returns the first reason that applies. Each is enough by itself. */
+function inferReason(fact: ServerLogFact): Refusal['reason'] {
   const { kind, other, refusal } = fact;
   if (!refusal) return 'unknown';
-  if (kind === 'ignores') return refusal.hasLeader ? 'leader' : 'unknown';
-  if (isBehind(refusal.candidateLog, refusal.voterLog)) return 'log';
+  if (kind === 'ignores') return refusal.hasLeader ? 'has leader' : 'unknown';
+  if (isBehind(refusal.candidateLog, refusal.voterLog)) return 'outdated log';
   // A vote in the current term doesn't stand in the way of a pre-vote for a later one.
-  if (isPreVote(fact)) return 'term';
-  return refusal.votedFor !== undefined && refusal.votedFor !== other ? 'vote' : 'unknown';
+  if (isPreVote(fact)) return 'stale term';
+  return refusal.votedFor !== undefined && refusal.votedFor !== other ? 'already voted' : 'unknown';
 }
 
-function sayWhy({ fact: { refusal, term }, voter, candidate, reason }: Refused): string {
+function describeReason({ fact: { refusal, term }, voter, candidate, reason }: Refusal): string {
   if (!refusal) return `, says ${candidate}. Only the log of ${voter} can show why`;
   const { votedFor, candidateLog, voterLog } = refusal;
-  const end = ([of, index]: LogEnd) => `term ${of} at index ${index}`;
-  if (reason === 'log') {
-    return `: the Raft log of ${candidate} was less up-to-date (§5.4.1). It ended with ${end(candidateLog)}, and that of ${voter} with ${end(voterLog)}`;
+  const formatEnd = ([lastTerm, index]: LogEnd) => `term ${lastTerm} at index ${index}`;
+  if (reason === 'outdated log') {
+    return `: the Raft log of ${candidate} was less up-to-date (§5.4.1). It ended with ${formatEnd(candidateLog)}, and that of ${voter} with ${formatEnd(voterLog)}`;
   }
-  if (reason === 'leader') {
+  if (reason === 'has leader') {
     return `: ${voter} was the leader, or had recently heard from one (thesis §4.2.3)`;
   }
-  if (reason === 'vote') {
+  if (reason === 'already voted') {
     return `: ${voter} had already voted for ${votedFor === voter ? 'itself' : votedFor} in that term`;
   }
-  return reason === 'term'
+  return reason === 'stale term'
     ? `: ${voter} was already in term ${term}, and the request was for no later one`
     : '';
 }

@@ -1,9 +1,14 @@
-// Says what etcd's ordinary logs show: who led when, what triggered each change, and how long nobody led.
+// Start here. This folder reads the ordinary logs of etcd's members, and this file summarizes them:
+// who led when, what triggered each change, and how long nobody led. Read the rest in this order:
+//
+// - phrases.ts recognizes a line, and facts.ts makes it a "fact" by adding its member and term.
+// - leaderships.ts finds the leader of each term, and leadership-ends.ts finds what ended it.
+// - campaigns.ts, refusals.ts, and warnings.ts supply the other parts of the summary.
 
 import { electionSafety } from '../../../lib/checks/properties/election.ts';
 import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import { binarySearchFirst } from '../binary-search.ts';
-import { msBetween, formatApproximateDuration } from '../times.ts';
+import { isKnownBefore, msBetween, formatApproximateDuration } from '../times.ts';
 import { describeFailedCampaign, findFailedCampaigns } from './campaigns.ts';
 import type { LeadershipEnd } from './leadership-ends.ts';
 import { findLeadershipEnd } from './leadership-ends.ts';
@@ -34,96 +39,122 @@ const topics: Partial<Record<EtcdWarningKind, LogLessonTopic>> = {
   'lost entries': 'lost disk',
 };
 
-interface Told {
-  readonly reign: LoggedLeadership;
-  readonly ending: LeadershipEnd | undefined;
-  /** True if it won an election that a newer term had already overtaken. That is part of the search for a leader, not another loss. */
+interface LeadershipAnalysis {
+  readonly leadership: LoggedLeadership;
+  readonly end: LeadershipEnd | undefined;
+  /** True if a newer term had already overtaken the election, so its end is not another loss. */
   readonly isOvertaken: boolean;
   /** The first line of any member in a later term. */
   readonly later: ServerLogFact | undefined;
 }
 
-/** The most important part comes first. */
+/** Returns the sections, with the most important first. */
 export function summarizeServerLogs(
   logs: ServerLogs,
   lessonLine: LessonLineBuilder,
 ): SummarySection[] {
-  const { facts, warnings } = logs;
-  const { leaderships: reigns, conflict } = findLoggedLeaderships(facts);
-  const laterTerms = new LaterTermLookup(facts);
-  const told = reigns.map((reign, index): Told => {
-    const next = reigns[binarySearchFirst(reigns, ({ term }) => term > reign.term)];
-    const ending = findLeadershipEnd(
-      reign,
-      next,
-      laterTerms.findForMember(reign.leader, reign.term),
-    );
-    const isOvertaken =
-      ending?.trigger === 'newer term' &&
-      laterTerms.wasAhead(ending.at?.other ?? '', reign.term, reign.start?.time) &&
-      index > 0 &&
-      !!next;
-    return { reign, ending, isOvertaken, later: laterTerms.findForAnyMember(reign.term) };
-  });
-  const writers = new Set(facts.map(({ node }) => node));
-  const missing = [
-    ...new Set(
-      facts.flatMap(({ kind, other, former }) =>
-        kind === 'removes' ? [] : [other ?? [], former ?? []].flat(),
-      ),
-    ),
-  ]
-    .filter((id) => !writers.has(id))
-    .sort();
-  const lasting = told.filter(({ isOvertaken }) => !isOvertaken).map(({ reign }) => reign);
-  // Another leader of the same term is no successor.
-  const nextOf = ({ reign }: Told) =>
-    lasting[binarySearchFirst(lasting, ({ term }) => term > reign.term)];
-  const changes = told.map((each) => changeOf(each, nextOf(each)));
-  const near = groupWarningsByLeaderChange(changes, warnings);
-  const lines = told.flatMap((each, index) => [
-    ...linesOf(each, nextOf(each), missing.length === 0),
-    ...(changes[index] ? hintLines(near[index] ?? [], each.ending, lessonLine) : []),
-  ]);
+  const { facts } = logs;
+  const { leaderships, conflict } = findLoggedLeaderships(facts);
+  const analyses = analyzeLeaderships(leaderships, facts);
   return [
     ...conflictSection(conflict, logs),
-    memberSection(facts, missing),
-    {
-      heading: 'Who led when, and why',
-      lines:
-        lines.length > 0 ? lines : [noLeader(facts), ...hintLines(warnings, undefined, lessonLine)],
-    },
-    ...lossSection(told),
+    memberSection(facts, listMembersWithoutLogs(facts)),
+    { heading: 'Who led when, and why', lines: describeHistory(analyses, logs, lessonLine) },
+    ...lossSection(analyses),
     campaignSection(facts, lessonLine),
     { heading: 'Refused votes', lines: describeVoteRefusals(facts) },
     ...temporarySection(logs),
-    limits(conflict !== undefined),
+    limitsSection(conflict !== undefined),
   ].filter((section) => section.lines.length > 0);
 }
 
-function changeOf(
-  { reign: { leader, term }, ending, isOvertaken }: Told,
+/** Another leader of the same term is not a successor. */
+const findSuccessor = (leaderships: readonly LoggedLeadership[], { term }: LoggedLeadership) =>
+  leaderships[binarySearchFirst(leaderships, (other) => other.term > term)];
+
+function analyzeLeaderships(
+  leaderships: readonly LoggedLeadership[],
+  facts: readonly ServerLogFact[],
+): LeadershipAnalysis[] {
+  const laterTerms = new LaterTermLookup(facts);
+  return leaderships.map((leadership, position) => {
+    const { leader, term, start } = leadership;
+    const next = findSuccessor(leaderships, leadership);
+    const end = findLeadershipEnd(leadership, next, laterTerms.findForMember(leader, term));
+
+    const isBetweenLeaders = position > 0 && next !== undefined;
+    const deposedBy = end?.trigger === 'newer term' ? end.at?.other : undefined;
+    const isOvertaken =
+      isBetweenLeaders &&
+      deposedBy !== undefined &&
+      laterTerms.wasAhead(deposedBy, term, start?.time);
+    return { leadership, end, isOvertaken, later: laterTerms.findForAnyMember(term) };
+  });
+}
+
+function listMembersWithoutLogs(facts: readonly ServerLogFact[]): string[] {
+  const mentioned = new Set<string>();
+  for (const { kind, other, former } of facts) {
+    if (kind === 'removes') continue;
+    if (other !== undefined) mentioned.add(other);
+    if (former !== undefined) mentioned.add(former);
+  }
+  const writers = new Set(facts.map(({ node }) => node));
+  return [...mentioned].filter((id) => !writers.has(id)).sort();
+}
+
+/** Describes each leadership, followed by the warnings from the time of its end. */
+function describeHistory(
+  analyses: readonly LeadershipAnalysis[],
+  { facts, warnings }: ServerLogs,
+  lessonLine: LessonLineBuilder,
+): LabeledLine[] {
+  if (analyses.length === 0) {
+    return [
+      describeNoLeader(facts),
+      ...describeWarningsAndLessons(warnings, undefined, lessonLine),
+    ];
+  }
+
+  const hasAllLogs = listMembersWithoutLogs(facts).length === 0;
+  const lasting = analyses
+    .filter(({ isOvertaken }) => !isOvertaken)
+    .map(({ leadership }) => leadership);
+  const successorOf = ({ leadership }: LeadershipAnalysis) => findSuccessor(lasting, leadership);
+  const changes = analyses.map((analysis) => findLeaderChange(analysis, successorOf(analysis)));
+  const warningsByChange = groupWarningsByLeaderChange(changes, warnings);
+  return analyses.flatMap((analysis, position) => {
+    const lines = describeLeadership(analysis, successorOf(analysis), hasAllLogs);
+    if (!changes[position]) return lines;
+    return [
+      ...lines,
+      ...describeWarningsAndLessons(warningsByChange[position] ?? [], analysis.end, lessonLine),
+    ];
+  });
+}
+
+function findLeaderChange(
+  { leadership: { leader, term }, end, isOvertaken }: LeadershipAnalysis,
   next: LoggedLeadership | undefined,
 ): LeaderChange | undefined {
-  if (!ending || isOvertaken) return undefined;
-  // If the next leader is known only from a later log, the warnings in between are from no particular time.
-  const to = next?.start?.kind === 'leads' || !ending.at ? next?.start?.time : undefined;
-  return { leader, term, from: ending.at?.time, to };
+  if (!end || isOvertaken) return undefined;
+  // If the next leader is known only from a later log, the warnings in between are from no
+  // particular time.
+  const to = next?.start?.kind === 'leads' || !end.at ? next?.start?.time : undefined;
+  return { leader, term, from: end.at?.time, to };
 }
 
 /** etcd's own warnings, and the lessons about them. */
-function hintLines(
+function describeWarningsAndLessons(
   warnings: readonly EtcdWarning[],
-  ending: LeadershipEnd | undefined,
+  end: LeadershipEnd | undefined,
   lessonLine: LessonLineBuilder,
 ): LabeledLine[] {
   const about = new Set(warnings.flatMap(({ kind }) => topics[kind] ?? []));
-  if (ending?.trigger === 'lost majority') about.add('lost majority');
+  if (end?.trigger === 'lost majority') about.add('lost majority');
   if (about.size === 0) about.add('reading logs');
   const quotes = describeEtcdWarnings(warnings).map((says): LabeledLine => ['', says]);
-  const intro = ending
-    ? 'From about that time; they may or may not be the cause:'
-    : 'In these logs:';
+  const intro = end ? 'From about that time; they may or may not be the cause:' : 'In these logs:';
   return [
     ...(quotes.length > 0 ? [['warnings', intro] as const, ...quotes] : []),
     ...[...about].map(lessonLine),
@@ -178,21 +209,22 @@ function conflictSection(
     {
       heading,
       isBad: true,
-      lines: [...lines, ...causeLines(conflict, logs)],
+      lines: [...lines, ...describeConflictCause(conflict, logs)],
     },
   ];
 }
 
 /** A cluster that was forced keeps its ID, and counts on from the term of its one member. */
-function causeLines(
+function describeConflictCause(
   [first, second]: readonly [ServerLogFact, ServerLogFact],
   { forced }: ServerLogs,
 ): LabeledLine[] {
-  const before = forced.filter(({ term, time }) =>
-    term === undefined
-      ? !(msBetween(first.time, time) > 0 && msBetween(second.time, time) > 0)
-      : term < first.term,
-  );
+  // A forced start can be the cause if its term is earlier. If it has no term, times must decide.
+  const before = forced.filter(({ term, time }) => {
+    if (term !== undefined) return term < first.term;
+    const isAfterBoth = isKnownBefore(first.time, time) && isKnownBefore(second.time, time);
+    return !isAfterBoth;
+  });
   const ofLeader = before.findLast(
     ({ node }) => node === findProvenLeader(first) || node === findProvenLeader(second),
   );
@@ -230,68 +262,70 @@ function memberSection(
   };
 }
 
-function noLeader(facts: readonly ServerLogFact[]): LabeledLine {
+function describeNoLeader(facts: readonly ServerLogFact[]): LabeledLine {
   const elections = facts.filter(({ kind }) => kind === 'campaigns');
   const first = elections[0];
   const last = elections.at(-1);
-  const tried =
-    first && last
-      ? first === last
-        ? ` ${first.node} started an election at ${formatTimeOrLine(first)}.`
-        : ` Members started ${elections.length} elections, such as at ${formatTimeOrLine(first)} and at ${formatTimeOrLine(last)}.`
-      : '';
-  return ['', `These logs name no leader.${tried}`];
+  const says = 'These logs name no leader.';
+  if (!first || !last) return ['', says];
+  const attempts =
+    first === last
+      ? `${first.node} started an election at ${formatTimeOrLine(first)}.`
+      : `Members started ${elections.length} elections, such as at ${formatTimeOrLine(first)} and at ${formatTimeOrLine(last)}.`;
+  return ['', `${says} ${attempts}`];
 }
 
-function linesOf(
-  { reign, ending, isOvertaken, later }: Told,
+function describeStart(start: ServerLogFact | undefined): string {
+  if (!start) return "led; the logs don't show since when";
+  if (start.kind === 'leads') return `leads from ${formatTimeOrLine(start)}`;
+  return `leads, as ${start.node} learns at ${formatTimeOrLine(start)}`;
+}
+
+function describeLeadership(
+  { leadership, end, isOvertaken, later }: LeadershipAnalysis,
   next: LoggedLeadership | undefined,
-  hasAll: boolean,
+  hasAllLogs: boolean,
 ): LabeledLine[] {
-  const { leader, term, start, voters, isTermUnsure } = reign;
+  const { leader, term, start, voters, isTermUnsure } = leadership;
   const label = `term ${isTermUnsure ? '≤' : ''}${term}`;
   if (isOvertaken && start) {
     return [
       [
         label,
-        `${leader} won at ${formatTimeOrLine(start)}, but gave way: ${ending?.at?.other} was already in term ${ending?.at?.term}.`,
+        `${leader} won at ${formatTimeOrLine(start)}, but gave way: ${end?.at?.other} was already in term ${end?.at?.term}.`,
       ],
     ];
   }
-  const since = !start
-    ? "led; the logs don't show since when"
-    : start.kind === 'leads'
-      ? `leads from ${formatTimeOrLine(start)}`
-      : `leads, as ${start.node} learns at ${formatTimeOrLine(start)}`;
+
   const votes = voters.length > 0 ? `, with votes from ${voters.join(' ')}` : '';
-  const first: LabeledLine = [label, `${leader} ${since}${votes}`];
-  if (!ending) {
+  const first: LabeledLine = [label, `${leader} ${describeStart(start)}${votes}`];
+  if (!end) {
     const but = later
       ? `, but ${later.node} was in term ${later.term} by ${formatTimeOrLine(later)}`
       : '';
     return [first, ['', `The logs show no end of this leadership${but}.`]];
   }
-  if (ending.isUnsure) {
+  if (end.isUnsure) {
     return [
       first,
       [
         '',
-        `${ending.says} The logs name no later leader, and don't show whether ${leader} went on leading the others.`,
+        `${end.says} The logs name no later leader, and don't show whether ${leader} went on leading the others.`,
       ],
     ];
   }
   return [
     first,
-    ['', `End: ${ending.trigger}. ${ending.says}`],
-    ['', sayGap(reign, ending, next, hasAll)],
+    ['', `End: ${end.trigger}. ${end.says}`],
+    ['', describeTimeWithoutLeader(leadership, end, next, hasAllLogs)],
   ];
 }
 
-function sayGap(
-  reign: LoggedLeadership,
+function describeTimeWithoutLeader(
+  leadership: LoggedLeadership,
   { at, isNoticed }: LeadershipEnd,
   next: LoggedLeadership | undefined,
-  hasAll: boolean,
+  hasAllLogs: boolean,
 ): string {
   if (!next) return 'The logs name no later leader.';
   const from = at?.time;
@@ -299,21 +333,24 @@ function sayGap(
   const ms = msBetween(from, to);
   const isRough = from?.isWholeSeconds === true || to?.isWholeSeconds === true;
   if (Number.isNaN(ms)) return "The logs don't show how long nobody led.";
-  if (ms <= (isRough ? -1000 : -100)) {
+  // A slightly negative gap is put down to rounding or to a small difference between clocks.
+  const toleranceMs = isRough ? 1000 : 100;
+  if (ms <= -toleranceMs) {
     return "The clocks disagree, so the logs don't show how long nobody led.";
   }
-  // A member whose log is missing may have led a term in between, or long before another one heard of it.
-  const isSure = next.start?.kind === 'leads' && (hasAll || next.term === reign.term + 1);
+  // A member whose log is missing may have led a term in between, or long before another one heard
+  // of it.
+  const isSure = next.start?.kind === 'leads' && (hasAllLogs || next.term === leadership.term + 1);
   const noticed = isNoticed ? ', plus the time that it took to notice' : '';
   return `${isSure ? 'Nobody led' : 'No leader is known'} for ${formatApproximateDuration(ms, isRough)}${noticed}.`;
 }
 
-function lossSection(told: readonly Told[]): SummarySection[] {
-  const losses = told.flatMap(({ reign, ending, isOvertaken }) =>
-    ending && !ending.isUnsure && !isOvertaken
-      ? [{ term: reign.term, trigger: ending.trigger }]
-      : [],
-  );
+function lossSection(analyses: readonly LeadershipAnalysis[]): SummarySection[] {
+  const losses: { term: number; trigger: LeadershipEnd['trigger'] }[] = [];
+  for (const { leadership, end, isOvertaken } of analyses) {
+    if (!end || end.isUnsure || isOvertaken) continue;
+    losses.push({ term: leadership.term, trigger: end.trigger });
+  }
   if (losses.length === 0) return [];
   const lines = [...new Set(losses.map(({ trigger }) => trigger))].map((trigger): LabeledLine => {
     const terms = losses.filter((each) => each.trigger === trigger).map(({ term }) => term);
@@ -327,7 +364,7 @@ function lossSection(told: readonly Told[]): SummarySection[] {
   ];
 }
 
-const limits = (isBroken: boolean): SummarySection => ({
+const limitsSection = (isBroken: boolean): SummarySection => ({
   heading: 'What such logs cannot show',
   lines: [
     [

@@ -1,34 +1,54 @@
-// Finds the lines of the temporary etcd that k3s and RKE2 run when they start. It is a cluster of one member on a copy of the data,
-// so it wins a term that another member of the real cluster may lead.
+// k3s and RKE2 run a temporary etcd when they start. It is a cluster of one member on a copy of the
+// data, so it wins a term that another member may lead in the real cluster. This file finds its
+// lines, so that they can be left out. A line's `kind` says what it reports (see phrases.ts).
 
 import type { PhraseKind } from './phrases.ts';
 
-/** The first and the last line of each temporary etcd. The lines are those of one host, oldest first. */
+interface Run<Line> {
+  readonly first: Line;
+  last: Line;
+  isTemporary: boolean;
+  /** True once the run has a 'starts' line, which etcd logs when its Raft starts. */
+  hasRaftStarted: boolean;
+}
+
+/** Returns the first and last line of each temporary etcd. `lines` are one host's, oldest first. */
 export function findTemporaryEtcdRuns<Line extends { readonly kind: PhraseKind }>(
   lines: readonly Line[],
 ): (readonly [first: Line, last: Line])[] {
-  const runs: { first: Line; last: Line; isTemporary: boolean }[] = [];
-  let open: (typeof runs)[number] | undefined;
-  let hasStarted = false;
+  const runs: Run<Line>[] = [];
+  let current: Run<Line> | undefined;
   for (const line of lines) {
     const { kind } = line;
-    const begins = kind === 'temporary starts' || kind === 'forced';
-    if (
-      (begins && open?.last.kind !== 'temporary starts') ||
-      (!open && kind === 'temporary ends')
-    ) {
-      // An operator can force a new cluster too, so only the name of the folder or the words of k3s tell them apart.
-      open = { first: line, last: line, isTemporary: kind !== 'forced' };
-      runs.push(open);
-      hasStarted = false;
+    if (beginsRun(kind, current?.last.kind)) {
+      // An operator can force a new cluster, too. So a forced start counts as temporary only once
+      // the name of the data folder or a message from k3s confirms it.
+      current = { first: line, last: line, isTemporary: kind !== 'forced', hasRaftStarted: false };
+      runs.push(current);
     }
-    if (kind === 'cluster' || (kind === 'starts' && hasStarted)) open = undefined;
-    if (!open) continue;
-    hasStarted ||= kind === 'starts';
-    open.last = line;
-    if (kind !== 'temporary ends') continue;
-    open.isTemporary = true;
-    open = undefined;
+    if (!current) continue;
+
+    // A normal start names its cluster, and Raft starts only once in a run.
+    const isNextServer = kind === 'cluster' || (kind === 'starts' && current.hasRaftStarted);
+    if (isNextServer) {
+      current = undefined;
+      continue;
+    }
+
+    current.last = line;
+    if (kind === 'starts') current.hasRaftStarted = true;
+    if (kind === 'temporary ends') {
+      current.isTemporary = true;
+      current = undefined;
+    }
   }
   return runs.filter(({ isTemporary }) => isTemporary).map(({ first, last }) => [first, last]);
+}
+
+/** `previousKind` is that of the last line of the current run, or undefined outside a run. */
+function beginsRun(kind: PhraseKind, previousKind: PhraseKind | undefined): boolean {
+  // One start logs several such lines in a row.
+  if (kind === 'temporary starts' || kind === 'forced') return previousKind !== 'temporary starts';
+  // The log may begin in the middle of a run.
+  return kind === 'temporary ends' && previousKind === undefined;
 }

@@ -1,10 +1,14 @@
-// Recognizes etcd's own warnings, and finds those from the time of a change of leader. That proves no cause, so they are only quoted.
+// Recognizes etcd's own warnings, such as "slow fdatasync", and matches them to the changes of
+// leader that happened at about the same time. Closeness in time proves no cause, so the report
+// only quotes the warnings.
 
 import { binarySearchFirst } from '../binary-search.ts';
 import type { LogTimestamp } from '../times.ts';
-import { msBetween } from '../times.ts';
+import { compareTimes } from '../times.ts';
 
-/** zap's phrase comes first, and then that of the plain text before etcd 3.5. */
+/**
+ * Where there are two wordings, the first is that of zap (etcd's logger), the second before 3.5.
+ */
 const phrases = [
   ['slow disk', /slow fdatasync|sync duration of \S+, expected less than \w+/],
   [
@@ -51,48 +55,48 @@ export interface EtcdWarning extends ParsedEtcdWarning {
 }
 
 /** Most lines are about something else, and one test is enough to skip them. */
-const hint = /sync|heartbeat on|TCP streaming|inactive|prober|health check|tocommit|panic/;
+const quickFilter = /sync|heartbeat on|TCP streaming|inactive|prober|health check|tocommit|panic/;
 
 /** A panic can have a whole data structure in its message. */
 const maxQuoteLength = 200;
 
-const shortened = (text: string) =>
+const quotedFields = ['remote-peer-id', 'peer-id', 'to', 'took', 'exceeded-duration', 'error'];
+
+const truncate = (text: string) =>
   text.length > maxQuoteLength ? `${text.slice(0, maxQuoteLength)}…` : text;
 
 /** The warning in a line, if it has one. */
 export function parseEtcdWarning(line: string): ParsedEtcdWarning | undefined {
-  if (!hint.test(line)) return undefined;
+  if (!quickFilter.test(line)) return undefined;
   // Docker and journald put JSON inside JSON.
   const text = line.replaceAll('\\"', '"').replaceAll('\\t', '\t').replaceAll('\\n"', '"');
   const field = (name: string) => new RegExp(`"${name}": ?"([^"]*)"`).exec(text)?.[1];
   for (const [kind, pattern] of phrases) {
     const match = pattern.exec(text);
     if (!match) continue;
-    const fields = [
-      'remote-peer-id',
-      'peer-id',
-      'to',
-      'took',
-      'exceeded-duration',
-      'error',
-    ].flatMap((name) => {
+
+    const fields: string[] = [];
+    for (const name of quotedFields) {
       const value = field(name);
-      return value === undefined ? [] : [`${name}: ${shortened(value)}`];
-    });
+      if (value !== undefined) fields.push(`${name}: ${truncate(value)}`);
+    }
+    // A log in plain text has these two in the message, and a log in JSON has them as fields.
+    const peerField = field('remote-peer-id') ?? field('peer-id');
+    const duration = field('took') ?? /sync duration of (\S+),/.exec(text)?.[1];
     const details = fields.length > 0 ? ` (${fields.join(', ')})` : '';
     return {
       kind,
-      quote: `"${shortened(match[0].trim())}"${details}`,
+      quote: `"${truncate(match[0].trim())}"${details}`,
       node: field('local-member-id'),
-      peer: match.groups?.peer ?? field('remote-peer-id') ?? field('peer-id'),
-      tookMs: msIn(field('took') ?? /sync duration of (\S+),/.exec(text)?.[1]),
+      peer: match.groups?.peer ?? peerField,
+      tookMs: parseDurationMs(duration),
     };
   }
   return undefined;
 }
 
-/** Go writes a duration of more than a second as `3.1s` or `1m3.1s`. */
-function msIn(duration = ''): number {
+/** Parses a Go duration such as `3.1s` or `1m3.1s`. A shorter one, such as `900ms`, counts as 0. */
+function parseDurationMs(duration = ''): number {
   const [, hours = 0, minutes = 0, seconds = 0] =
     /^(?:(\d+)h)?(?:(\d+)m)?(\d+(?:\.\d+)?)s$/.exec(duration) ?? [];
   return ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000;
@@ -106,45 +110,61 @@ export interface LeaderChange {
   readonly to: LogTimestamp | undefined;
 }
 
-/** It can take two election timeouts to notice trouble, and k3s sets them to five seconds. The rest is for clocks that disagree. */
+/**
+ * It can take two election timeouts to notice trouble, and k3s sets them to five seconds. The rest
+ * is for clocks that disagree.
+ */
 const nearMs = 15_000;
 
-/** The warnings of each change. A warning belongs to the change that is nearest in time, if any is near, and to only one. */
+/** Returns the warnings of each change. A warning goes to the nearest change, if any is near. */
 export function groupWarningsByLeaderChange(
   changes: readonly (LeaderChange | undefined)[],
   warnings: readonly EtcdWarning[],
 ): EtcdWarning[][] {
-  const found = changes.map((): EtcdWarning[] => []);
-  const byLeader = new Map(changes.map((each, index) => [`${each?.leader} ${each?.term}`, index]));
-  const withYear = spansOf(changes, true);
-  const withoutYear = spansOf(changes, false);
-  for (const warning of warnings) {
-    const { time, tookMs, kind, node, term } = warning;
+  const positionsByLeader = new Map(
+    changes.map((change, position) => [`${change?.leader} ${change?.term}`, position]),
+  );
+  // Times with a year cannot be compared to times without one.
+  const spansWithYear = listSpans(changes, { hasYear: true });
+  const spansWithoutYear = listSpans(changes, { hasYear: false });
+  const findChange = ({ time, tookMs, kind, node, term }: EtcdWarning) => {
+    if (time) {
+      const spans = time.hasYear ? spansWithYear : spansWithoutYear;
+      return findNearestChange(spans, time.ms - tookMs, time.ms);
+    }
     // Go prints a panic without a time, but a leader that panics leads no longer.
-    const index = time
-      ? nearest(time.hasYear ? withYear : withoutYear, time.ms - tookMs, time.ms)
-      : kind === 'panic' && node !== undefined
-        ? byLeader.get(`${node} ${term}`)
-        : undefined;
-    if (index !== undefined) found[index]?.push(warning);
+    if (kind === 'panic' && node !== undefined) return positionsByLeader.get(`${node} ${term}`);
+    return undefined;
+  };
+
+  const groups = changes.map((): EtcdWarning[] => []);
+  for (const warning of warnings) {
+    const position = findChange(warning);
+    if (position !== undefined) groups[position]?.push(warning);
   }
-  return found;
+  return groups;
 }
 
+/** The time that a change of leader took. `position` identifies the change. */
 interface Span {
-  readonly index: number;
+  readonly position: number;
   readonly fromMs: number;
   readonly toMs: number;
 }
 
-/** The changes in the order of their starts and of their ends. One that lies within another is never nearer, so it is left out. */
-function spansOf(changes: readonly (LeaderChange | undefined)[], hasYear: boolean): Span[] {
-  const all = changes.flatMap((change, index) => {
+/** A span within another is never nearer, and is left out. So both starts and ends are sorted. */
+function listSpans(
+  changes: readonly (LeaderChange | undefined)[],
+  { hasYear }: { readonly hasYear: boolean },
+): Span[] {
+  const all: Span[] = [];
+  for (const [position, change] of changes.entries()) {
     const from = change?.from ?? change?.to;
     const to = change?.to ?? change?.from;
     const isComparable = from?.hasYear === hasYear && to?.hasYear === hasYear;
-    return isComparable ? [{ index, fromMs: from.ms, toMs: to.ms }] : [];
-  });
+    if (isComparable) all.push({ position, fromMs: from.ms, toMs: to.ms });
+  }
+
   const spans: Span[] = [];
   for (const span of all.sort((a, b) => a.fromMs - b.fromMs)) {
     if (span.toMs > (spans.at(-1)?.toMs ?? -Infinity)) spans.push(span);
@@ -152,9 +172,15 @@ function spansOf(changes: readonly (LeaderChange | undefined)[], hasYear: boolea
   return spans;
 }
 
-function nearest(spans: readonly Span[], beganMs: number, endedMs: number): number | undefined {
+function findNearestChange(
+  spans: readonly Span[],
+  beganMs: number,
+  endedMs: number,
+): number | undefined {
   const distanceMs = (span: Span | undefined) =>
     span ? Math.max(0, span.fromMs - endedMs, beganMs - span.toMs) : Infinity;
+
+  // Find the first span that is not over before the warning begins. It or its predecessor is best.
   const at = binarySearchFirst(
     spans,
     ({ fromMs, toMs }) => beganMs - toMs <= Math.max(0, fromMs - endedMs),
@@ -162,21 +188,28 @@ function nearest(spans: readonly Span[], beganMs: number, endedMs: number): numb
   const before = spans[at - 1];
   const after = spans[at];
   const best = distanceMs(before) < distanceMs(after) ? before : after;
-  return distanceMs(best) <= nearMs ? best?.index : undefined;
+  return distanceMs(best) <= nearMs ? best?.position : undefined;
 }
 
-/** The first warning of each kind from each member about each peer, because etcd repeats them many times. */
+/** Quotes the first warning of each kind, member, and peer, because etcd repeats them often. */
 export function describeEtcdWarnings(warnings: readonly EtcdWarning[]): string[] {
   const groups = new Map<string, { first: EtcdWarning; count: number }>();
-  for (const each of warnings.toSorted((a, b) => msBetween(b.time, a.time) || 0)) {
-    const key = `${each.node ?? each.file} ${each.kind} ${each.peer}`;
-    const { first = each, count = 0 } = groups.get(key) ?? {};
-    groups.set(key, { first, count: count + 1 });
+  for (const warning of warnings.toSorted((a, b) => compareTimes(a.time, b.time))) {
+    const key = `${warning.node ?? warning.file} ${warning.kind} ${warning.peer}`;
+    const group = groups.get(key);
+    if (group) group.count++;
+    else groups.set(key, { first: warning, count: 1 });
   }
-  return [...groups.values()].map(({ first: { node, time, line, file, quote }, count }) => {
-    const where = [node, time && `at ${time.text}`].filter(Boolean).join(' ');
-    const place = `line ${line} of ${file}`;
+
+  return [...groups.values()].map(({ first, count }) => {
     const more = count > 1 ? `, and ${count - 1} more of this kind` : '';
-    return `${quote}, ${node ? 'says ' : ''}${where ? `${where} (${place})` : place}${more}.`;
+    return `${first.quote}, ${describeSource(first)}${more}.`;
   });
+}
+
+function describeSource({ node, time, line, file }: EtcdWarning): string {
+  const location = `line ${line} of ${file}`;
+  if (node && time) return `says ${node} at ${time.text} (${location})`;
+  if (node) return `says ${node} (${location})`;
+  return time ? `at ${time.text} (${location})` : location;
 }
