@@ -1,16 +1,22 @@
-// Judges what the nodes hand to their services: the same command at each index, in order, and snapshots that are what they claim to be.
+// Checks what the nodes of a *lab* (a student's Go code for MIT 6.5840) hand to their *services*,
+// the state machines on top of Raft: the same command at each index, in order, and snapshots that
+// are what they claim to be. The evidence is the *reports* in the recording (see NodeReport).
 //
-// What the Raft tests of MIT 6.5840 reject (config.go, and since 2025 server.go and test.go):
+// What the course's Raft tests reject (config.go, and since 2025 server.go and test.go):
 //
-// - Every year: two different commands at one index, and an index above 1 whose predecessor that server has not applied. They
-//   skip a message with CommandValid false, so a no-op must come as a valid command. Tests without snapshots allow repeats.
-// - 2021, with snapshots: also a snapshot that does not decode, if CondInstallSnapshot accepts it. Repeats are not even compared.
-// - Since 2022, with snapshots: also any index but the next, and a SnapshotIndex that is not the snapshot's own.
+// - Every year: two different commands at one index, and an index above 1 whose predecessor that
+//   server has not applied. They skip a message with CommandValid false, so a no-op must come as a
+//   valid command. Tests without snapshots allow repeats.
+// - 2021, with snapshots: also a snapshot that does not decode, if CondInstallSnapshot accepts it.
+//   Repeats are not even compared.
+// - Since 2022, with snapshots: also any index but the next, and a SnapshotIndex that is not the
+//   snapshot's own. We call these testers *strict*.
 // - No year rejects an old snapshot. It takes the service back, and Raft has to go on from there.
 //
-// Two ways of losing commands pass the Raft tests of some years, and only show with the key-value server of the next lab. We reject them
-// in every year, because no service can go on: not applying the log again after a restart (before 2022, all tests remember
-// what a server applied in an earlier life), and a snapshot that holds less than its SnapshotIndex says (2021).
+// Two ways of losing commands pass the Raft tests of some years, and only show with the key-value
+// server of the next lab. We reject them in every year, because no service can recover from them:
+// not applying the log again after a restart (before 2022, all tests remember what a server applied
+// before it restarted), and a snapshot that holds less than its SnapshotIndex says (2021).
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { EvidenceItem, Proof } from './checks.ts';
@@ -19,29 +25,34 @@ import type { ParsedAppendEntries, RecordedMessage } from './message.ts';
 import { buildRecordedMessage } from './message.ts';
 import type { NodeReport } from './recording.ts';
 
-/** A report, and its place in the recording. */
-type Placed<Type extends NodeReport['type'] = NodeReport['type']> = NodeReport & {
+/** A report with its time and its line in the recording. */
+type RecordedReport<Type extends NodeReport['type'] = NodeReport['type']> = NodeReport & {
   readonly type: Type;
   readonly ms: number;
   readonly line: number;
 };
 
-/** One life of a node's service. */
+/** What we know of a node's service since the node last started. */
 interface Service {
   readonly isStrict: boolean;
   readonly isRestarted: boolean;
-  /** The last index that its state includes, and the report that brought it there. */
+  /** The last index that its state includes. */
   index: number;
-  last: Placed;
+  /** The report that brought it to `index`. */
+  last: RecordedReport;
   hasSnapshot: boolean;
-  /** The latest AppendEntries that its node got, and the highest commit index that any of them allowed. */
+  /** The latest AppendEntries that its node has received. */
   request?: RecordedMessage<ParsedAppendEntries>;
-  mayCommit: number;
+  /** The highest commit index that any AppendEntries has allowed (Fig. 2 AppendEntries 5). */
+  maxCommitIndex: number;
 }
 
 interface Applied {
-  readonly report: Placed<'apply'>;
-  /** The request whose leaderCommit covers the entry, if no request has confirmed the entry itself. */
+  readonly report: RecordedReport<'apply'>;
+  /**
+   * A request whose leaderCommit covers the entry, if no request has allowed the node to commit it.
+   * That suggests a follower that takes leaderCommit without limiting it to the last new entry.
+   */
   readonly unconfirmedBy: RecordedMessage<ParsedAppendEntries> | undefined;
 }
 
@@ -58,10 +69,10 @@ export class ApplyChecker {
   isShown = false;
   private readonly services = new Map<NodeId, Service>();
   private readonly killed = new Set<NodeId>();
-  /** The first to apply each index, by that index modulo `maxRemembered`. */
-  private readonly firsts = new Map<number, Applied>();
+  /** The first application of each index. The key is that index modulo `maxRemembered`. */
+  private readonly firstApplies = new Map<number, Applied>();
 
-  /** What the node reports from now until its next `boot` comes from a life that is over. */
+  /** The node's reports are ignored from now until its next `boot`. */
   kill(node: NodeId): void {
     this.services.delete(node);
     this.killed.add(node);
@@ -73,10 +84,10 @@ export class ApplyChecker {
     const { prev, count, leaderCommit = Infinity } = request.parsed;
     const lastNew = prev ? prev.index + count : Infinity;
     service.request = request;
-    service.mayCommit = Math.max(service.mayCommit, Math.min(leaderCommit, lastNew));
+    service.maxCommitIndex = Math.max(service.maxCommitIndex, Math.min(leaderCommit, lastNew));
   }
 
-  see(report: Placed): Proof | undefined {
+  see(report: RecordedReport): Proof | undefined {
     if (report.type === 'boot') return this.boot(report);
     const service = this.services.get(report.node);
     if (!service) return undefined;
@@ -85,18 +96,22 @@ export class ApplyChecker {
     return report.type === 'install' ? this.install(service, report) : undefined;
   }
 
-  private boot(report: Placed<'boot'>): Proof | undefined {
+  private boot(report: RecordedReport<'boot'>): Proof | undefined {
     const { node, takenAt, isStrict } = report;
     this.isShown = true;
+
+    // `takenAt` is the snapshot's real last index: 0 without a snapshot, and null for unknown
+    // bytes.
     if (takenAt !== 0) this.snapshots++;
     if (takenAt === null) {
       return {
         rule: stressChecks.snapshotIsIntact,
         says: `The snapshot in ${node}'s persister is not one that a service has passed to Snapshot.`,
-        exhibits: [exhibitOf(report, 'its service cannot read the snapshot')],
+        exhibits: [citeReport(report, 'its service cannot read the snapshot')],
         ...(!isStrict && { assumes: formatAssumption }),
       };
     }
+
     const hasSnapshot = takenAt > 0;
     this.services.set(node, {
       isStrict,
@@ -104,49 +119,62 @@ export class ApplyChecker {
       index: takenAt,
       last: report,
       hasSnapshot,
-      mayCommit: 0,
+      maxCommitIndex: 0,
     });
     return undefined;
   }
 
-  private install(service: Service, report: Placed<'install'>): Proof | undefined {
+  private install(service: Service, report: RecordedReport<'install'>): Proof | undefined {
     const { node, index, takenAt } = report;
     this.snapshots++;
     if (takenAt === null) {
       return {
         rule: stressChecks.snapshotIsIntact,
         says: `${node} handed its service a snapshot that no service has passed to Snapshot.`,
-        exhibits: [exhibitOf(report, 'its service cannot read the snapshot')],
+        exhibits: [citeReport(report, 'its service cannot read the snapshot')],
       };
     }
+
     if (takenAt < index || (takenAt > index && service.isStrict)) {
       return {
         rule: stressChecks.snapshotIsIntact,
         says: `${node} handed its service a snapshot with SnapshotIndex ${index}, but that snapshot was taken at index ${takenAt}.`,
-        exhibits: [exhibitOf(report, `it holds the state after entry ${takenAt}`)],
+        exhibits: [citeReport(report, `it holds the state after entry ${takenAt}`)],
       };
     }
-    [service.index, service.last] = [takenAt, report];
+
+    service.index = takenAt;
+    service.last = report;
     return undefined;
   }
 
-  private apply(service: Service, report: Placed<'apply'>): Proof | undefined {
+  private apply(service: Service, report: RecordedReport<'apply'>): Proof | undefined {
     const { index } = report;
     this.entries++;
-    if (index > service.index + 1) return outOfOrder(service, report);
-    if (index > service.index) [service.index, service.last] = [index, report];
-    // A lab that has no snapshots yet only has to pass the tests without them.
-    else if (service.hasSnapshot) return service.isStrict ? outOfOrder(service, report) : undefined;
-    const { request, mayCommit } = service;
-    const isUnconfirmed = index > mayCommit && index <= (request?.parsed.leaderCommit ?? 0);
+    if (index > service.index + 1) return buildOutOfOrderProof(service, report);
+
+    const isRepeat = index <= service.index;
+    if (!isRepeat) {
+      service.index = index;
+      service.last = report;
+    } else if (service.hasSnapshot) {
+      // A repeat is an error only once there are snapshots, because a lab that has none yet only
+      // has to pass the tests without them.
+      return service.isStrict ? buildOutOfOrderProof(service, report) : undefined;
+    }
+
+    const { request, maxCommitIndex } = service;
+    const isUnconfirmed = index > maxCommitIndex && index <= (request?.parsed.leaderCommit ?? 0);
     return this.compare({ report, unconfirmedBy: isUnconfirmed ? request : undefined });
   }
 
+  /** Checks State Machine Safety against the first command that was applied at this index. */
   private compare(applied: Applied): Proof | undefined {
     const { node, index, command } = applied.report;
-    const first = this.firsts.get(index % maxRemembered);
-    if (!first || first.report.index < index) this.firsts.set(index % maxRemembered, applied);
+    const first = this.firstApplies.get(index % maxRemembered);
+    if (!first || first.report.index < index) this.firstApplies.set(index % maxRemembered, applied);
     if (first?.report.index !== index || first.report.command === command) return undefined;
+
     const other = first.report.node;
     return {
       rule: stressChecks.stateMachineSafety,
@@ -156,16 +184,16 @@ export class ApplyChecker {
           ? `${node} applied two different commands at index ${index}.`
           : `${other} and ${node} applied different commands at index ${index}.`,
       exhibits: [
-        ...[first, applied].flatMap(unconfirmedIn),
-        exhibitOf(first.report, `${other} applies one command at index ${index}`),
-        exhibitOf(applied.report, `${node} applies another`),
+        ...[first, applied].flatMap(citeUnconfirmedCommit),
+        citeReport(first.report, `${other} applies one command at index ${index}`),
+        citeReport(applied.report, `${node} applies another`),
       ],
     };
   }
 }
 
-/** The requirement that fits the moment. It is true whatever the cause is. */
-function adviceFor({ index, last, isRestarted }: Service): string {
+/** States what Raft owes the service at this point, which is true whatever the bug is. */
+function describeRequirement({ index, last, isRestarted }: Service): string {
   if (last.type === 'boot' && isRestarted) {
     return `After a restart, the service has only what a snapshot holds, so Raft must begin with entry ${index + 1}.`;
   }
@@ -177,36 +205,40 @@ function adviceFor({ index, last, isRestarted }: Service): string {
 const replayAssumption =
   "The service keeps nothing but snapshots, and gets the rest of its state back through applyCh, as in the course's key-value lab. If yours replays Raft's log by itself after a restart, this is no bug. To check the rest, run without restarts: leave restart out of --faults, or choose other tests with --tests.";
 
-/** Since 2022, the tester reads the saved snapshot, too. */
+/** Strict testers need no such caveat, because they read the saved snapshot themselves. */
 const formatAssumption =
   'The service reads its snapshot straight from the persister. If your Raft saves it in a format of its own and unpacks it for the service, this is no bug. To check the rest, leave restart out of --faults.';
 
-function outOfOrder(service: Service, report: Placed<'apply'>): Proof {
+function buildOutOfOrderProof(service: Service, report: RecordedReport<'apply'>): Proof {
   const { node } = report;
   const { last } = service;
   const next = service.index + 1;
   const isGap = report.index > next;
+  const skipsReplay = isGap && last.type === 'boot' && service.isRestarted;
   return {
     rule: stressChecks.appliesInOrder,
-    says: `${node} applied entry ${report.index} when entry ${next} was next. ${adviceFor(service)}`,
+    says: `${node} applied entry ${report.index} when entry ${next} was next. ${describeRequirement(service)}`,
     exhibits: [
-      exhibitOf(last, `its service now expects entry ${next}`),
-      exhibitOf(
+      citeReport(last, `its service now expects entry ${next}`),
+      citeReport(
         report,
         isGap ? `this skips entry ${next}` : `its service already has entry ${report.index}`,
       ),
     ],
-    ...(isGap && last.type === 'boot' && service.isRestarted && { assumes: replayAssumption }),
+    ...(skipsReplay && { assumes: replayAssumption }),
   };
 }
 
-function unconfirmedIn({ report: { node, index }, unconfirmedBy }: Applied): EvidenceItem[] {
+function citeUnconfirmedCommit({
+  report: { node, index },
+  unconfirmedBy,
+}: Applied): EvidenceItem[] {
   if (!unconfirmedBy) return [];
   const shows = `leaderCommit covers index ${index}, but this request says nothing about ${node}'s entry there; a follower commits only up to the last new entry (Fig. 2 AppendEntries 5)`;
   return [[unconfirmedBy, shows]];
 }
 
-/** A report in a proof. It stays within its node, so it has the form of a message from the node to itself. */
+/** A report dressed as a message from the node to itself, so that a proof can cite it. */
 export interface ApplyReport extends RecordedMessage {
   /** What the node does, in words that begin with its name. */
   readonly description: string;
@@ -224,15 +256,15 @@ export function buildApplyReport(
     { type: 'send', ms, from: node, to: node, body: { type }, code },
     line,
   );
-  return { ...sent, description: `${node} ${sayReport(report)}` };
+  return { ...sent, description: `${node} ${describeReport(report)}` };
 }
 
-const exhibitOf = (report: Placed, shows: string): EvidenceItem => [
+const citeReport = (report: RecordedReport, shows: string): EvidenceItem => [
   buildApplyReport(report, report.line),
   shows,
 ];
 
-function sayReport(report: NodeReport): string {
+function describeReport(report: NodeReport): string {
   if (report.type === 'apply') {
     const { index, command } = report;
     const rest = command.length > shownCharacters ? '…' : '';
@@ -247,5 +279,6 @@ function sayReport(report: NodeReport): string {
       : `sets ${field} from ${before} to ${after}`;
   }
   if (report.takenAt === 0) return 'starts without a snapshot';
-  return `starts from a saved snapshot${report.takenAt === null ? '' : ` up to entry ${report.takenAt}`}`;
+  if (report.takenAt === null) return 'starts from a saved snapshot';
+  return `starts from a saved snapshot up to entry ${report.takenAt}`;
 }

@@ -1,58 +1,69 @@
-// Checks what leaders call committed: against the most that they can know of their followers, and against the logs of later leaders.
+// Checks the leaderCommit that leaders send. A leader may commit an entry only if the messages that
+// it has received could have shown a majority to store it (§5.3, §5.4.2), and every later leader
+// must have that entry (Leader Completeness). A check returns a *proof*, the messages that show the
+// bug, or undefined if a correct program could have sent them.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { ElectionChecker } from './elections.ts';
 import type { LeaderLogChecker } from './leader-logs.ts';
-import type { ParsedAppendEntries, RecordedMessage } from './message.ts';
+import type { IndexAndTerm, ParsedAppendEntries, RecordedMessage } from './message.ts';
 import type { LogNumbering } from './numbering.ts';
 import type { EvidenceItem, Proof } from './checks.ts';
 import { stressChecks } from './checks.ts';
 
-/** Up to where a node may have stored the log of the leader of a term when it sent a message to that leader. */
+/** When a node sent a message to the leader of `term`, it had that leader's log at most `upTo`. */
 export interface StoredPrefix {
   readonly term: number;
   readonly upTo: number;
 }
 
-interface Commit {
+/** A log index, and the message that is the evidence for it. */
+interface CitedIndex {
   readonly index: number;
   readonly sent: RecordedMessage;
 }
 
-interface Reign {
-  /** The most that it can know of each follower, and the message that first told it. */
-  readonly stored: Map<NodeId, Commit>;
-  commit?: Commit;
+interface Leadership {
+  /** The highest index that the leader may believe each follower to store. */
+  readonly stored: Map<NodeId, CitedIndex>;
+  /** The highest index that the leader has called committed. */
+  commit?: CitedIndex;
 }
 
 export class CommitChecker {
-  private readonly reigns = new Map<number, Reign>();
-  private readonly size: number;
+  /** By term. */
+  private readonly leaderships = new Map<number, Leadership>();
+  private readonly clusterSize: number;
   private readonly numbering: LogNumbering;
   private readonly elections: ElectionChecker;
   private readonly logs: LeaderLogChecker;
   /** The terms whose leaders have shown where their own entries begin. */
-  private readonly begun = new Set<number>();
+  private readonly termsWithKnownStart = new Set<number>();
   private latestTerm = 0;
-  private readonly idleAt = new Map<NodeId, number>();
+  /** For each follower, the leaderCommit of the last heartbeat from an idle leader. */
+  private readonly lastIdleCommits = new Map<NodeId, number>();
 
   constructor(
-    size: number,
+    clusterSize: number,
     numbering: LogNumbering,
     elections: ElectionChecker,
     logs: LeaderLogChecker,
   ) {
-    this.size = size;
+    this.clusterSize = clusterSize;
     this.numbering = numbering;
     this.elections = elections;
     this.logs = logs;
   }
 
-  /** Any message of a follower counts, so it does not matter how a program words its acknowledgments. */
+  /**
+   * Any message of a follower counts, so it does not matter how a program words its
+   * acknowledgments.
+   */
   deliver(sent: RecordedMessage, { term, upTo }: StoredPrefix): void {
-    const { stored } = this.of(term);
+    const { stored } = this.leadershipOf(term);
     const known = stored.get(sent.from);
-    // An acknowledgment is the better exhibit.
+
+    // For the same index, a reply is better evidence than another kind of message.
     const isClearer =
       upTo === known?.index && sent.parsed.kind === 'Reply' && known.sent.parsed.kind !== 'Reply';
     if (isClearer || upTo > (known?.index ?? -Infinity)) {
@@ -60,33 +71,53 @@ export class CommitChecker {
     }
   }
 
-  /** `isDeposed` if the sender has heard from a later leader. Then its commitIndex may be that leader's. */
+  /**
+   * `isDeposed` is true if the sender has heard from a later leader. Its commitIndex may then come
+   * from that leader, so it is not judged.
+   */
   send(sent: RecordedMessage<ParsedAppendEntries>, isDeposed: boolean): Proof | undefined {
     const { term, leaderCommit } = sent.parsed;
-    const isNew = !this.reigns.has(term);
-    const reign = this.of(term);
-    const begins = !this.begun.has(term) && this.logs.entryBeforeTerm(term) !== undefined;
-    if (begins) this.begun.add(term);
+    const isNewLeader = !this.leaderships.has(term);
+    const leadership = this.leadershipOf(term);
     this.latestTerm = Math.max(this.latestTerm, term);
-    const proof =
-      (isNew || begins ? this.judgeLeader(term) : undefined) ??
-      (begins ? this.logs.judgeElected(term) : undefined);
-    if (proof || leaderCommit === undefined || isDeposed) return proof;
-    this.noteIfIdle(sent);
+
+    const inheritedLogProof = this.judgeInheritedLog(term, isNewLeader);
+    if (inheritedLogProof) return inheritedLogProof;
+    if (leaderCommit === undefined || isDeposed) return undefined;
+
+    this.learnNumberingIfIdle(sent);
     const index = this.numbering.toCommittedIndex(leaderCommit);
-    if (index <= Math.max(reign.commit?.index ?? -Infinity, this.numbering.lastInitialIndex)) {
-      return undefined;
-    }
-    reign.commit = { index, sent };
-    const isLatest = term === this.latestTerm;
-    return (
-      this.judgeCommit(term, reign.commit) ??
-      (isLatest ? undefined : this.judgeLaterLeaders(term, reign.commit))
+    const judgedUpTo = Math.max(
+      leadership.commit?.index ?? -Infinity,
+      this.numbering.lastInitialIndex,
     );
+    if (index <= judgedUpTo) return undefined;
+
+    leadership.commit = { index, sent };
+    const proof = this.judgeCommit(term, leadership.commit);
+    if (proof || term === this.latestTerm) return proof;
+    return this.judgeLaterLeaders(term, leadership.commit);
   }
 
-  /** A leader that repeats a heartbeat, with all that it has on a majority, has committed all that it will. */
-  private noteIfIdle({
+  /**
+   * Checks the log with which a leader took office, at the two points where we learn about it: the
+   * leader's first AppendEntries, and the first that shows where the entries of its term begin.
+   */
+  private judgeInheritedLog(term: number, isNewLeader: boolean): Proof | undefined {
+    const revealsStart =
+      !this.termsWithKnownStart.has(term) && this.logs.entryBeforeTerm(term) !== undefined;
+    if (!revealsStart) return isNewLeader ? this.judgeCompleteness(term) : undefined;
+
+    this.termsWithKnownStart.add(term);
+    return this.judgeCompleteness(term) ?? this.logs.judgeElected(term);
+  }
+
+  /**
+   * In some programs, leaderCommit is one more than the committed index. A leader that repeats a
+   * heartbeat, with its whole log on a majority, has committed all of it. If leaderCommit then
+   * equals its last index, this program is not one of them.
+   */
+  private learnNumberingIfIdle({
     to,
     parsed: { term, prev, count, leaderCommit },
   }: RecordedMessage<ParsedAppendEntries>): void {
@@ -94,20 +125,24 @@ export class CommitChecker {
     const isAtEnd =
       prev?.index === leaderCommit && this.logs.lastShownEntry(term)?.index === leaderCommit;
     if (count > 0 || !isAtEnd || !this.mayCommit(term, leaderCommit)) return;
-    if (this.idleAt.get(to) === leaderCommit) this.numbering.isCommitAnIndex = true;
-    this.idleAt.set(to, leaderCommit);
+    if (this.lastIdleCommits.get(to) === leaderCommit) this.numbering.isCommitAnIndex = true;
+    this.lastIdleCommits.set(to, leaderCommit);
   }
 
-  private judgeCommit(term: number, { index, sent }: Commit): Proof | undefined {
+  private judgeCommit(term: number, { index, sent }: CitedIndex): Proof | undefined {
     if (this.mayCommit(term, index)) return undefined;
-    // It may have learned that from an earlier leader, or have been that leader.
-    const isOwn = index > (this.logs.entryBeforeTerm(term)?.index ?? Infinity);
-    // The latest terms are the likeliest.
-    const earlier = isOwn ? [] : [...this.reigns.keys()].reverse();
-    const mayBeInherited = earlier.some((each) => each < term && this.mayCommit(each, index));
-    if (mayBeInherited) return undefined;
+
+    // An entry of an earlier term may have been committed by an earlier leader, possibly this very
+    // node. The latest terms are the likeliest, so they come first.
+    const lastInherited = this.logs.entryBeforeTerm(term);
+    const isOfThisTerm = lastInherited !== undefined && index > lastInherited.index;
+    const earlier = isOfThisTerm
+      ? []
+      : [...this.leaderships.keys()].reverse().filter((each) => each < term);
+    if (earlier.some((each) => this.mayCommit(each, index))) return undefined;
+
     const node = sent.from;
-    const stored = [...this.of(term).stored];
+    const stored = [...this.leadershipOf(term).stored];
     const exhibits: EvidenceItem[] = [
       ...stored.map(([from, known]): EvidenceItem => [
         known.sent,
@@ -115,96 +150,125 @@ export class CommitChecker {
       ]),
       [sent, `${node} calls entry ${index} committed`],
     ];
-    const count = 1 + stored.filter(([, known]) => known.index >= index).length;
-    // A leader can be deposed before it sends what it has committed, and only show that when it leads again.
-    const tip = this.logs.lastShownEntry(term);
-    const entryTerm = (tip && this.logs.termAt(tip, index)) ?? 0;
-    const led = earlier.find(
-      (each) => each >= entryTerm && each < term && this.elections.leaders.get(each)?.from === node,
+    const replicas = 1 + stored.filter(([, known]) => known.index >= index).length;
+
+    // A leader can be deposed before it sends what it has committed, and only show that when it
+    // leads again.
+    const lastShown = this.logs.lastShownEntry(term);
+    const entryTerm = (lastShown && this.logs.termAt(lastShown, index)) ?? 0;
+    const earlierLedTerm = earlier.find(
+      (each) => each >= entryTerm && this.elections.leaders.get(each)?.from === node,
     );
-    const orEarlier =
-      led === undefined
+    const earlierTermNote =
+      earlierLedTerm === undefined
         ? ''
-        : ` It also led term ${led}, and may already have committed the entry too early in that term.`;
-    if (count > this.size / 2) {
+        : ` It also led term ${earlierLedTerm}, and may already have committed the entry too early in that term.`;
+
+    if (replicas > this.clusterSize / 2) {
       return {
         rule: stressChecks.commitOwnTerm,
         indexes: [index],
-        says: `${node}, the leader of term ${term}, committed entry ${index}, which is of an earlier term, before a majority had an entry of term ${term}.${orEarlier}`,
+        says: `${node}, the leader of term ${term}, committed entry ${index}, which is of an earlier term, before a majority had an entry of term ${term}.${earlierTermNote}`,
         exhibits,
       };
     }
     return {
       rule: stressChecks.commitMajority,
       indexes: [index],
-      says: `${node}, the leader of term ${term}, committed entry ${index} when it knew of only ${count} of ${this.size} nodes that had it, itself included.${orEarlier}`,
+      says: `${node}, the leader of term ${term}, committed entry ${index} when it knew of only ${replicas} of ${this.clusterSize} nodes that had it, itself included.${earlierTermNote}`,
       exhibits,
     };
   }
 
+  /** True if what the leader of `term` has received may allow it to commit `index`. */
   private mayCommit(term: number, index: number): boolean {
-    const stored = [...this.of(term).stored.values()].map((known) => known.index);
+    // The followers' indexes, highest first. Two may be Infinity, whose difference is NaN.
+    const stored = [...this.leadershipOf(term).stored.values()].map((known) => known.index);
     stored.sort((a, b) => (a === b ? 0 : b - a));
+    const highestStoredBy = (followers: number) => stored[followers - 1] ?? -Infinity;
+
     // An entry that every node stores is committed, whatever its term (§5.4.2).
-    const isOnAll = (stored[this.size - 2] ?? -Infinity) >= index;
-    if (isOnAll) return true;
-    const onMajority = stored[Math.floor(this.size / 2) - 1] ?? -Infinity;
+    if (highestStoredBy(this.clusterSize - 1) >= index) return true;
+
+    // Otherwise a majority, such as 2 followers and the leader out of 5, must also have an entry of
+    // the leader's own term.
+    const onMajority = highestStoredBy(Math.floor(this.clusterSize / 2));
     return onMajority >= index && onMajority > this.logs.countInheritedEntries(term);
   }
 
   /** Checks Leader Completeness. A log that has the last committed entry has all before it. */
-  private judgeLeader(term: number): Proof | undefined {
-    let last: readonly [term: number, commit: Commit] | undefined;
-    for (const [earlier, { commit }] of this.reigns) {
-      if (commit && earlier < term && commit.index > (last?.[1].index ?? -Infinity)) {
-        last = [earlier, commit];
-      }
+  private judgeCompleteness(term: number): Proof | undefined {
+    let highest: { readonly term: number; readonly commit: CitedIndex } | undefined;
+    for (const [earlierTerm, { commit }] of this.leaderships) {
+      if (!commit || earlierTerm >= term) continue;
+      if (!highest || commit.index > highest.commit.index) highest = { term: earlierTerm, commit };
     }
-    return last && this.lack(term, ...last);
+    return highest && this.judgeHasCommitted(term, highest.term, highest.commit);
   }
 
   /** A leader may commit something after a later one has been elected. */
-  private judgeLaterLeaders(term: number, commit: Commit): Proof | undefined {
-    const later = [...this.reigns.keys()].filter((each) => each > term);
-    return later.map((each) => this.lack(each, term, commit)).find((proof) => proof);
+  private judgeLaterLeaders(term: number, commit: CitedIndex): Proof | undefined {
+    const later = [...this.leaderships.keys()].filter((each) => each > term);
+    return later.map((each) => this.judgeHasCommitted(each, term, commit)).find((proof) => proof);
   }
 
-  private lack(term: number, earlier: number, { index, sent }: Commit): Proof | undefined {
-    const leads = this.elections.leaders.get(term);
-    const tip = this.logs.lastShownEntry(earlier);
-    const committedTerm = tip && this.logs.termAt(tip, index);
-    if (!leads || committedTerm === undefined) return undefined;
-    const node = leads.from;
-    const before = this.logs.entryBeforeTerm(term);
-    const request = this.elections.requestOf(node, term);
-    const claimed = request?.parsed.last && this.numbering.estimateLogEnd(request.parsed.last);
-    let shows: EvidenceItem[];
-    if (before) {
-      const found = this.logs.termAt(before, index);
-      if (before.index >= index && (found ?? committedTerm) === committedTerm) return undefined;
-      shows = [
-        [
-          before.sent,
-          `the entries of term ${term} follow entry ${before.index} of term ${before.term}`,
-        ],
-      ];
-    } else if (request && claimed && (claimed.high < index || claimed.term < committedTerm)) {
-      shows = [
-        [request, `the log of ${node} lacks it`],
-        [leads, `${node} leads term ${term}`],
-      ];
-    } else return undefined;
+  /** Checks that the leader of `term` has an entry that was committed in `earlierTerm`. */
+  private judgeHasCommitted(
+    term: number,
+    earlierTerm: number,
+    { index, sent }: CitedIndex,
+  ): Proof | undefined {
+    const leaderMessage = this.elections.leaders.get(term);
+    const lastShown = this.logs.lastShownEntry(earlierTerm);
+    const committedTerm = lastShown && this.logs.termAt(lastShown, index);
+    if (!leaderMessage || committedTerm === undefined) return undefined;
+
+    const evidence = this.findEvidenceOfGap(leaderMessage, term, { index, term: committedTerm });
+    if (!evidence) return undefined;
     return {
       rule: stressChecks.completeness,
       indexes: [index],
-      says: `Entry ${index} of term ${committedTerm} was committed in term ${earlier}, but ${node} led term ${term} without it.`,
-      exhibits: [[sent, `${sent.from} calls entry ${index} committed`], ...shows],
+      says: `Entry ${index} of term ${committedTerm} was committed in term ${earlierTerm}, but ${leaderMessage.from} led term ${term} without it.`,
+      exhibits: [[sent, `${sent.from} calls entry ${index} committed`], ...evidence],
     };
   }
 
-  private of(term: number): Reign {
-    const reign = this.reigns.get(term) ?? { stored: new Map<NodeId, Commit>() };
-    this.reigns.set(term, reign);
-    return reign;
+  /** Finds messages that show the leader of `term` to have been elected without an entry. */
+  private findEvidenceOfGap(
+    leaderMessage: RecordedMessage,
+    term: number,
+    entry: IndexAndTerm,
+  ): EvidenceItem[] | undefined {
+    const lastInherited = this.logs.entryBeforeTerm(term);
+    if (lastInherited) {
+      const termAtIndex = this.logs.termAt(lastInherited, entry.index);
+      const isTooShort = lastInherited.index < entry.index;
+      const hasOtherEntry = termAtIndex !== undefined && termAtIndex !== entry.term;
+      if (!isTooShort && !hasOtherEntry) return undefined;
+      return [
+        [
+          lastInherited.sent,
+          `the entries of term ${term} follow entry ${lastInherited.index} of term ${lastInherited.term}`,
+        ],
+      ];
+    }
+
+    // Until the leader shows where its own entries begin, we go by its request for votes.
+    const node = leaderMessage.from;
+    const request = this.elections.requestOf(node, term);
+    if (!request?.parsed.last) return undefined;
+    const logEnd = this.numbering.estimateLogEnd(request.parsed.last);
+    const mayHaveEntry = logEnd.high >= entry.index && logEnd.term >= entry.term;
+    if (mayHaveEntry) return undefined;
+    return [
+      [request, `the log of ${node} lacks it`],
+      [leaderMessage, `${node} leads term ${term}`],
+    ];
+  }
+
+  private leadershipOf(term: number): Leadership {
+    const leadership = this.leaderships.get(term) ?? { stored: new Map<NodeId, CitedIndex>() };
+    this.leaderships.set(term, leadership);
+    return leadership;
   }
 }

@@ -1,15 +1,22 @@
-// The ways in which a lab can fail that are no rule of Raft: it panics, it deadlocks, or it spins.
+// Turns the crash of a *lab* (a student's Go code for MIT 6.5840) into a finding: it panicked,
+// deadlocked, or spun in a loop. Labs can run in *virtual time*, on a simulated clock that advances
+// only while all goroutines wait.
 
 import type { StressCheck, Proof } from './checks.ts';
 import type { CrashKind, EndEvent, RecordingHeader } from './recording.ts';
 
-/** They need no message to be understood, and neither the paper nor a lesson is about them. */
-const crash = (name: string, wrong: string): StressCheck => ({ name, wrong, paper: '', needs: [] });
+/** A crash check needs no message to be understood, and cites nothing in the paper. */
+const defineCrashCheck = (name: string, wrong: string): StressCheck => ({
+  name,
+  wrong,
+  paper: '',
+  needs: [],
+});
 
 export const crashChecks: Readonly<Record<CrashKind, StressCheck>> = {
-  panic: crash('No panic', 'The lab crashed'),
-  deadlock: crash('No deadlock', 'A server hangs'),
-  spin: crash('No endless loop', "Virtual time can't run code that never waits"),
+  panic: defineCrashCheck('No panic', 'The lab crashed'),
+  deadlock: defineCrashCheck('No deadlock', 'A server hangs'),
+  spin: defineCrashCheck('No endless loop', "Virtual time can't run code that never waits"),
 };
 
 export const isCrashCheck = (rule: StressCheck): boolean =>
@@ -18,8 +25,8 @@ export const isCrashCheck = (rule: StressCheck): boolean =>
 /** Go's own message. */
 export const stackOverflowMessage = 'fatal error: stack overflow';
 
-/** There is none unless one of our own limits has ended the run. */
-function assumptionOf(
+/** Returns a caveat if one of our limits ended the run, since the lab may work without it. */
+function describeAssumption(
   { reason, says, isFoundByGo }: EndEvent,
   { test }: RecordingHeader,
 ): string | undefined {
@@ -36,8 +43,12 @@ function assumptionOf(
   return undefined;
 }
 
+/** Returns undefined if the run did not end in a crash. */
 export function buildCrashProof(ending: EndEvent, header: RecordingHeader): Proof | undefined {
   const rule = Object.entries(crashChecks).find(([name]) => name === ending.reason)?.[1];
-  const assumes = assumptionOf(ending, header);
-  return rule && { rule, says: ending.says ?? '', exhibits: [], ...(assumes && { assumes }) };
+  if (!rule) return undefined;
+
+  const proof = { rule, says: ending.says ?? '', exhibits: [] };
+  const assumes = describeAssumption(ending, header);
+  return assumes ? { ...proof, assumes } : proof;
 }

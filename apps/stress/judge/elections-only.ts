@@ -1,13 +1,17 @@
-// Recognizes a lab that has only its first part so far: it elects leaders, but its Start does nothing.
+// Recognizes a *lab* (a student's Go code for MIT 6.5840) in which only the first part is done: it
+// elects leaders, but its `Start` method does nothing, so no command is ever replicated.
 
 import type { RecordedMessage } from './message.ts';
 import { hasMessageKind, leaderTermOf } from './message.ts';
 import type { MessageBody, RecordingHeader } from './recording.ts';
 
-/** Clients ask all the time, so a leader that replicates has sent a command long before this. */
+/** Clients send commands all the time, so a working leader replicates one long before this. */
 const maxLeadWithoutCommandMs = 3000;
 
-/** The adapter shows each command with this field, which finds it even in a message that we can't read. */
+/**
+ * Our Go adapter writes each command with an `op` field, so a text search finds a command even in a
+ * message that we can't parse.
+ */
 const showsCommand = (body: MessageBody) => JSON.stringify(body).includes('"op":');
 
 export class ElectionsOnlyDetector {
@@ -17,13 +21,16 @@ export class ElectionsOnlyDetector {
   private lastLedMs = 0;
 
   constructor({ firstServer, test }: RecordingHeader) {
-    // A test of the course may give no command.
+    // Only a lab has `firstServer`. A run of one of the course's tests may submit no command.
     this.isPossible = firstServer !== undefined && test === undefined;
   }
 
-  /** A later entry takes this back. */
+  /**
+   * True if leaders have gone long enough without a command. A later entry makes it false again.
+   */
   get isShown(): boolean {
-    const ledMs = this.lastLedMs - (this.firstLedMs ?? Infinity);
+    if (this.firstLedMs === undefined) return false;
+    const ledMs = this.lastLedMs - this.firstLedMs;
     return this.isPossible && ledMs >= maxLeadWithoutCommandMs;
   }
 

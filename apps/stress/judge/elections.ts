@@ -1,4 +1,7 @@
-// Checks terms, votes, and leaders. A node has sent a message some time after it made it, so a message proves only what was true earlier.
+// Checks terms, votes, and leaders from the messages alone: one vote per term, a majority for each
+// leader, one leader per term, and no request accepted from an older term. A check returns a
+// *proof*, the messages that show the bug. A node may send a message long after building it, so a
+// message proves only what was true at some earlier time.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { ReceivedRequest } from './reply-matcher.ts';
@@ -9,7 +12,7 @@ import { stressChecks } from './checks.ts';
 
 interface Candidacy {
   readonly request: RecordedMessage<ParsedRequestVote>;
-  /** The messages that it has received and that may be votes, by their senders. */
+  /** The messages that the candidate has received and that may be votes, by their senders. */
   readonly votes: Map<NodeId, RecordedMessage>;
 }
 
@@ -31,18 +34,23 @@ export class ElectionChecker {
   readonly leaders = new Map<number, RecordedMessage>();
   /** The terms in which somebody has asked for votes. */
   readonly terms = new Set<number>();
-  private readonly size: number;
+  private readonly clusterSize: number;
   private readonly candidacies = new Map<string, Candidacy>();
-  private readonly latest = new Map<NodeId, Candidacy>();
+  private readonly latestCandidacies = new Map<NodeId, Candidacy>();
+  /** The first vote of each node in each term. */
   private readonly votes = new Map<string, Vote>();
-  private readonly reached = new Map<NodeId, ReachedTerm>();
-  /** The same, but only by votes and acknowledgments. To forget any other term in a crash does no harm. */
-  private readonly promised = new Map<NodeId, ReachedTerm>();
+  /** The highest term that each node is known to have reached. */
+  private readonly reachedTerms = new Map<NodeId, ReachedTerm>();
+  /**
+   * The highest term in which each node has voted or acknowledged entries. It must remember that
+   * term after a crash, whereas forgetting a later one does no harm.
+   */
+  private readonly promisedTerms = new Map<NodeId, ReachedTerm>();
   /** The terms in which a node has sent something that we do not understand. */
   private readonly unreadTerms = new Set<string>();
 
-  constructor(size: number) {
-    this.size = size;
+  constructor(clusterSize: number) {
+    this.clusterSize = clusterSize;
   }
 
   /** The first request for votes of a node in a term. */
@@ -51,45 +59,51 @@ export class ElectionChecker {
   }
 
   send(sent: RecordedMessage): Proof | undefined {
-    const { from, parsed: says } = sent;
-    if (says.kind === 'Unknown' && says.term !== undefined) {
-      this.unreadTerms.add(keyOf(from, says.term));
+    const { from, parsed } = sent;
+    if (parsed.kind === 'Unknown' && parsed.term !== undefined) {
+      this.unreadTerms.add(keyOf(from, parsed.term));
     }
-    if (hasMessageKind(sent, 'RequestVote')) {
-      const { term } = sent.parsed;
-      raise(this.reached, term, sent);
-      if (this.candidacies.has(keyOf(from, term))) return undefined;
-      const candidacy = { request: sent, votes: new Map<NodeId, RecordedMessage>() };
-      this.candidacies.set(keyOf(from, term), candidacy);
-      if (term > (this.latest.get(from)?.request.parsed.term ?? -Infinity)) {
-        this.latest.set(from, candidacy);
-      }
-      this.terms.add(term);
-    }
+    if (hasMessageKind(sent, 'RequestVote')) this.recordCandidacy(sent);
+
     const term = leaderTermOf(sent);
     if (term === undefined) return undefined;
-    raise(this.reached, term, sent);
+    raiseTerm(this.reachedTerms, term, sent);
     const first = this.leaders.get(term);
     if (first?.from === from) return undefined;
     if (!first) this.leaders.set(term, sent);
     return this.judgeLeader(sent, term, first);
   }
 
-  /** `request` is the one that the message answers, if that is known. */
-  deliver(sent: RecordedMessage, request: RecordedMessage | undefined): void {
-    const { from, to, parsed: says } = sent;
-    // A message that we do not understand may be a vote.
-    const mayBeVote = says.kind === 'Unknown' || says.kind === 'Reply';
-    if (!mayBeVote) return;
-    if (says.kind === 'Reply') {
-      const answers = request?.parsed.kind ?? says.to ?? 'RequestVote';
-      if (answers !== 'RequestVote' || says.voteGranted === false) return;
-    }
-    const term = request?.parsed.term ?? (says.kind === 'Reply' ? says.term : undefined);
-    const exact = term === undefined ? undefined : this.candidacies.get(keyOf(to, term));
-    (exact ?? this.latest.get(to))?.votes.set(from, sent);
+  private recordCandidacy(request: RecordedMessage<ParsedRequestVote>): void {
+    const { from } = request;
+    const { term } = request.parsed;
+    raiseTerm(this.reachedTerms, term, request);
+    if (this.candidacies.has(keyOf(from, term))) return;
+
+    const candidacy = { request, votes: new Map<NodeId, RecordedMessage>() };
+    this.candidacies.set(keyOf(from, term), candidacy);
+    const latest = this.latestCandidacies.get(from);
+    if (!latest || term > latest.request.parsed.term) this.latestCandidacies.set(from, candidacy);
+    this.terms.add(term);
   }
 
+  /**
+   * Credits a candidate with every message that may be a vote, so that no leader is wrongly accused
+   * of lacking a majority. `request` is the one that the message answers, if that is known.
+   */
+  deliver(sent: RecordedMessage, request: RecordedMessage | undefined): void {
+    const { from, to, parsed } = sent;
+    if (!mayBeVote(sent, request)) return;
+
+    let term = request?.parsed.term;
+    if (parsed.kind === 'Reply') term ??= parsed.term;
+    // If the term identifies no candidacy, the latest one gets the vote.
+    const candidacyOfTerm = term === undefined ? undefined : this.candidacies.get(keyOf(to, term));
+    const candidacy = candidacyOfTerm ?? this.latestCandidacies.get(to);
+    candidacy?.votes.set(from, sent);
+  }
+
+  /** Judges a reply, given its request and the line on which that was delivered. */
   answer(
     { request, line }: ReceivedRequest,
     reply: RecordedMessage<ParsedReply>,
@@ -97,25 +111,28 @@ export class ElectionChecker {
     const { kind, term } = request.parsed;
     const isVote = kind === 'RequestVote';
     if (term === undefined || (!isVote && leaderTermOf(request) === undefined)) return undefined;
+
     const node = reply.from;
-    const isYes = isVote
+    const isAccepted = isVote
       ? reply.parsed.voteGranted
       : kind === 'AppendEntries' && reply.parsed.success;
-    if (!isYes) {
-      // Some programs only repeat the term of the request, so only a later one is known to be the node's own.
-      const { term: said = term } = reply.parsed;
-      const isOwnTerm = said > term;
-      if (isOwnTerm) raise(this.reached, said, reply);
+    if (!isAccepted) {
+      const replyTerm = reply.parsed.term;
+      // Some programs only repeat the request's term, so only a later term is surely the node's.
+      if (replyTerm !== undefined && replyTerm > term) {
+        raiseTerm(this.reachedTerms, replyTerm, reply);
+      }
       return undefined;
     }
-    const reached = this.reached.get(node);
+
+    const reached = this.reachedTerms.get(node);
     // A thread may agree to a request, and send its reply after the node has reached a later term.
-    const cameAfter = reached !== undefined && reached.sent.line < line;
-    if (reached && reached.term > term && cameAfter) {
-      const obeys = isVote ? 'voted for' : 'accepted an AppendEntries from';
+    const arrivedAfterTermChange = reached !== undefined && reached.sent.line < line;
+    if (reached && reached.term > term && arrivedAfterTermChange) {
+      const action = isVote ? 'voted for' : 'accepted an AppendEntries from';
       return {
         rule: stressChecks.olderTerm,
-        says: `${node} was already in term ${reached.term} when it ${obeys} ${request.from} in term ${term}.`,
+        says: `${node} was already in term ${reached.term} when it ${action} ${request.from} in term ${term}.`,
         exhibits: [
           [reached.sent, `${node} is in term ${reached.term}`],
           [request, `this request of term ${term} reaches ${node} after that`],
@@ -124,15 +141,16 @@ export class ElectionChecker {
         promiser: node,
       };
     }
-    raise(this.reached, term, reply);
-    raise(this.promised, term, reply);
+    raiseTerm(this.reachedTerms, term, reply);
+
+    raiseTerm(this.promisedTerms, term, reply);
     return isVote ? this.judgeVote({ request, reply }, term) : undefined;
   }
 
   kill(node: NodeId): void {
-    const promised = this.promised.get(node);
-    if (promised) this.reached.set(node, promised);
-    else this.reached.delete(node);
+    const promised = this.promisedTerms.get(node);
+    if (promised) this.reachedTerms.set(node, promised);
+    else this.reachedTerms.delete(node);
   }
 
   private judgeVote(vote: Vote, term: number): Proof | undefined {
@@ -143,40 +161,47 @@ export class ElectionChecker {
     return {
       rule: stressChecks.oneVote,
       says: `${node} voted for both ${first.reply.to} and ${candidate} in term ${term}.`,
-      exhibits: [first, vote].flatMap(exhibitsOf),
+      exhibits: [first, vote].flatMap(citeVote),
       promiser: node,
     };
   }
 
+  /** Judges a node that begins to act as leader. `otherLeader` shows another leader of its term. */
   private judgeLeader(
     sent: RecordedMessage,
     term: number,
-    other: RecordedMessage | undefined,
+    otherLeader: RecordedMessage | undefined,
   ): Proof | undefined {
     const node = sent.from;
     const candidacy = this.candidacies.get(keyOf(node, term));
     const leads: EvidenceItem = [sent, `${node} acts as the leader of term ${term}`];
-    const lack = candidacy && this.judgeMajority(candidacy, leads);
-    if (lack) return lack;
-    const never =
-      candidacy || this.terms.size === 0 ? '' : `, in which ${node} never asked for votes`;
-    if (other) {
+    const majorityProof = candidacy && this.judgeMajority(candidacy, leads);
+    if (majorityProof) return majorityProof;
+
+    // If we have seen no request for votes at all, we may just not recognize them.
+    const hasSkippedElection = !candidacy && this.terms.size > 0;
+    const note = hasSkippedElection ? `, in which ${node} never asked for votes` : '';
+    if (otherLeader) {
       return {
         rule: stressChecks.electionSafety,
-        says: `${other.from} and ${node} both acted as the leader of term ${term}${never}.`,
-        exhibits: [[other, `${other.from} acts as the leader of term ${term}`], leads],
+        says: `${otherLeader.from} and ${node} both acted as the leader of term ${term}${note}.`,
+        exhibits: [[otherLeader, `${otherLeader.from} acts as the leader of term ${term}`], leads],
       };
     }
+    if (!hasSkippedElection) return undefined;
+
     // A message that we do not understand may have been its request for votes.
-    const mayHaveAsked = this.unreadTerms.has(keyOf(node, term));
-    if (never === '' || mayHaveAsked) return undefined;
-    const rival = [...this.latest.values()].find(({ request }) => request.parsed.term === term);
+    if (this.unreadTerms.has(keyOf(node, term))) return undefined;
+
+    const rival = [...this.latestCandidacies.values()].find(
+      ({ request }) => request.parsed.term === term,
+    );
     const asks: EvidenceItem[] = rival
       ? [[rival.request, `${rival.request.from} asks for votes`]]
       : [];
     return {
       rule: stressChecks.majority,
-      says: `${node} acted as the leader of term ${term}${never}.`,
+      says: `${node} acted as the leader of term ${term}${note}.`,
       exhibits: [...asks, leads],
     };
   }
@@ -184,35 +209,45 @@ export class ElectionChecker {
   private judgeMajority({ request, votes }: Candidacy, leads: EvidenceItem): Proof | undefined {
     const node = request.from;
     const { term } = request.parsed;
-    const needed = Math.floor(this.size / 2) + 1;
+    const needed = Math.floor(this.clusterSize / 2) + 1;
     const asks: EvidenceItem = [request, `${node} votes for itself, and asks the others`];
-    // A candidate may give up and vote for a rival. It only must not count its own vote then.
-    const given = this.votes.get(keyOf(node, term));
-    if (votes.size + (given ? 0 : 1) >= needed) return undefined;
-    if (given && votes.size + 1 >= needed) {
+
+    // A candidate may give up and vote for a rival, but then it must not count its own vote.
+    const voteForRival = this.votes.get(keyOf(node, term));
+    const ownVotes = voteForRival ? 0 : 1;
+    if (votes.size + ownVotes >= needed) return undefined;
+
+    if (voteForRival && votes.size + 1 >= needed) {
       return {
         rule: stressChecks.oneVote,
-        says: `${node} voted for ${given.reply.to} in term ${term}, and also counted its own vote.`,
-        exhibits: [asks, ...exhibitsOf(given), leads],
+        says: `${node} voted for ${voteForRival.reply.to} in term ${term}, and also counted its own vote.`,
+        exhibits: [asks, ...citeVote(voteForRival), leads],
       };
     }
-    const got = [...votes].map(([voter, vote]): EvidenceItem => [
+    const receivedVotes = [...votes].map(([voter, vote]): EvidenceItem => [
       vote,
       `${voter} votes for ${node}`,
     ]);
     return {
       rule: stressChecks.majority,
-      says: `${node} acted as the leader of term ${term} with ${votes.size + 1} of ${this.size} votes, its own included.`,
-      exhibits: [asks, ...got, leads],
+      says: `${node} acted as the leader of term ${term} with ${votes.size + 1} of ${this.clusterSize} votes, its own included.`,
+      exhibits: [asks, ...receivedVotes, leads],
     };
   }
 }
 
-function raise(terms: Map<NodeId, ReachedTerm>, term: number, sent: RecordedMessage): void {
+function mayBeVote({ parsed }: RecordedMessage, request: RecordedMessage | undefined): boolean {
+  if (parsed.kind === 'Unknown') return true;
+  if (parsed.kind !== 'Reply' || parsed.voteGranted === false) return false;
+  const requestKind = request?.parsed.kind ?? parsed.to;
+  return requestKind === undefined || requestKind === 'RequestVote';
+}
+
+function raiseTerm(terms: Map<NodeId, ReachedTerm>, term: number, sent: RecordedMessage): void {
   if (term > (terms.get(sent.from)?.term ?? -Infinity)) terms.set(sent.from, { term, sent });
 }
 
-const exhibitsOf = ({ request, reply }: Vote): EvidenceItem[] => [
+const citeVote = ({ request, reply }: Vote): EvidenceItem[] => [
   [request, `${request.from} asks for the vote`],
   [reply, `${reply.from} votes for ${reply.to}`],
 ];

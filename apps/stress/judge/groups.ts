@@ -1,4 +1,5 @@
-// Gives each Raft group of a run a judge of its own, and chooses the group that a result shows.
+// The tests of MIT 6.5840's later labs run several Raft clusters, or *groups*, at once. This file
+// gives each group a judge of its own, and chooses the group whose result is shown.
 
 import type { LineSource } from '../../../lib/lines.ts';
 import { stressChecks } from './checks.ts';
@@ -8,13 +9,13 @@ import type { NameMapping } from './names.ts';
 import type { RecordingHeader, TimedEvent } from './recording.ts';
 import { readRecording } from './recording.ts';
 
-const highest = (judges: readonly StressJudge[], score: (judge: StressJudge) => number) =>
+const findHighest = (judges: readonly StressJudge[], score: (judge: StressJudge) => number) =>
   judges.toSorted((a, b) => score(b) - score(a))[0];
 
 export class GroupJudges {
-  /** For the nodes in the header. It is the only one, unless the run is a test of a later lab. */
+  /** The judge of the nodes in the header. It gets the events that name no group. */
   readonly main: StressJudge;
-  /** How many have been sent in a group after its circle was proven. */
+  /** The number of messages that groups have sent after a livelock was proven in them. */
   messagesInLivelocks = 0;
   private readonly byName = new Map<string, StressJudge>();
   private readonly names: NameMapping | undefined;
@@ -40,22 +41,29 @@ export class GroupJudges {
     }
   }
 
-  /** The first group to break a rule, or else the one that crashed, one that was slow, or the busiest. */
+  /** The judge to report on. Reading this also gives that judge the list of all groups. */
   get shown(): StressJudge {
     const all = [...this.byName.values()];
-    const accused = all.filter(({ finding }) => finding && !isCrashCheck(finding.rule));
-    const slow = all.filter(({ slowness }) => slowness.advice(false).length > 0);
-    const shown =
-      highest(accused, ({ finding }) => -(finding?.line ?? 0)) ??
-      this.crashed ??
-      highest(slow.length > 0 ? slow : all, ({ messages }) => messages) ??
-      this.main;
+    const shown = this.chooseGroup(all) ?? this.main;
     shown.groups = all;
     return shown;
   }
 
-  /** Every judge takes a crash for its own. The stacks say whose it is. */
-  private get crashed(): StressJudge | undefined {
+  private chooseGroup(all: readonly StressJudge[]): StressJudge | undefined {
+    const violators = all.filter(({ finding }) => finding && !isCrashCheck(finding.rule));
+    const firstViolator = findHighest(violators, ({ finding }) => -(finding?.line ?? 0));
+    if (firstViolator) return firstViolator;
+
+    const crashed = this.findCrashedGroup();
+    if (crashed) return crashed;
+
+    // Otherwise show the busiest group, and prefer one with advice about its slowness.
+    const slow = all.filter(({ slowness }) => slowness.advice(false).length > 0);
+    return findHighest(slow.length > 0 ? slow : all, ({ messages }) => messages);
+  }
+
+  /** A crash ends the run for every judge, so the first goroutine stack decides whose it is. */
+  private findCrashedGroup(): StressJudge | undefined {
     const { finding, ending } = this.main;
     return finding && this.byName.get(ending?.stacks?.[0]?.group ?? '');
   }

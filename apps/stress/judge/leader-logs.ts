@@ -1,4 +1,7 @@
-// What leaders show of their logs. No leader may contradict itself (Leader Append-Only) or another one (Log Matching).
+// Every AppendEntries *shows* a piece of its leader's log: the previous entry, and the entries that
+// it carries. This file pieces those together, and checks that no leader contradicts itself (Leader
+// Append-Only) or another leader (Log Matching). A check returns a *proof*, the messages that show
+// the bug. Other checkers ask it what the leaders' logs hold.
 
 import type { ElectionChecker } from './elections.ts';
 import type { ParsedAppendEntries, IndexAndTerm, RecordedMessage } from './message.ts';
@@ -17,8 +20,9 @@ interface Span {
   high: SentEntry;
 }
 
-/** Where the entries of a term are, in every log that has them. */
-interface Origin {
+/** Where the entries of a term begin. By Log Matching, that is the same in every log. */
+interface TermStart {
+  /** The lowest entry of the term that has been shown, which need not be its first. */
   lowest: SentEntry;
   /** The entry before the first one, if a message has shown both. */
   before?: SentEntry;
@@ -27,18 +31,22 @@ interface Origin {
 /** The commands of this many entries are remembered. */
 const maxCommands = 20_000;
 
-const sayEntry = ({ index, term }: IndexAndTerm) => `an entry of term ${term} at index ${index}`;
+const describeEntry = ({ index, term }: IndexAndTerm) =>
+  `an entry of term ${term} at index ${index}`;
 
-const exhibitOf = (entry: SentEntry): EvidenceItem => [
+const citeEntry = (entry: SentEntry): EvidenceItem => [
   entry.sent,
-  `${entry.sent.from} has ${sayEntry(entry)}`,
+  `${entry.sent.from} has ${describeEntry(entry)}`,
 ];
 
-const sayLeader = ({ from, parsed: says }: RecordedMessage) =>
-  `${from}, the leader of term ${says.term},`;
+const describeLeader = ({ from, parsed }: RecordedMessage) =>
+  `${from}, the leader of term ${parsed.term},`;
 
-/** The rule that two contradicting messages break. */
-const ruleOf = (a: RecordedMessage, b: RecordedMessage) =>
+/**
+ * Two messages of one leader that contradict each other show that it has changed its log. Any other
+ * contradiction breaks Log Matching.
+ */
+const chooseBrokenCheck = (a: RecordedMessage, b: RecordedMessage) =>
   a !== b && a.parsed.term === b.parsed.term ? stressChecks.appendOnly : stressChecks.logMatching;
 
 export class LeaderLogChecker {
@@ -46,8 +54,11 @@ export class LeaderLogChecker {
   private readonly elections: ElectionChecker;
   /** By the term of the leader, and by the term of the entries. */
   private readonly spans = new Map<number, Map<number, Span>>();
-  private readonly tips = new Map<number, SentEntry>();
-  private readonly origins = new Map<number, Origin>();
+  /** By the term of the leader. */
+  private readonly lastShownEntries = new Map<number, SentEntry>();
+  /** By the term of the entries. */
+  private readonly termStarts = new Map<number, TermStart>();
+  /** By index and term. A full map becomes `olderCommands`, which bounds the memory. */
   private commands = new Map<string, readonly [command: string, sent: RecordedMessage]>();
   private olderCommands = this.commands;
 
@@ -58,159 +69,189 @@ export class LeaderLogChecker {
 
   /** The last entry that the leader of a term has shown. */
   lastShownEntry(term: number): SentEntry | undefined {
-    return this.tips.get(term);
+    return this.lastShownEntries.get(term);
   }
 
   /** The entry after which the leader of a term has added its own. */
   entryBeforeTerm(term: number): SentEntry | undefined {
-    return this.origins.get(term)?.before;
+    return this.termStarts.get(term)?.before;
   }
 
   /** The leader of a term had at least this many entries when it was elected. */
   countInheritedEntries(term: number): number {
-    const leader = this.elections.leaders.get(term)?.from ?? '';
-    const claimed = this.elections.requestOf(leader, term)?.parsed.last;
-    let index =
-      claimed && claimed.term < term ? this.numbering.estimateLogEnd(claimed).low : -Infinity;
+    const leader = this.elections.leaders.get(term)?.from;
+    const request = leader === undefined ? undefined : this.elections.requestOf(leader, term);
+    const claimed = request?.parsed.last;
+
+    let index = -Infinity;
+    if (claimed && claimed.term < term) index = this.numbering.estimateLogEnd(claimed).low;
     for (const { high } of this.spans.get(term)?.values() ?? []) {
       if (high.term < term) index = Math.max(index, high.index);
     }
     return index;
   }
 
-  /** The term at an index of any log that has the entry `last`. By Log Matching, that entry stands for all before it. */
+  /**
+   * Returns the term at `index` in any log that has the entry `last`, or undefined if unknown. By
+   * Log Matching, that entry determines all before it, so we can walk back from term to term.
+   */
   termAt(last: IndexAndTerm, index: number): number | undefined {
     if (index > last.index) return undefined;
     if (index === last.index) return last.term;
-    for (let origin = this.origins.get(last.term); origin;) {
-      if (index >= origin.lowest.index) return origin.lowest.term;
-      origin = origin.before && this.origins.get(origin.before.term);
+
+    let termStart = this.termStarts.get(last.term);
+    while (termStart) {
+      if (index >= termStart.lowest.index) return termStart.lowest.term;
+      termStart = termStart.before && this.termStarts.get(termStart.before.term);
     }
     return undefined;
   }
 
   send(sent: RecordedMessage<ParsedAppendEntries>): Proof | undefined {
-    const { prev, termRanges: parts, count } = sent.parsed;
+    const { prev, termRanges, count } = sent.parsed;
     // A heartbeat shows nothing here, because many programs do not fill in its fields.
     const isHeartbeat = count === 0;
-    if (!prev || !parts || isHeartbeat) return undefined;
+    if (!prev || !termRanges || isHeartbeat) return undefined;
+
     let before: SentEntry = { index: prev.index, term: prev.term, sent };
-    let proof = this.claim(before, before);
-    for (const [place, { from, term }] of parts.entries()) {
-      const end = (parts[place + 1]?.from ?? prev.index + count + 1) - 1;
+    const previousEntryProof = this.recordRange(before, before);
+    if (previousEntryProof) return previousEntryProof;
+
+    for (const [position, { from, term }] of termRanges.entries()) {
+      const nextRange = termRanges[position + 1];
+      const end = nextRange ? nextRange.from - 1 : prev.index + count;
       const low = { index: from, term, sent };
       const high = { index: end, term, sent };
-      proof ??=
-        this.claim(low, high) ?? (term === before.term ? undefined : this.begin(low, before));
+
+      let proof = this.recordRange(low, high);
+      if (term !== before.term) proof ??= this.recordTermStart(low, before);
+      if (proof) return proof;
       before = high;
     }
-    return proof ?? this.compareCommands(sent);
+    return this.compareCommands(sent);
   }
 
-  /** A leader shows that it has the entries from `low` to `high`, all of one term. */
-  private claim(low: SentEntry, high: SentEntry): Proof | undefined {
+  /** Records and checks that a leader has the entries from `low` to `high`, all of one term. */
+  private recordRange(low: SentEntry, high: SentEntry): Proof | undefined {
     const { sent, term } = high;
-    const led = sent.parsed.term;
+    const leaderTerm = sent.parsed.term;
     // The term of a dummy, or of an entry that a program no longer has, may be any placeholder.
     const isPlaceholder = high.index <= this.numbering.lastInitialIndex || term <= 0;
     if (isPlaceholder) return undefined;
-    if (term > led) {
+    if (term > leaderTerm) {
       return {
         rule: stressChecks.onlyLeaders,
         indexes: [high.index],
-        says: `${sent.from} still acted as the leader of term ${led} when its log had an entry of term ${term}.`,
-        exhibits: [exhibitOf(high)],
+        says: `${sent.from} still acted as the leader of term ${leaderTerm} when its log had an entry of term ${term}.`,
+        exhibits: [citeEntry(high)],
       };
     }
-    const spans = this.spans.get(led) ?? new Map<number, Span>();
+
+    const spans = this.spans.get(leaderTerm) ?? new Map<number, Span>();
     const span = spans.get(term) ?? { low, high };
-    this.spans.set(led, spans.set(term, span));
+    this.spans.set(leaderTerm, spans.set(term, span));
     if (low.index < span.low.index) span.low = low;
     if (high.index > span.high.index) span.high = high;
-    if (high.index > (this.tips.get(led)?.index ?? -Infinity)) this.tips.set(led, high);
-    for (const [of, other] of spans) {
-      const [older, newer] = of < term ? [other.high, low] : [high, other.low];
-      if (of === term || older.index < newer.index) continue;
+    if (high.index > (this.lastShownEntries.get(leaderTerm)?.index ?? -Infinity)) {
+      this.lastShownEntries.set(leaderTerm, high);
+    }
+
+    // Terms never decrease along a log, so an older term's entries must all come first.
+    for (const [otherTerm, other] of spans) {
+      if (otherTerm === term) continue;
+      const [older, newer] = otherTerm < term ? [other.high, low] : [high, other.low];
+      if (older.index < newer.index) continue;
+
+      // The proof names the entry of the current message second.
       const [first, second] = older.sent === sent ? [newer, older] : [older, newer];
       return {
-        rule: ruleOf(first.sent, second.sent),
+        rule: chooseBrokenCheck(first.sent, second.sent),
         indexes: [first.index, second.index],
-        says: `${sayLeader(sent)} sent ${sayEntry(first)} and ${sayEntry(second)}, which no one log can hold.`,
-        exhibits: [first, second].map(exhibitOf),
+        says: `${describeLeader(sent)} sent ${describeEntry(first)} and ${describeEntry(second)}, which no one log can hold.`,
+        exhibits: [first, second].map(citeEntry),
       };
     }
-    const origin = this.origins.get(term) ?? { lowest: low };
-    this.origins.set(term, origin);
-    if (low.index < origin.lowest.index) origin.lowest = low;
-    return origin.before && tooEarly(low, origin.before);
+
+    const termStart = this.termStarts.get(term) ?? { lowest: low };
+    this.termStarts.set(term, termStart);
+    if (low.index < termStart.lowest.index) termStart.lowest = low;
+    return termStart.before && judgeNotBeforeStart(low, termStart.before);
   }
 
-  /** A leader shows the first entry of a term, and the one before it. */
-  private begin(first: SentEntry, before: SentEntry): Proof | undefined {
-    const origin = this.origins.get(first.term);
-    if (!origin || before.term > first.term || first.index <= this.numbering.lastInitialIndex) {
-      return undefined;
-    }
-    const known = (origin.before ??= before);
+  /** Records and checks the first entry of a term, together with the entry before it. */
+  private recordTermStart(first: SentEntry, before: SentEntry): Proof | undefined {
+    // `recordRange` has created this, unless the entries are placeholders.
+    const termStart = this.termStarts.get(first.term);
+    if (!termStart || first.index <= this.numbering.lastInitialIndex) return undefined;
+    // A falling term is no start of a term, and would let `termAt` walk in a circle.
+    if (before.term > first.term) return undefined;
+
+    termStart.before ??= before;
+    const known = termStart.before;
     // What stands for "no entry" may differ from message to message.
     const isNoEntry = known.index <= this.numbering.lastInitialIndex;
     if (known.index === before.index && known.term !== before.term && !isNoEntry) {
       return {
-        rule: ruleOf(known.sent, before.sent),
+        rule: chooseBrokenCheck(known.sent, before.sent),
         indexes: [before.index, first.index],
-        says: `Two logs have ${sayEntry(first)}, but one has term ${known.term} before it, and the other term ${before.term}.`,
-        exhibits: [known, before].map(exhibitOf),
+        says: `Two logs have ${describeEntry(first)}, but one has term ${known.term} before it, and the other term ${before.term}.`,
+        exhibits: [known, before].map(citeEntry),
       };
     }
-    return tooEarly(origin.lowest, before);
+    return judgeNotBeforeStart(termStart.lowest, before);
   }
 
   /** Checks that a new leader has kept the log with which it was elected. */
   judgeElected(term: number): Proof | undefined {
     const before = this.entryBeforeTerm(term);
-    const request =
-      before?.sent.parsed.term === term && this.elections.requestOf(before.sent.from, term);
-    const claimed = request && request.parsed.last;
-    if (
-      !before ||
-      !claimed ||
-      claimed.term >= term ||
-      claimed.index <= this.numbering.lastInitialIndex
-    ) {
-      return undefined;
-    }
+    // We need the term's own leader to have shown where its entries begin.
+    if (!before || before.sent.parsed.term !== term) return undefined;
+
+    const request = this.elections.requestOf(before.sent.from, term);
+    const claimed = request?.parsed.last;
+    if (!request || !claimed) return undefined;
+    const claimsInheritedEntry =
+      claimed.term < term && claimed.index > this.numbering.lastInitialIndex;
+    if (!claimsInheritedEntry) return undefined;
+
+    // This is also the chance to learn how the program numbers lastLogIndex.
     this.numbering.compare(claimed, before);
     if (before.index >= this.numbering.estimateLogEnd(claimed).low) return undefined;
     return {
       rule: stressChecks.appendOnly,
       indexes: [before.index + 1],
-      says: `${sayLeader(before.sent)} was elected with a log that ended at index ${claimed.index}, but put an entry of its own at ${before.index + 1}.`,
+      says: `${describeLeader(before.sent)} was elected with a log that ended at index ${claimed.index}, but put an entry of its own at ${before.index + 1}.`,
       exhibits: [
         [request, `the log of ${request.from} ends at ${claimed.index}`],
-        exhibitOf({ ...before, index: before.index + 1, term }),
+        citeEntry({ ...before, index: before.index + 1, term }),
       ],
     };
   }
 
   private compareCommands(sent: RecordedMessage<ParsedAppendEntries>): Proof | undefined {
-    const { commands, termRanges: parts } = sent.parsed;
+    const { commands, termRanges } = sent.parsed;
     for (const [index, command] of commands) {
-      const term = parts?.findLast(({ from }) => from <= index)?.term ?? 0;
+      const term = termRanges?.findLast(({ from }) => from <= index)?.term ?? 0;
       const key = `${index} ${term}`;
-      const [known, first = sent] = this.commands.get(key) ?? this.olderCommands.get(key) ?? [];
-      if (known === undefined) this.commands.set(key, [command, sent]);
-      else if (known !== command) {
-        return {
-          rule: ruleOf(first, sent),
-          indexes: [index],
-          says: `The entry of term ${term} at index ${index} was "${known}" in one message, and "${command}" in a later one.`,
-          exhibits: [
-            [first, `in the log of ${first.from}, entry ${index} is "${known}"`],
-            [sent, `in the log of ${sent.from}, entry ${index} is "${command}"`],
-          ],
-        };
+      const remembered = this.commands.get(key) ?? this.olderCommands.get(key);
+      if (!remembered) {
+        this.commands.set(key, [command, sent]);
+        continue;
       }
+
+      const [known, first] = remembered;
+      if (known === command) continue;
+      return {
+        rule: chooseBrokenCheck(first, sent),
+        indexes: [index],
+        says: `The entry of term ${term} at index ${index} was "${known}" in one message, and "${command}" in a later one.`,
+        exhibits: [
+          [first, `in the log of ${first.from}, entry ${index} is "${known}"`],
+          [sent, `in the log of ${sent.from}, entry ${index} is "${command}"`],
+        ],
+      };
     }
+
     if (this.commands.size > maxCommands / 2) {
       this.olderCommands = this.commands;
       this.commands = new Map();
@@ -219,14 +260,14 @@ export class LeaderLogChecker {
   }
 }
 
-/** An entry cannot be before the place where its term begins. */
-function tooEarly(entry: SentEntry, before: SentEntry): Proof | undefined {
+/** Checks that `entry` comes after `before`, the entry that precedes the first of its term. */
+function judgeNotBeforeStart(entry: SentEntry, before: SentEntry): Proof | undefined {
   if (entry.index > before.index) return undefined;
   const begins = `the entries of term ${entry.term} begin at index ${before.index + 1}`;
   return {
-    rule: ruleOf(entry.sent, before.sent),
+    rule: chooseBrokenCheck(entry.sent, before.sent),
     indexes: [entry.index, before.index + 1],
     says: `In the log of ${before.sent.from}, ${begins}, but ${entry.sent.from} sent one at ${entry.index}.`,
-    exhibits: [[before.sent, begins], exhibitOf(entry)],
+    exhibits: [[before.sent, begins], citeEntry(entry)],
   };
 }

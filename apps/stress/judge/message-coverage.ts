@@ -1,4 +1,6 @@
-// Keeps count of which messages the judge has understood, and so of which rules it could check.
+// The judge guesses what a program's messages mean, and may fail. This file tracks what it has
+// understood of each type of message. That decides which checks can be trusted, and lets the report
+// tell the user which names need explaining.
 
 import type { MessageFields } from './fields.ts';
 import type { ParsedMessage, RecordedMessage } from './message.ts';
@@ -9,23 +11,26 @@ import type { MessageFeature, StressCheck } from './checks.ts';
 /** The messages of one type that were read in the same way. */
 export interface MessageTypeStats {
   readonly type: string;
-  /** In the paper's terms, or undefined. */
+  /** The paper's name for these messages, or undefined if we could not tell. */
   readonly means: string | undefined;
   /** Why some of them, or a part of them, could not be read. */
   because: string | undefined;
   /** True for a client's request, or the answer to it. */
   readonly isPassedOn: boolean;
-  /** The fields that mean nothing to us, each with a value that it has had. Those of an entry begin with `entries.`. */
+  /**
+   * The fields that we could not interpret, each with a sample value. The fields of a log entry
+   * begin with `entries.`.
+   */
   readonly unread: Map<string, unknown>;
-  /** The fields of ours that were read in it. */
+  /** The Raft fields that were recognized. */
   readonly read: Set<string>;
   count: number;
-  /** The replies of which it is not certain what they answer. */
+  /** The number of replies that could not be paired with a request. */
   unpaired: number;
 }
 
-const maxWords = 40;
-const maxUnread = 16;
+const maxMessageTypes = 40;
+const maxUnreadFields = 16;
 
 export class MessageCoverage {
   readonly messageTypes = new Map<string, MessageTypeStats>();
@@ -33,15 +38,15 @@ export class MessageCoverage {
 
   /** `request` is the one that the message answers, if that is known. */
   see(
-    { type, parsed: says }: RecordedMessage,
+    { type, parsed }: RecordedMessage,
     fields: MessageFields,
     request: RecordedMessage | undefined,
   ): void {
-    const isPassedOn = says.kind === 'Client';
-    const means = meaningOf(says, request);
+    const isPassedOn = parsed.kind === 'Client';
+    const means = describeMeaning(parsed, request);
     const key = `${type} ${means}`;
-    const because = 'because' in says ? says.because : undefined;
-    const word = this.messageTypes.get(key) ?? {
+    const because = 'because' in parsed ? parsed.because : undefined;
+    const stats = this.messageTypes.get(key) ?? {
       type,
       means,
       because,
@@ -51,45 +56,70 @@ export class MessageCoverage {
       count: 0,
       unpaired: 0,
     };
-    if (word.count === 0 && this.messageTypes.size < maxWords) this.messageTypes.set(key, word);
-    word.count++;
-    const odd = oddAnswersIn(fields);
-    if (odd.length === 0) for (const field in fields.known) word.read.add(field);
-    word.because ??= because;
-    const isPuzzling = means === undefined || because !== undefined;
-    const more = isPuzzling ? [...misplacedIn(fields), ...fieldsOfEntry(fields.known.entries)] : [];
-    for (const [name, value] of [...fields.others, ...more, ...odd]) {
-      if (
-        word.unread.has(name)
-          ? !looksLikePayload(word.unread.get(name)) && value
-          : word.unread.size < maxUnread
-      ) {
-        word.unread.set(name, value);
-      }
-    }
-    const note = (need: MessageFeature, isThere: unknown) => {
-      if (isThere) this.found.add(need);
-    };
-    if (says.kind === 'RequestVote' || says.kind === 'AppendEntries') note(says.kind, true);
-    if (says.kind === 'RequestVote') note('lastLogIndex and lastLogTerm', says.last);
-    if (says.kind === 'AppendEntries') {
-      note('entries with their place and term', says.termRanges?.length);
-      note('the field leaderCommit', says.leaderCommit !== undefined);
-    }
-    if (says.kind !== 'Reply') return;
-    if (!request) word.unpaired++;
-    note('the field voteGranted', request?.parsed.kind === 'RequestVote' && says.voteGranted);
-    note('the field success', request?.parsed.kind === 'AppendEntries' && says.success);
+    const isNewType = stats.count === 0;
+    if (isNewType && this.messageTypes.size < maxMessageTypes) this.messageTypes.set(key, stats);
+
+    stats.count++;
+    stats.because ??= because;
+    if (parsed.kind === 'Reply' && !request) stats.unpaired++;
+    recordFields(stats, fields, { isUnderstood: means !== undefined && because === undefined });
+    this.recordFeatures(parsed, request);
   }
 
-  /** What a rule needs, and no message has shown. */
+  private recordFeatures(parsed: ParsedMessage, request: RecordedMessage | undefined): void {
+    const { found } = this;
+    if (parsed.kind === 'RequestVote') {
+      found.add('RequestVote');
+      if (parsed.last) found.add('lastLogIndex and lastLogTerm');
+    } else if (parsed.kind === 'AppendEntries') {
+      found.add('AppendEntries');
+      if (parsed.termRanges?.length) found.add('entries with their place and term');
+      if (parsed.leaderCommit !== undefined) found.add('the field leaderCommit');
+    } else if (parsed.kind === 'Reply') {
+      const requestKind = request?.parsed.kind;
+      if (requestKind === 'RequestVote' && parsed.voteGranted) found.add('the field voteGranted');
+      if (requestKind === 'AppendEntries' && parsed.success) found.add('the field success');
+    }
+  }
+
+  /** Lists what a check needs, but no message has shown. */
   listMissingFeatures({ needs }: StressCheck): readonly MessageFeature[] {
     return needs.filter((need) => !this.found.has(need));
   }
 }
 
-/** Beside entries, a name that usually belongs to RequestVote, such as etcd's `logTerm`, may be about the previous entry. */
-function misplacedIn({ known, spelled }: MessageFields): MessageFields['others'] {
+function recordFields(
+  stats: MessageTypeStats,
+  fields: MessageFields,
+  { isUnderstood }: { isUnderstood: boolean },
+): void {
+  const nonBooleanAnswers = listNonBooleanAnswers(fields);
+  if (nonBooleanAnswers.length === 0) {
+    for (const field in fields.known) stats.read.add(field);
+  }
+
+  const suspects = isUnderstood
+    ? []
+    : [...listMisplacedFields(fields), ...listPossibleEntryTerms(fields.known.entries)];
+  for (const [name, value] of [...fields.others, ...suspects, ...nonBooleanAnswers]) {
+    recordSample(stats.unread, name, value);
+  }
+}
+
+/** Keeps an informative sample: a payload is never replaced, and a zero replaces nothing. */
+function recordSample(samples: Map<string, unknown>, name: string, value: unknown): void {
+  if (!samples.has(name)) {
+    if (samples.size < maxUnreadFields) samples.set(name, value);
+  } else if (!looksLikePayload(samples.get(name)) && value) {
+    samples.set(name, value);
+  }
+}
+
+/**
+ * In a message with entries, a name that usually belongs to RequestVote, such as etcd's `logTerm`,
+ * may describe the previous entry instead.
+ */
+function listMisplacedFields({ known, spelled }: MessageFields): MessageFields['others'] {
   if (!looksLikePayload(known.entries) || ('prevLogIndex' in known && 'prevLogTerm' in known)) {
     return [];
   }
@@ -98,8 +128,11 @@ function misplacedIn({ known, spelled }: MessageFields): MessageFields['others']
   );
 }
 
-/** An answer such as `VoteGranted: 1` is not read, because it may be one of several constants, and 0 may mean yes. */
-function oddAnswersIn({ known, spelled }: MessageFields): MessageFields['others'] {
+/**
+ * An answer such as `VoteGranted: 1` is not read, because it may be one of several constants, and 0
+ * may mean yes.
+ */
+function listNonBooleanAnswers({ known, spelled }: MessageFields): MessageFields['others'] {
   if (!looksLikeEnumValue(known.voteGranted) && !looksLikeEnumValue(known.success)) return [];
   return (['voteGranted', 'success'] as const).flatMap((field) => {
     const name = spelled[field];
@@ -111,19 +144,22 @@ function oddAnswersIn({ known, spelled }: MessageFields): MessageFields['others'
 export const looksLikeEnumValue = (value: unknown): value is number | string =>
   typeof value === 'number' || (typeof value === 'string' && !looksLikePayload(value));
 
-/** The numbers in the first entry, unless one has a usual name for its term. */
-function fieldsOfEntry(entries: unknown): MessageFields['others'] {
+/** Lists the integer fields of the first entry, unless one is already called `term`. */
+function listPossibleEntryTerms(entries: unknown): MessageFields['others'] {
   const entry: unknown = Array.isArray(entries) ? entries[0] : entries;
   if (typeof entry !== 'object' || entry === null) return [];
   const numbers = Object.entries(entry)
-    .slice(0, maxUnread)
+    .slice(0, maxUnreadFields)
     .filter(([, value]) => Number.isInteger(value));
   if (numbers.some(([name]) => normalizeSpelling(name) === 'term')) return [];
   return numbers.map(([name, value]) => [`entries.${name}`, value]);
 }
 
-function meaningOf(says: ParsedMessage, request: RecordedMessage | undefined): string | undefined {
-  if (says.kind !== 'Reply') return says.kind === 'Unknown' ? undefined : says.kind;
-  const answers = request?.parsed.kind ?? says.to;
+function describeMeaning(
+  parsed: ParsedMessage,
+  request: RecordedMessage | undefined,
+): string | undefined {
+  if (parsed.kind !== 'Reply') return parsed.kind === 'Unknown' ? undefined : parsed.kind;
+  const answers = request?.parsed.kind ?? parsed.to;
   return answers && `the reply to ${answers}`;
 }

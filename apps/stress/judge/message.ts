@@ -1,4 +1,7 @@
-// What a message between two nodes says in Raft's terms. Whatever is in doubt is left out, so that no rule rests on a guess.
+// Interprets a message between two nodes in Raft's terms. The program under test has its own wire
+// format, in which fields.ts has already found the `known` fields of Figure 2, and listed the
+// `others`. Whatever remains in doubt is left undefined, or makes the message 'Unknown', so that no
+// check rests on a guess. `because` then tells the user why. Start at `parseRaftMessage`.
 
 import { isRecord } from '../../../lib/node/canonical.ts';
 import type { FieldFinder, MessageFields } from './fields.ts';
@@ -6,13 +9,12 @@ import type { RaftRequestKind } from './names.ts';
 import { inferAnswerFromType, normalizeSpelling } from './names.ts';
 import type { MessageBody, LabLine, TimedEvent } from './recording.ts';
 
-/** Entries of one term, from an index up to the next part. */
-interface Part {
+/** Entries of one term, from the index `from` up to the next range, or the message's end. */
+interface TermRange {
   readonly from: number;
   readonly term: number;
 }
 
-/** A place in a log, and the term of the entry there. */
 export interface IndexAndTerm {
   readonly index: number;
   readonly term: number;
@@ -30,8 +32,8 @@ export interface ParsedAppendEntries {
   readonly prev: IndexAndTerm | undefined;
   /** The number of entries. */
   readonly count: number;
-  /** Their terms; undefined if there are entries that we cannot place or read. */
-  readonly termRanges: readonly Part[] | undefined;
+  /** The entries' terms, or undefined if there are entries whose indexes or terms we can't read. */
+  readonly termRanges: readonly TermRange[] | undefined;
   /** Some of their commands, by index. */
   readonly commands: readonly (readonly [index: number, command: string])[];
   readonly leaderCommit: number | undefined;
@@ -49,7 +51,7 @@ export interface ParsedInstallSnapshot {
 
 export interface ParsedReply {
   readonly kind: 'Reply';
-  /** What its name says that it answers. */
+  /** The kind of request that it answers, if its type says so. */
   readonly to: RaftRequestKind | undefined;
   readonly term: number | undefined;
   readonly voteGranted: boolean | undefined;
@@ -78,36 +80,37 @@ export type ParsedMessage =
       readonly because?: string;
     };
 
-/** A message on its way. */
-export interface RecordedMessage<Says extends ParsedMessage = ParsedMessage> {
-  /** Where it is in the recording. */
+/** A message that was sent during the run. */
+export interface RecordedMessage<Parsed extends ParsedMessage = ParsedMessage> {
+  /** The line of the recording on which it was sent. */
   readonly line: number;
   readonly ms: number;
   readonly from: string;
   readonly to: string;
   /** What the program calls it. */
   readonly type: string;
-  readonly parsed: Says;
+  readonly parsed: Parsed;
   readonly id: unknown;
   readonly inReplyTo: unknown;
+  /** The source lines that sent it, if the program is a lab for MIT 6.5840. */
   readonly code?: readonly LabLine[] | undefined;
 }
 
-const ofClient: ParsedMessage = { kind: 'Client', term: undefined };
+const clientMessage: ParsedMessage = { kind: 'Client', term: undefined };
 
-/** Without `type` and `says`, it is a message from or to a client. */
+/** Without `type` and `parsed`, the result is a message from or to a client. */
 export const buildRecordedMessage = (
   { ms, from, to, body, code }: TimedEvent & { readonly type: 'send' },
   line: number,
   type = typeof body.type === 'string' ? body.type : '',
-  says: ParsedMessage = ofClient,
+  parsed: ParsedMessage = clientMessage,
 ): RecordedMessage => ({
   line,
   ms,
   from,
   to,
   type,
-  parsed: says,
+  parsed,
   id: body.msg_id,
   inReplyTo: body.in_reply_to,
   code,
@@ -119,20 +122,23 @@ export const hasMessageKind = <Name extends ParsedMessage['kind']>(
 ): sent is RecordedMessage<ParsedMessage & { readonly kind: Name }> => sent.parsed.kind === kind;
 
 /** The term of a message that only the leader of that term sends. */
-export const leaderTermOf = ({ parsed: says }: RecordedMessage): number | undefined =>
-  says.kind === 'AppendEntries' || says.kind === 'InstallSnapshot' ? says.term : undefined;
+export const leaderTermOf = ({ parsed }: RecordedMessage): number | undefined =>
+  parsed.kind === 'AppendEntries' || parsed.kind === 'InstallSnapshot' ? parsed.term : undefined;
 
 /** The last entry that a request carries, if it carries any that we can read. */
 export function findLastCarriedEntry({
   prev,
   count,
-  termRanges: parts,
+  termRanges,
 }: ParsedAppendEntries): IndexAndTerm | undefined {
-  const part = parts?.at(-1);
-  return prev && part && { index: prev.index + count, term: part.term };
+  const lastRange = termRanges?.at(-1);
+  return prev && lastRange && { index: prev.index + count, term: lastRange.term };
 }
 
-/** Up to where a follower has the leader's log if it accepts this request. For all we know, an unknown one covers everything. */
+/**
+ * Returns the index up to which a follower has the leader's log if it accepts this request. For all
+ * we know, a request that we can't read covers everything.
+ */
 export function lastCoveredIndex(request: RecordedMessage | undefined): number {
   if (request?.parsed.kind === 'InstallSnapshot') return request.parsed.index;
   if (request?.parsed.kind !== 'AppendEntries') return Infinity;
@@ -140,24 +146,30 @@ export function lastCoveredIndex(request: RecordedMessage | undefined): number {
   return prev ? prev.index + count : Infinity;
 }
 
-const whole = (value: unknown) =>
+const asInteger = (value: unknown) =>
   typeof value === 'number' && Number.isSafeInteger(value) ? value : undefined;
 
-const flag = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
+const asBoolean = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
 
-function positionOf(index: unknown, term: unknown): IndexAndTerm | undefined {
-  const at = whole(index);
-  const of = whole(term);
-  return at === undefined || of === undefined ? undefined : { index: at, term: of };
+function asIndexAndTerm(index: unknown, term: unknown): IndexAndTerm | undefined {
+  const integerIndex = asInteger(index);
+  const integerTerm = asInteger(term);
+  if (integerIndex === undefined || integerTerm === undefined) return undefined;
+  return { index: integerIndex, term: integerTerm };
 }
 
 /** Names of nodes, times, and trace ids are shorter than this. */
 const minDataLength = 64;
 
-/** An empty struct of Go, such as etcd's `snapshot` in every message, is not nested deeper than this. */
+/**
+ * An empty struct of Go, such as etcd's `snapshot` in every message, is not nested deeper than
+ * this.
+ */
 const maxBlankDepth = 4;
 
-/** True for a zero, or a struct of zeros. A number as a key belongs to a store, and not to a struct. */
+/**
+ * True for a zero, or a struct of zeros. A number as a key belongs to a store, and not to a struct.
+ */
 function isBlank(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return !value;
   if (Array.isArray(value)) return value.length === 0;
@@ -166,29 +178,31 @@ function isBlank(value: unknown, depth = 0): boolean {
   );
 }
 
+/** True for a value that may be entries or a snapshot: a long string, or a nonblank object. */
 export const looksLikePayload = (value: unknown): boolean =>
   typeof value === 'string'
     ? value.length >= minDataLength
     : typeof value === 'object' && !isBlank(value);
 
 /** The name of an unknown field that might hold entries or a snapshot. */
-function dataIn({ known, others }: MessageFields): string | undefined {
-  // Beside the entries, a whole message of Maelstrom only says which client is waiting for them.
-  const isNote = (value: unknown) =>
+function findPayloadField({ known, others }: MessageFields): string | undefined {
+  // Next to the entries, an embedded Maelstrom message only says which client is waiting for them.
+  const isClientEnvelope = (value: unknown) =>
     looksLikePayload(known.entries) && isRecord(value) && 'src' in value && 'body' in value;
   return others.find(
     ([name, value]) =>
-      (looksLikePayload(value) && !isNote(value)) ||
+      (looksLikePayload(value) && !isClientEnvelope(value)) ||
       (normalizeSpelling(name) === 'key' && Boolean(value)),
   )?.[0];
 }
 
-const holdsData = (fields: MessageFields) => dataIn(fields) !== undefined;
+const holdsData = (fields: MessageFields) => findPayloadField(fields) !== undefined;
 
-function indexesIn({ known, others }: MessageFields): number[] {
-  const indexes = [whole(known.matchIndex) ?? 0, whole(known.lastLogIndex) ?? 0];
+/** Lists the numbers that may be log indexes. A field such as `nextIndex: 8` stands for 7. */
+function listPossibleIndexes({ known, others }: MessageFields): number[] {
+  const indexes = [asInteger(known.matchIndex) ?? 0, asInteger(known.lastLogIndex) ?? 0];
   for (const [name, value] of others) {
-    indexes.push((whole(value) ?? 0) - (/next/i.test(name) ? 1 : 0));
+    indexes.push((asInteger(value) ?? 0) - (/next/i.test(name) ? 1 : 0));
   }
   return indexes.filter((index) => index > 0);
 }
@@ -198,209 +212,276 @@ export function parseRaftMessage(
   fields: MessageFields,
   finder: FieldFinder,
 ): ParsedMessage {
-  const { kind, known, others } = fields;
-  const term = whole(known.term);
-  const unknown = (because?: string): ParsedMessage => ({
-    kind: 'Unknown',
-    term,
-    mayHoldEntries:
-      holdsData(fields) ||
-      looksLikePayload(known.entries) ||
-      'lastIncludedIndex' in known ||
-      kind === 'InstallSnapshot' ||
-      /snap/i.test(fields.type) ||
-      others.some(([, value]) => typeof value === 'string' && !/^([nc]\d+)?$/.test(value)),
-    indexes: [...indexesIn(fields), whole(known.leaderCommit) ?? 0],
-    ...(because !== undefined && { because }),
-  });
-  // A program with one struct for all messages sends zero in every field that it does not use.
-  const isPreVote =
-    Boolean(known.preVote) ||
-    others.some(([, value]) => typeof value === 'string' && /^pre.?vote/i.test(value));
+  const { kind } = fields;
   switch (kind) {
     case 'Client':
       return { kind, term: undefined };
     case 'PreVote':
-      return { kind, term };
+      return { kind, term: asInteger(fields.known.term) };
     case 'RequestVoteReply':
-      return replyOf(fields, isPreVote ? 'PreVote' : 'RequestVote');
+      return parseReply(fields, hasPreVoteMark(fields) ? 'PreVote' : 'RequestVote');
     case 'PreVoteReply':
-      return replyOf(fields, 'PreVote');
+      return parseReply(fields, 'PreVote');
     case 'AppendEntriesReply':
-      return replyOf(fields, 'AppendEntries');
+      return parseReply(fields, 'AppendEntries');
     case 'InstallSnapshotReply':
-      return replyOf(fields, 'InstallSnapshot');
+      return parseReply(fields, 'InstallSnapshot');
     case 'RequestVote':
     case 'AppendEntries':
     case 'Heartbeat':
     case 'InstallSnapshot':
     case undefined:
+      break;
   }
-  if (body.in_reply_to) return replyOf(fields, undefined);
-  if (kind === undefined) {
-    return unknown(
-      'lastLogTerm' in known ? 'its type does not say which message of Raft it is' : undefined,
-    );
-  }
-  if (term === undefined) return unknown('it has no term');
-  if (kind === 'InstallSnapshot') {
-    const index = whole(known.lastIncludedIndex);
-    // A follower may ask for a snapshot, or confirm one, in a message with much the same name.
-    if (index === undefined) return unknown('it has no lastIncludedIndex');
-    return { kind, term, index, lastTerm: whole(known.lastIncludedTerm) };
-  }
-  if (kind !== 'RequestVote') {
-    // A follower may pass on a client's request under much the same name, with an entry in it.
-    const isLeaders = 'leaderCommit' in known || 'prevLogIndex' in known;
-    const hasLeader =
-      !looksLikePayload(known.entries) && others.some(([name]) => /leader/i.test(name));
-    return isLeaders || hasLeader
-      ? appendEntriesOf(term, fields, finder)
-      : unknown('it has no field that only a leader sends');
-  }
-  if (isPreVote) return { kind: 'PreVote', term };
-  const last = positionOf(known.lastLogIndex, known.lastLogTerm);
-  // A plain `vote` may be the request or the answer.
-  if (!last && ('voteGranted' in known || 'success' in known)) return replyOf(fields, kind);
-  if (!last && /^votes?$/.test(normalizeSpelling(fields.type))) {
-    return unknown('it has no lastLogIndex');
-  }
-  const [doubt] = others.find(mayMarkPreVote) ?? [];
-  if (doubt !== undefined) return unknown(`its field ${doubt} might mark a pre-vote`);
-  return { kind, term, last };
+
+  // The type names a request, or nothing that we know, but the message may still be a reply.
+  if (body.in_reply_to) return parseReply(fields, undefined);
+  return parseRequest(fields, finder);
 }
 
+function parseRequest(fields: MessageFields, finder: FieldFinder): ParsedMessage {
+  const { kind, known } = fields;
+  const term = asInteger(known.term);
+  if (kind === undefined) {
+    if (!('lastLogTerm' in known)) return buildUnknown(fields);
+    return buildUnknown(fields, 'its type does not say which message of Raft it is');
+  }
+  if (term === undefined) return buildUnknown(fields, 'it has no term');
+
+  if (kind === 'RequestVote') return parseRequestVote(term, fields);
+  if (kind === 'InstallSnapshot') {
+    const index = asInteger(known.lastIncludedIndex);
+    // A follower may ask for a snapshot, or confirm one, in a message with much the same name.
+    if (index === undefined) return buildUnknown(fields, 'it has no lastIncludedIndex');
+    return { kind, term, index, lastTerm: asInteger(known.lastIncludedTerm) };
+  }
+
+  // A follower may pass on a client's request under much the same name as AppendEntries.
+  if (!hasLeaderField(fields)) {
+    return buildUnknown(fields, 'it has no field that only a leader sends');
+  }
+  return parseAppendEntries(term, fields, finder);
+}
+
+function buildUnknown(fields: MessageFields, because?: string): ParsedMessage {
+  const { kind, known, others } = fields;
+  const mayBeSnapshot =
+    'lastIncludedIndex' in known || kind === 'InstallSnapshot' || /snap/i.test(fields.type);
+  // Any string may be encoded data, unless it is empty or names a node or client: `n1`, `c2`.
+  const hasUnknownText = others.some(
+    ([, value]) => typeof value === 'string' && !/^([nc]\d+)?$/.test(value),
+  );
+  return {
+    kind: 'Unknown',
+    term: asInteger(known.term),
+    mayHoldEntries:
+      holdsData(fields) || looksLikePayload(known.entries) || mayBeSnapshot || hasUnknownText,
+    indexes: [...listPossibleIndexes(fields), asInteger(known.leaderCommit) ?? 0],
+    ...(because !== undefined && { because }),
+  };
+}
+
+function hasLeaderField({ known, others }: MessageFields): boolean {
+  if ('leaderCommit' in known || 'prevLogIndex' in known) return true;
+  // A heartbeat may have no more than a field such as `leaderId`.
+  return !looksLikePayload(known.entries) && others.some(([name]) => /leader/i.test(name));
+}
+
+function hasPreVoteMark({ known, others }: MessageFields): boolean {
+  // The field must be truthy, because a program with one struct for all messages sends zero in
+  // every field that it does not use.
+  if (known.preVote) return true;
+  return others.some(([, value]) => typeof value === 'string' && /^pre.?vote/i.test(value));
+}
+
+function parseRequestVote(term: number, fields: MessageFields): ParsedMessage {
+  const { known, others } = fields;
+  if (hasPreVoteMark(fields)) return { kind: 'PreVote', term };
+
+  const last = asIndexAndTerm(known.lastLogIndex, known.lastLogTerm);
+  if (!last) {
+    // A type such as `vote` may be the request or the answer.
+    if ('voteGranted' in known || 'success' in known) return parseReply(fields, 'RequestVote');
+    if (/^votes?$/.test(normalizeSpelling(fields.type))) {
+      return buildUnknown(fields, 'it has no lastLogIndex');
+    }
+  }
+
+  const [ambiguousField] = others.find(mayMarkPreVote) ?? [];
+  if (ambiguousField !== undefined) {
+    return buildUnknown(fields, `its field ${ambiguousField} might mark a pre-vote`);
+  }
+  return { kind: 'RequestVote', term, last };
+}
+
+/**
+ * Matches any boolean but a rejection, and names such as `phase` or `prevoteId`, but not `prev`.
+ */
 const mayMarkPreVote = ([name, value]: MessageFields['others'][number]) =>
   (typeof value === 'boolean' && !/^reject/i.test(name)) ||
   /phase|stage|round|kind|mode|type|^pre(?!v(?!ot))/i.test(name);
 
+/** Names of unknown booleans whose meaning we can guess, such as `logMatched` and `conflict`. */
 const meansYes = /^(is|log|logs)?(match|consistent|contain|append|accept|valid|found|has)/i;
 const meansNo = /conflict|mismatch|inconsisten/i;
 
-function replyOf(fields: MessageFields, to: RaftRequestKind | undefined): ParsedReply {
+function parseReply(fields: MessageFields, to: RaftRequestKind | undefined): ParsedReply {
   const { known, others } = fields;
   const flags = others.filter(([, value]) => typeof value === 'boolean');
-  // `success` may only mean that the term was right, with the real answer in a field that we do not know. And a refusal may have
-  // another reason than the log.
-  const said = flag(known.success) ?? inferAnswerFromType(fields.type);
-  const doubt = flags.find(([name, value]) =>
-    said ? value !== meansYes.test(name) : value && !meansNo.test(name),
+  const stated = asBoolean(known.success) ?? inferAnswerFromType(fields.type);
+
+  // `success` may only mean that the term was right, with the real answer in a boolean that we
+  // don't know. So a yes counts only if the affirmative booleans are true, and all others false. A
+  // refusal may have another reason than the log, so it counts only if every true boolean names a
+  // conflict.
+  const contradicting = flags.find(([name, value]) =>
+    stated ? value !== meansYes.test(name) : value && !meansNo.test(name),
   );
-  const success = doubt ? undefined : said;
+  const success = contradicting ? undefined : stated;
+  const because =
+    contradicting && stated !== undefined
+      ? `its field ${contradicting[0]} might be the real answer`
+      : undefined;
+
+  // With neither a known type nor an answer, it may be any message, even one that brings entries.
+  const isUnidentified = !to && stated === undefined;
   return {
     kind: 'Reply',
     to,
-    term: whole(known.term),
-    voteGranted: flag(known.voteGranted) ?? (flags.length === 0 ? success : undefined),
+    term: asInteger(known.term),
+    voteGranted: asBoolean(known.voteGranted) ?? (flags.length === 0 ? success : undefined),
     success,
-    matchIndex: whole(known.matchIndex),
-    indexes: indexesIn(fields),
-    mayHoldEntries:
-      !to && said === undefined && (holdsData(fields) || looksLikePayload(known.entries)),
-    ...(doubt &&
-      said !== undefined && { because: `its field ${doubt[0]} might be the real answer` }),
+    matchIndex: asInteger(known.matchIndex),
+    indexes: listPossibleIndexes(fields),
+    mayHoldEntries: isUnidentified && (holdsData(fields) || looksLikePayload(known.entries)),
+    ...(because !== undefined && { because }),
   };
 }
 
-/** A leader may send a long log again and again. Commands are compared only this near to the ends of a message. */
+/**
+ * A leader may send a long log again and again. Commands are compared only this near to the ends of
+ * a message.
+ */
 const comparedEntries = 16;
 
-function appendEntriesOf(
+function parseAppendEntries(
   term: number,
   fields: MessageFields,
   finder: FieldFinder,
 ): ParsedAppendEntries {
   const { known } = fields;
-  const prev = positionOf(known.prevLogIndex, known.prevLogTerm);
+  const prev = asIndexAndTerm(known.prevLogIndex, known.prevLogTerm);
   const given: unknown = known.entries ?? [];
   const entries: readonly unknown[] = Array.isArray(given) ? given : [given];
   const count = entries.length;
-  const leaderCommit = whole(known.leaderCommit);
-  const having = (
-    parts?: Part[],
-    commands: ParsedAppendEntries['commands'] = [],
-  ): ParsedAppendEntries => ({
+  const leaderCommit = asInteger(known.leaderCommit);
+  const withoutEntries: ParsedAppendEntries = {
     kind: 'AppendEntries',
     term,
     prev,
     count,
     leaderCommit,
-    termRanges: parts,
-    commands,
-  });
-  const hasSnapshot = (whole(known.lastIncludedIndex) ?? 0) > 0;
-  const unread = (because: string) => ({ ...having(), because });
-  if (hasSnapshot) return having();
-  const data = dataIn(fields);
-  if (data !== undefined) return unread(`its field ${data} might hold entries or a snapshot`);
-  const missing = whole(known.prevLogIndex) === undefined ? 'prevLogIndex' : 'prevLogTerm';
-  if (!prev) return count === 0 ? having([]) : unread(`it has entries, but no ${missing}`);
-  const parts: Part[] = [];
+    termRanges: undefined,
+    commands: [],
+  };
+
+  const hasSnapshot = (asInteger(known.lastIncludedIndex) ?? 0) > 0;
+  if (hasSnapshot) return withoutEntries;
+
+  const payloadField = findPayloadField(fields);
+  if (payloadField !== undefined) {
+    return {
+      ...withoutEntries,
+      because: `its field ${payloadField} might hold entries or a snapshot`,
+    };
+  }
+
+  if (!prev) {
+    if (count === 0) return { ...withoutEntries, termRanges: [] };
+    const missing = asInteger(known.prevLogIndex) === undefined ? 'prevLogIndex' : 'prevLogTerm';
+    return { ...withoutEntries, because: `it has entries, but no ${missing}` };
+  }
+
+  const termRanges: TermRange[] = [];
   const commands: [number, string][] = [];
-  for (const [place, entry] of entries.entries()) {
-    const index = prev.index + 1 + place;
-    const of = whole(finder.termOf(entry));
-    if (of === undefined) return unread('no field of an entry is known to be its term');
-    if (!mayBeAt(entry, index)) return unread("an entry's own index does not follow prevLogIndex");
-    if (parts.at(-1)?.term !== of) parts.push({ from: index, term: of });
-    const isCompared = place < comparedEntries || place >= count - comparedEntries;
-    const command = isCompared ? commandIn(entry) : undefined;
+  for (const [position, entry] of entries.entries()) {
+    const index = prev.index + 1 + position;
+    const entryTerm = asInteger(finder.termOf(entry));
+    if (entryTerm === undefined) {
+      return { ...withoutEntries, because: 'no field of an entry is known to be its term' };
+    }
+    if (!mayBeAt(entry, index)) {
+      return { ...withoutEntries, because: "an entry's own index does not follow prevLogIndex" };
+    }
+    if (termRanges.at(-1)?.term !== entryTerm) termRanges.push({ from: index, term: entryTerm });
+
+    const isCompared = position < comparedEntries || position >= count - comparedEntries;
+    const command = isCompared ? findCommand(entry) : undefined;
     if (command !== undefined) commands.push([index, command]);
   }
-  return having(parts, commands);
+  return { ...withoutEntries, termRanges, commands };
 }
 
 /** False if an entry has an index of its own that is not this one, counted from 0 or from 1. */
 function mayBeAt(entry: unknown, index: number): boolean {
-  const own = isRecord(entry) ? whole(entry.index ?? entry.Index) : undefined;
-  return !own || own === index || own === index - 1;
+  const statedIndex = isRecord(entry) ? asInteger(entry.index ?? entry.Index) : undefined;
+  // Zero may be a field that was never filled in.
+  return !statedIndex || statedIndex === index || statedIndex === index - 1;
 }
 
 /**
- * The key and the values of the client's request in an entry. Nothing else is compared, because a node may add notes to an entry,
- * or leave out what only the leader needs.
+ * Summarizes the client's request in an entry, as in `write 5 to key 2`. Nothing else is compared,
+ * because a node may add notes to an entry, or leave out what only the leader needs.
  */
-function commandIn(value: unknown, depth = 0): string | undefined {
+function findCommand(value: unknown, depth = 0): string | undefined {
   if (typeof value !== 'object' || value === null || depth > 3) return undefined;
-  if (isRecord(value) && whole(value.key ?? value.Key)) {
-    const key = whole(value.key ?? value.Key);
-    // A node may keep the result of a read in its entry.
+
+  const key = isRecord(value) ? asInteger(value.key ?? value.Key) : undefined;
+  if (isRecord(value) && key) {
+    // Only the value of a write counts, because a node may keep a read's result in its entry.
     const writes = Object.values(value).some(
       (each) => typeof each === 'string' && /^(write|cas|put|set)$/i.test(each),
     );
-    const written = writes && (whole(value.to ?? value.To) || whole(value.value ?? value.Value));
+    const written =
+      writes && (asInteger(value.to ?? value.To) || asInteger(value.value ?? value.Value));
     return written ? `write ${written} to key ${key}` : `use key ${key}`;
   }
   for (const inner of Object.values(value)) {
-    const command = commandIn(inner, depth + 1);
+    const command = findCommand(inner, depth + 1);
     if (command !== undefined) return command;
   }
   return undefined;
 }
 
-const sayPosition = ({ index, term }: IndexAndTerm) => `${index} (term ${term})`;
+const formatIndexAndTerm = ({ index, term }: IndexAndTerm) => `${index} (term ${term})`;
 
 /** A message in the words of Figure 2: `term 3, prev 5 (term 2), entries 6–8, leaderCommit 5`. */
-export function formatMessageFields(says: ParsedMessage): string {
-  const words = says.term === undefined ? [] : [`term ${says.term}`];
-  if (says.kind === 'RequestVote' && says.last) words.push(`last entry ${sayPosition(says.last)}`);
-  if (says.kind === 'InstallSnapshot') {
-    const { index, lastTerm: term } = says;
-    words.push(`up to ${term === undefined ? index : sayPosition({ index, term })}`);
+export function formatMessageFields(parsed: ParsedMessage): string {
+  const phrases = parsed.term === undefined ? [] : [`term ${parsed.term}`];
+  if (parsed.kind === 'RequestVote' && parsed.last) {
+    phrases.push(`last entry ${formatIndexAndTerm(parsed.last)}`);
   }
-  if (says.kind === 'AppendEntries') {
-    const { prev, count, leaderCommit } = says;
-    const first = (prev?.index ?? 0) + 1;
-    const last = (prev?.index ?? 0) + count;
-    if (prev) words.push(`prev ${sayPosition(prev)}`);
-    if (count === 0) words.push('no entries');
-    else if (prev) words.push(count === 1 ? `entry ${first}` : `entries ${first}–${last}`);
-    if (leaderCommit !== undefined) words.push(`leaderCommit ${leaderCommit}`);
+  if (parsed.kind === 'InstallSnapshot') {
+    const { index, lastTerm: term } = parsed;
+    phrases.push(`up to ${term === undefined ? index : formatIndexAndTerm({ index, term })}`);
   }
-  if (says.kind === 'Reply') {
-    const isVote = says.to ? says.to.endsWith('Vote') : says.success === undefined;
-    const yes = isVote ? says.voteGranted : says.success;
-    if (yes !== undefined) words.push(`${isVote ? 'voteGranted' : 'success'} ${yes}`);
+  if (parsed.kind === 'AppendEntries') phrases.push(...listAppendEntriesPhrases(parsed));
+  if (parsed.kind === 'Reply') {
+    const isVote = parsed.to ? parsed.to.endsWith('Vote') : parsed.success === undefined;
+    const yes = isVote ? parsed.voteGranted : parsed.success;
+    if (yes !== undefined) phrases.push(`${isVote ? 'voteGranted' : 'success'} ${yes}`);
   }
-  return words.join(', ');
+  return phrases.join(', ');
+}
+
+function listAppendEntriesPhrases({ prev, count, leaderCommit }: ParsedAppendEntries): string[] {
+  const phrases = prev ? [`prev ${formatIndexAndTerm(prev)}`] : [];
+  if (count === 0) {
+    phrases.push('no entries');
+  } else if (prev) {
+    const first = prev.index + 1;
+    phrases.push(count === 1 ? `entry ${first}` : `entries ${first}–${prev.index + count}`);
+  }
+  if (leaderCommit !== undefined) phrases.push(`leaderCommit ${leaderCommit}`);
+  return phrases;
 }

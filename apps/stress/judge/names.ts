@@ -1,4 +1,6 @@
-// What programs call Raft's messages and their fields: the usual spellings, and a user's file for the others.
+// Every program has its own names for Raft's messages and fields, such as `append_entries_ok` or
+// `prevIdx`. This file guesses what a name means in Figure 2 from the common spellings. For names
+// that it can't guess, the user writes a *names file*, which is parsed here, too.
 
 import { distance } from 'fastest-levenshtein';
 import { isRecord } from '../../../lib/node/canonical.ts';
@@ -6,7 +8,10 @@ import { UnusableLog } from '../../../lib/lines.ts';
 
 const list = (words: string) => words.split(' ');
 
-/** In lower case and without punctuation. If a message has two spellings of one field, the earlier one counts. */
+/**
+ * The common spellings of each field, in lower case and without punctuation. If a message has two
+ * spellings of one field, the earlier one counts.
+ */
 const fieldSpellings = {
   term: list(
     'term currentterm curterm leaderterm candidateterm senderterm followerterm voterterm replyterm termid termnum termnumber cterm',
@@ -37,7 +42,8 @@ const fieldSpellings = {
     'lastincludedterm lastincludedlogterm lastsnapshotterm snapshotlastterm snapshotterm',
   ),
   preVote: list('prevote isprevote prevoting preelection ispre pre'),
-  // `gob` is from our adapter for 6.5840. A vote after a transfer of leadership is a real one (thesis §4.2.3).
+  // These fields don't affect the checks. `gob` is from our adapter for MIT 6.5840. A vote after a
+  // transfer of leadership is a real one (thesis §4.2.3).
   ignore: list(
     'type msgid inreplyto gob transfer istransfer leadertransfer leadershiptransfer force',
   ),
@@ -49,7 +55,10 @@ const requests = ['RequestVote', 'PreVote', 'AppendEntries', 'InstallSnapshot'] 
 
 export type RaftRequestKind = (typeof requests)[number];
 
-/** `Heartbeat` is for a message of the leader that is no AppendEntries. `Client` is a request or answer that a node passes on. */
+/**
+ * `Heartbeat` is a leader's message that the program keeps apart from AppendEntries. `Client` is a
+ * client's request, or its answer, that one node passes on to another.
+ */
 export type RaftMessageKind = RaftRequestKind | `${RaftRequestKind}Reply` | 'Heartbeat' | 'Client';
 
 const kinds: readonly RaftMessageKind[] = [
@@ -58,9 +67,10 @@ const kinds: readonly RaftMessageKind[] = [
   'Client',
 ];
 
+/** The filter removes nothing; it only narrows the type of the keys. */
 const fields = Object.keys(fieldSpellings).filter((name): name is RaftFieldName => name !== '');
 
-/** The first one that fits counts, so a pre-vote is no vote. */
+/** The first match counts, so that a pre-vote is not taken for a vote. */
 const typeSpellings: readonly (readonly [RaftRequestKind, RegExp])[] = [
   ['PreVote', /prevot|preelect|prerequestvote|prereqvote/],
   ['RequestVote', /^((request|req|ask|askfor|get)?votes?|rv)$/],
@@ -77,81 +87,114 @@ export const normalizeSpelling = (name: string): string =>
 /** A names file: what the program calls a type or a field, and what Figure 2 calls it. */
 export interface NameMapping {
   readonly types: ReadonlyMap<string, RaftMessageKind>;
-  /** By `field`, `type.field`, or `entries.field`. With `=value` after it, it says when a field of ours is true. */
+  /**
+   * A key is `field`, `type.field`, or `entries.field`. A key such as `status=ok` means that the
+   * Raft field is true when `status` has that value.
+   */
   readonly fields: ReadonlyMap<string, RaftFieldName>;
 }
 
-/** Marks a line of a names file that is not used, such as a guess in our draft: `"term?"`, or only `"?"`. */
+/** Marks a line of a names file as unused, such as a guess in our draft: `"term?"` or `"?"`. */
 export const undecidedMark = '?';
 
-/** Checks what a names file says. Throws UnusableLog. */
+/** Validates the contents of a names file. Throws UnusableLog. */
 export function parseNameMapping(json: unknown = {}, file = 'The recording'): NameMapping {
-  const wrong = (says: string) =>
-    new UnusableLog(
-      `${file}: ${says} See: npx raft-notebook notebook 'stress-reference#other-names'`,
-    );
-  if (!isRecord(json)) throw wrong('expected an object with "types" and "fields".');
-  const other = Object.keys(json).find((key) => key !== 'types' && key !== 'fields');
-  if (other !== undefined) throw wrong(`expected "types" or "fields", found "${other}".`);
-  function table<Ours extends string>(key: string, theirs: unknown, known: readonly Ours[]) {
-    if (!isRecord(theirs)) throw wrong(`"${key}" must be an object.`);
-    return new Map(
-      Object.entries(theirs).flatMap(([name, meant]): [string, Ours][] => {
-        if (meant === undecidedMark) return [];
-        const ours = known.find(
-          (each) =>
-            typeof meant === 'string' && normalizeSpelling(each) === normalizeSpelling(meant),
-        );
-        if (ours !== undefined) return String(meant).includes(undecidedMark) ? [] : [[name, ours]];
-        throw wrong(
-          `"${name}" must map to one of ${known.join(', ')}, not ${JSON.stringify(meant)}.`,
-        );
-      }),
-    );
+  if (!isRecord(json)) throw buildError(file, 'expected an object with "types" and "fields".');
+  const unknownKey = Object.keys(json).find((key) => key !== 'types' && key !== 'fields');
+  if (unknownKey !== undefined) {
+    throw buildError(file, `expected "types" or "fields", found "${unknownKey}".`);
   }
+
   return {
-    types: table('types', json.types ?? {}, kinds),
-    fields: table('fields', json.fields ?? {}, fields),
+    types: parseSection(file, 'types', json.types ?? {}, kinds),
+    fields: parseSection(file, 'fields', json.fields ?? {}, fields),
   };
 }
 
-/** What a type usually means. */
+function parseSection<RaftName extends string>(
+  file: string,
+  key: 'types' | 'fields',
+  section: unknown,
+  raftNames: readonly RaftName[],
+): Map<string, RaftName> {
+  if (!isRecord(section)) throw buildError(file, `"${key}" must be an object.`);
+
+  const mapping = new Map<string, RaftName>();
+  for (const [name, target] of Object.entries(section)) {
+    if (target === undecidedMark) continue;
+    const raftName = raftNames.find(
+      (each) => typeof target === 'string' && normalizeSpelling(each) === normalizeSpelling(target),
+    );
+    if (raftName === undefined) {
+      throw buildError(
+        file,
+        `"${name}" must map to one of ${raftNames.join(', ')}, not ${JSON.stringify(target)}.`,
+      );
+    }
+    if (!String(target).includes(undecidedMark)) mapping.set(name, raftName);
+  }
+  return mapping;
+}
+
+const buildError = (file: string, problem: string) =>
+  new UnusableLog(
+    `${file}: ${problem} See: npx raft-notebook notebook 'stress-reference#other-names'`,
+  );
+
+/** Guesses what a message's type means. */
 export function inferMessageKind(type: string): RaftMessageKind | undefined {
   const name = normalizeSpelling(type);
   if (/^((read|write|cas|init)(ok)?|error)$/.test(name)) return 'Client';
+
+  // Strip the words that mean nothing: `raftappendentriesargs` becomes `appendentries`.
   const bare = name.replace(/^(raft|handle|rpc|on|msg)+|(rpc|handler|msg|message|args)+$/g, '');
-  const [, stem = '', ending] =
+
+  // Split off a suffix that marks a reply: `appendentriesres` has the stem `appendentries`.
+  const [, stem = '', replySuffix] =
     /^(.+?)(?:request|req)?(response|resp|res|rsp|reply|results?|ok|n?ack|granted|accepted|denied|refused|rejected|fail(?:ed|ure)?)?$/.exec(
       bare,
     ) ?? [];
-  if (stem === 'heartbeat') return ending ? 'AppendEntriesReply' : 'Heartbeat';
+  if (stem === 'heartbeat') return replySuffix ? 'AppendEntriesReply' : 'Heartbeat';
+
+  // If no common spelling fits, allow one typo in the paper's name.
   const request =
     typeSpellings.find(([, spelling]) => spelling.test(stem))?.[0] ??
     requests.find((each) => each !== 'PreVote' && distance(normalizeSpelling(each), stem) <= 1);
-  return request && (ending ? `${request}Reply` : request);
+  return request && (replySuffix ? `${request}Reply` : request);
 }
 
-/** What the type of a reply says by itself. By Maelstrom's custom, a refusal can end with `_ok`, too. */
-export const inferAnswerFromType = (type: string): boolean | undefined =>
-  /(granted|accepted)$/i.test(type)
-    ? true
-    : /(denied|refused|rejected|nack|fail(ed|ure)?)$/i.test(type)
-      ? false
-      : undefined;
+/**
+ * Returns the yes or no in a reply's type, such as `vote_denied`. The suffix `_ok` is no answer,
+ * because by Maelstrom's custom a refusal can have it, too.
+ */
+export function inferAnswerFromType(type: string): boolean | undefined {
+  if (/(granted|accepted)$/i.test(type)) return true;
+  if (/(denied|refused|rejected|nack|fail(ed|ure)?)$/i.test(type)) return false;
+  return undefined;
+}
 
-/** A field of ours, and how sure we are of it: the lower, the surer. */
+/** A Raft field that a name may mean. The lower the rank, the better the match. */
 export type FieldMatch = readonly [field: RaftFieldName, rank: number];
 
-/** What a field usually means. Longer names may have a typo. */
+/** Guesses what a field's name means. */
 export function inferRaftField(key: string): FieldMatch | undefined {
   const name = normalizeSpelling(key);
-  const maxTypos = name.length >= 11 ? 2 : name.length >= 6 ? 1 : 0;
-  const meanings = fields.flatMap((field) =>
-    fieldSpellings[field].flatMap((spelling, place): FieldMatch[] => {
+  const maxTypos = countAllowedTypos(name);
+
+  const matches: FieldMatch[] = [];
+  for (const field of fields) {
+    for (const [position, spelling] of fieldSpellings[field].entries()) {
       const typos = distance(name, spelling);
       const isNear = typos === 0 || (typos <= maxTypos && spelling.length >= 7);
-      return isNear ? [[field, 100 * typos + place]] : [];
-    }),
-  );
-  return meanings.sort((a, b) => a[1] - b[1])[0];
+      // No list has 100 spellings, so the position only breaks ties between equally many typos.
+      if (isNear) matches.push([field, 100 * typos + position]);
+    }
+  }
+  return matches.sort(([, a], [, b]) => a - b)[0];
+}
+
+/** A short name must be exact, because one changed letter easily makes another word. */
+function countAllowedTypos(name: string): number {
+  if (name.length >= 11) return 2;
+  return name.length >= 6 ? 1 : 0;
 }

@@ -1,5 +1,7 @@
-// How a program numbers its log: from 0 or from 1, with or without a dummy entry, and with indexes or lengths in its messages.
-// The judge uses the numbers of prevLogIndex, and learns from the first messages how the others relate to them.
+// Programs number their logs differently: from 0 or from 1, with or without a dummy first entry,
+// and with indexes or lengths in their messages. The judge uses the numbering of prevLogIndex. This
+// class learns from the messages how lastLogIndex and leaderCommit relate to it, and gives cautious
+// estimates until it knows.
 
 import type { ParsedAppendEntries, IndexAndTerm, ParsedRequestVote } from './message.ts';
 
@@ -11,62 +13,89 @@ export interface LogEndRange {
 }
 
 export class LogNumbering {
-  /** Entries up to here may have been there before the first leader: a dummy, a configuration, or the rest of an earlier run. */
+  /**
+   * Entries up to this index may predate the first leader: a dummy, a configuration, or what an
+   * earlier run left behind.
+   */
   lastInitialIndex = 0;
-  /** True if messages repeat the previous entry among their entries, as far as a dummy in them shows it. */
+  /** True if AppendEntries includes the previous entry among its entries. */
   repeatsPrevious = false;
-  /** True once an idle leader has shown that leaderCommit is the index of its last entry, and not one more. */
+  /** True once commits.ts has seen that leaderCommit is an index, and not that index plus 1. */
   isCommitAnIndex = false;
   private hasLeader = false;
-  /** The index before the first entry. */
-  private base: number | undefined;
-  private firstCommit: number | undefined;
-  private firstEnd: IndexAndTerm | undefined;
-  /** By how much lastLogIndex is too high, once an empty and a longer log have agreed on that. */
-  private excess: number | undefined;
+  /** The index before the first entry, such as 0 or -1. */
+  private emptyLogIndex: number | undefined;
+  private firstLeaderCommit: number | undefined;
+  /** The lastLogIndex and lastLogTerm of the first candidate, whose log is presumably empty. */
+  private firstClaimedEnd: IndexAndTerm | undefined;
+  /** How much higher lastLogIndex is than the prevLogIndex of the same entry, once known. */
+  private lastLogIndexOffset: number | undefined;
 
-  see(says: ParsedRequestVote | ParsedAppendEntries): void {
-    if (says.kind === 'RequestVote') {
-      this.firstEnd ??= says.last;
+  see(parsed: ParsedRequestVote | ParsedAppendEntries): void {
+    if (parsed.kind === 'RequestVote') {
+      this.firstClaimedEnd ??= parsed.last;
       if (!this.hasLeader) {
-        this.lastInitialIndex = Math.max(this.lastInitialIndex, says.last?.index ?? 0);
+        this.lastInitialIndex = Math.max(this.lastInitialIndex, parsed.last?.index ?? 0);
       }
       return;
     }
-    const { prev, count, termRanges: parts, leaderCommit } = says;
-    this.firstCommit ??= leaderCommit;
+
+    const { prev, count, termRanges, leaderCommit } = parsed;
+    this.firstLeaderCommit ??= leaderCommit;
     if (!prev) return;
     if (!this.hasLeader) this.lastInitialIndex = Math.max(this.lastInitialIndex, prev.index);
     this.hasLeader = true;
-    // Many programs leave the fields of a heartbeat at zero.
+
+    // A request for the start of the log shows the index before the first entry. Heartbeats don't
+    // count, because many programs leave their fields at zero.
     if (count > 0 && (prev.term <= 0 || prev.index <= 0)) {
-      this.base = Math.min(this.base ?? Infinity, prev.index);
+      this.emptyLogIndex = Math.min(this.emptyLogIndex ?? Infinity, prev.index);
     }
-    if (prev.index >= 0 && (parts?.[0]?.term ?? 1) <= 0) this.repeatsPrevious = true;
+
+    // Only a dummy has a term below 1, and a dummy is not sent unless it is the previous entry.
+    const firstRange = termRanges?.[0];
+    const carriesDummy = firstRange !== undefined && firstRange.term <= 0;
+    if (prev.index >= 0 && carriesDummy) this.repeatsPrevious = true;
   }
 
-  /** True once messages have shown that the first entry has index 1, as it has for a lab's service. */
+  /** True once messages have shown that the first entry has index 1. */
   get startsAtOne(): boolean {
-    return this.base === 0;
+    return this.emptyLogIndex === 0;
   }
 
-  /** The index of the last committed entry, or less. A program that begins above its base certainly counts entries. */
+  /** Returns a lower bound on the index of the last committed entry. */
   toCommittedIndex(leaderCommit: number): number {
-    const excess = (this.firstCommit ?? 0) - (this.base ?? Infinity);
-    return leaderCommit - Math.max(excess, this.isCommitAnIndex ? 0 : 1);
+    // Nothing is committed at first. So if the first leaderCommit is 0 and an empty log has index
+    // -1, every leaderCommit is too high by 1.
+    const knownOffset =
+      this.emptyLogIndex === undefined
+        ? -Infinity
+        : (this.firstLeaderCommit ?? 0) - this.emptyLogIndex;
+    const possibleOffset = this.isCommitAnIndex ? 0 : 1;
+    return leaderCommit - Math.max(knownOffset, possibleOffset);
   }
 
+  /** Translates a candidate's lastLogIndex. While the offset is unknown, it may be off by 1. */
   estimateLogEnd({ index, term }: IndexAndTerm): LogEndRange {
-    if (this.excess === undefined) return { low: index - 1, high: index + 1, term };
-    return { low: index - this.excess, high: index - this.excess, term };
+    if (this.lastLogIndexOffset === undefined) return { low: index - 1, high: index + 1, term };
+    return { low: index - this.lastLogIndexOffset, high: index - this.lastLogIndexOffset, term };
   }
 
-  /** Takes note that a candidate said `claimed` about a log that in fact ended at `end`. */
+  /**
+   * Learns the offset from a candidate that `claimed` a last entry for a log that really ended at
+   * `end`. The offset is accepted only if the first candidate's empty log had the same one.
+   */
   compare(claimed: IndexAndTerm, end: IndexAndTerm): void {
-    if (!this.firstEnd || this.base === undefined || end.index <= this.lastInitialIndex) return;
-    const excess = claimed.index - end.index;
-    if (claimed.term === end.term && excess === this.firstEnd.index - this.base) {
-      this.excess ??= excess;
+    if (
+      !this.firstClaimedEnd ||
+      this.emptyLogIndex === undefined ||
+      end.index <= this.lastInitialIndex
+    ) {
+      return;
+    }
+    const offset = claimed.index - end.index;
+    if (claimed.term === end.term && offset === this.firstClaimedEnd.index - this.emptyLogIndex) {
+      this.lastLogIndexOffset ??= offset;
     }
   }
 }

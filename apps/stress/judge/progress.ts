@@ -1,4 +1,5 @@
-// Watches whether the cluster serves its clients, above all once the faults are over.
+// Checks that the cluster serves its clients again once the faults are over. The end of the faults
+// is called the *calm*. If no write succeeds after it, the finding says what the nodes were doing.
 
 import type { ElectionChecker } from './elections.ts';
 import type { RecordedMessage } from './message.ts';
@@ -14,9 +15,10 @@ export class ProgressChecker {
   /** The highest term at that time. */
   private calmTerm = 0;
   private lastError: readonly [RecordedMessage, MessageBody] | undefined;
-  private readonly latest = new Map<'RequestVote' | 'AppendEntries', RecordedMessage>();
+  /** The latest request of each kind since the calm. */
+  private readonly latestRequests = new Map<'RequestVote' | 'AppendEntries', RecordedMessage>();
   /** The last message of each node that is running. */
-  private readonly lastWords = new Map<string, RecordedMessage>();
+  private readonly lastMessages = new Map<string, RecordedMessage>();
   private readonly elections: ElectionChecker;
 
   constructor(elections: ElectionChecker) {
@@ -24,65 +26,82 @@ export class ProgressChecker {
   }
 
   get servesAgain(): boolean {
-    return (this.lastWrite?.ms ?? -Infinity) > (this.calmMs ?? Infinity);
+    if (!this.lastWrite || this.calmMs === undefined) return false;
+    return this.lastWrite.ms > this.calmMs;
   }
 
   /** The last error that a client got, in words. */
   get error(): string | undefined {
-    const [, { code, text } = {}] = this.lastError ?? [];
-    const words = typeof text === 'string' ? ` (${text.slice(0, 100)})` : '';
-    return this.lastError && `error ${JSON.stringify(code)}${words}`;
+    if (!this.lastError) return undefined;
+    const [, { code, text }] = this.lastError;
+    const detail = typeof text === 'string' ? ` (${text.slice(0, 100)})` : '';
+    return `error ${JSON.stringify(code)}${detail}`;
+  }
+
+  /** Returns a clause about what the nodes did after the calm, or '' if we can't tell. */
+  private describeActivity(lastMessagesOfHungNodes: readonly RecordedMessage[]): string {
+    if (lastMessagesOfHungNodes.length > 0) {
+      const nodes = lastMessagesOfHungNodes.map(({ from }) => from).join(' and ');
+      return `, and ${nodes} no longer answered any request, as in a deadlock`;
+    }
+
+    const voteRequest = this.latestRequests.get('RequestVote');
+    const leaderMessage = this.latestRequests.get('AppendEntries');
+    if (leaderMessage && leaderMessage.line > (voteRequest?.line ?? 0)) {
+      return `, although ${leaderMessage.from} led term ${leaderMessage.parsed.term}`;
+    }
+
+    const elections = [...this.elections.terms].filter((term) => term > this.calmTerm).length;
+    if (elections === 1) return ', in which time there was 1 election';
+    if (elections > 1) return `, in which time there were ${elections} elections`;
+
+    const recognizesElections = this.elections.terms.size > 0;
+    return recognizesElections ? ', and no node led or started an election' : '';
   }
 
   calm(ms: number): void {
     this.calmMs = ms;
     this.calmTerm = Math.max(0, ...this.elections.terms);
     this.lastError = undefined;
-    this.latest.clear();
+    this.latestRequests.clear();
   }
 
   send(sent: RecordedMessage): void {
     const { kind } = sent.parsed;
-    this.lastWords.set(sent.from, sent);
-    if (kind === 'RequestVote' || kind === 'AppendEntries') this.latest.set(kind, sent);
+    this.lastMessages.set(sent.from, sent);
+    if (kind === 'RequestVote' || kind === 'AppendEntries') this.latestRequests.set(kind, sent);
   }
 
   kill(node: string): void {
-    this.lastWords.delete(node);
+    this.lastMessages.delete(node);
   }
 
+  /** Takes note of an answer that has reached a client. */
   answer(sent: RecordedMessage, body: MessageBody): void {
     if (body.type === 'write_ok' || body.type === 'cas_ok') this.lastWrite = sent;
     if (body.type === 'error') this.lastError = [sent, body];
   }
 
-  /** This is no proof: a cluster might serve again if we waited longer. */
+  /** The finding carries a caveat, because the cluster might serve again if we waited longer. */
   judge(ms: number): Proof | undefined {
     if (this.calmMs === undefined || this.servesAgain) return undefined;
-    const elections = [...this.elections.terms].filter((term) => term > this.calmTerm).length;
-    const asks = this.latest.get('RequestVote');
-    const leads = this.latest.get('AppendEntries');
+    const voteRequest = this.latestRequests.get('RequestVote');
+    const leaderMessage = this.latestRequests.get('AppendEntries');
     const { calmMs } = this;
-    const silent = [...this.lastWords.values()].filter((sent) => sent.ms < calmMs);
-    const hung = asks || leads ? silent : [];
-    const why =
-      hung.length > 0
-        ? `, and ${hung.map(({ from }) => from).join(' and ')} no longer answered any request, as in a deadlock`
-        : leads && leads.line > (asks?.line ?? 0)
-          ? `, although ${leads.from} led term ${leads.parsed.term}`
-          : elections > 0
-            ? `, in which time there ${elections === 1 ? 'was 1 election' : `were ${elections} elections`}`
-            : this.elections.terms.size > 0
-              ? ', and no node led or started an election'
-              : '';
+    const silent = [...this.lastMessages.values()].filter((sent) => sent.ms < calmMs);
+
+    // A node's silence is suspicious only if other nodes have kept sending requests.
+    const hung = voteRequest || leaderMessage ? silent : [];
+    const why = this.describeActivity(hung);
+
     const exhibits: (EvidenceItem | undefined)[] = [
       this.lastWrite && [this.lastWrite, 'the last write that succeeded'],
       ...hung.map((sent): EvidenceItem => [
         sent,
         `the last message of ${sent.from} to another node`,
       ]),
-      asks && [asks, 'the last request for a vote'],
-      leads && [leads, 'the last message of a leader'],
+      voteRequest && [voteRequest, 'the last request for a vote'],
+      leaderMessage && [leaderMessage, 'the last message of a leader'],
       this.lastError && [this.lastError[0], `the last answer: ${this.error}`],
     ];
     return {

@@ -1,4 +1,7 @@
-// Which request a reply answers. A node with threads may handle requests in any order, so a pair is made only if it is certain.
+// Works out which request a reply answers. Many programs put no `in_reply_to` into their replies,
+// and a node with threads may handle requests in any order. A wrong pair could accuse a correct
+// program, so a pair is made only if it is certain. A request is *open* from its delivery until it
+// is answered, or *forgotten*: we give up on learning its outcome.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { ParsedMessage, ParsedReply, RecordedMessage } from './message.ts';
@@ -10,51 +13,60 @@ export interface ReceivedRequest {
   readonly line: number;
 }
 
-/** What one node has asked another, as far as no reply is known. */
+/** The requests from one node to another. */
 interface Link {
   open: ReceivedRequest[];
-  /** For each group of requests, the replies that may belong to any of them. */
+  /** For each group of requests that we can't tell apart, the number of replies so far. */
   readonly unassigned: Map<string, number>;
-  /** Up to this term, requests were forgotten, so a reply without `in_reply_to` may be for one of those. */
+  /**
+   * The highest term of a request that is not tracked, or `noTerm`. A reply of this term or a lower
+   * one may answer such a request.
+   */
   forgottenTerm: number;
 }
 
-/** Requests that get no reply must not fill the memory. */
+const noTerm = -1;
+
+/** The limit for each link, so that requests without a reply don't fill the memory. */
 const maxOpen = 64;
 
 const isVote = (kind: string | undefined) => kind === 'RequestVote' || kind === 'PreVote';
 
 /** True if it makes no difference which of two requests was answered. */
-const isSame = ({ request: a }: ReceivedRequest, { request: b }: ReceivedRequest) =>
+const areInterchangeable = ({ request: a }: ReceivedRequest, { request: b }: ReceivedRequest) =>
   a === b ||
   (isVote(a.parsed.kind) && a.parsed.kind === b.parsed.kind && a.parsed.term === b.parsed.term);
 
-/** A name for requests of one kind, from some term up to another. */
-function groupOf(requests: readonly ReceivedRequest[]): string {
+/** Identifies a group of requests by whether they ask for votes, and by their range of terms. */
+function buildGroupKey(requests: readonly ReceivedRequest[]): string {
   const terms = requests.map(({ request }) => request.parsed.term ?? 0);
   const areVotes = requests.some(({ request }) => isVote(request.parsed.kind));
   return `${areVotes} ${Math.min(...terms)} ${Math.max(...terms)}`;
 }
 
 /** True if a reply without `in_reply_to` is about something other than this request. */
-function isAboutOther(
+function isAboutOtherRequest(
   { to, success, matchIndex = 0 }: ParsedReply,
-  { request: { parsed: says } }: ReceivedRequest,
+  { request: { parsed } }: ReceivedRequest,
 ) {
-  if (says.kind !== 'AppendEntries') return false;
+  if (parsed.kind !== 'AppendEntries') return false;
   // Some programs answer a snapshot with the reply to AppendEntries, but none does the opposite.
   const isAboutSnapshot = to === 'InstallSnapshot';
   // A follower may acknowledge entries once more, as when they have reached its disk.
-  const isAboutEarlier = success === true && matchIndex > 0 && matchIndex < (says.prev?.index ?? 0);
+  const isAboutEarlier =
+    success === true && matchIndex > 0 && matchIndex < (parsed.prev?.index ?? 0);
   return isAboutSnapshot || isAboutEarlier;
 }
 
 export class ReplyMatcher {
-  /** By the node that was asked, and the one that asked. */
+  /** The outer key is the receiver of the requests, and the inner key is their sender. */
   private readonly links = new Map<NodeId, Map<NodeId, Link>>();
   private readonly forget: (asked: ReceivedRequest) => void;
-  /** The kinds of reply that a node has sent without being asked. Then the others of that kind may be such replies, too. */
-  private readonly unasked = new Set<string>();
+  /**
+   * The kinds of reply that some node has sent without a request. Any other reply of such a kind
+   * may be unsolicited, too.
+   */
+  private readonly unsolicitedKinds = new Set<string>();
 
   /** `forget` gets each request whose outcome will never be known. */
   constructor(forget: (asked: ReceivedRequest) => void) {
@@ -77,16 +89,19 @@ export class ReplyMatcher {
     this.forget(oldest);
   }
 
-  /** Takes note of a message that we cannot read. It may be a request, and get a reply like any other. */
+  /**
+   * Takes note of a message that we cannot read. It may be a request, and get a reply like any
+   * other.
+   */
   deliverUnread({
     from,
     to,
-    parsed: says,
+    parsed,
   }: RecordedMessage<ParsedMessage & { readonly kind: 'Unknown' }>): void {
-    const mayBeRequest = says.term !== undefined || says.because !== undefined;
+    const mayBeRequest = parsed.term !== undefined || parsed.because !== undefined;
     if (!mayBeRequest) return;
     const link = this.linkOf(to, from);
-    link.forgottenTerm = Math.max(link.forgottenTerm, says.term ?? 0);
+    link.forgottenTerm = Math.max(link.forgottenTerm, parsed.term ?? 0);
   }
 
   kill(node: NodeId): void {
@@ -98,53 +113,74 @@ export class ReplyMatcher {
   answer(reply: RecordedMessage<ParsedReply>): ReceivedRequest | undefined {
     const link = this.linkOf(reply.from, reply.to);
     const hasId = reply.inReplyTo !== undefined && reply.inReplyTo !== null;
-    const possible = hasId
+    const possibleRequests = hasId
       ? link.open.filter(({ request }) => request.id === reply.inReplyTo)
-      : this.byTerm(link, reply.parsed);
-    const [first] = possible;
+      : this.listPossibleRequests(link, reply.parsed);
+    const [first] = possibleRequests;
     if (!first) return undefined;
-    if (!hasId && possible.every((each) => isAboutOther(reply.parsed, each))) return undefined;
-    if (possible.every((each) => isSame(each, first))) {
-      // This may be the reply to any copy. So the earliest stays, for the last reply may be the one to it.
-      link.open = link.open.filter((each) => each !== possible.at(-1));
-      // etcd tells a stale leader the newer term in a reply whose other fields are all zero, which reads as "not rejected".
-      const { term = 0, success, matchIndex } = reply.parsed;
-      const onlyTellsTerm =
-        success && matchIndex === 0 && term > (first.request.parsed.term ?? term);
-      if (!onlyTellsTerm) return first;
+    if (!hasId && possibleRequests.every((each) => isAboutOtherRequest(reply.parsed, each))) {
+      return undefined;
+    }
+
+    if (!possibleRequests.every((each) => areInterchangeable(each, first))) {
+      const group = hasId ? JSON.stringify(reply.inReplyTo) : buildGroupKey(possibleRequests);
+      this.countUnassigned(link, group, possibleRequests);
+      return undefined;
+    }
+
+    // The reply may be to any copy of the request. We close the latest and keep the earliest,
+    // because even the last reply may be to the earliest delivery.
+    link.open = link.open.filter((each) => each !== possibleRequests.at(-1));
+
+    // etcd tells a stale leader the newer term in a reply whose other fields are all zero, which
+    // reads as "not rejected".
+    const { term = 0, success, matchIndex } = reply.parsed;
+    const onlyAnnouncesTerm =
+      success && matchIndex === 0 && term > (first.request.parsed.term ?? term);
+    if (onlyAnnouncesTerm) {
       this.forget(first);
       return undefined;
     }
-    const group = hasId ? JSON.stringify(reply.inReplyTo) : groupOf(possible);
-    this.countUnassigned(link, group, possible);
-    return undefined;
+    return first;
   }
 
-  /** Once several requests have got as many replies, all are answered, although we can't tell how. */
-  private countUnassigned(link: Link, group: string, possible: readonly ReceivedRequest[]): void {
+  /**
+   * Counts a reply that may answer any of several requests. Once there are as many replies as
+   * requests, all have been answered, and they are forgotten because we can't tell how.
+   */
+  private countUnassigned(
+    link: Link,
+    group: string,
+    possibleRequests: readonly ReceivedRequest[],
+  ): void {
     const replies = (link.unassigned.get(group) ?? 0) + 1;
     link.unassigned.set(group, replies);
-    if (replies < possible.length) return;
+    if (replies < possibleRequests.length) return;
     link.unassigned.delete(group);
-    link.open = link.open.filter((each) => !possible.includes(each));
-    for (const asked of possible) this.forget(asked);
+    link.open = link.open.filter((each) => !possibleRequests.includes(each));
+    for (const asked of possibleRequests) this.forget(asked);
   }
 
-  /** The requests that a reply without `in_reply_to` may answer. */
-  private byTerm(
+  /**
+   * Lists the requests that a reply without `in_reply_to` may answer, or none if it must stay
+   * unpaired. It also records a reply that is unsolicited, or that may answer an older term. `to`
+   * is the kind of request that the reply's type names.
+   */
+  private listPossibleRequests(
     link: Link,
     { to, term, success, voteGranted, matchIndex = 0 }: ParsedReply,
   ): ReceivedRequest[] {
     if (!to) return [];
-    const open = link.open.filter(({ request: { parsed: says } }) =>
-      to === 'PreVote' ? says.kind === to : isVote(says.kind) === isVote(to),
+    const open = link.open.filter(({ request: { parsed } }) =>
+      to === 'PreVote' ? parsed.kind === to : isVote(parsed.kind) === isVote(to),
     );
-    const hasForgotten = link.forgottenTerm >= 0;
-    if (open.length === 0 && !hasForgotten) this.unasked.add(to);
-    const mayBeUnasked = this.unasked.has(to);
-    if (mayBeUnasked) return [];
+    const hasForgotten = link.forgottenTerm > noTerm;
+    if (open.length === 0 && !hasForgotten) this.unsolicitedKinds.add(to);
+    const mayBeUnsolicited = this.unsolicitedKinds.has(to);
+    if (mayBeUnsolicited) return [];
 
-    // A pre-vote is for a term that nobody is in yet, so the term of a reply does not tell which one it answers.
+    // A pre-vote is for a term that nobody is in yet, so the term of a reply does not tell which
+    // one it answers.
     const hasPreVote = open.some(({ request }) => request.parsed.kind === 'PreVote');
     if (term === undefined || hasPreVote) return hasForgotten ? [] : open;
 
@@ -156,20 +192,20 @@ export class ReplyMatcher {
     const isForItsTerm = isVote(to) ? voteGranted === true : success === true && matchIndex > 0;
     if (isForItsTerm) return current;
 
-    // Any other reply may only tell the sender of an older request about this term, whether or not it says no.
+    // Any other reply may only tell the sender of an older request about this term.
     const mayAnswerOlder =
       hasForgotten || open.some(({ request }) => (request.parsed.term ?? term) < term);
     if (!mayAnswerOlder) return current;
     if (hasForgotten) return [];
-    const possible = open.filter(({ request }) => (request.parsed.term ?? term) <= term);
-    this.countUnassigned(link, groupOf(possible), possible);
+    const possibleRequests = open.filter(({ request }) => (request.parsed.term ?? term) <= term);
+    this.countUnassigned(link, buildGroupKey(possibleRequests), possibleRequests);
     return [];
   }
 
-  private linkOf(asked: NodeId, asker: NodeId): Link {
-    const links = this.links.get(asked) ?? new Map<NodeId, Link>();
-    const link = links.get(asker) ?? { open: [], unassigned: new Map(), forgottenTerm: -1 };
-    this.links.set(asked, links.set(asker, link));
+  private linkOf(receiver: NodeId, sender: NodeId): Link {
+    const links = this.links.get(receiver) ?? new Map<NodeId, Link>();
+    const link = links.get(sender) ?? { open: [], unassigned: new Map(), forgottenTerm: noTerm };
+    this.links.set(receiver, links.set(sender, link));
     return link;
   }
 }
