@@ -1,4 +1,7 @@
-// Shows the statements that shortened a node's log or changed its vote, between its promise and the message that breaks it.
+// Points a student to the statements that may have caused a lost entry or a second vote. A lab (a
+// student's Go code for MIT 6.5840) that runs in virtual time reports each assignment that shortens
+// its log or changes its vote. A proof cites messages that contradict each other, its exhibits.
+// This file adds the assignments that ran on the node between its first and its last exhibit.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { buildApplyReport } from '../applies.ts';
@@ -8,16 +11,18 @@ import type { RecordedMessage } from '../message.ts';
 import type { NodeReport } from '../recording.ts';
 
 interface Assignment {
-  readonly step: RecordedMessage;
+  /** The report in the form of a message, so that a proof can cite it. */
+  readonly report: RecordedMessage;
+  /** True if the statement shortened the log, and false if it changed the vote. */
   readonly isLog: boolean;
 }
 
-const maxKept = 500;
-/** With more lines than this, a proof names none: to pick some would be a guess. */
-const maxShown = 3;
+const maxAssignmentsPerNode = 500;
+/** With more statements than this, a proof names none, because picking some would be a guess. */
+const maxShownStatements = 3;
 
-const isVote = ({ parsed: says }: RecordedMessage) =>
-  says.kind === 'Reply' && says.voteGranted === true;
+const grantsVote = ({ parsed }: RecordedMessage) =>
+  parsed.kind === 'Reply' && parsed.voteGranted === true;
 
 export class AssignmentTracker {
   private readonly byNode = new Map<NodeId, Assignment[]>();
@@ -27,31 +32,41 @@ export class AssignmentTracker {
     line: number,
   ): void {
     const { node, isLog, code } = report;
-    // Every log gets shorter there.
+
+    // A correct Raft also shortens its log in Snapshot.
     if (isLog && code.some(({ name }) => name === 'Snapshot')) return;
-    const earlier = this.byNode.get(node)?.slice(1 - maxKept) ?? [];
-    this.byNode.set(node, [...earlier, { step: buildApplyReport(report, line), isLog }]);
+
+    const earlier = this.byNode.get(node)?.slice(-(maxAssignmentsPerNode - 1)) ?? [];
+    this.byNode.set(node, [...earlier, { report: buildApplyReport(report, line), isLog }]);
   }
 
-  /** Undefined if there is nothing to add. */
+  /** Returns the proof with the suspect assignments, or undefined if there is nothing to add. */
   addTo(proof: Proof): Proof | undefined {
-    const isLog =
+    const isAboutLog =
       proof.rule === stressChecks.entriesAreKept || proof.rule === stressChecks.appendOnly;
-    if (!isLog && proof.rule !== stressChecks.oneVote) return undefined;
-    const shown = proof.exhibits.map(([sent]) => sent).sort((a, b) => a.line - b.line);
-    const last = isLog ? shown.at(-1) : shown.findLast(isVote);
-    const first = shown.find(({ from }) => from === last?.from);
+    if (!isAboutLog && proof.rule !== stressChecks.oneVote) return undefined;
+
+    // A node makes a promise in the first message, and breaks it in the last.
+    const cited = proof.exhibits.map(([sent]) => sent).sort((a, b) => a.line - b.line);
+    const last = isAboutLog ? cited.at(-1) : cited.findLast(grantsVote);
+    const first = cited.find(({ from }) => from === last?.from);
     if (!first || !last) return undefined;
+
     const between = (this.byNode.get(last.from) ?? []).filter(
-      (each) => each.isLog === isLog && each.step.line > first.line && each.step.line < last.line,
+      ({ isLog, report }) =>
+        isLog === isAboutLog && report.line > first.line && report.line < last.line,
     );
-    // Of each line, the first time that it ran.
-    const steps = new Map(
-      between.toReversed().map(({ step }) => [JSON.stringify(step.code), step]),
+    // A later key overwrites an earlier one, so the reversal keeps each statement's first
+    // execution.
+    const byStatement = new Map(
+      between.toReversed().map(({ report }) => [JSON.stringify(report.code), report]),
     );
-    if (steps.size === 0 || steps.size > maxShown) return undefined;
-    const shows = isLog ? `the log of ${last.from} gets shorter` : `${last.from} changes its vote`;
-    const added = [...steps.values()].map((step): EvidenceItem => [step, shows]);
+    if (byStatement.size === 0 || byStatement.size > maxShownStatements) return undefined;
+
+    const caption = isAboutLog
+      ? `the log of ${last.from} gets shorter`
+      : `${last.from} changes its vote`;
+    const added = [...byStatement.values()].map((report): EvidenceItem => [report, caption]);
     return { ...proof, exhibits: [...proof.exhibits, ...added] };
   }
 }

@@ -1,4 +1,7 @@
-// Tells when a proof is about an entry that changed in a request, between the line that made it and the call that sent it.
+// Explains a proof that was caused by a classic mistake in Go: a leader puts a slice of its log
+// into an AppendEntries without copying it, and the log is overwritten before the request is sent.
+// The recording marks such requests. A proof cites messages that contradict each other, its
+// exhibits. If it is about a changed entry, this file adds the change and the line to fix.
 
 import type { EvidenceItem, Proof } from '../checks.ts';
 import { stressChecks } from '../checks.ts';
@@ -11,10 +14,13 @@ import { findCarriedTerm } from './recent-appends.ts';
 interface Change {
   readonly sent: RecordedMessage<ParsedAppendEntries>;
   readonly changed: ChangedSlice;
-  /** The term that each changed entry had, by its index. */
-  readonly terms: ReadonlyMap<number, number | undefined>;
-  /** The requests that have brought the sender other entries for those indexes. */
-  readonly brought: ReadonlyMap<number, RecordedMessage<ParsedAppendEntries> | undefined>;
+  /** The term that each changed entry had when the slice was cut, by log index. */
+  readonly originalTerms: ReadonlyMap<number, number | undefined>;
+  /** By log index, the request that may have overwritten the entry in the sender's log. */
+  readonly overwritingRequests: ReadonlyMap<
+    number,
+    RecordedMessage<ParsedAppendEntries> | undefined
+  >;
   isDelivered: boolean;
 }
 
@@ -23,23 +29,37 @@ const maxChanges = 200;
 export class ChangedRequests {
   private readonly changes = new Map<RecordedMessage, Change>();
   private readonly finder: FieldFinder;
-  private readonly carried: RecentAppends;
+  private readonly recentAppends: RecentAppends;
 
-  constructor(finder: FieldFinder, carried: RecentAppends) {
-    [this.finder, this.carried] = [finder, carried];
+  constructor(finder: FieldFinder, recentAppends: RecentAppends) {
+    this.finder = finder;
+    this.recentAppends = recentAppends;
   }
 
   send(sent: RecordedMessage<ParsedAppendEntries>, changed: ChangedSlice): void {
     const { prev } = sent.parsed;
     if (!prev) return;
-    const terms = new Map(
-      Object.entries(changed.was).map(([place, entry]) => {
-        const term = this.finder.termOf(entry);
-        return [prev.index + 1 + Number(place), typeof term === 'number' ? term : undefined];
-      }),
+
+    const originalTerms = new Map<number, number | undefined>();
+    for (const [position, entry] of Object.entries(changed.was)) {
+      const index = prev.index + 1 + Number(position);
+      const term = this.finder.termOf(entry);
+      originalTerms.set(index, typeof term === 'number' ? term : undefined);
+    }
+    const overwritingRequests = new Map(
+      [...originalTerms.keys()].map((index) => [
+        index,
+        this.recentAppends.findCarrier(sent.from, index),
+      ]),
     );
-    const brought = new Map([...terms.keys()].map((at) => [at, this.carried.at(sent.from, at)]));
-    this.changes.set(sent, { sent, changed, terms, brought, isDelivered: false });
+
+    this.changes.set(sent, {
+      sent,
+      changed,
+      originalTerms,
+      overwritingRequests,
+      isDelivered: false,
+    });
     const [oldest = sent] = this.changes.keys();
     if (this.changes.size > maxChanges) this.changes.delete(oldest);
   }
@@ -49,56 +69,79 @@ export class ChangedRequests {
     if (change) change.isDelivered = true;
   }
 
-  /** Undefined unless a request with a changed entry of the proof is in it, or has reached a node that is. */
+  /**
+   * Looks for a request that changed one of the entries that the proof is about. The proof must
+   * cite the request, or else a message from a node that received it. Returns undefined if there is
+   * none.
+   */
   addTo(proof: Proof): Proof | undefined {
-    const shown = proof.exhibits.map(([sent]) => sent);
+    const cited = proof.exhibits.map(([sent]) => sent);
     const changes = [...this.changes.values()];
-    const reached = changes.filter(
-      ({ sent, isDelivered }) => isDelivered && shown.some(({ from }) => from === sent.to),
+    const citedChanges = changes.filter(({ sent }) => cited.includes(sent));
+    const receivedChanges = changes.filter(
+      ({ sent, isDelivered }) => isDelivered && cited.some(({ from }) => from === sent.to),
     );
-    for (const change of [...changes.filter(({ sent }) => shown.includes(sent)), ...reached]) {
-      const { sent, terms } = change;
-      const index = proof.indexes?.find((each) => terms.has(each));
-      // If the entry was too new from the start, the change explains nothing.
-      if (index !== undefined && (terms.get(index) ?? 0) <= sent.parsed.term) {
-        return told(proof, change, index);
-      }
+
+    for (const change of [...citedChanges, ...receivedChanges]) {
+      const { sent, originalTerms } = change;
+      const index = proof.indexes?.find((each) => originalTerms.has(each));
+      if (index === undefined) continue;
+
+      // If the entry was newer than the request's term from the start, the change explains nothing.
+      const originalTerm = originalTerms.get(index) ?? 0;
+      if (originalTerm <= sent.parsed.term) return explainChange(proof, change, index);
     }
     return undefined;
   }
 }
 
-function told(proof: Proof, { sent, changed, terms, brought }: Change, index: number): Proof {
-  const { field, ms, place } = changed;
-  const before = terms.get(index);
-  const after = findCarriedTerm(sent, index);
-  const how =
-    before === after || before === undefined || after === undefined
-      ? `the contents of entry ${index} had changed`
-      : `entry ${index} had changed from term ${before} to term ${after}`;
-  const story = `${sent.from} took the ${field} of a request from a slice without copying them, at ${place.file}:${place.line} in ${place.name}. When it sent the request ${Number((sent.ms - ms).toFixed(3))} ms later, ${how}.`;
-  const other = brought.get(index);
-  const meanwhile: EvidenceItem[] =
-    other?.to === sent.from &&
-    other.parsed.term > sent.parsed.term &&
-    findCarriedTerm(other, index) === after
-      ? [[other, `this brings ${sent.from} an entry of term ${after} for index ${index}`]]
-      : [];
-  const remedy = `Copy the entries at ${place.file}:${place.line}, while you hold the lock. A slice shares its memory with the one that it is cut from, and Call reads it later.`;
-  const own: EvidenceItem = [
+function explainChange(proof: Proof, change: Change, index: number): Proof {
+  const { sent, changed } = change;
+  const location = `${changed.place.file}:${changed.place.line}`;
+  const description = describeChange(change, index);
+  const remedy = `Copy the entries at ${location}, while you hold the lock. A slice shares its memory with the one that it is cut from, and Call reads it later.`;
+  const changeEvidence: EvidenceItem = [
     sent,
-    `entry ${index} is no longer what ${sent.from} put into this request at ${place.file}:${place.line}`,
+    `entry ${index} is no longer what ${sent.from} put into this request at ${location}`,
   ];
-  const isShown = proof.exhibits.some(([each]) => each === sent);
-  // The rule's own words would send the student to look at terms, which may well be right.
-  const isAll = isShown && proof.rule === stressChecks.onlyLeaders;
+
+  const isCited = proof.exhibits.some(([each]) => each === sent);
+  // This rule's own sentence would send the student to look at terms, which may well be right.
+  const replacesProof = isCited && proof.rule === stressChecks.onlyLeaders;
+  const keptExhibits = replacesProof ? [] : proof.exhibits;
   return {
     ...proof,
-    ...(isShown && { wrong: 'A request changed after it was made' }),
-    says: isAll
-      ? `${story} No leader of term ${sent.parsed.term} can have such an entry.`
-      : `${proof.says} ${story}`,
-    exhibits: [...meanwhile, ...(isAll ? [] : proof.exhibits), own],
+    ...(isCited && { wrong: 'A request changed after it was made' }),
+    says: replacesProof
+      ? `${description} No leader of term ${sent.parsed.term} can have such an entry.`
+      : `${proof.says} ${description}`,
+    exhibits: [...listOverwriteEvidence(change, index), ...keptExhibits, changeEvidence],
     remedy,
   };
+}
+
+function describeChange({ sent, changed, originalTerms }: Change, index: number): string {
+  const { field, ms, place: location } = changed;
+  const before = originalTerms.get(index);
+  const after = findCarriedTerm(sent, index);
+  const hasTermChanged = before !== undefined && after !== undefined && before !== after;
+  const difference = hasTermChanged
+    ? `entry ${index} had changed from term ${before} to term ${after}`
+    : `the contents of entry ${index} had changed`;
+  const delayMs = Number((sent.ms - ms).toFixed(3));
+  return `${sent.from} took the ${field} of a request from a slice without copying them, at ${location.file}:${location.line} in ${location.name}. When it sent the request ${delayMs} ms later, ${difference}.`;
+}
+
+/** Cites the request with which a newer leader overwrote the sender's entry, if there is one. */
+function listOverwriteEvidence(
+  { sent, overwritingRequests }: Change,
+  index: number,
+): EvidenceItem[] {
+  const request = overwritingRequests.get(index);
+  const isFromNewerLeader = request?.to === sent.from && request.parsed.term > sent.parsed.term;
+  if (!isFromNewerLeader) return [];
+
+  const newTerm = findCarriedTerm(sent, index);
+  if (findCarriedTerm(request, index) !== newTerm) return [];
+  return [[request, `this brings ${sent.from} an entry of term ${newTerm} for index ${index}`]];
 }

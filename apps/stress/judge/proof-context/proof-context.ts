@@ -1,4 +1,11 @@
-// Adds to a lab's proof what came before it: a request that changed after it was made, a snapshot, or an assignment. It never decides a verdict.
+// A proof cites messages that contradict each other, its exhibits, but the mistake often happened
+// earlier. For a lab (a student's Go code for MIT 6.5840), this folder adds the likely cause to a
+// proof. It never decides a verdict. Start here, and then read:
+//
+// 1. recent-appends.ts, which remembers the requests that carried each node's entries;
+// 2. changed-requests.ts, for a request whose entries changed before it was sent;
+// 3. snapshot-boundaries.ts, for a forgotten term of a snapshot's last entry;
+// 4. assignments.ts, for a statement that shortened a log or changed a vote.
 
 import type { EvidenceItem, Proof } from '../checks.ts';
 import type { FieldFinder } from '../fields.ts';
@@ -11,61 +18,72 @@ import { ChangedRequests } from './changed-requests.ts';
 import { SnapshotBoundaries } from './snapshot-boundaries.ts';
 
 export class ProofContext {
-  /** Only a run that names lines is shown to anybody. A search should not pay for this. */
-  private isOn = false;
-  private readonly carried = new RecentAppends();
-  private readonly edges = new SnapshotBoundaries(this.carried);
+  /**
+   * Set by the first message that names its lines of Go code. A search through many seeds records
+   * no such lines, and should not pay for explanations that nobody reads.
+   */
+  private isEnabled = false;
+  private readonly recentAppends = new RecentAppends();
+  private readonly boundaries = new SnapshotBoundaries(this.recentAppends);
   private readonly assignments = new AssignmentTracker();
   private readonly changes: ChangedRequests;
 
   constructor(finder: FieldFinder) {
-    this.changes = new ChangedRequests(finder, this.carried);
+    this.changes = new ChangedRequests(finder, this.recentAppends);
   }
 
-  /** `request` is what it certainly answers. */
+  /** Notes a message as it is sent. `request` is the one that it answers, if that is certain. */
   send(
     sent: RecordedMessage,
     { changed }: TimedEvent & { readonly type: 'send' },
     request?: RecordedMessage,
   ): void {
-    this.isOn ||= sent.code !== undefined;
-    if (!this.isOn) return;
-    if (request && hasMessageKind(sent, 'Reply') && sent.parsed.success === false) {
-      this.carried.refuse(sent.from, request);
+    this.isEnabled ||= sent.code !== undefined;
+    if (!this.isEnabled) return;
+
+    if (request) {
+      const isRefusal = hasMessageKind(sent, 'Reply') && sent.parsed.success === false;
+      if (isRefusal) this.recentAppends.refuse(sent.from, request);
+      this.boundaries.reply(sent, request);
+      return;
     }
-    if (request) return this.edges.reply(sent, request);
-    this.edges.request(sent);
+
+    this.boundaries.request(sent);
     if (!hasMessageKind(sent, 'AppendEntries')) return;
     if (changed) this.changes.send(sent, changed);
-    else this.carried.add(sent.from, sent);
+    else this.recentAppends.add(sent.from, sent);
   }
 
   deliver(sent: RecordedMessage): void {
-    if (!this.isOn || !hasMessageKind(sent, 'AppendEntries')) return;
-    this.carried.add(sent.to, sent);
+    if (!this.isEnabled || !hasMessageKind(sent, 'AppendEntries')) return;
+    this.recentAppends.add(sent.to, sent);
     this.changes.deliver(sent);
   }
 
   report(report: NodeReport & { readonly ms: number }, line: number): void {
     if (report.type === 'assign') this.assignments.report(report, line);
-    else if (this.isOn) this.edges.report(report, line);
+    else if (this.isEnabled) this.boundaries.report(report, line);
   }
 
+  /** Returns the proof with the first explanation that fits, or unchanged if none does. */
   addTo(proof: Proof): Proof {
-    // A circle has its own story.
+    // Only the proof of a livelock has a lesson of its own, and it is explained already.
     if (proof.lesson) return proof;
-    const told =
-      this.changes.addTo(proof) ?? this.edges.addTo(proof) ?? this.assignments.addTo(proof);
-    return told ? { ...told, exhibits: merged(told.exhibits) } : proof;
+
+    for (const explainer of [this.changes, this.boundaries, this.assignments]) {
+      const explained = explainer.addTo(proof);
+      if (explained) return { ...explained, exhibits: mergeExhibits(explained.exhibits) };
+    }
+    return proof;
   }
 }
 
-/** Each message once, in the order of the run, with all that it shows. */
-function merged(exhibits: readonly EvidenceItem[]): EvidenceItem[] {
+/** Lists each message once, in the order of the run, and joins its captions. */
+function mergeExhibits(exhibits: readonly EvidenceItem[]): EvidenceItem[] {
   const byLine = new Map<number, EvidenceItem>();
-  for (const [sent, shows] of exhibits) {
+  for (const [sent, caption] of exhibits) {
     const [, earlier] = byLine.get(sent.line) ?? [];
-    byLine.set(sent.line, [sent, earlier === undefined ? shows : `${earlier}; ${shows}`]);
+    byLine.set(sent.line, [sent, earlier === undefined ? caption : `${earlier}; ${caption}`]);
   }
   return [...byLine.values()].sort(([a], [b]) => a.line - b.line);
 }

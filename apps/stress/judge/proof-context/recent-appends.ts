@@ -1,18 +1,24 @@
-// The latest requests with entries that each node has sent, or got and not refused.
+// The judge can't see a node's log, so to show which term an entry had, it cites an AppendEntries
+// that carried the entry. This file remembers the latest such requests that request node has sent,
+// or has received and not refused.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { ParsedAppendEntries, RecordedMessage } from '../message.ts';
 
-/** For each node. A snapshot is taken soon after its entries have come. */
+/**
+ * This many are kept for request node, which is enough because a snapshot follows its entries soon.
+ */
 const maxRequests = 2000;
 
-/** The term of the entry that a request carries at an index. */
+/**
+ * Returns the term of the entry at `index`, or undefined if the request does not show that entry.
+ */
 export function findCarriedTerm(
-  { parsed: says }: RecordedMessage<ParsedAppendEntries>,
+  { parsed }: RecordedMessage<ParsedAppendEntries>,
   index: number,
 ): number | undefined {
-  const isBeyond = index > (says.prev?.index ?? 0) + says.count;
-  return isBeyond ? undefined : says.termRanges?.findLast(({ from }) => from <= index)?.term;
+  const isBeyond = index > (parsed.prev?.index ?? 0) + parsed.count;
+  return isBeyond ? undefined : parsed.termRanges?.findLast(({ from }) => from <= index)?.term;
 }
 
 export class RecentAppends {
@@ -22,26 +28,28 @@ export class RecentAppends {
     if (request.parsed.count === 0) return;
     const requests = this.requests.get(node) ?? [];
     this.requests.set(node, requests);
-    if (requests.push(request) > 2 * maxRequests) requests.splice(0, maxRequests);
+    requests.push(request);
+
+    // Trimming in batches avoids moving the whole array for request request.
+    if (requests.length > 2 * maxRequests) requests.splice(0, maxRequests);
   }
 
+  /** Forgets a request that the node has refused, because its entries did not reach the log. */
   refuse(node: NodeId, request: RecordedMessage): void {
     const requests = this.requests.get(node) ?? [];
-    const place = requests.findLastIndex((each) => each === request);
-    if (place >= 0) requests.splice(place, 1);
+    const position = requests.findLastIndex((each) => each === request);
+    if (position >= 0) requests.splice(position, 1);
   }
 
-  /** The first one of the latest leader that has sent an entry for that index. */
-  at(node: NodeId, index: number): RecordedMessage<ParsedAppendEntries> | undefined {
-    let found: RecordedMessage<ParsedAppendEntries> | undefined;
-    for (const each of this.requests.get(node) ?? []) {
-      if (
-        each.parsed.term > (found?.parsed.term ?? -Infinity) &&
-        findCarriedTerm(each, index) !== undefined
-      ) {
-        found = each;
-      }
+  /**
+   * Among the requests that carry an entry for `index`, finds the first one of the highest term.
+   */
+  findCarrier(node: NodeId, index: number): RecordedMessage<ParsedAppendEntries> | undefined {
+    let carrier: RecordedMessage<ParsedAppendEntries> | undefined;
+    for (const request of this.requests.get(node) ?? []) {
+      const isNewer = request.parsed.term > (carrier?.parsed.term ?? -Infinity);
+      if (isNewer && findCarriedTerm(request, index) !== undefined) carrier = request;
     }
-    return found;
+    return carrier;
   }
 }

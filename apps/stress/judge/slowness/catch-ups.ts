@@ -1,4 +1,6 @@
-// Counts the round trips that a leader needs to find where a follower's log matches its own.
+// Finds a leader that is slow to locate the point where a follower's log matches its own. Such a
+// search begins with a refused AppendEntries, and ends with an accepted one. Going back one entry
+// at a time is correct, but can take hundreds of round trips, where §5.3 needs one for each term.
 
 import type { EvidenceItem } from '../checks.ts';
 import type { ParsedAppendEntries, RecordedMessage } from '../message.ts';
@@ -9,43 +11,55 @@ import { isLogRefusal } from './stuck-leaders.ts';
 
 /** A leader that skips whole terms takes a step of one entry only now and then. */
 const manySingleSteps = 8;
-/** With a round trip for each conflicting term, it hardly ever needs this many. */
+/** A leader that takes one round trip for each conflicting term hardly ever needs this many. */
 const manyRoundTrips = 25;
 /** A retry that takes longer than this has waited for something. */
 const promptMs = 20;
 
-/** Only a refusal of another prevLogIndex counts, so that lost and repeated messages add nothing. */
+/**
+ * Only the refusal of a new prevLogIndex counts, so that lost and repeated messages add nothing.
+ */
 interface Search {
   readonly first: readonly [request: RecordedMessage, refusal: RecordedMessage];
+  /** The second refused request. */
   second?: RecordedMessage;
+  /** The latest refused request, and its prevLogIndex. */
   last: RecordedMessage<ParsedAppendEntries>;
   prevIndex: number;
-  /** Where and when the last refusal reached the leader. */
+  /** The line of the recording and the time at which the latest refusal reached the leader. */
   heard: { readonly line: number; readonly ms: number };
+  /** True if the leader has sent another request since that refusal. */
   isRetried: boolean;
   refusals: number;
-  /** Those within one term of the leader's log. Any other may be the step back by a whole term. */
+  /**
+   * Steps back by one entry within a term. A step into another term may be a skip of a whole term.
+   */
   singleSteps: number;
-  /** The steps back into another term of the leader's log. */
+  /** Steps back into another term of the leader's log. */
   termSteps: number;
   /** True once prevLogIndex has gone up again. */
   hasRisen: boolean;
+  /** The times from a refusal to the next request. */
   readonly pauses: DurationSamples;
+  /** The request that ended the search. */
   accepted?: RecordedMessage;
 }
 
 export class SlowCatchUpDetector {
+  /** The searches in progress, keyed by "leader follower". */
   private readonly searches = new Map<string, Search>();
+  /** The slow search with the most refusals, which is the one that the advice describes. */
   private longest: Search | undefined;
 
   send(sent: RecordedMessage): void {
     if (!hasMessageKind(sent, 'AppendEntries')) return;
-    const search = this.searchOf(sent);
+    const search = this.findSearch(sent);
     if (!search || search.isRetried) return;
     search.isRetried = true;
     search.pauses.add(sent.ms - search.heard.ms);
   }
 
+  /** Notes a message as it arrives. `request` is the one that it answers, if that is certain. */
   deliver(
     reply: RecordedMessage,
     request: RecordedMessage | undefined,
@@ -55,76 +69,110 @@ export class SlowCatchUpDetector {
     if (!request || !hasMessageKind(reply, 'Reply') || !hasMessageKind(request, 'AppendEntries')) {
       return;
     }
-    const key = `${request.from} ${request.to}`;
+
     const prevIndex = request.parsed.prev?.index;
-    const search = this.searchOf(request);
-    if (prevIndex === undefined || (search && request.line < search.heard.line)) return;
+    if (prevIndex === undefined) return;
+
+    const key = `${request.from} ${request.to}`;
+    const search = this.findSearch(request);
+    // A request that left before the latest refusal arrived is not the leader's reaction to it.
+    if (search && request.line < search.heard.line) return;
+
     if (search && reply.parsed.success) {
       search.accepted = request;
       this.searches.delete(key);
     }
     if (!isLogRefusal(reply, request) || prevIndex === search?.prevIndex) return;
+
     const latest = { last: request, prevIndex, heard: { line, ms }, isRetried: false };
     if (!search) {
-      const counts = {
+      this.searches.set(key, {
+        first: [request, reply],
+        ...latest,
         refusals: 1,
         singleSteps: 0,
         termSteps: 0,
         hasRisen: false,
         pauses: new DurationSamples(),
-      };
-      this.searches.set(key, { first: [request, reply], ...latest, ...counts });
+      });
       return;
     }
-    search.refusals++;
-    const isSameTerm = request.parsed.prev?.term === search.last.parsed.prev?.term;
-    if (isSameTerm && prevIndex === search.prevIndex - 1) search.singleSteps++;
-    search.hasRisen ||= prevIndex > search.prevIndex;
-    if (!isSameTerm && !search.hasRisen) search.termSteps++;
-    search.second ??= request;
+
+    countStep(search, request, prevIndex);
     Object.assign(search, latest);
-    const isSlow =
-      search.singleSteps >= manySingleSteps || search.refusals - search.termSteps >= manyRoundTrips;
-    if (isSlow && search.refusals > (this.longest?.refusals ?? 0)) this.longest = search;
+    if (isSlow(search) && search.refusals > (this.longest?.refusals ?? 0)) this.longest = search;
   }
 
   advice(): SlownessAdvice | undefined {
-    if (!this.longest) return undefined;
-    const { first, second, last, refusals, singleSteps, hasRisen, pauses, accepted } = this.longest;
-    const [request, refusal] = first;
-    const { from: leader, to: follower } = request;
-    const pauseMs = pauses.quantileMs(0.5);
-    const isByOne = singleSteps >= manySingleSteps;
-    const says = [
-      accepted
-        ? `${leader} needed ${refusals + 1} round trips to find where the log of ${follower} matches its own.`
-        : `After ${refusals} round trips, ${leader} had still not found where the log of ${follower} matches its own.`,
-      isByOne && `It went back by a single entry ${singleSteps} times within a term.`,
-      pauseMs > promptMs &&
-        `After a refusal, it typically waited ${formatRoundedMs(pauseMs)} to try again.`,
-    ];
-    const remedy = [
-      isByOne
-        ? 'Figure 2 allows that, but it is slow. Let a refusal say where the conflicting term begins, or where the log ends, and go back there in one step (§5.3).'
-        : `One round trip for each conflicting term is enough (§5.3). Check how a refusal changes nextIndex${hasRisen ? ', and what raises it again' : ''}.`,
-      pauseMs > promptMs && 'Retry at once, without waiting for the next heartbeat.',
-    ];
-    const exhibits: (EvidenceItem | undefined)[] = [
-      [request, 'the first try'],
-      [refusal, `${follower} refuses`],
-      second && [second, 'the second try'],
-      accepted ? [accepted, `${follower} accepts this one`] : [last, 'the last one refused'],
-    ];
-    return {
-      topic: 'catch-up',
-      says: says.filter(Boolean).join(' '),
-      exhibits: exhibits.filter((each) => each !== undefined),
-      remedy: remedy.filter(Boolean).join(' '),
-    };
+    return this.longest && buildAdvice(this.longest);
   }
 
-  private searchOf({ from, to, parsed: says }: RecordedMessage): Search | undefined {
+  /** Finds the search that a request continues. A search from another term does not count. */
+  private findSearch({ from, to, parsed }: RecordedMessage): Search | undefined {
     const search = this.searches.get(`${from} ${to}`);
-    return search?.last.parsed.term === says.term ? search : undefined;
+    return search?.last.parsed.term === parsed.term ? search : undefined;
   }
+}
+
+/**
+ * Counts the step from `search.last` to a newly refused request. Call it before updating `last`.
+ */
+function countStep(
+  search: Search,
+  request: RecordedMessage<ParsedAppendEntries>,
+  prevIndex: number,
+): void {
+  search.refusals++;
+  search.second ??= request;
+  search.hasRisen ||= prevIndex > search.prevIndex;
+
+  const isSameTerm = request.parsed.prev?.term === search.last.parsed.prev?.term;
+  if (isSameTerm && prevIndex === search.prevIndex - 1) search.singleSteps++;
+  if (!isSameTerm && !search.hasRisen) search.termSteps++;
+}
+
+const isSlow = ({ singleSteps, refusals, termSteps }: Search) =>
+  singleSteps >= manySingleSteps || refusals - termSteps >= manyRoundTrips;
+
+function buildAdvice(search: Search): SlownessAdvice {
+  const { first, second, last, refusals, singleSteps, hasRisen, pauses, accepted } = search;
+  const [request, refusal] = first;
+  const { from: leader, to: follower } = request;
+
+  const observations = [
+    accepted
+      ? `${leader} needed ${refusals + 1} round trips to find where the log of ${follower} matches its own.`
+      : `After ${refusals} round trips, ${leader} had still not found where the log of ${follower} matches its own.`,
+  ];
+  const remedies: string[] = [];
+  if (singleSteps >= manySingleSteps) {
+    observations.push(`It went back by a single entry ${singleSteps} times within a term.`);
+    remedies.push(
+      'Figure 2 allows that, but it is slow. Let a refusal say where the conflicting term begins, or where the log ends, and go back there in one step (§5.3).',
+    );
+  } else {
+    const alsoRaises = hasRisen ? ', and what raises it again' : '';
+    remedies.push(
+      `One round trip for each conflicting term is enough (§5.3). Check how a refusal changes nextIndex${alsoRaises}.`,
+    );
+  }
+
+  const medianPauseMs = pauses.quantileMs(0.5);
+  if (medianPauseMs > promptMs) {
+    observations.push(
+      `After a refusal, it typically waited ${formatRoundedMs(medianPauseMs)} to try again.`,
+    );
+    remedies.push('Retry at once, without waiting for the next heartbeat.');
+  }
+
+  const exhibits: EvidenceItem[] = [
+    [request, 'the first try'],
+    [refusal, `${follower} refuses`],
+  ];
+  if (second) exhibits.push([second, 'the second try']);
+  exhibits.push(
+    accepted ? [accepted, `${follower} accepts this one`] : [last, 'the last one refused'],
+  );
+
+  return { topic: 'catch-up', says: observations.join(' '), exhibits, remedy: remedies.join(' ') };
 }

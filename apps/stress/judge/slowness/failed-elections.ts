@@ -1,4 +1,7 @@
-// Counts the elections in a row that nobody wins, and says why as far as the messages show it.
+// Explains why a cluster needs many elections to get a leader. It follows each election (one for
+// each term) through the messages, and gives each election without a winner a reason, such as a
+// split vote. The failed elections between two leaders form a series. The advice describes the
+// worst series, or the current one if the cluster is down at the end of the run.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { EvidenceItem } from '../checks.ts';
@@ -13,7 +16,10 @@ import { hasMessageKind, findLastCarriedEntry, leaderTermOf } from '../message.t
 import type { SlownessAdvice } from './advice.ts';
 import { DurationSamples, formatRoundedMs } from './advice.ts';
 
-/** Each reason in words. If the candidates of a term failed for different ones, the first counts. */
+/**
+ * The text for each reason. If the candidates of one term failed for different reasons, the reason
+ * that is listed first here counts.
+ */
 const reasons = {
   late: 'delayed messages',
   lost: 'lost messages',
@@ -23,19 +29,20 @@ const reasons = {
   unknown: 'no reason that the messages show',
 };
 type Reason = keyof typeof reasons;
-const ranks = Object.keys(reasons);
+const reasonsByPriority = Object.keys(reasons);
 
 /** A correct cluster has a few split votes or outdated candidates in a row now and then. */
 const manyFailures = 6;
-/** A reason gets a remedy only if it explains this many. */
+/** A reason gets a remedy only if it explains this many failures. */
 const minRepeats = 3;
 /** Timeouts that differ by less than this may be one fixed time on a busy machine. */
 const jitterMs = 20;
 /** A message that is on its way for longer than this was held up by the network. */
 const lateMs = 50;
-/** After this many later elections, no more is learned about one. */
+/** This bounds memory. Beyond it, the oldest election is counted as it stands. */
 const maxOpenTerms = 64;
 
+/** One node's attempt to win one term. */
 interface Candidacy {
   readonly request: RecordedMessage<ParsedRequestVote>;
   /** The replies that have reached the candidate. */
@@ -44,6 +51,7 @@ interface Candidacy {
   readonly ahead: Set<NodeId>;
   /** A request or reply that was lost, by voter. */
   readonly lost: Map<NodeId, RecordedMessage>;
+  /** The first request or reply that was delayed. */
   late?: RecordedMessage;
 }
 
@@ -58,35 +66,40 @@ interface Failure {
   readonly exhibits: readonly EvidenceItem[];
 }
 
-/** The elections between two leaders, with the first example of each reason. */
+/** The failed elections between two leaders, with a count and the first example for each reason. */
 interface Series {
   readonly failures: ReadonlyMap<Reason, Failure & { readonly count: number }>;
+  /** The first message of the leader that ended the series. */
   readonly winner?: RecordedMessage;
 }
 
-const countIn = ({ failures }: Series, only: readonly string[] = ranks) =>
+const countFailures = ({ failures }: Series, only: readonly string[] = reasonsByPriority) =>
   [...failures.values()].reduce(
     (sum, each) => sum + (only.includes(each.reason) ? each.count : 0),
     0,
   );
 
-/** The failures that the network is not known to have caused. */
-const ownIn = (series: Series) => countIn(series, ['split', 'behind', 'unknown']);
+/** Counts the failures that the network is not known to have caused. */
+const countUnexcused = (series: Series) => countFailures(series, ['split', 'behind', 'unknown']);
 
-const isAhead = (a: IndexAndTerm, b: IndexAndTerm) => (a.term - b.term || a.index - b.index) > 0;
+/** True if a log that ends with `a` is more up-to-date than one that ends with `b` (§5.4.1). */
+const isAhead = (a: IndexAndTerm, b: IndexAndTerm) =>
+  a.term === b.term ? a.index > b.index : a.term > b.term;
 
 export class FailedElectionDetector {
   private readonly majority: number;
-  private readonly open = new Map<number, Election>();
+  /** The elections that are not counted yet, by term. */
+  private readonly openElections = new Map<number, Election>();
   /** An entry that each node has shown in its latest term. Its log is at least that up-to-date. */
-  private readonly shown = new Map<
+  private readonly knownEntries = new Map<
     NodeId,
     { readonly term: number; readonly last: IndexAndTerm }
   >();
   /** For each node, the times from one of its elections that had no winner to its next. */
   private readonly retries = new Map<NodeId, DurationSamples>();
-  private closed: Series = { failures: new Map() };
-  private worst: Series = { failures: new Map() };
+  /** The failures that have been counted since the last leader. */
+  private closedSeries: Series = { failures: new Map() };
+  private worstSeries: Series = { failures: new Map() };
   /** The elections up to this term are counted. */
   private closedTerm = -Infinity;
 
@@ -94,64 +107,100 @@ export class FailedElectionDetector {
     this.majority = Math.floor(size / 2) + 1;
   }
 
+  /** In each method, `request` is the one that the message answers, if that is certain. */
   send(sent: RecordedMessage, request: RecordedMessage | undefined): void {
-    const led = leaderTermOf(sent);
-    if (led !== undefined && led > this.closedTerm) this.elect(sent, led);
-    if (hasMessageKind(sent, 'RequestVote')) this.ask(sent);
-    if (hasMessageKind(sent, 'AppendEntries')) this.showEntries(sent.from, sent.parsed);
+    const leaderTerm = leaderTermOf(sent);
+    if (leaderTerm !== undefined && leaderTerm > this.closedTerm) {
+      this.recordWinner(sent, leaderTerm);
+    }
+    if (hasMessageKind(sent, 'RequestVote')) this.recordCandidacy(sent);
+    if (hasMessageKind(sent, 'AppendEntries')) this.noteEntries(sent.from, sent.parsed);
+
     if (!request || !hasMessageKind(sent, 'Reply')) return;
     if (hasMessageKind(request, 'AppendEntries') && sent.parsed.success) {
-      this.showEntries(sent.from, request.parsed);
+      this.noteEntries(sent.from, request.parsed);
     }
-    if (!hasMessageKind(request, 'RequestVote')) return;
-    const theirs = request.parsed.last;
-    const own = this.shown.get(sent.from)?.last;
-    if (sent.parsed.voteGranted) this.open.get(request.parsed.term)?.votes.set(sent.from, sent.to);
-    else if (theirs && own && isAhead(own, theirs)) this.candidacyOf(request)?.ahead.add(sent.from);
+    if (hasMessageKind(request, 'RequestVote')) this.recordVote(sent, request);
   }
 
   deliver(sent: RecordedMessage, request: RecordedMessage | undefined, ms: number): void {
-    const candidacy = this.candidacyOf(request ?? sent);
+    const candidacy = this.findCandidacy(request ?? sent);
     if (!candidacy) return;
     if (ms - sent.ms > lateMs) candidacy.late ??= sent;
     if (hasMessageKind(sent, 'Reply')) candidacy.replies.set(sent.from, sent);
   }
 
   drop(sent: RecordedMessage, request: RecordedMessage | undefined): void {
-    this.candidacyOf(request ?? sent)?.lost.set((request ?? sent).to, sent);
+    const voteRequest = request ?? sent;
+    this.findCandidacy(voteRequest)?.lost.set(voteRequest.to, sent);
   }
 
-  /** If the cluster is down, the elections since its last leader matter, however few they are. */
+  /**
+   * `isDown` means that the cluster did not serve at the end. `areTimersSuspect` means that nodes
+   * seem to reset their election timers when they refuse a vote (see held-timers.ts).
+   */
   advice(isDown: boolean, areTimersSuspect: boolean): SlownessAdvice | undefined {
-    // The latest election may still be going on.
-    const current = this.seriesBefore(Math.max(...this.open.keys()));
-    const isCurrent = (isDown && countIn(current) > 0) || ownIn(current) > ownIn(this.worst);
-    const series = isCurrent ? current : this.worst;
-    if (ownIn(series) < manyFailures && !(isDown && isCurrent)) return undefined;
-    const { winner } = series;
-    const failures = [...series.failures.values()].sort((a, b) => b.count - a.count);
-    const why = failures.map(({ reason, count }) => `${count} with ${reasons[reason]}`).join(', ');
-    const count = countIn(series);
+    const series = this.chooseSeries(isDown);
+    if (!series) return undefined;
+
+    const splitCandidate = series.failures.get('split')?.exhibits[0]?.[0].from;
     const remedies: Partial<Record<Reason, string>> = {
-      split: this.splitRemedy(series.failures.get('split')?.exhibits[0]?.[0].from),
-      ...(areTimersSuspect && { behind: timerRemedy }),
+      split: this.describeSplitRemedy(splitCandidate),
     };
+    if (areTimersSuspect) remedies.behind = timerRemedy;
+
+    // The main reason is the most frequent one that has a remedy.
+    const failures = [...series.failures.values()].sort((a, b) => b.count - a.count);
     const main = failures.find((each) => each.count >= minRepeats && each.reason in remedies);
+    const example = main ?? failures[0];
+    const tally = failures
+      .map(({ reason, count }) => `${count} with ${reasons[reason]}`)
+      .join(', ');
     return {
       topic: 'elections',
-      says: winner
-        ? `It took ${count + 1} elections until ${winner.from} led term ${winner.parsed.term}. The others had no winner: ${why}.`
-        : `${count === 1 ? '1 election' : `${count} elections in a row`} had no winner, and no new leader followed: ${why}.`,
-      exhibits: (main ?? failures[0])?.exhibits ?? [],
-      remedy: main && ownIn(series) >= manyFailures ? remedies[main.reason] : undefined,
+      says: describeSeries(series, tally),
+      exhibits: example?.exhibits ?? [],
+      remedy: main && countUnexcused(series) >= manyFailures ? remedies[main.reason] : undefined,
       ...(main?.reason === 'behind' && { lesson: 'timer' }),
     };
   }
 
-  private splitRemedy(node = ''): string {
+  /** Returns the series that deserves advice, if any does. */
+  private chooseSeries(isDown: boolean): Series | undefined {
+    // The latest election is left out, because it may still be going on.
+    const current = this.buildSeriesBefore(Math.max(...this.openElections.keys()));
+
+    // If the cluster is down, the elections since its last leader matter, however few they are.
+    if (isDown && countFailures(current) > 0) return current;
+
+    const isCurrentWorse = countUnexcused(current) > countUnexcused(this.worstSeries);
+    const worst = isCurrentWorse ? current : this.worstSeries;
+    return countUnexcused(worst) < manyFailures ? undefined : worst;
+  }
+
+  private recordVote(
+    reply: RecordedMessage<ParsedReply>,
+    request: RecordedMessage<ParsedRequestVote>,
+  ): void {
+    const { from: voter, to: candidate } = reply;
+    if (reply.parsed.voteGranted) {
+      this.openElections.get(request.parsed.term)?.votes.set(voter, candidate);
+      return;
+    }
+
+    const candidateLast = request.parsed.last;
+    const voterLast = this.knownEntries.get(voter)?.last;
+    if (candidateLast && voterLast && isAhead(voterLast, candidateLast)) {
+      this.findCandidacy(request)?.ahead.add(voter);
+    }
+  }
+
+  private describeSplitRemedy(node = ''): string {
     const retries = this.retries.get(node) ?? new DurationSamples();
     const [shortMs, longMs] = [retries.quantileMs(0.25), retries.quantileMs(0.75)];
-    // Even equal times don't prove a fixed timeout: there may be few of them, or a coarse ticker may round them.
+
+    // Even equal times don't prove a fixed timeout: there may be few of them, or a coarse ticker
+    // may round them.
     const advice =
       longMs - shortMs > jitterMs
         ? `The timeouts of ${node} already vary, typically from ${formatRoundedMs(shortMs)} to ${formatRoundedMs(longMs)}. Check that the nodes don't draw the same numbers, as with a fixed seed, that they look at their timers often, and that the range is much wider than a round trip`
@@ -159,103 +208,133 @@ export class FailedElectionDetector {
     return `Votes split again and again when nodes time out together. ${advice} (§5.2).`;
   }
 
-  private ask(request: RecordedMessage<ParsedRequestVote>): void {
+  private recordCandidacy(request: RecordedMessage<ParsedRequestVote>): void {
     const { term, last } = request.parsed;
-    if (last) this.show(request.from, term, last);
+    if (last) this.noteEntry(request.from, term, last);
     if (term <= this.closedTerm) return;
-    const election: Election = this.open.get(term) ?? { candidacies: new Map(), votes: new Map() };
-    this.open.set(term, election);
+
+    const election: Election = this.openElections.get(term) ?? {
+      candidacies: new Map(),
+      votes: new Map(),
+    };
+    this.openElections.set(term, election);
     if (election.candidacies.has(request.from)) return;
-    const previous = this.open.get(term - 1)?.candidacies.get(request.from)?.request;
+
+    const previous = this.openElections.get(term - 1)?.candidacies.get(request.from)?.request;
     const retries = this.retries.get(request.from) ?? new DurationSamples();
     if (previous) retries.add(request.ms - previous.ms);
     this.retries.set(request.from, retries);
+
     const candidacy = { request, replies: new Map(), ahead: new Set<NodeId>(), lost: new Map() };
     election.candidacies.set(request.from, candidacy);
     election.votes.set(request.from, request.from);
-    if (this.open.size <= maxOpenTerms) return;
-    this.close(Math.min(...this.open.keys()) + 1);
+
+    if (this.openElections.size <= maxOpenTerms) return;
+    this.close(Math.min(...this.openElections.keys()) + 1);
   }
 
-  private elect(winner: RecordedMessage, term: number): void {
+  private recordWinner(winner: RecordedMessage, term: number): void {
     this.close(term);
-    if (ownIn(this.closed) > ownIn(this.worst)) this.worst = { ...this.closed, winner };
-    this.closed = { failures: new Map() };
-    this.open.delete(term);
+    if (countUnexcused(this.closedSeries) > countUnexcused(this.worstSeries)) {
+      this.worstSeries = { ...this.closedSeries, winner };
+    }
+    this.closedSeries = { failures: new Map() };
+    this.openElections.delete(term);
     this.closedTerm = term;
   }
 
+  /** Moves the open elections before a term into `closedSeries`. */
   private close(beforeTerm: number): void {
-    this.closed = this.seriesBefore(beforeTerm);
-    for (const term of this.open.keys()) if (term < beforeTerm) this.open.delete(term);
+    this.closedSeries = this.buildSeriesBefore(beforeTerm);
+    for (const term of this.openElections.keys()) {
+      if (term < beforeTerm) this.openElections.delete(term);
+    }
     this.closedTerm = Math.max(this.closedTerm, beforeTerm - 1);
   }
 
-  private seriesBefore(beforeTerm: number): Series {
-    const failures = new Map(this.closed.failures);
-    for (const [term, election] of this.open) {
+  /** Returns `closedSeries` plus the open elections before a term, which count as failed. */
+  private buildSeriesBefore(beforeTerm: number): Series {
+    const failures = new Map(this.closedSeries.failures);
+    for (const [term, election] of this.openElections) {
       if (term >= beforeTerm) continue;
       const [failure] = [...election.candidacies.values()]
-        .map((candidacy) => this.failureOf(candidacy, election))
-        .sort((a, b) => ranks.indexOf(a.reason) - ranks.indexOf(b.reason));
+        .map((candidacy) => this.explainFailure(candidacy, election))
+        .sort((a, b) => reasonsByPriority.indexOf(a.reason) - reasonsByPriority.indexOf(b.reason));
       if (!failure) continue;
+
       const first = failures.get(failure.reason) ?? { ...failure, count: 0 };
       failures.set(failure.reason, { ...first, count: first.count + 1 });
     }
     return { failures };
   }
 
-  private failureOf(candidacy: Candidacy, { votes }: Election): Failure {
+  private explainFailure(candidacy: Candidacy, { votes }: Election): Failure {
     const { request, replies, ahead, lost, late } = candidacy;
     const candidate = request.from;
     const because = (reason: Reason, ...more: EvidenceItem[]): Failure => ({
       reason,
       exhibits: [[request, `${candidate} asks for votes`], ...more],
     });
+
     if (late) return because('late', [late, 'this is delayed']);
-    const missing = [...lost].filter(([voter]) => !replies.has(voter));
-    const [, loss] = missing[0] ?? [];
-    const given = [...votes.values()].filter((each) => each === candidate).length;
-    if (loss && (given >= this.majority || replies.size + 1 < this.majority)) {
-      const isCutOff = missing.every(([, sent]) => sent.from === candidate);
-      if (replies.size + missing.length + 1 >= this.majority) {
-        return because(isCutOff ? 'unreachable' : 'lost', [loss, 'this is lost']);
-      }
+
+    // `replies.size + 1` includes the candidate, which votes for itself.
+    const votesGranted = [...votes.values()].filter((each) => each === candidate).length;
+    const hasEnoughVotes = votesGranted >= this.majority;
+    const heardTooFew = replies.size + 1 < this.majority;
+    const losses = [...lost].filter(([voter]) => !replies.has(voter)).map(([, sent]) => sent);
+    const lossesCompleteMajority = replies.size + 1 + losses.length >= this.majority;
+    const [firstLoss] = losses;
+    if (firstLoss && lossesCompleteMajority && (hasEnoughVotes || heardTooFew)) {
+      const areOnlyRequestsLost = losses.every((sent) => sent.from === candidate);
+      return because(areOnlyRequestsLost ? 'unreachable' : 'lost', [firstLoss, 'this is lost']);
     }
-    if (given >= this.majority) return because('unknown');
-    const refusals = [...replies.values()].filter(({ parsed: says }) => says.voteGranted === false);
+    if (hasEnoughVotes) return because('unknown');
+
+    const refusals = [...replies.values()].filter(({ parsed }) => parsed.voteGranted === false);
     const outdated = refusals.find(({ from }) => ahead.has(from));
     if (outdated) {
       return because('behind', [outdated, `${outdated.from} has shown a more up-to-date log`]);
     }
-    const taken = refusals.find(({ from }) => (votes.get(from) ?? candidate) !== candidate);
-    if (taken) {
-      const chosen = votes.get(taken.from);
-      const whom = chosen === taken.from ? 'itself' : chosen;
-      return because('split', [taken, `${taken.from} votes for ${whom} in this term`]);
+
+    const rivalVote = refusals.find(({ from }) => votes.has(from) && votes.get(from) !== candidate);
+    if (rivalVote) {
+      const chosen = votes.get(rivalVote.from);
+      const whom = chosen === rivalVote.from ? 'itself' : chosen;
+      return because('split', [rivalVote, `${rivalVote.from} votes for ${whom} in this term`]);
     }
-    return because(
-      'unknown',
-      ...refusals.slice(0, 1).map((no): EvidenceItem => [no, `${no.from} refuses`]),
-    );
+
+    const [refusal] = refusals;
+    return refusal ? because('unknown', [refusal, `${refusal.from} refuses`]) : because('unknown');
   }
 
-  private candidacyOf(request: RecordedMessage): Candidacy | undefined {
+  private findCandidacy(request: RecordedMessage): Candidacy | undefined {
     if (!hasMessageKind(request, 'RequestVote')) return undefined;
-    return this.open.get(request.parsed.term)?.candidacies.get(request.from);
+    return this.openElections.get(request.parsed.term)?.candidacies.get(request.from);
   }
 
-  private showEntries(node: NodeId, says: ParsedAppendEntries): void {
-    const last = findLastCarriedEntry(says) ?? says.prev;
-    if (last) this.show(node, says.term, last);
+  private noteEntries(node: NodeId, parsed: ParsedAppendEntries): void {
+    const last = findLastCarriedEntry(parsed) ?? parsed.prev;
+    if (last) this.noteEntry(node, parsed.term, last);
   }
 
-  private show(node: NodeId, term: number, last: IndexAndTerm): void {
-    const old = this.shown.get(node);
+  /** Notes that a node had the entry `last` in its log during `term`. */
+  private noteEntry(node: NodeId, term: number, last: IndexAndTerm): void {
+    const old = this.knownEntries.get(node);
     if (!old || term > old.term || (term === old.term && isAhead(last, old.last))) {
-      this.shown.set(node, { term, last });
+      this.knownEntries.set(node, { term, last });
     }
   }
+}
+
+function describeSeries(series: Series, tally: string): string {
+  const { winner } = series;
+  const count = countFailures(series);
+  if (winner) {
+    return `It took ${count + 1} elections until ${winner.from} led term ${winner.parsed.term}. The others had no winner: ${tally}.`;
+  }
+  const elections = count === 1 ? '1 election' : `${count} elections in a row`;
+  return `${elections} had no winner, and no new leader followed: ${tally}.`;
 }
 
 const timerRemedy =

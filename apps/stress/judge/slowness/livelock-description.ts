@@ -1,4 +1,6 @@
-// Tells one turn of a circle, how often it repeats, and what to check. It doesn't say which of the two nodes is wrong.
+// Describes a livelock in log repair to the user: a leader and a follower repeat the same steps,
+// each a request and its reply, and get no further (see livelock.ts). One repetition is a turn. The
+// description shows the last turn, and says what to check, but not which node is wrong.
 
 import type { ApplyReport } from '../applies.ts';
 import type { EvidenceItem, LivelockLesson } from '../checks.ts';
@@ -7,18 +9,23 @@ import type { Livelock, RepairStep } from './livelock-trail.ts';
 
 export interface LivelockDescription {
   readonly says: string;
+  /** The messages of the turn, each with a caption. */
   readonly exhibits: readonly EvidenceItem[];
   readonly remedy: string;
+  /**
+   * It is 'discarded' if the follower refuses an index inside its own snapshot, 'install' if a
+   * snapshot is involved in another way, and 'circle' if none is.
+   */
   readonly lesson: LivelockLesson;
 }
 
-/** Of a longer turn, the middle is left out. */
+/** The middle of a longer turn is left out. */
 const maxShownSteps = 3;
 
 const remedies = {
   discarded:
     "Check what AppendEntries does with a prevLogIndex that the follower's own snapshot covers. Those entries are committed, so they match the leader's, and the answer must not send the leader further back.",
-  notPast: 'Check that the answer to a snapshot moves nextIndex and matchIndex past it.',
+  notPastSnapshot: 'Check that the answer to a snapshot moves nextIndex and matchIndex past it.',
   refusesEnd:
     'Check that the follower accepts a prevLogIndex at the end of its snapshot, where the term is lastIncludedTerm, and does not send the leader further back for one inside it.',
   notLowered: "Check that each refusal lowers nextIndex, whatever the follower's hint says.",
@@ -26,87 +33,109 @@ const remedies = {
     'Check that nextIndex goes up again only as far as the entries that the follower has accepted.',
 } as const;
 
-/** Only what the turn leaves open. A leader that asks about the end of its snapshot, for example, has moved past it. */
-function remedyOf(lesson: LivelockLesson, steps: Livelock['steps']): string {
+/**
+ * Omits the advice that the turn rules out. For example, a leader that asks about the end of its
+ * snapshot has moved past the snapshot.
+ */
+function chooseRemedies(lesson: LivelockLesson, steps: Livelock['steps']): string {
   if (lesson === 'discarded') return remedies.discarded;
-  const turn = steps.map((step, at) => ({ ...step, next: steps[at + 1] ?? steps[0] }));
+
+  // A turn is a cycle, so the first step follows the last.
+  const turn = steps.map((step, position) => ({ ...step, next: steps[position + 1] ?? steps[0] }));
   const refusals = turn.filter(({ answer }) => answer === 'refusal');
-  const isNotPast = turn.some(
+
+  // A probe point is a prevLogIndex, or a snapshot's fingerprint. The latter becomes NaN, for which
+  // every comparison is false, so another snapshot does not count as moving past the first.
+  const isNotPastSnapshot = turn.some(
     ({ request, answer, next }) =>
       answer === 'snapshot' && !(Number(next.probePoint) >= lastCoveredIndex(request)),
   );
   const isNotLowered = refusals.some(
-    ({ probePoint: place, next }) => Number(next.probePoint) >= Number(place),
+    ({ probePoint, next }) => Number(next.probePoint) >= Number(probePoint),
   );
-  return [
-    isNotPast && remedies.notPast,
-    lesson === 'install' && refusals.length > 0 && remedies.refusesEnd,
-    isNotLowered && remedies.notLowered,
-    lesson === 'circle' && steps.length > 1 && remedies.raised,
-  ]
-    .filter(Boolean)
-    .join(' ');
+
+  const chosen: string[] = [];
+  if (isNotPastSnapshot) chosen.push(remedies.notPastSnapshot);
+  if (lesson === 'install' && refusals.length > 0) chosen.push(remedies.refusesEnd);
+  if (isNotLowered) chosen.push(remedies.notLowered);
+  if (lesson === 'circle' && steps.length > 1) chosen.push(remedies.raised);
+  return chosen.join(' ');
 }
 
-/** What the follower did. */
-function sayStep({ request: { parsed: says }, answer, probePoint: place }: RepairStep): string {
-  if (says.kind === 'InstallSnapshot') return `answered a snapshot up to entry ${says.index}`;
-  return `${answer === 'refusal' ? 'refused' : 'accepted'} prevLogIndex ${place}`;
+function describeAnswer({ request: { parsed }, answer, probePoint }: RepairStep): string {
+  if (parsed.kind === 'InstallSnapshot') return `answered a snapshot up to entry ${parsed.index}`;
+  return `${answer === 'refusal' ? 'refused' : 'accepted'} prevLogIndex ${probePoint}`;
 }
 
-function exhibitsOf(step: RepairStep, at: number): EvidenceItem[] {
-  const { request, reply, answer, probePoint: place } = step;
+function citeStep(step: RepairStep, position: number): EvidenceItem[] {
+  const { request, reply, answer, probePoint } = step;
   const { from: leader, to: follower } = request;
   const asks =
-    answer === 'snapshot' ? 'sends its snapshot' : `asks whether ${follower} has entry ${place}`;
+    answer === 'snapshot'
+      ? 'sends its snapshot'
+      : `asks whether ${follower} has entry ${probePoint}`;
   const answers = {
     refusal: 'refuses in the same term',
     snapshot: 'answers',
     'nothing-new': 'accepts, but no more than it had accepted before',
   }[answer];
   return [
-    [request, `${at === 0 ? 'a turn begins:' : 'then'} ${leader} ${asks}`],
+    [request, `${position === 0 ? 'a turn begins:' : 'then'} ${leader} ${asks}`],
     [reply, `${follower} ${answers}, and this reaches ${leader}`],
   ];
 }
 
-/** `saved` is the follower's latest snapshot, if a lab has reported one. */
+type ReportedSnapshot = readonly [report: ApplyReport, index: number];
+
+/** `snapshot` is the follower's latest one. Only labs (Go code for MIT 6.5840) report snapshots. */
 export function describeLivelock(
   { steps, again, turns, firstMs, lastMs }: Livelock,
-  saved: readonly [report: ApplyReport, index: number] | undefined,
+  snapshot: ReportedSnapshot | undefined,
 ): LivelockDescription {
-  const { from: leader, to: follower, parsed: says } = again;
-  const left = steps.length - maxShownSteps;
-  const shown = left > 0 ? steps.toSpliced(maxShownSteps - 1, left) : steps;
-  const parts = shown.map(sayStep);
-  if (left > 0) parts.splice(-1, 0, `answered ${left} more ${left === 1 ? 'request' : 'requests'}`);
-  const [report, savedIndex = 0] = saved ?? [];
-  const covered = steps.find(
-    ({ answer, probePoint: place, request }) =>
-      answer === 'refusal' && Number(place) <= savedIndex && request.line > (report?.line ?? 0),
-  );
-  const hasReport = report !== undefined && covered !== undefined && savedIndex > 0;
-  const isInside = hasReport && Number(covered.probePoint) < savedIndex;
-  const hasSnapshot = hasReport || steps.some(({ answer }) => answer === 'snapshot');
-  const lesson = isInside ? 'discarded' : hasSnapshot ? 'install' : 'circle';
-  const where = isInside ? 'is inside this snapshot' : 'is the last of this snapshot';
+  const { from: leader, to: follower, parsed } = again;
+
+  const omitted = steps.length - maxShownSteps;
+  const shown = omitted > 0 ? steps.toSpliced(maxShownSteps - 1, omitted) : steps;
+  const answers = shown.map(describeAnswer);
+  if (omitted > 0) {
+    answers.splice(-1, 0, `answered ${omitted} more ${omitted === 1 ? 'request' : 'requests'}`);
+  }
+
+  const covered = snapshot && findCoveredRefusal(steps, snapshot);
+  const exhibits: EvidenceItem[] = [];
+  if (covered) {
+    const where = covered.isInside ? 'is inside this snapshot' : 'is the last of this snapshot';
+    exhibits.push([
+      covered.report,
+      `entry ${covered.probePoint}, at which ${follower} refuses below, ${where}`,
+    ]);
+  }
+  exhibits.push(...shown.flatMap(citeStep), [again, `${leader} is back where it began`]);
+
+  let lesson: LivelockLesson = 'circle';
+  if (covered?.isInside) lesson = 'discarded';
+  else if (covered || steps.some(({ answer }) => answer === 'snapshot')) lesson = 'install';
+
+  const seconds = ((lastMs - firstMs) / 1000).toFixed(1);
   return {
     says:
-      `In term ${says.term}, ${leader} came back to the same request at least ${turns.toLocaleString('en-US')} times in ${((lastMs - firstMs) / 1000).toFixed(1)} s, and got no further with ${follower}. ` +
-      `In the last turn, ${follower} ${parts.join(', and then ')}.`,
-    exhibits: [
-      ...(hasReport
-        ? [
-            [
-              report,
-              `entry ${covered.probePoint}, at which ${follower} refuses below, ${where}`,
-            ] as const,
-          ]
-        : []),
-      ...shown.flatMap(exhibitsOf),
-      [again, `${leader} is back where it began`],
-    ],
-    remedy: remedyOf(lesson, steps),
+      `In term ${parsed.term}, ${leader} came back to the same request at least ${turns.toLocaleString('en-US')} times in ${seconds} s, and got no further with ${follower}. ` +
+      `In the last turn, ${follower} ${answers.join(', and then ')}.`,
+    exhibits,
+    remedy: chooseRemedies(lesson, steps),
     lesson,
   };
+}
+
+/** Finds the first refusal of a prevLogIndex that the follower's snapshot covered at the time. */
+function findCoveredRefusal(steps: Livelock['steps'], [report, snapshotIndex]: ReportedSnapshot) {
+  // A node that starts without a snapshot reports index 0.
+  if (snapshotIndex <= 0) return undefined;
+
+  const step = steps.find(
+    ({ answer, probePoint, request }) =>
+      answer === 'refusal' && Number(probePoint) <= snapshotIndex && request.line > report.line,
+  );
+  if (!step) return undefined;
+  return { report, probePoint: step.probePoint, isInside: Number(step.probePoint) < snapshotIndex };
 }

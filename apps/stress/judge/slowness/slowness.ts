@@ -1,4 +1,13 @@
-// Shows each message to the parts that explain slowness, and collects their advice. They know only what a recording has.
+// Explains why a Raft is slow or stuck, from its recorded messages alone. Start here: this class
+// passes each event to the detectors of this folder. Most of them give advice (advice.ts), which
+// does not change the verdict. The first two can also return a proof, which fails the run.
+//
+// - stuck-leaders.ts: a leader repeats one refused request.
+// - livelock.ts: a leader cycles through several requests, which the output calls a circle.
+// - catch-ups.ts: a leader needs too many round trips to repair a log.
+// - failed-elections.ts: many elections in a row have no winner.
+// - held-timers.ts: refusing a vote resets the election timer.
+// - command-waits.ts: a leader holds a client's write back.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { Proof } from '../checks.ts';
@@ -16,10 +25,10 @@ import { StuckLeaderDetector } from './stuck-leaders.ts';
 /** In each method, `request` is the one that the message answers, if that is certain. */
 export class SlownessAnalyzer {
   private readonly nodes: readonly NodeId[];
-  private readonly stuck = new StuckLeaderDetector();
-  private readonly circles = new LivelockDetector();
-  /** One that still turned when the run ended badly. */
-  private lastCircle: SlownessAdvice | undefined;
+  private readonly stuckLeaders = new StuckLeaderDetector();
+  private readonly livelocks = new LivelockDetector();
+  /** Describes a livelock that was still going on when the run ended badly. */
+  private livelockAdvice: SlownessAdvice | undefined;
   private readonly catchUps = new SlowCatchUpDetector();
   private readonly elections: FailedElectionDetector;
   private readonly timers = new HeldTimerDetector();
@@ -30,51 +39,63 @@ export class SlownessAnalyzer {
     this.elections = new FailedElectionDetector(nodes.length);
   }
 
-  /** Takes a message between two nodes. */
+  /** Notes a message between two nodes as it is sent. */
   send(sent: RecordedMessage, request: RecordedMessage | undefined, body: MessageBody): void {
-    this.stuck.send(sent);
-    this.circles.send(sent, body);
+    this.stuckLeaders.send(sent);
+    this.livelocks.send(sent, body);
     this.catchUps.send(sent);
     this.elections.send(sent, request);
     this.timers.send(sent, request);
     this.commands.send(sent, request);
   }
 
+  /** Notes any message as it arrives. Returns a proof if it shows that a leader is stuck. */
   deliver(
     sent: RecordedMessage,
     request: RecordedMessage | undefined,
     line: number,
     ms: number,
   ): Proof | undefined {
-    if (!this.nodes.includes(sent.from) || !this.nodes.includes(sent.to)) {
+    const involvesClient = !this.nodes.includes(sent.from) || !this.nodes.includes(sent.to);
+    if (involvesClient) {
       this.commands.deliverOfClient(sent, ms);
       return undefined;
     }
+
     this.catchUps.deliver(sent, request, line, ms);
     this.elections.deliver(sent, request, ms);
     this.timers.deliver(sent, ms);
     this.commands.deliver(sent, request);
-    const circle = this.circles.deliver(sent, request, line, ms);
-    const stuck = this.stuck.deliver(sent, request, line, ms);
-    const found = circle ? { rule: stressChecks.catchesUp, ...circle } : stuck;
-    return found && { ...found, assumes: stuckAssumption };
+
+    // These proofs assume that the leader would go on like this forever, and say so in `assumes`.
+    const livelock = this.livelocks.deliver(sent, request, line, ms);
+    const stuckProof = this.stuckLeaders.deliver(sent, request, line, ms);
+    if (livelock) return { rule: stressChecks.catchesUp, ...livelock, assumes: stuckAssumption };
+    return stuckProof && { ...stuckProof, assumes: stuckAssumption };
   }
 
   report(report: NodeReport & { readonly ms: number }, line: number): void {
-    this.circles.report(report, line);
+    this.livelocks.report(report, line);
   }
 
-  /** If the cluster is down, a lasting circle says more than that does. */
+  /**
+   * Looks for a livelock at the end of a failed run. If the cluster is down, a lasting livelock is
+   * returned as a proof, because it says more than the outage does. Any other is kept as advice.
+   */
   end({ reason, failure }: EndEvent, ms: number): Proof | undefined {
-    const found = reason === 'done' && !failure ? undefined : this.circles.at(ms);
+    if (reason === 'done' && !failure) return undefined;
+
+    const found = this.livelocks.at(ms);
     if (!found) return undefined;
-    const { isLasting, ...circle } = found;
+
+    const { isLasting, ...livelock } = found;
     if (reason === 'no-service' && isLasting) {
-      const says = `${circle.says} No write has succeeded since the last fault.`;
-      return { rule: stressChecks.catchesUp, ...circle, says, assumes: stuckAssumption };
+      const says = `${livelock.says} No write has succeeded since the last fault.`;
+      return { rule: stressChecks.catchesUp, ...livelock, says, assumes: stuckAssumption };
     }
-    const says = `${circle.says} This was still going on when the run ended.`;
-    this.lastCircle = { topic: 'circle', ...circle, says };
+
+    const says = `${livelock.says} This was still going on when the run ended.`;
+    this.livelockAdvice = { topic: 'circle', ...livelock, says };
     return undefined;
   }
 
@@ -82,10 +103,10 @@ export class SlownessAnalyzer {
     this.elections.drop(sent, request);
   }
 
-  /** A node stops running, or runs again. */
+  /** Notes that a node stops or starts running, which spoils the measurements in progress. */
   interrupt(node: NodeId): void {
-    this.stuck.interrupt();
-    this.circles.interrupt(node);
+    this.stuckLeaders.interrupt();
+    this.livelocks.interrupt(node);
     this.timers.interrupt(node);
     this.commands.interrupt(node);
   }
@@ -93,7 +114,7 @@ export class SlownessAnalyzer {
   /** `isDown` says that the cluster did not serve at the end. */
   advice(isDown: boolean): SlownessAdvice[] {
     return [
-      this.lastCircle,
+      this.livelockAdvice,
       this.catchUps.advice(),
       this.elections.advice(isDown, this.timers.areSuspect),
       this.timers.advice(),
