@@ -1,4 +1,5 @@
-// Says how much of what the nodes apply was checked.
+// Writes the line of a stress summary that says how many applied entries and snapshots were
+// checked. Messages don't reveal what a node applies, so this needs a run whose nodes report it.
 
 import type { ApplyChecker } from '../judge/applies.ts';
 import { formatGroupedCount } from './format.ts';

@@ -1,4 +1,6 @@
-// Says how many rules a run could check, so that a result claims no more than that.
+// The judge of a stress run can check a rule only if it has recognized the fields that the rule
+// needs in the program's messages. This file says how many rules were checked, so that a clean
+// result claims no more than that.
 
 import type { StressCheck } from '../judge/checks.ts';
 import { stressChecks } from '../judge/checks.ts';
@@ -7,10 +9,10 @@ import type { StressJudge } from '../judge/judge.ts';
 /** The rules that are off unless the messages are understood. */
 export const messageRules = Object.values(stressChecks).filter(({ needs }) => needs.length > 0);
 
-export const listCheckedRules = ({ messageCoverage: vocabulary }: StressJudge): StressCheck[] =>
-  messageRules.filter((rule) => vocabulary.listMissingFeatures(rule).length === 0);
+export const listCheckedRules = ({ messageCoverage }: StressJudge): StressCheck[] =>
+  messageRules.filter((rule) => messageCoverage.listMissingFeatures(rule).length === 0);
 
-const topics: Readonly<Record<string, readonly StressCheck[]>> = {
+const rulesByArea: Readonly<Record<string, readonly StressCheck[]>> = {
   elections: [
     stressChecks.oneVote,
     stressChecks.upToDate,
@@ -21,19 +23,21 @@ const topics: Readonly<Record<string, readonly StressCheck[]>> = {
 };
 
 /**
- * A sentence about a run without a proof. It begins with `claim`, such as "Nothing is broken", unless no rule for elections or none
- * for logs was checked: then it means little that nothing was found.
+ * Describes a run in which no rule was broken. The sentence begins with `claim`, such as "Nothing
+ * is broken", unless no rule for elections or no rule for logs was checked. In that case, it means
+ * little that nothing was found.
  */
 export function describeRuleCoverage(judge: StressJudge, claim: string): string {
-  const on = listCheckedRules(judge);
+  const checked = listCheckedRules(judge);
   const all = `${messageRules.length} rules for messages`;
-  if (on.length === messageRules.length) return `${claim}, and all ${all} were checked`;
-  if (on.length === 0) return `None of the ${all} could be checked`;
-  const blind = Object.entries(topics).flatMap(([topic, rules]) =>
-    rules.some((rule) => on.includes(rule)) ? [] : topic,
-  );
-  const count = `${on.length} of the ${all} could be checked`;
-  return blind.length > 0
-    ? `Only ${count}, and none for ${blind.join(' or ')}`
+  if (checked.length === messageRules.length) return `${claim}, and all ${all} were checked`;
+  if (checked.length === 0) return `None of the ${all} could be checked`;
+
+  const uncheckedAreas = Object.entries(rulesByArea)
+    .filter(([, rules]) => !rules.some((rule) => checked.includes(rule)))
+    .map(([area]) => area);
+  const count = `${checked.length} of the ${all} could be checked`;
+  return uncheckedAreas.length > 0
+    ? `Only ${count}, and none for ${uncheckedAreas.join(' or ')}`
     : `${claim}, but only ${count}`;
 }

@@ -1,4 +1,6 @@
-// Reads single messages of a recording without judging them, and tells routine traffic from the rest.
+// An excerpt is the short part of a recorded stress run that is shown to the user. This file has
+// its helpers for single messages: it decodes them without judging them, classifies them, infers
+// the sender's role, and shortens their JSON.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { FieldFinder } from '../judge/fields.ts';
@@ -26,13 +28,17 @@ export function createMessageDecoder(nodes: readonly NodeId[], names: NameMappin
   };
 }
 
-/** Elections and snapshots are not routine. Neither is what we don't understand. */
-export const isRoutineMessage = ({ parsed: says }: RecordedMessage): boolean =>
-  says.kind === 'Client' ||
-  says.kind === 'AppendEntries' ||
-  (says.kind === 'Reply' && (says.to ?? 'AppendEntries') === 'AppendEntries');
+/**
+ * True for replication and client traffic, but not for elections, snapshots, or unknown messages.
+ */
+export const isRoutineMessage = ({ parsed }: RecordedMessage): boolean =>
+  parsed.kind === 'Client' ||
+  parsed.kind === 'AppendEntries' ||
+  (parsed.kind === 'Reply' && (parsed.to === undefined || parsed.to === 'AppendEntries'));
 
-/** What is counted where messages are folded, in the singular and the plural. */
+/**
+ * A fold is a row that counts omitted events. These are its labels, in the singular and the plural.
+ */
 export const foldLabels = {
   heartbeat: ['heartbeat', 'heartbeats'],
   entries: ['message with entries', 'messages with entries'],
@@ -43,13 +49,16 @@ export const foldLabels = {
   fault: ['start or end of a fault', 'starts or ends of faults'],
 } as const;
 
-export function classifyForFold({ parsed: says }: RecordedMessage): keyof typeof foldLabels {
-  if (says.kind === 'AppendEntries') {
-    return says.count > 0 ? 'entries' : says.termRanges ? 'heartbeat' : 'other';
+export function classifyForFold({ parsed }: RecordedMessage): keyof typeof foldLabels {
+  if (parsed.kind === 'AppendEntries') {
+    if (parsed.count > 0) return 'entries';
+
+    // Without `termRanges`, the message may hold entries that we could not read.
+    return parsed.termRanges ? 'heartbeat' : 'other';
   }
-  if (says.kind === 'RequestVote') return 'vote';
-  if (says.kind === 'Reply') return 'reply';
-  return says.kind === 'Client' ? 'client' : 'other';
+  if (parsed.kind === 'RequestVote') return 'vote';
+  if (parsed.kind === 'Reply') return 'reply';
+  return parsed.kind === 'Client' ? 'client' : 'other';
 }
 
 /** What the latest messages of a node have shown of it. It may have changed since. */
@@ -58,34 +67,49 @@ export interface ObservedNodeState {
   readonly role?: 'candidate' | 'leader' | undefined;
 }
 
+/**
+ * Returns what is known of a message's sender after the message. A reply's `to` is the kind of
+ * request that it answers.
+ */
 export function inferNodeState(
-  { parsed: says }: RecordedMessage,
+  { parsed }: RecordedMessage,
   before: ObservedNodeState | undefined,
 ): ObservedNodeState | undefined {
-  const { kind, term } = says;
+  const { kind, term } = parsed;
+  if (term === undefined) return before;
   // A thread may print a message of an older term late.
-  if (term === undefined || term < (before?.term ?? term)) return before;
+  if (before && term < before.term) return before;
+
   if (kind === 'RequestVote') return { term, role: 'candidate' };
   if (kind === 'AppendEntries' || kind === 'InstallSnapshot') return { term, role: 'leader' };
+
   // A pre-vote is for a term that nobody is in yet, and a reply without a name may be to one.
-  if (kind !== 'Reply' || says.to === undefined || says.to === 'PreVote') return before;
-  // A candidate that answers a leader of its term may have stepped down, even if it refuses the entries.
-  const isNo = says.to === 'RequestVote' ? !says.voteGranted : says.success === false;
-  const staysTheSame =
-    term === before?.term && isNo && (says.to === 'RequestVote' || before.role === 'leader');
-  return staysTheSame ? before : { term };
+  if (kind !== 'Reply' || parsed.to === undefined || parsed.to === 'PreVote') return before;
+  if (term !== before?.term) return { term };
+
+  // Within a term, a refusal leaves the role as it is. But a candidate that answers a leader of its
+  // term may have stepped down, even if it refuses the entries.
+  const keepsRole =
+    parsed.to === 'RequestVote'
+      ? !parsed.voteGranted
+      : parsed.success === false && before.role === 'leader';
+  return keepsRole ? before : { term };
 }
 
 const maxItems = 6;
+const maxStringLength = 200;
 const maxJsonLength = 1500;
 
-/** A long list loses its middle, so that the fields after it still show. A lab's `gob` only repeats the rest as bytes. */
+/**
+ * A long list loses its middle, so that the fields after it still show. The field `gob` of a Go
+ * program is left out, because it repeats the other fields as bytes.
+ */
 export function formatBodyAsJson(body: MessageBody): string {
-  const shortened = (_: string, value: unknown): unknown => {
-    if (typeof value === 'string') return truncateToChars(value, 200);
+  const shorten = (_: string, value: unknown): unknown => {
+    if (typeof value === 'string') return truncateToChars(value, maxStringLength);
     if (!Array.isArray(value) || value.length <= maxItems) return value;
     const items: readonly unknown[] = value;
     return [...items.slice(0, 2), `… ${items.length - 4} more …`, ...items.slice(-2)];
   };
-  return truncateToChars(JSON.stringify({ ...body, gob: undefined }, shortened), maxJsonLength);
+  return truncateToChars(JSON.stringify({ ...body, gob: undefined }, shorten), maxJsonLength);
 }

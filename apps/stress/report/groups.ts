@@ -1,4 +1,6 @@
-// Says what the judge has seen of each Raft group in a test of a later lab, and what it could not see.
+// The later labs of MIT 6.5840 build services on Raft, and one of their tests may run several Raft
+// groups. Each group has its own judge, and a report shows one of them in detail. This file writes
+// the overview of all groups, and says what the judge could not see. A finding is a broken rule.
 
 import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import { isCrashCheck } from '../judge/crashes.ts';
@@ -13,12 +15,12 @@ const maxListed = 6;
 export const raftNotClearedNote =
   "The judge's silence doesn't clear your Raft. Here it sees only the messages between Rafts: not applyCh, the commands, or what a snapshot holds.";
 
-const noGroup =
+const noGroupNote =
   'No server was seen to start. The judge needs labrpc, the persister, and the tester as the course has them.';
 
 /** What it means that the judge has found nothing in a test of a later lab. */
 export function buildNoFindingLines({ header: { group, nodes } }: StressJudge): LabeledLine[] {
-  if (nodes.length === 0) return [['', noGroup]];
+  if (nodes.length === 0) return [['', noGroupNote]];
   return group === undefined ? [] : [['', raftNotClearedNote]];
 }
 
@@ -26,38 +28,44 @@ export function buildNoFindingLines({ header: { group, nodes } }: StressJudge): 
 export const formatGroupSuffix = ({ header, groups }: StressJudge): string =>
   groups.length > 1 ? ` in ${header.group}` : '';
 
-/** Only a proof is called broken. `where` is from `formatGroupSuffix`. */
-export const formatProofHeading = (
-  { rule, wrong = rule.wrong, assumes }: Proof,
-  where = '',
-): string => `${assumes === undefined ? 'Broken' : 'Check this'}${where}: ${wrong}`;
+/**
+ * A finding that rests on an assumption is not called broken. `groupSuffix` comes from
+ * `formatGroupSuffix`.
+ */
+export function formatProofHeading({ rule, wrong, assumes }: Proof, groupSuffix = ''): string {
+  const verdict = assumes === undefined ? 'Broken' : 'Check this';
+  return `${verdict}${groupSuffix}: ${wrong ?? rule.wrong}`;
+}
 
-const brokenIn = ({ finding }: StressJudge) =>
+/** A crash is a finding, too, but it breaks no rule of Raft. */
+const findBrokenRule = ({ finding }: StressJudge) =>
   finding && !isCrashCheck(finding.rule) ? finding : undefined;
 
-function sayGroup(judge: StressJudge): string {
+function describeGroup(judge: StressJudge): string {
   const { messages } = judge;
-  const broken = brokenIn(judge);
+  const broken = findBrokenRule(judge);
   if (broken) return `${broken.rule.wrong}, at ${formatMsAsSeconds(broken.ms)}`;
   if (messages === 0) return 'no message of Raft was seen';
-  const on = listCheckedRules(judge);
-  return `no broken rule in ${messages.toLocaleString('en-US')} messages; ${on.length} of ${messageRules.length} rules could be checked`;
+  const checked = listCheckedRules(judge);
+  return `no broken rule in ${messages.toLocaleString('en-US')} messages; ${checked.length} of ${messageRules.length} rules could be checked`;
 }
 
 export function buildGroupSections(shown: StressJudge): SummarySection[] {
   const { groups, header } = shown;
   if (groups.length < 2) return [];
-  const listed = groups.filter((each, at) => at < maxListed || each === shown);
-  const lines = listed.map((each): LabeledLine => [each.header.group ?? '', sayGroup(each)]);
-  const rest = groups.filter((each) => !listed.includes(each));
-  const broken = rest.filter(brokenIn).length;
-  const is = rest.some((each) => brokenIn(each)?.assumes) ? 'may be' : 'is';
-  if (rest.length > 0) {
-    lines.push([
-      `${rest.length} more`,
-      broken ? `a rule ${is} broken in ${broken}` : 'no broken rule',
-    ]);
-  }
+
+  const listed = groups.filter((each, position) => position < maxListed || each === shown);
+  const lines = listed.map((each): LabeledLine => [each.header.group ?? '', describeGroup(each)]);
+  const unlisted = groups.filter((each) => !listed.includes(each));
+  if (unlisted.length > 0) lines.push([`${unlisted.length} more`, describeUnlisted(unlisted)]);
   lines.push(['', `The sections below and the diagram show only ${header.group}.`]);
   return [{ heading: 'Raft groups', lines }];
+}
+
+function describeUnlisted(groups: readonly StressJudge[]): string {
+  const brokenCount = groups.filter(findBrokenRule).length;
+  if (brokenCount === 0) return 'no broken rule';
+
+  const restsOnAssumption = groups.some((each) => findBrokenRule(each)?.assumes);
+  return `a rule ${restsOnAssumption ? 'may be' : 'is'} broken in ${brokenCount}`;
 }

@@ -1,4 +1,5 @@
-// Where the lessons teach each rule that `stress` checks.
+// When `stress` finds a broken rule or gives advice, its report links to the part of the book that
+// teaches the subject. This file maps each such topic to a chapter and a heading.
 
 import type { LabeledLine } from '../../../lib/terminal/section.ts';
 import type { StressCheck, LivelockLesson } from '../judge/checks.ts';
@@ -13,13 +14,16 @@ export type StressLessonTopic =
   | 'restart'
   | 'snapshot';
 
-/** Where our lessons teach a rule. After a restart, the lesson on persistence may matter more. */
+/**
+ * Returns what leads the user to a topic's lesson. The caller supplies it, because that depends on
+ * where the report is shown.
+ */
 export type LessonLinker = (topic: StressLessonTopic) => string;
 
 /** A chapter, and a heading of its lesson. */
 export type LessonHeading = readonly [chapter: string, anchor: string];
 
-const places = new Map<StressLessonTopic, LessonHeading>([
+const headings = new Map<StressLessonTopic, LessonHeading>([
   [stressChecks.oneVote, ['03-voting', 'vote']],
   [stressChecks.upToDate, ['04-replication', 'the-election-restriction']],
   [stressChecks.majority, ['03-voting', 'count-the-votes']],
@@ -53,19 +57,19 @@ const places = new Map<StressLessonTopic, LessonHeading>([
 ]);
 
 export function findLessonHeading(topic: StressLessonTopic): LessonHeading {
-  const place = places.get(topic);
-  if (!place) throw new Error('expected a lesson for every rule');
-  return place;
+  const heading = headings.get(topic);
+  if (!heading) throw new Error('expected a lesson for every rule');
+  return heading;
 }
 
 /** `Chapter 4 (replication): log matching` */
-function sayLesson(topic: StressLessonTopic): string {
+function formatLessonTitle(topic: StressLessonTopic): string {
   const [chapter, anchor] = findLessonHeading(topic);
-  const [number, ...words] = chapter.split('-');
-  return `Chapter ${Number(number)} (${words.join(' ')}): ${anchor.replaceAll('-', ' ')}`;
+  const [number, ...titleWords] = chapter.split('-');
+  return `Chapter ${Number(number)} (${titleWords.join(' ')}): ${anchor.replaceAll('-', ' ')}`;
 }
 
-/** The same as an address, from the root of the website. */
+/** Returns a lesson's address, relative to the root of the website. */
 export function buildLessonSitePath(topic: StressLessonTopic): string {
   const [chapter, anchor] = findLessonHeading(topic);
   return `chapters/${chapter}/index.html#${anchor}`;
@@ -74,5 +78,5 @@ export function buildLessonSitePath(topic: StressLessonTopic): string {
 export const buildLessonLine = (topic: StressLessonTopic, lessonOf: LessonLinker): LabeledLine => [
   'lesson',
   lessonOf(topic),
-  { linkText: sayLesson(topic) },
+  { linkText: formatLessonTitle(topic) },
 ];

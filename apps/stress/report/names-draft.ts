@@ -1,4 +1,7 @@
-// Drafts a names file for what keeps rules off. Each new line has a question mark, so no guess counts until the user has confirmed it.
+// The judge of a stress run guesses what a program's message types and fields mean. Where it can't,
+// some rules stay off until the user explains the names in a names file (`--names`). This file
+// finds the messages that are to blame, and drafts that file. Each new line has a question mark, so
+// that no guess counts until the user has confirmed it.
 
 import { isRecord } from '../../../lib/node/canonical.ts';
 import type { MessageFeature } from '../judge/checks.ts';
@@ -11,8 +14,8 @@ import type { MessageTypeStats } from '../judge/message-coverage.ts';
 import { looksLikeEnumValue } from '../judge/message-coverage.ts';
 import { messageRules } from './coverage.ts';
 
-/** The messages that would have shown each thing. */
-const shownBy: Partial<Record<MessageFeature, string>> = {
+/** For a feature that a rule needs, the message that should have had it. */
+const messageKindByFeature: Partial<Record<MessageFeature, string>> = {
   'lastLogIndex and lastLogTerm': 'RequestVote',
   'the field voteGranted': 'the reply to RequestVote',
   'entries with their place and term': 'AppendEntries',
@@ -20,98 +23,135 @@ const shownBy: Partial<Record<MessageFeature, string>> = {
   'the field success': 'the reply to AppendEntries',
 };
 
-/** The name of a node is no field of ours. */
-const namesNode =
+/**
+ * Matches fields such as `from`, `leaderId`, and `node_id`. They name a node, which no rule needs.
+ */
+const nodeFieldPattern =
   /^(from|to|src|dest|((leader|candidate|sender|follower|node|server)[_-]?)?(id)?)$/i;
 
-/** An object that was always empty keeps nothing off. */
-const unreadIn = ({ unread }: MessageTypeStats) =>
+/** Lists the unread fields that might matter, with a sample value. An empty object can't matter. */
+const listUnreadFields = ({ unread }: MessageTypeStats) =>
   [...unread].filter(
-    ([name, value]) => !namesNode.test(name) && (!isRecord(value) || looksLikePayload(value)),
+    ([name, value]) =>
+      !nodeFieldPattern.test(name) && (!isRecord(value) || looksLikePayload(value)),
   );
 
-/** The types of message in which something is not read that might turn a rule on. */
-export function listUnreadMessageTypes({
-  messageCoverage: vocabulary,
-}: StressJudge): MessageTypeStats[] {
-  const lacks = messageRules.flatMap((rule) => vocabulary.listMissingFeatures(rule));
-  if (lacks.length === 0) return [];
-  return [...vocabulary.messageTypes.values()].filter(
-    (word) =>
-      word.means === undefined ||
-      (lacks.some((need) => shownBy[need] === word.means) &&
-        (word.because !== undefined || unreadIn(word).length > 0)),
-  );
+/** Lists the message types whose unread parts might turn a rule on. */
+export function listUnreadMessageTypes({ messageCoverage }: StressJudge): MessageTypeStats[] {
+  const missingFeatures = messageRules.flatMap((rule) => messageCoverage.listMissingFeatures(rule));
+  if (missingFeatures.length === 0) return [];
+
+  return [...messageCoverage.messageTypes.values()].filter((stats) => {
+    const isUnderstood = stats.means !== undefined;
+    if (!isUnderstood) return true;
+
+    const shouldHaveFeature = missingFeatures.some(
+      (feature) => messageKindByFeature[feature] === stats.means,
+    );
+    const isPartlyRead = stats.because !== undefined || listUnreadFields(stats).length > 0;
+    return shouldHaveFeature && isPartlyRead;
+  });
 }
 
-/** What keeps rules off in one type of message, for a reader. */
-export function describeUnreadMessageType(word: MessageTypeStats): string {
-  const { type, means, because } = word;
-  const names = unreadIn(word).map(([name]) => name);
+/** Tells the user what could not be read in one type of message. */
+export function describeUnreadMessageType(stats: MessageTypeStats): string {
+  const { type, means, because } = stats;
+  const names = listUnreadFields(stats).map(([name]) => name);
   const fault = means ? 'is read only in part' : 'is not understood';
   const rest = names.length > 0 ? ` Fields not read: ${names.join(', ')}.` : '';
-  return `${type} ${fault}${because ? `, because ${because}` : ''}.${rest}`;
+  const reason = because ? `, because ${because}` : '';
+  return `${type} ${fault}${reason}.${rest}`;
 }
 
+/** The first match counts, so `pre_vote` is not taken for a vote. */
+const requestPatterns = [
+  [/pre.?vote/i, 'PreVote'],
+  [/vote|elect/i, 'RequestVote'],
+  [/snap/i, 'InstallSnapshot'],
+  [/app|replicate/i, 'AppendEntries'],
+] as const;
+
+/** For example, `elect_ack` is guessed to be a RequestVoteReply. */
 function guessKind(type: string): RaftMessageKind | undefined {
-  const request = /pre.?vote/i.test(type)
-    ? 'PreVote'
-    : /vote|elect/i.test(type)
-      ? 'RequestVote'
-      : /snap/i.test(type)
-        ? 'InstallSnapshot'
-        : /app|replicate/i.test(type)
-          ? 'AppendEntries'
-          : undefined;
-  return request && (/res|reply|ack/i.test(type) ? `${request}Reply` : request);
+  const match = requestPatterns.find(([pattern]) => pattern.test(type));
+  if (!match) return undefined;
+
+  const [, request] = match;
+  return /res|reply|ack/i.test(type) ? `${request}Reply` : request;
 }
 
-/** A line for a field: its name, perhaps with a value, and what it might mean. */
-function guessField(name: string, value: unknown, kind = ''): [string, RaftFieldName | undefined] {
-  const isVote = kind.includes('Vote');
+/** A line of the draft. The key is a field's name, perhaps with a value, as in `rejected=false`. */
+type FieldGuess = [key: string, meaning: RaftFieldName | undefined];
+
+/** `value` is a sample of the field, and `kind` is the known or guessed kind of its message. */
+function guessField(name: string, value: unknown, kind = ''): FieldGuess {
   if (name.startsWith('entries.')) return [name, /term|epoch/i.test(name) ? 'term' : undefined];
-  if (/reply/i.test(kind)) {
-    const answer = isVote ? 'voteGranted' : 'success';
-    const isAnswer = ['voteGranted', 'success'].includes(inferRaftField(name)?.[0] ?? '');
-    if (isAnswer && looksLikeEnumValue(value)) return [`${name}=${value}`, answer];
-    if (typeof value !== 'boolean') return [name, undefined];
-    return [/reject|den[iy]|refus|fail/i.test(name) ? `${name}=false` : name, answer];
-  }
-  if (looksLikePayload(value) && kind === 'AppendEntries') {
-    return [name, Array.isArray(value) ? 'entries' : 'ignore'];
-  }
-  if (typeof value !== 'number' || value === 0 || !(isVote || kind === 'AppendEntries')) {
-    return [name, undefined];
-  }
-  if (/commit/i.test(name)) return [name, 'leaderCommit'];
-  if (/term/i.test(name)) return [name, isVote ? 'lastLogTerm' : 'prevLogTerm'];
-  if (/index|idx/i.test(name)) return [name, isVote ? 'lastLogIndex' : 'prevLogIndex'];
-  return [name, undefined];
+  if (/reply/i.test(kind)) return guessReplyField(name, value, kind);
+  return [name, guessRequestField(name, value, kind)];
+}
+
+function guessReplyField(name: string, value: unknown, kind: string): FieldGuess {
+  const meaning = kind.includes('Vote') ? 'voteGranted' : 'success';
+
+  // If the answer is not a boolean, the key must name the value that means yes.
+  const fieldByName = inferRaftField(name)?.[0];
+  const isNamedLikeAnswer = fieldByName === 'voteGranted' || fieldByName === 'success';
+  if (isNamedLikeAnswer && looksLikeEnumValue(value)) return [`${name}=${value}`, meaning];
+  if (typeof value !== 'boolean') return [name, undefined];
+
+  const isNegated = /reject|den[iy]|refus|fail/i.test(name);
+  return [isNegated ? `${name}=false` : name, meaning];
+}
+
+function guessRequestField(name: string, value: unknown, kind: string): RaftFieldName | undefined {
+  const isVote = kind.includes('Vote');
+  const isAppend = kind === 'AppendEntries';
+  if (!isVote && !isAppend) return undefined;
+  if (isAppend && looksLikePayload(value)) return Array.isArray(value) ? 'entries' : 'ignore';
+
+  // A program with one struct for all messages sends zero in the fields that it does not use.
+  if (typeof value !== 'number' || value === 0) return undefined;
+  if (/commit/i.test(name)) return 'leaderCommit';
+  if (/term/i.test(name)) return isVote ? 'lastLogTerm' : 'prevLogTerm';
+  if (/index|idx/i.test(name)) return isVote ? 'lastLogIndex' : 'prevLogIndex';
+  return undefined;
 }
 
 /** True if another field of the message already has this meaning. */
 const isTaken = ({ read }: MessageTypeStats, guess = '') => guess !== 'ignore' && read.has(guess);
 
-/** The text of the draft, which keeps the names that were `given`. Undefined if there is nothing to ask. */
+/**
+ * The text of the draft, which keeps the names that were `given`. Undefined if there is nothing to
+ * ask.
+ */
 export function draftNamesFile(judge: StressJudge, given: NameMapping): string | undefined {
   const types = new Map<string, string>(given.types);
   const fields = new Map<string, string>(given.fields);
   const ask = (section: Map<string, string>, name: string, guess = '') => {
     if (!section.has(name)) section.set(name, `${guess}${undecidedMark}`);
   };
-  for (const word of listUnreadMessageTypes(judge)) {
-    // A names file has the innermost type of a message in an envelope.
-    const type = word.type.slice(word.type.lastIndexOf('/') + 1);
-    const known = word.means ?? given.types.get(type) ?? inferMessageKind(type);
+
+  for (const stats of listUnreadMessageTypes(judge)) {
+    // A names file has the innermost type of a nested message: `vote` for `raft/vote`.
+    const type = stats.type.slice(stats.type.lastIndexOf('/') + 1);
+    const kindByName = given.types.get(type) ?? inferMessageKind(type);
+    const knownKind = stats.means ?? kindByName;
     const hasType = type !== missingTypeLabel;
-    if (!known && hasType) ask(types, type, guessKind(type));
-    for (const [name, value] of unreadIn(word)) {
-      const [key, guess] = guessField(name, value, known ?? guessKind(type));
-      if (key.startsWith('entries.')) ask(fields, key, guess);
-      else ask(fields, hasType ? `${type}.${key}` : key, isTaken(word, guess) ? '' : guess);
+    if (!knownKind && hasType) ask(types, type, guessKind(type));
+
+    for (const [name, value] of listUnreadFields(stats)) {
+      const [key, guess] = guessField(name, value, knownKind ?? guessKind(type));
+      if (key.startsWith('entries.')) {
+        ask(fields, key, guess);
+      } else {
+        const qualifiedKey = hasType ? `${type}.${key}` : key;
+        ask(fields, qualifiedKey, isTaken(stats, guess) ? undefined : guess);
+      }
     }
   }
-  if (types.size + fields.size === given.types.size + given.fields.size) return undefined;
+
+  const hasQuestions = types.size + fields.size > given.types.size + given.fields.size;
+  if (!hasQuestions) return undefined;
   const draft = { types: Object.fromEntries(types), fields: Object.fromEntries(fields) };
   return `${JSON.stringify(draft, undefined, 2)}\n`;
 }

@@ -1,4 +1,7 @@
-// Draws a moment as a space-time diagram in HTML. Arrows span rows of a grid, so text can wrap and open without a script.
+// An excerpt is the short part of a recorded stress run that is shown to the user. This file draws
+// it as a space-time diagram in HTML, with a vertical lane for each node, and a row for each event.
+// Each arrow is an SVG that spans rows of a CSS grid, so text can wrap and open without a script.
+// An exhibit is a message that the proof of a broken rule cites. page-style.ts has the CSS.
 
 import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
 import type { RecordingExcerpt } from './excerpt.ts';
@@ -8,126 +11,201 @@ import { formatLabServerName } from './servers.ts';
 import { formatGroupedCount, formatMsAsSeconds } from './format.ts';
 
 /** All clients share one lane, the last. */
-const clients = 'client';
+const clientLane = 'client';
 
-export function renderExcerptDiagram(moment: RecordingExcerpt): string {
-  const { nodes, rows } = moment;
+/** The style has this many shades for the sides of a partition. */
+const sideShades = 3;
+
+/** Standard error beyond either limit is collapsed. */
+const maxOpenStderr = { lines: 4, lineLength: 80 };
+const stderrPreviewLength = 100;
+
+/** Horizontal positions, in percent of the width of all lanes. */
+interface LaneLayout {
+  readonly laneWidth: number;
+  readonly centerOf: (name: string) => number;
+}
+
+export function renderExcerptDiagram(excerpt: RecordingExcerpt): string {
+  const { nodes, rows } = excerpt;
   const hasClients = rows.some(
     ({ message }) => message && !(nodes.includes(message.from) && nodes.includes(message.to)),
   );
-  const lanes = [...nodes, ...(hasClients ? [clients] : [])];
-  const xOf = (name: string) =>
-    (100 * ((nodes.includes(name) ? nodes.indexOf(name) : nodes.length) + 0.5)) / lanes.length;
   const hasStderr = rows.some(({ stderr }) => stderr.length > 0);
-  const names = lanes
-    .map((lane) => {
-      const server = formatLabServerName(moment, lane);
-      return `<span><b>${escapeMarkup(lane)}</b>${server ? `<small>${server}</small>` : ''}</span>`;
-    })
-    .join('');
-  const head = (kind: string) =>
-    `<marker id="head-${kind}" class="${kind}" viewBox="0 0 10 10" refX="10" refY="5" markerUnits="userSpaceOnUse" markerWidth="${kind === 'proof' ? 12 : 8}" markerHeight="12" orient="auto"><path d="M0 0L10 5L0 10z"/></marker>`;
+
+  const lanes = hasClients ? [...nodes, clientLane] : nodes;
+  const layout: LaneLayout = {
+    laneWidth: 100 / lanes.length,
+    centerOf: (name) => {
+      const lane = nodes.includes(name) ? nodes.indexOf(name) : nodes.length;
+      return (100 * (lane + 0.5)) / lanes.length;
+    },
+  };
+  const names = lanes.map((lane) => renderLaneName(excerpt, lane)).join('');
+
+  const proofNote = rows.some(({ message }) => message?.exhibit)
+    ? 'The numbered rows are the proof. '
+    : '';
+  const dotNote = rows.some(({ message }) => message?.isHanded)
+    ? 'A dot without an arrow is a step inside a node. '
+    : '';
   return `<div class="diagram${hasStderr ? '' : ' silent'}" style="--count:${lanes.length}">
 <div class="row names" aria-hidden="true"><span class="time"></span><span class="lanes">${names}</span><b class="what">What happens</b>${hasStderr ? '<b class="stderr">Standard error</b>' : ''}</div>
 <div class="rows" role="list">
-<svg aria-hidden="true" width="0" height="0">${head('proof')}${head('context')}</svg>
-${rows.map((row, place) => rowOf(row, place, lanes)).join('\n')}
-${rows.flatMap((_, place) => arrowsFrom(rows, place, xOf, 100 / lanes.length)).join('\n')}
+<svg aria-hidden="true" width="0" height="0">${renderArrowhead('proof')}${renderArrowhead('context')}</svg>
+${rows.map((row, position) => renderRow(row, position, lanes)).join('\n')}
+${rows.flatMap((_, position) => renderArrows(rows, position, layout)).join('\n')}
 </div>
 </div>
-<p class="quiet key">Time runs down, but not to scale. ${rows.some(({ message }) => message?.exhibit) ? 'The numbered rows are the proof. ' : ''}${rows.some(({ message }) => message?.isHanded) ? 'A dot without an arrow is a step inside a node. ' : ''}A folded row counts the messages left out since the previous one.
+<p class="quiet key">Time runs down, but not to scale. ${proofNote}${dotNote}A folded row counts the messages left out since the previous one.
 A lane is thick while the node's latest messages are a leader's, dashed while it is paused, and dotted while it is down. Shades mark the sides of a partition.
 × is a lost message, and a dashed arrow is still on its way. ${hasStderr ? 'Standard error has its own pipe, so a line may be a little early or late.' : 'No node wrote to standard error.'}</p>`;
 }
 
-function rowOf(row: ExcerptRow, place: number, lanes: readonly string[]): string {
-  const { kind, ms, says, message, faults, seen, stderr } = row;
-  const lifelines = lanes.map((lane) => {
-    const state = faults.down.includes(lane)
-      ? 'down'
-      : faults.paused.includes(lane)
-        ? 'paused'
-        : seen[lane]?.role === 'leader'
-          ? 'leads'
-          : '';
-    const sides = faults.groups.flatMap((group, side) => (group.includes(lane) ? side % 3 : []));
-    return `<i class="${state}${sides.length === 1 ? ` side-${sides[0]}` : ''}"></i>`;
-  });
-  const number = message?.exhibit ? `<b class="number">${message.exhibit.number}</b> ` : '';
-  const what =
-    kind === 'send' && message ? sending(says, message, number) : number + escapeMarkup(says);
-  const outputs = stderr.map(outputOf).join('');
-  const written =
-    kind === 'start' && outputs
-      ? `<details><summary class="quiet">Earlier lines</summary>${outputs}</details>`
-      : outputs;
-  return `<div class="row is-${kind}${number && ' proof'}" role="listitem" style="grid-row:${place + 1}"><span class="time">${kind === 'fold' ? '' : formatMsAsSeconds(ms)}</span><span class="lanes">${lifelines.join('')}</span><div class="what">${what}</div><div class="stderr">${written}</div></div>`;
+function renderLaneName(excerpt: RecordingExcerpt, lane: string): string {
+  const server = formatLabServerName(excerpt, lane);
+  const subtitle = server ? `<small>${server}</small>` : '';
+  return `<span><b>${escapeMarkup(lane)}</b>${subtitle}</span>`;
 }
 
-function sending(
-  says: string,
+function renderArrowhead(style: 'proof' | 'context'): string {
+  const width = style === 'proof' ? 12 : 8;
+  return `<marker id="head-${style}" class="${style}" viewBox="0 0 10 10" refX="10" refY="5" markerUnits="userSpaceOnUse" markerWidth="${width}" markerHeight="12" orient="auto"><path d="M0 0L10 5L0 10z"/></marker>`;
+}
+
+function renderRow(row: ExcerptRow, position: number, lanes: readonly string[]): string {
+  const { kind, ms, says, message, stderr } = row;
+  const time = kind === 'fold' ? '' : formatMsAsSeconds(ms);
+  const lifelines = lanes.map((lane) => renderLifeline(row, lane)).join('');
+
+  const badge = message?.exhibit ? `<b class="number">${message.exhibit.number}</b> ` : '';
+  const proofClass = message?.exhibit ? ' proof' : '';
+  const description =
+    kind === 'send' && message
+      ? renderSentMessage(says, message, badge)
+      : badge + escapeMarkup(says);
+
+  let output = stderr.map(renderStderr).join('');
+  if (kind === 'start' && output) {
+    output = `<details><summary class="quiet">Earlier lines</summary>${output}</details>`;
+  }
+
+  return `<div class="row is-${kind}${proofClass}" role="listitem" style="grid-row:${position + 1}"><span class="time">${time}</span><span class="lanes">${lifelines}</span><div class="what">${description}</div><div class="stderr">${output}</div></div>`;
+}
+
+/**
+ * Draws one row's piece of a lane. A node that is on several sides of a partition gets no shade.
+ */
+function renderLifeline({ faults, seen }: ExcerptRow, lane: string): string {
+  let stateClass = '';
+  if (faults.down.includes(lane)) stateClass = 'down';
+  else if (faults.paused.includes(lane)) stateClass = 'paused';
+  else if (seen[lane]?.role === 'leader') stateClass = 'leads';
+
+  const isOnOneSide = faults.groups.filter((group) => group.includes(lane)).length === 1;
+  const side = faults.groups.findIndex((group) => group.includes(lane));
+  const sideClass = isOnOneSide ? ` side-${side % sideShades}` : '';
+  return `<i class="${stateClass}${sideClass}"></i>`;
+}
+
+function renderSentMessage(
+  label: string,
   { fields, json, code, line, exhibit }: DrawnMessage,
-  number: string,
+  badge: string,
 ): string {
-  const shows = exhibit ? `<p>${number}<b>${escapeMarkup(exhibit.shows)}</b></p>` : '';
-  const places = code ? `<samp>${escapeMarkup(code)}</samp>` : '';
-  // The lines of the context would bury those of the proof.
-  const [folded, open] = exhibit ? ['', places] : [places, ''];
-  return `${shows}<details><summary>${escapeMarkup(says)}${fields && `: ${escapeMarkup(fields)}`}</summary>${folded}<code>${escapeMarkup(json)}</code><span class="quiet">Line ${line} of the recording</span></details>${open}`;
+  const caption = exhibit ? `<p>${badge}<b>${escapeMarkup(exhibit.shows)}</b></p>` : '';
+  const fieldsSuffix = fields ? `: ${escapeMarkup(fields)}` : '';
+
+  // Only an exhibit's source lines are visible at once, or the others would bury them.
+  const sourceLines = code ? `<samp>${escapeMarkup(code)}</samp>` : '';
+  const collapsed = exhibit ? '' : sourceLines;
+  const visible = exhibit ? sourceLines : '';
+  return `${caption}<details><summary>${escapeMarkup(label)}${fieldsSuffix}</summary>${collapsed}<code>${escapeMarkup(json)}</code><span class="quiet">Line ${line} of the recording</span></details>${visible}`;
 }
 
-/** A node's lines, with the place where some are left out. */
-export const listStderrLines = ({
+/** Lists a node's lines, with a note in place of those that were left out. */
+export function listStderrLines({
   lines,
   leftOut,
-}: StderrExcerpt): { time: string; text: string }[] =>
-  lines.flatMap(({ ms, text }, place) => [
-    ...(place === leadingStderrLines && leftOut > 0
-      ? [{ time: '', text: `… ${leftOut.toLocaleString('en-US')} more in the recording …` }]
-      : []),
-    { time: formatMsAsSeconds(ms), text },
-  ]);
-
-function outputOf(output: StderrExcerpt): string {
-  const { node, lines, leftOut } = output;
-  const name = `<b>${escapeMarkup(node)}</b>`;
-  const all = listStderrLines(output).map(
-    ({ time, text }) =>
-      `<samp>${name} <span class="quiet">${time}</span> ${text.split(' ').map(escapeMarkup).join(' ')}</samp>`,
-  );
-  if (lines.length <= 4 && lines.every(({ text }) => text.length <= 80)) return all.join('');
-  return `<details><summary>${name} <span class="quiet">${formatGroupedCount(lines.length + leftOut, 'line')}</span> ${escapeMarkup(lines[0]?.text.slice(0, 100) ?? '')}</summary>${all.join('')}</details>`;
+}: StderrExcerpt): { time: string; text: string }[] {
+  const listed = lines.map(({ ms, text }) => ({ time: formatMsAsSeconds(ms), text }));
+  if (leftOut > 0 && lines.length > leadingStderrLines) {
+    const text = `… ${leftOut.toLocaleString('en-US')} more in the recording …`;
+    listed.splice(leadingStderrLines, 0, { time: '', text });
+  }
+  return listed;
 }
 
-/** An arrow for each copy of the message that a row sends. */
-function arrowsFrom(
+function renderStderr(output: StderrExcerpt): string {
+  const { node, lines, leftOut } = output;
+  const name = `<b>${escapeMarkup(node)}</b>`;
+  const html = listStderrLines(output)
+    .map(({ time, text }) => {
+      const escaped = text.split(' ').map(escapeMarkup).join(' ');
+      return `<samp>${name} <span class="quiet">${time}</span> ${escaped}</samp>`;
+    })
+    .join('');
+
+  const isShort =
+    lines.length <= maxOpenStderr.lines &&
+    lines.every(({ text }) => text.length <= maxOpenStderr.lineLength);
+  if (isShort) return html;
+
+  const count = formatGroupedCount(lines.length + leftOut, 'line');
+  const preview = escapeMarkup(lines[0]?.text.slice(0, stderrPreviewLength) ?? '');
+  return `<details><summary>${name} <span class="quiet">${count}</span> ${preview}</summary>${html}</details>`;
+}
+
+/** Draws an arrow for each copy of the message that the row at `start` sends, if it sends one. */
+function renderArrows(
   rows: readonly ExcerptRow[],
-  place: number,
-  xOf: (name: string) => number,
-  laneWidth: number,
+  start: number,
+  { laneWidth, centerOf }: LaneLayout,
 ): string[] {
-  const { kind, message } = rows[place] ?? {};
+  const { kind, message } = rows[start] ?? {};
   if (kind !== 'send' || !message) return [];
-  const from = xOf(message.from);
-  const to = xOf(message.to);
-  const look = message.exhibit ? 'proof' : 'context';
-  const x = (way: number) => `${(from + way * (to - from)).toFixed(1)}%`;
-  const line = (way: number, y: string, more = '') =>
-    `<circle cx="${x(0)}" r="3"/><line x1="${x(0)}" x2="${x(way)}" y2="${y}" ${more}/>`;
-  // What has not arrived ends just before its receiver, so that it never seems to reach another node.
-  const short = 1 - (0.4 * laneWidth) / Math.max(laneWidth, Math.abs(to - from));
-  const head = `marker-end="url(#head-${look})"`;
-  const svg = (end: number, content: string) =>
-    `<svg class="arrow ${look}" aria-hidden="true" style="grid-row:${place + 1}/${end + 1}">${content}</svg>`;
-  if (message.isHanded) return [svg(place + 1, `<circle cx="${x(0)}" r="5"/>`)];
-  const fates = rows.flatMap((row, at) => (row.message?.line === message.line ? { row, at } : []));
-  const arrows = fates.flatMap(({ row, at }) => {
-    if (row.kind === 'deliver') return svg(at, line(1, '100%', head));
-    if (row.kind !== 'drop') return [];
-    return svg(at, `${line(short, '100%')}<text x="${x(short)}" y="100%">×</text>`);
-  });
-  const isFlying = fates.length - arrows.length > arrows.length;
-  return isFlying
-    ? [...arrows, svg(place + 1, line(short, '14', `${head} stroke-dasharray="5 3"`))]
-    : arrows;
+
+  // `progress` is 0 at the sender's lane, and 1 at the receiver's.
+  const fromX = centerOf(message.from);
+  const toX = centerOf(message.to);
+  const xAt = (progress: number) => `${(fromX + progress * (toX - fromX)).toFixed(1)}%`;
+  const renderLine = (progress: number, endY: string, attributes = '') =>
+    `<circle cx="${xAt(0)}" r="3"/><line x1="${xAt(0)}" x2="${xAt(progress)}" y2="${endY}" ${attributes}/>`;
+
+  // The SVG reaches from row `start` down to row `end`. CSS counts grid lines from 1.
+  const style = message.exhibit ? 'proof' : 'context';
+  const renderSvg = (end: number, content: string) =>
+    `<svg class="arrow ${style}" aria-hidden="true" style="grid-row:${start + 1}/${end + 1}">${content}</svg>`;
+
+  // A step inside a node is just a dot.
+  if (message.isHanded) return [renderSvg(start + 1, `<circle cx="${xAt(0)}" r="5"/>`)];
+
+  // A copy that has not arrived ends 0.4 lanes before its receiver, so that it never seems to reach
+  // another node.
+  const almostThere = 1 - (0.4 * laneWidth) / Math.max(laneWidth, Math.abs(toX - fromX));
+  const head = `marker-end="url(#head-${style})"`;
+
+  const arrows: string[] = [];
+  let copies = 0;
+  for (const [position, row] of rows.entries()) {
+    if (row.message?.line !== message.line) continue;
+
+    if (row.kind === 'deliver') {
+      arrows.push(renderSvg(position, renderLine(1, '100%', head)));
+    } else if (row.kind === 'drop') {
+      const cross = `<text x="${xAt(almostThere)}" y="100%">×</text>`;
+      arrows.push(renderSvg(position, renderLine(almostThere, '100%') + cross));
+    } else {
+      // The row sends or duplicates the message.
+      copies++;
+    }
+  }
+
+  const isInFlight = copies > arrows.length;
+  if (isInFlight) {
+    arrows.push(
+      renderSvg(start + 1, renderLine(almostThere, '14', `${head} stroke-dasharray="5 3"`)),
+    );
+  }
+  return arrows;
 }

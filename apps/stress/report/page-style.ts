@@ -1,4 +1,6 @@
-// How a moment looks, on its own page and in the notebook, in light and dark mode.
+// The CSS for the excerpt of a stress run, on its standalone page and on the website, in light and
+// dark mode. `.moment` is the container, `.known-logs` and `.log-cell` belong to page-logs.ts, and
+// `.diagram` belongs to page-diagram.ts. The last block adapts them to narrow screens.
 
 export const excerptCss = `
 .moment { --paper: light-dark(#fff, #0f141b); --ink: light-dark(#1f2328, #e6ebf1); --dim: light-dark(#59636e, #a3adb8);

@@ -1,4 +1,6 @@
-// Writes a moment as a page of its own. It needs no other file, no script, and no network.
+// An excerpt is the short part of a recorded stress run that is shown to the user. This file
+// renders it as a standalone HTML page, which needs no other file, no script, and no network. The
+// website reuses the parts.
 
 import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
 import { renderStandalonePage } from '../../../lib/presentation/diagram/standalone-page.ts';
@@ -13,46 +15,49 @@ const style = `
 body { max-width: 90rem; margin: 1rem auto; padding: 0 1rem; font: 16px/1.5 system-ui, sans-serif; }
 ${excerptCss}`;
 
-/** `more` follows the summary. */
+/** The extra sections follow those of the summary, at the end of the page. */
 export function renderExcerptPage(
-  moment: RecordingExcerpt,
-  more: readonly SummarySection[] = [],
+  excerpt: RecordingExcerpt,
+  extraSections: readonly SummarySection[] = [],
 ): string {
-  const title = moment.summary[0]?.heading ?? moment.program;
+  const title = excerpt.summary[0]?.heading ?? excerpt.program;
   const content = [
-    renderExcerptVerdict(moment),
-    renderExcerptLogs(moment),
-    renderExcerptDiagram(moment),
-    renderRemainingSections(moment, more),
+    renderExcerptVerdict(excerpt),
+    renderExcerptLogs(excerpt),
+    renderExcerptDiagram(excerpt),
+    renderRemainingSections(excerpt, extraSections),
   ].join('\n');
   return renderStandalonePage(title, style, `<main>\n${content}\n</main>`, 'moment');
 }
 
-/** The rule, the sentence, the paper, and the lesson. */
+/** Renders the summary's first section. Lines without a label become its opening paragraphs. */
 export function renderExcerptVerdict({ program, summary: [verdict] }: RecordingExcerpt): string {
   const { heading = '', isBad, lines = [] } = verdict ?? {};
-  const sentences = lines
-    .filter(([label]) => label === '')
-    .map(([, text]) => {
-      // The lines after the first are a program's own.
-      const [first = '', ...quoted] = text.split('\n').map(escapeMarkup);
-      return `<p class="sentence">${first}</p>${quoted.map((each) => `<samp>${each}</samp>`).join('')}`;
-    });
-  const others = lines.filter(([label, , onPage]) => label !== '' && !onPage?.isDrawn);
+  const sentences = lines.filter(([label]) => label === '').map(([, text]) => renderSentence(text));
+
+  // The messages of a proof are left out, because the diagram shows them.
+  const labeled = lines.filter(([label, , onPage]) => label !== '' && !onPage?.isDrawn);
   return `<p class="quiet">${escapeMarkup(program)}</p>
 <h1${isBad ? ' class="bad"' : ''}>${escapeMarkup(heading)}</h1>
-${sentences.join('\n')}${listOf(others)}`;
+${sentences.join('\n')}${renderLabeledLines(labeled)}`;
+}
+
+/** Any lines after the first are quoted from the program's output. */
+function renderSentence(text: string): string {
+  const [first = '', ...quoted] = text.split('\n').map(escapeMarkup);
+  const quote = quoted.map((line) => `<samp>${line}</samp>`).join('');
+  return `<p class="sentence">${first}</p>${quote}`;
 }
 
 export const renderRemainingSections = (
   { summary }: RecordingExcerpt,
-  more: readonly SummarySection[] = [],
+  extraSections: readonly SummarySection[] = [],
 ): string =>
-  [...summary.slice(1), ...more]
-    .map(({ heading, lines }) => `<h2>${escapeMarkup(heading)}</h2>${listOf(lines)}`)
+  [...summary.slice(1), ...extraSections]
+    .map(({ heading, lines }) => `<h2>${escapeMarkup(heading)}</h2>${renderLabeledLines(lines)}`)
     .join('\n');
 
-function listOf(lines: SummarySection['lines']): string {
+function renderLabeledLines(lines: SummarySection['lines']): string {
   const items = lines.map(([label, text, { linkText } = {}]) => {
     const content = linkText
       ? `<a href="${escapeMarkup(text)}">${escapeMarkup(linkText)}</a>`

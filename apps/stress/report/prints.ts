@@ -1,22 +1,27 @@
-// Writes what a lab has printed in a run as plain text, each line with its time and its server.
+// Extracts what a student's Go lab printed from the recording of a stress run, as plain text. Each
+// line gets its time and its server.
 
 import type { LineSource } from '../../../lib/lines.ts';
 import { readRecording } from '../judge/recording.ts';
 import { formatMsAsSeconds } from './format.ts';
 
-/** Ends with all of the tester's words, if the test has failed. */
+/** If the course's test has failed, the output ends with the tester's full message. */
 export async function exportLabPrints(
   source: LineSource,
   write: (line: string) => void,
 ): Promise<void> {
-  const line = (ms: number, who: string, text: string) =>
+  const writeLine = (ms: number, who: string, text: string) =>
     write(`${formatMsAsSeconds(ms).padStart(9)}  ${who}: ${text}\n`);
+
   await readRecording(source, (event) => {
     if (event.type === 'stderr') {
       const { ms, node, group, text } = event;
-      const server = node.replace(/^n(\d+)$/, (_, at) => `server ${at - 1}`);
-      line(ms, group === undefined ? server : `${server} in ${group}`, text);
-    } else if (event.type === 'end' && event.failure) line(event.ms, 'tester', event.failure.words);
+      // Our n1 is the lab's server 0.
+      const server = node.replace(/^n(\d+)$/, (_, number) => `server ${number - 1}`);
+      writeLine(ms, group === undefined ? server : `${server} in ${group}`, text);
+    } else if (event.type === 'end' && event.failure) {
+      writeLine(event.ms, 'tester', event.failure.words);
+    }
     return true;
   });
 }

@@ -1,4 +1,6 @@
-// Says what many runs in virtual time have shown together.
+// In virtual time, `stress` searches for a failure by running a student's Go lab with many seeds.
+// This file summarizes such a search from its tally, the totals of all runs. One run is also shown
+// in detail, through its judge. A run is undecided if it could be called neither clean nor broken.
 
 import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import type { StressJudge } from '../judge/judge.ts';
@@ -23,7 +25,10 @@ const uncheckedLine: LabeledLine = [
   "Data races, and how much CPU time your code needs: virtual time can't show them. Run go test -race, too. Other seeds may still fail.",
 ];
 
-/** In a few runs, a stall in Start makes writes wait. A lab that waits for its heartbeat does so in most. */
+/**
+ * A stall in Start can make writes wait in a few runs by chance. A lab that waits for its heartbeat
+ * is slow in most runs, so that advice needs this share of them.
+ */
 const minShareOfSlowCommands = 0.25;
 
 export const listRecurringAdvice = ({ advice, runs }: Pick<SeedSearchTally, 'advice' | 'runs'>) =>
@@ -31,7 +36,7 @@ export const listRecurringAdvice = ({ advice, runs }: Pick<SeedSearchTally, 'adv
     (each) => each.first.topic !== 'commands' || each.runs >= minShareOfSlowCommands * runs,
   );
 
-const interruptionLines = ({ isInterrupted, runs, planned }: SeedSearchTally): LabeledLine[] =>
+const buildInterruptionLines = ({ isInterrupted, runs, planned }: SeedSearchTally): LabeledLine[] =>
   isInterrupted
     ? [
         [
@@ -42,7 +47,7 @@ const interruptionLines = ({ isInterrupted, runs, planned }: SeedSearchTally): L
     : [];
 
 /** One run that can't be judged must not hide what the others have shown. */
-function partlySections(tally: SeedSearchTally): SummarySection[] {
+function buildUndecidedSections(tally: SeedSearchTally): SummarySection[] {
   const { runs, undecided, firstUndecided, failure } = tally;
   if (failure || !firstUndecided || undecided === runs) return [];
   const which = undecided === 1 ? 'that run' : 'the first of them';
@@ -51,13 +56,16 @@ function partlySections(tally: SeedSearchTally): SummarySection[] {
       heading: `${undecided.toLocaleString('en-US')} of ${formatGroupedCount(runs, 'run')} could not be judged to the end, and no broken rule was found`,
       lines: [
         ['', `Below is ${which}, with seed ${firstUndecided.seed}.`],
-        ...interruptionLines(tally),
+        ...buildInterruptionLines(tally),
       ],
     },
   ];
 }
 
-/** `judge` has seen the run that is shown. A clean one stands for all runs; any other is reported as it is. */
+/**
+ * `judge` has seen the run that is shown. A clean run stands for all runs; any other is reported as
+ * it is.
+ */
 export function summarizeSeedSearch(
   tally: SeedSearchTally,
   judge: StressJudge,
@@ -65,17 +73,27 @@ export function summarizeSeedSearch(
 ): SummarySection[] {
   const isClean = computeStressVerdict(judge) === 'holds';
   if (judge.finding) return summarizeStressRun(judge, lessonOf);
+
   if (tally.planned === 1) {
     const note = isClean ? [{ heading: 'In virtual time', lines: [uncheckedLine] }] : [];
     return [...summarizeStressRun(judge, lessonOf), ...note];
   }
+
   if (!isClean || tally.undecided > 0 || tally.failure) {
     return [
-      ...partlySections(tally),
+      ...buildUndecidedSections(tally),
       ...summarizeStressRun(judge, lessonOf),
       buildAllRunsSection(tally),
     ];
   }
+  return summarizeCleanSearch(tally, judge, lessonOf);
+}
+
+function summarizeCleanSearch(
+  tally: SeedSearchTally,
+  judge: StressJudge,
+  lessonOf: LessonLinker,
+): SummarySection[] {
   const advice = listRecurringAdvice(tally).map(({ first, seed, runs }) => ({
     ...first,
     says: `In ${runs.toLocaleString('en-US')} of ${formatGroupedCount(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
@@ -88,7 +106,7 @@ export function summarizeSeedSearch(
       ),
       lines: [
         ['', 'The answers are linearizable, and the cluster serves at the end of each run.'],
-        ...interruptionLines(tally),
+        ...buildInterruptionLines(tally),
         uncheckedLine,
       ],
     },
@@ -103,18 +121,22 @@ export function summarizeSeedSearch(
 
 export function buildAllRunsSection(tally: SeedSearchTally): SummarySection {
   const { runs, sums, first, last, undecided, runsByRules } = tally;
-  const rules = [...runsByRules]
-    .sort(([a], [b]) => b - a)
-    .map(([count, times]) => `${count} in ${formatGroupedCount(times, 'run')}`);
-  const gaveUp = tally.isHopeless
-    ? '. The search has stopped, because several in a row could not go on'
-    : '';
-  const lines: (LabeledLine | false)[] = [
+  const nodes = formatGroupedCount(first?.plan.nodes ?? 0, 'node');
+  const lines: LabeledLine[] = [
     [
       'runs',
-      `${formatGroupedCount(runs, 'run')} with ${formatGroupedCount(first?.plan.nodes ?? 0, 'node')}, seeds ${first?.seed} to ${last?.seed}`,
+      `${formatGroupedCount(runs, 'run')} with ${nodes}, seeds ${first?.seed} to ${last?.seed}`,
     ],
-    undecided > 0 && ['undecided', `${formatGroupedCount(undecided, 'run')}${gaveUp}`],
+  ];
+
+  if (undecided > 0) {
+    const gaveUp = tally.isHopeless
+      ? '. The search has stopped, because several in a row could not go on'
+      : '';
+    lines.push(['undecided', `${formatGroupedCount(undecided, 'run')}${gaveUp}`]);
+  }
+
+  lines.push(
     ['time', `${formatCoarseDuration(sums.ms)} of virtual time`],
     [
       'elections',
@@ -126,12 +148,19 @@ export function buildAllRunsSection(tally: SeedSearchTally): SummarySection {
     ],
     ['applied', describeApplyCoverage({ isShown: true, ...sums })],
     ['faults', first?.plan.faults.join(', ') || 'none'],
-    rules.length > 1 && [
+  );
+
+  // The number of checked rules is listed only if it differed between runs.
+  const coverage = [...runsByRules]
+    .sort(([a], [b]) => b - a)
+    .map(([ruleCount, runCount]) => `${ruleCount} in ${formatGroupedCount(runCount, 'run')}`);
+  if (coverage.length > 1) {
+    lines.push([
       'rules',
-      `checked of the ${messageRules.length} for messages: ${rules.join(', ')}`,
-    ],
-  ];
-  return { heading: 'All runs', lines: lines.filter((line) => line !== false) };
+      `checked of the ${messageRules.length} for messages: ${coverage.join(', ')}`,
+    ]);
+  }
+  return { heading: 'All runs', lines };
 }
 
 /** How the search came to the failure that is shown. */
@@ -145,35 +174,47 @@ export function describeHowFound(
     : found;
 }
 
-/** There is none if the two runs of one plan agree. */
+/** A seed is run twice, and should give the same run. Returns a warning if it did not. */
 export function buildNondeterminismSections(
   first: ScenarioOutcome,
   second: ScenarioOutcome,
 ): SummarySection[] {
-  const say = ({ wrong, verdict, ms, messages }: ScenarioOutcome) =>
-    `${wrong ?? (verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged')}, after ${formatMsAsSeconds(ms)} and ${formatGroupedCount(messages, 'message')}.`;
-  // The first run keeps its last events in a buffer. If it is cut off, they are lost, and even a proof may be among them.
-  const isWhole = ['done', 'proof', 'no-service'].includes(first.ending?.reason ?? '');
-  const isSame = isWhole
-    ? (['verdict', 'rule', 'ms', 'messages'] as const).every((part) => first[part] === second[part])
-    : second.verdict === 'broken' || second.verdict === first.verdict;
-  if (isSame) return [];
+  if (areOutcomesConsistent(first, second)) return [];
+
+  const firstDetails = first.says ?? first.ending?.says ?? '';
+  const mayHaveHitLimit = [first, second].some(
+    ({ exitCode, ending }) => exitCode === null && ending?.reason === 'trouble',
+  );
+  const explanation = mayHaveHitLimit
+    ? 'Memory and CPU time vary a little, so a run that comes near their limits is not stopped each time.'
+    : 'A seed repeats only if the lab takes nothing from outside, such as files, its process ID, or crypto/rand.';
   return [
     {
       heading: `Seed ${first.seed} did not give the same run twice`,
       isBad: true,
       lines: [
-        ['first', [say(first), first.says ?? first.ending?.says ?? ''].join(' ').trim()],
-        ['second', `${say(second)} The rest of this result is about that run.`],
-        [
-          '',
-          [first, second].some(
-            ({ exitCode, ending }) => exitCode === null && ending?.reason === 'trouble',
-          )
-            ? 'Memory and CPU time vary a little, so a run that comes near their limits is not stopped each time.'
-            : 'A seed repeats only if the lab takes nothing from outside, such as files, its process ID, or crypto/rand.',
-        ],
+        ['first', `${describeOutcome(first)} ${firstDetails}`.trim()],
+        ['second', `${describeOutcome(second)} The rest of this result is about that run.`],
+        ['', explanation],
       ],
     },
   ];
+}
+
+function areOutcomesConsistent(first: ScenarioOutcome, second: ScenarioOutcome): boolean {
+  const isFirstComplete = ['done', 'proof', 'no-service'].includes(first.ending?.reason ?? '');
+  if (isFirstComplete) {
+    return (['verdict', 'rule', 'ms', 'messages'] as const).every(
+      (key) => first[key] === second[key],
+    );
+  }
+
+  // The first run keeps its last events in a buffer. If it is cut off, they are lost, and even the
+  // proof of a broken rule may be among them.
+  return second.verdict === 'broken' || second.verdict === first.verdict;
+}
+
+function describeOutcome({ wrong, verdict, ms, messages }: ScenarioOutcome): string {
+  const withoutFailure = verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged';
+  return `${wrong ?? withoutFailure}, after ${formatMsAsSeconds(ms)} and ${formatGroupedCount(messages, 'message')}.`;
 }

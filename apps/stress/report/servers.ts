@@ -1,4 +1,5 @@
-// Says what a lab calls our nodes, so that students can match a proof with their own prints.
+// Our nodes are called n1, n2, and so on, but a student's Go lab knows them by their numbers. This
+// file translates the names, so that students can match a report with their own prints.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { RecordingHeader } from '../judge/recording.ts';
@@ -16,9 +17,10 @@ export const formatLabServerName = (
 
 /** `n1 is server 0, n2 is server 1`, as a line of a summary, or no line. */
 export function buildServerNameLines(cluster: Cluster): (readonly [string, string])[] {
-  const all = cluster.nodes.flatMap((node) => {
+  const translations: string[] = [];
+  for (const node of cluster.nodes) {
     const server = formatLabServerName(cluster, node);
-    return server ? `${node} is ${server}` : [];
-  });
-  return all.length > 0 ? [['your lab', all.join(', ')]] : [];
+    if (server) translations.push(`${node} is ${server}`);
+  }
+  return translations.length > 0 ? [['your lab', translations.join(', ')]] : [];
 }

@@ -1,4 +1,5 @@
-// Says where the time went in a slow run: what the messages show, the usual remedy, and the lesson.
+// Turns the advice from judge/slowness/ into the section "Where the time went" of a stress summary.
+// Each piece of advice has an observation, example messages, and perhaps a remedy with its lesson.
 
 import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import { stressChecks } from '../judge/checks.ts';
@@ -10,18 +11,21 @@ import { buildLessonLine } from './lessons.ts';
 import { buildServerNameLines } from './servers.ts';
 import { buildEvidenceLine } from './format.ts';
 
-/** There is no section for a healthy program, and none beside a proof, which matters more. */
+/**
+ * Returns no section if there is no advice, or if the judge has a finding (a proven failure) that
+ * slowness can't explain, because that finding matters more.
+ */
 export function buildSlownessSections(
   judge: StressJudge,
   lessonOf: LessonLinker,
 ): SummarySection[] {
   const { finding, slowness } = judge;
   const isDown = finding?.rule === stressChecks.progress;
-  if (finding && !isDown && finding.rule !== crashChecks.spin) return [];
-  // Of all advice, only a circle can keep a lab busy.
-  const advice = slowness
-    .advice(isDown)
-    .filter(({ topic }) => topic === 'circle' || finding?.rule !== crashChecks.spin);
+  const isSpinning = finding?.rule === crashChecks.spin;
+  if (finding && !isDown && !isSpinning) return [];
+
+  // Of all kinds of slowness, only a livelock ('circle') can keep a program busy without end.
+  const advice = slowness.advice(isDown).filter(({ topic }) => !isSpinning || topic === 'circle');
   return buildAdviceSections(advice, judge, lessonOf);
 }
 
@@ -30,19 +34,13 @@ export function buildAdviceSections(
   { finding, header }: StressJudge,
   lessonOf: LessonLinker,
 ): SummarySection[] {
-  const lines = advice.flatMap(
-    ({ topic, says, exhibits, remedy, lesson = topic }): LabeledLine[] => [
-      [topic, says],
-      ...exhibits.map(buildEvidenceLine),
-      ...(remedy ? [['remedy', remedy] as const, buildLessonLine(lesson, lessonOf)] : []),
-    ],
-  );
-  if (lines.length === 0) return [];
-  const note: LabeledLine = ['', 'This is advice. It does not change the exit code.'];
-  return [
-    {
-      heading: 'Where the time went',
-      lines: [note, ...(finding ? [] : buildServerNameLines(header)), ...lines],
-    },
-  ];
+  if (advice.length === 0) return [];
+
+  const lines: LabeledLine[] = [['', 'This is advice. It does not change the exit code.']];
+  if (!finding) lines.push(...buildServerNameLines(header));
+  for (const { topic, says, exhibits, remedy, lesson } of advice) {
+    lines.push([topic, says], ...exhibits.map(buildEvidenceLine));
+    if (remedy) lines.push(['remedy', remedy], buildLessonLine(lesson ?? topic, lessonOf));
+  }
+  return [{ heading: 'Where the time went', lines }];
 }

@@ -1,7 +1,15 @@
-// Says what a stress run has shown: the broken rule and its proof, how hard the run was, and what the judge has understood.
+// Summarizes a stress run from its judge, which has read the run's recorded messages. A finding is
+// a broken rule, and its exhibits are the messages that prove it. The summary is a list of sections
+// with labeled lines, for the terminal or a page. Start here; the rest of this folder is:
+//
+// - one file for each kind of section or line, such as tester.ts, stacks.ts, and slowness.ts;
+// - search.ts, the summary of many runs;
+// - excerpt.ts and excerpt-*.ts, which cut the events around a finding out of the recording;
+// - page.ts and page-*.ts, which draw that excerpt in HTML.
 
 import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import type { StressFinding, StressJudge } from '../judge/judge.ts';
+import type { MessageTypeStats } from '../judge/message-coverage.ts';
 import type { FaultEvent, TimedEvent } from '../judge/recording.ts';
 import { buildSlownessSections } from './slowness.ts';
 import { messageRules, describeRuleCoverage } from './coverage.ts';
@@ -28,12 +36,14 @@ export type StressVerdict = 'holds' | 'broken' | 'undecided';
 const fewLeaders = 10;
 
 /** Why the run can't be called clean, although nothing is proven. */
-function doubtOf({ header, ending, history }: StressJudge): string | undefined {
+function findInconclusiveReason({ header, ending, history }: StressJudge): string | undefined {
   if (!ending) return 'The recording stops before the end of the run.';
   if (ending.reason === 'trouble') return ending.says ?? 'The run could not go on.';
   if (ending.reason === 'proof') {
     return 'The run was stopped by an accusation that does not stand now. Run it again.';
   }
+
+  // A run that one of the course's tests has made (`header.test`) has no clients of ours.
   if (header.test !== undefined) return undefined;
   if (history.answered === 0) {
     return 'No answer came before its client had given up, so linearizability is undecided.';
@@ -44,72 +54,78 @@ function doubtOf({ header, ending, history }: StressJudge): string | undefined {
   return undefined;
 }
 
-export const computeStressVerdict = (judge: StressJudge): StressVerdict =>
-  judge.finding || judge.ending?.failure
-    ? 'broken'
-    : doubtOf(judge) === undefined
-      ? 'holds'
-      : 'undecided';
+export function computeStressVerdict(judge: StressJudge): StressVerdict {
+  if (judge.finding || judge.ending?.failure) return 'broken';
+  return findInconclusiveReason(judge) === undefined ? 'holds' : 'undecided';
+}
 
 /** The most important part comes first. */
 export function summarizeStressRun(judge: StressJudge, lessonOf: LessonLinker): SummarySection[] {
   const { finding, ending, electionsOnly } = judge;
-  const result = finding ? findingSection(judge, finding, lessonOf) : cleanSection(judge);
+  const result = finding
+    ? buildFindingSection(judge, finding, lessonOf)
+    : buildNoFindingSection(judge);
   const rest = [
     ...buildStackSections(judge),
     ...buildGroupSections(judge),
     ...buildSlownessSections(judge, lessonOf),
-    runSection(judge),
+    buildRunSection(judge),
     ...buildMessageSections(judge),
   ];
-  if (!electionsOnly.isShown) {
-    const tester = buildTesterSections(judge);
-    const isPassed = ending?.reason === 'done' && !ending.failure;
-    return finding && isPassed ? [result, ...tester, ...rest] : [...tester, result, ...rest];
+
+  // A lab that has only elections so far gets its own section, which replaces a clean result.
+  if (electionsOnly.isShown) {
+    const isClean = !finding && ending?.reason === 'done';
+    return [...(isClean ? [] : [result]), buildElectionsOnlySection(judge), ...rest];
   }
-  return [
-    ...(finding || ending?.reason !== 'done' ? [result] : []),
-    buildElectionsOnlySection(judge),
-    ...rest,
-  ];
+
+  // The tester's verdict comes first, unless it passed a run in which we found a broken rule.
+  const tester = buildTesterSections(judge);
+  const isPassed = ending?.reason === 'done' && !ending.failure;
+  return finding && isPassed ? [result, ...tester, ...rest] : [...tester, result, ...rest];
 }
 
-function findingSection(
+function buildFindingSection(
   judge: StressJudge,
   finding: StressFinding,
   lessonOf: LessonLinker,
 ): SummarySection {
   if (isCrashCheck(finding.rule)) return buildCrashSection(judge, finding);
-  const { header } = judge;
+
   const { rule, says, exhibits, promiser, restartMs, remedy, assumes } = finding;
-  const usual = finding.isAboutSnapshot ? 'snapshot' : rule;
-  const topic = remedy === undefined ? usual : finding.lesson;
-  const restart = `${promiser} was restarted in between, at ${formatMsAsSeconds(restartMs ?? 0)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`;
-  return {
-    heading: formatProofHeading(finding, formatGroupSuffix(judge)),
-    isBad: true,
-    lines: [
-      ['rule', rule.name],
-      ['', says],
-      ...exhibits.map((exhibit): LabeledLine => [...buildEvidenceLine(exhibit), { isDrawn: true }]),
-      ...buildServerNameLines(header),
-      ...(restartMs === undefined ? [] : [['restart', restart] as const]),
-      ...(assumes === undefined ? [] : [['assumes', assumes] as const]),
-      ...(remedy === undefined ? [] : [['remedy', remedy] as const]),
-      ...(topic ? [['paper', rule.paper] as const, buildLessonLine(topic, lessonOf)] : []),
-      ...(restartMs === undefined ? [] : [buildLessonLine('restart', lessonOf)]),
-    ],
-  };
+  const lines: LabeledLine[] = [
+    ['rule', rule.name],
+    ['', says],
+    ...exhibits.map((exhibit): LabeledLine => [...buildEvidenceLine(exhibit), { isDrawn: true }]),
+    ...buildServerNameLines(judge.header),
+  ];
+  if (restartMs !== undefined) {
+    lines.push([
+      'restart',
+      `${promiser} was restarted in between, at ${formatMsAsSeconds(restartMs)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`,
+    ]);
+  }
+  if (assumes !== undefined) lines.push(['assumes', assumes]);
+  if (remedy !== undefined) lines.push(['remedy', remedy]);
+
+  // A specific remedy replaces the rule's lesson, and may bring a lesson of its own.
+  const defaultTopic = finding.isAboutSnapshot ? 'snapshot' : rule;
+  const topic = remedy === undefined ? defaultTopic : finding.lesson;
+  if (topic) lines.push(['paper', rule.paper], buildLessonLine(topic, lessonOf));
+  if (restartMs !== undefined) lines.push(buildLessonLine('restart', lessonOf));
+
+  return { heading: formatProofHeading(finding, formatGroupSuffix(judge)), isBad: true, lines };
 }
 
-function cleanSection(judge: StressJudge): SummarySection {
-  const doubt = doubtOf(judge);
-  if (doubt !== undefined) {
+function buildNoFindingSection(judge: StressJudge): SummarySection {
+  const reason = findInconclusiveReason(judge);
+  if (reason !== undefined) {
     const lines = [
-      ['', `${doubt} ${describeRuleCoverage(judge, 'Up to there, nothing is broken')}.`],
+      ['', `${reason} ${describeRuleCoverage(judge, 'Up to there, nothing is broken')}.`],
     ] as const;
     return { heading: 'Could not judge', isBad: true, lines };
   }
+
   if (judge.header.test !== undefined) {
     return {
       heading:
@@ -124,83 +140,119 @@ function cleanSection(judge: StressJudge): SummarySection {
   };
 }
 
-function runSection(judge: StressJudge): SummarySection {
-  const { header, elections, history, faults, messages, ms } = judge;
-  const count = (type: TimedEvent['type']) => faults.get(type) ?? 0;
-  const tally: Record<FaultEvent['type'] | 'drop' | 'copy', readonly [number, string] | undefined> =
-    {
-      partition: [count('partition'), 'partition'],
-      pause: [count('pause'), 'pause'],
-      restart: [count('restart'), 'restart'],
-      kill: [count('kill') - count('restart'), 'kill'],
-      drop: [count('drop'), 'lost message'],
-      copy: [count('copy'), 'duplicate'],
-      heal: undefined,
-      resume: undefined,
-      calm: undefined,
-    };
-  const counts = Object.values(tally).flatMap((each) =>
-    each && each[0] > 0 ? formatGroupedCount(...each) : [],
-  );
-  const { terms, leaders } = elections;
-  const isFew =
-    computeStressVerdict(judge) === 'holds' && terms.size > 0 && leaders.size < fewLeaders;
-  const advice =
-    isFew && header.test === undefined
-      ? '. That is few: run it longer, or shorten the election timeout.'
-      : '';
-  const seen = `${formatGroupedCount(terms.size, 'election')}, ${formatGroupedCount(leaders.size, 'leader')}${advice}`;
-  const answered = `, ${formatGroupedCount(history.answered, 'answered operation')}`;
-  const isBlind = messages > 0 && terms.size + leaders.size === 0;
-  return {
-    heading: 'The run',
-    lines: [
-      [
-        'time',
-        `${(ms / 1000).toFixed(1)} s with ${formatGroupedCount(header.nodes.length, 'node')}, seed ${header.seed}`,
-      ],
-      ['elections', isBlind ? 'unknown, because the messages are not understood' : seen],
-      [
-        'traffic',
-        `${formatGroupedCount(messages, 'message')}${header.test === undefined ? answered : ''}`,
-      ],
-      // In a later lab, the verdict says already that this is not watched.
-      ...(header.group === undefined
-        ? [['applied', describeApplyCoverage(judge.applies)] as const]
-        : []),
-      ['faults', counts.join(', ') || 'none'],
-    ],
+function buildRunSection(judge: StressJudge): SummarySection {
+  const { header, history, messages, ms } = judge;
+  const traffic = [formatGroupedCount(messages, 'message')];
+  if (header.test === undefined) {
+    traffic.push(formatGroupedCount(history.answered, 'answered operation'));
+  }
+
+  const nodes = formatGroupedCount(header.nodes.length, 'node');
+  const lines: LabeledLine[] = [
+    ['time', `${(ms / 1000).toFixed(1)} s with ${nodes}, seed ${header.seed}`],
+    ['elections', describeElections(judge)],
+    ['traffic', traffic.join(', ')],
+  ];
+  // For a Raft group under a service, the verdict already says that applied entries are not seen.
+  if (header.group === undefined) lines.push(['applied', describeApplyCoverage(judge.applies)]);
+  lines.push(['faults', describeFaults(judge)]);
+  return { heading: 'The run', lines };
+}
+
+function describeElections(judge: StressJudge): string {
+  const { terms, leaders } = judge.elections;
+  if (judge.messages > 0 && terms.size === 0 && leaders.size === 0) {
+    return 'unknown, because the messages are not understood';
+  }
+
+  const counts = `${formatGroupedCount(terms.size, 'election')}, ${formatGroupedCount(leaders.size, 'leader')}`;
+  const areFew = terms.size > 0 && leaders.size < fewLeaders;
+  const isCourseTest = judge.header.test !== undefined;
+  if (areFew && !isCourseTest && computeStressVerdict(judge) === 'holds') {
+    return `${counts}. That is few: run it longer, or shorten the election timeout.`;
+  }
+  return counts;
+}
+
+function describeFaults({ faults }: StressJudge): string {
+  const countOf = (type: TimedEvent['type']) => faults.get(type) ?? 0;
+
+  // The type makes the compiler ask about each new kind of fault. The ends of faults are not
+  // listed.
+  const tally: Record<
+    FaultEvent['type'] | 'drop' | 'copy',
+    readonly [count: number, noun: string] | undefined
+  > = {
+    partition: [countOf('partition'), 'partition'],
+    pause: [countOf('pause'), 'pause'],
+    restart: [countOf('restart'), 'restart'],
+    // Each restart follows a kill, which must not be counted twice.
+    kill: [countOf('kill') - countOf('restart'), 'kill'],
+    drop: [countOf('drop'), 'lost message'],
+    copy: [countOf('copy'), 'duplicate'],
+    heal: undefined,
+    resume: undefined,
+    calm: undefined,
   };
+  const counts = Object.values(tally)
+    .filter((each) => each !== undefined)
+    .filter(([count]) => count > 0)
+    .map(([count, noun]) => formatGroupedCount(count, noun));
+  return counts.join(', ') || 'none';
 }
 
 /** A line of its own, so that the command is not wrapped. */
 const seeNames = ['', "See: npx raft-notebook notebook 'stress-reference#other-names'"] as const;
 const namesAdvice = [['', 'Say what these mean with --names.'], seeNames] as const;
 
+/**
+ * Programs name their messages freely, so these sections say how the judge has read them, and which
+ * rules were off because it could not. A rule's `needs` are the fields that it relies on.
+ */
 export function buildMessageSections(judge: StressJudge): SummarySection[] {
-  const { messageCoverage: vocabulary, finder, finding, messages } = judge;
+  const { finding, messages, header } = judge;
   if (messages === 0 || lacksOnlyEntries(judge)) return [];
-  const off = new Map<string, string[]>();
-  for (const rule of messageRules) {
-    const [lack] = vocabulary.listMissingFeatures(rule);
-    if (lack !== undefined) off.set(lack, [...(off.get(lack) ?? []), rule.name]);
+
+  const rulesOff = groupRulesByMissingFeature(judge);
+  const areAllRulesOn = rulesOff.size === 0;
+  const findingRestsOnNames = finding !== undefined && finding.rule.needs.length > 0;
+
+  // In a test of a service, the names of Raft's messages are noise unless something rests on them.
+  if (header.group !== undefined && areAllRulesOn && !findingRestsOnNames) return [];
+
+  const lines = buildMessageLines(judge, { listsUnusedFields: areAllRulesOn && !finding });
+  if (findingRestsOnNames) {
+    lines.push(['', 'If one of these is read wrongly, say what it means with --names.'], seeNames);
   }
-  const words = [...vocabulary.messageTypes.values()].sort((a, b) =>
+  const understood = { heading: 'Messages between nodes', lines };
+
+  // After a finding, there is a bug to fix first. And the run may not have come to some messages.
+  if (areAllRulesOn || finding) return [understood];
+  return [understood, buildRulesOffSection(judge, rulesOff)];
+}
+
+/** Groups the names of the rules that were off by the first thing that each of them lacked. */
+function groupRulesByMissingFeature({ messageCoverage }: StressJudge): Map<string, string[]> {
+  const rulesOff = new Map<string, string[]>();
+  for (const rule of messageRules) {
+    const [feature] = messageCoverage.listMissingFeatures(rule);
+    if (feature !== undefined) rulesOff.set(feature, [...(rulesOff.get(feature) ?? []), rule.name]);
+  }
+  return rulesOff;
+}
+
+function buildMessageLines(
+  { messageCoverage, finder }: StressJudge,
+  { listsUnusedFields }: { listsUnusedFields: boolean },
+): LabeledLine[] {
+  const types = [...messageCoverage.messageTypes.values()].sort((a, b) =>
     a.type.localeCompare(b.type, 'en'),
   );
-  const passedOn = words.filter(({ isPassedOn }) => isPassedOn).map(({ type }) => type);
-  const lines: (readonly [string, string])[] = words
+  const lines = types
     .filter(({ isPassedOn }) => !isPassedOn)
-    .map(({ type, means, because, unread, count, unpaired }) => {
-      const reading = means ?? `not understood${because ? `, because ${because}` : ''}`;
-      const isOfUse = unread.size > 0 && !means && off.size === 0 && !finding;
-      const doubt =
-        means && unpaired > count / 10
-          ? `; ${Math.round((100 * unpaired) / count)}% prove little, because their request is not certain`
-          : '';
-      const rest = isOfUse ? `; fields not used: ${[...unread.keys()].join(', ')}` : '';
-      return [type, `${reading} (${count.toLocaleString('en-US')})${doubt}${rest}`] as const;
-    });
+    .map((stats): LabeledLine => [stats.type, describeMessageType(stats, listsUnusedFields)]);
+
+  const passedOn = types.filter(({ isPassedOn }) => isPassedOn).map(({ type }) => type);
   if (passedOn.length > 0) {
     lines.push(['clients', `passed on between nodes: ${passedOn.join(', ')}`]);
   }
@@ -210,27 +262,40 @@ export function buildMessageSections(judge: StressJudge): SummarySection[] {
   if (finder.unused.size > 0) {
     lines.push(['names', `in your file, but in no message: ${[...finder.unused].join(', ')}`]);
   }
-  if (finding?.rule.needs.length) {
-    lines.push(['', 'If one of these is read wrongly, say what it means with --names.'], seeNames);
+  return lines;
+}
+
+function describeMessageType(
+  { means, because, unread, count, unpaired }: MessageTypeStats,
+  listsUnusedFields: boolean,
+): string {
+  const total = count.toLocaleString('en-US');
+  if (means !== undefined) {
+    // A reply is unpaired if we can't tell which request it answers. Up to a tenth go unmentioned.
+    if (unpaired <= count / 10) return `${means} (${total})`;
+    const percent = Math.round((100 * unpaired) / count);
+    return `${means} (${total}); ${percent}% prove little, because their request is not certain`;
   }
-  const understood = { heading: 'Messages between nodes', lines };
-  // Beside a service's failure, the names of Raft's messages are noise unless something rests on them.
-  if (off.size === 0 && !finding?.rule.needs.length && judge.header.group !== undefined) return [];
-  // After a proof, there is a bug to fix first. And the run may not have come to some messages.
-  if (off.size === 0 || finding) return [understood];
+
+  const reason = because ? `, because ${because}` : '';
+  const fields =
+    listsUnusedFields && unread.size > 0
+      ? `; fields not used: ${[...unread.keys()].join(', ')}`
+      : '';
+  return `not understood${reason} (${total})${fields}`;
+}
+
+function buildRulesOffSection(
+  judge: StressJudge,
+  rulesOff: ReadonlyMap<string, readonly string[]>,
+): SummarySection {
+  const lines: LabeledLine[] = [];
+  for (const [feature, names] of rulesOff) {
+    lines.push(['', `No message showed ${feature}, which these need: ${names.join('; ')}.`]);
+  }
+
   const suspects = listUnreadMessageTypes(judge);
-  return [
-    understood,
-    {
-      heading: 'Rules that were off',
-      lines: [
-        ...[...off].map(
-          ([lack, names]) =>
-            ['', `No message showed ${lack}, which these need: ${names.join('; ')}.`] as const,
-        ),
-        ...suspects.map((word) => ['cause', describeUnreadMessageType(word)] as const),
-        ...(suspects.length > 0 ? namesAdvice : []),
-      ],
-    },
-  ];
+  for (const stats of suspects) lines.push(['cause', describeUnreadMessageType(stats)]);
+  if (suspects.length > 0) lines.push(...namesAdvice);
+  return { heading: 'Rules that were off', lines };
 }

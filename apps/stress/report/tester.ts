@@ -1,44 +1,51 @@
-// Says what the course's tester made of a run. The judge has a verdict of its own.
+// `stress` can record one of MIT 6.5840's own tests. Such a run has two verdicts: that of the
+// course's tester, and that of our judge, whose finding is a broken rule of Raft. This file writes
+// the section of the summary for the tester's verdict.
 
-import type { SummarySection } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import type { StressJudge } from '../judge/judge.ts';
 
-const beside =
+const findingNote =
   'The finding below is from the same run. That does not show that it made the test fail.';
 
-const unchecked =
+const uncheckedHistoryNote =
   'Porcupine ran out of time, which the tester counts as a pass. Linearizability was not shown.';
 
 const maxLines = 12;
 
 /** A tester may quote values of many kilobytes. They tend to differ at their ends. */
-function shortened(words: string): string {
-  const lines = words
-    .split('\n')
-    .map((line) => line.replace(/^(.{100}).{20,}(.{120})$/, '$1 … $2'));
+function shortenFailure(text: string): string {
+  // A line of 240 characters or more keeps its first 100 and its last 120.
+  const lines = text.split('\n').map((line) => line.replace(/^(.{100}).{20,}(.{120})$/, '$1 … $2'));
   return [...lines.slice(0, maxLines), ...(lines.length > maxLines ? ['…'] : [])].join('\n');
 }
 
-/** There is none if the run is no test of the course, or if the judge's section says why it has ended. */
+/**
+ * Returns no section if the run is not a test of the course, or if the judge's section already says
+ * why it has ended.
+ */
 export function buildTesterSections({
   header: { test },
   ending,
   finding,
 }: StressJudge): SummarySection[] {
-  if (test !== undefined && finding && ending?.reason === 'trouble') {
+  if (test === undefined) return [];
+  if (finding && ending?.reason === 'trouble') {
     return [{ heading: `${test} could not be finished`, lines: [['', ending.says ?? '']] }];
   }
-  if (test === undefined || ending?.reason !== 'done') return [];
+  if (ending?.reason !== 'done') return [];
+
   const { failure } = ending;
   if (!failure) {
     const heading = `${test} passed${finding ? ' in spite of this' : ''}`;
-    return [{ heading, lines: ending.isHistoryUnchecked ? [['history', unchecked]] : [] }];
+    return [
+      { heading, lines: ending.isHistoryUnchecked ? [['history', uncheckedHistoryNote]] : [] },
+    ];
   }
-  const lines: SummarySection['lines'] = [
-    ['tester', shortened(failure.words)],
-    ...(failure.lines === '' ? [] : [['at', failure.lines] as const]),
-    ...(ending.says === undefined ? [] : [['calls', ending.says] as const]),
-    ...(finding ? [['', beside] as const] : []),
-  ];
+
+  const lines: LabeledLine[] = [['tester', shortenFailure(failure.words)]];
+  if (failure.lines !== '') lines.push(['at', failure.lines]);
+  if (ending.says !== undefined) lines.push(['calls', ending.says]);
+  if (finding) lines.push(['', findingNote]);
   return [{ heading: `${test} failed`, isBad: true, lines }];
 }
