@@ -1,4 +1,10 @@
-// Builds a student's Raft for MIT 6.5840 with our adapter, into a program that speaks Maelstrom's protocol.
+// Start here. A lab is a student's Go code for MIT 6.5840, which expects the course's simulated
+// network. This file builds it with our adapter (../adapter) into a program that reads and prints
+// Maelstrom's messages, so that `stress` can run it. The steps are in these files:
+//
+// 1. find.ts finds the Raft in the student's folder, with the help of source.ts and imports.ts.
+// 2. copy.ts copies it into a Go module of ours, and instrument.ts adds calls to the copy.
+// 3. go.ts compiles that module.
 
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -21,8 +27,9 @@ export async function buildLab(
 }
 
 /**
- * A program that hands the lab to `Run` in the package `runImport`. The lab's own tester tells which year's rules apply. Without it,
- * the mildest ones do.
+ * Returns the source of a program that hands the lab to `Run` in the package `runImport`. The
+ * course's rules vary by year, and its test harness in the lab's folder shows which ones apply.
+ * Without a harness, the mildest rules apply.
  */
 export function generateMainGo(raftImport: string, lab: Lab, runImport: string): string {
   const harness = readGoFiles(lab.raft)

@@ -1,4 +1,7 @@
-// Copies a lab's Raft and the packages that it imports into a module of ours, in which our adapter takes the place of the course's network.
+// Copies a lab (a student's code for MIT 6.5840) into a Go module of ours, named `lab`, and
+// rewrites
+// its imports so that our adapter takes the place of the course's network, labrpc. The adapter goes
+// into adapter/, and each of the student's packages into a folder such as student/0/raft.
 
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -14,18 +17,28 @@ import { readGoFiles, hasPersister, isFolder, isHarnessFile } from './source.ts'
 export interface LabImports {
   readonly labrpc: string;
   readonly sync: string;
-  /** Go starts an imported package first, so this one has taken standard output before anyone prints. */
+  /**
+   * Every file imports this package. Go initializes an imported package first, so it can take over
+   * standard output before the student's code prints.
+   */
   readonly first: string;
+  /** True if the program is built for virtual time. */
   readonly isVirtual?: true;
-  /** Only for the course's tests: those of its files that are kept, with the text that they get. Then the network is the course's, too. */
+  /**
+   * To run the course's tests: the course's files that are kept, with their edited text. The
+   * course's labrpc is then kept, too.
+   */
   readonly course?: readonly GoFile[];
-  /** Only for the tester of 2026: the programs that it starts. Each is one file, and becomes the package `programImportPath`. */
+  /**
+   * Only for the tester of 2026: the programs that it starts. Each is one file, and becomes the
+   * package `programImportPath`.
+   */
   readonly programs?: readonly GoFile[];
 }
 
-const placeOfProgram = ({ path }: GoFile) => `adapter/programs/${basename(path, '.go')}`;
+const folderOfProgram = ({ path }: GoFile) => `adapter/programs/${basename(path, '.go')}`;
 
-export const programImportPath = (program: GoFile): string => `lab/${placeOfProgram(program)}`;
+export const programImportPath = (program: GoFile): string => `lab/${folderOfProgram(program)}`;
 
 const realTimeImports: LabImports = {
   labrpc: 'lab/adapter/labrpc',
@@ -40,87 +53,121 @@ export const virtualTimeImports = (labrpc: string): LabImports => ({
   isVirtual: true,
 });
 
-/** Our marks need them. Code for an earlier Go means the same in this one. */
-const firstWithGenerics = 18;
+/** The calls that instrument.ts adds need generics. Older code means the same in Go 1.18. */
+const firstMinorWithGenerics = 18;
 
-/** Fills the empty folder `into` with a module for Go 1.`minor`. Returns the path by which to import the service, or else Raft. Throws UsageError. */
+/**
+ * Fills the empty folder `into` with a module for Go 1.`minor`. Returns the path by which to import
+ * the service, or else Raft. Throws UsageError.
+ */
 export function copyLab(lab: Lab, into: string, minor: number, imports = realTimeImports): string {
   cpSync(join(packageRoot, 'apps/stress/adapter'), join(into, 'adapter'), {
     recursive: true,
     filter: (path) => basename(path) !== 'go.mod',
   });
   const { labImport, needsLibraries } = copyPackages(lab, into, imports);
-  const language = imports.isVirtual ? Math.max(minor, firstWithGenerics) : minor;
+  const language = imports.isVirtual ? Math.max(minor, firstMinorWithGenerics) : minor;
   writeGoMod(into, language, needsLibraries ? lab.goMod : undefined);
   return labImport;
 }
 
-/** Copies the lab and the packages that it imports, and no others: later labs may not compile yet. */
+/**
+ * Copies the lab and the packages that it imports, and no others: later labs may not compile yet.
+ */
 function copyPackages(
   lab: Lab,
   into: string,
   imports: LabImports,
 ): { labImport: string; needsLibraries: boolean } {
-  const copied = new Map<string, string>();
-  let needsLibraries = false;
+  const copier = new PackageCopier(lab, into, imports);
+  const labImport = copier.copyPackage(lab.service ?? lab.raft);
+  for (const file of imports.programs ?? []) copier.copyProgram(file);
+  return { labImport, needsLibraries: copier.needsLibraries };
+}
 
-  const newImport = (path: string, file: string): string => {
-    if (/(^|\/)labrpc$/.test(path) && !imports.course) return imports.labrpc;
-    const folder = resolveGoImport(path, dirname(file), lab);
+/** Rewriting a file's imports copies the packages that they name, so the copying is recursive. */
+class PackageCopier {
+  /** True once a copied file imports a third-party library. */
+  needsLibraries = false;
+  private readonly importPathByFolder = new Map<string, string>();
+  private readonly lab: Lab;
+  private readonly into: string;
+  private readonly imports: LabImports;
+
+  constructor(lab: Lab, into: string, imports: LabImports) {
+    this.lab = lab;
+    this.into = into;
+    this.imports = imports;
+  }
+
+  /** Copies a package unless that has been done, and returns the import path of the copy. */
+  copyPackage(folder: string): string {
+    const known = this.importPathByFolder.get(folder);
+    if (known !== undefined) return known;
+
+    const name = basename(folder).replace(/\W/g, '_');
+    const relativePath = `student/${this.importPathByFolder.size}/${name}`;
+    const target = join(this.into, relativePath);
+    this.importPathByFolder.set(folder, `lab/${relativePath}`);
+    mkdirSync(target, { recursive: true });
+
+    // tester1 is the course's test library. Unless its annotations are kept, our stand-in replaces
+    // it, apart from the persister and the files that are kept.
+    const courseFiles = this.imports.course?.filter(({ path }) => dirname(path) === folder) ?? [];
+    const keepsAnnotations = courseFiles.some(({ path }) => path.endsWith('annotation.go'));
+    const usesOurTester = basename(folder) === 'tester1' && !keepsAnnotations;
+    if (usesOurTester) {
+      cpSync(join(packageRoot, 'apps/stress/adapter/tester'), target, { recursive: true });
+    }
+
+    for (const file of courseFiles) this.copyCourseFile(file, target);
+    for (const file of readGoFiles(folder)) {
+      if (usesOurTester && !hasPersister(file)) continue;
+      if (courseFiles.some(({ path }) => path === file.path)) continue;
+      this.copyStudentFile(file, target);
+    }
+    return `lab/${relativePath}`;
+  }
+
+  copyProgram(file: GoFile): void {
+    const target = join(this.into, folderOfProgram(file));
+    mkdirSync(target, { recursive: true });
+    const text = adaptGoFile(file, this.imports, (path) => this.copyImport(path, file));
+    writeFileSync(join(target, 'main.go'), text);
+  }
+
+  private copyCourseFile(file: GoFile, target: string): void {
+    const text = adaptGoFile(file, { ...this.imports, sync: 'sync' }, (path) =>
+      path === 'testing' ? 'lab/adapter/virtual/testing' : this.copyImport(path, file),
+    );
+    // `go build` would skip a file whose name ends in _test.go.
+    const name = basename(file.path).replace(/_test\.go$/, '_tests.go');
+    writeFileSync(join(target, name), text);
+  }
+
+  private copyStudentFile(file: GoFile, target: string): void {
+    const copy = join(target, basename(file.path));
+    if (isHarnessFile(file)) {
+      writeFileSync(copy, stubHarness(file));
+      return;
+    }
+    const text = adaptGoFile(file, this.imports, (path) => this.copyImport(path, file));
+    writeFileSync(copy, instrumentGoSource(text, this.imports.isVirtual ?? false));
+  }
+
+  /** Copies the imported package if it is in the lab, and returns the path to import instead. */
+  private copyImport(path: string, importer: GoFile): string {
+    if (/(^|\/)labrpc$/.test(path) && !this.imports.course) return this.imports.labrpc;
+
+    const folder = resolveGoImport(path, dirname(importer.path), this.lab);
     if (folder === undefined) {
-      needsLibraries ||= /^[^/]*\./.test(path);
+      // Unlike Go's own packages, a third-party library begins with a domain: github.com/….
+      if (/^[^/]*\./.test(path)) this.needsLibraries = true;
       return path;
     }
-    if (isFolder(folder)) return copy(folder);
-    throw new UsageError(`${file} imports "${path}", but there is no folder ${folder}.`);
-  };
-
-  const copy = (folder: string): string => {
-    const known = copied.get(folder);
-    if (known !== undefined) return known;
-    const place = `student/${copied.size}/${basename(folder).replace(/\W/g, '_')}`;
-    copied.set(folder, `lab/${place}`);
-    mkdirSync(join(into, place), { recursive: true });
-    const kept = imports.course?.filter(({ path }) => dirname(path) === folder) ?? [];
-    const isTester =
-      basename(folder) === 'tester1' && !kept.some(({ path }) => path.endsWith('annotation.go'));
-    if (isTester) {
-      cpSync(join(packageRoot, 'apps/stress/adapter/tester'), join(into, place), {
-        recursive: true,
-      });
-    }
-    for (const file of kept) {
-      writeFileSync(
-        join(into, place, basename(file.path).replace(/_test\.go$/, '_tests.go')),
-        adapted(file, { ...imports, sync: 'sync' }, (path) =>
-          path === 'testing' ? 'lab/adapter/virtual/testing' : newImport(path, file.path),
-        ),
-      );
-    }
-    for (const file of readGoFiles(folder).filter((each) => !isTester || hasPersister(each))) {
-      if (kept.some(({ path }) => path === file.path)) continue;
-      writeFileSync(
-        join(into, place, basename(file.path)),
-        isHarnessFile(file)
-          ? restOfHarness(file)
-          : instrumentGoSource(
-              adapted(file, imports, (path) => newImport(path, file.path)),
-              imports.isVirtual ?? false,
-            ),
-      );
-    }
-    return `lab/${place}`;
-  };
-
-  const labImport = copy(lab.service ?? lab.raft);
-  for (const file of imports.programs ?? []) {
-    mkdirSync(join(into, placeOfProgram(file)), { recursive: true });
-    writeFileSync(
-      join(into, placeOfProgram(file), 'main.go'),
-      adapted(file, imports, (path) => newImport(path, file.path)),
-    );
+    if (isFolder(folder)) return this.copyPackage(folder);
+    throw new UsageError(`${importer.path} imports "${path}", but there is no folder ${folder}.`);
   }
-  return { labImport, needsLibraries };
 }
 
 /** Lets the adapter load and store the two fields that the persister has had in every year. */
@@ -131,7 +178,11 @@ func (ps *Persister) AdapterAccess(use func(state, snapshot *[]byte)) {
 	use(&ps.raftstate, &ps.snapshot)
 }`;
 
-const adapted = (file: GoFile, imports: LabImports, newImport: (path: string) => string): string =>
+const adaptGoFile = (
+  file: GoFile,
+  imports: LabImports,
+  newImport: (path: string) => string,
+): string =>
   [
     // With this directive, the compiler and stack traces name the student's own file and line.
     `//line ${file.path}:1:1`,
@@ -142,18 +193,19 @@ const adapted = (file: GoFile, imports: LabImports, newImport: (path: string) =>
     hasPersister(file) ? persisterAccess : '',
   ].join('\n');
 
-/** A solution may use the one constant of the harness. */
-function restOfHarness({ text }: GoFile): string {
+/** Empties a file of the course's test harness, except for a constant that a solution may use. */
+function stubHarness({ text }: GoFile): string {
   const interval = /\bSnapShotInterval\s*=\s*\d+/.exec(text)?.[0];
   return `${/^package \w+/m.exec(text)?.[0] ?? ''}\n${interval ? `const ${interval}` : ''}\n`;
 }
 
 /** The student's requirements stay only if Raft needs them, because Go would download them. */
-function writeGoMod(into: string, minor: number, theirs: GoFile | undefined): void {
+function writeGoMod(into: string, minor: number, studentGoMod: GoFile | undefined): void {
   let requirements = '';
-  if (theirs) {
-    const folder = dirname(theirs.path);
-    requirements = theirs.text
+  if (studentGoMod) {
+    const folder = dirname(studentGoMod.path);
+    // Drop the lines that we write ourselves, and make relative replacements (`=> ../x`) absolute.
+    requirements = studentGoMod.text
       .replace(/^(module|go|toolchain)\s.*/gm, '')
       .replace(/=>\s*(\.\S*)/g, (_, path: string) => `=> ${JSON.stringify(resolve(folder, path))}`);
     const sums = join(folder, 'go.sum');

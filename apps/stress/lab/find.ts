@@ -1,4 +1,7 @@
-// Finds the Raft for MIT 6.5840 in a student's folder. Of several, it prefers the most complete. In the folder of a later lab, it finds the one that is imported.
+// Finds the Raft for MIT 6.5840 in a student's folder. If there are several copies, it prefers the
+// most complete one. The folder may also hold a service: a later lab, such as kvraft, that builds
+// on
+// Raft. Then the Raft is the one that the service imports.
 
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
@@ -20,7 +23,10 @@ export interface Lab extends GoModule {
 /** A repository with a copy for each lab has paths such as labs/Lab2/Lab2A/6.5840/src/raft. */
 const maxDepth = 7;
 
-/** Code that the skeleton lacks, for each part of the lab: elections, the log, persistence, and snapshots. */
+/**
+ * Code that the skeleton lacks, for each part of the lab: elections, the log, persistence, and
+ * snapshots.
+ */
 const signsOfParts = [
   /AppendEntr|Heartbeat/i,
   /\bCommandValid\s*[:=]/,
@@ -32,28 +38,28 @@ const signsOfParts = [
 export function findLab(folder: string): Lab {
   if (!isFolder(folder)) throw new UsageError(`There is no folder ${folder}.`);
   const top = realpathSync(folder);
-  const named = serviceIn(top);
-  if (named) return named;
-  const [raft, ...others] = bestFirst(raftsIn(top, maxDepth), top);
+  const service = findService(top);
+  if (service) return service;
+  const [raft, ...others] = sortBestFirst(listRaftFolders(top, maxDepth), top);
   if (raft === undefined) {
     // Since 2025, shardctrler and shardgrp are parts of shardkv1, which has their tests.
-    const around = serviceIn(dirname(top));
-    if (around) return around;
+    const enclosingService = findService(dirname(top));
+    if (enclosingService) return enclosingService;
     throw new UsageError(
       `There is no Raft for 6.5840 in ${folder}: no Go file has func Make(peers []*labrpc.ClientEnd, …). Name the folder with src/raft or src/raft1, or that of a later lab with the course's tests, such as src/kvraft.`,
     );
   }
-  return { raft, others, ...moduleOf(raft) };
+  return { raft, others, ...findModule(raft) };
 }
 
-/** A later lab has tests that start a cluster, and a Raft that is elsewhere. */
-function serviceIn(service: string): Lab | undefined {
+/** Recognizes a service by its tests that start a cluster, and by a Raft in another folder. */
+function findService(service: string): Lab | undefined {
   try {
-    const own = readGoFiles(service);
+    const sources = readGoFiles(service);
     const tests = readClusterTests(service);
-    if (tests.length === 0 || own.some(hasRaft)) return undefined;
-    const module = moduleOf(service);
-    const raft = listImportedPackages([...own, ...tests], module).find((each) =>
+    if (tests.length === 0 || sources.some(hasRaft)) return undefined;
+    const module = findModule(service);
+    const raft = listImportedPackages([...sources, ...tests], module).find((each) =>
       readGoFiles(each).some(hasRaft),
     );
     return raft === undefined ? undefined : { raft, service, others: [], ...module };
@@ -63,8 +69,8 @@ function serviceIn(service: string): Lab | undefined {
   }
 }
 
-function moduleOf(folder: string): GoModule {
-  const goMod = goModAbove(folder);
+function findModule(folder: string): GoModule {
+  const goMod = findGoMod(folder);
   return { goMod, module: /^module\s+"?([^\s"]+)/m.exec(goMod?.text ?? '')?.[1] };
 }
 
@@ -79,14 +85,14 @@ export function describeChosenLab({ raft, service, others }: Lab): string {
   ].join('\n');
 }
 
-function raftsIn(folder: string, depth: number): string[] {
+function listRaftFolders(folder: string, depth: number): string[] {
   try {
     const isRaft = readGoFiles(folder).some(hasRaft);
     const below = readdirSync(folder, { withFileTypes: true })
       .filter(
         (each) => depth > 0 && each.isDirectory() && !/^(\.|node_modules$|vendor$)/.test(each.name),
       )
-      .flatMap((each) => raftsIn(join(folder, each.name), depth - 1));
+      .flatMap((each) => listRaftFolders(join(folder, each.name), depth - 1));
     return isRaft ? [folder, ...below] : below;
   } catch {
     // A folder that we may not read is not the lab.
@@ -94,7 +100,7 @@ function raftsIn(folder: string, depth: number): string[] {
   }
 }
 
-function bestFirst(rafts: readonly string[], top: string): string[] {
+function sortBestFirst(rafts: readonly string[], top: string): string[] {
   const ranked = rafts.map((raft) => {
     const code = readGoFiles(raft)
       .filter((file) => !isHarnessFile(file))
@@ -103,12 +109,13 @@ function bestFirst(rafts: readonly string[], top: string): string[] {
       .join('');
     return {
       raft,
-      isNamed: Number(raft === top),
+      isGivenFolder: Number(raft === top),
       parts: signsOfParts.filter((sign) => sign.test(code)).length,
-      // The later labs import this one, and not raft_old beside it.
-      hasUsualName: Number(/^raft1?$/.test(basename(raft))),
-      // Such as 2d. The copy in a later lab has the later fixes, even if it is shorter.
-      lab:
+      // The later labs import raft or raft1, and not a raft_old beside it.
+      hasStandardName: Number(/^raft1?$/.test(basename(raft))),
+      // The last lab in the path: `2d` for Lab2/Lab2D/raft. The copy in a later lab has the later
+      // fixes, even if it is shorter.
+      labNumber:
         relative(top, raft)
           .toLowerCase()
           .match(/(?<=lab[-_ ]?)\d[a-d]?/g)
@@ -116,20 +123,21 @@ function bestFirst(rafts: readonly string[], top: string): string[] {
       length: code.length,
     };
   });
+
   return ranked
     .sort(
       (a, b) =>
-        b.isNamed - a.isNamed ||
+        b.isGivenFolder - a.isGivenFolder ||
         b.parts - a.parts ||
-        b.hasUsualName - a.hasUsualName ||
-        b.lab.localeCompare(a.lab, 'en') ||
+        b.hasStandardName - a.hasStandardName ||
+        b.labNumber.localeCompare(a.labNumber, 'en') ||
         b.length - a.length,
     )
     .map(({ raft }) => raft);
 }
 
-function goModAbove(folder: string): GoFile | undefined {
+function findGoMod(folder: string): GoFile | undefined {
   const path = join(folder, 'go.mod');
   if (existsSync(path)) return { path, text: readFileSync(path, 'utf8') };
-  return dirname(folder) === folder ? undefined : goModAbove(dirname(folder));
+  return dirname(folder) === folder ? undefined : findGoMod(dirname(folder));
 }

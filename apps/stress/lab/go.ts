@@ -1,4 +1,6 @@
-// Runs the student's own Go on the copy of a lab, and says in the student's terms why it can't be built.
+// Compiles our copy of a lab (a student's code for MIT 6.5840) with the Go that the student has
+// installed. If that fails, the error speaks of the student's own files, and not of the copy.
+// Throughout, `into` is the folder with the copy.
 
 import { execFile } from 'node:child_process';
 import { existsSync, readFileSync, realpathSync } from 'node:fs';
@@ -9,6 +11,7 @@ import type { Lab } from './find.ts';
 /** Go's minor versions, such as 22 for Go 1.22. */
 export interface GoVersions {
   readonly installed: number;
+  /** The version that the lab's go.mod asks for. */
   readonly wanted: number;
 }
 
@@ -38,8 +41,9 @@ export async function compileLab(
       wanted > installed
         ? `\nIts go.mod asks for Go 1.${wanted}, but this is Go 1.${installed}.`
         : '';
+    const subject = lab.service ? `The service in ${lab.service}` : `The Raft in ${lab.raft}`;
     throw new UsageError(
-      `${lab.service ? `The service in ${lab.service}` : `The Raft in ${lab.raft}`} does not compile:\n${firstLines(built.output, into)}${advice}`,
+      `${subject} does not compile:\n${formatGoErrors(built.output, into)}${advice}`,
     );
   }
   if (wanted >= 22 && installed < 22) await refuseSharedLoopVariables(into, installed);
@@ -55,14 +59,16 @@ function refuseMissingModules(output: string, into: string): void {
     .split('\n')
     .filter((line) => failedDownload.test(line))
     .join('\n');
-  // The compiler's errors come under such a line, and may quote anything.
+  // The compiler's errors come under a line such as `# lab/raft`, and may quote anything.
   if (failures === '' || /^# /m.test(output)) return;
+
+  // Go names a module as in ` module example.com/x: ` or ` example.com/x@v1.2.0`.
   const named = [...failures.matchAll(/ (?:package|module) (\S+): | ([^\s:]+)@v\d/g)];
   // With GOPROXY=off, the error may have no name.
   const matches = named.length > 0 ? named : [...output.matchAll(/^go: downloading (\S+)/gm)];
   const modules = [...new Set(matches.map(([, name, versioned]) => name ?? versioned))];
   throw new UsageError(
-    `Go could not download ${modules.join(', ') || 'a module'}, which the lab needs:\n${firstLines(failures, into)}\nCheck the network, \`go env GOPROXY\`, and the spelling of the import. After \`go mod download\` has worked once in your lab, no network is needed.`,
+    `Go could not download ${modules.join(', ') || 'a module'}, which the lab needs:\n${formatGoErrors(failures, into)}\nCheck the network, \`go env GOPROXY\`, and the spelling of the import. After \`go mod download\` has worked once in your lab, no network is needed.`,
   );
 }
 
@@ -71,6 +77,8 @@ function refuseMissingModules(output: string, into: string): void {
  * on this, but then its goroutines share them, and we would blame a correct Raft for the result.
  */
 async function refuseSharedLoopVariables(into: string, installed: number): Promise<void> {
+  // With -m, the compiler reports the variables that escape, as one that a goroutine captures does:
+  // `raft.go:12:6: moved to heap: peer`. Look for such a report on a line that begins with `for`.
   const { output } = await runGo(into, 'build', '-gcflags=lab/student/...=-m', './student/...');
   for (const [, file = '', line, name] of output.matchAll(
     /^(.+?):(\d+):\d+: moved to heap: (\w+)/gm,
@@ -85,8 +93,11 @@ async function refuseSharedLoopVariables(into: string, installed: number): Promi
   }
 }
 
-/** Go shortens paths as seen from the folder in which it runs, which means nothing to the student. */
-const firstLines = (output: string, into: string): string =>
+/**
+ * Returns the first errors, indented. Go prints paths relative to the folder in which it runs,
+ * which means nothing to the student, so they are made absolute.
+ */
+const formatGoErrors = (output: string, into: string): string =>
   output
     .split('\n')
     .filter((line) => line.trim() !== '' && !/^(#|note: module requires)/.test(line))
@@ -94,6 +105,7 @@ const firstLines = (output: string, into: string): string =>
     .map((line) => `  ${line.replace(/^\.\.[^:]*/, (path) => resolve(realpathSync(into), path))}`)
     .join('\n');
 
+/** Runs `go`, and overrides the user's settings that would change how it builds our module. */
 export function runGo(cwd: string, ...args: string[]): Promise<{ ok: boolean; output: string }> {
   const env = {
     ...process.env,
