@@ -1,24 +1,25 @@
 // Keeps the beginning and the end of what a program prints, however much that is.
 
-/** Of each end. That holds the stacks of about a thousand goroutines. */
+/** How much is kept at each end. That is enough for the stacks of about a thousand goroutines. */
 const maxLength = 1_000_000;
 
 export class BoundedOutput {
   private head = '';
   private tail = '';
-  /** Of all that was printed. */
+  /** The length of everything that was printed, including what was dropped. */
   length = 0;
 
   add(text: string): void {
-    const room = maxLength - this.head.length;
-    this.head += text.slice(0, room);
-    this.tail += text.slice(room);
+    const headSpace = maxLength - this.head.length;
+    this.head += text.slice(0, headSpace);
+    this.tail += text.slice(headSpace);
     this.length += text.length;
+    // Trimming only at twice the limit avoids a copy on every call.
     if (this.tail.length > 2 * maxLength) this.tail = this.tail.slice(-maxLength);
   }
 
   get text(): string {
-    const isWhole = this.head.length + this.tail.length === this.length;
-    return `${this.head}${isWhole ? '' : '\n\n[…]\n\n'}${this.tail}`;
+    const isComplete = this.head.length + this.tail.length === this.length;
+    return `${this.head}${isComplete ? '' : '\n\n[…]\n\n'}${this.tail}`;
   }
 }

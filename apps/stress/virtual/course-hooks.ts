@@ -1,4 +1,9 @@
-// Adds calls of our package `course` to copies of the course's files, so that the judge can watch their tests. No line moves.
+// MIT 6.5840's own tests bring their own network, so our judge would see nothing of them. This file
+// adds "hooks" to copies of the course's Go files: calls of our package adapter/virtual/course that
+// report messages, crashes, and applied entries. No line moves, so stack traces stay true.
+//
+// In the course's code, the tester is the harness that starts the servers, and a persister is a
+// server's disk. A service, or later lab, builds on Raft, and may have several Raft groups.
 
 import { dirname } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
@@ -7,13 +12,14 @@ import type { CourseFileEdit } from './single-process.ts';
 import { isTester1File, labrpcEdits, optionalTesterEdits, testerEdits } from './single-process.ts';
 
 interface Hook {
-  /** For the message if it is missing. */
+  /** Names the code in the error message if it can't be found. */
   readonly what: string;
   readonly at: RegExp;
+  /** The replacement for each match of `at`, in which `$&` is the match. */
   readonly becomes: string;
 }
 
-/** What a hook looks for counts only in a line that is no comment. */
+/** Builds a hook whose pattern does not match in a line that is commented out. */
 const hook = (what: string, at: RegExp, becomes: string): Hook => ({
   what,
   at: new RegExp(`${at.source}(?<!^[ \\t]*//.*)`, 'gm'),
@@ -83,7 +89,10 @@ const serviceHooks = [
   ),
 ];
 
-/** The tester's own goroutine reports what it has received, so nothing new stands between Raft and the tester. */
+/**
+ * The tester's own goroutine reports what it has received, so nothing new stands between Raft and
+ * the tester.
+ */
 const commandHook = hook(
   'loop over applyCh',
   /\bfor m := range applyCh \{/,
@@ -102,20 +111,23 @@ const snapshotHook = hook(
   'course.Snapshot(applyCh, $1, func() { $& })',
 );
 
-const fits = ({ at }: Hook, files: readonly GoFile[]) =>
+const matchesAny = ({ at }: Hook, files: readonly GoFile[]) =>
   files.some(({ text }) => text.search(at) >= 0);
 
-function required(hooks: readonly Hook[], files: readonly GoFile[]): readonly Hook[] {
-  const missing = hooks.find((each) => !fits(each, files));
+function requireHooks(hooks: readonly Hook[], files: readonly GoFile[]): readonly Hook[] {
+  const missing = hooks.find((each) => !matchesAny(each, files));
   if (!missing) return hooks;
-  const places = new Set(files.map(({ path }) => (isTester1File(path) ? dirname(path) : path)));
+  const locations = new Set(files.map(({ path }) => (isTester1File(path) ? dirname(path) : path)));
   throw new UsageError(
-    `The tests can't be watched, because we find no ${missing.what} in ${[...places].join(' or ')}. Restore the course's version, or run our own scenario: name your Raft's folder, and leave out --tests.`,
+    `The tests can't be watched, because we find no ${missing.what} in ${[...locations].join(' or ')}. Restore the course's version, or run our own scenario: name your Raft's folder, and leave out --tests.`,
   );
 }
 
-/** All or none: with some reports missing, a correct Raft would seem to skip entries. */
-function applyHooks(tester: readonly GoFile[]): readonly Hook[] {
+/**
+ * Returns all hooks for applyCh, or none: with some reports missing, a correct Raft would seem to
+ * skip entries.
+ */
+function chooseApplyHooks(tester: readonly GoFile[]): readonly Hook[] {
   const code = tester.map(({ text }) => text.replace(/\/\/.*/g, '')).join('');
   const hooks = code.includes('SnapshotValid')
     ? [
@@ -124,12 +136,12 @@ function applyHooks(tester: readonly GoFile[]): readonly Hook[] {
         code.includes('.CondInstallSnapshot(') ? askedInstallHook : installHook,
       ]
     : [commandHook];
-  const loops = code.match(/\brange applyCh\b|<-\s*applyCh\b/g)?.length;
-  const isEachHooked = loops === code.match(commandHook.at)?.length;
-  return isEachHooked && hooks.every((each) => fits(each, tester)) ? hooks : [];
+  const channelReads = code.match(/\brange applyCh\b|<-\s*applyCh\b/g)?.length;
+  const isEachHooked = channelReads === code.match(commandHook.at)?.length;
+  return isEachHooked && hooks.every((each) => matchesAny(each, tester)) ? hooks : [];
 }
 
-/** For all of the course's files, wherever they fit. */
+/** For all of the course's files, wherever they match. */
 const commonHooks = [
   hook(
     'call of Start',
@@ -141,7 +153,7 @@ const commonHooks = [
     /(?<![\w.])((?:s|ts\.srvs\[\w+\])\.rsm)\.Submit\(/,
     'course.Submit($1.Raft(), $1.Submit)(',
   ),
-  // These two keep the words of a failure.
+  // These two hooks capture the message with which a test fails.
   hook('log.Fatalf', /\blog\.Fatalf\(/, 'course.InsteadOf(log.Fatalf)('),
   hook(
     'the Fatalf of 2025',
@@ -152,13 +164,16 @@ const commonHooks = [
   hook('GOMAXPROCS', /\bruntime\.GOMAXPROCS\(\d+\)/, 'runtime.GOMAXPROCS(0)'),
 ];
 
-type Part = readonly [files: readonly GoFile[], hooks: readonly Hook[]];
+type HookedFiles = readonly [files: readonly GoFile[], hooks: readonly Hook[]];
 
-const hooksOf = (edits: readonly CourseFileEdit[]) => edits.map((edit) => hook(...edit));
+const toHooks = (edits: readonly CourseFileEdit[]) => edits.map((edit) => hook(...edit));
 
-const processParts = (network: readonly GoFile[], launcher: readonly GoFile[]): Part[] => [
-  [network, required(hooksOf(labrpcEdits), network)],
-  [launcher, [...required(hooksOf(testerEdits), launcher), ...hooksOf(optionalTesterEdits)]],
+const listLauncherHooks = (
+  network: readonly GoFile[],
+  launcher: readonly GoFile[],
+): HookedFiles[] => [
+  [network, requireHooks(toHooks(labrpcEdits), network)],
+  [launcher, [...requireHooks(toHooks(testerEdits), launcher), ...toHooks(optionalTesterEdits)]],
 ];
 
 /** The course's files, by their part in a test. */
@@ -187,35 +202,42 @@ export function buildCourseHooks({
   isService,
   launcher,
 }: CourseFiles): CourseHooks {
-  const applies = isService ? [] : applyHooks(tester);
-  const groupParts: readonly Part[] = [
+  const applyHooks = isService ? [] : chooseApplyHooks(tester);
+  const groupHooks: readonly HookedFiles[] = [
     [network, groupNetworkHooks],
     [persister, [copyHook]],
     [tester, serviceHooks],
   ];
   // All or none: with one of them missing, a correct Raft could look wrong.
-  const watchesGroups = groupParts.every(([files, hooks]) =>
-    hooks.every((each) => fits(each, files)),
+  const watchesGroups = groupHooks.every(([files, hooks]) =>
+    hooks.every((each) => matchesAny(each, files)),
   );
-  const ownParts = (): Part[] => [
-    [network, required(networkHooks, network)],
-    [persister, required(persisterHooks, persister)],
-    ...(isService && watchesGroups ? groupParts : []),
-  ];
-  const parts: readonly Part[] = [
-    ...(launcher.length > 0 ? processParts(network, launcher) : ownParts()),
-    [tester, isService ? [] : [...required(testerHooks, tester), ...applies]],
-  ];
-  const addTo = ({ path, text }: GoFile) => {
-    const own = parts.flatMap(([files, hooks]) =>
-      files.some((each) => each.path === path) ? hooks : [],
-    );
-    const hooked = [...own, ...commonHooks].reduce(
-      (now, { at, becomes }) => now.replace(at, becomes),
-      text,
-    );
-    if (hooked.split('course.').length === text.split('course.').length) return hooked;
-    return hooked.replace(/^package \w+/m, '$&; import "lab/adapter/virtual/course"');
-  };
-  return { watchesApplyCh: applies.length > 0, addTo };
+
+  const hookedFiles: HookedFiles[] = [];
+  if (launcher.length > 0) {
+    hookedFiles.push(...listLauncherHooks(network, launcher));
+  } else {
+    hookedFiles.push([network, requireHooks(networkHooks, network)]);
+    hookedFiles.push([persister, requireHooks(persisterHooks, persister)]);
+    if (isService && watchesGroups) hookedFiles.push(...groupHooks);
+  }
+  if (!isService) hookedFiles.push([tester, [...requireHooks(testerHooks, tester), ...applyHooks]]);
+
+  return { watchesApplyCh: applyHooks.length > 0, addTo: (file) => addHooks(file, hookedFiles) };
+}
+
+function addHooks({ path, text }: GoFile, hookedFiles: readonly HookedFiles[]): string {
+  const fileHooks = hookedFiles
+    .filter(([files]) => files.some((each) => each.path === path))
+    .flatMap(([, hooks]) => hooks);
+
+  let hooked = text;
+  for (const { at, becomes } of [...fileHooks, ...commonHooks]) {
+    hooked = hooked.replace(at, becomes);
+  }
+
+  // Go rejects an import that is not used.
+  const hasNewCalls = hooked.split('course.').length !== text.split('course.').length;
+  if (!hasNewCalls) return hooked;
+  return hooked.replace(/^package \w+/m, '$&; import "lab/adapter/virtual/course"');
 }

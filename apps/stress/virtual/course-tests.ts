@@ -1,4 +1,9 @@
-// Finds the course's own tests in a lab, and builds them into a program that runs one of them in virtual time.
+// Finds MIT 6.5840's own tests in a lab (a student's Go code), and builds them into a program that
+// runs one test in virtual time. The course's files get hooks, so that our judge can watch the
+// test.
+//
+// The tester is the course's harness, which starts the servers. A service, or later lab, builds on
+// Raft, as kvraft does.
 
 import { writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -28,21 +33,28 @@ import { findSharedVariables } from './shared-variables.ts';
 import { prepareVirtualToolchain } from './toolchain.ts';
 
 export interface BuiltCourseTests {
-  /** Its one argument is the name of a test. */
+  /** The path of the program, whose one argument is the name of a test. */
   readonly program: string;
-  /** Those that match the pattern, in the order of their file. */
+  /** The tests that match the pattern, in the order of their file. */
   readonly tests: readonly string[];
+  /** True if the judge gets to see which entries each Raft applies. */
   readonly watchesApplyCh: boolean;
   /** True for a lab that builds on Raft. */
   readonly isService: boolean;
-  /** Only if the tester starts a process for each server. */
+  /**
+   * If the tester would start a process for each server: the package variables that the servers
+   * share here, because they all run in one process.
+   */
   readonly sharedVariables: readonly string[] | undefined;
 }
 
-const laterLabs = ' For the tests of a later lab, name its folder, such as src/kvraft.';
-const ownScenario = 'Leave out --tests to run our own scenario.';
+const laterLabAdvice = ' For the tests of a later lab, name its folder, such as src/kvraft.';
+const scenarioAdvice = 'Leave out --tests to run our own scenario.';
 
-/** Builds in the empty folder `into`. `pattern` is a regular expression, as for `go test -run`. Throws UsageError or NoVirtualTimeError. */
+/**
+ * Builds in the empty folder `into`. `pattern` is a regular expression, as for `go test -run`.
+ * Throws UsageError or NoVirtualTimeError.
+ */
 export async function buildCourseTests(
   lab: Lab,
   into: string,
@@ -50,24 +62,25 @@ export async function buildCourseTests(
 ): Promise<BuiltCourseTests> {
   const { service } = lab;
   const folder = service ?? lab.raft;
-  const advice = service === undefined ? ` ${ownScenario}` : '';
+  const advice = service === undefined ? ` ${scenarioAdvice}` : '';
   const tester = readGoFiles(folder).filter(isHarnessFile);
   const testFiles = readClusterTests(folder);
-  const all =
+  const allTests =
     joinWithoutComments(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
-  if (tester.length === 0 || all.length === 0) {
+  if (tester.length === 0 || allTests.length === 0) {
     throw new UsageError(`The course's tests are not in ${folder}.${advice}`);
   }
-  const tests = matching(all, pattern, service === undefined ? laterLabs : '');
+  const tests = selectTests(allTests, pattern, service === undefined ? laterLabAdvice : '');
 
   const programs = readTesterPrograms([...tester, ...testFiles], lab);
   const { network, persister, shared } =
     service === undefined
-      ? raftFiles(lab, tester)
+      ? findRaftTesterFiles(lab, tester)
       : findServiceTesterFiles(lab, service, [...testFiles, ...programs]);
   if (network.length === 0) {
     throw new UsageError(`The course's labrpc is not beside ${folder}.${advice}`);
   }
+
   const isService = service !== undefined;
   const { addTo, watchesApplyCh } = buildCourseHooks({
     network,
@@ -77,7 +90,8 @@ export async function buildCourseTests(
     launcher: findLauncherFiles(shared),
   });
   const files = [...network, ...shared, ...persister, ...tester, ...testFiles];
-  const course = [...new Map(files.map((file) => [file.path, file])).values()].map((file) => ({
+  const filesByPath = new Map(files.map((file) => [file.path, file]));
+  const course = [...filesByPath.values()].map((file) => ({
     path: file.path,
     text: isService ? adaptToVirtualTime(addTo(file)) : addTo(file),
   }));
@@ -88,6 +102,7 @@ export async function buildCourseTests(
     course,
     programs,
   });
+  // These are the fields of the Go struct course.Tester.
   const settings = {
     WatchesApplyCh: watchesApplyCh,
     RejectsRepeats: joinWithoutComments(tester).includes('expected index'),
@@ -96,24 +111,25 @@ export async function buildCourseTests(
   };
   writeFileSync(
     join(into, 'main.go'),
-    mainFor(labImport, programs.map(programImportPath), all, settings),
+    generateTestMain(labImport, programs.map(programImportPath), allTests, settings),
   );
+
   const sharedVariables =
     programs.length > 0 ? findSharedVariables(programs, lab, course) : undefined;
   const program = await compileLab(lab, into, versions, flags);
   return { program, tests, watchesApplyCh, isService, sharedVariables };
 }
 
-function raftFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {
-  // Ours takes the place of the annotations, which need a library to draw a timeline.
-  const shared = importedBy(tester, 'tester1', lab).filter(
+function findRaftTesterFiles(lab: Lab, tester: readonly GoFile[]): TesterFiles {
+  // Our stand-in replaces the course's annotations, which need a library to draw a timeline.
+  const shared = readImportedPackage(tester, 'tester1', lab).filter(
     ({ path }) => !/^annotat(ion|or)\.go$/.test(basename(path)),
   );
   const persister = [...readGoFiles(lab.raft), ...shared].filter(hasPersister);
-  return { network: importedBy(tester, 'labrpc', lab), persister, shared };
+  return { network: readImportedPackage(tester, 'labrpc', lab), persister, shared };
 }
 
-function matching(all: readonly string[], pattern: string, advice: string): string[] {
+function selectTests(all: readonly string[], pattern: string, advice: string): string[] {
   let expression: RegExp;
   try {
     expression = new RegExp(pattern);
@@ -126,14 +142,14 @@ function matching(all: readonly string[], pattern: string, advice: string): stri
 }
 
 /** The files of the package with that name, or none if it isn't imported or isn't there. */
-function importedBy(files: readonly GoFile[], name: string, lab: Lab): GoFile[] {
+function readImportedPackage(files: readonly GoFile[], name: string, lab: Lab): GoFile[] {
   const path = files.flatMap(listGoImports).find((each) => basename(each) === name);
   const folder = path === undefined ? undefined : resolveGoImport(path, lab.raft, lab);
   return folder !== undefined && isFolder(folder) ? readGoFiles(folder) : [];
 }
 
-/** It has all tests, so that the pattern can't change what a seed does. */
-const mainFor = (
+/** The program contains all tests, so that the pattern can't change what a seed does. */
+const generateTestMain = (
   labImport: string,
   programImports: readonly string[],
   tests: readonly string[],

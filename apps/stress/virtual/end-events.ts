@@ -1,4 +1,8 @@
-// Says why a lab's program has ended, from the stacks that it has printed. Only what happens in the student's own code is held against them.
+// When a lab's program (a student's Go code in virtual time) crashes or is stopped, this file reads
+// its stacks, and builds the last event of the recording. Only what happens in the student's own
+// code is held against them. Anything else is "trouble": the run ends without a verdict.
+//
+// Function names that begin with `lab/` are the lab's or those of our Go code, the adapter.
 
 import { stackOverflowMessage } from '../judge/crashes.ts';
 import type { EndEvent } from '../judge/recording.ts';
@@ -21,61 +25,65 @@ export const buildTroubleEvent = (says: string): EndEvent => ({
 
 /** More than a healthy cluster has. Then it helps to say where most of them are. */
 const manyGoroutines = 500;
-const maxCrowds = 3;
+const maxCommonestStacks = 3;
 /** In less virtual time than this, restarts don't explain that the memory is full. */
 const longRunMs = 300_000;
 
 const allAsleep = 'fatal error: all goroutines are asleep';
 
-/** These only pass on what the student's code does, such as unlocking twice. */
-const passingOn = /^lab\/adapter\/virtual\/(sync\.|sim\.(exiting|printStacks|Take|Await)$)/;
+/** These functions of the adapter only pass on the student's mistakes, such as unlocking twice. */
+const passThroughFunctions =
+  /^lab\/adapter\/virtual\/(sync\.|sim\.(exiting|printStacks|Take|Await)$)/;
 
 /** Go's own frames don't count: a panic in them comes from whoever has called them. */
 function hasFailedInOurCode({ frames }: Goroutine): boolean {
   const innermost = frames.find(
     (frame) =>
-      (isAdapterFrame(frame) || frame.name.startsWith('lab/')) && !passingOn.test(frame.name),
+      (isAdapterFrame(frame) || frame.name.startsWith('lab/')) &&
+      !passThroughFunctions.test(frame.name),
   );
   return innermost === undefined || isAdapterFrame(innermost);
 }
 
 /** A stack can overflow in any call, also in one of ours. The recursion is to blame. */
-const isRecursion = ({ message }: Traceback, first: Goroutine) =>
-  message === stackOverflowMessage &&
-  first.frames.slice(0, 40).filter((each) => each.name.startsWith('lab/') && !isAdapterFrame(each))
-    .length > 10;
+function isRecursion({ message }: Traceback, crashed: Goroutine): boolean {
+  if (message !== stackOverflowMessage) return false;
+  const innermostFrames = crashed.frames.slice(0, 40);
+  const labFrames = innermostFrames.filter(
+    (each) => each.name.startsWith('lab/') && !isAdapterFrame(each),
+  );
+  return labFrames.length > 10;
+}
 
 /** For a program that has ended by itself, without a last event. */
 export function diagnoseLabCrash(traceback: Traceback): EndEvent {
-  const { message = 'Go gave no reason.', goroutines, isComplete: isWhole } = traceback;
+  const { message = 'Go gave no reason.', goroutines, isComplete } = traceback;
   if (message.startsWith(allAsleep) && goroutines.some(runsStudentCode)) {
-    const stacks = listWaitingStacks(goroutines, isWhole);
+    const stacks = listWaitingStacks(goroutines, isComplete);
     const says = 'Every goroutine waits, and no timer is set that could wake one.';
     return { type: 'end', reason: 'deadlock', says, isFoundByGo: true, stacks };
   }
-  const [first] = goroutines;
-  if (
-    first &&
-    runsStudentCode(first) &&
-    (!hasFailedInOurCode(first) || isRecursion(traceback, first))
-  ) {
+
+  const [crashed] = goroutines;
+  const involvesStudent = crashed !== undefined && runsStudentCode(crashed);
+  if (involvesStudent && (!hasFailedInOurCode(crashed) || isRecursion(traceback, crashed))) {
     return {
       type: 'end',
       reason: 'panic',
       says: message,
-      stacks: [buildGoroutineStack(first, 'it happened here')],
+      stacks: [buildGoroutineStack(crashed, 'it happened here')],
     };
   }
-  const frame = first?.frames.find((each) => isAdapterFrame(each) || each.name.startsWith('lab/'));
+
+  const frame = crashed?.frames.find(
+    (each) => isAdapterFrame(each) || each.name.startsWith('lab/'),
+  );
   const where = frame ? ` in ${frame.name}, line ${frame.line}` : '';
   return {
     ...buildTroubleEvent(
       `The run has crashed outside of your code${where}: ${message}\nPlease report this as an error of raft-notebook.`,
     ),
-    stacks:
-      first && runsStudentCode(first)
-        ? [buildGoroutineStack(first, 'the call came from here')]
-        : [],
+    stacks: involvesStudent ? [buildGoroutineStack(crashed, 'the call came from here')] : [],
   };
 }
 
@@ -84,32 +92,38 @@ export function diagnoseWatchdogAlarm(
   { cause, sinceMs }: WatchdogAlarm,
   traceback: Traceback | undefined,
 ): EndEvent {
-  const { ms = Infinity, goroutines = [], isComplete: isWhole = false } = traceback ?? {};
+  const { ms = Infinity, goroutines = [], isComplete = false } = traceback ?? {};
   const megabytes = maxResidentBytes / 1e6;
+
   const running = goroutines.find((each) => isGoroutineRunning(each) && runsStudentCode(each));
   const others = goroutines.filter((each) => each !== running);
-  const crowds = listCommonestStacks(others, isWhole).slice(0, maxCrowds);
+  const hasManyGoroutines = others.length > manyGoroutines;
+  const commonestStacks = listCommonestStacks(others, isComplete).slice(0, maxCommonestStacks);
   const stacks = running
     ? [
         buildGoroutineStack(running, 'this goroutine was running'),
-        ...(others.length > manyGoroutines ? crowds : []),
+        ...(hasManyGoroutines ? commonestStacks : []),
       ]
-    : crowds;
-  // The clock may have moved without an event. Only the stacks tell.
-  const hasMoved = ms - sinceMs > maxCpuPerStepMs;
-  if (cause === 'memory' || (cause === 'allocation' && hasMoved)) {
+    : commonestStacks;
+
+  // The clock may have moved without an event, which only the time in the traceback reveals. If it
+  // has kept up with the CPU time, the program was not spinning.
+  const hasClockMoved = ms - sinceMs > maxCpuPerStepMs;
+  if (cause === 'memory' || (cause === 'allocation' && hasClockMoved)) {
     const advice =
       sinceMs < longRunMs
         ? 'Look for goroutines that never end, and for data that only grows.'
         : "A killed server's memory is not all freed, so even a correct lab gets there in a long run. Try a shorter one.";
     const says = `The run was stopped because it needed more than ${megabytes} MB. ${advice}`;
-    return { ...buildTroubleEvent(says), stacks: others.length > manyGoroutines ? crowds : [] };
+    return { ...buildTroubleEvent(says), stacks: hasManyGoroutines ? commonestStacks : [] };
   }
+
   const used =
     cause === 'cpu'
       ? `used ${maxCpuPerStepMs / 1000} s of CPU time`
       : `grew to more than ${megabytes} MB`;
-  if (hasMoved || !(running || others.length > manyGoroutines)) {
+  const hasSuspect = running !== undefined || hasManyGoroutines;
+  if (hasClockMoved || !hasSuspect) {
     return {
       ...buildTroubleEvent(
         `The run was stopped because it ${used} and reported almost nothing. If a loop polls, put a short time.Sleep into it. Or use a real clock: --real-time, or go test for the course's tests.`,
@@ -117,10 +131,13 @@ export function diagnoseWatchdogAlarm(
       stacks,
     };
   }
+
+  // Round up to the next tenth of a second: 250 ms becomes 0.3 s.
+  const elapsedSeconds = (Math.floor((ms - sinceMs) / 100) + 1) / 10;
   return {
     type: 'end',
     reason: 'spin',
-    says: `The lab ${used} while at most ${(Math.floor((ms - sinceMs) / 100) + 1) / 10} s of virtual time passed. Look for a loop that doesn't end, or one that polls without sleeping or blocking.`,
+    says: `The lab ${used} while at most ${elapsedSeconds} s of virtual time passed. Look for a loop that doesn't end, or one that polls without sleeping or blocking.`,
     stacks,
   };
 }

@@ -1,4 +1,7 @@
-// Cleans up after us, however we end: a shell waits for the end of its input, which also comes when we get SIGKILL.
+// A run's temporary folder and processes must disappear even if we get SIGKILL, which no handler
+// can
+// catch. So a separate shell, the guard, waits for its input to end, which happens however we exit,
+// and then cleans up.
 
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -14,7 +17,10 @@ export interface GuardedFolder {
   remove(): void;
 }
 
-/** A process that is being killed may still create a file, so there is a second attempt. */
+/**
+ * The guard remembers the last pid that it reads, kills that group, and removes the folder `$1`. A
+ * process that is being killed may still create a file, so it tries twice.
+ */
 const script = `
 while read -r line; do group=$line; done
 [ -n "$group" ] && kill -9 "-$group"
@@ -22,7 +28,7 @@ rm -rf "$1" || { sleep 1; rm -rf "$1"; }`;
 
 export function createGuardedFolder(prefix: string): GuardedFolder {
   const path = mkdtempSync(join(tmpdir(), prefix));
-  // In a group of its own, it survives Ctrl-C.
+  // In a process group of its own, the guard survives Ctrl-C.
   const guard = spawn('sh', ['-c', script, 'sh', path], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],

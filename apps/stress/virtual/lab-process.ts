@@ -1,4 +1,6 @@
-// The process of one run in virtual time: it works in a folder of its own, is stopped if it spins or grows, and leaves nothing behind.
+// The process of one run of a lab (a student's Go code) in virtual time. It works in a temporary
+// folder, and leaves nothing behind. We poll its use of CPU and memory, and stop it if it spins,
+// grows too large, or does nothing at all.
 
 import type { ChildProcess } from 'node:child_process';
 import { spawn } from 'node:child_process';
@@ -18,21 +20,26 @@ export interface LabLaunchOptions {
   readonly env: Readonly<Record<string, string | undefined>>;
 }
 
-/** A loop can allocate about 1 GB in a second. Without /proc, each look starts a process. */
-const lookMs = process.platform === 'linux' ? 20 : 100;
-/** Go needs far less to print the stacks, unless it ignores the signal. */
-const quitMs = 10_000;
+/**
+ * Poll often, because a loop can allocate about 1 GB in a second. Without /proc, each poll starts a
+ * process.
+ */
+const pollMs = process.platform === 'linux' ? 20 : 100;
+/**
+ * How long to wait after SIGQUIT. Go prints its stacks far sooner, unless it ignores the signal.
+ */
+const quitTimeoutMs = 10_000;
 /**
  * A program that uses no CPU and writes nothing waits for something real, such as a socket, and
- * then its clock stands still. Only looks count, so a machine that sleeps doesn't end the run.
+ * then its clock stands still. We count polls, so a sleeping machine doesn't end the run.
  */
-const maxIdleLooks = 60_000 / lookMs;
+const maxIdlePolls = 60_000 / pollMs;
 
 export class LabProcess {
   readonly output = new BoundedOutput();
-  /** File descriptor 3. */
+  /** The program writes its events to file descriptor 3, one on each line. */
   readonly events: Readable;
-  /** The process has ended, and all of its pipes. */
+  /** Resolves when the process has ended and its pipes are closed. */
   readonly closed: Promise<unknown>;
   /** Why the watchdog has stopped it. */
   alarm: WatchdogAlarm | undefined;
@@ -41,9 +48,14 @@ export class LabProcess {
   private readonly child: ChildProcess;
   private readonly folder = createGuardedFolder('raft-run-');
   private readonly watchdog = new LabWatchdog();
-  private readonly looks: NodeJS.Timeout;
-  private idle = { cpuMs: 0, ms: 0, looks: 0 };
-  private quit: { readonly looks: number; readonly outputLength: number } | undefined;
+  private readonly pollTimer: NodeJS.Timeout;
+  /**
+   * The CPU time and the virtual time at the last poll, and for how many polls they have stood
+   * still.
+   */
+  private idle = { cpuMs: 0, ms: 0, polls: 0 };
+  /** Set once we have sent SIGQUIT: the polls since then, and the length of the output before. */
+  private quit: { readonly polls: number; readonly outputLength: number } | undefined;
   private hasEnded = false;
 
   /** `now` gives the virtual time of the latest event. */
@@ -58,15 +70,20 @@ export class LabProcess {
     });
     this.child = child;
     if (child.pid !== undefined) this.folder.guardGroup(child.pid);
+
     const events = child.stdio[3];
     this.events = events instanceof Readable ? events : Readable.from([]);
     for (const pipe of [child.stdout, child.stderr]) {
       pipe?.setEncoding('utf8').on('data', (text: string) => this.output.add(text));
     }
+
     this.closed = new Promise((resolve) => child.once('close', resolve));
-    child.on('error', ({ message }) => (this.exitReason = `could not be started: ${message}`));
+    child.on('error', ({ message }) => {
+      this.exitReason = `could not be started: ${message}`;
+    });
     child.on('exit', (code, signal) => {
-      if (this.idle.looks <= maxIdleLooks) {
+      // If we have killed it for being idle, that reason stays.
+      if (this.idle.polls <= maxIdlePolls) {
         this.exitReason = signal
           ? `was ended by ${signal}`
           : `has ended by itself, with exit code ${code}`;
@@ -75,7 +92,7 @@ export class LabProcess {
       this.kill();
       this.hasEnded = true;
     });
-    this.looks = setInterval(() => this.look(now()), lookMs);
+    this.pollTimer = setInterval(() => this.poll(now()), pollMs);
   }
 
   get exitCode(): number | null {
@@ -92,33 +109,37 @@ export class LabProcess {
 
   /** Resolves when the process and its folder are gone. */
   async remove(): Promise<void> {
-    clearInterval(this.looks);
+    clearInterval(this.pollTimer);
     this.kill();
     this.events.destroy();
     await this.closed;
     this.folder.remove();
   }
 
-  private look(ms: number): void {
+  private poll(ms: number): void {
     const { pid } = this.child;
     const usage = pid === undefined || this.hasEnded ? undefined : readProcessUsage(pid);
     if (!usage) return;
+
     if (this.quit) {
-      this.quit = { ...this.quit, looks: this.quit.looks + 1 };
-      const hasSaidEnough = this.output.length - this.quit.outputLength > maxStacksLength + 10_000;
-      if (hasSaidEnough || this.quit.looks > quitMs / lookMs) this.kill();
+      this.quit = { ...this.quit, polls: this.quit.polls + 1 };
+      const hasPrintedEnough =
+        this.output.length - this.quit.outputLength > maxStacksLength + 10_000;
+      if (hasPrintedEnough || this.quit.polls > quitTimeoutMs / pollMs) this.kill();
       return;
     }
+
     const isIdle = usage.cpuMs === this.idle.cpuMs && ms === this.idle.ms;
-    this.idle = { cpuMs: usage.cpuMs, ms, looks: isIdle ? this.idle.looks + 1 : 0 };
-    if (this.idle.looks > maxIdleLooks) {
+    this.idle = { cpuMs: usage.cpuMs, ms, polls: isIdle ? this.idle.polls + 1 : 0 };
+    if (this.idle.polls > maxIdlePolls) {
       this.exitReason =
         'was stopped after a minute in which it did nothing. It may wait for something outside of virtual time, such as a socket';
       this.kill();
     }
+
     this.alarm = this.watchdog.see(usage, ms);
     if (!this.alarm) return;
-    this.quit = { looks: 0, outputLength: this.output.length };
+    this.quit = { polls: 0, outputLength: this.output.length };
     // Go answers this with the stacks, and ends.
     this.child.kill('SIGQUIT');
   }

@@ -1,20 +1,33 @@
-// Every change that virtual time needs in Go's own source. Go reads the changed copies by way of -overlay, and its files stay as they are.
+// Go's runtime makes choices by chance and by the real clock, so no run repeats. This file lists
+// the
+// edits to Go's own source that let a seed make those choices. Go reads the edited copies through
+// its -overlay flag, so the installed files stay as they are.
+//
+// One goroutine runs at a time, until it blocks; that is a "turn". A goroutine's "life" says which
+// server it belongs to, and since which restart. Package sim is adapter/virtual/sim.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageRoot } from '../../../lib/root.ts';
 
-/** The functions whose names begin with "sim" are in these files, which become part of the runtime. */
+/**
+ * The functions whose names begin with "sim" are in these files, which become part of the runtime.
+ */
 const addedFolder = join(packageRoot, 'apps/stress/adapter/virtual/runtime');
 const addedFiles = ['sim.go', 'stacks.go'];
 
-/** A file under GOROOT/src, what to find there, and what to put in its place. `$&` is what was found. */
+/**
+ * A file under GOROOT/src, what to find there, and what to put in its place. `$&` is what was
+ * found.
+ */
 type Edit = readonly [file: string, anchor: RegExp, replacement: string];
 
 const startOf = (name: string) => new RegExp(`^func ${name}\\(.*\\{$`, 'm');
 const runtimeRand = /(?<=^\/\/go:linkname \w+ )runtime\.rand$/m;
 
-/** No edit adds a line, so stack traces still match Go's source. `if true` avoids unreachable code. */
+/**
+ * No edit adds a line, so stack traces still match Go's source. `if true` avoids unreachable code.
+ */
 const edits: readonly Edit[] = [
   // Each goroutine gets a number, and knows its server.
   ['runtime/runtime2.go', /^\tlabels +unsafe\.Pointer/m, '$&; sim SimLocal'],
@@ -26,7 +39,8 @@ const edits: readonly Edit[] = [
     startOf('AfterFunc'),
     '$& life, call := simruntime.SimSelf().Life, f; f = func() { simruntime.SimJoin(life); call() };',
   ],
-  // So does a ticker. Those of killed servers must stop, or a run would get slower with each restart.
+  // A ticker belongs to its server, too. The tickers of killed servers must stop, or a run would
+  // get slower with each restart.
   ['time/tick.go', /^package time$/m, '$&; import simruntime "runtime"'],
   ['time/tick.go', /^\treturn t$/m, '\tsimruntime.SimOwn(t); return t'],
 
@@ -50,7 +64,7 @@ const edits: readonly Edit[] = [
   ['runtime/rand.go', startOf('bootstrapRand'), '$& if true { return 0x9e3779b97f4a7c15 };'],
   // Maps take their order from here. It changes only between turns, since printing uses maps, too.
   ['runtime/rand.go', startOf('rand'), '$& if true { return simTurn };'],
-  // So those who need a new number each time get it elsewhere.
+  // Since `rand` is constant within a turn, code that needs fresh numbers gets another source.
   ['math/rand/rand.go', runtimeRand, 'runtime.simRand'],
   ['math/rand/v2/rand.go', runtimeRand, 'runtime.simRand'],
   ['os/tempfile.go', runtimeRand, 'runtime.simRand'],
@@ -63,7 +77,8 @@ const edits: readonly Edit[] = [
   // The goroutine that returns memory to the system stays asleep, because it would set timers.
   ['runtime/mgcscavenge.go', startOf('\\(s \\*scavengerState\\) wake'), '$& if true { return };'],
 
-  // Most of a lab's CPU time goes into gob, with which it sends and saves. sim/load.go needs to know how much.
+  // Most of a lab's CPU time goes into gob, with which it sends and saves. sim/load.go needs to
+  // know how much.
   [
     'encoding/gob/encoder.go',
     /^const maxLength = \d+/m,
@@ -75,7 +90,8 @@ const edits: readonly Edit[] = [
     '$& SimValues++; SimBytes += int64(b.Len());',
   ],
   ['encoding/gob/encoder.go', /^\tenc\.sent\[ut\.base\] = info\.id$/m, '$&; SimTypes++'],
-  // Each call has two new decoders, and each would work out again how to read the description of a type.
+  // Each call has two new decoders, and each would work out again how to read the description of a
+  // type.
   // They can share that, once it no longer refers to the decoder that has worked it out.
   ['encoding/gob/decode.go', /\tdec\.(?=decodeStruct\(\*enginePtr, )/, '\tstate.dec.'],
   [
@@ -84,7 +100,8 @@ const edits: readonly Edit[] = [
     'var simShared **decEngine; $& if remoteId == tWireType && ut == wireTypeUserInfo { if simShared != nil { return simShared, nil }; defer func() { simShared = enginePtr }() };',
   ],
 
-  // All prints come by here. Those that package sim leaves alone go out without faketime's binary header.
+  // All output passes through here. What package sim leaves alone is printed without the binary
+  // header that Go's faketime mode adds.
   [
     'runtime/time_fake.go',
     /^\tif !\(fd == 1 \|\| fd == 2\) \{$/m,
@@ -95,7 +112,8 @@ const edits: readonly Edit[] = [
 
   // It writes them before a crash, too.
   ['runtime/panic.go', startOf('startpanic_m'), '$& simCrashing();'],
-  // The stacks of a crash tell the time, each goroutine's server, and who has the lock that it waits for.
+  // The stacks of a crash tell the time, each goroutine's server, and who has the lock that it
+  // waits for.
   ['runtime/traceback.go', startOf('goroutineheader'), '$& simLabel(gp);'],
   // They leave out servers that were killed long ago.
   [
@@ -111,7 +129,10 @@ const edits: readonly Edit[] = [
   ],
 ];
 
-/** Writes the copies to the folder `into`. Returns the file for -overlay, or the first file of Go's that is not as expected. */
+/**
+ * Writes the copies to the folder `into`. Returns the file for -overlay, or the first file of Go's
+ * that is not as expected.
+ */
 export function writeGoRuntimePatch(
   goRoot: string,
   into: string,
@@ -120,10 +141,12 @@ export function writeGoRuntimePatch(
   for (const [file, anchor, replacement] of edits) {
     const original = join(goRoot, 'src', file);
     const text = texts.get(file) ?? (existsSync(original) ? readFileSync(original, 'utf8') : '');
+    // An anchor must match exactly once, or this version of Go is not what the edit expects.
     if (text.match(new RegExp(anchor, 'gm'))?.length !== 1) return { unexpected: file };
     texts.set(file, text.replace(anchor, replacement));
   }
-  // Where it lies, a constraint keeps Go from taking it for a package of its own.
+  // In our source tree, a build constraint keeps Go from compiling these files as a package of
+  // their own. The copies must lose that constraint.
   for (const file of addedFiles) {
     const text = readFileSync(join(addedFolder, file), 'utf8');
     texts.set(`runtime/${file}`, text.replace(/^\/\/go:build .*/, ''));

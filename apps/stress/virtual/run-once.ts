@@ -1,4 +1,13 @@
-// One run of a lab in virtual time: starts its program for one seed, judges the events that it writes, and says how it ended.
+// Start here. In virtual time, all servers of a lab (a student's Go code for MIT 6.5840) run in one
+// program with a simulated clock, and a seed decides the whole run. This file does one such run: it
+// starts the program, hands its events to the judge, and says how the run ended. A "proof", or
+// `finding`, is the judge's evidence that Raft was violated. Read the rest in this order:
+//
+// 1. toolchain.ts and patch.ts make Go deterministic.
+// 2. scenario.ts builds the lab with our faults, and course-tests.ts with the course's tests.
+// 3. lab-process.ts and watchdog.ts run and watch the program.
+// 4. traceback.ts, stacks.ts, and end-events.ts explain a crash or a hang.
+// 5. pool.ts, search.ts, and shrink.ts try many seeds.
 
 import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
@@ -21,14 +30,16 @@ import { parseGoTraceback } from './traceback.ts';
 /** Plain data, so it can cross threads. */
 export interface VirtualRunJob extends LabLaunchOptions {
   readonly header: RecordingHeader;
-  /** Lets the program go on after a proof, so that a test of the course comes to its own verdict. */
+  /**
+   * Lets the program go on after a proof, so that a test of the course comes to its own verdict.
+   */
   readonly continuesAfterProof?: boolean;
   /** The file for the recording. Without one, nothing is kept. */
   readonly recording?: string | undefined;
 }
 
 export interface VirtualRun {
-  /** It always has an `ending`. Of several groups, it is the judge of the one that matters. */
+  /** This judge has an `ending`. If there are several Raft groups, it is the one to report on. */
   readonly judge: StressJudge;
   /** Null if the program was stopped. */
   readonly exitCode: number | null;
@@ -50,6 +61,7 @@ export interface VirtualRunOutcome {
   readonly messages: number;
   readonly elections: number;
   readonly leaders: number;
+  /** How many operations of clients were answered. */
   readonly answered: number;
   /** How many of the rules for messages could be checked. */
   readonly rules: number;
@@ -72,12 +84,18 @@ export const summarizeVirtualRun = ({ judge, exitCode }: VirtualRun): VirtualRun
 });
 
 /** What a server prints about its mistake may come a little later. */
-const lastWordsMs = 50;
+const lateLogsMs = 50;
 
-/** A circle sends thousands in each second, so a test that hangs in one would take many minutes to reach its limit. */
-const maxMessagesInCircles = 10_000;
+/**
+ * A livelock (a "circle" of endless retries) sends thousands of messages a second, so a test that
+ * hangs in one would take many minutes to reach its time limit.
+ */
+const maxMessagesInLivelocks = 10_000;
 
-/** Resolves when the process is gone, its folder is removed, and the recording is written. Rejects only if that can't be written. */
+/**
+ * Resolves when the process is gone, its folder is removed, and the recording is written. It
+ * rejects only if the recording can't be written.
+ */
 export async function runInVirtualTime(
   job: VirtualRunJob,
   signal?: AbortSignal,
@@ -85,15 +103,17 @@ export async function runInVirtualTime(
   const file = job.recording === undefined ? undefined : openSync(job.recording, 'w');
   const groups = new GroupJudges(job.header);
   const judge = groups.main;
-  let line = 1;
+  let lineNumber = 1;
+  /** The virtual time that the program has reached. */
   let ms = 0;
-  /** The program's own last event. It waits for the stacks, which come through another pipe. */
-  let last: (TimedEvent & EndEvent) | undefined;
-  /** Why we have stopped the program. */
-  let stopped: EndEvent | undefined;
+  /** The program's own end event. It is held back until the stacks arrive through another pipe. */
+  let reportedEnd: (TimedEvent & EndEvent) | undefined;
+  /** Why we have stopped the program, if we have. */
+  let forcedEnd: EndEvent | undefined;
+
   const lab = new LabProcess(job, () => ms);
   const stop = (ending: EndEvent) => {
-    stopped ??= ending;
+    forcedEnd ??= ending;
     lab.kill();
   };
   const interrupt = () => stop(buildTroubleEvent('The run was interrupted.'));
@@ -101,80 +121,102 @@ export async function runInVirtualTime(
   if (signal?.aborted) interrupt();
 
   try {
-    if (file === undefined) for await (const _ of recording());
-    else await pipeline(recording, createGzip({ level: 1 }), createWriteStream('', { fd: file }));
+    // The generator does the judging, so it must be drained even if there is no file.
+    if (file === undefined) for await (const _ of generateRecording());
+    else {
+      await pipeline(
+        generateRecording,
+        createGzip({ level: 1 }),
+        createWriteStream('', { fd: file }),
+      );
+    }
   } finally {
     signal?.removeEventListener('abort', interrupt);
     await lab.remove();
   }
-  const exitCode = stopped || lab.alarm ? null : lab.exitCode;
+  const exitCode = forcedEnd || lab.alarm ? null : lab.exitCode;
   return { judge: groups.shown, exitCode, output: lab.output.text };
 
-  /** Judges as it goes. While the disk or the judge is behind, the pipe fills, and the program waits. */
-  async function* recording(): AsyncGenerator<string> {
+  /** While the disk or the judge is behind, the pipe fills up, and the program waits. */
+  async function* generateRecording(): AsyncGenerator<string> {
     yield `${JSON.stringify(job.header)}\n`;
-    for await (const texts of readLineBatches(lab.events)) {
-      const kept = texts.filter(see);
+    for await (const lines of readLineBatches(lab.events)) {
+      const kept: string[] = [];
+      for (const line of lines) {
+        if (handleLine(line) === 'keep') kept.push(line);
+      }
       if (file !== undefined && kept.length > 0) yield `${kept.join('\n')}\n`;
     }
+
     await lab.closed;
-    const end = lastEvent();
-    groups.see(end, ++line);
+    const end = buildFinalEvent();
+    lineNumber++;
+    groups.see(end, lineNumber);
     yield `${JSON.stringify(end)}\n`;
   }
 
-  /** Returns whether the line belongs in the recording. */
-  function see(text: string): boolean {
-    if (stopped || last || lab.alarm) return false;
+  /** Judges one line from the program, and says whether it belongs in the recording. */
+  function handleLine(text: string): 'keep' | 'skip' {
+    if (forcedEnd || reportedEnd || lab.alarm) return 'skip';
+
     const event = tryParseJson(text);
     if (typeof event === 'number') {
-      // The program only shows the watchdog that its clock moves.
+      // With a bare number, the program shows the watchdog that its clock moves.
       ms = Math.max(ms, event);
-      return false;
+      return 'skip';
     }
     if (!isTimedEvent(event)) {
       stop(
         buildTroubleEvent(
-          `Line ${line + 1} of the run is damaged. That is an error of raft-notebook.`,
+          `Line ${lineNumber + 1} of the run is damaged. That is an error of raft-notebook.`,
         ),
       );
-      return false;
+      return 'skip';
     }
+
+    // After a proof, only what the servers log in the next moments is worth recording.
     const { finding } = judge;
     if (finding && !job.continuesAfterProof) {
-      if (file === undefined || event.ms > finding.ms + lastWordsMs) {
+      if (file === undefined || event.ms > finding.ms + lateLogsMs) {
         stop({ type: 'end', reason: 'proof' });
+        return 'skip';
       }
-      if (stopped || event.type !== 'stderr') return false;
+      if (event.type !== 'stderr') return 'skip';
     }
-    if (groups.messagesInLivelocks > maxMessagesInCircles) {
+    if (groups.messagesInLivelocks > maxMessagesInLivelocks) {
       stop(
         buildTroubleEvent(
           'The run was stopped before its end, because the circle floods the network.',
         ),
       );
-      return false;
+      return 'skip';
     }
+
     ms = event.ms;
-    if (event.type === 'end') last = event;
-    else groups.see(event, ++line);
-    return !last;
+    if (event.type === 'end') {
+      reportedEnd = event;
+      return 'skip';
+    }
+    lineNumber++;
+    groups.see(event, lineNumber);
+    return 'keep';
   }
 
-  function lastEvent(): TimedEvent {
+  function buildFinalEvent(): TimedEvent {
     if (judge.finding && !job.continuesAfterProof) return { ms, type: 'end', reason: 'proof' };
-    if (stopped) return { ms, ...stopped };
+    if (forcedEnd) return { ms, ...forcedEnd };
+
     const traceback = parseGoTraceback(lab.output.text);
-    if (last) {
-      if (!traceback || lab.alarm) return last;
-      const choose = last.failure ? listStuckTestStacks : listWaitingStacks;
-      return { ...last, stacks: choose(traceback.goroutines, traceback.isComplete) };
+    if (reportedEnd) {
+      if (!traceback || lab.alarm) return reportedEnd;
+      // `failure` is set if one of the course's tests has failed.
+      const listStacks = reportedEnd.failure ? listStuckTestStacks : listWaitingStacks;
+      return { ...reportedEnd, stacks: listStacks(traceback.goroutines, traceback.isComplete) };
     }
-    const ending = lab.alarm
-      ? diagnoseWatchdogAlarm(lab.alarm, traceback)
-      : traceback
-        ? diagnoseLabCrash(traceback)
-        : buildTroubleEvent(`The lab ${lab.exitReason}.`);
-    return { ms: Math.max(ms, traceback?.ms ?? 0), ...ending };
+
+    const endMs = Math.max(ms, traceback?.ms ?? 0);
+    if (lab.alarm) return { ms: endMs, ...diagnoseWatchdogAlarm(lab.alarm, traceback) };
+    if (traceback) return { ms: endMs, ...diagnoseLabCrash(traceback) };
+    return { ms: endMs, ...buildTroubleEvent(`The lab ${lab.exitReason}.`) };
   }
 }

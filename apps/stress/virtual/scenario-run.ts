@@ -1,4 +1,8 @@
-// One run of our scenario as a job for the pool: what decides the run, and what a search keeps of it.
+// Runs a lab (a student's Raft in Go) once in our scenario: a script of clients and faults in
+// virtual
+// time. `task` lets the thread pool do that, and reduces the run to what a search for a failing
+// seed
+// needs. The judge's `finding` is its proof that Raft was violated.
 
 import type { Fault } from '../faults.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';
@@ -19,9 +23,9 @@ export interface VirtualRunPlan {
 /** A lab that is built with our scenario. */
 export interface BuiltScenario {
   readonly program: string;
-  /** What the recording calls it. */
+  /** The name of the lab in the recording. */
   readonly title: string;
-  /** What a names file says. */
+  /** The contents of the user's names file, which tells the judge what the lab's fields mean. */
   readonly names?: unknown;
 }
 
@@ -34,7 +38,9 @@ export interface ScenarioOutcome extends VirtualRunOutcome {
   readonly plan: VirtualRunPlan;
   /** The sentence of the proof. */
   readonly says: string | undefined;
+  /** True if the lab elects leaders, but has no log yet. */
   readonly hasOnlyElections: boolean;
+  /** How many entries and snapshots the judge has counted on applyCh. */
   readonly entries: number;
   readonly snapshots: number;
   readonly advice: readonly SlownessAdvice[];
@@ -47,17 +53,19 @@ export function runLabScenario(
   recording?: string,
 ): Promise<VirtualRun> {
   const { seed, faults } = plan;
-  const isKept = recording !== undefined;
+  const isRecorded = recording !== undefined;
   const header = {
     format: recordingFormat,
     version: recordingVersion,
     program: title,
-    nodes: Array.from({ length: plan.nodes }, (_, place) => `n${place + 1}`),
+    nodes: Array.from({ length: plan.nodes }, (_, position) => `n${position + 1}`),
     seed,
     faults,
     names,
     firstServer: 0,
   } as const;
+
+  // Our Go code in apps/stress/adapter/virtual reads these variables.
   const env = {
     ...process.env,
     ...goRuntimeEnvironment,
@@ -65,8 +73,8 @@ export function runLabScenario(
     RAFT_SECONDS: String(plan.seconds),
     RAFT_NODES: String(plan.nodes),
     RAFT_FAULTS: faults.join(','),
-    RAFT_PRINTS: isKept ? '1' : '',
-    RAFT_FLUSH: isKept ? '1' : '',
+    RAFT_PRINTS: isRecorded ? '1' : '',
+    RAFT_FLUSH: isRecorded ? '1' : '',
   };
   return runInVirtualTime({ program, env, header, recording }, signal);
 }

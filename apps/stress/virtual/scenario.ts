@@ -1,4 +1,5 @@
-// Builds a student's Raft with our scenario, into a program that makes one run in virtual time.
+// Builds a lab (a student's Raft in Go) with our scenario, a script of clients and faults, into a
+// program that does one run in virtual time. scenario-run.ts starts that program.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +9,10 @@ import type { Lab } from '../lab/find.ts';
 import { compileLab } from '../lab/go.ts';
 import { prepareVirtualToolchain } from './toolchain.ts';
 
-/** Copies the lab to the empty folder `into`, and returns the path of the program. Throws NoVirtualTimeError or UsageError. */
+/**
+ * Copies the lab to the empty folder `into`, and returns the path of the program. Throws
+ * NoVirtualTimeError or UsageError.
+ */
 export async function buildLabScenario(lab: Lab, into: string): Promise<string> {
   const { versions, flags } = await prepareVirtualToolchain(lab, into);
   const minor = Math.min(versions.wanted, versions.installed);

@@ -1,4 +1,7 @@
-// Tries one seed after another until a run fails, and adds up what the runs have shown.
+// Runs a lab (a student's Raft in Go) with one seed after another until a run fails, and adds up
+// what
+// the runs have shown. A run's verdict is `broken` if it fails, `holds` if it is clean, and
+// `undecided` if the judge can't tell.
 
 import type { Fault } from '../faults.ts';
 import type { SlownessAdvice, SlownessTopic } from '../judge/slowness/advice.ts';
@@ -6,7 +9,10 @@ import type { StressThreadPool } from './pool.ts';
 import type { VirtualRunPlan, BuiltScenario, ScenarioOutcome } from './scenario-run.ts';
 import { task } from './scenario-run.ts';
 
-/** Runs the plans, and yields their results in the same order. It ends early if the user interrupts it. */
+/**
+ * Runs the plans, and yields their results in the same order. It ends early if the user interrupts
+ * it.
+ */
 export type PlanRunner = (plans: Iterable<VirtualRunPlan>) => AsyncIterable<ScenarioOutcome>;
 
 export const createPlanRunner = (
@@ -18,7 +24,7 @@ export const createPlanRunner = (
     function* jobs() {
       for (const plan of plans) yield { scenario, plan };
     }
-    for await (const [, tried] of pool.results(task, jobs(), signal)) yield tried;
+    for await (const [, outcome] of pool.results(task, jobs(), signal)) yield outcome;
   };
 
 /** `--seed` takes nine digits, so the seed after the highest is 0. */
@@ -32,12 +38,15 @@ export function* generateSeededPlans(
   for (let run = 0; run < count; run++) yield { ...plan, seed: (plan.seed + run) % seedLimit };
 }
 
-/** If so many runs in a row can't go on, as in a lab that elects nobody, other seeds will do no better. */
-const maxTroublesInARow = 3;
+/**
+ * If so many runs in a row can't go on, as in a lab that elects nobody, other seeds will do no
+ * better.
+ */
+const maxUnfinishedInARow = 3;
 
 export class SeedSearchTally {
   runs = 0;
-  /** How many were asked for. */
+  /** How many runs were asked for. */
   planned = 0;
   readonly sums = {
     ms: 0,
@@ -48,35 +57,39 @@ export class SeedSearchTally {
     entries: 0,
     snapshots: 0,
   };
-  /** The number of runs that checked so many of the rules for messages. */
+  /** Maps a number of rules to how many runs could check exactly that many of the judge's rules. */
   readonly runsByRules = new Map<number, number>();
   /** The first advice on each topic, and in how many runs there was some. */
   readonly advice = new Map<SlownessTopic, { first: SlownessAdvice; seed: number; runs: number }>();
-  /** Runs that prove nothing wrong, but can't be called clean. A lab with only elections has no answers to judge in any run. */
+  /** How many runs prove nothing wrong, but can't be called clean. */
   undecided = 0;
   first: ScenarioOutcome | undefined;
   last: ScenarioOutcome | undefined;
   firstUndecided: ScenarioOutcome | undefined;
-  private troublesInARow = 0;
+  private unfinishedInARow = 0;
 
-  add(tried: ScenarioOutcome): void {
-    const { verdict, ending, rules, seed, hasOnlyElections } = tried;
+  add(outcome: ScenarioOutcome): void {
+    const { verdict, ending, rules, seed, hasOnlyElections } = outcome;
     this.runs++;
-    this.first ??= tried;
-    this.last = tried;
+    this.first ??= outcome;
+    this.last = outcome;
+
     for (const name of Object.keys(this.sums) as (keyof SeedSearchTally['sums'])[]) {
-      this.sums[name] += tried[name];
+      this.sums[name] += outcome[name];
     }
     this.runsByRules.set(rules, (this.runsByRules.get(rules) ?? 0) + 1);
-    for (const first of tried.advice) {
+    for (const first of outcome.advice) {
       const known = this.advice.get(first.topic) ?? { first, seed, runs: 0 };
       this.advice.set(first.topic, { ...known, runs: known.runs + 1 });
     }
+
     const isDone = ending?.reason === 'done';
-    this.troublesInARow = isDone ? 0 : this.troublesInARow + 1;
-    if (verdict !== 'undecided' || (isDone && hasOnlyElections)) return;
+    this.unfinishedInARow = isDone ? 0 : this.unfinishedInARow + 1;
+    if (verdict !== 'undecided') return;
+    // A lab with only elections has no answers to judge in any run, so that does not count.
+    if (isDone && hasOnlyElections) return;
     this.undecided++;
-    this.firstUndecided ??= tried;
+    this.firstUndecided ??= outcome;
   }
 
   get failure(): ScenarioOutcome | undefined {
@@ -84,7 +97,7 @@ export class SeedSearchTally {
   }
 
   get isHopeless(): boolean {
-    return !this.failure && this.troublesInARow >= maxTroublesInARow;
+    return !this.failure && this.unfinishedInARow >= maxUnfinishedInARow;
   }
 
   get isInterrupted(): boolean {
@@ -98,10 +111,10 @@ export class SeedSearchTally {
 }
 
 export interface SeedSearchOptions {
-  /** That of the first run. */
+  /** The plan of the first run. Later runs differ in their seed. */
   readonly plan: VirtualRunPlan;
   readonly runs: number;
-  /** The faults instead of the plan's, if the lab turns out to have only elections. */
+  /** Replaces the plan's faults if the lab turns out to have elections but no log. */
   readonly electionFaults?: readonly Fault[] | undefined;
   readonly onProgress?: ((tally: SeedSearchTally) => void) | undefined;
 }
@@ -112,14 +125,21 @@ export async function searchLabSeeds(
 ): Promise<SeedSearchTally> {
   const tally = new SeedSearchTally();
   tally.planned = runs;
-  let otherFaults: readonly Fault[] | undefined;
-  for await (const tried of tryPlans(generateSeededPlans(plan, runs))) {
-    if (tally.runs === 0 && tried.hasOnlyElections) otherFaults = electionFaults;
-    if (otherFaults) break;
-    tally.add(tried);
+  let replacementFaults: readonly Fault[] | undefined;
+  for await (const outcome of tryPlans(generateSeededPlans(plan, runs))) {
+    if (tally.runs === 0 && outcome.hasOnlyElections && electionFaults) {
+      // Leave the loop before starting over, so that the other runs are canceled first.
+      replacementFaults = electionFaults;
+      break;
+    }
+    tally.add(outcome);
     onProgress?.(tally);
     if (tally.failure || tally.isHopeless) break;
   }
-  if (!otherFaults) return tally;
-  return searchLabSeeds(tryPlans, { plan: { ...plan, faults: otherFaults }, runs, onProgress });
+  if (!replacementFaults) return tally;
+  return searchLabSeeds(tryPlans, {
+    plan: { ...plan, faults: replacementFaults },
+    runs,
+    onProgress,
+  });
 }

@@ -1,4 +1,7 @@
-// Says what the servers of 2026 share when they run in one process, which they don't under `go test`.
+// The 2026 tests of MIT 6.5840 start a process for each server, but in virtual time, all servers
+// run
+// in one process, and share their package variables. That can make a correct lab fail, so this file
+// finds those variables in the student's Go code, and writes a warning about them.
 
 import { basename } from 'node:path';
 import type { SummarySection } from '../../../lib/terminal/section.ts';
@@ -9,7 +12,7 @@ import { readGoFiles, isHarnessFile } from '../lab/source.ts';
 
 const shownVariables = 6;
 
-/** Of the course's packages, these are not among the files that get hooks. */
+/** Packages of the course whose files may be missing from the `course` list below. */
 const otherCoursePackages = /^(labgob|tester1|sockrpc|demux|kvtest1|models1)$/;
 
 /** The package variables of the student's own files in these programs. */
@@ -18,46 +21,64 @@ export function findSharedVariables(
   module: GoModule,
   course: readonly GoFile[],
 ): string[] {
-  const isOwn = (file: GoFile) =>
+  const isStudentFile = (file: GoFile) =>
     !isHarnessFile(file) && !course.some(({ path }) => path === file.path);
   const folders = listImportedPackages(programs, module).filter(
     (each) => !otherCoursePackages.test(basename(each)),
   );
-  return listPackageVariables(folders.flatMap(readGoFiles).filter(isOwn));
+  return listPackageVariables(folders.flatMap(readGoFiles).filter(isStudentFile));
 }
 
-/** Each as `name (file.go:12)`. */
+/** Lists the top-level variables of Go files, each as `name (file.go:12)`. */
 export const listPackageVariables = (files: readonly GoFile[]): string[] =>
-  files.flatMap(({ path, text }) => {
-    const code = text.replace(/\/\/.*|\/\*[^]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"/g, (skipped) =>
-      skipped.replace(/.+/g, ' '),
-    );
-    let depth = 0;
-    let isInGroup = false;
-    return code.split('\n').flatMap((line, at) => {
-      const before = depth;
-      depth += line.replace(/'.'/g, '').replace(/[^({]/g, '').length;
-      depth -= line.replace(/'.'/g, '').replace(/[^)}]/g, '').length;
-      if (before === 0) isInGroup = /^\s*var\s*\(/.test(line);
-      const start = before === 0 ? /^\s*var\s+/ : before === 1 && isInGroup ? /^\s*/ : undefined;
-      const names = start && new RegExp(`${start.source}(\\w+(?:\\s*,\\s*\\w+)*)`).exec(line)?.[1];
-      return (names?.split(/\s*,\s*/) ?? [])
-        .filter((name) => name !== '_')
-        .map((name) => `${name} (${basename(path)}:${at + 1})`);
-    });
-  });
+  files.flatMap(listVariablesOfFile);
+
+function listVariablesOfFile({ path, text }: GoFile): string[] {
+  // Blank out comments and strings, but keep their line breaks.
+  const code = text.replace(/\/\/.*|\/\*[^]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"/g, (skipped) =>
+    skipped.replace(/.+/g, ' '),
+  );
+
+  const variables: string[] = [];
+  let depth = 0;
+  let isInVarGroup = false;
+  for (const [position, line] of code.split('\n').entries()) {
+    // The names are `a, b` in `var a, b int`, or in the line `a, b int` within `var ( … )`.
+    let names: string | undefined;
+    if (depth === 0) {
+      isInVarGroup = /^\s*var\s*\(/.test(line);
+      names = /^\s*var\s+(\w+(?:\s*,\s*\w+)*)/.exec(line)?.[1];
+    } else if (depth === 1 && isInVarGroup) {
+      names = /^\s*(\w+(?:\s*,\s*\w+)*)/.exec(line)?.[1];
+    }
+
+    for (const name of names?.split(/\s*,\s*/) ?? []) {
+      if (name !== '_') variables.push(`${name} (${basename(path)}:${position + 1})`);
+    }
+    depth += countUnclosedBrackets(line);
+  }
+  return variables;
+}
+
+/** The count is negative if the line closes more than it opens. A rune such as '{' is ignored. */
+function countUnclosedBrackets(line: string): number {
+  const code = line.replace(/'.'/g, '');
+  return code.replace(/[^({]/g, '').length - code.replace(/[^)}]/g, '').length;
+}
 
 export function buildSharedVariablesSection(variables: readonly string[]): SummarySection {
   const rest = variables.length - shownVariables;
   const listed =
     variables.slice(0, shownVariables).join(', ') + (rest > 0 ? `, and ${rest} more` : '');
+  const advice =
+    variables.length > 0
+      ? `Yours are ${listed}. If one holds the state of a server, a correct lab can fail here: move it into the struct, or confirm the failure with go test.`
+      : 'Your servers have none.';
+
   return {
     heading: 'Unlike in go test, all servers run in one process',
     lines: [
-      [
-        'variables',
-        `They share package variables, and a restart doesn't reset them. ${variables.length > 0 ? `Yours are ${listed}. If one holds the state of a server, a correct lab can fail here: move it into the struct, or confirm the failure with go test.` : 'Your servers have none.'}`,
-      ],
+      ['variables', `They share package variables, and a restart doesn't reset them. ${advice}`],
       [
         'labgob',
         'A type that one of them registers is known to all, so a missing Register can go unnoticed.',

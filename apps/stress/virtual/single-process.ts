@@ -1,4 +1,8 @@
-// Fits the tester of 2026, which starts a process for each server, into one process. No line moves.
+// The 2026 tester of MIT 6.5840 starts a process for each server, and talks to it through sockets.
+// Virtual time works within one process only. So these edits to copies of the course's Go files
+// swap
+// in our stand-ins for sockets and os/exec, and report to our judge through the package `course`.
+// course-hooks.ts applies them. No line moves, so stack traces stay true.
 
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
@@ -12,7 +16,7 @@ export type CourseFileEdit = readonly [what: string, at: RegExp, becomes: string
 const ourSockets = '"lab/adapter/virtual/sockrpc"';
 const ourExec = '"lab/adapter/virtual/exec"';
 
-/** For labrpc. */
+/** The edits to labrpc, the course's simulated network. All of them must match. */
 export const labrpcEdits: readonly CourseFileEdit[] = [
   ['package labrpc', /^package labrpc\b/, `$&; import ${ourSockets}`],
   [
@@ -37,7 +41,7 @@ export const labrpcEdits: readonly CourseFileEdit[] = [
   ],
 ];
 
-/** For tester1. */
+/** The edits to tester1, the course's test library. All of them must match. */
 export const testerEdits: readonly CourseFileEdit[] = [
   ['import of sockrpc', /"[^"\s]*\/sockrpc"/, ourSockets],
   ['import of os/exec', /"os\/exec"/, ourExec],
@@ -55,7 +59,7 @@ export const testerEdits: readonly CourseFileEdit[] = [
   ],
 ];
 
-/** Also for tester1, wherever they fit. */
+/** More edits to tester1, which are skipped if they don't match. */
 export const optionalTesterEdits: readonly CourseFileEdit[] = [
   ['method Cleanup', /^func \(\w+ \*Config\) Cleanup\(\) \{/, '$& course.StopWatching();'],
   // After ten minutes, a server kills its own process, which here is everybody's.
@@ -67,16 +71,20 @@ export const optionalTesterEdits: readonly CourseFileEdit[] = [
 
 export const isTester1File = (path: string): boolean => basename(dirname(path)) === 'tester1';
 
-/** Of the course's files, those of tester1, if that starts processes. */
+/** Returns the files of tester1 if this year's version starts processes, and otherwise none. */
 export function findLauncherFiles(files: readonly GoFile[]): GoFile[] {
-  const own = files.filter(({ path }) => isTester1File(path));
-  return /\b(InitDaemon|runDaemon)\b/.test(joinWithoutComments(own)) ? own : [];
+  const testerFiles = files.filter(({ path }) => isTester1File(path));
+  return /\b(InitDaemon|runDaemon)\b/.test(joinWithoutComments(testerFiles)) ? testerFiles : [];
 }
 
-/** The sources of the programs that these files of a tester name. Each is a package now, which enters its `main` into a table. Throws UsageError. */
+/**
+ * Reads the server programs that a tester starts. Each is turned into a package that registers its
+ * `main` with our stand-in for os/exec. Throws UsageError.
+ */
 export function readTesterPrograms(tester: readonly GoFile[], lab: Lab): GoFile[] {
   const folder = join(dirname(lab.goMod?.path ?? lab.raft), 'main');
   const sources = isFolder(folder) ? readGoFiles(folder) : [];
+  // A program's name is the first string in a call of MakeConfig or MakeGroupStart.
   const names = joinWithoutComments(tester).match(
     /(?<=\bMake(?:Config|GroupStart)\([^"\n]*")\w+(?=")/g,
   );

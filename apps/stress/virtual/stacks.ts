@@ -1,4 +1,8 @@
-// Chooses the goroutines that explain the end of a run, and keeps only the student's own frames of them.
+// When a lab (a student's Go code) hangs or crashes, Go prints hundreds of stacks. This file
+// chooses
+// the goroutines that explain what happened, groups those that wait at the same line, and keeps
+// only
+// the student's frames. Function names that begin with `lab/adapter/` belong to our own Go code.
 
 import type { GoFrame, GoroutineStack } from '../judge/recording.ts';
 import { formatGroupedCount } from '../report/format.ts';
@@ -7,11 +11,14 @@ import type { Goroutine, AwaitedLock } from './traceback.ts';
 const maxFrames = 6;
 const maxStacks = 10;
 
-/** The packages of the course that a lab calls, or that check it. A line in them tells a student nothing. */
+/**
+ * The packages of the course that a lab calls, or that check it. A line in them tells a student
+ * nothing.
+ */
 const courseLibrary =
   /^lab\/.*\/((labrpc|labgob|porcupine|models1?)\.|tester1\.(InitDaemon|\(\*DaemonSrv\)))/;
 
-/** The compiler makes such a function of a `go` or `defer` statement. */
+/** The compiler wraps the call of a `go` or `defer` statement in a function such as `f.gowrap1`. */
 const wrapper = /\.(go|defer)wrap\d+$/;
 
 export const isAdapterFrame = ({ name }: GoFrame): boolean => /^(lab\/adapter\/|main\.)/.test(name);
@@ -19,8 +26,11 @@ export const isAdapterFrame = ({ name }: GoFrame): boolean => /^(lab\/adapter\/|
 export const isStudentFrame = (frame: GoFrame) =>
   frame.name.startsWith('lab/') && !isAdapterFrame(frame) && !courseLibrary.test(frame.name);
 
-/** `lab/student/0/raft.(*Raft).ticker` becomes `(*Raft).ticker`. A recursion is shown once. */
-const shown = (frames: readonly GoFrame[]): GoFrame[] =>
+/**
+ * Keeps the student's innermost frames, and shows a recursion once. It shortens the names:
+ * `lab/student/0/raft.(*Raft).ticker` becomes `(*Raft).ticker`.
+ */
+const trimFrames = (frames: readonly GoFrame[]): GoFrame[] =>
   frames
     .filter(isStudentFrame)
     .filter((each, at, all) => each.file !== all[at - 1]?.file || each.line !== all[at - 1]?.line)
@@ -49,23 +59,30 @@ const waits: readonly (readonly [RegExp, string])[] = [
 
 export function describeGoroutineWait({ state, frames, awaited }: Goroutine): string {
   if (awaited) return 'for a lock';
-  const inner = frames.slice(0, frames.findIndex(isStudentFrame));
-  if (inner.some(({ name }) => name.endsWith('(*ClientEnd).Call'))) return 'for an RPC to return';
+  const calledByStudent = frames.slice(0, frames.findIndex(isStudentFrame));
+  if (calledByStudent.some(({ name }) => name.endsWith('(*ClientEnd).Call'))) {
+    return 'for an RPC to return';
+  }
   // Our lock sleeps to stall a goroutine.
-  if (inner.some(({ name }) => name.endsWith('sim.BeforeLock'))) return 'only for a turn to run';
+  if (calledByStudent.some(({ name }) => name.endsWith('sim.BeforeLock'))) {
+    return 'only for a turn to run';
+  }
   return waits.find(([pattern]) => pattern.test(state))?.[1] ?? `in Go's state "${state}"`;
 }
 
-const sayMs = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
+const formatSeconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`;
 
 export function buildGoroutineStack(goroutine: Goroutine, says: string): GoroutineStack {
   const { node, group, isDead, frames } = goroutine;
   const when = isDead ? ', after the tester had killed this server' : '';
-  return { node, ...(group && { group }), says: `${says}${when}`, frames: shown(frames) };
+  return { node, ...(group && { group }), says: `${says}${when}`, frames: trimFrames(frames) };
 }
 
-/** Those of one server that wait for the same at the same place. The largest group comes first. */
-function groupsOf(goroutines: readonly Goroutine[]): Goroutine[][] {
+/**
+ * Groups the goroutines of a server that wait for the same thing at the same line. The largest
+ * group comes first.
+ */
+function groupByWait(goroutines: readonly Goroutine[]): Goroutine[][] {
   const groups = new Map<string, Goroutine[]>();
   for (const each of goroutines.filter(runsStudentCode)) {
     const key = JSON.stringify([
@@ -73,7 +90,7 @@ function groupsOf(goroutines: readonly Goroutine[]): Goroutine[][] {
       each.group,
       each.isDead,
       describeGoroutineWait(each),
-      shown(each.frames),
+      trimFrames(each.frames),
     ]);
     const group = groups.get(key) ?? [];
     groups.set(key, group);
@@ -82,41 +99,61 @@ function groupsOf(goroutines: readonly Goroutine[]): Goroutine[][] {
   return [...groups.values()].sort((a, b) => b.length - a.length);
 }
 
-/** Go may have printed only some of the goroutines. */
+/**
+ * Describes each group by one stack. Unless `isComplete`, Go has printed only some of the
+ * goroutines, so the counts are lower bounds.
+ */
 export function buildGroupedStacks(
   groups: readonly Goroutine[][],
-  isWhole: boolean,
+  isComplete: boolean,
 ): GoroutineStack[] {
-  const stacks = groups.slice(0, maxStacks).flatMap((group) => {
-    const [first] = group;
-    if (!first) return [];
-    const isOne = group.length === 1;
-    const who = `${isWhole || isOne ? '' : 'at least '}${formatGroupedCount(group.length, 'goroutine')}`;
-    const idleMs = group.reduce((most, each) => Math.max(most, each.idleMs), 0);
-    const since = idleMs < 1000 ? '' : ` (${isOne ? '' : 'up to '}${sayMs(idleMs)} so far)`;
-    const does = isGoroutineRunning(first)
-      ? 'runs'
-      : `${isOne ? 'waits' : 'wait'} ${describeGoroutineWait(first)}${since}`;
-    return buildGoroutineStack(first, `${who} ${does}`);
-  });
-  const rest = groups.length - maxStacks;
-  return rest > 0
-    ? [...stacks, { says: `and ${formatGroupedCount(rest, 'more place')}`, frames: [] }]
-    : stacks;
+  const stacks = groups
+    .slice(0, maxStacks)
+    .flatMap((group) => buildGroupStack(group, isComplete) ?? []);
+  const omitted = groups.length - maxStacks;
+  if (omitted > 0) {
+    stacks.push({ says: `and ${formatGroupedCount(omitted, 'more place')}`, frames: [] });
+  }
+  return stacks;
+}
+
+/** The stack is captioned like "at least 3 goroutines wait for a lock (up to 2.0 s so far)". */
+function buildGroupStack(
+  group: readonly Goroutine[],
+  isComplete: boolean,
+): GoroutineStack | undefined {
+  const [first] = group;
+  if (!first) return undefined;
+
+  const isSingle = group.length === 1;
+  const count = formatGroupedCount(group.length, 'goroutine');
+  const subject = isComplete || isSingle ? count : `at least ${count}`;
+  if (isGoroutineRunning(first)) return buildGoroutineStack(first, `${subject} runs`);
+
+  const idleMs = group.reduce((most, each) => Math.max(most, each.idleMs), 0);
+  const duration = isSingle ? formatSeconds(idleMs) : `up to ${formatSeconds(idleMs)}`;
+  const suffix = idleMs < 1000 ? '' : ` (${duration} so far)`;
+  const verb = isSingle ? 'waits' : 'wait';
+  return buildGoroutineStack(first, `${subject} ${verb} ${describeGoroutineWait(first)}${suffix}`);
 }
 
 /** The most numerous first. */
 export const listCommonestStacks = (
   goroutines: readonly Goroutine[],
-  isWhole: boolean,
-): GoroutineStack[] => buildGroupedStacks(groupsOf(goroutines), isWhole);
+  isComplete: boolean,
+): GoroutineStack[] => buildGroupedStacks(groupByWait(goroutines), isComplete);
 
-/** Who holds each lock that is waited for, then who waits for a lock, and then the others. */
+/**
+ * Lists the holders of contested locks, then the goroutines that wait for a lock, then the rest.
+ */
 export function listWaitingStacks(
   goroutines: readonly Goroutine[],
-  isWhole: boolean,
+  isComplete: boolean,
 ): GoroutineStack[] {
   const living = goroutines.filter(({ isDead }) => !isDead);
+
+  // A lock has no ID, so it is identified by who has held it for how long. Each is stored with one
+  // of the goroutines that wait for it.
   const locks = new Map<string, readonly [AwaitedLock, Goroutine]>();
   for (const each of living) {
     if (each.awaited?.holder) {
@@ -124,31 +161,35 @@ export function listWaitingStacks(
     }
   }
   const holders = new Set([...locks.values()].map(([{ holder }]) => holder));
+
   const rank = ([first]: readonly Goroutine[]) => (first?.awaited ? 0 : 1);
   // Beside a lock that is never released, those who sleep or wait for a reply are noise.
-  const isOfUse = (each: Goroutine) =>
+  const isRelevant = (each: Goroutine) =>
     locks.size === 0 || each.awaited !== undefined || each.state.startsWith('chan send');
-  const groups = groupsOf(living.filter((each) => !holders.has(each.id) && isOfUse(each)));
+  const groups = groupByWait(living.filter((each) => !holders.has(each.id) && isRelevant(each)));
   return [
-    ...[...locks.values()].flatMap(([lock, waiter]) => holderStacks(lock, waiter, goroutines)),
+    ...[...locks.values()].flatMap(([lock, waiter]) => buildHolderStacks(lock, waiter, goroutines)),
     ...buildGroupedStacks(
       groups.sort((a, b) => rank(a) - rank(b)),
-      isWhole,
+      isComplete,
     ),
   ];
 }
 
-function holderStacks(
+/** Shows where a lock was taken, and what the goroutine that took it is doing now. */
+function buildHolderStacks(
   lock: AwaitedLock,
   { node, group }: Goroutine,
   all: readonly Goroutine[],
 ): GoroutineStack[] {
-  const frames = shown(lock.frames);
-  const taken = `a lock was taken ${frames.length > 0 ? 'here ' : ''}${sayMs(lock.heldMs)} ago, and has not been released`;
+  const frames = trimFrames(lock.frames);
+  const taken = `a lock was taken ${frames.length > 0 ? 'here ' : ''}${formatSeconds(lock.heldMs)} ago, and has not been released`;
   const stacks = [{ node, ...(group && { group }), says: taken, frames }];
+
   const holder = all.find(({ id }) => id === lock.holder);
   if (!holder || !runsStudentCode(holder)) return stacks;
-  const isOwn = holder.awaited?.holder === holder.id && holder.awaited.heldMs === lock.heldMs;
-  const does = isOwn ? 'to take it again' : describeGoroutineWait(holder);
+  const isSelfDeadlock =
+    holder.awaited?.holder === holder.id && holder.awaited.heldMs === lock.heldMs;
+  const does = isSelfDeadlock ? 'to take it again' : describeGoroutineWait(holder);
   return [...stacks, buildGoroutineStack(holder, `the goroutine that took it now waits ${does}`)];
 }

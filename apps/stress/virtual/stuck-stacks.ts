@@ -1,4 +1,6 @@
-// Chooses the goroutines that show what is waiting where, when a test of a later lab never ends.
+// When the test of a service on top of Raft (such as MIT 6.5840's kvraft) never ends, the student
+// needs to see what is waiting where. This file picks those goroutines from Go's stacks. Goroutines
+// that wait for the same thing at the same line form a "wait site", which is shown once.
 
 import type { GoFrame, GoroutineStack } from '../judge/recording.ts';
 import { formatGroupedCount } from '../report/format.ts';
@@ -11,77 +13,82 @@ import {
 import type { Goroutine } from './traceback.ts';
 
 /** Go's first goroutine runs the test. */
-const testId = 1;
-/** The life of the test and of the clerks that it calls, as in course.go. */
+const testGoroutineId = 1;
+/** The `node` of the test's goroutines, and of the clients that it calls, as set in course.go. */
 const testerNode = 'tester';
-/** A shorter wait for a lock or a receiver is a busy moment. */
-const longMs = 1000;
+/** A shorter wait for a lock or for a channel's receiver only means that the server is busy. */
+const minBlockedMs = 1000;
 
-const isTesters = ({ name, file }: GoFrame) =>
+const isTesterFrame = ({ name, file }: GoFrame) =>
   /\/(config|test|\w*_test)\.go$/.test(file) || /^lab\/.*\/(tester1|kvtest1)[./]/.test(name);
 
-const isRafts = ({ name }: GoFrame) => /^lab\/.*\/raft\w*\./.test(name);
+const isRaftFrame = ({ name }: GoFrame) => /^lab\/.*\/raft\w*\./.test(name);
 
-const ownFrames = ({ frames }: Goroutine) =>
-  frames.filter((frame) => isStudentFrame(frame) && !isTesters(frame));
+const studentFramesOf = ({ frames }: Goroutine) =>
+  frames.filter((frame) => isStudentFrame(frame) && !isTesterFrame(frame));
 
 const isBlocked = ({ awaited, state, idleMs }: Goroutine) =>
-  idleMs >= longMs && (awaited !== undefined || state.startsWith('chan send'));
+  idleMs >= minBlockedMs && (awaited !== undefined || state.startsWith('chan send'));
 
-/** Raft's timers and calls go on in any run, and the judge has watched those. */
-const isOfUse = (each: Goroutine) =>
-  isBlocked(each) ? ownFrames(each).length > 0 : !ownFrames(each).every(isRafts);
+/**
+ * Raft's timers and calls go on in any run, and the judge has watched them. So a goroutine that is
+ * only in Raft's code matters only if it is blocked.
+ */
+const isRelevant = (each: Goroutine) =>
+  isBlocked(each) ? studentFramesOf(each).length > 0 : !studentFramesOf(each).every(isRaftFrame);
 
-/** The test, its clients, and then the servers: blocked goroutines, handlers of calls, and the rest. */
+/** Lists the test first, then its clients, and then the servers' goroutines (see `rankOf`). */
 export function listStuckTestStacks(
   goroutines: readonly Goroutine[],
-  isWhole: boolean,
+  isComplete: boolean,
 ): GoroutineStack[] {
-  const test = goroutines.find(({ id }) => id === testId);
-  const places = new Map<string, Goroutine[]>();
+  const test = goroutines.find(({ id }) => id === testGoroutineId);
+  const waitSites = new Map<string, Goroutine[]>();
   for (const each of goroutines) {
-    if (each === test || each.isDead || !isOfUse(each)) continue;
+    if (each === test || each.isDead || !isRelevant(each)) continue;
     const key = JSON.stringify([
       each.node === testerNode,
       describeGoroutineWait(each),
-      ownFrames(each),
+      studentFramesOf(each),
     ]);
-    const place = places.get(key) ?? [];
-    places.set(key, place);
-    place.push({ ...each, frames: each.frames.filter((frame) => !isTesters(frame)) });
+    const waitSite = waitSites.get(key) ?? [];
+    waitSites.set(key, waitSite);
+    waitSite.push({ ...each, frames: each.frames.filter((frame) => !isTesterFrame(frame)) });
   }
-  const hasGroups = new Set(goroutines.flatMap(({ group }) => group ?? [])).size > 1;
-  const sorted = [...places.values()].sort((a, b) => rankOf(a) - rankOf(b));
-  const stacks = buildGroupedStacks(sorted, isWhole).map((stack, at) =>
-    stack.frames.length === 0 ? stack : withOwners(stack, sorted[at] ?? [], hasGroups),
+
+  const hasSeveralRaftGroups = new Set(goroutines.flatMap(({ group }) => group ?? [])).size > 1;
+  const sorted = [...waitSites.values()].sort((a, b) => rankOf(a) - rankOf(b));
+  const stacks = buildGroupedStacks(sorted, isComplete).map((stack, at) =>
+    stack.frames.length === 0 ? stack : labelWaiters(stack, sorted[at] ?? [], hasSeveralRaftGroups),
   );
-  return test
-    ? [
-        { ...buildGoroutineStack(test, `waits ${describeGoroutineWait(test)}`), node: 'the test' },
-        ...stacks,
-      ]
-    : stacks;
+  if (!test) return stacks;
+
+  const testStack = buildGoroutineStack(test, `waits ${describeGoroutineWait(test)}`);
+  return [{ ...testStack, node: 'the test' }, ...stacks];
 }
 
+/** The course's network calls RPC handlers through reflection. */
 const isHandler = ({ frames }: Goroutine) =>
   frames.some(({ name }) => name === 'reflect.Value.Call');
 
-function rankOf(place: readonly Goroutine[]): number {
-  const signs = [({ node }: Goroutine) => node === testerNode, isBlocked, isHandler, () => true];
-  return signs.findIndex((sign) => place.some(sign));
+function rankOf(waitSite: readonly Goroutine[]): number {
+  if (waitSite.some(({ node }) => node === testerNode)) return 0;
+  if (waitSite.some(isBlocked)) return 1;
+  if (waitSite.some(isHandler)) return 2;
+  return 3;
 }
 
-/** Servers run the same code, so one place stands for all that wait there. */
-function withOwners(
+/** Labels a stack with who waits there. Servers run the same code, so one stack stands for all. */
+function labelWaiters(
   stack: GoroutineStack,
-  place: readonly Goroutine[],
-  hasGroups: boolean,
+  waitSite: readonly Goroutine[],
+  hasSeveralRaftGroups: boolean,
 ): GoroutineStack {
   if (stack.node === testerNode) return { ...stack, node: 'clients' };
-  const servers = new Set(place.map(({ node, group }) => `${node} ${group}`));
+  const servers = new Set(waitSite.map(({ node, group }) => `${node} ${group}`));
   if (servers.size === 1) return stack;
-  const groups = [...new Set(place.map(({ group }) => group ?? ''))].sort();
-  const where = hasGroups ? `, in ${groups.join(', ')}` : '';
+  const groups = [...new Set(waitSite.map(({ group }) => group ?? ''))].sort();
+  const where = hasSeveralRaftGroups ? `, in ${groups.join(', ')}` : '';
   return {
     node: formatGroupedCount(servers.size, 'server'),
     says: stack.says + where,

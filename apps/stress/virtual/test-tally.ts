@@ -1,4 +1,7 @@
-// Counts how the runs of the course's tests have ended, and says so for each test.
+// Counts how the runs of MIT 6.5840's own tests have ended, and writes a summary for each test.
+//
+// Each run has two verdicts. The course's tester passes or fails it, and our judge, which watches
+// the messages, may find that a rule of Raft is broken, even in a run that the tester passes.
 
 import { basename } from 'node:path';
 import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
@@ -11,52 +14,58 @@ import type { CourseTestJob, CourseTestOutcome } from './test-run.ts';
 
 /** The runs of one test that ended in the same way, for the tester and for the judge. */
 interface Group {
-  /** The first of them, and its outcome. */
+  /** The run that stands for the group: the first with advice on slowness, or else the first. */
   readonly job: CourseTestJob;
   readonly outcome: CourseTestOutcome;
   runs: number;
 }
 
-/** A loop that virtual time can't run may well pass the test. */
+/** The run could not be finished. A busy loop stops virtual time, but may well pass `go test`. */
 const isUndecided = ({ ending }: CourseTestOutcome) =>
   ending?.reason === 'trouble' || ending?.reason === 'spin';
 const isPassed = ({ ending }: CourseTestOutcome) => ending?.reason === 'done' && !ending.failure;
 /** A panic fails a test, too. */
 const isFailed = (outcome: CourseTestOutcome) => !isPassed(outcome) && !isUndecided(outcome);
-const isAccused = ({ breaksRule, isAssumed }: CourseTestOutcome) => breaksRule && !isAssumed;
-const isSuspected = ({ breaksRule, isAssumed }: CourseTestOutcome) => breaksRule && isAssumed;
+const provesBrokenRule = ({ breaksRule, isAssumed }: CourseTestOutcome) => breaksRule && !isAssumed;
+/** The finding rests on an assumption that a correct program need not meet. */
+const suggestsBrokenRule = ({ breaksRule, isAssumed }: CourseTestOutcome) =>
+  breaksRule && isAssumed;
 const hasFinding = ({ heading }: CourseTestOutcome) => heading !== undefined;
-const isUnchecked = ({ ending }: CourseTestOutcome) => ending?.isHistoryUnchecked === true;
+/** Porcupine, the tester's linearizability checker, ran out of time. */
+const isHistoryUnchecked = ({ ending }: CourseTestOutcome) => ending?.isHistoryUnchecked === true;
 
-/** Each of these tells more than all after it. */
+/** Each sign outweighs all later ones together: they are the binary digits of the score. */
 const signsOfInterest = [
   isFailed,
-  isAccused,
+  provesBrokenRule,
   hasFinding,
   isUndecided,
   (each: CourseTestOutcome) => each.hasAdvice,
 ];
-const interestIn = (outcome: CourseTestOutcome) =>
+const scoreInterest = (outcome: CourseTestOutcome) =>
   signsOfInterest.reduce((sum, has) => 2 * sum + Number(has(outcome)), 0);
 
-function wordsOf({ ending, wrong }: CourseTestOutcome): string {
+function describeOutcome({ ending, wrong }: CourseTestOutcome): string {
   if (ending?.reason === 'done') return `tester: ${ending.failure?.words ?? 'passed'}`;
   return ending?.says ?? wrong ?? 'The run was stopped.';
 }
 
-/** The line of the test that has failed, or that at which the lab crashed. */
-function placeOf({ ending }: CourseTestOutcome): string {
+/** Returns the `file:line` at which the lab crashed or the test failed, or '' if there is none. */
+function findFailureLocation({ ending }: CourseTestOutcome): string {
   const frame = ending?.reason === 'panic' ? ending.stacks?.[0]?.frames[0] : undefined;
   if (frame) return `${basename(frame.file)}:${frame.line}`;
   const lines = ending?.failure?.lines.split(', ') ?? [];
   return lines.find((line) => line.includes('_test.go')) ?? lines[0] ?? '';
 }
 
-/** After its first words, a tester quotes keys and values, which differ in each run. */
-const gistOf = (outcome: CourseTestOutcome) =>
-  wordsOf(outcome).replace(/-?\d+/g, '0').replace(/\n.*/s, '').slice(0, 48);
+/**
+ * Reduces a message to what similar failures share: the start of its first line, without numbers.
+ * After its first words, a tester quotes keys and values, which differ in each run.
+ */
+const computeSignature = (outcome: CourseTestOutcome) =>
+  describeOutcome(outcome).replace(/-?\d+/g, '0').replace(/\n.*/s, '').slice(0, 48);
 
-const runsIn = (
+const countRuns = (
   groups: readonly Group[],
   has: (outcome: CourseTestOutcome) => boolean = () => true,
 ) => groups.reduce((sum, { outcome, runs }) => sum + (has(outcome) ? runs : 0), 0);
@@ -72,13 +81,14 @@ export class CourseTestTally {
   add(job: CourseTestJob, outcome: CourseTestOutcome): void {
     this.last = job;
     this.rules = Math.max(this.rules, outcome.rules);
+
     const kind = [
       job.test,
-      gistOf(outcome),
-      placeOf(outcome),
+      computeSignature(outcome),
+      findFailureLocation(outcome),
       outcome.rule,
       outcome.isAssumed,
-      isUnchecked(outcome),
+      isHistoryUnchecked(outcome),
     ].join('\n');
     const known = this.byKind.get(kind);
     const isBetter = !known || (outcome.hasAdvice && !known.outcome.hasAdvice);
@@ -91,25 +101,25 @@ export class CourseTestTally {
   /** The most telling first. */
   private get groups(): Group[] {
     return [...this.byKind.values()].sort(
-      (a, b) => interestIn(b.outcome) - interestIn(a.outcome) || b.runs - a.runs,
+      (a, b) => scoreInterest(b.outcome) - scoreInterest(a.outcome) || b.runs - a.runs,
     );
   }
 
-  /** The run that tells most, or else the last. */
+  /** The most telling run, or the last one if none is of interest. */
   get chosen(): CourseTestJob | undefined {
     const [first] = this.groups;
-    return first && interestIn(first.outcome) > 0 ? first.job : this.last;
+    return first && scoreInterest(first.outcome) > 0 ? first.job : this.last;
   }
 
   get verdict(): StressVerdict {
     const { groups } = this;
-    if (runsIn(groups, isFailed) + runsIn(groups, hasFinding) > 0) return 'broken';
-    return runsIn(groups, isUndecided) > 0 ? 'undecided' : 'holds';
+    if (countRuns(groups, isFailed) + countRuns(groups, hasFinding) > 0) return 'broken';
+    return countRuns(groups, isUndecided) > 0 ? 'undecided' : 'holds';
   }
 
   /** `3 of 200 runs failed; a rule is broken in 37` */
   get counts(): string {
-    return sayCounts(this.groups);
+    return describeCounts(this.groups);
   }
 
   /** `repeat` gives the command for one run. */
@@ -121,23 +131,26 @@ export class CourseTestTally {
     const byTest = tests.map(
       (test) => [test, groups.filter(({ job }) => job.test === test)] as const,
     );
+
     const counts = `The course's tests: ${this.counts}`;
     // If no test has failed, what is wrong is the judge's finding.
-    const finding = runsIn(groups, isFailed) === 0 ? groups[0]?.outcome.heading : undefined;
+    const finding = countRuns(groups, isFailed) === 0 ? groups[0]?.outcome.heading : undefined;
     const overview: SummarySection = {
       heading: finding ?? counts,
       ...(this.verdict !== 'holds' && { isBad: true }),
       lines: [
         ...(finding ? [['', `${counts}.`] as const] : []),
-        ...byTest.map(([test, own]): LabeledLine => [test, sayCounts(own)]),
+        ...byTest.map(([test, testGroups]): LabeledLine => [test, describeCounts(testGroups)]),
       ],
     };
-    const details = byTest.flatMap(([test, own]) => {
-      const lines = own
+
+    const details = byTest.flatMap(([test, testGroups]) => {
+      const lines = testGroups
         .filter(({ outcome }) => !isPassed(outcome) || outcome.breaksRule)
-        .flatMap((group) => linesOf(group, repeat(group.job)));
+        .flatMap((group) => describeGroup(group, repeat(group.job)));
       return lines.length === 0 ? [] : { heading: test, lines };
     });
+
     const applies = watchesApplyCh
       ? 'checked'
       : "not checked, because your tester doesn't read it as the course's does";
@@ -155,40 +168,42 @@ export class CourseTestTally {
   }
 }
 
-/** What is wrong comes first. */
-function sayCounts(groups: readonly Group[]): string {
-  const runs = runsIn(groups);
-  const passed = runsIn(groups, isPassed);
-  const unchecked = runsIn(groups, isUnchecked);
+/** Names the problems first: `3 of 200 runs failed; a rule is broken in 37`. */
+function describeCounts(groups: readonly Group[]): string {
+  const runs = countRuns(groups);
+  const passed = countRuns(groups, isPassed);
+  const unchecked = countRuns(groups, isHistoryUnchecked);
   if (!runs) return 'not run';
-  const wrongs = (
-    [
-      [isFailed, '# failed'],
-      [isAccused, 'a rule is broken in #'],
-      [isSuspected, 'a rule may be broken in #'],
-      [isUndecided, '# could not be finished'],
-    ] as const
-  )
-    .filter(([has]) => runsIn(groups, has) > 0)
-    .map(([has, words], at) =>
-      words.replace(
-        '#',
-        `${runsIn(groups, has)}${at === 0 ? ` of ${formatGroupedCount(runs, 'run')}` : ''}`,
-      ),
+
+  const allRuns = formatGroupedCount(runs, 'run');
+  const problems = [
+    [isFailed, '# failed'],
+    [provesBrokenRule, 'a rule is broken in #'],
+    [suggestsBrokenRule, 'a rule may be broken in #'],
+    [isUndecided, '# could not be finished'],
+  ] as const;
+
+  const phrases: string[] = [];
+  for (const [hasProblem, template] of problems) {
+    const count = countRuns(groups, hasProblem);
+    if (count === 0) continue;
+    // Only the first phrase gives the total.
+    phrases.push(
+      template.replace('#', phrases.length === 0 ? `${count} of ${allRuns}` : `${count}`),
     );
-  const passes =
-    wrongs.length > 0 ? `the tester passed ${passed}` : `${formatGroupedCount(runs, 'run')} passed`;
-  return [
-    ...wrongs,
-    ...(passed && !runsIn(groups, isFailed) ? [passes] : []),
-    ...(unchecked ? [`Porcupine ran out of time in ${unchecked}`] : []),
-  ].join('; ');
+  }
+
+  if (passed > 0 && countRuns(groups, isFailed) === 0) {
+    phrases.push(phrases.length > 0 ? `the tester passed ${passed}` : `${allRuns} passed`);
+  }
+  if (unchecked > 0) phrases.push(`Porcupine ran out of time in ${unchecked}`);
+  return phrases.join('; ');
 }
 
-function linesOf({ outcome, runs }: Group, command: string): LabeledLine[] {
-  const words = truncateToChars(wordsOf(outcome).replace(/\s+/g, ' '), shownCharacters);
-  const place = placeOf(outcome);
-  const shown = place === '' ? words : `${words} (${place})`;
+function describeGroup({ outcome, runs }: Group, command: string): LabeledLine[] {
+  const message = truncateToChars(describeOutcome(outcome).replace(/\s+/g, ' '), shownCharacters);
+  const location = findFailureLocation(outcome);
+  const shown = location === '' ? message : `${message} (${location})`;
   const where = outcome.where && ` (with this seed,${outcome.where})`;
   return [
     [

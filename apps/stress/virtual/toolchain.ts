@@ -1,4 +1,7 @@
-// Builds programs that run in virtual time with the student's own Go, once it has shown that a seed repeats.
+// In virtual time, a Go program has a simulated clock, and a seed decides its whole run. That takes
+// a
+// patch to Go's runtime (patch.ts), which may not fit the Go that the student has installed. This
+// file applies the patch, checks with a small program that a seed repeats, and returns build flags.
 
 import { execFile } from 'node:child_process';
 import { join, resolve } from 'node:path';
@@ -34,7 +37,10 @@ export const goRuntimeEnvironment = {
   GODEBUG: 'asyncpreemptoff=1,randautoseed=1',
 } as const;
 
-/** Writes the patch to the folder `into`, and checks it. Throws NoVirtualTimeError, or UsageError if there is no Go. */
+/**
+ * Writes the patch to the folder `into`, and checks it. Throws NoVirtualTimeError, or UsageError if
+ * there is no Go.
+ */
 export async function prepareVirtualToolchain(
   lab: Lab,
   into: string,
@@ -55,31 +61,39 @@ export async function prepareVirtualToolchain(
     new NoVirtualTimeError(`Our patch for virtual time does not fit ${name}: ${why}.`);
   // Go skips a folder whose name begins with an underscore when it looks for packages.
   const folder = resolve(into, '_patch');
-  const patch = writeGoRuntimePatch((await runGo(into, 'env', 'GOROOT')).output.trim(), folder);
+  const goRoot = (await runGo(into, 'env', 'GOROOT')).output.trim();
+  const patch = writeGoRuntimePatch(goRoot, folder);
   if ('unexpected' in patch) throw cannotPatch(`its ${patch.unexpected} is not as expected`);
   const flags = ['-tags=faketime', `-overlay=${patch.overlay}`];
 
   const check = join(folder, 'check');
   const adapter = join(packageRoot, 'apps/stress/adapter');
   const built = await runGo(adapter, 'build', ...flags, '-o', check, 'virtual/check/main.go');
-  if (!built.ok) throw cannotPatch(/^[^#\n].*/m.exec(built.output)?.[0] ?? 'it does not compile');
-  if (!(await repeats(check))) {
+  if (!built.ok) {
+    // A line that begins with # only names a package.
+    const firstError = /^[^#\n].*/m.exec(built.output)?.[0];
+    throw cannotPatch(firstError ?? 'it does not compile');
+  }
+  if (!(await isDeterministic(check))) {
     throw new NoVirtualTimeError(`With ${name}, the seed does not decide a run in virtual time.`);
   }
   return { versions, flags };
 }
 
-/** One seed must give the same history with and without prints, and another seed a different one. */
-async function repeats(check: string): Promise<boolean> {
+/**
+ * One seed must give the same history with and without prints, and another seed a different one.
+ */
+async function isDeterministic(check: string): Promise<boolean> {
   const [first, again, other] = await Promise.all([
-    historyOf(check, { RAFT_SEED: '1' }),
-    historyOf(check, { RAFT_SEED: '1', CHECK_PRINTS: '1' }),
-    historyOf(check, { RAFT_SEED: '2' }),
+    runCheck(check, { RAFT_SEED: '1' }),
+    runCheck(check, { RAFT_SEED: '1', CHECK_PRINTS: '1' }),
+    runCheck(check, { RAFT_SEED: '2' }),
   ]);
   return first !== undefined && other !== undefined && first === again && first !== other;
 }
 
-const historyOf = (check: string, settings: Record<string, string>): Promise<string | undefined> =>
+/** Resolves with the history that the check program prints, or with undefined if it fails. */
+const runCheck = (check: string, settings: Record<string, string>): Promise<string | undefined> =>
   new Promise((done) => {
     const env = { ...goRuntimeEnvironment, ...settings };
     execFile(check, { env, timeout: checkTimeoutMs, killSignal: 'SIGKILL' }, (error, stdout) => {

@@ -12,13 +12,13 @@ export interface ProcessUsage {
 /** Undefined if the process is gone. */
 export function readProcessUsage(pid: number): ProcessUsage | undefined {
   try {
-    return process.platform === 'linux' ? usageInProc(pid) : usageByPs(pid);
+    return process.platform === 'linux' ? readUsageFromProc(pid) : readUsageFromPs(pid);
   } catch {
     return undefined;
   }
 }
 
-function usageInProc(pid: number): ProcessUsage {
+function readUsageFromProc(pid: number): ProcessUsage {
   const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
   const kilobytes = /^VmRSS:\s*(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1];
   return {
@@ -27,8 +27,8 @@ function usageInProc(pid: number): ProcessUsage {
   };
 }
 
-/** The time is written as 1:02.50 or 00:01:02. */
-function usageByPs(pid: number): ProcessUsage {
+/** `ps` writes the CPU time as 1:02.50 or 00:01:02, and the resident memory in kilobytes. */
+function readUsageFromPs(pid: number): ProcessUsage {
   const text = execFileSync('ps', ['-o', 'time=', '-o', 'rss=', '-p', `${pid}`]).toString();
   const [time = '', kilobytes] = text.trim().split(/\s+/);
   const seconds = time.split(':').reduce((sum, part) => sum * 60 + Number(part), 0);
