@@ -1,4 +1,8 @@
-// Waits until a cluster without faults serves its clients, and ends the run if it doesn't. Each function throws Over then.
+// Waits until a cluster without faults serves its clients, and ends the run if it doesn't. Once the
+// run has ended, the recorder's `until` and `sleep` throw StressRunOverError, which ends the wait.
+//
+// A student's early Raft may have elections but no log (`electionsOnly.isShown`). It can't serve
+// writes, so it only has to elect a leader.
 
 import { performance } from 'node:perf_hooks';
 import { formatGroupedCount } from './report/format.ts';
@@ -7,84 +11,105 @@ import { faultlessConditions } from './network.ts';
 import type { StressContext } from './context.ts';
 
 const firstWriteSeconds = 20;
-/** How long a cluster has to serve again: the longer of these. It gets that time again as long as its logs make headway. */
+/**
+ * A cluster gets a round of `ms` or `timeouts` election timeouts, whichever is longer, to serve
+ * again. While its logs make progress, it gets up to `rounds` such rounds.
+ */
 const recovery = { ms: 10_000, timeouts: 10, rounds: 4 };
 
-/** If we are busy for more of the time than this, we may be why nobody gets elected. */
+/** If our event loop is busier than this, we may be the reason why nobody gets elected. */
 const maxUtilization = 0.8;
 
-const patienceMs = ({ timeoutMs }: LeaderTracker) =>
+const computeRoundMs = ({ timeoutMs }: LeaderTracker) =>
   Math.max(recovery.ms, recovery.timeouts * timeoutMs);
 
-/** A lab that has only elections is ready without one. */
-export async function awaitFirstWrite({
-  recorder,
-  leaderTracker: lookout,
-}: StressContext): Promise<void> {
+/**
+ * Waits until a newly started cluster works. The time that this takes is the first guess at its
+ * election timeout.
+ */
+export async function awaitFirstWrite({ recorder, leaderTracker }: StressContext): Promise<void> {
   const { progress, elections, electionsOnly } = recorder.judge;
   const startMs = recorder.ms;
   const isReady = () => progress.lastWrite !== undefined || electionsOnly.isShown;
   if (await recorder.until(isReady, firstWriteSeconds * 1000)) {
-    if (progress.lastWrite) lookout.guessMs = Math.max(300, recorder.ms - startMs);
+    if (progress.lastWrite) leaderTracker.guessMs = Math.max(300, recorder.ms - startMs);
     return;
   }
-  const seen =
+
+  const electionCount = formatGroupedCount(elections.terms.size, 'election');
+  const leaderCount = formatGroupedCount(elections.leaders.size, 'leader');
+  const traffic =
     recorder.judge.messages === 0
       ? 'The nodes sent each other nothing.'
-      : `The messages show ${formatGroupedCount(elections.terms.size, 'election')} and ${formatGroupedCount(elections.leaders.size, 'leader')}.`;
-  const told = progress.error ? `The last answer was ${progress.error}.` : 'No write was answered.';
+      : `The messages show ${electionCount} and ${leaderCount}.`;
+  const lastAnswer = progress.error
+    ? `The last answer was ${progress.error}.`
+    : 'No write was answered.';
   recorder.fail(
-    `No write succeeded in ${firstWriteSeconds} s, even without faults. ${seen} ${told}`,
+    `No write succeeded in ${firstWriteSeconds} s, even without faults. ${traffic} ${lastAnswer}`,
   );
+  // The run has ended, so this throws.
   await recorder.sleep(0);
 }
 
+/** Makes the network reliable, and waits until the cluster serves again. */
 export async function awaitService({
   recorder,
   network,
-  leaderTracker: lookout,
+  leaderTracker,
 }: StressContext): Promise<void> {
   const { progress } = recorder.judge;
-  const calmMs = recorder.ms;
-  const waitMs = patienceMs(lookout);
-  const before = performance.eventLoopUtilization();
+  const faultsEndedAtMs = recorder.ms;
+  const waitMs = computeRoundMs(leaderTracker);
+  const utilizationAtStart = performance.eventLoopUtilization();
+
   network.conditions = faultlessConditions;
   recorder.record({ type: 'calm' });
+
   if (recorder.judge.electionsOnly.isShown) {
-    if (await recorder.until(() => lookout.ledMs > calmMs, waitMs)) return;
+    if (await recorder.until(() => leaderTracker.ledMs > faultsEndedAtMs, waitMs)) return;
     recorder.fail(
       `No node led the latest term in the ${Math.round(waitMs / 1000)} s after the last fault.`,
     );
   }
+
+  // After a branch has ended the run, the next `until` throws.
   for (let round = 1; !(await recorder.until(() => progress.servesAgain, waitMs)); round++) {
-    const isStuck = lookout.advancedMs < recorder.ms - waitMs / 2;
-    if (isStuck && performance.eventLoopUtilization(before).utilization > maxUtilization) {
+    const isStuck = leaderTracker.advancedMs < recorder.ms - waitMs / 2;
+    if (
+      isStuck &&
+      performance.eventLoopUtilization(utilizationAtStart).utilization > maxUtilization
+    ) {
       recorder.fail(
         'No write has succeeded since the last fault, but this machine was too busy to deliver the messages in time. Try fewer nodes, or send less.',
       );
     } else if (isStuck) recorder.end('no-service');
     else if (round === recovery.rounds) {
       recorder.fail(
-        `${Math.round((recorder.ms - calmMs) / 1000)} s after the last fault, the cluster is still catching up, and no write has succeeded.`,
+        `${Math.round((recorder.ms - faultsEndedAtMs) / 1000)} s after the last fault, the cluster is still catching up, and no write has succeeded.`,
       );
     }
   }
 }
 
-/** Ends the run in any case. */
-export async function awaitRecovery(stage: StressContext): Promise<void> {
-  const { recorder, nodes, leaderTracker: lookout } = stage;
-  const calmMs = recorder.ms;
-  const waitMs = patienceMs(lookout);
-  await awaitService(stage);
-  // A majority can serve while another node hangs.
-  const silent = () =>
+/** The last phase: checks that the cluster serves and that no node hangs. It ends the run. */
+export async function awaitRecovery(context: StressContext): Promise<void> {
+  const { recorder, nodes, leaderTracker } = context;
+  const faultsEndedAtMs = recorder.ms;
+  const waitMs = computeRoundMs(leaderTracker);
+  await awaitService(context);
+
+  // A majority can serve while another node hangs. Such a node has printed nothing since the faults
+  // ended, although a request has reached it.
+  const findSilentNode = () =>
     nodes.living.find(
-      ({ id, spokeMs }) => spokeMs <= calmMs && (lookout.askedMs.get(id) ?? 0) > spokeMs,
+      ({ id, spokeMs }) =>
+        spokeMs <= faultsEndedAtMs && (leaderTracker.askedMs.get(id) ?? 0) > spokeMs,
     );
-  await recorder.until(() => !silent(), waitMs);
-  const hung = silent();
+  await recorder.until(() => !findSilentNode(), waitMs);
+  const hung = findSilentNode();
   if (!hung) return recorder.end('done');
+
   const seconds = Math.round((recorder.ms - hung.spokeMs) / 1000);
   nodes.fail(
     hung,

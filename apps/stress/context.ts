@@ -1,4 +1,5 @@
-// The parts of a stress run, as those who direct it see them.
+// The components of a stress run in real time. run.ts creates them, and hands them to the code that
+// directs the run: nemesis.ts and await-service.ts.
 
 import type { Random } from '../../lib/cluster/random.ts';
 import type { StressClients } from './clients.ts';

@@ -1,10 +1,11 @@
-// The faults that a stress run can have, and how `--faults` names them.
+// The kinds of faults that a stress run can cause, and the parser for the `--faults` flag.
 
 import { requireByName } from '../../lib/terminal/flags.ts';
 
 /**
- * Add a new one at the end, and record it, or the judge may blame a correct program for its effects. Released seeds must keep their
- * runs, so draw no random number (even `r.chance(0)` draws one), start no goroutine, and set no timer unless the fault is on.
+ * Add a new fault at the end, and record it when it happens, or the judge may blame a correct
+ * program for its effects. Released seeds must keep their runs, so unless the fault is on, draw no
+ * random number (even `r.chance(0)` draws one), start no goroutine, and set no timer.
  */
 export const allFaults = [
   'drop',
@@ -18,12 +19,15 @@ export const allFaults = [
 
 export type Fault = (typeof allFaults)[number];
 
-/** Most programs for Maelstrom have no disk, and a node that forgets breaks Raft at once. */
+/**
+ * `restart` is off by default: most programs for the Maelstrom test bench have no disk, and a node
+ * that forgets its state breaks Raft at once.
+ */
 export const defaultStressFaults: readonly Fault[] = allFaults.filter(
   (fault) => fault !== 'restart',
 );
 
-/** Reads `all`, `none`, or a list with commas. Throws UsageError. */
+/** Parses `all`, `none`, or a list such as `drop,delay`. Throws UsageError. */
 export function parseFaultList(text: string): readonly Fault[] {
   const sets = [
     ...allFaults.map((name) => ({ name, faults: [name] })),

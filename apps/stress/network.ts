@@ -1,4 +1,7 @@
-// The network of a stress run: carries messages between the nodes, and loses, delays, copies, or holds them back as it is told.
+// The network of a stress run in real time. It carries messages among the nodes and clients, and
+// loses, delays, duplicates, or holds back those between nodes, as nemesis.ts directs it.
+//
+// A message is identified by the line of the recording on which it was sent.
 
 import type { Random } from '../../lib/cluster/random.ts';
 import type { RecordedMessage } from './judge/message.ts';
@@ -9,6 +12,7 @@ import type { StressRecorder } from './recorder.ts';
 
 export interface Packet {
   readonly sent: RecordedMessage;
+  /** The line that the receiver reads. */
   readonly text: string;
   /** The request that it answers, if the judge is sure of that. */
   readonly request: RecordedMessage | undefined;
@@ -30,64 +34,83 @@ export const faultlessConditions: LinkConditions = {
 };
 
 const latencyMs = 1;
-/** Beyond this, the network is full, and loses messages. */
-const maxCarried = { bytes: 32_000_000, packets: 50_000 };
+/** With more than this in flight, the network is full, and loses messages. */
+const maxInFlight = { bytes: 32_000_000, packets: 50_000 };
 const maxOpenCalls = 1000;
 
 type Filter = (packet: Packet) => boolean;
 
 export class StressNetwork {
   conditions = faultlessConditions;
-  /** Messages that are lost, and messages that wait until they are released. */
+  /** Chooses the messages between nodes that are lost when they would be delivered. */
   loses: Filter | undefined;
+  /** Chooses the messages between nodes that wait until they are released. */
   holds: Filter | undefined;
   onSend: (packet: Packet) => void = () => undefined;
   onDeliver: (packet: Packet) => void = () => undefined;
+  /** Gets each message to a client. */
   onAnswer: (printed: MaelstromLine) => void = () => undefined;
   private readonly nodes: StressNodes;
   private readonly recorder: StressRecorder;
   private readonly random: Random;
   private held: Packet[] = [];
-  private readonly carried = { bytes: 0, packets: 0 };
+  private readonly inFlight = { bytes: 0, packets: 0 };
+  /** The requests whose reply has been delivered. */
   private readonly answered = new WeakSet<RecordedMessage>();
   /** For each node, the line of the last message before it was killed. */
   private readonly killedAt = new Map<NodeId, number>();
-  /** For each node, the calls that have had no reply, in this life and in earlier ones. */
+  /**
+   * For each node, its calls without a reply: `open` since it last started, and `stale` from
+   * before. A call is written as its receiver and its message ID, such as `n2 17`.
+   */
   private readonly calls = new Map<NodeId, { open: Set<string>; stale: Set<string> }>();
   private lastLine = 0;
 
   constructor(nodes: StressNodes, recorder: StressRecorder, random: Random) {
-    [this.nodes, this.recorder, this.random] = [nodes, recorder, random];
+    this.nodes = nodes;
+    this.recorder = recorder;
+    this.random = random;
     nodes.onMessage = (printed) => this.send(printed);
   }
 
   /** Returns the line of the message in the recording. */
   send(printed: MaelstromLine): number {
     const { from, to, body, code } = printed;
-    const line = (this.lastLine = this.recorder.record({ type: 'send', from, to, body, code }));
+    const line = this.recorder.record({ type: 'send', from, to, body, code });
+    this.lastLine = line;
     const { sent, request } = this.recorder.judge.inFlight.get(line) ?? {};
     if (!sent || this.recorder.isOver) return line;
-    if (!this.nodes.all.has(to)) {
+
+    const isToClient = !this.nodes.all.has(to);
+    if (isToClient) {
       this.recorder.record({ type: 'deliver', sent: line });
       this.onAnswer(printed);
       return line;
     }
+
     const packet = { sent, text: serializeWithId(printed, line), request };
-    if (!this.isBetweenNodes(packet)) {
+    if (this.isBetweenNodes(packet)) {
+      this.onSend(packet);
+      this.carryWithFaults(packet);
+    } else {
       this.carry(packet, 0);
-      return line;
     }
-    this.onSend(packet);
-    const { drop, duplicate, delay } = this.conditions;
-    // Maelstrom never duplicates. Raft must cope with it, but a request that a node passes on would be executed twice.
-    const isRafts = !['Client', 'Unknown', 'Reply'].includes(sent.parsed.kind);
-    if (isRafts && this.random.chance(duplicate)) {
-      this.recorder.record({ type: 'copy', sent: line });
-      this.carry(packet, this.delayMs());
-    }
-    if (this.random.chance(drop)) this.drop(packet);
-    else this.carry(packet, this.random.chance(delay) ? this.delayMs() : latencyMs);
     return line;
+  }
+
+  private carryWithFaults(packet: Packet): void {
+    const { sent } = packet;
+    const { drop, duplicate, delay } = this.conditions;
+    // Maelstrom never duplicates messages. Raft's own requests must cope with duplicates, but a
+    // client's request that a node forwards would be executed twice.
+    const isRaftRequest = !['Client', 'Unknown', 'Reply'].includes(sent.parsed.kind);
+    if (isRaftRequest && this.random.chance(duplicate)) {
+      this.recorder.record({ type: 'copy', sent: sent.line });
+      this.carry(packet, this.drawDelayMs());
+    }
+
+    if (this.random.chance(drop)) this.drop(packet);
+    else this.carry(packet, this.random.chance(delay) ? this.drawDelayMs() : latencyMs);
   }
 
   /** Delivers the messages that are held back, or some of them, whatever `holds` says. */
@@ -95,7 +118,7 @@ export class StressNetwork {
     const packets = this.held;
     this.held = [];
     for (const packet of packets) {
-      if (isWanted(packet) && this.isReady(packet)) this.deliver(packet);
+      if (isWanted(packet) && this.isReceiverReady(packet)) this.deliver(packet);
       else this.held.push(packet);
     }
   }
@@ -105,7 +128,10 @@ export class StressNetwork {
     this.release((packet) => !(this.isBetweenNodes(packet) && this.holds?.(packet)));
   }
 
-  /** A restarted node may count its messages from 1 again, so it must not get the replies to its former life. */
+  /**
+   * Call this when a node is killed. After a restart, it may number its messages from 1 again, so
+   * it must not get the replies to its earlier calls.
+   */
   forget(node: NodeId): void {
     this.killedAt.set(node, this.lastLine);
     const { open, stale } = this.callsOf(node);
@@ -119,26 +145,32 @@ export class StressNetwork {
     return from !== to && this.nodes.all.has(from);
   }
 
-  private isReady({ sent }: Packet): boolean {
+  /** A message waits for a node that is paused or starting. At a dead node, it is lost at once. */
+  private isReceiverReady({ sent }: Packet): boolean {
     const state = this.nodes.all.get(sent.to)?.state;
     return state === 'up' || state === 'down';
   }
 
-  /** Short delays reorder neighbors, and long ones carry a message into a later term. Each magnitude is as likely. */
-  private delayMs(): number {
-    return 2 * Math.max(1, this.conditions.maxDelayMs / 2) ** (this.random.between(0, 1000) / 1000);
+  /**
+   * Short delays reorder neighboring messages, and long ones carry a message into a later term. The
+   * delay is log-uniform from 2 ms to `maxDelayMs`: 2–20 ms is as likely as 20–200 ms.
+   */
+  private drawDelayMs(): number {
+    const exponent = this.random.between(0, 1000) / 1000;
+    return 2 * Math.max(1, this.conditions.maxDelayMs / 2) ** exponent;
   }
 
   private carry(packet: Packet, ms: number): void {
-    const { carried } = this;
-    if (carried.bytes > maxCarried.bytes || carried.packets > maxCarried.packets) {
+    const { inFlight } = this;
+    if (inFlight.bytes > maxInFlight.bytes || inFlight.packets > maxInFlight.packets) {
       return this.drop(packet);
     }
-    carried.bytes += packet.text.length;
-    carried.packets++;
+    inFlight.bytes += packet.text.length;
+    inFlight.packets++;
+
     const arrive = () => {
       const isHeld = this.isBetweenNodes(packet) && this.holds?.(packet);
-      if (isHeld || !this.isReady(packet)) this.held.push(packet);
+      if (isHeld || !this.isReceiverReady(packet)) this.held.push(packet);
       else this.deliver(packet);
     };
     if (ms === 0) arrive();
@@ -147,22 +179,31 @@ export class StressNetwork {
 
   private deliver(packet: Packet): void {
     const { sent, text } = packet;
-    this.carried.bytes -= text.length;
-    this.carried.packets--;
+    this.inFlight.bytes -= text.length;
+    this.inFlight.packets--;
+
     const node = this.nodes.all.get(sent.to);
-    const isLost =
-      node?.state !== 'up' ||
-      node.program?.isBackedUp ||
-      sent.line <= (this.killedAt.get(sent.from) ?? 0) ||
-      (this.isBetweenNodes(packet) && (this.loses?.(packet) || !this.isExpected(packet)));
-    if (isLost || this.recorder.isOver) return this.drop(packet);
+    if (node?.state !== 'up' || node.program?.isBackedUp) return this.drop(packet);
+
+    const wasSenderKilled = sent.line <= (this.killedAt.get(sent.from) ?? 0);
+    if (wasSenderKilled) return this.drop(packet);
+
+    if (this.isBetweenNodes(packet)) {
+      if (this.loses?.(packet)) return this.drop(packet);
+      const isExpected = this.trackCall(packet);
+      if (!isExpected) return this.drop(packet);
+    }
+    if (this.recorder.isOver) return this.drop(packet);
     this.recorder.record({ type: 'deliver', sent: sent.line });
     node.program?.write(text);
     this.onDeliver(packet);
   }
 
-  /** False for a reply that no RPC library would hand on: a second one, or one to a former life. */
-  private isExpected({ sent, request }: Packet): boolean {
+  /**
+   * Opens a call for a request, or closes one for a reply. Returns false for a reply that no RPC
+   * library would hand on: a second reply, or one to a call from before a restart.
+   */
+  private trackCall({ sent, request }: Packet): boolean {
     if (sent.inReplyTo === undefined || sent.inReplyTo === null) {
       const { open } = this.callsOf(sent.from);
       if (sent.id !== undefined) open.add(`${sent.to} ${JSON.stringify(sent.id)}`);
@@ -170,6 +211,7 @@ export class StressNetwork {
       if (open.size > maxOpenCalls) open.delete(oldest);
       return true;
     }
+
     const { open, stale } = this.callsOf(sent.to);
     const call = `${sent.from} ${JSON.stringify(sent.inReplyTo)}`;
     open.delete(call);

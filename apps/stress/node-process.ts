@@ -1,4 +1,6 @@
-// One process of the program under test: its lines in and out, and its end, with everything that it has started.
+// Runs one node of the program under test as a process, and exchanges lines of text with it.
+// Neither
+// the process nor anything that it starts may outlive the stress run, even if we are killed.
 
 import type {
   ChildProcess,
@@ -9,9 +11,14 @@ import { spawn } from 'node:child_process';
 import type { Readable } from 'node:stream';
 
 export interface NodeProcessListener {
+  /** Gets each line of standard output. */
   printed(line: string): void;
+  /** Gets each line of standard error. */
   logged(line: string): void;
-  /** It has ended by itself, or cannot be read any more. The words follow the name of the node. */
+  /**
+   * The process has ended by itself, or can't be read any more. `says` continues a sentence that
+   * begins with the node's name, such as "ended with exit code 1".
+   */
   failed(says: string): void;
 }
 
@@ -19,8 +26,8 @@ const maxLineLength = 16_000_000;
 const maxLogLineLength = 500;
 /** A program that has this much input waiting gets no more. */
 const maxBacklogBytes = 4_000_000;
-/** After its end, its last words may still be in the pipe. */
-const lastWordsMs = 200;
+/** After a process has ended, its last output may still be in the pipe. */
+const lateOutputMs = 200;
 
 export class NodeProcess {
   private readonly child: ChildProcessWithoutNullStreams;
@@ -30,16 +37,18 @@ export class NodeProcess {
   /** Runs a shell command. */
   constructor(
     command: string,
-    place: Pick<SpawnOptions, 'env' | 'cwd'>,
+    options: Pick<SpawnOptions, 'env' | 'cwd'>,
     listener: NodeProcessListener,
   ) {
-    // A group of its own, so that a signal reaches all that it starts.
-    this.child = spawn('sh', ['-c', command], { detached: true, ...place });
-    // Its input ends when we do, however that happens. It is outside the group, so that it also works while the node is paused.
+    // The node gets its own process group, so that a signal reaches everything that it starts.
+    this.child = spawn('sh', ['-c', command], { detached: true, ...options });
+    // The guard kills that group when its input ends, which happens however we exit. It is outside
+    // the group, so that it also works while the node is paused.
     this.guard = spawn('sh', ['-c', `read -r line; kill -9 -${this.child.pid}`], {
       detached: true,
       stdio: ['pipe', 'ignore', 'ignore'],
     });
+
     const failed = (says: string) => {
       if (!this.isKilled) listener.failed(says);
     };
@@ -49,13 +58,14 @@ export class NodeProcess {
     }
     this.child.on('exit', (code, signal) => {
       const says = signal ? `was ended by ${signal}` : `ended with exit code ${code}`;
-      if (!this.isKilled) setTimeout(() => failed(says), lastWordsMs);
+      if (!this.isKilled) setTimeout(() => failed(says), lateOutputMs);
     });
-    eachLine(this.child.stdout, maxLineLength, (line, isWhole) => {
-      if (!isWhole) failed(`printed a line of more than ${maxLineLength / 1e6} MB`);
+
+    forEachLine(this.child.stdout, maxLineLength, (line, isComplete) => {
+      if (!isComplete) failed(`printed a line of more than ${maxLineLength / 1e6} MB`);
       else if (!this.isKilled) listener.printed(line);
     });
-    eachLine(this.child.stderr, maxLogLineLength, (line) => {
+    forEachLine(this.child.stderr, maxLogLineLength, (line) => {
       if (!this.isKilled) listener.logged(line);
     });
   }
@@ -88,27 +98,33 @@ export class NodeProcess {
   }
 }
 
-/** Of a line that is too long, `see` gets only the beginning. */
-function eachLine(
+/** Calls `onLine` for each line. A line that is too long is cut off, and its rest is skipped. */
+function forEachLine(
   stream: Readable,
   maxLength: number,
-  see: (line: string, isWhole: boolean) => void,
+  onLine: (line: string, isComplete: boolean) => void,
 ): void {
-  let start = '';
-  let isCut = false;
+  let line = '';
+  let isSkipping = false;
+
   stream.setEncoding('utf8').on('data', (text: string) => {
     const pieces = text.split('\n');
-    for (const [place, piece] of pieces.entries()) {
-      const isEnded = place < pieces.length - 1;
-      if (!isCut) start += piece;
-      if (!isCut && start.length > maxLength) {
-        see(start.slice(0, maxLength), false);
-        isCut = true;
-      } else if (!isCut && isEnded) see(start, true);
-      if (isEnded) [start, isCut] = ['', false];
+    for (const [position, piece] of pieces.entries()) {
+      if (!isSkipping) line += piece;
+      if (!isSkipping && line.length > maxLength) {
+        onLine(line.slice(0, maxLength), false);
+        isSkipping = true;
+      }
+
+      const endsLine = position < pieces.length - 1;
+      if (!endsLine) continue;
+      if (!isSkipping) onLine(line, true);
+      line = '';
+      isSkipping = false;
     }
   });
+
   stream.on('end', () => {
-    if (start !== '' && !isCut) see(start, true);
+    if (line !== '' && !isSkipping) onLine(line, true);
   });
 }

@@ -1,4 +1,7 @@
-// The nodes of a stress run: starts, pauses, and kills them, and ends the run with a clear message if one of them misbehaves.
+// Starts, pauses, and kills the nodes of a stress run, and ends the run with a clear message if one
+// of them misbehaves. A node speaks the protocol of the Maelstrom test bench: it reads and prints
+// lines of JSON such as `{"src":"n1","dest":"n2","body":{…}}`, and first gets an `init` message.
+// A lab (a student's Go code for MIT 6.5840) speaks that protocol through our adapter.
 
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,13 +13,18 @@ import type { NodeId } from '../../lib/node/contract.ts';
 import { NodeProcess } from './node-process.ts';
 import type { StressRecorder } from './recorder.ts';
 
-/** A line of Maelstrom's protocol. The receiver gets `text`, because JavaScript would round long numbers. */
+/**
+ * A line of Maelstrom's protocol. The receiver gets `text`, because JavaScript would round long
+ * numbers.
+ */
 export interface MaelstromLine {
   readonly from: string;
   readonly to: string;
   readonly body: MessageBody;
   readonly text: string;
+  /** True if the sender has given the line an `id`. */
   readonly hasId?: boolean;
+  /** For a lab, the lines of the student's source from which the message came. */
   readonly code?: readonly LabLine[] | undefined;
 }
 
@@ -27,7 +35,10 @@ export const buildMaelstromLine = (from: string, to: string, body: MessageBody):
   text: JSON.stringify({ src: from, dest: to, body }),
 });
 
-/** Maelstrom gives each message a number, beside `src` and `dest`. Some parsers refuse a second one, so a sender's own stays. */
+/**
+ * Maelstrom gives each message an `id`, beside `src` and `dest`. Some parsers refuse a second `id`,
+ * so one that the sender has set is kept.
+ */
 export const serializeWithId = ({ text, hasId }: MaelstromLine, id: number): string =>
   hasId ? text : text.replace('{', `{"id":${id},`);
 
@@ -46,15 +57,15 @@ export interface StressNode {
   spokeMs: number;
   /** Its latest lines of standard error. */
   log: string[];
-  /** What it has printed in this second. */
+  /** How many messages and log lines it has printed in the current second. */
   messages: number;
   logLines: number;
 }
 
 /** The client that sends `init`. */
-const starter = 'c0';
+const initClient = 'c0';
 /** Where the adapter of a lab sends what its Raft applies. */
-const reportsTo = 'recording';
+const reportAddress = 'recording';
 const startSeconds = 20;
 const maxLogLinesPerSecond = 1000;
 const keptLogLines = 200;
@@ -62,8 +73,14 @@ const shownLogLines = 6;
 const shownCharacters = 120;
 const maxMessagesPerSecond = { node: 10_000, all: 20_000 };
 const maxBytesPerSecond = 50_000_000;
-/** A burst is no flood. */
+/** The limits must be exceeded for this many seconds in a row, because a burst is no flood. */
 const floodSeconds = 3;
+
+function describeBadLine(text: string, parsed: unknown): string {
+  if (text.includes('}{')) return 'two messages on one line, as threads do without a lock';
+  if (isRecord(parsed)) return 'a message without "dest" or "body"';
+  return 'a line that is no message';
+}
 
 export class StressNodes {
   readonly all: ReadonlyMap<string, StressNode>;
@@ -72,13 +89,15 @@ export class StressNodes {
   private readonly launch: NodeLaunchOptions;
   private readonly folder: string;
   private readonly recorder: StressRecorder;
-  private readonly meter = setInterval(() => this.measure(), 1000);
+  private readonly rateTimer = setInterval(() => this.checkRates(), 1000);
   private bytes = 0;
   private floodedSeconds = 0;
 
   /** Each node gets a folder of its own in `folder`. */
   constructor(launch: NodeLaunchOptions, folder: string, recorder: StressRecorder) {
-    [this.launch, this.folder, this.recorder] = [launch, folder, recorder];
+    this.launch = launch;
+    this.folder = folder;
+    this.recorder = recorder;
     this.all = new Map(
       recorder.judge.header.nodes.map((id) => [
         id,
@@ -92,11 +111,12 @@ export class StressNodes {
     return [...this.all.values()].filter(({ state }) => state !== 'down');
   }
 
-  /** Starts a node, and waits until it has answered `init`. Throws Over. */
+  /** Starts a node, and waits until it has answered `init`. Throws StressRunOverError. */
   async start(node: StressNode): Promise<void> {
     const { id } = node;
     const data = join(this.folder, id);
     mkdirSync(data, { recursive: true });
+
     node.state = 'starting';
     node.program = new NodeProcess(
       this.launch.command,
@@ -105,20 +125,22 @@ export class StressNodes {
         ...(this.launch.isContained && { cwd: data }),
       },
       {
-        printed: (line) => this.read(node, line),
-        logged: (line) => this.log(node, line),
+        printed: (line) => this.handleOutputLine(node, line),
+        logged: (line) => this.handleLogLine(node, line),
         failed: (says) => this.fail(node, `${says}.`),
       },
     );
+
     const body = { type: 'init', msg_id: 1, node_id: id, node_ids: [...this.all.keys()] };
-    const sent = this.recorder.record({ type: 'send', from: starter, to: id, body });
+    const sent = this.recorder.record({ type: 'send', from: initClient, to: id, body });
     this.recorder.record({ type: 'deliver', sent });
-    node.program.write(serializeWithId(buildMaelstromLine(starter, id, body), sent));
+    node.program.write(serializeWithId(buildMaelstromLine(initClient, id, body), sent));
     if (await this.recorder.until(() => node.state === 'up', startSeconds * 1000)) return;
     this.fail(
       node,
       `did not answer init within ${startSeconds} s. It must print init_ok as a line of JSON, and flush its output.`,
     );
+    // The run has ended, so this throws.
     await this.recorder.sleep(0);
   }
 
@@ -135,48 +157,49 @@ export class StressNodes {
   }
 
   async stop(): Promise<void> {
-    clearInterval(this.meter);
+    clearInterval(this.rateTimer);
     await Promise.all([...this.all.values()].map(async ({ program }) => program?.kill()));
   }
 
-  /** Ends the run. The words follow the name of the node. */
+  /** Ends the run. `says` continues a sentence that begins with the node's name. */
   fail({ id, log }: StressNode, says: string): void {
     // Go prints the cause first, and then a long stack.
     const cause = log.findLastIndex((line) => /^(panic|fatal error|\w*Error): /.test(line));
     const lines = cause < 0 ? log.slice(-shownLogLines) : log.slice(cause, cause + shownLogLines);
-    const words = lines.length === 0 ? '' : ` From its standard error:\n${lines.join('\n')}`;
-    this.recorder.fail(`${id} ${says}${words}`);
+    const excerpt = lines.length === 0 ? '' : ` From its standard error:\n${lines.join('\n')}`;
+    this.recorder.fail(`${id} ${says}${excerpt}`);
   }
 
-  private read(node: StressNode, text: string): void {
+  private handleOutputLine(node: StressNode, text: string): void {
     node.messages++;
     this.bytes += text.length;
     if (text.trim() === '') return;
+
+    // Skip a byte order mark.
     const message = tryParseJson(text.replace(/^\uFEFF/, ''));
     if (!isRecord(message) || !isRecord(message.body) || typeof message.dest !== 'string') {
-      const lack = text.includes('}{')
-        ? 'two messages on one line, as threads do without a lock'
-        : isRecord(message)
-          ? 'a message without "dest" or "body"'
-          : 'a line that is no message';
+      const problem = describeBadLine(text, message);
       const advice =
         'Only messages belong on standard output, one line of JSON each. Log to standard error.';
       this.recorder.fail(
-        `${node.id} printed ${lack}:\n${text.slice(0, shownCharacters)}\n${advice}`,
+        `${node.id} printed ${problem}:\n${text.slice(0, shownCharacters)}\n${advice}`,
       );
       return;
     }
+
     const { dest: to, body } = message;
     const code = isLabLineList(message.code) ? message.code : undefined;
-    const report = to === reportsTo && { ...body, node: node.id };
+    const report = to === reportAddress && { ...body, node: node.id };
     if (isNodeReport(report)) {
       // A node that applies its whole log again does not flood the network.
       node.messages--;
       this.recorder.record(report);
       return;
     }
+
     node.spokeMs = this.recorder.ms;
-    if (!this.all.has(to) && !/^c\d+$/.test(to)) {
+    const isToClient = /^c\d+$/.test(to);
+    if (!this.all.has(to) && !isToClient) {
       const name = JSON.stringify(to.slice(0, shownCharacters));
       const advice =
         to === 'n0'
@@ -185,7 +208,7 @@ export class StressNodes {
       this.recorder.fail(
         `${node.id} sent a message to ${name}, which is neither a node nor a client. ${advice}`,
       );
-    } else if (to !== starter) {
+    } else if (to !== initClient) {
       this.onMessage({ from: node.id, to, body, text, hasId: 'id' in message, code });
     } else if (body.type === 'error') {
       this.fail(node, `answered init with ${text.slice(0, 2 * shownCharacters)}`);
@@ -196,17 +219,19 @@ export class StressNodes {
     }
   }
 
-  private log(node: StressNode, line: string): void {
+  private handleLogLine(node: StressNode, line: string): void {
     const text = line.trimEnd();
     if (text === '') return;
     node.log.push(text);
     if (node.log.length > 2 * keptLogLines) node.log = node.log.slice(-keptLogLines);
-    if (++node.logLines <= maxLogLinesPerSecond) {
+    node.logLines++;
+    if (node.logLines <= maxLogLinesPerSecond) {
       this.recorder.record({ type: 'stderr', node: node.id, text });
     }
   }
 
-  private measure(): void {
+  /** Runs once a second: ends the run if the nodes flood the network, and resets the counters. */
+  private checkRates(): void {
     const nodes = [...this.all.values()].sort((a, b) => b.messages - a.messages);
     const [loudest] = nodes;
     const messages = nodes.reduce((sum, node) => sum + node.messages, 0);
@@ -220,6 +245,7 @@ export class StressNodes {
         `The nodes flood the network: ${messages} messages with ${Math.round(this.bytes / 1e6)} MB in one second, ${loudest.messages} of them from ${loudest.id}. Look for a loop that sends without waiting.`,
       );
     }
+
     this.bytes = 0;
     for (const node of nodes) {
       const lost = node.logLines - maxLogLinesPerSecond;
@@ -230,7 +256,8 @@ export class StressNodes {
           text: `(${lost} more lines are not recorded)`,
         });
       }
-      node.messages = node.logLines = 0;
+      node.messages = 0;
+      node.logLines = 0;
     }
   }
 }

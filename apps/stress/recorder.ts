@@ -1,4 +1,6 @@
-// The time and the record of a stress run: writes down what happens, shows it to the judge, and wakes those who wait for it.
+// The clock and the recording of a stress run in real time. Each event becomes a line of JSON in a
+// gzipped file, and goes to the judge, which looks for a violation of Raft (its `finding`). Other
+// code waits here for events, and learns here that the run has ended.
 
 import { createWriteStream, openSync } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
@@ -6,7 +8,7 @@ import { constants, createGzip } from 'node:zlib';
 import { StressJudge } from './judge/judge.ts';
 import type { EndEvent, RecordedEvent, RecordingHeader } from './judge/recording.ts';
 
-/** Thrown at whoever waits when the run ends. */
+/** `until` and `sleep` throw this once the run has ended, which unwinds their callers' loops. */
 export class StressRunOverError extends Error {}
 
 interface Waiter {
@@ -24,7 +26,9 @@ export class StressRecorder {
   private readonly written: Promise<unknown>;
   private readonly flusher = setInterval(() => this.flush(), flushMs);
   private readonly waiters = new Set<Waiter>();
+  /** The lines that have not been handed to gzip yet. */
   private batch: string;
+  /** The number of the last line so far. Line 1 is the header. */
   private line = 1;
 
   constructor(header: RecordingHeader, file: string) {
@@ -44,15 +48,21 @@ export class StressRecorder {
     return this.judge.ending !== undefined;
   }
 
-  /** Returns the line in the recording. */
-  record(happening: RecordedEvent): number {
+  /**
+   * Returns the event's line number, by which later events refer to it. After the end of the run,
+   * the event is ignored, and the result is 0.
+   */
+  record(event: RecordedEvent): number {
     // What a node logs about its mistake may come a little later.
-    if (this.isOver && !(this.judge.finding && happening.type === 'stderr')) return 0;
-    const event = { ms: this.ms, ...happening };
-    const line = ++this.line;
-    this.batch += `${JSON.stringify(event)}\n`;
+    const isLateLog = this.judge.finding && event.type === 'stderr';
+    if (this.isOver && !isLateLog) return 0;
+    const timedEvent = { ms: this.ms, ...event };
+    this.line++;
+    const { line } = this;
+    this.batch += `${JSON.stringify(timedEvent)}\n`;
     if (this.batch.length > maxBatchLength) this.flush();
-    this.judge.see(event, line);
+
+    this.judge.see(timedEvent, line);
     if (this.judge.finding && !this.isOver) this.end('proof');
     for (const waiter of this.waiters) if (this.isOver || waiter.isReady()) waiter.wake();
     return line;
@@ -67,7 +77,10 @@ export class StressRecorder {
     this.record({ type: 'end', reason: 'trouble', says });
   }
 
-  /** Waits for something that an event makes true, but not longer than `ms`. Returns whether it is true. Throws Over. */
+  /**
+   * Waits for something that an event makes true, but not longer than `ms`. Returns whether it is
+   * true. Throws StressRunOverError.
+   */
   async until(isReady: () => boolean, ms: number): Promise<boolean> {
     if (!this.isOver && !isReady()) {
       await new Promise<void>((resolve) => {
@@ -85,7 +98,7 @@ export class StressRecorder {
     return isReady();
   }
 
-  /** Throws Over. */
+  /** Throws StressRunOverError. */
   async sleep(ms: number): Promise<void> {
     await this.until(() => false, ms);
   }

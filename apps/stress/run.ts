@@ -1,4 +1,14 @@
-// A whole stress run: start the nodes, wait until they serve, cause faults, and see whether they serve again.
+// Start here. `stress` tests a Raft program whose state we can't see, by acting as its network and
+// its clients. Every message is recorded, and a judge looks for a proof that Raft was violated.
+// This file does one run in real time: it starts the nodes, waits until they serve, causes faults,
+// and checks that they serve again. Read the rest in this order:
+//
+// 1. recorder.ts keeps the time and the recording, and ends the run.
+// 2. nodes.ts, network.ts, and clients.ts are the cluster and its surroundings.
+// 3. nemesis.ts causes the faults.
+// 4. judge/ finds the proofs, and report/ explains them.
+// 5. lab/build.ts builds a lab (a student's Go code for MIT 6.5840) with our Go code in adapter/.
+// 6. virtual/run-once.ts runs a lab in virtual time, in which a seed repeats a run exactly.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,19 +28,19 @@ import { StressRunOverError, StressRecorder } from './recorder.ts';
 import { awaitFirstWrite, awaitRecovery } from './await-service.ts';
 
 export interface StressSettings extends NodeLaunchOptions {
-  /** What the recording calls it. */
+  /** The name of the program in the recording. */
   readonly program: string;
   readonly nodes: number;
   /** The number in the name of the first node. It is 1 unless given. */
   readonly firstNode?: number | undefined;
-  /** Only for a lab: its own number for the first node. */
+  /** For a lab, the number by which its own code knows the first node. */
   readonly firstServer?: number;
   readonly seconds: number;
   readonly seed: number;
   readonly faults: readonly Fault[];
-  /** The faults instead of those, if a lab turns out to have only elections. */
+  /** Replaces `faults` if a lab turns out to implement elections but no log. */
   readonly electionFaults?: readonly Fault[];
-  /** What a names file says. */
+  /** The contents of the user's names file, which tells the judge what the fields mean. */
   readonly names?: unknown;
   /** The file for the recording. */
   readonly recording: string;
@@ -43,12 +53,13 @@ export interface StressSettings extends NodeLaunchOptions {
 export type StressPhase = 'starting' | 'faults' | 'recovering';
 
 const progressMs = 250;
-const lastWordsMs = 50;
+/** What a node logs about its mistake may arrive a little after the proof. */
+const lateLogsMs = 50;
 
 /** Resolves when every process has ended and the recording is written. */
 export async function runRealTimeStress(settings: StressSettings): Promise<StressJudge> {
   const { program, seed, faults, names, signal, onProgress, firstNode = 1, firstServer } = settings;
-  const ids = Array.from({ length: settings.nodes }, (_, place) => `n${place + firstNode}`);
+  const ids = Array.from({ length: settings.nodes }, (_, position) => `n${position + firstNode}`);
   const recorder = new StressRecorder(
     {
       format: recordingFormat,
@@ -62,50 +73,53 @@ export async function runRealTimeStress(settings: StressSettings): Promise<Stres
     },
     settings.recording,
   );
+
   const folder = mkdtempSync(join(tmpdir(), 'raft-stress-'));
   const nodes = new StressNodes(settings, folder, recorder);
   const network = new StressNetwork(nodes, recorder, randomFrom(seed + 1));
   const clients = new StressClients(network, recorder, randomFrom(seed + 2));
-  const lookout = new LeaderTracker(network, () => recorder.ms);
-  const stage = {
+  const leaderTracker = new LeaderTracker(network, () => recorder.ms);
+  const context = {
     recorder,
     nodes,
     network,
     clients,
-    leaderTracker: lookout,
+    leaderTracker,
     random: randomFrom(seed),
   };
+
   let phase: StressPhase = 'starting';
   const ticker = setInterval(() => onProgress?.(recorder.judge, phase), progressMs);
   signal?.addEventListener('abort', () => recorder.fail('The run was interrupted.'));
+
   try {
     await Promise.all(
       [...nodes.all.values()].map((node) => nodes.start(node).then(() => network.resume())),
     );
-    await Promise.all([clients.run(ids), conduct()]);
+    await Promise.all([clients.run(ids), runPhases()]);
   } catch (error) {
     if (!(error instanceof StressRunOverError)) throw error;
   } finally {
     clearInterval(ticker);
+    // This has no effect if the run has ended properly, because the first ending counts.
     recorder.fail('The run has ended with an error of raft-notebook.');
-    if (recorder.judge.finding) await setTimeout(lastWordsMs);
+    if (recorder.judge.finding) await setTimeout(lateLogsMs);
     await nodes.stop();
     await recorder.close();
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 });
   }
   return recorder.judge;
 
-  async function conduct(): Promise<void> {
-    await awaitFirstWrite(stage);
+  async function runPhases(): Promise<void> {
+    await awaitFirstWrite(context);
+
     phase = 'faults';
     const { electionFaults = faults } = settings;
-    await new StressNemesis(
-      stage,
-      recorder.judge.electionsOnly.isShown ? electionFaults : faults,
-    ).run(settings.seconds * 1000);
+    const chosenFaults = recorder.judge.electionsOnly.isShown ? electionFaults : faults;
+    await new StressNemesis(context, chosenFaults).run(settings.seconds * 1000);
     phase = 'recovering';
-    await awaitRecovery(stage);
-    // The clients may all be waiting for answers.
+    await awaitRecovery(context);
+    // The clients may all be waiting for answers, so don't wait until one of them throws.
     throw new StressRunOverError();
   }
 }
