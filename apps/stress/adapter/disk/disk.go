@@ -15,11 +15,18 @@ import (
 	"sync"
 )
 
-// A file starts with four numbers: the checksum of the rest, the version, and the two lengths.
-const headerSize = 16
+// A file has a header of four 32-bit numbers, then Raft's state, and then the snapshot. The first
+// number is the checksum of everything after it.
+const (
+	versionOffset        = 4
+	stateLengthOffset    = 8
+	snapshotLengthOffset = 12
+	headerSize           = 16
+)
 
-// Persister is the student's own, to which copy.ts adds this method. Some students change how it
-// saves, so one of ours would break their Raft.
+// Persister is the student's version of the course's in-memory store for Raft's state.
+// apps/stress/lab/copy.ts adds this method to it. Some students change how their persister saves,
+// so replacing it would break their Raft.
 type Persister interface {
 	AdapterAccess(use func(state, snapshot *[]byte))
 }
@@ -28,9 +35,9 @@ var (
 	mu        sync.Mutex
 	persister Persister
 	files     []*os.File
-	order     = binary.BigEndian
+	byteOrder = binary.BigEndian
 
-	// What is on disk.
+	// The contents of the newest intact file.
 	version         uint32
 	state, snapshot []byte
 )
@@ -44,6 +51,7 @@ func Open(folder string, p Persister) (savedSnapshot []byte, err error) {
 	if folder == "" {
 		return nil, nil
 	}
+
 	if err := os.MkdirAll(folder, 0777); err != nil {
 		return nil, err
 	}
@@ -59,55 +67,67 @@ func Open(folder string, p Persister) (savedSnapshot []byte, err error) {
 		files = append(files, file)
 		adoptIfNewer(data)
 	}
-	p.AdapterAccess(func(itsState, itsSnapshot *[]byte) {
-		*itsState, *itsSnapshot = append([]byte(nil), state...), append([]byte(nil), snapshot...)
+
+	p.AdapterAccess(func(raftState, raftSnapshot *[]byte) {
+		*raftState, *raftSnapshot = append([]byte(nil), state...), append([]byte(nil), snapshot...)
 	})
 	return snapshot, nil
 }
 
+// adoptIfNewer takes over a file's contents if they are intact, and the newest so far.
 func adoptIfNewer(data []byte) {
-	if len(data) < headerSize || order.Uint32(data[4:]) <= version {
+	if len(data) < headerSize {
 		return
 	}
-	middle := headerSize + int64(order.Uint32(data[8:]))
-	end := middle + int64(order.Uint32(data[12:]))
-	if end <= int64(len(data)) && crc32.ChecksumIEEE(data[4:end]) == order.Uint32(data) {
-		version, state, snapshot = order.Uint32(data[4:]), data[headerSize:middle], data[middle:end]
+	fileVersion := byteOrder.Uint32(data[versionOffset:])
+	if fileVersion <= version {
+		return
+	}
+
+	// Files are overwritten but not truncated, so older bytes may follow the end.
+	stateEnd := headerSize + int64(byteOrder.Uint32(data[stateLengthOffset:]))
+	end := stateEnd + int64(byteOrder.Uint32(data[snapshotLengthOffset:]))
+	isIntact := end <= int64(len(data)) &&
+		crc32.ChecksumIEEE(data[versionOffset:end]) == byteOrder.Uint32(data)
+	if isIntact {
+		version, state, snapshot = fileVersion, data[headerSize:stateEnd], data[stateEnd:end]
 	}
 }
 
 // HasSnapshot reports whether Raft has saved a snapshot.
 func HasSnapshot() (has bool) {
-	persister.AdapterAccess(func(_, itsSnapshot *[]byte) { has = len(*itsSnapshot) > 0 })
+	persister.AdapterAccess(func(_, raftSnapshot *[]byte) { has = len(*raftSnapshot) > 0 })
 	return has
 }
 
 // Flush writes what Raft has saved, if it has changed. Doing so before each message is enough,
 // because until then nobody can tell whether a crash came before or after the save. It doesn't
-// sync: only the process ever dies.
+// call fsync, because a crash kills the process, and not the machine.
 func Flush() error {
 	mu.Lock()
 	defer mu.Unlock()
 	if files == nil {
 		return nil
 	}
-	var data []byte
-	persister.AdapterAccess(func(itsState, itsSnapshot *[]byte) {
-		if !bytes.Equal(*itsState, state) || !bytes.Equal(*itsSnapshot, snapshot) {
-			middle := headerSize + len(*itsState)
-			data = make([]byte, headerSize, middle+len(*itsSnapshot))
-			data = append(append(data, *itsState...), *itsSnapshot...)
-			state, snapshot = data[headerSize:middle], data[middle:]
+
+	var data []byte // It stays nil if nothing has changed.
+	persister.AdapterAccess(func(raftState, raftSnapshot *[]byte) {
+		if !bytes.Equal(*raftState, state) || !bytes.Equal(*raftSnapshot, snapshot) {
+			stateEnd := headerSize + len(*raftState)
+			data = make([]byte, headerSize, stateEnd+len(*raftSnapshot))
+			data = append(append(data, *raftState...), *raftSnapshot...)
+			state, snapshot = data[headerSize:stateEnd], data[stateEnd:]
 		}
 	})
 	if data == nil {
 		return nil
 	}
+
 	version++
-	order.PutUint32(data[4:], version)
-	order.PutUint32(data[8:], uint32(len(state)))
-	order.PutUint32(data[12:], uint32(len(snapshot)))
-	order.PutUint32(data, crc32.ChecksumIEEE(data[4:]))
+	byteOrder.PutUint32(data[versionOffset:], version)
+	byteOrder.PutUint32(data[stateLengthOffset:], uint32(len(state)))
+	byteOrder.PutUint32(data[snapshotLengthOffset:], uint32(len(snapshot)))
+	byteOrder.PutUint32(data, crc32.ChecksumIEEE(data[versionOffset:]))
 	_, err := files[version%2].WriteAt(data, 0)
 	return err
 }

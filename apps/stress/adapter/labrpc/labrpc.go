@@ -1,5 +1,6 @@
-// Package labrpc stands in for the course's simulated network: each call and each reply becomes
-// a message to another process.
+// Package labrpc replaces the course's simulated network: each call and each reply becomes a JSON
+// message to another process. A message holds its value twice: as gob bytes for the receiver, and
+// as plain fields for the judge, which checks the recorded messages against Raft's rules.
 package labrpc
 
 import (
@@ -15,25 +16,28 @@ import (
 	"lab/adapter/wire"
 )
 
-// ClientEnd is the way to one peer.
+// ClientEnd is a connection to one peer.
 type ClientEnd struct {
 	call func(method string, args, reply interface{}) bool
 }
 
 var (
-	// The msg_id of each call that still waits, with the channel for its reply.
-	waiting sync.Map
+	// pendingCalls maps the msg_id of each unanswered call to the channel for its encoded reply.
+	pendingCalls sync.Map
 
+	// raft is the student's Raft. Serve sets it, and then closes serving.
 	raft    reflect.Value
 	serving = make(chan struct{})
 )
 
-// To returns the way to the node with that name.
+// To returns a connection to the node with the given name.
 func To(peer string) *ClientEnd {
-	return Over(func(method string, args, reply interface{}) bool { return callNode(peer, method, args, reply) })
+	return Over(func(method string, args, reply interface{}) bool {
+		return callNode(peer, method, args, reply)
+	})
 }
 
-// Over returns the way to a peer in another network, such as that of virtual time.
+// Over returns a connection over another network, such as the one for virtual time.
 func Over(call func(method string, args, reply interface{}) bool) *ClientEnd {
 	return &ClientEnd{call}
 }
@@ -46,8 +50,9 @@ func Serve(rf interface{}) {
 
 // The course's network reports most losses within milliseconds, and a solution with one goroutine
 // per peer stalls until then. But it also delivers replies more than two seconds late, which is how
-// stale replies get tested. We can't tell lost from late, so most calls give up early, and some don't.
-func patience() time.Duration {
+// stale replies get tested. We can't tell lost from late, so most calls give up early, and one in
+// four waits long.
+func drawCallTimeout() time.Duration {
 	if rand.Intn(4) == 0 {
 		return 2500 * time.Millisecond
 	}
@@ -69,13 +74,14 @@ func callNode(peer, method string, args, reply interface{}) bool {
 		}()
 	} else {
 		id := wire.NextID()
-		waiting.Store(id, answer)
-		defer waiting.Delete(id)
+		pendingCalls.Store(id, answer)
+		defer pendingCalls.Delete(id)
 		body := bodyOf(method, request, reflect.TypeOf(args))
 		body["msg_id"] = id
 		wire.Send(peer, body, lines.Fields(lines.Callers())...)
 	}
-	timeout := time.NewTimer(patience())
+
+	timeout := time.NewTimer(drawCallTimeout())
 	defer timeout.Stop()
 	select {
 	case data := <-answer:
@@ -89,19 +95,25 @@ func callNode(peer, method string, args, reply interface{}) bool {
 // Receive takes a request or a reply from a peer. It blocks for as long as the handler does.
 func Receive(m wire.Message) {
 	var data []byte
-	var id int64
 	if !m.Get("gob", &data) {
 		return
 	}
-	if !m.Get("in_reply_to", &id) {
-		reply, exit := handle(m.Type(), data)
-		m.Reply(bodyOf(m.Type()+"Reply", encode(m.Type(), reply), reflect.TypeOf(reply)), lines.Fields(exit)...)
-	} else if answer, ok := waiting.LoadAndDelete(id); ok {
-		answer.(chan []byte) <- data
+
+	var callID int64
+	if isReply := m.Get("in_reply_to", &callID); isReply {
+		if answer, ok := pendingCalls.LoadAndDelete(callID); ok {
+			answer.(chan []byte) <- data
+		}
+		return
 	}
+
+	reply, exit := handle(m.Type(), data)
+	body := bodyOf(m.Type()+"Reply", encode(m.Type(), reply), reflect.TypeOf(reply))
+	m.Reply(body, lines.Fields(exit)...)
 }
 
-func handle(method string, request []byte) (reply interface{}, exit []lines.Place) {
+// handle runs the student's handler. It also returns the line at which the handler returned.
+func handle(method string, request []byte) (reply interface{}, exit []lines.Location) {
 	<-serving
 	return rpc.Handle(rpc.HandlerOf(raft, method), func(args interface{}) { decode(method, request, args) })
 }
@@ -120,10 +132,10 @@ func decode(method string, data []byte, into interface{}) {
 	}
 }
 
-// The fields come from the encoded bytes, because the student's slices may have changed since,
-// and the judge must see what the receiver gets.
-func bodyOf(name string, data []byte, kind reflect.Type) wire.Body {
-	sent := reflect.New(kind)
+// bodyOf builds the body of a message. Its fields come from the encoded bytes, because the
+// student's slices may have changed since, and the judge must see what the receiver gets.
+func bodyOf(name string, data []byte, valueType reflect.Type) wire.Body {
+	sent := reflect.New(valueType)
 	decode(name, data, sent.Interface())
 	shown := view(sent)
 	body, ok := shown.(wire.Body)

@@ -1,4 +1,6 @@
-// Shows any Go value as JSON for the judge. Unlike encoding/json, it ignores tags and never fails.
+// Converts a student's RPC arguments and replies to values that encoding/json can write, so that
+// the judge, which checks the recorded messages, can read their fields. Unlike encoding/json, the
+// conversion ignores struct tags and never fails.
 
 package labrpc
 
@@ -11,10 +13,11 @@ import (
 	"lab/adapter/wire"
 )
 
-// Snapshots are long, and the judge doesn't read them.
+// Byte slices are cut to this length. Snapshots are long, and the judge doesn't read them.
 const shownBytes = 24
 
-// Only the adapter's own commands choose how they look.
+// A viewer is a struct of the adapter, such as a command, that chooses its own JSON fields. It
+// returns them as alternating names and values.
 type viewer interface{ AdapterView() []interface{} }
 
 func view(v reflect.Value) interface{} {
@@ -62,25 +65,27 @@ func viewList(v reflect.Value) interface{} {
 	return items
 }
 
-// The fields of an embedded struct appear as the outer one's, as they do in Go.
+// viewStruct lists the fields of an embedded struct among those of the outer struct, as Go does.
 func viewStruct(v reflect.Value) wire.Body {
-	if own, ok := v.Interface().(viewer); ok {
-		return wire.BodyOf(own.AdapterView())
+	if custom, ok := v.Interface().(viewer); ok {
+		return wire.BodyOf(custom.AdapterView())
 	}
 	fields := wire.Body{}
 	for i := 0; i < v.NumField(); i++ {
 		field := v.Type().Field(i)
 		if field.PkgPath != "" {
-			continue
+			continue // The field is not exported.
 		}
+
 		shown := view(v.Field(i))
 		inner, isObject := shown.(wire.Body)
-		if !field.Anonymous || !isObject || field.Type.Kind() == reflect.Interface {
+		isEmbeddedStruct := field.Anonymous && isObject && field.Type.Kind() != reflect.Interface
+		if !isEmbeddedStruct {
 			fields[field.Name] = shown
 			continue
 		}
 		for name, value := range inner {
-			if _, hidden := fields[name]; !hidden {
+			if _, isShadowed := fields[name]; !isShadowed {
 				fields[name] = value
 			}
 		}

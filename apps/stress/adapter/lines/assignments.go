@@ -1,6 +1,9 @@
 //go:build faketime && go1.22
 
-// Records the statements that shorten a log or change a vote. No message shows those.
+// Records the statements that shorten a log or change a vote, because no message shows them.
+// apps/stress/lab/instrument.ts surrounds each such statement of the student's like this:
+//
+//	a := lines.Assigns("rf.log", &rf.log); rf.log = rf.log[:index]; a.Done()
 
 package lines
 
@@ -11,14 +14,15 @@ import (
 	"lab/adapter/virtual/sim"
 )
 
-// Assignment is nil if nobody wants to know.
+// Assignment is an assignment in progress. It is nil if the assignment is not tracked.
 type Assignment struct {
-	name   string
-	field  reflect.Value
+	name  string
+	field reflect.Value
+	// The vote, or the length of the log, before the assignment.
 	before int
 }
 
-// Assigns comes before a statement that assigns to the field, and Done after it.
+// Assigns is called before an assignment to a field. It tracks integers and nonempty logs.
 func Assigns(name string, pointer any) *Assignment {
 	if !IsOn {
 		return nil
@@ -27,28 +31,38 @@ func Assigns(name string, pointer any) *Assignment {
 	if !field.CanInt() && !hasEntries(field) {
 		return nil
 	}
-	return &Assignment{name, field, sizeOf(field)}
+	return &Assignment{name, field, valueOrLength(field)}
 }
 
-func sizeOf(field reflect.Value) int {
+func valueOrLength(field reflect.Value) int {
 	if field.CanInt() {
 		return int(field.Int())
 	}
 	return field.Len()
 }
 
-// Done records the event "assign".
+// Done is called after the assignment, and records the event "assign" if the change matters.
 func (a *Assignment) Done() {
 	if a == nil {
 		return
 	}
-	life, after, isLog := sim.Current(), sizeOf(a.field), !a.field.CanInt()
-	if life == nil || life.Dead || after == a.before || isLog && after > a.before {
+	life := sim.Current()
+	if life == nil || life.Dead {
+		return // The goroutine belongs to no running server.
+	}
+
+	after := valueOrLength(a.field)
+	isLog := !a.field.CanInt()
+	hasLogGrown := isLog && after > a.before
+	if after == a.before || hasLogGrown {
 		return
 	}
+
+	// The result of callers is cached, so it must not be changed in place.
 	code := slices.Clone(callers(nil))
 	if len(code) > 0 {
 		code[0].Does = "assign"
-		life.Record("assign", "node", life.Node, "field", a.name, "isLog", isLog, "before", a.before, "after", after, "code", code)
+		life.Record("assign", "node", life.Node, "field", a.name, "isLog", isLog,
+			"before", a.before, "after", after, "code", code)
 	}
 }

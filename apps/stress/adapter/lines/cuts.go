@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Notices a request whose entries have changed since the student's code cut them out of a log.
+// Detects a common aliasing bug: a request holds rf.log[next:] instead of a copy, and the log is
+// overwritten before the request is sent. We call the result of such a slice expression a cut. Each
+// cut is copied when it is made, and compared with that copy when a request sends it.
 
 package lines
 
@@ -14,9 +16,12 @@ import (
 	"lab/adapter/virtual/sim"
 )
 
-// A cut keeps its array alive, so that no other gets the address. This bounds the memory.
+// Remembering a cut keeps its array alive, so that no other array gets the same address. To bound
+// the memory, cuts becomes olderCuts after this many entries, and the previous olderCuts is
+// dropped.
 const maxKeptEntries = 1 << 17
 
+// A span identifies a slice by the memory that it covers.
 type span struct {
 	first  unsafe.Pointer
 	length int
@@ -25,19 +30,20 @@ type span struct {
 type cut struct {
 	entries reflect.Value // A copy.
 	at      time.Duration
-	code    []Place
+	code    []Location
 }
 
 var (
-	// Only the latest cut of a span counts. If it has changed since that one, it has since every one.
+	// Only the latest cut of a span is kept. A request may stem from any of the span's cuts, but if
+	// the entries have changed since the latest cut, they have changed after all of them.
 	cuts, olderCuts = map[span]cut{}, map[span]cut{}
 	keptEntries     int
-	entryTypes      = map[reflect.Type]bool{}
+	isEntryType     = map[reflect.Type]bool{}
 )
 
 func init() {
 	runtime.SimNotesOrigins = IsOn
-	origin = func() []uintptr { return runtime.SimSelf().Origin[:] }
+	creatorStack = func() []uintptr { return runtime.SimSelf().Origin[:] }
 }
 
 // Cut is put around slice expressions, such as rf.log[next:], by apps/stress/lab/instrument.ts.
@@ -52,40 +58,48 @@ func noteCut(slice reflect.Value) {
 	if !hasEntries(slice) {
 		return
 	}
-	if keptEntries += slice.Cap(); keptEntries > maxKeptEntries {
+
+	keptEntries += slice.Cap()
+	if keptEntries > maxKeptEntries {
 		cuts, olderCuts, keptEntries = map[span]cut{}, cuts, 0
 	}
+
 	entries := reflect.MakeSlice(slice.Type(), slice.Len(), slice.Len())
 	reflect.Copy(entries, slice)
 	cuts[span{slice.UnsafePointer(), slice.Len()}] = cut{entries, sim.Now(), Callers()}
 }
 
-// An entry is a struct with a term.
+// hasEntries reports whether a value is a nonempty slice of log entries. Any struct with "term" in
+// the name of a field counts as an entry, and so does a pointer to such a struct.
 func hasEntries(slice reflect.Value) bool {
 	if slice.Kind() != reflect.Slice || slice.Len() == 0 {
 		return false
 	}
-	kind := slice.Type().Elem()
-	if kind.Kind() == reflect.Pointer {
-		kind = kind.Elem()
+
+	entryType := slice.Type().Elem()
+	if entryType.Kind() == reflect.Pointer {
+		entryType = entryType.Elem()
 	}
-	isEntry, isKnown := entryTypes[kind]
-	if !isKnown && kind.Kind() == reflect.Struct {
-		for _, field := range reflect.VisibleFields(kind) {
+
+	isEntry, isKnown := isEntryType[entryType]
+	if !isKnown && entryType.Kind() == reflect.Struct {
+		for _, field := range reflect.VisibleFields(entryType) {
 			isEntry = isEntry || strings.Contains(strings.ToLower(field.Name), "term")
 		}
-		entryTypes[kind] = isEntry
+		isEntryType[entryType] = isEntry
 	}
 	return isEntry
 }
 
-// OfRequest returns the fields "code" and "changed" of the event that sends these arguments. The
-// student's goroutine must call it, in the turn in which they are encoded.
+// OfRequest returns the fields "code" and "changed" of the event that sends these arguments, as
+// alternating names and values. The student's goroutine must call it, and must not yield between
+// this call and the encoding of the arguments.
 func OfRequest(args any) []any {
 	if !IsOn {
 		return nil
 	}
 	fields := Fields(Callers())
+
 	request := reflect.ValueOf(args)
 	for request.Kind() == reflect.Pointer {
 		request = request.Elem()
@@ -94,33 +108,43 @@ func OfRequest(args any) []any {
 		return fields
 	}
 	for _, field := range reflect.VisibleFields(request.Type()) {
-		if value, err := request.FieldByIndexErr(field.Index); err == nil && value.CanInterface() && hasEntries(value) {
-			if change := changeIn(field.Name, value); change != nil {
-				return append(fields, "changed", change)
-			}
+		value, err := request.FieldByIndexErr(field.Index)
+		if err != nil || !value.CanInterface() {
+			continue // The field is behind a nil pointer, or is not exported.
+		}
+		if !hasEntries(value) {
+			continue
+		}
+		if change := describeChange(field.Name, value); change != nil {
+			return append(fields, "changed", change)
 		}
 	}
 	return fields
 }
 
-func changeIn(field string, entries reflect.Value) sim.Object {
+// describeChange says when and where the entries were cut, and what the changed ones held then. It
+// returns nil if they are unchanged, or are no known cut.
+func describeChange(field string, entries reflect.Value) sim.Object {
 	key := span{entries.UnsafePointer(), entries.Len()}
-	made, isKnown := cuts[key]
+	original, isKnown := cuts[key]
 	if !isKnown {
-		made, isKnown = olderCuts[key]
+		original, isKnown = olderCuts[key]
 	}
-	if !isKnown || len(made.code) == 0 {
+	if !isKnown || len(original.code) == 0 {
 		return nil
 	}
-	was := map[int]any{}
+
+	oldEntries := map[int]any{}
 	for i := range entries.Len() {
-		// A blank entry was only the room for a copy.
-		if old := made.entries.Index(i); !old.IsZero() && !reflect.DeepEqual(old.Interface(), entries.Index(i).Interface()) {
-			was[i] = old.Interface()
+		old := original.entries.Index(i)
+		// A zero entry was just space that the student's code then filled with a copy.
+		if !old.IsZero() && !reflect.DeepEqual(old.Interface(), entries.Index(i).Interface()) {
+			oldEntries[i] = old.Interface()
 		}
 	}
-	if len(was) == 0 {
+	if len(oldEntries) == 0 {
 		return nil
 	}
-	return sim.Object{"field", field, "ms", float64(made.at.Microseconds()) / 1000, "place", made.code[0], "was", was}
+	cutAtMs := float64(original.at.Microseconds()) / 1000
+	return sim.Object{"field", field, "ms", cutAtMs, "place", original.code[0], "was", oldEntries}
 }

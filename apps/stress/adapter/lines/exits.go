@@ -1,24 +1,32 @@
-// Notes where a handler or Snapshot returns. apps/stress/lab/instrument.ts adds the calls to the student's code.
+// Finds the line at which a student's RPC handler or Snapshot method returns, which shows the
+// branch that it took. apps/stress/lab/instrument.ts rewrites each such function like this:
+//
+//	exit := lines.Enter(reply)
+//	if args.Term < rf.currentTerm { exit.Note("return"); return }
+//	exit.Note("end")
 
 package lines
 
 import "runtime"
 
-// Exit is nil if nobody wants to know.
+// Exit records where one call has returned. It is nil if no Leaving waits for that call.
 type Exit struct {
 	address [1]uintptr
 	does    string
 }
 
-// By the pointer to a handler's reply, or for Snapshot by the Raft.
+// exits passes an Exit from Leaving to Enter. The key is a value that both know: the pointer to a
+// handler's reply, or for Snapshot the Raft.
 var exits = map[interface{}]*Exit{}
 
-// Leaving makes a call, and returns the place where the function with that key has returned.
-func Leaving(key interface{}, call func()) []Place {
+// Leaving runs call, and returns the line at which the function that called Enter(key) returned.
+// The result is nil if that line is unknown.
+func Leaving(key interface{}, call func()) []Location {
 	if !IsOn {
 		call()
 		return nil
 	}
+
 	exit := &Exit{}
 	mu.Lock()
 	exits[key] = exit
@@ -27,27 +35,29 @@ func Leaving(key interface{}, call func()) []Place {
 	mu.Lock()
 	delete(exits, key)
 	mu.Unlock()
+
 	if exit.does == "" {
 		return nil
 	}
 	frame, _ := runtime.CallersFrames(exit.address[:]).Next()
-	return []Place{placeOf(frame, exit.does)}
+	return []Location{locationOf(frame, exit.does)}
 }
 
-// Enter is the first statement of a marked function.
+// Enter is the first statement of an instrumented function.
 func Enter(key interface{}) *Exit {
 	if !IsOn {
 		return nil
 	}
 	mu.Lock()
 	defer mu.Unlock()
-	// A handler may pass its reply on to another. The first one is the one that was called.
+	// A handler may pass its reply on to another handler. Deleting the key keeps the inner handler
+	// from being reported.
 	exit := exits[key]
 	delete(exits, key)
 	return exit
 }
 
-// Note comes before each "return", and at the "end".
+// Note records the line of its caller. does is "return", or "end" at the closing brace.
 func (exit *Exit) Note(does string) {
 	if exit != nil {
 		exit.does = does

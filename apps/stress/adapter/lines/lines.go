@@ -1,5 +1,7 @@
-// Package lines finds the lines of the student's code behind a message (see Place in recording.ts).
-// It never blocks or yields, so a run is the same with and without it.
+// Package lines finds the lines of the student's code that are behind a message, so that a report
+// can say "sent at raft.go:120 in sendEntries". The lines go into the field "code" of a recorded
+// event (see apps/stress/judge/recording.ts). The package never blocks or yields, so a run is the
+// same with and without it.
 package lines
 
 import (
@@ -12,127 +14,144 @@ import (
 	"sync"
 )
 
-const maxPlaces = 4
+const maxLocations = 4
 
 var (
-	// IsOn is false in a search, where nothing keeps the lines.
+	// IsOn is false during a search through many seeds, whose recordings are not kept.
 	IsOn = os.Getenv("RAFT_PRINTS") == "1"
-	// Only virtual time knows the stack that has started the calling goroutine.
-	origin = func() []uintptr { return nil }
+	// creatorStack returns the stack at the go statement that started the calling goroutine. Only the
+	// runtime of virtual time knows that stack, so cuts.go replaces this function there.
+	creatorStack = func() []uintptr { return nil }
 
-	mu     sync.Mutex
-	stacks = map[stack][]Place{}
+	mu               sync.Mutex
+	locationsByStack = map[stack][]Location{}
 )
 
 // Place is a line of the student's code.
-type Place struct {
+type Location struct {
 	Name string `json:"name"`
 	File string `json:"file"`
 	Line int    `json:"line"`
-	// "call", "assign", "return", or "end".
+	// Does says what happens on the line: "call", "assign", "return", or "end" (of a function).
 	Does string `json:"does"`
 }
 
-// AdapterView gives virtual time the same names as the tags.
-func (p Place) AdapterView() []interface{} {
+// AdapterView gives the JSON writer of virtual time, which ignores tags, the same field names.
+func (p Location) AdapterView() []interface{} {
 	return []interface{}{"name", p.Name, "file", p.File, "line", p.Line, "does", p.Does}
 }
 
-// Fields returns the places as a name and a value for an event, or nothing.
-func Fields(places []Place) []interface{} {
-	if len(places) == 0 {
+// Fields returns the name and the value of the event field "code", or nil without any locations.
+func Fields(locations []Location) []interface{} {
+	if len(locations) == 0 {
 		return nil
 	}
-	return []interface{}{"code", places}
+	return []interface{}{"code", locations}
 }
 
-type stack struct{ own, origin [16]uintptr }
+// A stack has the return addresses of a goroutine, and those of its creator at the go statement.
+// Unused elements at the end are zero.
+type stack struct{ current, creator [16]uintptr }
 
 // Callers returns the calls that have led here, the innermost first. After those of this goroutine
-// come those that started it, because a request is usually made before the go statement that sends it.
-func Callers() []Place {
+// come those that started it, because a request is usually made before the go statement that sends
+// it.
+func Callers() []Location {
 	if !IsOn {
 		return nil
 	}
-	return callers(origin())
+	return callers(creatorStack())
 }
 
-func callers(origin []uintptr) []Place {
+func callers(creator []uintptr) []Location {
 	var key stack
-	runtime.Callers(2, key.own[:])
-	copy(key.origin[:], origin)
+	runtime.Callers(2, key.current[:])
+	copy(key.creator[:], creator)
+
 	mu.Lock()
 	defer mu.Unlock()
-	places, isKnown := stacks[key]
+	locations, isKnown := locationsByStack[key]
 	if !isKnown {
-		places = key.places()
-		stacks[key] = places
+		locations = key.locations()
+		locationsByStack[key] = locations
 	}
-	return places
+	return locations
 }
 
-func (s stack) places() []Place {
-	var places []Place
-	own := studentsIn(s.own[:])
-	for _, frame := range own {
-		places = append(places, placeOf(frame, "call"))
+func (s stack) locations() []Location {
+	var locations []Location
+	currentFrames := studentFrames(s.current[:])
+	for _, frame := range currentFrames {
+		locations = append(locations, locationOf(frame, "call"))
 	}
-	for _, frame := range studentsIn(s.origin[:]) {
-		// Every goroutine that lasts was started there.
+
+	for _, frame := range studentFrames(s.creator[:]) {
+		// Make starts the long-lived goroutines, so naming it would explain nothing.
 		if strings.HasSuffix(frame.Function, ".Make") {
 			break
 		}
-		// A function literal is right at the go statement that starts it.
-		if place := placeOf(frame, "call"); len(places) == 0 || place.Name != places[len(places)-1].Name {
-			places = append(places, place)
+		// A function literal and the go statement that starts it would name one function twice.
+		location := locationOf(frame, "call")
+		isRepeat := len(locations) > 0 && location.Name == locations[len(locations)-1].Name
+		if !isRepeat {
+			locations = append(locations, location)
 		}
 	}
-	if len(own) > 0 && len(places) > 1 && isThinWrapper(own[0]) {
-		places = places[1:]
+
+	if len(currentFrames) > 0 && len(locations) > 1 && isThinWrapper(currentFrames[0]) {
+		locations = locations[1:]
 	}
-	if len(places) > maxPlaces {
-		places = places[:maxPlaces]
+	if len(locations) > maxLocations {
+		locations = locations[:maxLocations]
 	}
-	return places
+	return locations
 }
 
-// The skeleton's sendRequestVote does nothing but Call. Go knows where a function begins since 1.20.
+// isThinWrapper recognizes a function like sendRequestVote in the course's skeleton, whose first
+// line makes the call. A frame has the private field startLine only since Go 1.20.
 func isThinWrapper(frame runtime.Frame) bool {
 	start := reflect.ValueOf(frame).FieldByName("startLine")
-	return start.Kind() == reflect.Int && frame.Line <= int(start.Int())+1 && sender.MatchString(frame.Function)
+	isAtFirstLine := start.Kind() == reflect.Int && frame.Line <= int(start.Int())+1
+	return isAtFirstLine && senderName.MatchString(frame.Function)
 }
 
 var (
-	sender    = regexp.MustCompile(`(?i)\.(send|call)\w*$`)
-	notTheirs = regexp.MustCompile(`^lab/(adapter/|.*/(labrpc|sockrpc)\.)`)
-	// The compiler makes such a function of a go or defer statement.
-	wrapper = regexp.MustCompile(`\.(go|defer)wrap\d+$`)
-	// The package and the receiver before a name, and the numbers of function literals after it.
-	aroundName = regexp.MustCompile(`^[^.]*\.(\(.*?\)\.)?|(\.func\d+|\.\d+)+$`)
+	// Matches a name such as "raft.(*Raft).sendRequestVote" or "raft.callPeer".
+	senderName = regexp.MustCompile(`(?i)\.(send|call)\w*$`)
+	// The module "lab" holds not only the student's code, but also the adapter and the network.
+	adapterOrNetwork = regexp.MustCompile(`^lab/(adapter/|.*/(labrpc|sockrpc)\.)`)
+	// The compiler generates functions such as "ticker.gowrap1" for go and defer statements.
+	compilerWrapper = regexp.MustCompile(`\.(go|defer)wrap\d+$`)
+	// Matches all but "ticker" in "lab/student/0/raft.(*Raft).ticker.func1.2".
+	nameDecoration = regexp.MustCompile(`^[^.]*\.(\(.*?\)\.)?|(\.func\d+|\.\d+)+$`)
 )
 
-// studentsIn stops where the student's code was called by ours, and so leaves out the tester.
-func studentsIn(addresses []uintptr) (found []runtime.Frame) {
+// studentFrames returns the innermost unbroken series of the student's frames. It stops where other
+// code has called the student's, and so leaves out the course's tester.
+func studentFrames(addresses []uintptr) (found []runtime.Frame) {
 	for len(addresses) > 0 && addresses[len(addresses)-1] == 0 {
 		addresses = addresses[:len(addresses)-1]
 	}
+
 	frames := runtime.CallersFrames(addresses)
 	for more := len(addresses) > 0; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
-		if !strings.HasPrefix(frame.Function, "lab/") || notTheirs.MatchString(frame.Function) {
-			if len(found) > 0 {
-				break
-			}
-		} else if !wrapper.MatchString(frame.Function) {
+		name := frame.Function
+		isStudentCode := strings.HasPrefix(name, "lab/") && !adapterOrNetwork.MatchString(name)
+		if !isStudentCode && len(found) > 0 {
+			break
+		}
+		if isStudentCode && !compilerWrapper.MatchString(name) {
 			found = append(found, frame)
 		}
 	}
 	return found
 }
 
-func placeOf(frame runtime.Frame, does string) Place {
-	// The name of a literal in an inlined function begins with the functions around that.
-	name := aroundName.ReplaceAllString(frame.Function, "")
-	return Place{name[strings.LastIndex(name, ".")+1:], path.Base(frame.File), frame.Line, does}
+func locationOf(frame runtime.Frame, does string) Location {
+	name := nameDecoration.ReplaceAllString(frame.Function, "")
+	// The name of a literal in an inlined function also lists the functions that it is inlined into.
+	name = name[strings.LastIndex(name, ".")+1:]
+	return Location{Name: name, File: path.Base(frame.File), Line: frame.Line, Does: does}
 }

@@ -1,4 +1,6 @@
-// Package node runs a student's Raft as a node of Maelstrom's lin-kv workload.
+// Package node runs a student's Raft in real time, as one server process. It speaks the protocol of
+// Maelstrom, a test bench for distributed systems: "init" names the servers, clients send "read",
+// "write", and "cas" (the lin-kv workload), and all other messages are Raft's own calls.
 package node
 
 import (
@@ -15,22 +17,26 @@ import (
 	"lab/adapter/wire"
 )
 
+// The service takes a snapshot after this many entries.
 const snapshotInterval = 30
 
 // Run serves until standard input closes.
 func Run(lab service.Lab) {
 	lines.IsOn = true
 	store := service.New(lab, service.Host{
-		// Like a message, a report leaves only when the persister is on disk. Otherwise, a kill could
-		// make a correct Raft lose an entry that it has applied.
+		// A report tells the recording what Raft has applied. Like any message, it leaves only when the
+		// persister is on disk. Otherwise, a kill could make a correct Raft lose an entry that it has
+		// applied.
 		Report: func(kind string, fields ...interface{}) {
 			wire.Send("recording", wire.BodyOf(append(fields, "type", kind)))
 		},
 		HasSnapshot:      disk.HasSnapshot,
 		SnapshotInterval: snapshotInterval,
 	})
+
 	// Before Go 1.20, all processes would draw the same election timeouts.
 	rand.Seed(time.Now().UnixNano() ^ int64(os.Getpid())<<16)
+
 	wire.Listen(func(m wire.Message) {
 		switch m.Type() {
 		case "init":
@@ -56,25 +62,39 @@ func start(lab service.Lab, store *service.Service, names []string) {
 		}
 	}
 
-	saved := lab.NewPersister()
-	snapshot, err := disk.Open(os.Getenv("RAFT_DATA_DIR"), saved.Interface().(disk.Persister))
+	persister := lab.NewPersister()
+	snapshot, err := disk.Open(os.Getenv("RAFT_DATA_DIR"), persister.Interface().(disk.Persister))
 	if err != nil {
 		wire.Fail("Could not read the persister from disk: %v", err)
 	}
 
-	store.Start(reflect.ValueOf(peers), me, saved, snapshot)
+	store.Start(reflect.ValueOf(peers), me, persister, snapshot)
 	labrpc.Serve(store.Raft())
 }
 
+// serve answers a client's request.
 func serve(store *service.Service, m wire.Message) {
-	// Until Make has returned, this node may not know its name.
+	// Wait for the student's Make to return. Until then, this node may not know its name.
 	store.Raft()
-	c := service.Command{ID: fmt.Sprint(wire.Self, "-", wire.NextID()), Op: m.Type()}
-	if !m.Get("key", &c.Key) ||
-		c.Op == "write" && !m.Get("value", &c.Value) ||
-		c.Op == "cas" && !(m.Get("from", &c.From) && m.Get("to", &c.To)) {
+
+	command := service.Command{ID: fmt.Sprint(wire.Self, "-", wire.NextID()), Op: m.Type()}
+	if !readOperands(m, &command) {
 		m.Reply(service.Malformed())
 		return
 	}
-	m.Reply(store.Serve(c))
+	m.Reply(store.Serve(command))
+}
+
+// readOperands fills in the command's key and values, and reports whether all of them are valid.
+func readOperands(m wire.Message, command *service.Command) bool {
+	if !m.Get("key", &command.Key) {
+		return false
+	}
+	switch command.Op {
+	case "write":
+		return m.Get("value", &command.Value)
+	case "cas":
+		return m.Get("from", &command.From) && m.Get("to", &command.To)
+	}
+	return true
 }

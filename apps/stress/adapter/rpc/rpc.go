@@ -1,4 +1,5 @@
-// Package rpc has what our two networks share to call the student's handlers.
+// Package rpc calls a student's RPC handlers by reflection. The network for real time (labrpc) and
+// the one for virtual time (virtual/scenario) share it.
 package rpc
 
 import (
@@ -23,8 +24,9 @@ func HandlerOf(raft reflect.Value, method string) reflect.Value {
 	return handler
 }
 
-// Handle calls a handler, after fill has written the arguments through a pointer.
-func Handle(handler reflect.Value, fill func(args interface{})) (reply interface{}, exit []lines.Place) {
+// Handle calls a handler, after fill has written the arguments through a pointer. It returns a
+// pointer to the reply, and the line at which the handler returned, if that is known.
+func Handle(handler reflect.Value, fill func(args interface{})) (reply interface{}, exit []lines.Location) {
 	args, result := reflect.New(handler.Type().In(0)), reflect.New(handler.Type().In(1).Elem())
 	fill(args.Interface())
 	reply = result.Interface()

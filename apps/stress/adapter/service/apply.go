@@ -1,4 +1,6 @@
-// Reads the apply channel, takes snapshots, and reports both to the judge (see Report in recording.ts).
+// Reads Raft's apply channel, and takes and installs snapshots. Each step is reported to the judge,
+// which checks a run's recording (see NodeReport in apps/stress/judge/recording.ts). In a report,
+// "takenAt" is the log index at which a snapshot was really taken.
 
 package service
 
@@ -18,13 +20,13 @@ type installer interface {
 	CondInstallSnapshot(term int, index int, snapshot []byte) bool
 }
 
-// What a snapshot holds.
-type machine struct {
+// A snapshot is a stateMachine as JSON. Index is that of the last applied entry.
+type stateMachine struct {
 	Index  int
 	Values store
 }
 
-// The fields of ApplyMsg. Those for snapshots came in 2021.
+// applyMsg has the fields of the student's ApplyMsg. The course added those for snapshots in 2021.
 type applyMsg struct {
 	CommandValid, SnapshotValid               bool
 	Command                                   interface{}
@@ -32,6 +34,7 @@ type applyMsg struct {
 	Snapshot                                  []byte
 }
 
+// boot restores the snapshot with which the server starts. Without a snapshot, it reports index 0.
 func (s *Service) boot(snapshot []byte) {
 	takenAt := new(int)
 	if len(snapshot) > 0 {
@@ -46,16 +49,22 @@ func (s *Service) readAll(applyCh reflect.Value) {
 		if !open {
 			return
 		}
-		m, knowsSnapshots := read(reflect.Indirect(received))
+
+		m, knowsSnapshots := convertApplyMsg(reflect.Indirect(received))
 		if m.SnapshotValid {
 			s.install(m)
-		} else if m.CommandValid && s.apply(m) && knowsSnapshots && m.CommandIndex%s.host.SnapshotInterval == 0 {
-			s.takeSnapshot()
+		} else if m.CommandValid {
+			wasApplied := s.apply(m)
+			if wasApplied && knowsSnapshots && m.CommandIndex%s.host.SnapshotInterval == 0 {
+				s.takeSnapshot()
+			}
 		}
 	}
 }
 
-func read(received reflect.Value) (m applyMsg, knowsSnapshots bool) {
+// convertApplyMsg copies the fields of the student's ApplyMsg by name. It also reports whether that
+// type has fields for snapshots.
+func convertApplyMsg(received reflect.Value) (m applyMsg, knowsSnapshots bool) {
 	into := reflect.ValueOf(&m).Elem()
 	for i := 0; i < into.NumField(); i++ {
 		field := received.FieldByName(into.Type().Field(i).Name)
@@ -63,26 +72,31 @@ func read(received reflect.Value) (m applyMsg, knowsSnapshots bool) {
 			into.Field(i).Set(field.Convert(into.Field(i).Type()))
 		}
 	}
-	return m, received.FieldByName("SnapshotValid").IsValid() && received.FieldByName("SnapshotIndex").IsValid()
+	knowsSnapshots = received.FieldByName("SnapshotValid").IsValid() &&
+		received.FieldByName("SnapshotIndex").IsValid()
+	return m, knowsSnapshots
 }
 
-// apply reports whether the entry was the next one. The store takes no other.
+// apply reports an entry to the judge. It executes the entry, and returns true, only if the entry
+// has the next index.
 func (s *Service) apply(m applyMsg) bool {
 	s.host.Report("apply", "index", m.CommandIndex, "command", fmt.Sprint(m.Command))
 	if m.CommandIndex != s.state.Index+1 {
 		return false
 	}
+
 	s.state.Index++
-	// Anything else is an entry of Raft's own, such as a no-op.
-	if c, isOurs := m.Command.(Command); isOurs {
+	// Raft may also apply entries of its own, such as a no-op.
+	if c, isClientCommand := m.Command.(Command); isClientCommand {
 		s.execute(c)
 	}
 	return true
 }
 
-// Like the course's tester, this doesn't read applyCh while Snapshot runs.
+// takeSnapshot blocks the reading of the apply channel while Raft's Snapshot runs, as the course's
+// tester does.
 func (s *Service) takeSnapshot() {
-	var exit []lines.Place
+	var exit []lines.Location
 	if rf, ok := s.Raft().(snapshotter); ok {
 		// A struct of integers always encodes.
 		data, _ := json.Marshal(s.state)
@@ -93,19 +107,22 @@ func (s *Service) takeSnapshot() {
 	}
 }
 
-// As in the course's tester, an older snapshot takes the store back, and Raft must go on from there.
+// install replaces the store with a snapshot from Raft. As in the course's tester, an older
+// snapshot rolls the store back, and Raft must go on from there.
 func (s *Service) install(m applyMsg) {
 	if s.lab.AsksBeforeInstall {
 		if rf, ok := s.Raft().(installer); ok && !rf.CondInstallSnapshot(m.SnapshotTerm, m.SnapshotIndex, m.Snapshot) {
 			return
 		}
 	}
-	s.host.Report("install", "index", m.SnapshotIndex, "takenAt", s.restore(m.Snapshot))
+	takenAt := s.restore(m.Snapshot)
+	s.host.Report("install", "index", m.SnapshotIndex, "takenAt", takenAt)
 }
 
-// restore returns the index at which the snapshot was taken, or nil if it is none of ours.
+// restore loads a snapshot, and returns the index at which it was taken. It returns nil, and
+// changes nothing, if the bytes are no snapshot of this service.
 func (s *Service) restore(data []byte) *int {
-	var state machine
+	var state stateMachine
 	if json.Unmarshal(data, &state) != nil || state.Values == nil {
 		return nil
 	}

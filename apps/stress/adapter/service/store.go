@@ -10,7 +10,8 @@ import (
 	"lab/adapter/wire"
 )
 
-// Maelstrom's error codes. Only outcomeUnknown leaves open whether the request took effect.
+// The error codes of Maelstrom, whose protocol the clients speak. Only outcomeUnknown leaves open
+// whether the request took effect.
 const (
 	unavailable        = 11
 	malformed          = 12
@@ -21,7 +22,8 @@ const (
 
 const commitTimeout = 5 * time.Second
 
-// Command can be compared with ==, like those in the course's tests.
+// Command is a client's request, as Raft's log stores it. Op is "read", "write", or "cas"
+// (compare-and-set). Commands can be compared with ==, like those in the course's tests.
 type Command struct {
 	ID, Op               string
 	Key, Value, From, To int64
@@ -31,12 +33,12 @@ func init() {
 	gob.RegisterName("command", Command{})
 }
 
-// AdapterView shows the command as the client sent it, in pairs of a name and a value.
+// AdapterView returns the fields to record for the command, as alternating names and values.
 func (c Command) AdapterView() []interface{} {
 	return append([]interface{}{"id", c.ID, "op", c.Op}, c.Operands()...)
 }
 
-// Operands returns the key and the values, in such pairs.
+// Operands returns the command's key and values, as alternating names and values.
 func (c Command) Operands() []interface{} {
 	switch c.Op {
 	case "write":
@@ -69,13 +71,14 @@ func Malformed() wire.Body {
 
 // Serve passes a command to Raft, and waits for the answer to its client.
 func (s *Service) Serve(c Command) wire.Body {
-	// The entry may be applied before Start returns.
+	// Register first, because the entry may be applied before Raft's Start returns.
 	answer := make(chan wire.Body, 1)
 	s.waiting.Store(c, answer)
 	defer s.waiting.Delete(c)
 	if !s.propose(c) {
 		return failure(unavailable, "not the leader")
 	}
+
 	timeout := time.NewTimer(commitTimeout)
 	defer timeout.Stop()
 	select {

@@ -1,5 +1,5 @@
-// Package tester stands in for the course's tester1, together with the persister from there.
-// Annotations decorate a timeline that only the course's tests draw, so here they do nothing.
+// Package tester replaces the course's package tester1, whose persister is copied next to this
+// file. Annotations decorate a timeline that only the course's tests draw, so here they do nothing.
 package tester
 
 import "time"

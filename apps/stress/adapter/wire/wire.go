@@ -1,4 +1,6 @@
-// Package wire reads and writes the messages of Maelstrom's protocol, one JSON object per line.
+// Package wire reads and writes a server's messages on standard input and output. It uses the
+// protocol of Maelstrom, a test bench for distributed systems: one JSON object per line, with the
+// fields src, dest, and body.
 package wire
 
 import (
@@ -36,16 +38,18 @@ var (
 	// Self is the name of this node. It is set once, before the first message leaves.
 	Self string
 
-	protocol = *os.Stdout
-	sending  sync.Mutex
+	// Messages go to a copy of standard output, because init redirects os.Stdout itself.
+	realStdout = *os.Stdout
+	sending    sync.Mutex
 
 	// Counting from the clock keeps a late reply from matching a call made after a restart.
 	// Microseconds still fit into a JavaScript number.
 	lastID = time.Now().UnixNano() / 1000
 )
 
-// Each of the student's packages imports this one, so this runs before they can print. Changing
-// the file, not the variable, also redirects libraries that already have the pointer.
+// init sends the student's prints to standard error, where they can't corrupt the messages. Each of
+// the student's packages imports this package, so init runs before they can print. Changing the
+// file, not the variable, also redirects libraries that already have the pointer.
 func init() {
 	*os.Stdout = *os.Stderr
 }
@@ -68,23 +72,25 @@ func (m Message) Type() (name string) {
 }
 
 // Reply answers the message.
-func (m Message) Reply(body Body, beside ...interface{}) {
+func (m Message) Reply(body Body, extraFields ...interface{}) {
 	body["in_reply_to"] = m.Body["msg_id"]
-	Send(m.Src, body, beside...)
+	Send(m.Src, body, extraFields...)
 }
 
-// Send writes a message, once everything that Raft has saved is on disk. Names and values may go beside its body.
-func Send(dest string, body Body, beside ...interface{}) {
-	line, err := json.Marshal(BodyOf(append(beside, "src", Self, "dest", dest, "body", body)))
+// Send writes a message, once everything that Raft has saved is on disk. extraFields has
+// alternating names and values, which go next to src, dest, and body.
+func Send(dest string, body Body, extraFields ...interface{}) {
+	line, err := json.Marshal(BodyOf(append(extraFields, "src", Self, "dest", dest, "body", body)))
 	if err != nil {
 		Fail("Could not encode a message: %v", err)
 	}
+
 	sending.Lock()
 	defer sending.Unlock()
 	if err := disk.Flush(); err != nil {
 		Fail("Could not write the persister to disk: %v", err)
 	}
-	if _, err := protocol.Write(append(line, '\n')); err != nil {
+	if _, err := realStdout.Write(append(line, '\n')); err != nil {
 		Fail("Could not send a message: %v", err)
 	}
 }
@@ -104,7 +110,8 @@ func Listen(receive func(Message)) {
 	}
 }
 
-// Abort ends the process with one line on standard error. Virtual time has its own way to end a run.
+// Abort ends the process with one line on standard error. It is a variable so that virtual time can
+// record the reason instead.
 var Abort = func(why string) {
 	fmt.Fprintln(os.Stderr, why)
 	os.Exit(1)

@@ -1,7 +1,8 @@
 //go:build faketime && go1.22
 
-// A program that uses each source of chance in Go, and prints a hash of what happened. With the
-// patched runtime, that depends on the seed alone. CHECK_PRINTS=1 adds prints and garbage.
+// This program tests that our patch makes Go's runtime deterministic. It uses each source of chance
+// in Go, and prints a hash of what happened, which must depend on the seed alone. CHECK_PRINTS=1
+// adds prints and garbage, which must not change the hash.
 package main
 
 import (
@@ -22,7 +23,7 @@ import (
 const (
 	workers = 8
 	rounds  = 40
-	// In all, enough for a garbage collection.
+	// Over all workers and rounds, this makes 20 MiB, which is enough for a garbage collection.
 	garbageBytes = 64 << 10
 )
 
@@ -34,6 +35,7 @@ var (
 func main() {
 	runtime.GOMAXPROCS(4)
 	sim.Stalls = true
+
 	var lock sync.Mutex
 	var running sync.WaitGroup
 	for worker := range workers {
@@ -42,9 +44,9 @@ func main() {
 			defer running.Done()
 			for range rounds {
 				lock.Lock()
-				note(worker)
+				hashRandomSources(worker)
 				lock.Unlock()
-				wait()
+				raceTimers()
 			}
 		})
 	}
@@ -52,11 +54,13 @@ func main() {
 	fmt.Println(history.Sum64())
 }
 
-func note(worker int) {
+// hashRandomSources adds the order of a map, the time, and random numbers to the history.
+func hashRandomSources(worker int) {
 	if os.Getenv("CHECK_PRINTS") == "1" {
 		garbage = make([]byte, garbageBytes)
 		fmt.Println(map[int]int{1: worker, 2: len(garbage)})
 	}
+
 	keys := map[string]bool{}
 	for key := range 20 {
 		keys[fmt.Sprint(key)] = true
@@ -64,12 +68,14 @@ func note(worker int) {
 	for key := range keys {
 		fmt.Fprint(history, key)
 	}
+
 	secret := make([]byte, 4)
 	cryptorand.Read(secret)
 	fmt.Fprint(history, worker, time.Now().UnixNano(), rand.Int(), randv2.Int(), secret)
 }
 
-func wait() {
+// raceTimers lets select choose among three channels that are ready at about the same time.
+func raceTimers() {
 	timeout, cancel := context.WithTimeout(context.Background(), time.Second)
 	defer cancel()
 	first, second := time.After(time.Second), time.After(time.Second)

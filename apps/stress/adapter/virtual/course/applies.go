@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Reports what passes between a Raft and the tester (see Report in recording.ts).
+// Records what passes between a Raft and the course's tester: applied commands, and snapshots that
+// are taken or installed (see NodeReport in apps/stress/judge/recording.ts). The hooks identify a
+// server by its apply channel. A server is watched as long as its events belong in the recording.
 
 package course
 
@@ -12,12 +14,12 @@ import (
 	"lab/adapter/virtual/sim"
 )
 
-// One test has commands of 5,000 characters.
+// A longer command is shortened, and gets a checksum. One test has commands of 5,000 characters.
 const longestCommand = 80
 
-// The indexes with which the tester has passed these bytes to Snapshot. In 2021, a snapshot is
-// only the last command, so there can be several.
-var taken = map[string][]int{}
+// snapshotIndexes maps a snapshot's bytes to the indexes with which the tester has passed them to
+// Raft's Snapshot. In 2021, a snapshot holds only the last command, so there can be several.
+var snapshotIndexes = map[string][]int{}
 
 func (s *server) report(kind string, fields ...any) {
 	if tester.WatchesApplyCh && s.isWatched() {
@@ -25,25 +27,30 @@ func (s *server) report(kind string, fields ...any) {
 	}
 }
 
+// boot reports the index of the snapshot with which a server starts, or 0 if it has none.
 func (s *server) boot() {
 	var at any = 0
 	if snapshot := s.persister.ReadSnapshot(); len(snapshot) > 0 {
-		at = takenAt(snapshot, s.snapshots[string(snapshot)])
+		at = findSnapshotIndex(snapshot, s.snapshots[string(snapshot)])
 	}
 	s.report("boot", "takenAt", at, "isStrict", tester.RejectsRepeats)
 }
 
-// takenAt prefers the expected index, and returns nil for bytes that no tester has written.
-func takenAt(snapshot []byte, expected int) (at any) {
-	for _, index := range taken[string(snapshot)] {
-		if at = index; index == expected {
-			break
+// findSnapshotIndex returns the index at which a snapshot was taken: the expected index if that is
+// among the candidates, and otherwise the latest candidate. It returns nil, which is recorded as
+// null, for bytes that the tester has not written.
+func findSnapshotIndex(snapshot []byte, expected int) any {
+	var latest any
+	for _, index := range snapshotIndexes[string(snapshot)] {
+		if index == expected {
+			return index
 		}
+		latest = index
 	}
-	return at
+	return latest
 }
 
-// Apply is called for each message that the tester receives.
+// Apply is called for each message that the tester receives from an apply channel.
 func Apply(applyCh any, isCommand bool, index int, command any) {
 	if !isCommand {
 		return
@@ -59,18 +66,20 @@ func Apply(applyCh any, isCommand bool, index int, command any) {
 func Install(applyCh any, index int, snapshot []byte) {
 	if s := owners[channelOf(applyCh)]; s.isWatched() {
 		s.snapshots[string(snapshot)] = index
-		s.report("install", "index", index, "takenAt", takenAt(snapshot, index))
+		s.report("install", "index", index, "takenAt", findSnapshotIndex(snapshot, index))
 	}
 }
 
-// Snapshot is called with the tester's own call of Raft's Snapshot.
+// Snapshot wraps the tester's call of Raft's Snapshot, and reports it if the persister then holds a
+// snapshot.
 func Snapshot(applyCh any, index int, snapshot []byte, call func()) {
 	s := owners[channelOf(applyCh)]
-	taken[string(snapshot)] = append(taken[string(snapshot)], index)
+	snapshotIndexes[string(snapshot)] = append(snapshotIndexes[string(snapshot)], index)
 	if s.isWatched() {
 		s.snapshots[string(snapshot)] = index
 	}
-	var exit []lines.Place
+
+	var exit []lines.Location
 	s.within(func() { exit = lines.Leaving(raftOf(s), call) })
 	if s.isWatched() && len(s.persister.ReadSnapshot()) > 0 {
 		s.report("compact", append(lines.Fields(exit), "index", index)...)

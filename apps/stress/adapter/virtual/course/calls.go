@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Records the calls on the course's network.
+// Records the calls between Rafts on the course's network. The network calls Send, Handle, and
+// Return for each call, in that order, unless it loses the request and skips Handle. A server or a
+// Raft group is watched as long as its events belong in the recording (see servers.go).
 
 package course
 
@@ -13,22 +15,25 @@ import (
 	"lab/adapter/virtual/sim"
 )
 
-// On a reliable network, a call takes no time at all. A lab that retries at once would hardly move the clock.
+// Each call is delayed by up to this long. On the course's reliable network, a call takes no
+// virtual time, so a lab that retries at once would hardly move the clock.
 const longestCall = 500 * time.Microsecond
 
-// Call is nil if it is not between Rafts that are watched.
+// Call is an RPC between two watched Rafts. Any other RPC has a nil *Call, whose methods work, too.
 type Call struct {
 	link
 	method string
 	id     int
-	// The lines of the recording; 0 if there is none.
-	request, reply int
-	hasArrived     bool
+	// The lines of the two "send" events in the recording. A line is 0 if the message was not
+	// recorded, because it has not been sent or its sender was not watched.
+	requestLine, replyLine int
+	hasArrived             bool
 }
 
 var (
 	lastID      int
 	callsRandom = sim.NewRandom("calls")
+	// The import path of the student's Raft, once Serve has seen it.
 	raftPackage string
 )
 
@@ -40,22 +45,28 @@ func packageOf(value any) string {
 	return t.PkgPath()
 }
 
-// A service may call its peers, too. And a Raft may send a snapshot by way of their services.
-func isOfRaft(name string, args any) bool {
-	return !tester.IsService || strings.HasPrefix(name, "Raft.") || raftPackage != "" && packageOf(args) == raftPackage
+// isRaftCall tells Raft's calls from those that a service makes to its peers.
+func isRaftCall(name string, args any) bool {
+	if !tester.IsService || strings.HasPrefix(name, "Raft.") {
+		return true
+	}
+	// A Raft may send a snapshot through a handler of its peer's service.
+	return raftPackage != "" && packageOf(args) == raftPackage
 }
 
 // Send is called when the arguments have been encoded.
 func Send(end any, name string, args any) *Call {
 	link, isKnown := links[end]
-	if !isKnown || !link.from.group.isWatched() || !isOfRaft(name, args) {
+	if !isKnown || !link.from.group.isWatched() || !isRaftCall(name, args) {
 		return nil
 	}
+
 	lastID++
 	c := &Call{link: link, method: name[strings.LastIndex(name, ".")+1:], id: lastID}
 	if c.from.isWatched() {
 		body := sim.Object{"type", c.method, "msg_id", c.id, "", args}
-		c.request = c.from.Record("send", append([]any{"from", c.from.Node, "to", c.to, "body", body}, lines.OfRequest(args)...)...)
+		fields := []any{"from", c.from.Node, "to", c.to, "body", body}
+		c.requestLine = c.from.Record("send", append(fields, lines.OfRequest(args)...)...)
 	}
 	return c
 }
@@ -69,44 +80,54 @@ func (c *Call) Handle(receiver, reply any, handler func()) {
 	s := owners[receiver]
 	if c == nil {
 		if tester.IsService {
-			asClerk(func() { s.within(handler) })
+			runServiceHandler(func() { s.within(handler) })
 		} else {
 			s.within(handler)
 		}
 		return
 	}
-	// The tester cuts off a server before it crashes it. Should a call get through, no judge could explain its effect.
-	if c.request == 0 {
+
+	// The sender had crashed. The tester disconnects a server before it crashes it, but if a call
+	// still got through, the recording could not explain its effect.
+	if c.requestLine == 0 {
 		return
 	}
-	// The caller may give up while the handler is still to run. That is no loss of the request.
+
+	// Set this before the delay. The caller may give up in the meantime, and Return must not record
+	// the request as lost then.
 	c.hasArrived = true
 	time.Sleep(upTo(longestCall + raftWait()))
-	c.record(s.isWatched(), c.request)
+	c.recordOutcome(s.isWatched(), c.requestLine)
+
 	exit := lines.Leaving(reply, func() { s.within(handler) })
 	if s.isWatched() {
 		body := sim.Object{"type", c.method + "Reply", "in_reply_to", c.id, "", reply}
-		c.reply = s.Record("send", append([]any{"from", c.to, "to", c.from.Node, "body", body}, lines.Fields(exit)...)...)
+		fields := []any{"from", c.to, "to", c.from.Node, "body", body}
+		c.replyLine = s.Record("send", append(fields, lines.Fields(exit)...)...)
 	}
 }
 
-// Return takes whether the network has brought a reply, and says whether the caller gets it.
+// Return is told whether the network has brought a reply, and says whether the caller gets it.
+// While the group is watched, the caller gets no reply that is missing from the recording.
 func (c *Call) Return(ok bool) bool {
 	if c == nil {
 		return ok
 	}
 	if !c.from.group.isWatched() {
-		return ok && c.request != 0
+		// Nothing is recorded anymore, but Handle has still skipped a request that has no line.
+		return ok && c.requestLine != 0
 	}
-	if c.reply != 0 {
-		c.record(ok && c.from.isWatched(), c.reply)
-	} else if c.request != 0 && !c.hasArrived {
-		c.record(false, c.request)
+
+	if c.replyLine != 0 {
+		c.recordOutcome(ok && c.from.isWatched(), c.replyLine)
+	} else if c.requestLine != 0 && !c.hasArrived {
+		c.recordOutcome(false, c.requestLine)
 	}
-	return ok && c.reply != 0
+	return ok && c.replyLine != 0
 }
 
-func (c *Call) record(isDelivered bool, line int) {
+// recordOutcome records that the message on the given line was delivered or dropped.
+func (c *Call) recordOutcome(isDelivered bool, line int) {
 	if isDelivered {
 		c.from.Record("deliver", "sent", line)
 	} else if c.from.group.isWatched() {

@@ -1,7 +1,14 @@
 //go:build faketime && go1.22
 
-// Package course runs one of the course's tests, and records it by way of the hooks in
-// apps/stress/virtual/course-hooks.ts. Nothing here blocks, so the tester sees events in their own order.
+// Package course runs one of the tests of MIT 6.5840 in virtual time, and records it for the judge,
+// which checks the recording against Raft's rules. The tester is the course's code that starts,
+// crashes, and connects the servers. apps/stress/virtual/course-hooks.ts and service-files.ts
+// insert calls of this package into a copy of it. The hooks that report events don't block, so the
+// tester sees events in their original order.
+//
+// This file starts and ends a test. Read servers.go, calls.go, and applies.go next. groups.go,
+// load.go, stuck.go, and porcupine.go serve the later labs, which build a service on Raft, and
+// whose clients are called clerks. processes.go serves the tester of 2026.
 package course
 
 import (
@@ -18,8 +25,9 @@ import (
 
 // Tester says what the lab's own tester is like.
 type Tester struct {
-	// WatchesApplyCh is false if the hooks for that don't fit.
+	// WatchesApplyCh is false if the hooks for Raft's apply channel could not be inserted.
 	WatchesApplyCh bool
+	// RejectsRepeats is true if the tester fails a Raft that applies an index again.
 	RejectsRepeats bool
 	// IsService is true for a lab that builds on Raft.
 	IsService bool
@@ -30,8 +38,9 @@ type Tester struct {
 // The course's tester only looks at the clock when a test ends. This is the limit of `go test`.
 const timeout = 10 * time.Minute
 
-// Far longer than the course's network holds up a call, so no fault explains such a wait for a lock.
-const lockPatience = 5 * time.Minute
+// Far longer than the course's network holds up a call, so no fault explains such a wait for a
+// lock.
+const deadlockWait = 5 * time.Minute
 
 var (
 	tester     Tester
@@ -39,16 +48,16 @@ var (
 	hasEnded   bool
 )
 
-// The servers of 2026 put their own arguments there.
+// This copy is needed because each server of 2026 overwrites os.Args with its own arguments.
 var arguments = os.Args
 
 // TestName is the program's first argument.
 func TestName() string { return arguments[1] }
 
-// Run runs a test, and ends the program. It leaves stalls off: the tests have deadlines, which a
-// correct lab would then miss now and then.
-func Run(own Tester, test func()) {
-	tester, sim.OmitsCommands = own, own.IsService
+// Run runs a test, and ends the program. It leaves sim.Stalls (random delays at locks) off: the
+// tests have deadlines, which a correct lab would then miss now and then.
+func Run(description Tester, test func()) {
+	tester, sim.OmitsCommands = description, description.IsService
 	if tester.IsService {
 		BeginLimit()
 		// Only Rafts make events, and all of them may be down or stuck.
@@ -57,27 +66,30 @@ func Run(own Tester, test func()) {
 		sim.NewLife("tester").Run(test)
 	} else {
 		time.AfterFunc(timeout, func() {
-			sim.EndIfDeadlocked(lockPatience)
+			sim.EndIfDeadlocked(deadlockWait)
 			Fatalf("test timed out after %v", timeout)
 		})
 		test()
 	}
+
+	// The test has passed, but the linearizability checker may have run out of time.
 	if hasGivenUp {
 		end("isHistoryUnchecked", true)
 	}
 	sim.End("done", "")
 }
 
-// StopWatching is called before the tester kills all servers, after which their replies mean nothing.
+// StopWatching is called before the tester kills all servers, after which their replies mean
+// nothing.
 func StopWatching() { isWatching = false }
 
-// Fatalf ends the run with the tester's words.
+// Fatalf ends the run as a failure, with the tester's message.
 func Fatalf(format string, args ...any) {
-	words := strings.TrimSpace(fmt.Sprintf(format, args...))
-	end("failure", sim.Object{"words", words, "lines", callers()})
+	message := strings.TrimSpace(fmt.Sprintf(format, args...))
+	end("failure", sim.Object{"words", message, "lines", callers()})
 }
 
-// MoveClock takes up to a few microseconds, without a turn for anybody else.
+// MoveClock advances the clock by up to a few microseconds, and lets no other goroutine run.
 func MoveClock() { runtime.SimSpendTurn() }
 
 // Skip ends the run without a verdict.
@@ -87,22 +99,26 @@ func end(fields ...any) {
 	hasEnded = true
 	sim.Record("end", append([]any{"reason", "done"}, fields...)...)
 	sim.Flush()
-	keepDrawing()
+	saveDrawing()
 	syscall.Exit(0)
 }
 
-// InsteadOf takes the place of log.Fatalf, which stays in the file so that its import is still used.
+// InsteadOf takes the place of log.Fatalf, which stays in the file so that its import is still
+// used.
 func InsteadOf(func(string, ...any)) func(string, ...any) { return Fatalf }
 
-// The lines in the course's files that led here.
+// callers lists the lines of the lab that led here, such as "config.go:512, raft_test.go:80".
 func callers() string {
 	var addresses [32]uintptr
-	frames := runtime.CallersFrames(addresses[:runtime.Callers(1, addresses[:])])
+	count := runtime.Callers(1, addresses[:])
+	frames := runtime.CallersFrames(addresses[:count])
+
 	var lines []string
 	for more := true; more; {
 		var frame runtime.Frame
 		frame, more = frames.Next()
-		if strings.HasPrefix(frame.Function, "lab/student/") && !strings.HasSuffix(frame.Function, ".Fatalf") {
+		isInLab := strings.HasPrefix(frame.Function, "lab/student/")
+		if isInLab && !strings.HasSuffix(frame.Function, ".Fatalf") {
 			lines = append(lines, fmt.Sprintf("%s:%d", filepath.Base(frame.File), frame.Line))
 		}
 	}

@@ -1,7 +1,9 @@
 //go:build faketime && go1.22
 
-// Makes calls wait while the services are overloaded. Computing takes no virtual time, so a client
-// that never pauses would otherwise do far more operations than any real machine allows.
+// Makes calls wait while the services are overloaded. Computing takes no virtual time, so a clerk
+// (a client in the course's tests) that never pauses would otherwise do far more operations than
+// any real machine allows. We estimate the work done so far, and let an imagined machine work it
+// off. The time that this machine still needs is its backlog.
 
 package course
 
@@ -22,16 +24,20 @@ const (
 )
 
 const (
-	// Nobody waits for a burst that is shorter than this, so a test with pauses runs as on a fast machine.
+	// Nobody waits for a burst that is shorter than this, so a test with pauses runs as on a fast
+	// machine.
 	freeBacklog = 100 * time.Millisecond
-	// More is forgiven, so that nobody waits for long after the load has ended.
+	// The backlog is capped, so that nobody waits for long after the load has ended.
 	longestBacklog = 500 * time.Millisecond
-	// The most that one call pays for each clerk that is calling. The course's tests of speed give
-	// a single clerk 33 ms for each operation, and no lab may fail them because of our guess.
+	// The most that one call adds to the backlog, for each clerk that is calling. The course's tests
+	// of speed give a single clerk 33 ms for each operation, and no lab may fail them because of our
+	// estimate.
 	longestShare = 15 * time.Millisecond
-	// However many are calling. Clerks have timeouts, and controllers have leases, that are tuned for a network without delays.
+	// The most that a call waits, however many clerks are calling. Clerks have timeouts, and
+	// controllers have leases, that are tuned for a network without delays.
 	longestWait = 50 * time.Millisecond
-	// Raft's own calls get slower too, or a crash would seldom find an entry on its way. This is far from any election timeout.
+	// Raft's own calls get slower too, or a crash would seldom find an entry on its way. This limit
+	// is far below any election timeout.
 	longestRaftWait = 10 * time.Millisecond
 )
 
@@ -41,24 +47,30 @@ var load struct {
 	work, doneAt time.Duration
 }
 
+// backlog returns the part of the backlog for which calls have to wait.
 func backlog() time.Duration { return max(0, load.doneAt-sim.Now()-freeBacklog) }
 
-// raftWait is how much longer a call between Rafts may take. It is 0 in a test without clerks.
+// raftWait counts a call between Rafts as work, and returns how much longer that call may take. The
+// result is 0 in a test without clerks.
 func raftWait() time.Duration {
 	load.calls++
 	return min(backlog(), longestRaftWait)
 }
 
 // asClerk runs the handler of a service once the machine has caught up.
-func asClerk(handler func()) {
+func runServiceHandler(handler func()) {
 	load.calls++
 	load.clerksCalling++
 	defer func() { load.clerksCalling-- }()
+
 	work := time.Duration(load.calls)*perCall + time.Duration(gob.SimTypes)*perType +
 		time.Duration(gob.SimValues)*perValue + time.Duration(gob.SimBytes)*perByte
+	// This call adds the work that was done since the last call of a clerk.
 	share := min(work-load.work, time.Duration(load.clerksCalling)*longestShare)
 	now := sim.Now()
-	load.work, load.doneAt = work, min(max(load.doneAt, now)+share, now+longestBacklog)
+	load.work = work
+	load.doneAt = min(max(load.doneAt, now)+share, now+longestBacklog)
+
 	time.Sleep(min(backlog(), longestWait) + upTo(longestCall))
 	handler()
 }

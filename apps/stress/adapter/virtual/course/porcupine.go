@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Fits the student's copy of Porcupine to virtual time, and keeps its drawing of a history.
+// Fits Porcupine, the linearizability checker that the course's tests use, to virtual time.
+// Computing takes no virtual time, so the tester's timeout would never end a search that is too
+// hard. The hooks here charge time for the search. They also keep Porcupine's drawing of a history.
 
 package course
 
@@ -11,7 +13,7 @@ import (
 	"time"
 )
 
-// Computing takes no virtual time, so the tester's timeout would never end a search that is too hard.
+// What the search costs. Costs are added up until they are worth a sleep.
 const (
 	stepTime           = 2 * time.Microsecond
 	comparisonTime     = 100 * time.Nanosecond
@@ -20,14 +22,15 @@ const (
 )
 
 var (
-	unpaid time.Duration
-	// Porcupine has a goroutine for each key. They share one processor.
+	pendingCost time.Duration
+	// Porcupine has a goroutine for each key. They share one imagined processor, which is busy until
+	// then.
 	busyUntil  time.Time
 	draw       func(Writer) error
 	hasGivenUp bool
 )
 
-// Writer spares the course's files an import.
+// Writer lets the code that we insert into the course's files do without an import of io.
 type Writer = io.Writer
 
 // Step is called for each operation that Porcupine tries on the model.
@@ -42,13 +45,15 @@ func Equal(a, b any) bool {
 }
 
 func spend(cost time.Duration) {
-	if unpaid += cost; unpaid < shortestSleep || hasEnded {
+	pendingCost += cost
+	if pendingCost < shortestSleep || hasEnded {
 		return
 	}
+
 	if now := time.Now(); busyUntil.Before(now) {
 		busyUntil = now
 	}
-	busyUntil, unpaid = busyUntil.Add(unpaid), 0
+	busyUntil, pendingCost = busyUntil.Add(pendingCost), 0
 	time.Sleep(time.Until(busyUntil))
 }
 
@@ -65,8 +70,9 @@ func DrawLater(visualize func(Writer) error) error {
 // DrawingName is what the tester prints in place of its temporary file.
 func DrawingName(*os.File) string { return "porcupine.html" }
 
-// Only the run that is reported has a place for it.
-func keepDrawing() {
+// saveDrawing writes the drawing, if there is one. Only a run whose recording is kept has a path
+// for it.
+func saveDrawing() {
 	var page bytes.Buffer
 	if path := os.Getenv("RAFT_DRAWING"); path != "" && draw != nil && draw(&page) == nil {
 		os.WriteFile(path, page.Bytes(), 0o666)

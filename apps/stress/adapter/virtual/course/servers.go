@@ -1,6 +1,9 @@
 //go:build faketime && go1.22
 
-// Follows the servers that the tester starts and crashes.
+// Follows the servers that the course's tester starts and crashes. Each start is a sim.Life, to
+// which the server's goroutines and prints belong. A server is watched, which means that its events
+// are recorded, until it crashes, its Raft group is abandoned (see groups.go), or the test cleans
+// up.
 
 package course
 
@@ -11,56 +14,62 @@ import (
 	"lab/adapter/virtual/sim"
 )
 
-// A server from its start to its crash. The tester lets it run on after that, but unheard.
+// A server lasts from one start to the next crash. The tester lets it run on after the crash, but
+// nothing that it does then is recorded.
 type server struct {
 	*sim.Life
 	group     *group
 	persister persister
 	raft      any
-	// The index at which it has last taken or installed each snapshot, also in earlier lives.
+	// For each snapshot's bytes, the index at which this server last took or installed it, also
+	// before a restart.
 	snapshots map[string]int
 }
 
 type persister interface{ ReadSnapshot() []byte }
 
+// A link is a connection from a server to the peer with the name in to.
 type link struct {
 	from *server
 	to   string
 }
 
 var (
-	// By its life, its Raft, its service, its persister, and its applyCh.
+	// owners finds a server by whatever a hook has at hand: its life, its Raft, its service, its
+	// persister, or its apply channel.
 	owners = map[any]*server{}
-	// By *labrpc.ClientEnd. Only those to a server's peers are here.
+	// The keys are *labrpc.ClientEnd. Only the ends that lead to a server's peers are here.
 	links = map[any]link{}
 	// The persisters that the tester has made from those of earlier lives.
-	copies = map[any]bool{}
-	// The one whose constructor has returned last.
-	newest *server
+	isCopiedPersister = map[any]bool{}
+	// The server whose constructor has returned last.
+	newestServer *server
 )
 
-func nodeOf(me int) string { return fmt.Sprint("n", me+1) }
+func nodeName(me int) string { return fmt.Sprint("n", me+1) }
 
-func (g *group) isWatched() bool { return isWatching && !g.isLost }
+func (g *group) isWatched() bool { return isWatching && !g.isAbandoned }
 
 func (s *server) isWatched() bool { return s != nil && s.group.isWatched() && !s.Dead }
 
 // serverNow returns the server of the calling goroutine, or nil.
-func serverNow() *server { return owners[sim.Current()] }
+func currentServer() *server { return owners[sim.Current()] }
 
-// Watch replaces the function in a variable with one that starts a life. That function is Raft's
-// Make, or the constructor of a service. Its first int is the server's number.
+// Watch takes a pointer to a variable that holds Raft's Make, or the constructor of a service. It
+// wraps that function so that each call starts a server, and runs in that server's life.
 func Watch(variable any) {
-	held := reflect.ValueOf(variable).Elem()
-	original := reflect.ValueOf(held.Interface())
+	function := reflect.ValueOf(variable).Elem()
+	original := reflect.ValueOf(function.Interface())
 	call := original.Call
 	if original.Type().IsVariadic() {
 		call = original.CallSlice
 	}
-	held.Set(reflect.MakeFunc(held.Type(), func(args []reflect.Value) (results []reflect.Value) {
+
+	function.Set(reflect.MakeFunc(function.Type(), func(args []reflect.Value) (results []reflect.Value) {
 		s := start(args)
 		s.Run(func() { results = call(args) })
-		if newest = s; !tester.IsService {
+		newestServer = s
+		if !tester.IsService {
 			s.raft = results[0].Interface()
 			owners[s.raft] = s
 		}
@@ -68,40 +77,59 @@ func Watch(variable any) {
 	}))
 }
 
-// One channel can have several types, which differ in their direction.
+// channelOf returns a map key for a channel. The channel itself would not do, because it can have
+// several types, which differ in their direction.
 func channelOf(applyCh any) any { return reflect.ValueOf(applyCh).UnsafePointer() }
 
+// start registers a server, given the arguments of its constructor, which begin with the peers.
 func start(args []reflect.Value) *server {
-	peers, me := args[0], -1
-	var saved persister
-	for _, arg := range args {
-		if each, is := arg.Interface().(persister); is && saved == nil {
-			saved = each
-		} else if each, is := arg.Interface().(int); is && me < 0 {
-			me = each
-		}
-	}
-	s := serverNow()
+	peers := args[0]
+	me, persisted := findNumberAndPersister(args)
+
+	// With the tester of 2026, Launch has already begun the server's life.
+	s := currentServer()
 	if s == nil {
 		names := make([]string, peers.Len())
 		for i := range names {
 			names[i] = fmt.Sprint(targets[peers.Index(i).Interface()])
 		}
-		s = launch(names, me, copies[saved])
+		s = launch(names, me, isCopiedPersister[persisted])
 	}
-	s.persister, owners[saved] = saved, s
+
+	s.persister, owners[persisted] = persisted, s
 	s.connect(peers)
 	if !tester.IsService {
-		owners[channelOf(args[3].Interface())] = s
+		applyCh := args[3] // As in Make(peers, me, persister, applyCh).
+		owners[channelOf(applyCh.Interface())] = s
 		s.boot()
 	}
 	return s
 }
 
-// launch begins a life of one of the servers with these names. In a restart, it gets the state of an earlier one.
+// findNumberAndPersister returns the first int, which is the server's number, and the first
+// persister. Their positions differ among the constructors.
+func findNumberAndPersister(args []reflect.Value) (me int, persisted persister) {
+	me = -1
+	for _, arg := range args {
+		switch value := arg.Interface().(type) {
+		case persister:
+			if persisted == nil {
+				persisted = value
+			}
+		case int:
+			if me < 0 {
+				me = value
+			}
+		}
+	}
+	return me, persisted
+}
+
+// launch begins a life of server number me, among the servers with these names. isRestart says that
+// it gets the persisted state of an earlier life.
 func launch(names []string, me int, isRestart bool) *server {
 	g := groupFor(names, me, isRestart)
-	s := &server{Life: sim.NewLifeIn(g.name, nodeOf(me)), group: g, snapshots: map[string]int{}}
+	s := &server{Life: sim.NewLifeIn(g.name, nodeName(me)), group: g, snapshots: map[string]int{}}
 	if earlier := g.servers[me]; earlier != nil && g.isWatched() {
 		earlier.crash()
 		s.snapshots = earlier.snapshots
@@ -113,26 +141,30 @@ func launch(names []string, me int, isRestart bool) *server {
 
 func (s *server) connect(peers reflect.Value) {
 	for peer := range peers.Len() {
-		links[peers.Index(peer).Interface()] = link{s, nodeOf(peer)}
+		links[peers.Index(peer).Interface()] = link{s, nodeName(peer)}
 	}
 }
 
-// Serve is called when the tester gives the network a Raft or a service, right after it has made that.
+// Serve is called when the tester gives the network a Raft or a service, right after it has made
+// that.
 func Serve(receiver any) {
-	if owners[receiver] = serverNow(); owners[receiver] == nil {
-		owners[receiver] = newest
+	owners[receiver] = currentServer()
+	if owners[receiver] == nil {
+		owners[receiver] = newestServer
 	}
 	if _, isRaft := reflect.TypeOf(receiver).MethodByName("RequestVote"); isRaft {
 		raftPackage = packageOf(receiver)
 	}
 }
 
-// Crash is called when the tester copies a persister.
-func Crash(saved any) { owners[saved].crash() }
+// Crash is called when the tester copies a persister. That is how the tester crashes a server:
+// whatever the server saves afterward is lost.
+func Crash(persisted any) { owners[persisted].crash() }
 
-// Copied is called with a pointer to that copy.
-func Copied(saved, variable any) {
-	copies[reflect.ValueOf(variable).Elem().Interface()] = owners[saved] != nil || copies[saved]
+// Copied is called with a persister, and with a pointer to the variable that holds its copy.
+func Copied(original, variable any) {
+	copied := reflect.ValueOf(variable).Elem().Interface()
+	isCopiedPersister[copied] = owners[original] != nil || isCopiedPersister[original]
 }
 
 func (s *server) crash() {
@@ -144,8 +176,8 @@ func (s *server) crash() {
 	}
 }
 
-// Start calls Raft's Start, so that its prints and the goroutines that it starts belong to its server.
-// A student may have given the command a type of their own.
+// Start calls Raft's Start, so that its prints and the goroutines that it starts belong to its
+// server. It uses reflection, because a student may have given the command a type of their own.
 func Start(rf, command any) (index, term int, isLeader bool) {
 	var results []reflect.Value
 	method := reflect.ValueOf(rf).MethodByName("Start")
@@ -154,7 +186,8 @@ func Start(rf, command any) (index, term int, isLeader bool) {
 	return int(results[0].Int()), int(results[1].Int()), results[2].Bool()
 }
 
-// Submit wraps the method with which a test of rsm reaches a server without the network.
+// Submit wraps the method with which a test of rsm (the course's replicated state machine) reaches
+// a server without the network.
 func Submit[Request, Err, Reply any](rf any, submit func(Request) (Err, Reply)) func(Request) (Err, Reply) {
 	return func(request Request) (err Err, reply Reply) {
 		owners[rf].within(func() { err, reply = submit(request) })
@@ -162,6 +195,7 @@ func Submit[Request, Err, Reply any](rf any, submit func(Request) (Err, Reply)) 
 	}
 }
 
+// within runs f in the server's life, or just calls f if the server is nil.
 func (s *server) within(f func()) {
 	if s == nil {
 		f()

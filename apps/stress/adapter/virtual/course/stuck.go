@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Ends a test of a later lab that would never end, and says what its last calls were answered.
+// Ends a test of a service on top of Raft that would otherwise never end. When the tester's time
+// limit has passed, the test gets a grace period, during which the answers to all calls of the
+// service are counted. The failure lists them, as in "12 × clients → KVServer.Get: no reply".
 
 package course
 
@@ -16,18 +18,19 @@ import (
 )
 
 const (
-	// After the tester's limit, a test can only fail. One that is merely slow gets to say so itself.
+	// After the tester's limit, a test can only fail. The grace period lets a test that is merely
+	// slow end with the tester's own message.
 	grace = 10 * time.Second
-	// Calls are counted only during that time, and this many kinds are shown.
+	// The failure lists this many kinds of call.
 	shownCalls = 8
 )
 
 var (
 	limitTimer *time.Timer
-	// How often each kind of call has had each answer. It is nil within the limit.
+	// How often each kind of call has had each answer. It is nil until the grace period begins.
 	lateCalls map[string]int
 
-	verdictField = regexp.MustCompile(`^(Err|Status|Wrong)`)
+	statusField = regexp.MustCompile(`^(Err|Status|Wrong)`)
 )
 
 // BeginLimit is called when the tester starts its own clock. A test may do that more than once.
@@ -45,16 +48,17 @@ func BeginLimit() {
 
 func endStuck(limit time.Duration) {
 	sim.EndIfDeadlocked(limit / 2)
-	words := fmt.Sprintf("The test had not ended after %v s of virtual time, and may take only %v s.", (limit + grace).Seconds(), limit.Seconds())
+	message := fmt.Sprintf("The test had not ended after %v s of virtual time, and may take only %v s.", (limit + grace).Seconds(), limit.Seconds())
 	sim.PrintLivingStacks()
-	end("says", sayLateCalls(), "failure", sim.Object{"words", words, "lines", ""})
+	end("says", describeLateCalls(), "failure", sim.Object{"words", message, "lines", ""})
 }
 
-// Called is deferred in the network's Call.
+// Called is deferred in the network's Call. ok points to the result of that call.
 func Called(method string, reply any, ok *bool) {
 	if lateCalls == nil || strings.HasPrefix(method, "Raft.") {
 		return
 	}
+
 	caller := "clients"
 	if life := sim.Current(); life != nil && life.Group != "" {
 		if life.Dead {
@@ -62,19 +66,22 @@ func Called(method string, reply any, ok *bool) {
 		}
 		caller = life.Group
 	}
+
 	answer := "no reply"
 	if *ok {
-		answer = verdictIn(reply)
+		answer = describeStatus(reply)
 	}
 	lateCalls[fmt.Sprintf("%s → %s: %s", caller, method, answer)]++
 }
 
-// The fields of a reply that say whether the call has worked.
-func verdictIn(reply any) string {
+// describeStatus lists the fields of a reply that say whether the call has worked, such as "Err =
+// ErrWrongLeader".
+func describeStatus(reply any) string {
 	var parts []string
 	if value := reflect.Indirect(reflect.ValueOf(reply)); value.Kind() == reflect.Struct {
 		for i := range value.NumField() {
-			if name := value.Type().Field(i).Name; verdictField.MatchString(name) && !value.Field(i).IsZero() {
+			name := value.Type().Field(i).Name
+			if statusField.MatchString(name) && !value.Field(i).IsZero() {
 				parts = append(parts, fmt.Sprintf("%s = %.40v", name, fmt.Sprint(value.Field(i))))
 			}
 		}
@@ -85,22 +92,25 @@ func verdictIn(reply any) string {
 	return strings.Join(parts, ", ")
 }
 
-func sayLateCalls() string {
+func describeLateCalls() string {
 	if len(lateCalls) == 0 {
 		return fmt.Sprintf("In the last %v s, no call to a service returned.", grace.Seconds())
 	}
+
 	var kinds []string
 	for kind := range lateCalls {
 		kinds = append(kinds, kind)
 	}
+	// The most frequent kinds come first, and ties are in alphabetical order.
 	sort.Strings(kinds)
 	sort.SliceStable(kinds, func(a, b int) bool { return lateCalls[kinds[a]] > lateCalls[kinds[b]] })
+
 	text := fmt.Sprintf("In the last %v s, these calls returned:", grace.Seconds())
 	for _, kind := range kinds[:min(len(kinds), shownCalls)] {
 		text += fmt.Sprintf("\n  %d × %s", lateCalls[kind], kind)
 	}
-	if rest := len(kinds) - shownCalls; rest > 0 {
-		text += fmt.Sprintf("\n  and %d rarer kinds", rest)
+	if omitted := len(kinds) - shownCalls; omitted > 0 {
+		text += fmt.Sprintf("\n  and %d rarer kinds", omitted)
 	}
 	return text
 }

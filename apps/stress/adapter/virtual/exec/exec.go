@@ -1,7 +1,8 @@
 //go:build faketime && go1.22
 
-// Package exec stands in for os/exec in the tester of 2026, which starts a process for each server.
-// Here, a process is a life: the goroutines that descend from the main function of its program.
+// Package exec replaces os/exec in the course's tester of 2026, which starts a process for each
+// server. In virtual time, everything must run in one process. So a "process" is a sim.Life: the
+// goroutines that descend from the main function of its program.
 package exec
 
 import (
@@ -21,9 +22,9 @@ const startup = 5 * time.Millisecond
 // Programs has the main function of each of the lab's programs, by its name.
 var Programs = map[string]func(){}
 
-// Cmd has what the tester uses of Go's.
+// Cmd has the parts of exec.Cmd that the tester uses.
 type Cmd struct {
-	// What a life prints goes into the recording, whatever these are.
+	// These writers are ignored: what a server prints goes into the recording.
 	Stdout, Stderr io.Writer
 	Process        *Process
 	args           []string
@@ -31,19 +32,22 @@ type Cmd struct {
 
 type Process struct{ life *sim.Life }
 
-// Command also takes the life in which the program will run.
+// Command is like exec.Command, but also takes the life in which the program will run.
 func Command(life *sim.Life, path string, args ...string) *Cmd {
 	return &Cmd{Process: &Process{life}, args: append([]string{path}, args...)}
 }
 
 func (c *Cmd) Start() error {
-	main, isKnown := Programs[filepath.Base(c.args[0])]
+	name := filepath.Base(c.args[0])
+	main, isKnown := Programs[name]
 	if !isKnown {
-		sim.End("trouble", fmt.Sprintf("The tester starts %s, but we have not found its source in src/main.", filepath.Base(c.args[0])))
+		sim.End("trouble", fmt.Sprintf("The tester starts %s, but we have not found its source in src/main.", name))
 	}
+
 	c.Process.life.Go(func() {
 		time.Sleep(startup)
-		// The program reads them before it first blocks, so no other gets in between.
+		// All programs share os.Args. Each reads it before it first blocks, so no other program can
+		// overwrite it in between.
 		os.Args = c.args
 		main()
 	})

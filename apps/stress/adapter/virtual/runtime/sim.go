@@ -1,8 +1,10 @@
 //go:build faketime && ignore
 
-// The file that apps/stress/virtual/patch.ts adds to a copy of Go's runtime. The program runs in turns:
-// one goroutine runs until it blocks or yields, and then the seed picks the next. Only turns move
-// the clock. There is one processor and no preemption, so nothing here needs a lock.
+// A deterministic scheduler, which apps/stress/virtual/patch.ts adds to a copy of Go's runtime.
+// That file also inserts the calls of these functions. The program runs in turns: one goroutine
+// runs until it blocks or yields, and then the seed picks the next. The clock moves with each turn,
+// and jumps to the next timer when all goroutines sleep. There is one processor and no preemption,
+// so nothing here needs a lock. A life is one server from a start to the next crash.
 
 package runtime
 
@@ -13,32 +15,35 @@ const (
 	simTurnNs = 2000
 	// After this many turns without a moment of rest, some goroutine is polling in a loop.
 	simBusyTurns = 2000
-	// Then each turn takes this much longer, or the timer that it waits for would take ages to fire.
+	// Each turn then takes this much longer, or the timer that the loop waits for would take ages to
+	// fire.
 	simBusyTurnNs = 50000
 	// How much garbage a small program may pile up.
 	simSpareBytes = 16 << 20
-	// Enough for a call through gob. From Go's 2 KB, growing the stacks took a sixth of a run.
+	// The initial stack is enough for a call through gob. With Go's 2 KB, growing the stacks took a
+	// sixth of a run's time.
 	simStackBytes = 8 << 10
-	// A server starts the tickers that last early. The limit is for one that makes another in each round of a loop.
+	// A life remembers this many tickers, to stop them at a crash. A server starts its long-lived
+	// tickers early. The limit guards against code that makes a new ticker in each round of a loop.
 	simTickersPerLife = 1000
 )
 
 // SimLife is what the scheduler knows about one life of a server.
 type SimLife struct {
-	Paused  bool // Its goroutines wait for their turn.
-	Stopped bool // Its goroutines never get another.
-	Owner   any
+	Paused  bool // Its goroutines get no turn for now.
+	Stopped bool // Its goroutines never get another turn.
+	Owner   any  // The *sim.Life that contains this struct.
 	Tickers []interface{ Stop() }
-	Node    string // These two are for the stacks of a crash.
-	Dead    *bool
+	Node    string // The server's label in stack traces.
+	Dead    *bool  // Whether the server has crashed, also for stack traces.
 }
 
 // SimLocal is a new field of each goroutine.
 type SimLocal struct {
 	Life        *SimLife
-	Locks       int      // How many locks it holds,
-	GlobalLocks int      // and how many of those are package-level variables.
-	id          uint64   // Counts the program's goroutines. The runtime's own have 0.
+	Locks       int      // How many locks it holds.
+	GlobalLocks int      // How many of those locks are package-level variables.
+	id          uint64   // Its serial number, or 0 for a goroutine of the runtime.
 	wasStopped  bool     // Its life was stopped before the last collection.
 	isGone      bool     // The collector ignores its stack.
 	Awaited     *SimHold // The lock that it waits for.
@@ -54,15 +59,15 @@ var (
 	SimNotesOrigins bool
 
 	simOn         bool
-	simChoices    uint64 // The state of the random numbers for the scheduler and select,
-	simNumbers    uint64 // and of those for math/rand.
+	simChoices    uint64 // The state of the generator for the scheduler and select.
+	simNumbers    uint64 // The state of the generator for math/rand.
 	simTurn       uint64 // A random number that stays the same for a whole turn.
 	simLastID     uint64
 	simBusy       int      // Turns since all goroutines were last asleep.
 	simRunnable   guintptr // A list, linked by schedlink.
-	simCollector  guintptr
+	simCollector  guintptr // The goroutine that runs simCollect.
 	simCollecting bool
-	simHeapBytes  uint64 = simSpareBytes
+	simHeapBytes  uint64 = simSpareBytes // The heap size that triggers the next collection.
 )
 
 // SimStart takes over the scheduler. The date depends on the seed, since programs seed with it.
@@ -109,8 +114,11 @@ func SimOwn(ticker interface{ Stop() }) {
 	}
 }
 
+// simRandn returns a number in [0, n), by scaling 32 random bits: bits * n / 2^32.
 func simRandn(n uint32) uint32 { return uint32(SimNext(&simChoices) >> 32 * uint64(n) >> 32) }
 
+// simRand is the source of math/rand.
+//
 //go:linkname simRand
 func simRand() uint64 { return SimNext(&simNumbers) }
 
@@ -126,7 +134,8 @@ func simBorn(gp, parent *g) {
 	}
 }
 
-// simTake keeps a goroutine of the program out of Go's own queues.
+// simTake puts a runnable goroutine of the program into simRunnable, instead of Go's own queues. It
+// returns false for a goroutine that Go should schedule itself.
 func simTake(gp *g) bool {
 	if !simOn || gp.sim.id == 0 {
 		return false
@@ -142,20 +151,26 @@ func simPick(pp *p) (next *g, again bool) {
 	if !simOn || simCollecting || !runqempty(pp) || !sched.runq.empty() {
 		return nil, false
 	}
+
 	if gcController.heapLive.Load() > simHeapBytes {
 		simCollecting = true
 		ready(simCollector.ptr(), 0, true)
 		return nil, true
 	}
-	if next = simDraw(); next != nil {
+
+	next = simDraw()
+	if next != nil {
 		simTurn = SimNext(&simChoices)
 		SimSpendTurn()
-		if simBusy++; simBusy > simBusyTurns {
+		simBusy++
+		if simBusy > simBusyTurns {
 			faketime += simBusyTurnNs
 		}
 		next.sim.turnNs = faketime
 		return next, false
 	}
+
+	// No goroutine can run, so the clock jumps to the next timer.
 	when := timeSleepUntil()
 	if when == maxWhen {
 		return nil, false // Go reports the deadlock.
@@ -166,7 +181,9 @@ func simPick(pp *p) (next *g, again bool) {
 	return nil, true
 }
 
-// simDraw removes the goroutine with the lowest lot, so the order of the list doesn't matter.
+// simDraw removes a random goroutine from simRunnable and returns it, or nil if none may run. Each
+// goroutine gets a lot, which is a hash of the turn and its ID, and the lowest lot wins. So the
+// order of the list doesn't matter. Goroutines of stopped lives are unlinked along the way.
 func simDraw() *g {
 	var winner *guintptr
 	var lowest uint64
@@ -177,12 +194,16 @@ func simDraw() *g {
 			*link = gp.schedlink
 			continue
 		}
+
 		state := simTurn + gp.sim.id
-		if lot := SimNext(&state); (life == nil || !life.Paused) && (winner == nil || lot < lowest) {
+		lot := SimNext(&state)
+		isPaused := life != nil && life.Paused
+		if !isPaused && (winner == nil || lot < lowest) {
 			winner, lowest = link, lot
 		}
 		link = &gp.schedlink
 	}
+
 	if winner == nil {
 		return nil
 	}
@@ -191,7 +212,8 @@ func simDraw() *g {
 	return gp
 }
 
-// simCollect collects garbage between two turns. Prints make garbage, so the program must not notice.
+// simCollect collects garbage between two turns. A collection must not affect the schedule, or a
+// new print, which makes garbage, would change the run.
 func simCollect() {
 	simCollector.set(getg())
 	for {
@@ -208,18 +230,27 @@ func simCollect() {
 func simForget(gp *g) {
 	if gp.sim.wasStopped {
 		gp.sim.isGone = true
-		// Only gp.waiting keeps its place in a channel's queue from being freed while others still use the channel.
-		if why := gp.waitreason; why != waitReasonChanReceive && why != waitReasonChanSend && why != waitReasonSelect {
+		// Only gp.waiting keeps the goroutine's entry in a channel's queue from being freed, and other
+		// goroutines may still use that channel.
+		why := gp.waitreason
+		waitsOnChannel := why == waitReasonChanReceive || why == waitReasonChanSend ||
+			why == waitReasonSelect
+		if !waitsOnChannel {
 			gp.waiting = nil
 		}
 	}
 	gp.sim.wasStopped = gp.sim.Life != nil && gp.sim.Life.Stopped
 }
 
-// simPrinted offers a print to SimPrint. The report of a crash comes from another stack, and passes.
+// simPrinted offers a write to SimPrint, and reports whether SimPrint has consumed it.
 func simPrinted(fd uintptr, p unsafe.Pointer, n int32) bool {
+	isStdoutOrStderr := fd == 1 || fd == 2
+	if !isStdoutOrStderr || SimPrint == nil {
+		return false
+	}
+	// The report of a crash comes from a system stack or a dying thread, and must get through.
 	gp := getg()
-	if fd != 1 && fd != 2 || SimPrint == nil || gp == nil || gp != gp.m.curg || gp.m.dying > 0 {
+	if gp == nil || gp != gp.m.curg || gp.m.dying > 0 {
 		return false
 	}
 	return SimPrint(unsafe.Slice((*byte)(noescape(p)), n))

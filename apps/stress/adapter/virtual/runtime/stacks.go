@@ -1,15 +1,18 @@
 //go:build faketime && ignore
 
-// The second file that apps/stress/virtual/patch.ts adds to Go's runtime. It tells more in the stacks of
-// a crash, for apps/stress/virtual/traceback.ts, and changes nothing in a run. During a crash, it can't allocate.
+// Labels each goroutine in a stack trace with its server, its idle time, and the holder of the lock
+// that it awaits. apps/stress/virtual/traceback.ts parses the labels. Like sim.go, this file is
+// added to Go's runtime by apps/stress/virtual/patch.ts. It changes nothing in a run, and must not
+// allocate during a crash.
 
 package runtime
 
 import "unsafe"
 
-// SimHold says who has a lock. It is zero if nobody has, or only readers, or if TryLock has taken it.
+// SimHold says which goroutine holds a lock. It is zero if the lock is free, is held only by
+// readers, or was taken with TryLock.
 type SimHold struct {
-	Places  [3]uintptr // The call of Lock, and the calls around it.
+	Callers [3]uintptr // The call of Lock, and the calls around it.
 	goid    uint64
 	sinceNs int64
 }
@@ -18,7 +21,7 @@ var (
 	SimUnwritten *[]byte // The events that package sim has not yet written.
 
 	simStartNs int64
-	simTracing bool
+	simTracing bool // True during SimStacks, so that its stacks get labels.
 )
 
 // SimTakeLock notes that the calling goroutine has a lock from now on.
@@ -33,7 +36,8 @@ func SimEach(visit func(each *SimLocal, idleNs int64)) {
 	})
 }
 
-// SimStacks is Stack for some of the program's goroutines.
+// SimStacks is like Stack, but writes only the wanted goroutines. It returns the length of the
+// text.
 func SimStacks(text []byte, isWanted func(*SimLocal) bool) (n int) {
 	simTracing = true
 	me := getg()
@@ -42,6 +46,7 @@ func SimStacks(text []byte, isWanted func(*SimLocal) bool) (n int) {
 	}
 	systemstack(func() {
 		g0 := getg()
+		// While writebuf is set, print appends to it.
 		g0.writebuf = text[:n:len(text)]
 		forEachGRace(func(gp *g) {
 			if gp != me && simIsAlive(gp) && isWanted(&gp.sim) {
@@ -64,7 +69,8 @@ func simPrintStack(gp *g) {
 	traceback(^uintptr(0), ^uintptr(0), 0, gp)
 }
 
-// simPrintOthers takes the place of tracebackothers in a crash. It leaves out servers that were killed.
+// simPrintOthers takes the place of tracebackothers in a crash. It leaves out servers that were
+// killed.
 func simPrintOthers(me *g) {
 	current := getg().m.curg
 	if current != nil && current != me {
@@ -77,7 +83,11 @@ func simPrintOthers(me *g) {
 	})
 }
 
-// simLabel prints what we know about a goroutine, ahead of Go's own header.
+// simLabel prints what we know about a goroutine, ahead of Go's own header. For example:
+//
+//	sim nowNs=9000 idleNs=500 node=n1 isDead=false holder=17 heldNs=700
+//
+// After a holder come the frames in which it took the lock.
 func simLabel(gp *g) {
 	if getg().m.dying == 0 && !simTracing {
 		return
@@ -88,9 +98,9 @@ func simLabel(gp *g) {
 	}
 	if hold := gp.sim.Awaited; hold != nil {
 		print(" holder=", hold.goid, " heldNs=", faketime-hold.sinceNs)
-		for _, pc := range hold.Places {
+		for _, pc := range hold.Callers {
 			if f := findfunc(pc); f.valid() {
-				// The address is that after the call.
+				// pc is a return address, so pc-1 lies within the call.
 				unwinder, frame := newInlineUnwinder(f, pc-1)
 				file, line := unwinder.fileLine(frame)
 				print("\n", unwinder.srcFunc(frame).name(), "()\n\t", file, ":", line)
@@ -103,11 +113,13 @@ func simLabel(gp *g) {
 // simCrashing writes the last events, so that the judge sees everything up to a panic.
 func simCrashing() {
 	if SimUnwritten != nil && len(*SimUnwritten) > 0 && getg().m.dying == 0 {
-		write1(3, unsafe.Pointer(&(*SimUnwritten)[0]), int32(len(*SimUnwritten)))
+		const eventsFd = 3 // As in sim/record.go.
+		write1(eventsFd, unsafe.Pointer(&(*SimUnwritten)[0]), int32(len(*SimUnwritten)))
 	}
 }
 
-// simPassQuit hands SIGQUIT to the thread that runs the program. No other can print that stack.
+// simPassQuit hands SIGQUIT to the thread that runs the program. No other thread can print the
+// running goroutine's stack. It returns false if this thread should handle the signal itself.
 func simPassQuit() bool {
 	running := allp[0].m.ptr()
 	if running == nil || running == getg().m {

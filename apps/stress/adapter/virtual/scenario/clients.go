@@ -1,7 +1,8 @@
 //go:build faketime && go1.22
 
-// The clients: a light load, mostly at the leader, on a few keys at a time. A fault that needs an
-// entry at a certain moment asks for it.
+// Simulates the clients of the key-value store. They send a light load, mostly to the leader, on a
+// few "hot" keys at a time. A fault that needs a new log entry at a certain moment calls ask
+// itself. The judge later checks that the recorded operations are linearizable.
 
 package scenario
 
@@ -16,19 +17,20 @@ import (
 )
 
 const (
-	// More operations that overlap would make the judge's search for an order slow.
+	// More overlapping operations would make the judge's search for a linearization slow.
 	maxClients = 8
 	hotKeys    = 2
-	// A key is retired after this many, which keeps that search short.
+	// A key is retired after this many operations, or this many with an unknown outcome. That keeps
+	// the search short.
 	operationsPerKey = 40
 	unknownsPerKey   = 4
-	// Half of maxKeys in apps/stress/judge/history.ts.
+	// How many recent keys can still be read. It is half of maxKeys in apps/stress/judge/history.ts.
 	rememberedKeys = 32
 	// A client gives up after this many election timeouts.
-	clientPatience = 2
+	clientTimeouts = 2
 	// How often a client asks any server, which may wrongly think that it leads.
 	strayChance = 0.15
-	// To read a retired key shows whether an old write has been lost.
+	// How often a read may pick a retired key, which shows whether an old write has been lost.
 	oldKeyChance = 0.15
 )
 
@@ -36,7 +38,7 @@ type key struct {
 	name int64
 	// The last value that a client has written, for a compare-and-set that may succeed.
 	value                int64
-	operations, unknowns int
+	operations, timedOut int
 }
 
 type clients struct {
@@ -46,7 +48,7 @@ type clients struct {
 	keys     []*key
 	lastKey  int64
 	lastID   int64
-	// The last write that succeeded.
+	// When and where the last write succeeded. Until one has, wroteAt is 0.
 	wroteAt time.Duration
 	wroteOn *server
 	// The last error that a client got, in words.
@@ -61,7 +63,7 @@ func (c *clients) nextID() int64 {
 
 func (r *run) sendLoad() {
 	for {
-		time.Sleep(time.Duration(r.random.ExpFloat64() / r.mix.operationsPerSec * float64(time.Second)))
+		time.Sleep(time.Duration(r.random.ExpFloat64() / r.profile.operationsPerSec * float64(time.Second)))
 		if r.clients.areQuiet {
 			continue
 		}
@@ -73,42 +75,53 @@ func (r *run) sendLoad() {
 	}
 }
 
-// ask starts an operation, unless all clients are busy or the server can't hear it.
+// ask starts a "read", "write", or "cas" (compare-and-set), and does not wait for the answer. It
+// does nothing if all clients are busy, or if the server is down or paused.
 func (r *run) ask(to *server, op string) {
-	place, receiver := slices.Index(r.clients.isBusy[:], false), to.life
-	if place < 0 || receiver == nil || to.isPaused {
+	slot := slices.Index(r.clients.isBusy[:], false)
+	if slot < 0 {
 		return
 	}
-	r.clients.isBusy[place] = true
-	client, id := fmt.Sprint("c", place+1), r.clients.nextID()
+	receiver := to.life
+	if receiver == nil || to.isPaused {
+		return
+	}
+
+	r.clients.isBusy[slot] = true
+	client, id := fmt.Sprint("c", slot+1), r.clients.nextID()
 	k, command := r.nextCommand(op, id)
-	line := recordMessage(client, to.name, append(sim.Object{"type", op, "msg_id", id}, command.Operands()...))
+	body := append(sim.Object{"type", op, "msg_id", id}, command.Operands()...)
+	line := recordMessage(client, to.name, body)
 	sim.Record("deliver", "sent", line)
+
+	// The answer or the timeout frees the client, whichever comes first.
 	isWaiting := true
 	stopWaiting := func() {
 		if isWaiting {
-			isWaiting, r.clients.isBusy[place] = false, false
+			isWaiting, r.clients.isBusy[slot] = false, false
 		}
 	}
-	after(clientPatience*r.lookout.timeout(), func() {
+	after(clientTimeouts*r.tracker.electionTimeout(), func() {
 		if isWaiting {
 			sim.Record("give-up", "sent", line)
-			k.unknowns++
+			k.timedOut++
 		}
 		stopWaiting()
 	})
-	receiver.threads.Go(func() {
+
+	receiver.goroutines.Go(func() {
 		answer := receiver.service.Serve(command)
 		answer["in_reply_to"] = id
 		sim.Record("deliver", "sent", recordMessage(to.name, client, answer))
 		stopWaiting()
-		r.clients.note(to, k, command, answer)
+		r.clients.noteAnswer(to, k, command, answer)
 	})
 }
 
-func (c *clients) note(from *server, k *key, command service.Command, answer wire.Body) {
+func (c *clients) noteAnswer(from *server, k *key, command service.Command, answer wire.Body) {
 	switch answer["type"] {
 	case "write_ok", "cas_ok":
+		// A write sets Value, and a compare-and-set sets To. The other field is 0.
 		k.value = max(command.Value, command.To)
 		c.wroteAt, c.wroteOn = sim.Now(), from
 	case "error":
@@ -116,22 +129,27 @@ func (c *clients) note(from *server, k *key, command service.Command, answer wir
 	}
 }
 
-// No value is written twice, so each read names the write that it has seen.
+// nextCommand picks a key and builds a command. It writes the unique id as the value, so each read
+// identifies the write that it has seen.
 func (r *run) nextCommand(op string, id int64) (*key, service.Command) {
 	c := &r.clients
 	hot := slices.DeleteFunc(slices.Clone(c.keys), func(k *key) bool {
-		return k.operations >= operationsPerKey || k.unknowns >= unknownsPerKey
+		return k.operations >= operationsPerKey || k.timedOut >= unknownsPerKey
 	})
 	for len(hot) < hotKeys {
 		c.lastKey++
 		k := &key{name: c.lastKey}
-		hot, c.keys = append(hot, k), append(c.keys[max(0, len(c.keys)+1-rememberedKeys):], k)
+		hot = append(hot, k)
+		forgotten := max(0, len(c.keys)+1-rememberedKeys)
+		c.keys = append(c.keys[forgotten:], k)
 	}
+
 	k := oneOf(r, hot...)
 	if op == "read" && r.chance(oldKeyChance) {
 		k = oneOf(r, c.keys...)
 	}
 	k.operations++
+
 	command := service.Command{ID: fmt.Sprint(id), Op: op, Key: k.name}
 	switch op {
 	case "write":

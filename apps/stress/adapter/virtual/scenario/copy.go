@@ -12,16 +12,19 @@ import (
 	"lab/adapter/rpc"
 )
 
-// A pipe is used again, because a new one has to learn each type, which takes far longer than a copy.
+// A pipe is an encoder and a decoder on one buffer. Pipes are reused, because a new one has to
+// learn each type, which takes far longer than a copy.
 type pipe struct {
 	encoder *gob.Encoder
 	decoder *gob.Decoder
 }
 
-// There may be several, because a student's GobEncode may wait for a lock.
+// Several pipes can be in use at once, because a student's GobEncode may wait for a lock.
 var idlePipes []pipe
 
-// copyInto leaves those fields alone that are zero in value. Labs that use a reply twice trip over that.
+// copyInto copies value through the pointer into. Gob skips fields that are zero in value, so those
+// keep their old contents. As on the course's network, that breaks code that reuses a reply. The
+// method's name is for error messages.
 func copyInto(into, value any, method string) {
 	if len(idlePipes) == 0 {
 		var data bytes.Buffer
@@ -29,6 +32,7 @@ func copyInto(into, value any, method string) {
 	}
 	p := idlePipes[len(idlePipes)-1]
 	idlePipes = idlePipes[:len(idlePipes)-1]
+
 	if err := p.encoder.Encode(value); err != nil {
 		rpc.CannotBe("encoded", method, err)
 	}
@@ -40,6 +44,7 @@ func copyInto(into, value any, method string) {
 
 // copyOf returns a pointer to a value that shares nothing with the student's.
 func copyOf(value any, method string) any {
+	// A nil value has no type, so the fallback is the type any.
 	kind := reflect.TypeOf(&value).Elem()
 	if value != nil {
 		kind = reflect.TypeOf(value)

@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Causes the faults, one situation after another, at the pace of the lab's election timeout.
+// Causes the faults of a run, one situation after another. A situation is a short script from
+// situations.go, such as "cut off the leader". This file also has the steps that those scripts are
+// made of. Durations are multiples of the student's election timeout, as tracker.go estimates it.
 
 package scenario
 
@@ -11,81 +13,104 @@ import (
 	"lab/adapter/virtual/sim"
 )
 
-// How likely each situation is to be in a seed's mix.
+// How likely a run is to use each situation, after the first two.
 const situationChance = 0.6
 
 // A server that answers no request for this many election timeouts may hang.
 const suspectTimeouts = 3
 
+// After a situation, the cluster gets this many election timeouts to serve a write.
+const serveTimeouts = 8
+
 func (r *run) causeFaults(length time.Duration) {
 	r.faultsEnd = sim.Now() + length
 	chosen := r.chooseSituations()
 	r.idle()
+
 	for sim.Now() < r.faultsEnd {
-		sim.Stalls = true
-		r.setWeather(r.mix.weather)
+		sim.Stalls = true // Goroutines may be delayed when they take a lock.
+		r.setFaultIntensity(r.profile.faultIntensity)
 		oneOf(r, chosen...).cause(r)
 		r.heal()
-		// More faults would only hide why a cluster has stopped, and a restart why a server has.
-		if !r.served(8, r.servers) || r.silentFor(suspectTimeouts*r.lookout.timeout()) != nil {
-			if sim.Now() < r.faultsEnd {
-				r.awaitRecovery()
-			}
+
+		// More faults would hide why a cluster has stopped, and a restart would hide a hung server.
+		isHealthy := r.awaitServed(serveTimeouts, r.servers) &&
+			r.findSilentServer(suspectTimeouts*r.tracker.electionTimeout()) == nil
+		if !isHealthy && sim.Now() < r.faultsEnd {
+			r.awaitRecovery()
 		}
-		r.wait(oneOf(r, 0, 0.3))
+		r.waitTimeouts(oneOf(r, 0, 0.3))
 	}
-	// It never comes back, so this is the last fault.
-	if r.faults["kill"] && len(r.servers) >= 3 && r.silentFor(r.lookout.timeout()) == nil {
+
+	// A killed server never comes back, so this is the last fault, and a majority must remain.
+	mayKill := r.faults["kill"] && len(r.servers) >= 3
+	if mayKill && r.findSilentServer(r.tracker.electionTimeout()) == nil {
 		r.kill(r.leader())
 	}
 }
 
-// A shuffle draws a number for each item, so a situation that can't happen must stay out of it, or
-// adding one would change every run. The first ones stay in, because released seeds depend on that.
+// chooseSituations draws the situations that this run uses.
+//
+// A shuffle draws a number for each item. So an added situation whose faults are not allowed must
+// stay out of the shuffle, or adding it would change every run. All of firstSituations stay in,
+// because the runs of released seeds depend on that.
 func (r *run) chooseSituations() (chosen []situation) {
-	isImpossible := func(each situation) bool {
+	needsForbiddenFault := func(each situation) bool {
 		return slices.ContainsFunc(each.needs, func(fault string) bool { return !r.faults[fault] })
 	}
-	added := slices.DeleteFunc(slices.Clone(addedSituations), isImpossible)
+
+	added := slices.DeleteFunc(slices.Clone(addedSituations), needsForbiddenFault)
 	for _, each := range shuffled(r, slices.Concat(firstSituations, added)) {
-		if !isImpossible(each) && (len(chosen) < 2 || r.chance(situationChance)) {
+		if needsForbiddenFault(each) {
+			continue
+		}
+		if len(chosen) < 2 || r.chance(situationChance) {
 			chosen = append(chosen, each)
 		}
 	}
 	return chosen
 }
 
-// Only the heartbeats of an idle leader show the judge what exactly its leaderCommit means.
+// idle pauses the clients for a moment. Only the heartbeats of an idle leader show the judge, which
+// checks the recording, what exactly the student's leaderCommit means.
 func (r *run) idle() {
 	r.clients.areQuiet = true
-	r.wait(0.6)
+	r.waitTimeouts(0.6)
 	r.clients.areQuiet = false
 }
 
-func (r *run) setWeather(strength float64) {
-	chance := func(fault string, usual float64) float64 {
+// setFaultIntensity scales the chances of the message faults that the user allows.
+func (r *run) setFaultIntensity(intensity float64) {
+	chance := func(fault string, baseRate float64) float64 {
 		if r.faults[fault] {
-			return usual * strength
+			return baseRate * intensity
 		}
 		return 0
 	}
-	r.network.weather = weather{chance("drop", 0.01), chance("duplicate", 0.04), chance("delay", 0.03)}
+	r.network.rates = faultRates{
+		drop:      chance("drop", 0.01),
+		duplicate: chance("duplicate", 0.04),
+		delay:     chance("delay", 0.03),
+	}
 }
 
-// partition cuts each of these groups off from the others, and from the servers that it doesn't name.
+// partition cuts each of these groups off from the others, and from the servers that it doesn't
+// name.
 func (r *run) partition(groups ...[]*server) {
-	var sideOf [maxServers]int
+	var sideOf [maxServers]int // The servers in no group are on side 0.
 	for i, group := range groups {
 		for _, s := range group {
 			sideOf[s.me] = i + 1
 		}
 	}
+
 	names := make([][]string, len(groups)+1)
 	for _, s := range r.servers {
 		names[sideOf[s.me]] = append(names[sideOf[s.me]], s.name)
 	}
 	names = slices.DeleteFunc(names, func(side []string) bool { return side == nil })
 	sim.Record("partition", "groups", names)
+
 	r.network.loses = func(p *packet) bool { return sideOf[p.from().me] != sideOf[p.to.me] }
 	r.network.isSplit = true
 }
@@ -94,78 +119,92 @@ func (r *run) cutOff(group ...*server) {
 	r.partition(group)
 }
 
+// heal undoes what a situation has done to the network and the clients.
 func (r *run) heal() {
 	n := &r.network
 	if n.isSplit {
 		sim.Record("heal")
 	}
-	n.isSplit, n.loses, n.holds, r.clients.areQuiet = false, nil, nil, false
-	r.release(everything)
-	r.setWeather(r.mix.weather)
+	n.isSplit = false
+	n.loses, n.holds = nil, nil
+	r.clients.areQuiet = false
+	r.release(anyMessage)
+	r.setFaultIntensity(r.profile.faultIntensity)
 }
 
-func everything(*packet) bool { return true }
+func anyMessage(*packet) bool { return true }
 
-func (r *run) crash(downTimeouts float64, some ...*server) {
-	for _, s := range some {
+// crash kills servers, and restarts them after some election timeouts.
+func (r *run) crash(downTimeouts float64, victims ...*server) {
+	for _, s := range victims {
 		r.kill(s)
 	}
-	r.wait(downTimeouts)
-	for _, s := range some {
+	r.waitTimeouts(downTimeouts)
+	for _, s := range victims {
 		r.restart(s)
 	}
 }
 
+// leader returns the last known leader, or a random server if there has been none.
 func (r *run) leader() *server {
-	if r.lookout.leader == nil {
+	if r.tracker.leader == nil {
 		return oneOf(r, r.servers...)
 	}
-	return r.lookout.leader
+	return r.tracker.leader
 }
 
-func (r *run) aroundLeader() (leader *server, others []*server) {
+// leaderAndOthers returns the other servers in random order.
+func (r *run) leaderAndOthers() (leader *server, others []*server) {
 	leader = r.leader()
-	return leader, slices.DeleteFunc(shuffled(r, r.servers), func(s *server) bool { return s == leader })
+	others = slices.DeleteFunc(shuffled(r, r.servers), func(s *server) bool { return s == leader })
+	return leader, others
 }
 
-// waitFor waits for some election timeouts, unless something comes true first, or the time for faults is over.
-func (r *run) waitFor(timeouts float64, isReady func() bool) bool {
-	return r.until(isReady, min(time.Duration(timeouts*float64(r.lookout.timeout())), r.faultsEnd-sim.Now()))
+// waitUpTo waits for a condition, and reports whether it came true. It gives up after some election
+// timeouts, or when the time for faults is over.
+func (r *run) waitUpTo(timeouts float64, isReady func() bool) bool {
+	limit := time.Duration(timeouts * float64(r.tracker.electionTimeout()))
+	return r.waitUntil(isReady, min(limit, r.faultsEnd-sim.Now()))
 }
 
-func (r *run) wait(timeouts float64) {
-	r.waitFor(timeouts, func() bool { return false })
+func (r *run) waitTimeouts(timeouts float64) {
+	r.waitUpTo(timeouts, func() bool { return false })
 }
 
-func (r *run) newLeader() {
-	term, leader := r.lookout.term, r.lookout.leader
+func (r *run) awaitNewLeader() {
+	term, leader := r.tracker.term, r.tracker.leader
 	timeouts := 4.0
-	if r.lookout.median == 0 {
+	if r.tracker.medianTimeout == 0 {
+		// The election timeout is still a guess, so wait for the longest one that we support.
 		timeouts = float64(maxTimeout / guessedTimeout)
 	}
-	r.waitFor(timeouts, func() bool { return r.lookout.term > term || r.lookout.leader != leader })
+	r.waitUpTo(timeouts, func() bool { return r.tracker.term > term || r.tracker.leader != leader })
 }
 
-// served reports whether a write succeeded at one of these servers in time. A lab with only elections just has to lead.
-func (r *run) served(timeouts float64, at []*server) bool {
+// awaitServed reports whether a write succeeds at one of these servers in time. If the student has
+// only written elections so far, it is enough that one of them leads.
+func (r *run) awaitServed(timeouts float64, at []*server) bool {
 	start := sim.Now()
 	if r.hasOnlyElections() {
-		return r.waitFor(timeouts, func() bool { return r.lookout.ledAt > start && slices.Contains(at, r.lookout.leader) })
+		return r.waitUpTo(timeouts, func() bool {
+			return r.tracker.ledAt > start && slices.Contains(at, r.tracker.leader)
+		})
 	}
-	return r.waitFor(timeouts, r.probing(func() bool {
+	return r.waitUpTo(timeouts, r.withProbeWrites(func() bool {
 		return r.clients.wroteAt > start && slices.Contains(at, r.clients.wroteOn)
 	}))
 }
 
-// sees returns the next message of a kind, or nil if none is sent within some election timeouts.
-func (r *run) sees(timeouts float64, isWanted filter) (found *packet) {
-	r.lookout.watcher = func(p *packet) {
+// awaitMessage returns the next matching message, or nil if none is sent within some election
+// timeouts.
+func (r *run) awaitMessage(timeouts float64, isWanted filter) (found *packet) {
+	r.tracker.watcher = func(p *packet) {
 		if found == nil && isWanted(p) {
 			found = p
 			r.recheck()
 		}
 	}
-	r.waitFor(timeouts, func() bool { return found != nil })
-	r.lookout.watcher = nil
+	r.waitUpTo(timeouts, func() bool { return found != nil })
+	r.tracker.watcher = nil
 	return found
 }

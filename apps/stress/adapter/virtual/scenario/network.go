@@ -1,10 +1,10 @@
 //go:build faketime && go1.22
 
-// Carries calls between the servers, and loses, delays, copies, or holds them back as it is told.
+// Carries calls between the servers, and drops, delays, duplicates, or holds back their messages.
 //
-// The recording must be true. A request is delivered when its handler starts, and a reply when its
-// caller gets it. As in the course's network, a call fails only if it is lost or its receiver is
-// killed, and never because the handler takes long.
+// The recording must match what the servers see. So a request counts as delivered when its handler
+// starts, and a reply when its caller gets it. As in the course's network, a call fails only if it
+// is lost or its receiver is killed, and never because the handler takes long.
 
 package scenario
 
@@ -23,26 +23,31 @@ const (
 	lateNotice       = 2500 * time.Millisecond
 )
 
+// A call is one RPC. Its request, any duplicates, and their replies share it. A life is a server
+// from one start to the next kill.
 type call struct {
 	id     int64
 	method string
 	caller *life
 	// Gets the reply, or nil if there will be none.
 	outcome chan any
-	isOver  bool
+	// The outcome is decided, so any later reply is dropped.
+	isOver bool
 	// The copies of the request that may still lead to a reply.
 	copies int
 }
 
+// A packet is a request or a reply.
 type packet struct {
 	*call
 	sender *life
 	to     *server
 	value  any
-	// Its place in the recording. A call that a server makes to itself has none.
-	line int
-	says says
-	// What it answers, or nil if it is a request.
+	// The line of its "send" event in the recording. It is 0 if a server calls itself. Such a call is
+	// not recorded, and no network fault affects it.
+	line   int
+	parsed parsedMessage
+	// The request that this packet answers, or nil if it is a request itself.
 	request *packet
 	// The fields of its event that name lines of the student's code.
 	code []any
@@ -50,12 +55,12 @@ type packet struct {
 
 type filter func(*packet) bool
 
-// The chances for each message.
-type weather struct{ drop, duplicate, delay float64 }
+// faultRates has the chance of each fault for a single message.
+type faultRates struct{ drop, duplicate, delay float64 }
 
 type network struct {
-	weather weather
-	// Messages that are lost, and messages that wait until they are released.
+	rates faultRates
+	// These filters choose the messages to drop, and those to hold until release. Either may be nil.
 	loses, holds filter
 	held         []*packet
 	isSplit      bool
@@ -65,9 +70,17 @@ func (p *packet) from() *server { return p.sender.server }
 
 func (f filter) matches(p *packet) bool { return f != nil && p.line != 0 && f(p) }
 
+// call makes an RPC for the student's code, and blocks until it has a reply or is known to be lost.
 func (r *run) call(caller *life, to *server, method string, args, reply any) bool {
 	c := &call{id: r.clients.nextID(), method: method, caller: caller, outcome: make(chan any, 1), copies: 1}
-	r.send(&packet{call: c, sender: caller, to: to, value: copyOf(args, method), code: lines.OfRequest(args)})
+	r.send(&packet{
+		call:   c,
+		sender: caller,
+		to:     to,
+		value:  copyOf(args, method),
+		code:   lines.OfRequest(args),
+	})
+
 	answer := <-c.outcome
 	if answer != nil {
 		copyInto(reply, answer, method)
@@ -77,25 +90,27 @@ func (r *run) call(caller *life, to *server, method string, args, reply any) boo
 
 func (r *run) send(p *packet) {
 	if p.from() == p.to {
-		r.carry(p, r.upTo(r.mix.latency))
+		r.deliverAfter(p, r.upTo(r.profile.latency))
 		return
 	}
+
 	r.recordSend(p)
-	p.sender.spokeAt = sim.Now()
-	r.see(p)
-	weather := r.network.weather
-	if p.request == nil && r.chance(weather.duplicate) {
+	p.sender.lastSentAt = sim.Now()
+	r.observeSend(p)
+
+	rates := r.network.rates
+	if p.request == nil && r.chance(rates.duplicate) {
 		sim.Record("copy", "sent", p.line)
 		p.copies++
-		r.carry(p, r.delay())
+		r.deliverAfter(p, r.delay())
 	}
 	switch {
-	case r.chance(weather.drop):
+	case r.chance(rates.drop):
 		r.drop(p)
-	case r.chance(weather.delay):
-		r.carry(p, r.delay())
+	case r.chance(rates.delay):
+		r.deliverAfter(p, r.delay())
 	default:
-		r.carry(p, r.upTo(r.mix.latency))
+		r.deliverAfter(p, r.upTo(r.profile.latency))
 	}
 }
 
@@ -104,20 +119,23 @@ func (r *run) recordSend(p *packet) {
 	if p.request != nil {
 		name, idField = p.method+"Reply", "in_reply_to"
 	}
-	p.says = read(p.method, p.value)
-	p.line = recordMessage(p.from().name, p.to.name, sim.Object{"type", name, idField, p.id, "", p.value}, p.code...)
+	p.parsed = parseMessage(p.method, p.value)
+	body := sim.Object{"type", name, idField, p.id, "", p.value}
+	p.line = recordMessage(p.from().name, p.to.name, body, p.code...)
 }
 
 func recordMessage(from, to string, body any, code ...any) (line int) {
 	return sim.Record("send", append([]any{"from", from, "to", to, "body", body}, code...)...)
 }
 
-// Short delays reorder neighbors, and long ones carry a message into a later term.
+// delay draws the delay of a late message. Short delays reorder neighboring messages, and long ones
+// carry a message into a later term.
 func (r *run) delay() time.Duration {
-	return time.Duration(r.spread(float64(2*time.Millisecond), float64(2*r.lookout.timeout())))
+	shortest, longest := 2*time.Millisecond, 2*r.tracker.electionTimeout()
+	return time.Duration(r.logUniform(float64(shortest), float64(longest)))
 }
 
-func (r *run) carry(p *packet, delay time.Duration) {
+func (r *run) deliverAfter(p *packet, delay time.Duration) {
 	after(delay, func() {
 		if p.to.isPaused || r.network.holds.matches(p) {
 			r.network.held = append(r.network.held, p)
@@ -127,7 +145,7 @@ func (r *run) carry(p *packet, delay time.Duration) {
 	})
 }
 
-// release delivers some of the messages that are held back.
+// release delivers the held messages that match, unless their receiver is paused.
 func (r *run) release(isWanted filter) {
 	packets := r.network.held
 	r.network.held = nil
@@ -142,33 +160,48 @@ func (r *run) release(isWanted filter) {
 
 func (r *run) deliver(p *packet) {
 	receiver := p.to.life
-	isUnexpected := p.request != nil && (p.isOver || p.caller != receiver)
-	if receiver == nil || p.sender.isOver() || isUnexpected || r.network.loses.matches(p) {
+	isReply := p.request != nil
+	isEitherEndKilled := receiver == nil || p.sender.isOver()
+	// Nobody awaits a reply if its call has an outcome, or if the caller has restarted.
+	isUnawaitedReply := isReply && (p.isOver || p.caller != receiver)
+	if isEitherEndKilled || isUnawaitedReply || r.network.loses.matches(p) {
 		r.drop(p)
 		return
 	}
+
 	if p.line != 0 {
 		sim.Record("deliver", "sent", p.line)
 	}
-	if p.request != nil {
+	if isReply {
 		p.isOver = true
 		p.outcome <- p.value
 		return
 	}
-	r.lookout.hear(p)
+
+	r.tracker.observeDelivery(p)
 	if len(receiver.handling) == 0 {
 		receiver.busySince = sim.Now()
 	}
 	receiver.handling = append(receiver.handling, p)
-	receiver.threads.Go(func() { r.handle(receiver, p) })
+	receiver.goroutines.Go(func() { r.handle(receiver, p) })
 }
 
 func (r *run) handle(receiver *life, request *packet) {
 	method := request.method
-	reply, exit := rpc.Handle(receiver.handlerOf(method), func(args any) { copyInto(args, request.value, method) })
-	place := slices.Index(receiver.handling, request)
-	receiver.handling = slices.Delete(receiver.handling, place, place+1)
-	r.send(&packet{call: request.call, sender: receiver, to: request.from(), value: copyOf(reply, method), request: request, code: lines.Fields(exit)})
+	reply, exit := rpc.Handle(receiver.handlerOf(method), func(args any) {
+		copyInto(args, request.value, method)
+	})
+	position := slices.Index(receiver.handling, request)
+	receiver.handling = slices.Delete(receiver.handling, position, position+1)
+
+	r.send(&packet{
+		call:    request.call,
+		sender:  receiver,
+		to:      request.from(),
+		value:   copyOf(reply, method),
+		request: request,
+		code:    lines.Fields(exit),
+	})
 }
 
 func (r *run) drop(p *packet) {
@@ -180,11 +213,13 @@ func (r *run) drop(p *packet) {
 
 // fail gives up one copy of a call. After the last, the caller learns of the loss.
 func (r *run) fail(p *packet) {
-	if p.copies--; p.copies > 0 || p.isOver {
+	p.copies--
+	if p.copies > 0 || p.isOver {
 		return
 	}
 	p.isOver = true
-	notice := r.mix.lossNotice
+
+	notice := r.profile.lossNotice
 	if r.chance(lateNoticeChance) {
 		notice = lateNotice
 	}

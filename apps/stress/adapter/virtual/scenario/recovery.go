@@ -1,7 +1,8 @@
 //go:build faketime && go1.22
 
-// Waits until a cluster without faults serves its clients, and ends the run if it doesn't. It
-// follows apps/stress/await-service.ts.
+// Checks liveness: waits until a cluster without faults serves its clients, and ends the run if it
+// doesn't, or if a server hangs. apps/stress/await-service.ts does the same in real time. If the
+// student has only written elections so far (hasOnlyElections), having a leader counts as serving.
 
 package scenario
 
@@ -15,23 +16,26 @@ import (
 
 const (
 	firstWriteLimit = 20 * time.Second
-	// How long a cluster has to serve again: the longer of these.
+	// A cluster must serve again within this time or this many election timeouts, whichever is
+	// longer.
 	recoveryTime     = 10 * time.Second
 	recoveryTimeouts = 10
-	// It gets that time again as long as its logs make headway.
+	// While its logs make progress, a cluster gets that time again, up to this many times in all.
 	recoveryRounds = 4
-	// If all servers hang, none gets a request. Then a wait of this long for a lock shows it.
-	lockPatience = recoveryTime / 2
+	// If all servers hang, none gets a request, so none looks silent. A wait of this long for a lock
+	// then shows the deadlock.
+	deadlockWait = recoveryTime / 2
 	// Whatever the load is, a write is tried this often while we wait for one.
 	probeInterval = 200 * time.Millisecond
 )
 
-func (r *run) patience() time.Duration {
-	return max(recoveryTime, recoveryTimeouts*r.lookout.timeout())
+func (r *run) recoveryLimit() time.Duration {
+	return max(recoveryTime, recoveryTimeouts*r.tracker.electionTimeout())
 }
 
-// probing makes a condition ask for writes while it is false.
-func (r *run) probing(isReady func() bool) func() bool {
+// withProbeWrites wraps a condition so that checking it also sends writes, for as long as it is
+// false.
+func (r *run) withProbeWrites(isReady func() bool) func() bool {
 	var nextProbe time.Duration
 	return func() bool {
 		if isReady() {
@@ -48,58 +52,73 @@ func (r *run) probing(isReady func() bool) func() bool {
 }
 
 func (r *run) awaitFirstWrite() {
-	if r.until(r.probing(func() bool { return r.clients.wroteAt > 0 || r.hasOnlyElections() }), firstWriteLimit) {
+	isServing := func() bool { return r.clients.wroteAt > 0 || r.hasOnlyElections() }
+	if r.waitUntil(r.withProbeWrites(isServing), firstWriteLimit) {
 		return
 	}
-	seen, told := "No server sent a leader's message.", "No write was answered."
-	if leader := r.lookout.leader; leader != nil {
-		seen = fmt.Sprintf("The last to send a leader's message was %s.", leader.name)
+
+	lastLeader, lastAnswer := "No server sent a leader's message.", "No write was answered."
+	if leader := r.tracker.leader; leader != nil {
+		lastLeader = fmt.Sprintf("The last to send a leader's message was %s.", leader.name)
 	}
 	if r.clients.lastError != "" {
-		told = fmt.Sprintf("The last answer was %s.", r.clients.lastError)
+		lastAnswer = fmt.Sprintf("The last answer was %s.", r.clients.lastError)
 	}
 	r.failIfHung()
-	sim.EndIfDeadlocked(lockPatience)
-	wire.Fail("No write succeeded in %.0f s, even without faults. %s %s", firstWriteLimit.Seconds(), seen, told)
+	sim.EndIfDeadlocked(deadlockWait)
+	wire.Fail("No write succeeded in %.0f s, even without faults. %s %s",
+		firstWriteLimit.Seconds(), lastLeader, lastAnswer)
 }
 
 // awaitRecovery stops all faults, and returns only if the cluster serves and no server hangs.
 func (r *run) awaitRecovery() {
-	r.network.weather = weather{}
+	r.network.rates = faultRates{}
 	sim.Stalls = false
 	sim.Record("calm")
 	r.awaitService()
+
 	// A majority can serve while another server hangs.
-	r.until(func() bool { return r.silentFor(r.lookout.timeout()) == nil }, r.patience())
+	isNobodySilent := func() bool { return r.findSilentServer(r.tracker.electionTimeout()) == nil }
+	r.waitUntil(isNobodySilent, r.recoveryLimit())
 	r.failIfHung()
 }
 
 func (r *run) awaitService() {
-	calmAt, patience := sim.Now(), r.patience()
+	calmAt, limit := sim.Now(), r.recoveryLimit()
 	if r.hasOnlyElections() {
-		if !r.until(func() bool { return r.lookout.ledAt > calmAt }, patience) {
+		if !r.waitUntil(func() bool { return r.tracker.ledAt > calmAt }, limit) {
 			r.failIfHung()
-			sim.EndIfDeadlocked(lockPatience)
-			wire.Fail("No node led the latest term in the %.0f s after the last fault.", patience.Seconds())
+			sim.EndIfDeadlocked(deadlockWait)
+			wire.Fail("No node led the latest term in the %.0f s after the last fault.", limit.Seconds())
 		}
 		return
 	}
-	for round := 1; !r.until(r.probing(func() bool { return r.clients.wroteAt > calmAt }), patience); round++ {
+
+	hasWritten := func() bool { return r.clients.wroteAt > calmAt }
+	for round := 1; ; round++ {
+		if r.waitUntil(r.withProbeWrites(hasWritten), limit) {
+			return
+		}
+
 		r.failIfHung()
-		if r.lookout.advancedAt < sim.Now()-patience/2 {
-			sim.EndIfDeadlocked(lockPatience)
+		areLogsStuck := r.tracker.advancedAt < sim.Now()-limit/2
+		if areLogsStuck {
+			sim.EndIfDeadlocked(deadlockWait)
 			sim.End("no-service", "")
 		}
 		if round == recoveryRounds {
-			wire.Fail("%.0f s after the last fault, the cluster is still catching up, and no write has succeeded.", (sim.Now() - calmAt).Seconds())
+			wire.Fail("%.0f s after the last fault, the cluster is still catching up, and no write has succeeded.",
+				(sim.Now() - calmAt).Seconds())
 		}
 	}
 }
 
-// silentFor returns a server that has been handling a request, and has sent nothing, for that long.
-func (r *run) silentFor(limit time.Duration) *server {
+// findSilentServer returns a server that has been handling requests, but has sent nothing, for at
+// least the given time. It returns nil if there is none.
+func (r *run) findSilentServer(limit time.Duration) *server {
 	for _, s := range r.servers {
-		if l := s.life; l != nil && len(l.handling) > 0 && sim.Now()-max(l.spokeAt, l.busySince) >= limit {
+		isHandling := s.life != nil && len(s.life.handling) > 0
+		if isHandling && sim.Now()-max(s.life.lastSentAt, s.life.busySince) >= limit {
 			return s
 		}
 	}
@@ -107,8 +126,9 @@ func (r *run) silentFor(limit time.Duration) *server {
 }
 
 func (r *run) failIfHung() {
-	if s := r.silentFor(recoveryTime); s != nil {
-		says := fmt.Sprintf("%s has a request to answer, but has sent nothing for %.0f s.", s.name, (sim.Now() - s.life.spokeAt).Seconds())
-		sim.EndWithStacks("deadlock", says, s.life.threads)
+	if s := r.findSilentServer(recoveryTime); s != nil {
+		explanation := fmt.Sprintf("%s has a request to answer, but has sent nothing for %.0f s.",
+			s.name, (sim.Now() - s.life.lastSentAt).Seconds())
+		sim.EndWithStacks("deadlock", explanation, s.life.goroutines)
 	}
 }

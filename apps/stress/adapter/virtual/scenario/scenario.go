@@ -1,10 +1,15 @@
 //go:build faketime && go1.22
 
-// Package scenario is one run of a lab in virtual time: it starts the servers, waits until they
-// serve, causes faults, and sees whether they serve again. It follows apps/stress/run.ts.
+// Package scenario is one run of a student's Raft in virtual time: it starts the servers, waits
+// until they serve, causes faults, and checks that they serve again. apps/stress/run.ts does the
+// same in real time. The judge later checks the run's recording against Raft's rules.
+//
+// After this file, read servers.go, network.go, and clients.go, which simulate the cluster. Then
+// read nemesis.go and situations.go, which cause the faults, and recovery.go.
 //
 // No goroutine is ever preempted here, and ours never wait halfway through a change, so our state
-// needs no locks.
+// needs no locks. A seed must keep giving the same run, so don't reorder, add, or remove random
+// draws, timers, or goroutines.
 package scenario
 
 import (
@@ -24,14 +29,15 @@ import (
 // Conditions that no message announces are checked this often.
 const pollInterval = 5 * time.Millisecond
 
-// mix is what a seed draws once. A bug that one fault hides can show in a run without that fault.
-type mix struct {
+// A profile has the parameters that a seed draws once for its run. A bug that one fault hides can
+// show in a run without that fault.
+type profile struct {
 	// The longest that a message takes without a fault. Were it zero, retries would stop the clock.
 	latency time.Duration
 	// Within this time, a caller learns that its call is lost.
 	lossNotice time.Duration
-	// How bad the weather is between storms.
-	weather          float64
+	// Scales the chances that a message is dropped, duplicated, or delayed, except during a storm.
+	faultIntensity   float64
 	operationsPerSec float64
 	snapshotInterval int
 }
@@ -39,51 +45,56 @@ type mix struct {
 type run struct {
 	lab     service.Lab
 	random  *rand.Rand
-	mix     mix
+	profile profile
+	// The kinds of fault that the user allows, such as "drop" or "partition".
 	faults  map[string]bool
 	servers []*server
 	network network
-	lookout lookout
+	tracker leaderTracker
 	clients clients
-	// Makes until check its condition.
-	wake      chan struct{}
+	// A send on this channel makes waitUntil check its condition.
+	wake chan struct{}
+	// The virtual time at which the faults stop.
 	faultsEnd time.Duration
 }
 
-// Run ends the process when the run is over.
+// Run performs the whole run, and then ends the process.
 func Run(lab service.Lab) {
 	wire.Abort = func(why string) { sim.End("trouble", why) }
 	r := &run{lab: lab, random: sim.NewRandom("scenario"), faults: map[string]bool{}}
 	for _, fault := range strings.Split(os.Getenv("RAFT_FAULTS"), ",") {
 		r.faults[fault] = true
 	}
-	r.mix = mix{
+	r.profile = profile{
 		latency:          oneOf(r, time.Millisecond, 2*time.Millisecond, 5*time.Millisecond),
 		lossNotice:       oneOf(r, 30*time.Millisecond, 100*time.Millisecond, 250*time.Millisecond),
-		weather:          oneOf(r, 0, 1, 1, 3.0),
-		operationsPerSec: r.spread(2, 20),
+		faultIntensity:   oneOf(r, 0, 1, 1, 3.0),
+		operationsPerSec: r.logUniform(2, 20),
 		snapshotInterval: oneOf(r, 3, 10, 30, 100),
 	}
+
 	r.wake = make(chan struct{}, 1)
 	go func() {
 		for range time.Tick(pollInterval) {
 			r.recheck()
 		}
 	}()
-	for me := 0; me < int(setting("RAFT_NODES")); me++ {
+
+	for me := 0; me < int(numberFromEnv("RAFT_NODES")); me++ {
 		r.servers = append(r.servers, &server{me: me, name: fmt.Sprint("n", me+1)})
 	}
 	for _, each := range r.servers {
 		r.start(each)
 	}
+
 	go r.sendLoad()
 	r.awaitFirstWrite()
-	r.causeFaults(time.Duration(setting("RAFT_SECONDS") * float64(time.Second)))
+	r.causeFaults(time.Duration(numberFromEnv("RAFT_SECONDS") * float64(time.Second)))
 	r.awaitRecovery()
 	sim.End("done", "")
 }
 
-func setting(name string) float64 {
+func numberFromEnv(name string) float64 {
 	value, err := strconv.ParseFloat(os.Getenv(name), 64)
 	if err != nil {
 		wire.Fail("%s must be a number.", name)
@@ -91,7 +102,8 @@ func setting(name string) float64 {
 	return value
 }
 
-// after sets a timer of the scenario's own, which fires even if the calling server is paused or killed.
+// after sets a timer that belongs to no server, so it fires even if the calling server is paused or
+// killed.
 func after(delay time.Duration, f func()) {
 	var nobody *sim.Life
 	nobody.Run(func() { time.AfterFunc(delay, f) })
@@ -104,12 +116,14 @@ func (r *run) recheck() {
 	}
 }
 
-// until reports whether something came true in time. Only the goroutine of Run may call it.
-func (r *run) until(isReady func() bool, limit time.Duration) bool {
-	for deadline := sim.Now() + limit; !isReady(); <-r.wake {
+// waitUntil reports whether a condition came true in time. Only the goroutine of Run may call it.
+func (r *run) waitUntil(isReady func() bool, limit time.Duration) bool {
+	deadline := sim.Now() + limit
+	for !isReady() {
 		if sim.Now() >= deadline {
 			return false
 		}
+		<-r.wake
 	}
 	return true
 }
@@ -122,8 +136,8 @@ func (r *run) upTo(limit time.Duration) time.Duration {
 	return time.Duration(1 + r.random.Int63n(int64(limit)))
 }
 
-// spread draws a number such that each magnitude is as likely.
-func (r *run) spread(low, high float64) float64 {
+// logUniform draws a number such that each order of magnitude is equally likely.
+func (r *run) logUniform(low, high float64) float64 {
 	return low * math.Pow(high/low, r.random.Float64())
 }
 

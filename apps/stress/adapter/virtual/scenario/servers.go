@@ -1,6 +1,7 @@
 //go:build faketime && go1.22
 
-// Starts, pauses, and kills the servers.
+// Starts, pauses, and kills the servers. Each start builds a new Raft with the student's Make. Only
+// the contents of the persister, the course's in-memory stand-in for a disk, survive a kill.
 
 package scenario
 
@@ -16,7 +17,7 @@ import (
 )
 
 type server struct {
-	me   int
+	me   int // Its position among the peers.
 	name string
 	// It is nil while the server is down.
 	life     *life
@@ -27,26 +28,28 @@ type server struct {
 
 // life is a server from one start to the next kill.
 type life struct {
-	server    *server
-	threads   *sim.Life
-	service   *service.Service
-	persister reflect.Value
-	handlers  map[string]reflect.Value
+	server     *server
+	goroutines *sim.Life
+	service    *service.Service
+	persister  reflect.Value
+	// A cache of the RPC handlers, by name.
+	handlers map[string]reflect.Value
 	// The requests whose handlers have not returned, the oldest first.
 	handling []*packet
 	// When that list was last empty.
 	busySince time.Duration
-	// When it last sent a message, or could not have.
-	spokeAt time.Duration
+	// When it last sent a message, was started, or was resumed.
+	lastSentAt time.Duration
 }
 
 func (l *life) isOver() bool {
 	return l.server.life != l
 }
 
-// The fields that the persister has had in every year. We can't take its lock, because a goroutine
-// that is paused or killed may hold it.
-func (l *life) saved(field string) *[]byte {
+// persisterField points to the private field "raftstate" or "snapshot", which the course's
+// persister has had in every year. We can't take the persister's lock, because a goroutine that is
+// paused or killed may hold it.
+func (l *life) persisterField(field string) *[]byte {
 	return (*[]byte)(l.persister.Elem().FieldByName(field).Addr().UnsafePointer())
 }
 
@@ -59,15 +62,24 @@ func (l *life) handlerOf(method string) reflect.Value {
 }
 
 func (r *run) start(s *server) {
-	l := &life{server: s, threads: sim.NewLife(s.name), persister: r.lab.NewPersister(), spokeAt: sim.Now()}
-	l.handlers = map[string]reflect.Value{}
+	l := &life{
+		server:     s,
+		goroutines: sim.NewLife(s.name),
+		persister:  r.lab.NewPersister(),
+		handlers:   map[string]reflect.Value{},
+		lastSentAt: sim.Now(),
+	}
 	s.life = l
-	*l.saved("raftstate"), *l.saved("snapshot") = s.state, s.snapshot
+	*l.persisterField("raftstate"), *l.persisterField("snapshot") = s.state, s.snapshot
+
 	l.service = service.New(r.lab, service.Host{
-		Report:           func(kind string, fields ...any) { sim.Record(kind, append(fields, "node", s.name)...) },
-		HasSnapshot:      func() bool { return len(*l.saved("snapshot")) > 0 },
-		SnapshotInterval: r.mix.snapshotInterval,
+		Report: func(kind string, fields ...any) {
+			sim.Record(kind, append(fields, "node", s.name)...)
+		},
+		HasSnapshot:      func() bool { return len(*l.persisterField("snapshot")) > 0 },
+		SnapshotInterval: r.profile.snapshotInterval,
 	})
+
 	peers := make([]*labrpc.ClientEnd, len(r.servers))
 	for i := range peers {
 		to := r.servers[i]
@@ -75,19 +87,21 @@ func (r *run) start(s *server) {
 			return r.call(l, to, method, args, reply)
 		})
 	}
-	l.threads.Go(func() { l.service.Start(reflect.ValueOf(peers), s.me, l.persister, s.snapshot) })
+	l.goroutines.Go(func() { l.service.Start(reflect.ValueOf(peers), s.me, l.persister, s.snapshot) })
 }
 
 func (r *run) kill(s *server) {
 	l := s.life
-	s.state, s.snapshot = bytes.Clone(*l.saved("raftstate")), bytes.Clone(*l.saved("snapshot"))
+	s.state = bytes.Clone(*l.persisterField("raftstate"))
+	s.snapshot = bytes.Clone(*l.persisterField("snapshot"))
 	s.life = nil
-	l.threads.Stop()
+	l.goroutines.Stop()
 	sim.Record("kill", "node", s.name)
+
 	for _, request := range l.handling {
 		r.fail(request)
 	}
-	r.lookout.heardAt[s.me] = 0
+	r.tracker.forgetLastHeard(s)
 }
 
 func (r *run) restart(s *server) {
@@ -97,13 +111,13 @@ func (r *run) restart(s *server) {
 
 func (r *run) pause(s *server) {
 	s.isPaused = true
-	s.life.threads.Pause()
+	s.life.goroutines.Pause()
 	sim.Record("pause", "node", s.name)
 }
 
 func (r *run) resume(s *server) {
-	s.isPaused, s.life.spokeAt = false, sim.Now()
-	s.life.threads.Resume()
+	s.isPaused, s.life.lastSentAt = false, sim.Now()
+	s.life.goroutines.Resume()
 	sim.Record("resume", "node", s.name)
-	r.lookout.heardAt[s.me] = 0
+	r.tracker.forgetLastHeard(s)
 }

@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Writes any Go value as JSON, the way that labrpc/view.go shows it in real time: it ignores tags and never fails.
+// Writes any Go value as JSON for the recording, so that the judge can read the fields of a
+// student's messages. Like labrpc/view.go, which does this in real time, it ignores struct tags and
+// never fails. Each append function adds to out, and returns the longer slice.
 
 package sim
 
@@ -17,11 +19,12 @@ import (
 // Snapshots are long, and the judge doesn't read them.
 const shownBytes = 24
 
-// OmitsCommands writes only the type of an entry's command. A service's commands can hold whole
-// shards, and a leader sends them again and again. Nothing says that they stay the same, either.
+// OmitsCommands makes the writer show only the type of a log entry's command. The commands of a
+// student's service can hold whole shards, and a leader sends them again and again. Nothing
+// guarantees that they stay unchanged, either.
 var OmitsCommands bool
 
-// How many lists the value that is being written is in.
+// listDepth counts the lists around the value that is being written.
 var listDepth int
 
 // Object is a JSON object: a name, its value, a name, its value, and so on. The name "" stands for
@@ -31,7 +34,8 @@ type Object []any
 // JSON is text that is written as it is.
 type JSON []byte
 
-// Viewer is a struct of ours, such as a command, that chooses how it looks, in pairs as in Object.
+// Viewer is a struct of the adapter, such as a command, that chooses its own JSON fields. It
+// returns them as alternating names and values, as in Object.
 type Viewer interface{ AdapterView() []any }
 
 // AppendJSON appends the JSON of a value.
@@ -49,27 +53,35 @@ func AppendJSON(out []byte, value any) []byte {
 	return appendValue(out, reflect.ValueOf(value))
 }
 
+// appendPairs appends the members of an Object, without the braces.
 func appendPairs(out []byte, pairs []any) []byte {
 	for i := 0; i < len(pairs); i += 2 {
-		if name := pairs[i].(string); name != "" {
-			out = AppendJSON(append(appendString(comma(out), name), ':'), pairs[i+1])
-		} else if v := target(reflect.ValueOf(pairs[i+1])); v.Kind() == reflect.Struct {
-			out = appendFields(out, v)
+		name, value := pairs[i].(string), pairs[i+1]
+		if name != "" {
+			out = appendString(appendComma(out), name)
+			out = AppendJSON(append(out, ':'), value)
+			continue
+		}
+
+		inlined := dereference(reflect.ValueOf(value))
+		if inlined.Kind() == reflect.Struct {
+			out = appendFields(out, inlined)
 		} else {
-			out = appendValue(append(comma(out), `"Value":`...), v)
+			out = appendValue(append(appendComma(out), `"Value":`...), inlined)
 		}
 	}
 	return out
 }
 
-func comma(out []byte) []byte {
+// appendComma appends a comma, unless an object or a list has just been opened.
+func appendComma(out []byte) []byte {
 	if last := out[len(out)-1]; last == '{' || last == '[' {
 		return out
 	}
 	return append(out, ',')
 }
 
-func target(v reflect.Value) reflect.Value {
+func dereference(v reflect.Value) reflect.Value {
 	for v.Kind() == reflect.Pointer || v.Kind() == reflect.Interface {
 		v = v.Elem()
 	}
@@ -77,7 +89,8 @@ func target(v reflect.Value) reflect.Value {
 }
 
 func appendValue(out []byte, v reflect.Value) []byte {
-	switch v = target(v); {
+	v = dereference(v)
+	switch {
 	case v.CanInt():
 		return strconv.AppendInt(out, v.Int(), 10)
 	case v.CanUint():
@@ -108,20 +121,21 @@ func appendList(out []byte, v reflect.Value) []byte {
 		}
 		return append(out, '"')
 	}
+
 	out = append(out, '[')
 	listDepth++
 	for i := range v.Len() {
-		out = appendValue(comma(out), v.Index(i))
+		out = appendValue(appendComma(out), v.Index(i))
 	}
 	listDepth--
 	return append(out, ']')
 }
 
-// Sorted, so that equal maps look the same.
+// appendMap sorts the entries, so that equal maps look the same.
 func appendMap(out []byte, v reflect.Value) []byte {
 	var entries []string
 	for each := v.MapRange(); each.Next(); {
-		name := appendString(nil, fmt.Sprint(target(each.Key())))
+		name := appendString(nil, fmt.Sprint(dereference(each.Key())))
 		entries = append(entries, string(appendValue(append(name, ':'), each.Value())))
 	}
 	sort.Strings(entries)
@@ -136,9 +150,11 @@ func appendFields(out []byte, v reflect.Value) []byte {
 	for _, field := range layout.fields {
 		value, err := v.FieldByIndexErr(field.index)
 		if err != nil {
-			continue
+			continue // The field is in an embedded struct whose pointer is nil.
 		}
-		out = append(comma(out), field.label...)
+		out = append(appendComma(out), field.label...)
+
+		// An interface within a list is taken for the command of a log entry.
 		if OmitsCommands && listDepth > 0 && value.Kind() == reflect.Interface && !value.IsNil() {
 			out = appendString(out, value.Elem().Type().String())
 		} else {
@@ -148,43 +164,49 @@ func appendFields(out []byte, v reflect.Value) []byte {
 	return out
 }
 
+// A layout caches what reflection says about a struct type.
 type layout struct {
 	isViewer bool
 	fields   []field
 }
 
 type field struct {
-	label string
-	index []int
+	label string // The JSON before the value, such as `"Term":`.
+	index []int  // The path for FieldByIndex.
 }
 
 var layouts = map[reflect.Type]*layout{}
 
-// The fields of an embedded struct appear as the outer one's, as they do in Go.
+// layoutOf lists the fields of an embedded struct among those of the outer struct, as Go does.
 func layoutOf(t reflect.Type) *layout {
-	if known := layouts[t]; known != nil {
-		return known
+	if cached := layouts[t]; cached != nil {
+		return cached
 	}
-	made := &layout{isViewer: t.Implements(reflect.TypeFor[Viewer]())}
+	result := &layout{isViewer: t.Implements(reflect.TypeFor[Viewer]())}
 	for _, each := range reflect.VisibleFields(t) {
-		if isSent(t, each.Index) && !(each.Anonymous && isStruct(each.Type)) {
-			made.fields = append(made.fields, field{`"` + each.Name + `":`, each.Index})
+		isEmbeddedStruct := each.Anonymous && isStruct(each.Type)
+		if isSent(t, each.Index) && !isEmbeddedStruct {
+			result.fields = append(result.fields, field{`"` + each.Name + `":`, each.Index})
 		}
 	}
-	layouts[t] = made
-	return made
+	layouts[t] = result
+	return result
 }
 
-// Gob leaves out a field that is not exported, with all that is in it.
+// isSent reports whether gob sends a field: it must be exported, like each struct on its path.
 func isSent(t reflect.Type, index []int) bool {
-	return len(index) == 0 || t.FieldByIndex(index).IsExported() && isSent(t, index[:len(index)-1])
+	if len(index) == 0 {
+		return true
+	}
+	return t.FieldByIndex(index).IsExported() && isSent(t, index[:len(index)-1])
 }
 
 func isStruct(t reflect.Type) bool {
 	return t.Kind() == reflect.Struct || t.Kind() == reflect.Pointer && isStruct(t.Elem())
 }
 
-// Bytes that are not UTF-8 stay, and the reader replaces them.
+// appendString leaves bytes that are not UTF-8 as they are. The reader of the recording replaces
+// them.
 func appendString(out []byte, text string) []byte {
 	const hex = "0123456789abcdef"
 	out = append(out, '"')

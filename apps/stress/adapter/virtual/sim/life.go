@@ -12,22 +12,24 @@ import (
 // Life is a server from one start to the next crash. A goroutine belongs to the life of the one
 // that started it, also by way of time.AfterFunc.
 type Life struct {
-	// Node is the server's name in the recording.
+	// Node is the server's name in the recording, such as "n1".
 	Node string
-	// Group is empty unless a run can have several Raft groups. Each has its own n1.
+	// Group names the server's Raft group, if a run can have several. Each group has its own n1.
 	Group string
-	// Dead drops its prints. It may be set without Stop, where a crashed server keeps running.
+	// Dead says that the server has crashed, so its prints are dropped. It may be set without Stop,
+	// because the course's tester lets a crashed server keep running.
 	Dead bool
 
 	scheduled runtime.SimLife
 	prints    prints
 }
 
-// NewLife records nothing.
+// NewLife creates a life for a server. It records no event.
 func NewLife(node string) *Life { return NewLifeIn("", node) }
 
 // NewLifeIn is NewLife for a server of a group.
 func NewLifeIn(group, node string) *Life {
+	// The label appears in stack traces, where spaces separate the fields.
 	life, label := &Life{Node: node, Group: group}, node
 	if group != "" {
 		label += " group=" + strings.ReplaceAll(group, " ", "+")
@@ -36,7 +38,7 @@ func NewLifeIn(group, node string) *Life {
 	return life
 }
 
-// Record writes an event of this life's group.
+// Record is like the function Record, but adds this life's group to the event.
 func (life *Life) Record(kind string, fields ...any) int { return record(life.Group, kind, fields) }
 
 // Current returns the life of the calling goroutine, or nil.
@@ -54,7 +56,8 @@ func (life *Life) Run(f func()) {
 	before := self.Life
 	self.Life = life.forScheduler()
 	defer func() { self.Life = before }()
-	// Servers that are made one after the other must not seed their random numbers with the same time.
+	// Servers that are made one after the other must not seed their random numbers with the same
+	// time.
 	runtime.SimSpendTurn()
 	f()
 }
@@ -64,7 +67,7 @@ func (life *Life) Go(f func()) {
 	self := runtime.SimSelf()
 	before := self.Life
 	self.Life = life.forScheduler()
-	go f()
+	go f() // The new goroutine inherits the life.
 	self.Life = before
 }
 
@@ -75,13 +78,15 @@ func (life *Life) forScheduler() *runtime.SimLife {
 	return &life.scheduled
 }
 
-// Pause gives its goroutines no turn until Resume. Its timers expire meanwhile, as after SIGSTOP.
+// Pause keeps the life's goroutines from running until Resume. Its timers expire meanwhile, as
+// after SIGSTOP.
 func (life *Life) Pause() { life.scheduled.Paused = true }
 
 // Resume ends a pause.
 func (life *Life) Resume() { life.scheduled.Paused = false }
 
-// Stop never gives its goroutines another turn, as after SIGKILL. Only their stacks stay in memory.
+// Stop keeps the life's goroutines from ever running again, as after SIGKILL. Only their stacks
+// stay in memory.
 func (life *Life) Stop() {
 	life.Dead, life.scheduled.Stopped = true, true
 	for _, ticker := range life.scheduled.Tickers {

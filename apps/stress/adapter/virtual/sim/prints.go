@@ -1,6 +1,7 @@
 //go:build faketime && go1.22
 
-// Turns what a server prints into events. Prints of goroutines outside of any life go where they always do.
+// Turns what a server prints into "stderr" events of the recording, one for each line. Prints of
+// goroutines that belong to no server go to standard output or standard error as usual.
 
 package sim
 
@@ -26,21 +27,29 @@ var (
 	bytesInRun    int
 )
 
+// prints is the state of one server's output.
 type prints struct {
+	// The line that is being printed, and the last complete line.
 	unfinished, last []byte
-	second           time.Duration
-	bytesInSecond    int
+	// The second of virtual time in which the server last printed, and how much it printed then.
+	second        time.Duration
+	bytesInSecond int
 }
 
-func printed(text []byte) bool {
+// capturePrint gets all output from the runtime, and reports whether it has consumed the text.
+func capturePrint(text []byte) bool {
 	life := Current()
 	if life == nil {
 		return false
 	}
-	for p := &life.prints; len(text) > 0; {
-		line, rest, isWhole := bytes.Cut(text, []byte{'\n'})
-		p.unfinished = append(p.unfinished, line[:min(len(line), maxLineBytes-len(p.unfinished))]...)
-		if isWhole {
+
+	p := &life.prints
+	for len(text) > 0 {
+		line, rest, isComplete := bytes.Cut(text, []byte{'\n'})
+		keptBytes := min(len(line), maxLineBytes-len(p.unfinished))
+		p.unfinished = append(p.unfinished, line[:keptBytes]...)
+		if isComplete {
+			// The two buffers swap roles, which avoids an allocation for each line.
 			p.last, p.unfinished = p.unfinished, p.last[:0]
 			if recordsPrints && !life.Dead {
 				p.recordLast(life)
@@ -58,9 +67,11 @@ func (p *prints) recordLast(life *Life) {
 	if p.bytesInSecond > maxBytesPerSecond || bytesInRun > maxBytesPerRun {
 		return
 	}
+
 	life.Record("stderr", "node", life.Node, "text", string(p.last))
 	p.bytesInSecond += eventBytes + len(p.last)
 	bytesInRun += eventBytes + len(p.last)
+
 	if bytesInRun > maxBytesPerRun {
 		life.Record("stderr", "node", life.Node, "text", "(Too many prints. The rest of this run's are left out.)")
 	} else if p.bytesInSecond > maxBytesPerSecond {

@@ -1,9 +1,11 @@
 //go:build faketime && go1.22
 
-// Package sim is the ground on which a run in virtual time stands: its seed, its clock, its events,
-// and the lives of its servers. It needs the patched runtime. Only one goroutine runs at a time, and
-// only until it blocks, so this package has no locks. None of its functions blocks or yields,
-// except BeforeLock.
+// Package sim is the base of a run in virtual time, in which all servers share one process, the
+// clock is simulated, and a seed decides the schedule. It needs the patched runtime in ../runtime.
+// Only one goroutine runs at a time, and only until it blocks, so this package has no locks. None
+// of its functions blocks or yields, except BeforeLock and KeepShowingClock.
+//
+// Read life.go (which server a goroutine belongs to) and record.go (the events of a run) first.
 package sim
 
 import (
@@ -19,21 +21,22 @@ import (
 // Seed decides everything that happens in the run.
 var Seed, _ = strconv.ParseInt(os.Getenv("RAFT_SEED"), 10, 64)
 
-var began time.Time
+var startTime time.Time
 
 // Each of the student's packages imports this one, so this runs before any of their code.
 func init() {
 	runtime.SimStart(uint64(Seed))
-	runtime.SimPrint = printed
+	runtime.SimPrint = capturePrint
 	runtime.SimExit = exiting
 	cryptorand.Reader = NewRandom("crypto/rand")
-	began = time.Now()
+	startTime = time.Now()
 }
 
 // Now returns the virtual time since the start of the run.
-func Now() time.Duration { return time.Since(began) }
+func Now() time.Duration { return time.Since(startTime) }
 
-// NewRandom returns random numbers that depend only on the seed and on their purpose.
+// NewRandom returns a generator that depends only on the seed and on the purpose. So drawing more
+// numbers for one purpose does not change those for another.
 func NewRandom(purpose string) *rand.Rand {
 	hash := fnv.New64a()
 	hash.Write([]byte(purpose))

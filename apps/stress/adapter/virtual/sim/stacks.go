@@ -1,6 +1,7 @@
 //go:build faketime && go1.22
 
-// Ends a run with the stacks of its goroutines on standard error, where apps/stress/virtual/traceback.ts reads them.
+// Detects deadlocks, and ends a run with the stacks of its goroutines on standard error, where
+// apps/stress/virtual/traceback.ts reads them. A Life is one server from a start to the next crash.
 
 package sim
 
@@ -13,8 +14,8 @@ import (
 )
 
 const (
-	// The stacks of about a thousand goroutines. The reader keeps no more.
-	maxStacksBytes = 950000
+	// This fits the stacks of about a thousand goroutines. The parent process keeps no more.
+	maxDumpBytes = 950000
 	// Go's own limit of 1 GB would make an endless recursion look like a leak.
 	maxStackBytes = 16 << 20
 )
@@ -27,52 +28,59 @@ func init() {
 }
 
 // EndIfDeadlocked ends the run as a deadlock if a goroutine of a running server has waited for a
-// lock for this long. No fault may explain such a wait: a lab may hold its lock during a call.
-func EndIfDeadlocked(patience time.Duration) {
+// lock for at least minWait. A student's server may hold its lock during an RPC, so minWait must be
+// longer than any wait that a fault could explain.
+func EndIfDeadlocked(minWait time.Duration) {
 	var stuck *Life
 	var longest time.Duration
-	runtime.SimEach(func(each *runtime.SimLocal, idleNs int64) {
-		if each.Awaited == nil || each.Life == nil || each.Life.Paused {
+	runtime.SimEach(func(goroutine *runtime.SimLocal, idleNs int64) {
+		if goroutine.Awaited == nil || goroutine.Life == nil || goroutine.Life.Paused {
 			return
 		}
-		life, idle := each.Life.Owner.(*Life), time.Duration(idleNs)
-		if !life.Dead && idle >= patience && idle > longest {
+		life, idle := goroutine.Life.Owner.(*Life), time.Duration(idleNs)
+		if !life.Dead && idle >= minWait && idle > longest {
 			stuck, longest = life, idle
 		}
 	})
-	if stuck != nil {
-		seconds := strconv.FormatFloat(longest.Seconds(), 'f', 1, 64)
-		server := stuck.Node
-		if stuck.Group != "" {
-			server += " in " + stuck.Group
-		}
-		EndWithStacks("deadlock", "A goroutine of "+server+" has waited for a lock for "+seconds+" s.", stuck)
+	if stuck == nil {
+		return
 	}
+
+	seconds := strconv.FormatFloat(longest.Seconds(), 'f', 1, 64)
+	server := stuck.Node
+	if stuck.Group != "" {
+		server += " in " + stuck.Group
+	}
+	EndWithStacks("deadlock", "A goroutine of "+server+" has waited for a lock for "+seconds+" s.", stuck)
 }
 
-// EndWithStacks is End, and the result shows where the goroutines of this life are, or those of
-// all running servers if it is nil. With the reason "deadlock", the result is that a server hangs.
-func EndWithStacks(reason, says string, life *Life) {
-	printStacks("", func(each *runtime.SimLocal) bool {
+// EndWithStacks prints the stacks of a life, or of all running servers if life is nil, and calls
+// End. With the reason "deadlock", the user is told that a server hangs.
+func EndWithStacks(reason, explanation string, life *Life) {
+	printStacks("", func(goroutine *runtime.SimLocal) bool {
 		if life != nil {
-			return each.Life == &life.scheduled
+			return goroutine.Life == &life.scheduled
 		}
-		return each.Life != nil && !*each.Life.Dead
+		return goroutine.Life != nil && !*goroutine.Life.Dead
 	})
-	End(reason, says)
+	End(reason, explanation)
 }
 
-// PrintLivingStacks leaves out the servers that have been killed, unless the main goroutine is in a call of one.
+// PrintLivingStacks prints the stacks of all running servers, and that of the main goroutine, even
+// if it is inside a call to a crashed server.
 func PrintLivingStacks() {
-	printStacks("", func(each *runtime.SimLocal) bool {
-		return each == mainGoroutine || each.Life != nil && !*each.Life.Dead
+	printStacks("", func(goroutine *runtime.SimLocal) bool {
+		return goroutine == mainGoroutine || goroutine.Life != nil && !*goroutine.Life.Dead
 	})
 }
 
 func printStacks(heading string, isWanted func(*runtime.SimLocal) bool) {
-	text := make([]byte, maxStacksBytes)
-	rest := append([]byte("\n"+heading), text[:runtime.SimStacks(text, isWanted)]...)
-	// In the life of a server, this would be one of its prints.
+	text := make([]byte, maxDumpBytes)
+	length := runtime.SimStacks(text, isWanted)
+	rest := append([]byte("\n"+heading), text[:length]...)
+
+	// If the caller belongs to a server, the stacks would otherwise be captured as that server's
+	// prints.
 	runtime.SimPrint = nil
 	for len(rest) > 0 {
 		n, err := syscall.Write(syscall.Stderr, rest)
@@ -87,15 +95,16 @@ func printStacks(heading string, isWanted func(*runtime.SimLocal) bool) {
 // Hold says who has a lock.
 type Hold = runtime.SimHold
 
-// Await notes that the calling goroutine is about to wait for a lock, or with nil that it has it.
+// Await notes that the calling goroutine is about to wait for a lock. Await(nil) ends the wait.
 func Await(hold *Hold) { runtime.SimSelf().Awaited = hold }
 
-// Take notes who has taken a lock. The method that the student calls must call it directly.
+// Take notes that the calling goroutine holds a lock. It counts stack frames, so the Lock method
+// that the student calls must call it directly.
 func Take(hold *Hold) {
-	const ownFrames = 3 // Callers, Take, and Lock.
+	const skippedFrames = 3 // Callers, Take, and Lock.
 	runtime.SimTakeLock(hold)
-	// The place is dear, so only the run that is reported notes it.
-	if flushesAlways {
-		runtime.Callers(ownFrames, hold.Places[:])
+	// Walking the stack is expensive, so only a run whose recording is kept does it.
+	if isReportedRun {
+		runtime.Callers(skippedFrames, hold.Callers[:])
 	}
 }

@@ -1,6 +1,8 @@
 //go:build faketime && go1.22
 
-// Holds up a goroutine that is about to take a lock, so that what it read earlier can go stale.
+// Stalls a goroutine that is about to take a lock, so that what it read earlier can go stale. That
+// exposes code that fails to recheck its state after it locks again. Stalls happen at a random
+// subset of the call sites of Lock, which we call slow sites.
 
 package sim
 
@@ -14,9 +16,9 @@ import (
 const (
 	// Long enough for a few heartbeats, and shorter than most election timeouts.
 	longestStall = 150 * time.Millisecond
-	// One place in so many is slow. If all were, no goroutine would overtake another.
-	placesPerSlowPlace = 8
-	// A slow place stalls one goroutine in so many, which the others then overtake.
+	// One site in this many is slow. If all were, no goroutine would overtake another.
+	sitesPerSlowSite = 8
+	// A slow site stalls one goroutine in this many, which the others then overtake.
 	visitsPerStall = 2
 )
 
@@ -25,14 +27,17 @@ var Stalls = false
 
 var (
 	stallRandom = NewRandom("stalls")
-	// A place is a call of Lock and the call around it, since many labs lock in a helper. Places draw
-	// their lots in the order in which they are reached, which a new print or folder doesn't change.
+	// A site is the line that calls Lock, plus the line that calls that function, since many students
+	// lock in a helper. Whether a site is slow is drawn when it is first reached. That order stays
+	// the same if the student adds a print or moves the folder.
 	slowByLines = map[string]bool{}
-	// Only a cache: inlining gives a place several addresses, and a print changes what is inlined.
+	// This map is only a cache. Addresses can't identify a site, because inlining gives a site
+	// several addresses, and a new print changes what is inlined.
 	slowByAddresses = map[[2]uintptr]bool{}
 )
 
-// BeforeLock lets other goroutines run. The method that the student calls must call it directly.
+// BeforeLock lets other goroutines run. It counts stack frames, so the Lock method that the student
+// calls must call it directly.
 //
 // A lock in a package-level variable is shared by all servers, and usually guards a debug log. It
 // must not change the run, and a server must not be paused or stopped with it, so it never yields.
@@ -41,8 +46,10 @@ func BeforeLock(lock unsafe.Pointer) {
 	if self.GlobalLocks > 0 || runtime.SimIsGlobal(lock) {
 		return
 	}
-	// A stall with another lock held would only freeze the server, which a pause does.
-	if Stalls && self.Locks == 0 && self.Life != nil && stallRandom.Intn(visitsPerStall) == 0 && isSlowPlace() {
+
+	// A stall with another lock held would only freeze the server, which pauses already test.
+	mayStall := Stalls && self.Locks == 0 && self.Life != nil
+	if mayStall && stallRandom.Intn(visitsPerStall) == 0 && isSlowSite() {
 		time.Sleep(time.Duration(1 + stallRandom.Int63n(int64(longestStall))))
 	} else {
 		runtime.Gosched()
@@ -58,17 +65,19 @@ func CountLock(lock unsafe.Pointer, change int) {
 	}
 }
 
-func isSlowPlace() bool {
-	const ownFrames = 4 // Callers, isSlowPlace, BeforeLock, and Lock.
+func isSlowSite() bool {
+	const skippedFrames = 4 // Callers, isSlowSite, BeforeLock, and Lock.
 	var addresses [2]uintptr
-	runtime.Callers(ownFrames, addresses[:])
+	runtime.Callers(skippedFrames, addresses[:])
 	isSlow, isKnown := slowByAddresses[addresses]
 	if isKnown {
 		return isSlow
 	}
+
 	lines := lineAt(addresses[0]) + lineAt(addresses[1])
-	if isSlow, isKnown = slowByLines[lines]; !isKnown {
-		isSlow = stallRandom.Intn(placesPerSlowPlace) == 0
+	isSlow, isKnown = slowByLines[lines]
+	if !isKnown {
+		isSlow = stallRandom.Intn(sitesPerSlowSite) == 0
 		slowByLines[lines] = isSlow
 	}
 	slowByAddresses[addresses] = isSlow

@@ -1,7 +1,9 @@
 //go:build faketime && go1.22
 
-// Package sockrpc stands in for the package by which the tester of 2026 and its processes call each
-// other. A real socket would let the machine decide who goes next, so these are in memory.
+// Package sockrpc replaces the package through which the course's tester of 2026 and its server
+// processes call each other. A real socket would let the operating system decide who runs next, so
+// these calls stay in memory. A process is simulated by a sim.Life, which is the set of goroutines
+// of one server until it is killed. The RPC types keep the course's names.
 package sockrpc
 
 import (
@@ -14,8 +16,8 @@ import (
 )
 
 const (
-	// As in the course's tester. It is why servers start a tenth of a second apart.
-	redial = 100 * time.Millisecond
+	// The course's tester uses the same interval. It is why servers start a tenth of a second apart.
+	redialInterval = 100 * time.Millisecond
 	// A call takes time, so that a tester that asks in a loop moves the clock.
 	longestCall = 200 * time.Microsecond
 )
@@ -23,7 +25,8 @@ const (
 // Dispatch runs a handler with encoded arguments, and returns its encoded reply.
 type Dispatch = func(server, method, client string, args []byte) ([]byte, bool)
 
-// The course's labrpc sets these, so that values are encoded and handlers are found as they really are.
+// Our copy of the course's labrpc sets these variables, so that the course's own code still encodes
+// the values and finds the handlers.
 var (
 	Marshall   func(value any) []byte
 	Unmarshall func(encoded []byte, into any)
@@ -32,7 +35,8 @@ var (
 
 var (
 	listening = map[string]*RPCSrv{}
-	// Each is closed when its process is killed. The tester is no life, and has none.
+	// Each channel is closed when its process is killed. The tester belongs to no life, so its
+	// channel is nil.
 	killed = map[*sim.Life]chan struct{}{}
 	// The service by which the tester takes messages for its network, and annotations.
 	tester reflect.Value
@@ -44,8 +48,8 @@ func SockName(string) string { return "" }
 
 // CloseAll makes all calls to a life fail, also those that are waiting.
 func CloseAll(life *sim.Life) {
-	if each, isKnown := killed[life]; isKnown {
-		close(each)
+	if channel, isKnown := killed[life]; isKnown {
+		close(channel)
 		delete(killed, life)
 	}
 	for name, server := range listening {
@@ -76,7 +80,7 @@ func NewRPCSrv(name string) *RPCSrv {
 
 func (s *RPCSrv) Name() string { return s.name }
 
-// Close takes no new clients. Those that it has can still call.
+// Close stops accepting clients. Clients that are already connected can still call.
 func (s *RPCSrv) Close() { delete(listening, s.name) }
 
 func (s *RPCSrv) AddService(service any) {
@@ -92,9 +96,10 @@ type RPCClnt struct {
 	closed chan struct{}
 }
 
+// NewRPCClnt waits until the server listens, and connects to it.
 func NewRPCClnt(name, server string) *RPCClnt {
 	for listening[server] == nil {
-		time.Sleep(redial)
+		time.Sleep(redialInterval)
 	}
 	return &RPCClnt{name, listening[server], make(chan struct{})}
 }
@@ -108,7 +113,8 @@ func (c *RPCClnt) Close() {
 	}
 }
 
-// RPC takes no time: it is the last leg of a call on the course's network, whose time passes in package course.
+// RPC makes a call with encoded arguments. It takes no time, because it is the last leg of a call
+// on the course's network, and package course adds the delay for such a call.
 func (c *RPCClnt) RPC(method string, args []byte) ([]byte, bool) {
 	var reply []byte
 	var ok bool
@@ -118,11 +124,14 @@ func (c *RPCClnt) RPC(method string, args []byte) ([]byte, bool) {
 	return reply, ok
 }
 
+// RPCMarshall makes a call between the tester and a process, and encodes and decodes its values.
 func (c *RPCClnt) RPCMarshall(method string, args, reply any) bool {
-	// The message in it is encoded already, and package course knows it by the address of those bytes.
+	// Forward hands the tester a message for its network. That message is already encoded, and must
+	// not be copied, because package course recognizes it by the address of its bytes.
 	if method == "TesterRPC.Forward" {
 		return c.call(func() { CallTester(method, args, reply) })
 	}
+
 	encoded := Marshall(args)
 	time.Sleep(time.Duration(1 + random.Int63n(int64(longestCall))))
 	var answer []byte
@@ -134,9 +143,11 @@ func (c *RPCClnt) RPCMarshall(method string, args, reply any) bool {
 	return ok
 }
 
-// CallTester calls a method of the tester directly. So an annotation, like a print, doesn't change a run.
+// CallTester calls a method of the tester directly, without a delay or a goroutine. So an
+// annotation for the tester's timeline, like a print, doesn't change a run.
 func CallTester(method string, args, reply any) bool {
-	tester.MethodByName(strings.TrimPrefix(method, "TesterRPC.")).Call([]reflect.Value{reflect.ValueOf(args), reflect.ValueOf(reply)})
+	handler := tester.MethodByName(strings.TrimPrefix(method, "TesterRPC."))
+	handler.Call([]reflect.Value{reflect.ValueOf(args), reflect.ValueOf(reply)})
 	return true
 }
 
@@ -145,6 +156,7 @@ func (c *RPCClnt) call(handler func()) bool {
 	if isClosed(c.closed) || isClosed(c.server.killed) {
 		return false
 	}
+
 	done := make(chan struct{})
 	c.server.life.Go(func() {
 		handler()

@@ -1,6 +1,11 @@
 //go:build faketime && go1.22
 
-// Package sync takes the place of Go's in the student's files. Its locks let other goroutines go first.
+// Package sync replaces Go's package in the student's files. In virtual time, no goroutine is
+// preempted, so these locks let other goroutines go first, which exposes races. They also note who
+// holds and who awaits each lock, for the report of a deadlock.
+//
+// sim.BeforeLock and sim.Take find the student's line by counting stack frames. So each method
+// calls them directly, and the repeated code must not move into a helper.
 package sync
 
 import (
@@ -45,7 +50,7 @@ func (m *Mutex) Lock() {
 
 func (m *Mutex) TryLock() bool {
 	sim.BeforeLock(unsafe.Pointer(m))
-	return counted(unsafe.Pointer(m), m.real.TryLock())
+	return countIfTaken(unsafe.Pointer(m), m.real.TryLock())
 }
 
 func (m *Mutex) Unlock() {
@@ -65,7 +70,7 @@ func (m *RWMutex) Lock() {
 
 func (m *RWMutex) TryLock() bool {
 	sim.BeforeLock(unsafe.Pointer(m))
-	return counted(unsafe.Pointer(m), m.real.TryLock())
+	return countIfTaken(unsafe.Pointer(m), m.real.TryLock())
 }
 
 func (m *RWMutex) Unlock() {
@@ -84,7 +89,7 @@ func (m *RWMutex) RLock() {
 
 func (m *RWMutex) TryRLock() bool {
 	sim.BeforeLock(unsafe.Pointer(m))
-	return counted(unsafe.Pointer(m), m.real.TryRLock())
+	return countIfTaken(unsafe.Pointer(m), m.real.TryRLock())
 }
 
 func (m *RWMutex) RUnlock() {
@@ -99,7 +104,7 @@ type readLocker struct{ m *RWMutex }
 func (r readLocker) Lock()   { r.m.RLock() }
 func (r readLocker) Unlock() { r.m.RUnlock() }
 
-func counted(lock unsafe.Pointer, isTaken bool) bool {
+func countIfTaken(lock unsafe.Pointer, isTaken bool) bool {
 	if isTaken {
 		sim.CountLock(lock, 1)
 	}

@@ -1,6 +1,7 @@
 //go:build faketime && go1.22
 
-// Package testing stands in for Go's, so that a test is an ordinary program that ends at its first failure.
+// Package testing replaces Go's package in the course's tests, so that a test becomes an ordinary
+// program in virtual time. That program ends at its first failure, even one from Errorf.
 package testing
 
 import (
@@ -9,7 +10,7 @@ import (
 	"lab/adapter/virtual/course"
 )
 
-// T has the methods that a test of a lab has use for.
+// T has the methods of testing.T that the tests of a lab use.
 type T struct{ cleanups []func() }
 
 // TB is for helpers that students have written.
