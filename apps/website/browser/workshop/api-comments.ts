@@ -1,11 +1,15 @@
-// Finds the comment of an exercise that lists what can be used; older exercises have one for each rule. The task shows the same list, so
-// the editor folds it. It stays in the text for whoever downloads it and goes on in another editor.
+// Finds the comment in an exercise that lists the functions and fields that a student can use.
+// Older exercises have such a comment for each rule. The task pane shows the same list, so the
+// editor folds the comment. It stays in the text for a student who goes on in another editor.
 
-/** Below a heading: signatures, each with a description that is indented further. */
-const list = /(?<=:)(\n\/\/ {3}\S.*(\n\/\/ {7}\S.*)+)+/g;
+// Matches the lines after a heading that ends with a colon. A signature is indented by three
+// spaces, and each line of its description by seven:
+//   reply(message)
+//       Sends a message back.
+const apiListPattern = /(?<=:)(\n\/\/ {3}\S.*(\n\/\/ {7}\S.*)+)+/g;
 
 export const findApiCommentRanges = (text: string): { from: number; to: number }[] =>
-  [...text.matchAll(list)].map(({ index, 0: found }) => ({
-    from: index,
-    to: index + found.length,
+  [...text.matchAll(apiListPattern)].map((match) => ({
+    from: match.index,
+    to: match.index + match[0].length,
   }));

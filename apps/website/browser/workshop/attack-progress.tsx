@@ -1,5 +1,7 @@
-// Says how many attacks the node survives, and what the last change has won or lost. It names none that is ahead.
+// Shows how many attacks (short scripts that each test one rule) the student's node survives, and
+// which ones the last edit has won or lost. Attacks that are still ahead are not named.
 
+import type { AttackResult } from '../../../../lib/exercise/attack-progress.ts';
 import { countSurvived, chooseLossToShow } from '../../../../lib/exercise/attack-progress.ts';
 import { list } from '../../../../lib/trace/format-values.ts';
 import type { GradingState } from './grading-state.ts';
@@ -7,34 +9,38 @@ import type { GradingState } from './grading-state.ts';
 /** More names would push the hints out of view. */
 const maxNames = 2;
 
-const sayAttacks = (names: readonly string[], many: string) =>
-  names.length > maxNames ? `${names.length} ${many}` : list(names);
+const formatAttackNames = (names: readonly string[], nounAfterCount: string) =>
+  names.length > maxNames ? `${names.length} ${nounAfterCount}` : list(names);
 
-export function AttackProgressView({ attacks, attackChanges: news, skippedTo }: GradingState) {
+export function AttackProgressView({ attacks, attackChanges, skippedToAttack }: GradingState) {
   if (attacks.length === 0) return null;
-  const current = skippedTo ?? chooseLossToShow(attacks);
+
+  const shownAttack = skippedToAttack ?? chooseLossToShow(attacks);
+  const dotClassOf = (attack: AttackResult) => {
+    if (attack.status === 'survived') return 'passes';
+    return attack === shownAttack ? 'fails' : '';
+  };
   return (
     <>
       <p class="attack-progress">
         <span aria-hidden="true">
           {attacks.map((each) => (
-            <i
-              key={each.name}
-              class={each.status === 'survived' ? 'passes' : each === current ? 'fails' : ''}
-            />
+            <i key={each.name} class={dotClassOf(each)} />
           ))}
         </span>
         {countSurvived(attacks)} of {attacks.length} {attacks.length === 1 ? 'attack' : 'attacks'}{' '}
         survived
       </p>
-      {news.won.length > 0 && (
+      {attackChanges.won.length > 0 && (
         <p class="won">
-          <b>Your node now survives {sayAttacks(news.won, 'more attacks')}.</b>
+          <b>Your node now survives {formatAttackNames(attackChanges.won, 'more attacks')}.</b>
         </p>
       )}
-      {news.lost.length > 0 && (
+      {attackChanges.lost.length > 0 && (
         <p class="lost">
-          <b>Your node no longer survives {sayAttacks(news.lost, 'of the attacks')}.</b>
+          <b>
+            Your node no longer survives {formatAttackNames(attackChanges.lost, 'of the attacks')}.
+          </b>
         </p>
       )}
     </>

@@ -1,4 +1,7 @@
-// Makes one script for the sandbox of an exercise and all that it imports. A browser has no bundler to do that.
+// The grader's sandbox runs a single script, and a browser has no bundler to make it. So this file
+// compiles an exercise and all that it imports to CommonJS, and wraps the modules in a tiny loader.
+// A "module path" is a path from the root without its extension: `chapters/03-voting/exercise`.
+// A file with a `written` text is the student's, and only such files get a source map.
 
 import type { SourceMapMappings, SourceMapSegment } from '@jridgewell/sourcemap-codec';
 import { decode, encode } from '@jridgewell/sourcemap-codec';
@@ -21,98 +24,153 @@ export interface BrowserBundle {
   readonly map: SourceMap;
 }
 
-interface Compiled {
+interface CompiledModule {
   readonly text: string;
   readonly code: string;
   /** The paths that the code requires. */
   readonly imported: readonly string[];
-  /** Empty for our own files. */
+  /** Empty unless the file is the student's. */
   readonly mappings: SourceMapMappings;
 }
 
-const host = 'lib/grader/sandbox/guest-runtime';
-const latest = new Map<string, Compiled>();
+/** The module that answers the grader's requests inside the sandbox. */
+const runtimePath = 'lib/grader/sandbox/guest-runtime';
 
-export const fillTodosIfAny = (text: string, filling: SourceText): string =>
-  findTodoLines(text).size > 0 ? fillTodos({ file: filling.file, text }, filling) : text;
+/** The latest compilation of each module path. */
+const cache = new Map<string, CompiledModule>();
 
-/** `path` is that of the exercise, from the root. */
+/** Replaces the rules that still have a todo with those of the reference solution. */
+export const fillTodosIfAny = (text: string, solution: SourceText): string =>
+  findTodoLines(text).size > 0 ? fillTodos({ file: solution.file, text }, solution) : text;
+
+/**
+ * `path` is the exercise's path from the root. Imports lead to the student's earlier exercises
+ * (`carried`) where there are any, and otherwise to the project's `files`.
+ */
 export function bundleExercise(
   path: string,
   exercise: NamedSourceFile,
   { carried, files }: EarlierExerciseFiles,
 ): BrowserBundle {
-  const main = path.replace(sourceExtensionPattern, '');
-  const found = new Set([main, host]);
+  const mainPath = path.replace(sourceExtensionPattern, '');
+  const findFile = (modulePath: string): NamedSourceFile => {
+    if (modulePath === mainPath) return exercise;
+    const projectFile = { name: modulePath, text: files[`${modulePath}.ts`] ?? '' };
+    return findEarlierExerciseFile(modulePath, carried) ?? projectFile;
+  };
+
   const lines = ['var program = (() => {', 'const modules = {'];
   const mappings: SourceMapMappings = [];
-  const mapped: MappedFile[] = [];
-  for (const place of found) {
-    const ours: NamedSourceFile = { name: place, text: files[`${place}.ts`] ?? '' };
-    const file = place === main ? exercise : (findEarlierExerciseFile(place, carried) ?? ours);
-    const module = compiled(place, file);
-    const places = module.imported.flatMap((each) => {
-      const meant = resolveImportPath(each, place, carried);
-      return meant === undefined ? [] : [[each, meant] as const];
-    });
-    for (const [, meant] of places) found.add(meant);
+  const mappedFiles: MappedFile[] = [];
+
+  // The loop also visits the paths that it adds to the set.
+  const modulePaths = new Set([mainPath, runtimePath]);
+  for (const modulePath of modulePaths) {
+    const file = findFile(modulePath);
+    const module = compileWithCache(modulePath, file);
+    const imports = resolveImports(module, modulePath, carried);
+    for (const [, importedPath] of imports) modulePaths.add(importedPath);
+
     lines.push(
-      `${JSON.stringify(place)}: [new Map(${JSON.stringify(places)}), (exports, require) => {`,
+      `${JSON.stringify(modulePath)}: [new Map(${JSON.stringify(imports)}), (exports, require) => {`,
     );
     const { name, text, written } = file;
     if (written !== undefined) {
+      // A source map has an entry for each line, so the lines above this module get empty ones.
       while (mappings.length < lines.length) mappings.push([]);
-      mappings.push(...inSource(mapped.length, module.mappings));
-      mapped.push({ name, ...(text !== written && { filledIn: { text, written } }) });
+      mappings.push(...withSourceIndex(mappedFiles.length, module.mappings));
+      mappedFiles.push({ name, ...(text !== written && { filledIn: { text, written } }) });
     }
     lines.push(...module.code.split('\n'), '}],');
   }
-  const load = (place: string) => `load(${JSON.stringify(place)})`;
-  const program = `${lines.join('\n')} };
+
+  const program = appendLoader(lines.join('\n'), mainPath);
+  return { program, map: { mappings: encode(mappings), files: mappedFiles } };
+}
+
+/** Pairs each path that a module requires with the module path to which it leads. */
+function resolveImports(
+  module: CompiledModule,
+  modulePath: string,
+  carried: EarlierExerciseFiles['carried'],
+) {
+  const imports: [specifier: string, modulePath: string][] = [];
+  for (const specifier of module.imported) {
+    const resolved = resolveImportPath(specifier, modulePath, carried);
+    if (resolved !== undefined) imports.push([specifier, resolved]);
+  }
+  return imports;
+}
+
+/** Closes the table of modules, and adds the code that hands the main module to the runtime. */
+function appendLoader(moduleTable: string, mainPath: string): string {
+  const loadRuntime = `load(${JSON.stringify(runtimePath)})`;
+  const loadMain = `load(${JSON.stringify(mainPath)})`;
+  return `${moduleTable} };
 const loaded = {};
 const load = (place) => {
   const [places, run] = modules[place];
   if (!loaded[place]) run((loaded[place] = {}), (path) => load(places.get(path)));
   return loaded[place];
 };
-return { ask: ${load(host)}.inside(${load(main)}) };
+return { ask: ${loadRuntime}.inside(${loadMain}) };
 })();`;
-  return { program, map: { mappings: encode(mappings), files: mapped } };
 }
 
-const inSource = (source: number, mappings: SourceMapMappings): SourceMapMappings =>
+/** Makes the mappings of a single file point to that file's position among the bundle's sources. */
+const withSourceIndex = (sourceIndex: number, mappings: SourceMapMappings): SourceMapMappings =>
   mappings.map((segments) =>
-    segments.map(([at, , line = 0, column = 0]): SourceMapSegment => [at, source, line, column]),
+    segments.map(([outputColumn, , line = 0, column = 0]): SourceMapSegment => [
+      outputColumn,
+      sourceIndex,
+      line,
+      column,
+    ]),
   );
 
-function compiled(place: string, { text, written }: NamedSourceFile): Compiled {
-  const cached = latest.get(place);
-  if (cached?.text === text) return cached;
-  const isOwn = written !== undefined;
+function compileWithCache(modulePath: string, file: NamedSourceFile): CompiledModule {
+  const cached = cache.get(modulePath);
+  if (cached?.text === file.text) return cached;
+
+  const module = compile(file);
+  cache.set(modulePath, module);
+  return module;
+}
+
+function compile({ text, written }: NamedSourceFile): CompiledModule {
+  const isStudentFile = written !== undefined;
   const {
     outputText,
     sourceMapText = '{}',
     diagnostics = [],
   } = ts.transpileModule(text, {
-    reportDiagnostics: isOwn,
+    reportDiagnostics: isStudentFile,
     compilerOptions: {
       target: ts.ScriptTarget.ES2022,
       module: ts.ModuleKind.CommonJS,
-      sourceMap: isOwn,
+      sourceMap: isStudentFile,
       // The program's text takes room in the sandbox's memory, which is copied before each step.
       removeComments: true,
     },
   });
+
+  // After a syntax error, the compiler only guesses what was meant. An earlier exercise may have
+  // been left in that state.
+  const hasSyntaxError = diagnostics.some(({ file }) => file !== undefined);
+  if (hasSyntaxError) {
+    return {
+      text,
+      code: `throw new SyntaxError('it has a syntax error');`,
+      imported: [],
+      mappings: [],
+    };
+  }
+
   const { mappings = '' } = JSON.parse(sourceMapText) as Partial<SourceMap>;
-  // After a syntax error, the compiler only guesses what was meant. An earlier exercise may have been left that way.
-  const made = diagnostics.some(({ file }) => file)
-    ? { text, code: `throw new SyntaxError('it has a syntax error');`, imported: [], mappings: [] }
-    : {
-        text,
-        code: outputText,
-        imported: listImportedPaths(outputText),
-        mappings: decode(mappings),
-      };
-  latest.set(place, made);
-  return made;
+  return {
+    text,
+    code: outputText,
+    imported: listImportedPaths(outputText),
+    mappings: decode(mappings),
+  };
 }

@@ -1,4 +1,6 @@
-// Completes a name in an exercise: only with what its chapter has, and with a description of each.
+// Lists the editor's completions. TypeScript would offer every global, and the fields and actions
+// of all chapters. A student should see only what their chapter has, so such names are offered only
+// if they are "known": if our reference code uses them up to this chapter.
 
 import ts from 'typescript';
 
@@ -6,10 +8,11 @@ export interface Completion {
   readonly label: string;
   /** The parameters of a function, or the type of anything else. */
   readonly detail: string;
+  /** The doc comment. */
   readonly says: string;
 }
 
-/** Every name in these files. */
+/** Collects the known names from the texts of our reference code. */
 export function collectIdentifiers(texts: readonly string[]): ReadonlySet<string> {
   // Any chapter can send and print, even if our own rules do not.
   const names = new Set(['send', 'reply', 'console']);
@@ -21,42 +24,68 @@ export function collectIdentifiers(texts: readonly string[]): ReadonlySet<string
   return names;
 }
 
-/** `known` are the names in our own code up to this chapter. */
 export function listCompletionsAt(
   service: ts.LanguageService,
   file: string,
-  at: number,
-  known: ReadonlySet<string>,
+  offset: number,
+  knownNames: ReadonlySet<string>,
 ): Completion[] {
-  const found = service.getCompletionsAtPosition(file, at, { includeSymbol: true });
+  const info = service.getCompletionsAtPosition(file, offset, { includeSymbol: true });
   const checker = service.getProgram()?.getTypeChecker();
-  if (!found || !checker) return [];
-  return found.entries.flatMap(({ name, kind, symbol }): Completion[] => {
-    if (kind === ts.ScriptElementKind.warning) return [];
-    if (!symbol) return [{ label: name, detail: '', says: '' }];
-    const declaration = symbol.declarations?.[0];
-    const source = declaration?.getSourceFile();
-    const isOptional = (symbol.flags & ts.SymbolFlags.Optional) !== 0;
-    // These are declared once for all chapters. A chapter that has a field of the state declares it again.
-    const isShared =
-      source?.fileName === '/lib/rules/rule.ts' ||
-      (source?.fileName === '/lib/node/contract.ts' && isOptional);
-    const owner = declaration?.parent;
-    const isState = owner && ts.isInterfaceDeclaration(owner) && owner.name.text === 'NodeState';
-    const isAction =
-      owner && ts.isInterfaceDeclaration(owner) && owner.name.text.endsWith('Actions');
-    const isGlobal = !found.isMemberCompletion && (source?.isDeclarationFile ?? true);
-    if (isOptional && isState) return [];
-    if ((isGlobal || (isShared && (isOptional || isAction))) && !known.has(name)) return [];
-    const type = checker.getTypeOfSymbol(symbol);
-    const parameters = type.getCallSignatures()[0]?.parameters.map((each) => each.name);
-    const written = found.isMemberCompletion ? `: ${checker.typeToString(type)}` : '';
-    return [
-      {
-        label: name,
-        detail: parameters ? `(${parameters.join(', ')})` : written.replaceAll('"', "'"),
-        says: ts.displayPartsToString(symbol.getDocumentationComment(checker)),
-      },
-    ];
-  });
+  if (!info || !checker) return [];
+
+  const completions: Completion[] = [];
+  for (const { name, kind, symbol } of info.entries) {
+    // TypeScript gives this kind to a mere guess.
+    if (kind === ts.ScriptElementKind.warning) continue;
+
+    if (!symbol) {
+      // A keyword, for example, has no symbol.
+      completions.push({ label: name, detail: '', says: '' });
+      continue;
+    }
+    if (isPlaceholderField(symbol)) continue;
+    if (isSharedByAllChapters(symbol, info) && !knownNames.has(name)) continue;
+
+    completions.push({
+      label: name,
+      detail: formatDetail(checker.getTypeOfSymbol(symbol), checker, info),
+      says: ts.displayPartsToString(symbol.getDocumentationComment(checker)),
+    });
+  }
+  return completions;
+}
+
+/** `NodeState` has optional fields for all chapters. A chapter that has one declares it again. */
+const isPlaceholderField = (symbol: ts.Symbol): boolean =>
+  isOptional(symbol) && findInterfaceName(symbol) === 'NodeState';
+
+/** Whether a name is visible in every chapter, even in those that have no use for it. */
+function isSharedByAllChapters(symbol: ts.Symbol, info: ts.CompletionInfo): boolean {
+  const source = symbol.declarations?.[0]?.getSourceFile();
+  const isBuiltIn = !source || source.isDeclarationFile;
+  if (isBuiltIn && !info.isMemberCompletion) return true;
+
+  if (source?.fileName === '/lib/node/contract.ts') return isOptional(symbol);
+  if (source?.fileName === '/lib/rules/rule.ts') {
+    const isAction = findInterfaceName(symbol)?.endsWith('Actions') ?? false;
+    return isAction || isOptional(symbol);
+  }
+  return false;
+}
+
+const isOptional = (symbol: ts.Symbol): boolean => (symbol.flags & ts.SymbolFlags.Optional) !== 0;
+
+/** Returns the name of the interface of which the symbol is a member, if there is one. */
+function findInterfaceName(symbol: ts.Symbol): string | undefined {
+  const owner = symbol.declarations?.[0]?.parent;
+  return owner && ts.isInterfaceDeclaration(owner) ? owner.name.text : undefined;
+}
+
+/** For example, `(to, message)` for a function, `: number` for a field, and '' for a variable. */
+function formatDetail(type: ts.Type, checker: ts.TypeChecker, info: ts.CompletionInfo): string {
+  const parameters = type.getCallSignatures()[0]?.parameters.map(({ name }) => name);
+  if (parameters) return `(${parameters.join(', ')})`;
+  if (!info.isMemberCompletion) return '';
+  return `: ${checker.typeToString(type)}`.replaceAll('"', "'");
 }

@@ -1,25 +1,27 @@
-// Says below a solved exercise how much of this Raft is the student's, and whether their earlier rules hold up in it.
+// A solved exercise is graded again on top of the student's earlier exercises. This view says how
+// much of the resulting Raft the student has written, and whether it still passes.
 
 import { describeAuthorship } from '../../../../lib/exercise/authorship.ts';
-import type { EarlierExercisesResult } from './checker.ts';
+import type { EarlierExercisesResult } from './workshop-verdict.ts';
 import { ProblemView } from './problem.tsx';
 
 interface Props {
-  readonly own: EarlierExercisesResult;
-  readonly toLine: (line: number) => void;
+  readonly result: EarlierExercisesResult;
+  readonly goToLine: (line: number) => void;
 }
 
-export function EarlierExercisesView({ own, toLine }: Props) {
-  if (own.kind === 'checking') return null;
-  if (own.kind === 'error') {
-    return <p class="quiet">Your earlier chapters could not be tried. {own.message}</p>;
+export function EarlierExercisesView({ result, goToLine }: Props) {
+  if (result.kind === 'checking') return null;
+  if (result.kind === 'error') {
+    return <p class="quiet">Your earlier chapters could not be tried. {result.message}</p>;
   }
-  const { share, isCarried, problem } = own;
+
+  const { authorship, usesEarlierExercises, problem } = result;
   return (
     <div role="group" aria-label="Your Raft">
       <p>
-        {isCarried && !problem && <b>It also passes with your earlier chapters. </b>}
-        {describeAuthorship(share).join(' ')}
+        {usesEarlierExercises && !problem && <b>It also passes with your earlier chapters. </b>}
+        {describeAuthorship(authorship).join(' ')}
       </p>
       {problem && (
         <>
@@ -27,7 +29,7 @@ export function EarlierExercisesView({ own, toLine }: Props) {
             <b>This chapter stays solved, but with your earlier rules, a run fails.</b>{' '}
             {problem.says}
           </p>
-          <ProblemView problem={problem} withSteps={(text) => text} toLine={toLine} />
+          <ProblemView problem={problem} linkSteps={(text) => text} goToLine={goToLine} />
         </>
       )}
     </div>

@@ -1,4 +1,6 @@
-// The student's earlier exercises in this browser, on which a solved chapter is tried again.
+// A solved chapter is graded again on top of the student's earlier exercises, instead of on our
+// reference solutions. This file finds the chapters concerned, and links their sources, so that a
+// verdict can quote the right file.
 
 import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
@@ -12,18 +14,20 @@ import type { EarlierExerciseSource } from '../../../../lib/exercise/imports.ts'
 import type { TextsByPath } from '../../../../lib/exercise/merge-sources.ts';
 
 export interface EarlierExerciseFiles {
+  /** The exercises that take the place of our solutions. */
   readonly carried: readonly EarlierExerciseSource[];
-  /** Our files that they or the open exercise import. */
+  /** Our files that those exercises or the open exercise import. */
   readonly files: TextsByPath;
 }
 
-/** What a verdict calls the exercise in the editor. An earlier one goes by its path from the root. */
+/** What a verdict calls the exercise in the editor. Earlier exercises go by their paths. */
 export const editorFileName = 'exercise.ts';
 
+/** Marks compiler errors or excerpts of code as belonging to the exercise in the editor. */
 export const attributeToEditorFile = <Each extends object>(all: readonly Each[]) =>
   all.map((each) => ({ ...each, file: editorFileName }));
 
-/** The capstone builds on none. */
+/** Lists the chapters on which a chapter builds. The capstone builds on none. */
 export const listEarlierChapters = (chapter: Chapter): Chapter[] =>
   gradedChapters.includes(chapter) ? listPrerequisiteChapters(chapter, gradedChapters) : [];
 
@@ -32,16 +36,17 @@ export function buildSourceWithEarlierExercises(
   chapter: Chapter,
   text: string,
 ): StudentSource {
-  const open = exerciseFile(chapter);
-  const fileAt = (place: string) => {
-    const name = `${place}.ts`;
-    if (name === open) return { name: editorFileName, text };
-    const ours = files[name];
-    return ours === undefined
+  const openPath = exerciseFile(chapter);
+  const findFile = (modulePath: string) => {
+    const name = `${modulePath}.ts`;
+    if (name === openPath) return { name: editorFileName, text };
+    const projectText = files[name];
+    return projectText === undefined
       ? undefined
-      : { name, text: ours, isPackageFile: name.startsWith('chapters/') };
+      : { name, text: projectText, isPackageFile: name.startsWith('chapters/') };
   };
-  const source = linkStudentSource(open.replace(/\.ts$/, ''), carried, fileAt);
+
+  const source = linkStudentSource(openPath.replace(/\.ts$/, ''), carried, findFile);
   if (!source) throw new Error('the exercise is not open');
   return source;
 }

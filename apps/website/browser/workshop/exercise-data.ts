@@ -1,4 +1,5 @@
-// What the website has for the workshop of each chapter, in `exercise.json`.
+// The format of `exercise.json`, which the website's build writes for each exercise. It has the
+// files that the editor needs for compiling, and the texts of the task pane.
 
 import type { ApiEntry } from '../../../../lib/exercise/api-reference.ts';
 import type { ExerciseTexts } from '../../../../lib/exercise/merge-sources.ts';
@@ -6,18 +7,19 @@ import type { InheritedRuleCode } from '../../../grader/exercises/inherited.ts';
 
 /** What a lesson says about one rule. */
 export interface RuleLesson {
-  /** Of the heading under which the rule stands. */
+  /** The id of the lesson's heading under which the rule stands. */
   readonly anchor: string;
-  /** Empty if the exercise leaves decisions to the student. */
+  /** The lesson's text about the rule. Empty if the exercise leaves decisions to the student. */
   readonly html: string;
-  /** The edge cases of the rule. The exercise has them as a comment, but work that was saved earlier may not. */
+  /** The rule's edge cases. The exercise has them as a comment, but older saved work may not. */
   readonly note: string | undefined;
+  /** The code that the rule already has from earlier chapters. */
   readonly inherited: InheritedRuleCode | undefined;
 }
 
 export interface ExerciseData extends ExerciseTexts {
   /** By the name of the rule. */
   readonly lessons: Readonly<Record<string, RuleLesson>>;
-  /** What the student can use, in any rule. */
+  /** The functions and fields that the student can use, in any rule. */
   readonly needs: readonly Omit<ApiEntry, 'file'>[];
 }

@@ -1,4 +1,6 @@
-// A student's work as files: where `grade` looks for each exercise, and which exercise a file is.
+// A student can download their exercises as files, and load such files again. This module maps
+// between exercises and paths, which follow the layout that the `grade` command expects, and reads
+// the code from a file. An exercise is named after its chapter (`03-voting`), or is `capstone`.
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import {
@@ -24,7 +26,7 @@ export const formatExerciseTitle = (exercise: string): string =>
 
 export const downloadFolderName = 'raft-work';
 
-/** As in a student's own project. */
+/** The path is the same as in a student's project. */
 export const exercisePathInZip = (name: string): string =>
   `${downloadFolderName}/${name === capstone ? 'capstone/raft.ts' : exerciseFile({ name })}`;
 
@@ -33,19 +35,29 @@ export class UnloadableFileError extends Error {}
 
 export const lowercasePathSegments = (path: string): string[] => path.toLowerCase().split(/[\\/]/);
 
-/** The exercise that a path names. A copy, such as `exercise (1).ts`, counts, and so does an extra `.txt`. */
+/**
+ * Returns the exercise that a path names, such as `03-voting` for `03-voting/exercise.ts` or
+ * `03-voting.ts`. A copy, such as `exercise (1).ts`, counts, and so does an extra `.ts` or `.txt`.
+ */
 export function findExerciseForPath(path: string): string | undefined {
-  const parts = lowercasePathSegments(path);
-  const [, stem] = /^([^.]+)(\.ts)+(\.txt)?$/.exec(parts.at(-1) ?? '') ?? [];
+  const segments = lowercasePathSegments(path);
+  const fileName = segments.at(-1) ?? '';
+  const stem = /^([^.]+)(\.ts)+(\.txt)?$/.exec(fileName)?.[1];
   if (stem === undefined) return undefined;
+
+  // This matches `raft` and `raft (1)`, but not `raft-node`.
   if (/^raft\b(?!-[a-z])/.test(stem)) return capstone;
-  const name = parts
-    .map((part) => chapters.find((each) => part.includes(each.name))?.name)
-    .findLast((each) => each !== undefined);
-  return name !== undefined && (/exercise/.test(stem) || stem.includes(name)) ? name : undefined;
+
+  const innermostChapter = segments
+    .map((segment) => chapters.find(({ name }) => segment.includes(name))?.name)
+    .findLast((name) => name !== undefined);
+  if (innermostChapter === undefined) return undefined;
+
+  const isExercise = stem.includes('exercise') || stem.includes(innermostChapter);
+  return isExercise ? innermostChapter : undefined;
 }
 
-/** Throws Unloadable. It is read only if it is small enough. */
+/** Returns a file's code, or throws `UnloadableFileError`. A file that is too big is not read. */
 export async function readExerciseCode(
   name: string,
   bytes: number,
@@ -53,19 +65,24 @@ export async function readExerciseCode(
 ) {
   const tooLong = new UnloadableFileError(`${name} is too long: ${sourceLimitText}.`);
   if (bytes > maxSourceBytes) throw tooLong;
+
   const text = decodeSavedText(new Uint8Array(await read()));
   if (text.length > maxSourceCharacters) throw tooLong;
+
+  // RTF and PDF have a signature at the start, and a NUL character means a binary file.
   if (/^(\{\\rtf|%PDF)|\0/.test(text)) {
     throw new UnloadableFileError(
       `${name} is not plain text. Save the code as plain text, and try again.`,
     );
   }
+
   const code = stripMarkdownFence(text);
   if (code === undefined) {
     throw new UnloadableFileError(
       `${name} has several blocks of Markdown. Save only the code, and try again.`,
     );
   }
-  // A student's own project imports from the package, which is two folders up from here.
+
+  // A student's project imports from the package, whose root is two folders above an exercise.
   return code.replace(/(?<=\bfrom ['"])raft-notebook\//g, '../../');
 }

@@ -1,5 +1,7 @@
-// Packs a student's work into a zip file, and unpacks it. The library is large, so this file is loaded only when it is needed.
+// Packs a student's exercises into a zip file, and finds them in a zip file again. The zip library
+// is large, so this module is imported only when it is needed.
 
+import type { Entry } from '@zip.js/zip.js';
 import { BlobReader, BlobWriter, TextReader, ZipReader, ZipWriter } from '@zip.js/zip.js';
 import { createSideFolderMatcher } from '../../../../lib/side-folders.ts';
 import type { WorkshopTexts } from './exercise-files.ts';
@@ -13,9 +15,14 @@ import {
   UnloadableFileError,
 } from './exercise-files.ts';
 
+interface ExerciseFile {
+  readonly path: string;
+  readonly text: string;
+}
+
 const inThisThread = { useWebWorkers: false };
 
-/** The same limit as in `grade`. */
+/** The `grade` command has the same limit. */
 const maxFiles = 30_000;
 
 export async function zipExercises(work: WorkshopTexts): Promise<Blob> {
@@ -26,75 +33,96 @@ export async function zipExercises(work: WorkshopTexts): Promise<Blob> {
   return writer.close();
 }
 
-/** Throws Unloadable. */
+/** Returns the exercises in the order of the chapters, or throws `UnloadableFileError`. */
 export async function unzipExercises(zip: File): Promise<WorkshopTexts> {
-  const found = new Map<string, { readonly path: string; readonly text: string }>();
   // No name becomes a path on a disk, so none is dangerous.
   const reader = new ZipReader(new BlobReader(zip), {
     ...inThisThread,
     checkCrc32: true,
     filenameValidation: 'tolerant',
   });
-  const entries = [];
-  let files = 0;
+
+  let files: ReadonlyMap<string, ExerciseFile>;
   try {
-    for await (const entry of reader.getEntriesGenerator()) {
-      if (++files > maxFiles) {
-        throw new UnloadableFileError(
-          `${zip.name} has more than 30,000 files. Zip only the folder with the exercises.`,
-        );
-      }
-      if (
-        !lowercasePathSegments(entry.filename).some((part) =>
-          /^(__macosx|node_modules)$/.test(part),
-        )
-      ) {
-        entries.push(entry);
-      }
-    }
-    const isAside = createSideFolderMatcher(
-      entries.map(({ filename }) => lowercasePathSegments(filename)),
-      /^(dist|suites|test|starters)$/,
-    );
-    for (const entry of entries) {
-      const { filename: path, uncompressedSize } = entry;
-      // Whoever zips the content of a chapter's folder gets a file that has the name of that folder.
-      const exercise =
-        findExerciseForPath(path) ??
-        (/^exercise/i.test(path) ? findExerciseForPath(`${zip.name}/${path}`) : undefined);
-      if (entry.directory || exercise === undefined || isAside(lowercasePathSegments(path))) {
-        continue;
-      }
-      if (entry.encrypted) {
-        throw new UnloadableFileError(
-          `${zip.name} is protected by a password. Zip the folder without one.`,
-        );
-      }
-      const text = await readExerciseCode(path, uncompressedSize, () => entry.arrayBuffer());
-      if (text.trim() === '') continue;
-      const other = found.get(exercise);
-      if (other && other.text !== text) {
-        throw new UnloadableFileError(
-          `${zip.name} has two versions of ${formatExerciseTitle(exercise)}: ${other.path} and ${path}. Remove one, or load it by itself.`,
-        );
-      }
-      found.set(exercise, { path, text });
-    }
+    files = await readExercises(await listEntries(reader, zip.name), zip.name);
   } catch (error) {
     if (error instanceof UnloadableFileError) throw error;
     throw new UnloadableFileError(`${zip.name} is damaged, or is not a zip file.`, {
       cause: error,
     });
   }
-  if (found.size === 0) {
+  if (files.size === 0) {
     throw new UnloadableFileError(
       `${zip.name} has no exercise, such as chapters/03-voting/exercise.ts.`,
     );
   }
-  return new Map(
-    exerciseNames.flatMap((name) => {
-      const text = found.get(name)?.text;
-      return text === undefined ? [] : [[name, text] as const];
-    }),
+
+  const texts = new Map<string, string>();
+  for (const exercise of exerciseNames) {
+    const file = files.get(exercise);
+    if (file) texts.set(exercise, file.text);
+  }
+  return texts;
+}
+
+/** Lists the entries, except for macOS's metadata and installed packages. */
+async function listEntries(reader: ZipReader<unknown>, zipName: string): Promise<Entry[]> {
+  const entries = [];
+  let count = 0;
+  for await (const entry of reader.getEntriesGenerator()) {
+    count += 1;
+    if (count > maxFiles) {
+      throw new UnloadableFileError(
+        `${zipName} has more than 30,000 files. Zip only the folder with the exercises.`,
+      );
+    }
+
+    const segments = lowercasePathSegments(entry.filename);
+    const isIgnored = segments.includes('__macosx') || segments.includes('node_modules');
+    if (!isIgnored) entries.push(entry);
+  }
+  return entries;
+}
+
+/** Returns the file of each exercise, by the exercise's name. */
+async function readExercises(entries: readonly Entry[], zipName: string) {
+  // These folders of a project hold no solution, unless all of the code is in them.
+  const isInSideFolder = createSideFolderMatcher(
+    entries.map(({ filename }) => lowercasePathSegments(filename)),
+    /^(dist|suites|test|starters)$/,
   );
+
+  const files = new Map<string, ExerciseFile>();
+  for (const entry of entries) {
+    const { filename: path, uncompressedSize } = entry;
+    if (entry.directory || isInSideFolder(lowercasePathSegments(path))) continue;
+
+    const exercise = findExerciseForEntry(path, zipName);
+    if (exercise === undefined) continue;
+
+    if (entry.encrypted) {
+      throw new UnloadableFileError(
+        `${zipName} is protected by a password. Zip the folder without one.`,
+      );
+    }
+    const text = await readExerciseCode(path, uncompressedSize, () => entry.arrayBuffer());
+    if (text.trim() === '') continue;
+
+    const other = files.get(exercise);
+    if (other && other.text !== text) {
+      throw new UnloadableFileError(
+        `${zipName} has two versions of ${formatExerciseTitle(exercise)}: ${other.path} and ${path}. Remove one, or load it by itself.`,
+      );
+    }
+    files.set(exercise, { path, text });
+  }
+  return files;
+}
+
+function findExerciseForEntry(path: string, zipName: string): string | undefined {
+  const exercise = findExerciseForPath(path);
+  if (exercise !== undefined) return exercise;
+
+  // Zipping the contents of a chapter's folder gives `03-voting.zip` with a bare `exercise.ts`.
+  return /^exercise/i.test(path) ? findExerciseForPath(`${zipName}/${path}`) : undefined;
 }

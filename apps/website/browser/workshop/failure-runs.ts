@@ -1,4 +1,6 @@
-// Makes the run of a figure from a lost attack, or from another run that fails.
+// Turns a failure into a `LiveRun`, which the student can step through in a figure. The failure is
+// either a lost attack (a short script that tests one rule), or a failing run of a test. Both are
+// replayed from their "acts", such as delivering a message or crashing a node.
 
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import { withStartOnDisk } from '../../../../lib/chapter/start.ts';
@@ -7,23 +9,23 @@ import { list } from '../../../../lib/trace/format-values.ts';
 import { freshClusterScenario } from '../run/fresh-cluster.ts';
 import type { LiveRun } from '../run/live-run.ts';
 import { createLiveRun } from '../run/live-run.ts';
-import type { FailingRun } from './grading-worker.ts';
+import type { FailingRun } from './grading-failure.ts';
 import type { LostAttack } from './lost-attack.ts';
 
-const mistakeAt = (step: number, rule = 'your node') => ({
+const describeMistake = (step: number, rule = 'your node') => ({
   step,
   title: `This is where ${rule} goes wrong`,
   says: '',
 });
 
-/** These acts, as far as the student's rules make them possible. */
-function scenarioOf({
+/** Builds a script that plays the acts, as far as the student's rules make them possible. */
+function buildScenario({
   title,
   nodes,
   acts,
   outcome,
   cause,
-}: Omit<FailingRun, 'violation' | 'isTold' | 'step'>): Scenario {
+}: Omit<FailingRun, 'violation' | 'opensWithViolation' | 'step'>): Scenario {
   return {
     ...freshClusterScenario(nodes.length),
     title,
@@ -31,8 +33,10 @@ function scenarioOf({
     about: 'These nodes follow your rules.',
     outcome: { says: outcome, nodes: {} },
     script(run) {
-      for (const [index, act] of acts.entries()) {
-        if (index + 1 === cause?.step) run.note(`${mistakeAt(cause.step, cause.rule).title}.`);
+      for (const [position, act] of acts.entries()) {
+        if (position + 1 === cause?.step) {
+          run.note(`${describeMistake(cause.step, cause.rule).title}.`);
+        }
         run.attempt(act);
       }
     },
@@ -45,12 +49,12 @@ export const buildFailureLiveRun = (
   chapter: Chapter,
   node: RaftNode,
 ): LiveRun => ({
-  ...createLiveRun(chapter, scenarioOf({ ...run, title })),
+  ...createLiveRun(chapter, buildScenario({ ...run, title })),
   own: withStartOnDisk(run.start, node),
   verdict: {
     violation: run.violation,
-    isTold: run.isTold,
-    mistake: run.cause && mistakeAt(run.cause.step, run.cause.rule),
+    isTold: run.opensWithViolation,
+    mistake: run.cause && describeMistake(run.cause.step, run.cause.rule),
   },
 });
 
@@ -64,18 +68,19 @@ export function buildAttackLiveRun({ attack, loss }: LostAttack, chapter: Chapte
     outcome: { says: '', nodes: {} },
     script(run) {
       for (const { act, prologue } of steps) {
-        if (run.steps + 1 === blamed?.step) {
-          run.note(`${mistakeAt(blamed.step, attack.rule).title}.`);
-        }
-        if (prologue && run.steps + 1 < (blamed?.step ?? steps.length)) {
-          run.prologue(() => run.attempt(act));
-        } else run.attempt(act);
+        const step = run.steps + 1;
+        if (step === blamed?.step) run.note(`${describeMistake(step, attack.rule).title}.`);
+
+        // A figure abbreviates the prologue, which must not hide the mistake or the last step.
+        const firstEssentialStep = blamed?.step ?? steps.length;
+        if (prologue && step < firstEssentialStep) run.prologue(() => run.attempt(act));
+        else run.attempt(act);
       }
     },
   };
   return {
     ...createLiveRun(chapter, scenario),
     own: node,
-    verdict: { violation: undefined, mistake: blamed && mistakeAt(blamed.step, attack.rule) },
+    verdict: { violation: undefined, mistake: blamed && describeMistake(blamed.step, attack.rule) },
   };
 }

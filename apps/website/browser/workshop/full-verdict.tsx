@@ -1,28 +1,30 @@
-// Folds away what may give a repair away: the grader's full verdict, another failure, and a run of another node with the same mistake.
+// A collapsed section with everything that may give the fix away: the grader's full explanation,
+// another failure, and a link to a run in which the same mistake does harm.
 
 import { useState } from 'preact/hooks';
 import { siteUrl } from '../platform/site-url.ts';
-import type { GradingFailure } from './grading-worker.ts';
+import type { GradingFailure } from './grading-failure.ts';
 
 interface Props {
   readonly failed: GradingFailure;
+  /** The title of the grader's worst failure, if `failed` is another one. */
   readonly worst: string | undefined;
 }
 
-export function FullVerdict({ failed: { inFull, harm }, worst }: Props) {
-  // The browser's own search would find what is only hidden, and open the fold.
+export function FullVerdict({ failed: { fullText, harmPage }, worst }: Props) {
+  // The text is rendered only while open, or the browser's search would find it and reveal it.
   const [isOpen, setOpen] = useState(false);
-  if (inFull === undefined) return null;
+  if (fullText === undefined) return null;
   return (
     <details class="details" onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
       <summary class="quiet">The full verdict, with the answer</summary>
       {isOpen && (
         <>
-          <p>{inFull}</p>
+          <p>{fullText}</p>
           {worst !== undefined && <p>Another run fails, too: {worst}</p>}
-          {harm !== undefined && (
+          {harmPage !== undefined && (
             <p>
-              <a href={siteUrl(harm)}>See the harm in another faulty node</a>
+              <a href={siteUrl(harmPage)}>See the harm in another faulty node</a>
             </p>
           )}
         </>

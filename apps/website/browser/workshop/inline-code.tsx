@@ -1,8 +1,9 @@
-// Shows what stands between backticks as code.
+// Hints and error messages put code between backticks. This file renders those parts as `<code>`.
 
-/** A line to write gets a line of its own. */
+/** Code that is one of `linesToWrite`, which a student is told to add, gets a line of its own. */
 export const renderInlineCode = (text: string, linesToWrite: readonly string[] = []) =>
-  text.split('`').map((part, place) => {
+  text.split('`').map((part, position) => {
+    const isCode = position % 2 === 1;
     const isLine = linesToWrite.includes(part);
-    return place % 2 ? <code class={isLine ? 'line' : ''}>{part}</code> : part;
+    return isCode ? <code class={isLine ? 'line' : ''}>{part}</code> : part;
   });

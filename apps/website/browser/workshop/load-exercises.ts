@@ -1,4 +1,5 @@
-// Finds a student's work in the file that they have chosen.
+// Finds the exercises in a file that a student has chosen to load, which is either a zip file or
+// the source of a single exercise.
 
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { parseChapterNumber } from '../../../../lib/chapter/files.ts';
@@ -6,21 +7,37 @@ import { looksLikeNode } from '../../../../lib/exercise/module-outline.ts';
 import type { WorkshopTexts } from './exercise-files.ts';
 import { readExerciseCode, findExerciseForPath, UnloadableFileError } from './exercise-files.ts';
 
-/** The work in a zip file or in one exercise. If nothing says which exercise that is, it is the `open` one. Throws Unloadable. */
-export async function readExercisesFromFile(file: File, open: string): Promise<WorkshopTexts> {
+/** Code that names no exercise is taken for `openExercise`. Throws `UnloadableFileError`. */
+export async function readExercisesFromFile(
+  file: File,
+  openExercise: string,
+): Promise<WorkshopTexts> {
   const { name, size } = file;
-  if (/\.zip$/i.test(name) || (await file.slice(0, 2).text()) === 'PK') {
-    return (await import('./exercise-zip.ts')).unzipExercises(file);
+  // A zip file starts with the letters PK.
+  const isZip = /\.zip$/i.test(name) || (await file.slice(0, 2).text()) === 'PK';
+  if (isZip) {
+    const { unzipExercises } = await import('./exercise-zip.ts');
+    return unzipExercises(file);
   }
-  const neither = new UnloadableFileError(`${name} is neither a zip file nor an exercise.`);
-  if (!/\.(ts|js|txt)$/i.test(name)) throw neither;
+
+  const notAnExercise = new UnloadableFileError(`${name} is neither a zip file nor an exercise.`);
+  if (!/\.(ts|js|txt)$/i.test(name)) throw notAnExercise;
+
   const text = await readExerciseCode(name, size, () => file.arrayBuffer());
-  const [, number] = /^\s*\/\/ Chapter (\d+), /.exec(text) ?? [];
-  const [, protocol = ''] = /\bnodeFromRules<(\w+)>/.exec(text) ?? [];
-  const exercise =
-    chapters.find((each) => parseChapterNumber(each.name) === Number(number))?.name ??
-    chapters.find((each) => each.name.replace(/[\d-]/g, '') === protocol.toLowerCase())?.name ??
-    findExerciseForPath(name);
-  if (text.trim() === '' || (exercise === undefined && !looksLikeNode(text))) throw neither;
-  return new Map([[exercise ?? open, text]]);
+  if (text.trim() === '') throw notAnExercise;
+
+  const exercise = findExerciseForCode(text) ?? findExerciseForPath(name);
+  if (exercise === undefined && !looksLikeNode(text)) throw notAnExercise;
+  return new Map([[exercise ?? openExercise, text]]);
+}
+
+function findExerciseForCode(text: string): string | undefined {
+  // An exercise starts with a comment such as `// Chapter 5, …`.
+  const number = Number(/^\s*\/\/ Chapter (\d+), /.exec(text)?.[1]);
+  const numbered = chapters.find(({ name }) => parseChapterNumber(name) === number);
+  if (numbered) return numbered.name;
+
+  // Without that comment, `nodeFromRules<ConflictBackoff>` still points to `05-conflict-backoff`.
+  const typeName = /\bnodeFromRules<(\w+)>/.exec(text)?.[1]?.toLowerCase();
+  return chapters.find(({ name }) => name.replace(/[\d-]/g, '') === typeName)?.name;
 }

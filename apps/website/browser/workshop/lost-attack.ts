@@ -1,4 +1,5 @@
-// Plays a lost attack once more in the page, because its figure needs running nodes, which a worker cannot hand over.
+// An "attack" is a short script that tests one rule. This file plays a lost attack again in the
+// page, because its figure needs running nodes, which the grading worker cannot hand over.
 
 import type { Attack } from '../../../../lib/chapter/attack.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
@@ -16,7 +17,7 @@ export interface LostAttack {
   readonly printed: readonly string[];
 }
 
-/** Undefined unless the first lost attack has a story. */
+/** Returns undefined if no attack is lost, or if the loss has no explanation (`problem`). */
 export async function replayFirstLostAttack(
   chapter: Chapter,
   attacks: readonly AttackResult[],
@@ -25,17 +26,24 @@ export async function replayFirstLostAttack(
   const { name, problem } = chooseLossToShow(attacks) ?? {};
   const attack = chapter.attacks?.find((each) => each.name === name);
   if (!attack || !problem) return undefined;
+
+  // The node prints to whichever `Printout` this variable holds at the time.
   let printout = new Printout();
-  const node = await Sandbox.load(program, (...given) => printout.print(...given));
+  const node = await Sandbox.load(program, (...args) => printout.print(...args));
   const rules = node.byRule();
-  const loss = rules && playOnToHarm(judgeAttack(chapter, attack, node, rules)).loss;
+  if (!rules) return undefined;
+
+  // The run goes on after the mistake, to show the harm that it does.
+  const loss = playOnToHarm(judgeAttack(chapter, attack, node, rules)).loss;
   if (!loss) return undefined;
-  // Judging also plays other runs, so each step is taken again for its own lines.
-  const printed = loss.steps.flatMap(({ before, event }, place) => {
+
+  // Judging also plays other runs, so each step is repeated to capture just its output. A cached
+  // answer would print nothing.
+  const printed = loss.steps.flatMap(({ before, event }, position) => {
     printout = new Printout();
     node.clearAnswerCache();
     if (before && event) loss.node.step(before, event);
-    return printout.lines.map((line) => `step ${place + 1}, ${line}`);
+    return printout.lines.map((line) => `step ${position + 1}, ${line}`);
   });
   return { attack, loss, printed };
 }

@@ -1,4 +1,5 @@
-// Marks the code of a failure in the editor, and puts the values of the failing step below it. Neither changes the text.
+// Highlights the lines that a failure blames in the editor, and shows the values of the failing
+// step (a problem's `facts`) below them. Both are decorations, so the text stays as it is.
 
 import type { Range, Text } from '@codemirror/state';
 import { StateEffect, StateField } from '@codemirror/state';
@@ -14,37 +15,41 @@ export interface EditorMarks {
   readonly values: HTMLElement | undefined;
 }
 
-/** The code of a problem that is in the editor, the likeliest place first. */
+/** The code of a problem that is in the editor, the likeliest excerpt first. */
 export const listCodeInEditor = ({ code }: Problem): ShownCode[] =>
   code.filter(({ file }) => file === editorFileName);
 
-/** Values belong to the likeliest place, which may be in another file. */
+/** The values belong to the likeliest excerpt, which may be in another file. */
 export const hasValuesInEditor = ({ code, facts }: Problem): boolean =>
   facts.length > 0 && code[0]?.file === editorFileName;
 
-/** The line that is known to be at fault, or else those that the student has written and that run. */
+/** Returns the line that is known to be at fault, or else the student's executable lines. */
 export function listSuspectLines(code: ShownCode): number[] {
   const { line, lines, markedLine, fillerLines = [], suppliedLines = [] } = code;
   if (markedLine !== undefined) return [markedLine];
-  const all = lines.map((_, place) => line + place);
-  const own = all.filter((each) => !fillerLines.includes(each) && !suppliedLines.includes(each));
-  return own.length > 0 ? own : all;
+
+  // Filler lines are comments and signatures, and supplied lines came with the exercise.
+  const all = lines.map((_, offset) => line + offset);
+  const studentLines = all.filter(
+    (each) => !fillerLines.includes(each) && !suppliedLines.includes(each),
+  );
+  return studentLines.length > 0 ? studentLines : all;
 }
 
 /** `values` is the element that shows the problem's facts. */
 export function buildEditorMarks(problem: Problem, values: HTMLElement): EditorMarks | undefined {
   const code = listCodeInEditor(problem);
   const [first] = code;
-  return (
-    first && {
-      lines: [...new Set(code.flatMap(listSuspectLines))],
-      lastLine: first.markedLine ?? first.line + first.lines.length - 1,
-      values: hasValuesInEditor(problem) ? values : undefined,
-    }
-  );
+  if (!first) return undefined;
+
+  return {
+    lines: [...new Set(code.flatMap(listSuspectLines))],
+    lastLine: first.markedLine ?? first.line + first.lines.length - 1,
+    values: hasValuesInEditor(problem) ? values : undefined,
+  };
 }
 
-class Values extends WidgetType {
+class ValuesWidget extends WidgetType {
   private readonly element: HTMLElement;
 
   constructor(element: HTMLElement) {
@@ -68,13 +73,14 @@ function placeBelow(line: number, widget: WidgetType, doc: Text): Range<Decorati
   return Decoration.widget({ widget, block: true, side: -1 }).range(doc.line(line + 1).from);
 }
 
-function decorationsOf({ lines, lastLine, values }: EditorMarks, doc: Text): DecorationSet {
+function buildDecorations({ lines, lastLine, values }: EditorMarks, doc: Text): DecorationSet {
   const lineAt = (number: number) => doc.line(Math.min(number, doc.lines));
   const all: Range<Decoration>[] = lines.map((line) =>
     Decoration.line({ class: 'suspect' }).range(lineAt(line).from),
   );
-  if (values) all.push(placeBelow(lastLine, new Values(values), doc));
-  return Decoration.set(all, true);
+  if (values) all.push(placeBelow(lastLine, new ValuesWidget(values), doc));
+  const needsSorting = true;
+  return Decoration.set(all, needsSorting);
 }
 
 export const setMarks = StateEffect.define<EditorMarks | undefined>();
@@ -85,7 +91,7 @@ export const marksField = StateField.define<DecorationSet>({
   update(before, { changes, effects, newDoc }) {
     for (const effect of effects) {
       if (effect.is(setMarks)) {
-        return effect.value ? decorationsOf(effect.value, newDoc) : Decoration.none;
+        return effect.value ? buildDecorations(effect.value, newDoc) : Decoration.none;
       }
     }
     return before.map(changes);

@@ -1,4 +1,6 @@
-// The task of the capstone: its milestones, and how far the student has come.
+// The task pane of the capstone, in which a student writes Raft from a blank file. It lists the
+// milestones, and shows how far the student has come. A milestone is "reached" once the code passes
+// its safety test, even if lesser tests fail.
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { siteUrl } from '../platform/site-url.ts';
@@ -6,20 +8,24 @@ import { DownloadReminder } from './toolbar.tsx';
 import type { GradingState } from './grading-state.ts';
 
 interface Props {
-  /** Those that were judged. The ones before them have passed. */
+  /** The results of the graded milestones. The milestones before them have passed. */
   readonly stages: readonly GradingState[];
-  /** Makes one of them the subject of the verdict. */
+  /** Makes a milestone the subject of the verdict. */
   readonly show: (stage: GradingState) => void;
 }
 
 export function MilestonesPanel({ stages, show }: Props) {
-  const last = stages.at(-1);
-  const passed = last ? milestones.indexOf(last.assignment) + Number(last.isReached) : 0;
+  const reachedCount = countReached(stages);
   const failing = stages.filter(({ failed }) => failed);
-  const failureIn = (name: string) => {
+
+  const renderFailureLink = (name: string) => {
     const stage = failing.find(({ assignment }) => assignment.name === name);
-    // Then there is no other verdict to choose.
-    if (!stage || (!stage.isReached && failing.length === 1)) return undefined;
+    if (!stage) return undefined;
+
+    // The verdict is already about this failure, and there is no other to switch to.
+    const isOnlyObstacle = !stage.isReached && failing.length === 1;
+    if (isOnlyObstacle) return undefined;
+
     return (
       <span>
         {stage.assignment.title}
@@ -30,22 +36,27 @@ export function MilestonesPanel({ stages, show }: Props) {
       </span>
     );
   };
+
   return (
     <>
       <header class="rule">
         <h2>Raft from a blank file</h2>
         <p class="quiet">
-          Capstone · {passed} of {milestones.length} milestones
+          Capstone · {reachedCount} of {milestones.length} milestones
         </p>
         <ol class="milestones">
-          {milestones.map(({ name, title, adds }, place) => (
-            <li key={name} class={place > passed ? 'quiet' : ''} aria-current={place === passed}>
+          {milestones.map(({ name, title, adds }, position) => (
+            <li
+              key={name}
+              class={position > reachedCount ? 'quiet' : ''}
+              aria-current={position === reachedCount}
+            >
               <b>
                 {title}
-                {place < passed && ' ✓'}
+                {position < reachedCount && ' ✓'}
               </b>{' '}
-              {place === passed && <span>{adds}</span>}
-              {failureIn(name)}
+              {position === reachedCount && <span>{adds}</span>}
+              {renderFailureLink(name)}
             </li>
           ))}
         </ol>
@@ -66,4 +77,12 @@ export function MilestonesPanel({ stages, show }: Props) {
       </div>
     </>
   );
+}
+
+function countReached(stages: readonly GradingState[]): number {
+  const last = stages.at(-1);
+  if (!last) return 0;
+
+  const countBefore = milestones.indexOf(last.assignment);
+  return last.isReached ? countBefore + 1 : countBefore;
 }

@@ -1,4 +1,5 @@
-// Prepares a failure inside our next chapter for the page: its problem, and a run that keeps the secrets of both exercises.
+// Some exercises are also graded below our solution to the next chapter. This file prepares a
+// failure there for the page, so that its run gives away the answers of neither exercise.
 
 import type { NextChapterCheck } from '../../../../chapters/teaching/exercises/next-chapter.ts';
 import {
@@ -10,39 +11,46 @@ import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
 import type { RaftNode } from '../../../../lib/node/contract.ts';
 import { attributeToEditorFile } from './earlier-exercises.ts';
-import type { GradingFailure, FailingRun } from './grading-worker.ts';
+import type { GradingFailure, FailingRun } from './grading-failure.ts';
 
 export interface NextChapterFailure extends Problem {
+  /** What a figure needs to replay the failure, if there is a failing run. */
   readonly shown?: { readonly chapter: Chapter; readonly node: RaftNode; readonly run: FailingRun };
 }
 
 /** `node` is our next chapter on top of the student's rules. */
 export function buildNextChapterFailure(
   check: NextChapterCheck,
-  { problem: found, run }: GradingFailure,
+  { problem: fullProblem, run }: GradingFailure,
   node: RaftNode,
 ): NextChapterFailure | undefined {
   const { chapter, next } = check;
-  const told = describeNextChapterFailure(check, exerciseFile(chapter), found);
-  if (!told) return undefined;
-  const problem = { ...told, code: attributeToEditorFile(told.code) };
+  const redacted = describeNextChapterFailure(check, exerciseFile(chapter), fullProblem);
+  // The failure does not lead to the student's code, so they could do nothing about it.
+  if (!redacted) return undefined;
+
+  const problem = { ...redacted, code: attributeToEditorFile(redacted.code) };
   if (!run) return problem;
-  const [rule] = told.rules ?? [];
+
+  const [rule] = redacted.rules ?? [];
   const cause = run.cause && { step: run.cause.step, ...(rule !== undefined && { rule }) };
   const shown = {
-    // A figure leaves out the rules that have a task.
+    // A figure leaves out the rules that have a task, so it gets the tasks of both chapters.
     chapter: { ...next, tasks: { ...chapter.tasks, ...next.tasks } },
-    node: withoutOutcomesOf(hiddenRulesOf(check), node),
+    node: hideRules(hiddenRulesOf(check), node),
     run: { ...run, ...(cause && { cause }) },
   };
   return { ...problem, shown };
 }
 
-/** A step names the condition that kept a rule from firing, and a caption would put that into words. */
-const withoutOutcomesOf = (hidden: readonly string[], node: RaftNode): RaftNode => ({
-  init: (...given) => node.init(...given),
+/**
+ * Removes rules from what each step reports in `fired`. That report names the condition that kept a
+ * rule from firing, and the figure's caption would put the condition into words.
+ */
+const hideRules = (hiddenRules: readonly string[], node: RaftNode): RaftNode => ({
+  init: (...args) => node.init(...args),
   step(state, event) {
     const { fired = [], ...result } = node.step(state, event);
-    return { ...result, fired: fired.filter(({ rule }) => !hidden.includes(rule)) };
+    return { ...result, fired: fired.filter(({ rule }) => !hiddenRules.includes(rule)) };
   },
 });

@@ -1,4 +1,5 @@
-// Chooses which parts of the workshop are shown. A narrow screen shows one at a time, and a wide one shows the code and one other.
+// Chooses which panes of the exercise page are visible. A narrow screen shows one pane alone, and a
+// wide screen shows the code with another pane beside it. Both choices are kept, and CSS picks one.
 
 import { useLayoutEffect, useState } from 'preact/hooks';
 
@@ -6,17 +7,26 @@ const panes = ['Task', 'Code', 'Cluster'] as const;
 
 export type Pane = (typeof panes)[number];
 
-/** `needed` comes to stand beside the code whenever it or the `topic` changes. In between, the student chooses. */
-export function usePanes(first: Pane, needed: Exclude<Pane, 'Code'>, topic: string | undefined) {
-  const [alone, setAlone] = useState(first);
-  const [beside, setBeside] = useState(needed);
-  useLayoutEffect(() => setBeside(needed), [needed, topic]);
+/**
+ * `suggested` moves beside the code whenever it or the selected `rule` changes. In between, the
+ * student chooses with the tabs.
+ */
+export function usePanes(
+  initial: Pane,
+  suggested: Exclude<Pane, 'Code'>,
+  rule: string | undefined,
+) {
+  const [alone, setAlone] = useState(initial);
+  const [beside, setBeside] = useState(suggested);
+  useLayoutEffect(() => setBeside(suggested), [suggested, rule]);
+
   const show = (pane: Pane) => {
     setAlone(pane);
     if (pane !== 'Code') setBeside(pane);
   };
-  const tabsFor = (screen: string, names: readonly Pane[], current: Pane) => (
-    <nav class={`tabs ${screen}`} aria-label="Parts of the workshop">
+
+  const renderTabs = (screenClass: string, names: readonly Pane[], current: Pane) => (
+    <nav class={`tabs ${screenClass}`} aria-label="Parts of the workshop">
       {names.map((name) => (
         <button key={name} type="button" aria-current={name === current} onClick={() => show(name)}>
           {name}
@@ -24,13 +34,23 @@ export function usePanes(first: Pane, needed: Exclude<Pane, 'Code'>, topic: stri
       ))}
     </nav>
   );
+  const classOf = (pane: Pane) => {
+    const classes = ['pane', `${pane.toLowerCase()}-pane`];
+    if (pane === alone) classes.push('chosen');
+    if (pane === beside) classes.push('beside');
+    return classes.join(' ');
+  };
+
   return {
     show,
     /** Changes only what a narrow screen shows. */
     showAlone: setAlone,
-    tabs: [tabsFor('on-narrow', panes, alone), tabsFor('on-wide', ['Task', 'Cluster'], beside)],
+    tabs: [
+      renderTabs('on-narrow', panes, alone),
+      renderTabs('on-wide', ['Task', 'Cluster'], beside),
+    ],
     propsOf: (name: Pane) => ({
-      class: `pane ${name.toLowerCase()}-pane${name === alone ? ' chosen' : ''}${name === beside ? ' beside' : ''}`,
+      class: classOf(name),
       'aria-label': name,
     }),
   };

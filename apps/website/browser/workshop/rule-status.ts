@@ -1,4 +1,6 @@
-// Decides what the verdict tells and may claim. It is green only if the rule that is being edited has run, and nothing has failed.
+// Decides which problem the page shows, and what it may claim about a rule of the exercise. The
+// verdict is green only if the rule that is being edited has run, and nothing has failed. An
+// "attack" is a short script that tests one rule, and a rule with a todo is "unwritten".
 
 import { findTodoLines, listGaps } from '../../../../lib/exercise/gaps.ts';
 import type { Problem } from '../../../../lib/exercise/problem.ts';
@@ -8,6 +10,7 @@ import type { GradingState } from './grading-state.ts';
 import { buildGradingFacts } from './grading-state.ts';
 
 export interface RuleStatus {
+  /** 'open' means that it is too early to tell. */
   readonly status: 'passes' | 'fails' | 'open';
   readonly says: string;
   /** The line of a todo that keeps the current rule from running. */
@@ -16,58 +19,71 @@ export interface RuleStatus {
   readonly next?: string | undefined;
 }
 
-/** Beside a type error that blocks, it is shown only on request. */
-export const findShownProblem = (tried: GradingState): Problem | undefined =>
-  tried.skippedTo?.problem ??
-  tried.skippedTo?.error ??
-  pickRunFailure(buildGradingFacts(tried))?.problem;
-
-/** Tells an attack that this rule loses, in place of another rule's failure. It changes only what is shown. */
-export function focusOnRule(tried: GradingState, rule: string | undefined): GradingState {
-  const { rules = [] } = findShownProblem(tried) ?? {};
-  const loss = tried.losses.find(({ result }) => result.rule === rule);
-  if (!loss || rules.length === 0 || rules.includes(loss.result.rule)) return tried;
-  return { ...tried, skippedTo: loss.result, lost: loss.lost, failed: undefined };
+export function findShownProblem(grading: GradingState): Problem | undefined {
+  // An attack that broke off has an `error` instead of a `problem`.
+  const attack = grading.skippedToAttack;
+  const problemOfSelectedRule = attack?.problem ?? attack?.error;
+  return problemOfSelectedRule ?? pickRunFailure(buildGradingFacts(grading))?.problem;
 }
 
-/** Where a student who is stuck at a failure can go on: the next rule that is unwritten, or loses an attack that is not being told. */
+/** Shows an attack that `rule` loses, in place of another rule's failure. No result changes. */
+export function focusOnRule(grading: GradingState, rule: string | undefined): GradingState {
+  const blamedRules = findShownProblem(grading)?.rules ?? [];
+  const loss = grading.losses.find(({ result }) => result.rule === rule);
+  if (!loss) return grading;
+
+  const blamesOtherRule = blamedRules.length > 0 && !blamedRules.includes(loss.result.rule);
+  if (!blamesOtherRule) return grading;
+  return { ...grading, skippedToAttack: loss.result, lost: loss.lost, failed: undefined };
+}
+
+/**
+ * Finds where a student who is stuck at a failure can go on: the next rule that is unwritten, or
+ * that loses an attack and is not blamed for the shown problem. The search wraps around.
+ */
 export function findRuleToSkipTo(
   chapter: Chapter,
-  tried: GradingState,
+  grading: GradingState,
   rule: string,
 ): string | undefined {
-  const problem = findShownProblem(tried);
-  const todos = findTodoLines(tried.text);
+  const problem = findShownProblem(grading);
+  const todos = findTodoLines(grading.text);
   if (!problem || todos.has(rule)) return undefined;
-  const names = listGaps(chapter, tried.text).map((gap) => gap.rule.name);
-  const place = names.indexOf(rule);
-  const loses = (name: string) => tried.losses.some(({ result }) => result.rule === name);
-  return [...names.slice(place + 1), ...names.slice(0, place)].find(
-    (name) => todos.has(name) || (loses(name) && problem.rules?.includes(name) === false),
-  );
+
+  const names = listGaps(chapter, grading.text).map((gap) => gap.rule.name);
+  const position = names.indexOf(rule);
+  const otherRules = [...names.slice(position + 1), ...names.slice(0, position)];
+
+  const hasOtherFailure = (name: string) => {
+    if (!problem.rules || problem.rules.includes(name)) return false;
+    return grading.losses.some(({ result }) => result.rule === name);
+  };
+  return otherRules.find((name) => todos.has(name) || hasOtherFailure(name));
 }
 
-/** The failing rule that a student leaves behind by skipping to `rule`, while that is unwritten. */
-export function findRuleLeftFailing(tried: GradingState, rule: string): string | undefined {
-  const { rules = [] } = findShownProblem(tried) ?? {};
-  const isUnwritten = findTodoLines(tried.text).has(rule);
+/** Finds the failing rule that a student leaves behind by skipping to an unwritten `rule`. */
+export function findRuleLeftFailing(grading: GradingState, rule: string): string | undefined {
+  const { rules = [] } = findShownProblem(grading) ?? {};
+  const isUnwritten = findTodoLines(grading.text).has(rule);
   return isUnwritten && !rules.includes(rule) ? rules[0] : undefined;
 }
 
-/** `rule` is the one that is being edited. The capstone has none. */
+/** Chooses the verdict's headline. `rule` is the rule being edited; the capstone has none. */
 export function computeRuleStatus(
   chapter: Chapter,
-  tried: GradingState,
+  grading: GradingState,
   rule: string | undefined,
 ): RuleStatus {
-  const { text, remaining, nextChapter } = tried;
-  const problem = findShownProblem(tried);
+  const { text, remaining, nextChapter } = grading;
+  const problem = findShownProblem(grading);
   if (problem) return { status: 'fails', says: problem.says };
   if (remaining.includes('tests')) return { status: 'open', says: 'Nothing wrong so far.' };
-  const { kind } = computeExerciseStatus(buildGradingFacts(tried));
+
+  const { kind } = computeExerciseStatus(buildGradingFacts(grading));
   if (kind === 'solved') return { status: 'passes', says: 'Solved. Every check passes.' };
   if (kind === 'compilerError') {
-    const isMisspelled = tried.typeErrors?.some((error) => error.kind === 'misspelling');
+    // Syntax errors are never graded, and without a failing run only two other kinds block.
+    const isMisspelled = grading.typeErrors?.some((error) => error.kind === 'misspelling');
     const reason = isMisspelled ? 'a name is misspelled' : 'a field is only written, or only read';
     return { status: 'fails', says: `Not solved yet: ${reason}.` };
   }
@@ -77,11 +93,13 @@ export function computeRuleStatus(
       says: `The tests pass. Trying your rules inside our chapter ${nextChapter}…`,
     };
   }
+
   const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
   if (todoLine !== undefined) {
     return { status: 'open', says: `${rule} is not checked yet.`, todoLine };
   }
+
   const [next] = todos.keys();
   return {
     status: 'passes',
@@ -90,15 +108,17 @@ export function computeRuleStatus(
   };
 }
 
-/** What the dot of a finished rule may claim. While a run fails, only its attacks vouch for a rule that isn't blamed. */
-export function computeRuleDotStatus(tried: GradingState, rule: string): RuleStatus['status'] {
-  const { text, attacks, remaining } = tried;
+/** Chooses the color of a rule's dot in the task pane. */
+export function computeRuleDotStatus(grading: GradingState, rule: string): RuleStatus['status'] {
+  const { text, attacks, remaining } = grading;
   if (findTodoLines(text).has(rule)) return 'open';
-  const problem = findShownProblem(tried);
+  const problem = findShownProblem(grading);
   if (problem?.rules?.includes(rule)) return 'fails';
   if (remaining.includes('tests')) return 'open';
-  const own = attacks.filter((attack) => attack.rule === rule);
-  return !problem || (own.length > 0 && own.every(({ status }) => status === 'survived'))
-    ? 'passes'
-    : 'open';
+  if (!problem) return 'passes';
+
+  // While a run fails, only its attacks can vouch for a rule that isn't blamed.
+  const attacksOnRule = attacks.filter((attack) => attack.rule === rule);
+  const survivesAll = attacksOnRule.every(({ status }) => status === 'survived');
+  return attacksOnRule.length > 0 && survivesAll ? 'passes' : 'open';
 }

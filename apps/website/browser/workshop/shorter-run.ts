@@ -1,17 +1,25 @@
-// Chooses between the failure of the smoke test and that of the whole grading. A mistake is easier to find in a short run, and a
-// student who is already stepping through it keeps their place.
+// Chooses between the failure of the smoke test, which the student sees first, and the failure of
+// the full grading. A mistake is easier to find in a short run, and a student who is already
+// stepping through that run should keep their place.
 
 import type { GradingResponse } from './grading-worker.ts';
 
-/** The first failure stays, if it names a cause. Otherwise, it gives way to a shorter run, or to one that does. `worst` is the harm of the failure that gives way. */
+/**
+ * The smoke test's failure stays if it names a cause (the step to blame). Otherwise, it gives way
+ * to a run that is shorter or has a cause. If it stays, `worst` is the other failure's title.
+ */
 export function preferShorterFailure(
-  whole: GradingResponse,
+  full: GradingResponse,
   smokeTest: GradingResponse | undefined,
 ): GradingResponse & { readonly worst?: string } {
-  if (!smokeTest?.failed?.run || !whole.failed?.run) return whole;
-  const { run } = whole.failed;
-  const first = smokeTest.failed.run;
-  if (!first.cause && (run.cause || run.acts.length < first.acts.length)) return whole;
-  const { failed, printed } = smokeTest;
-  return { ...whole, failed, printed, ...(run.title !== first.title && { worst: run.title }) };
+  if (!smokeTest?.failed?.run || !full.failed?.run) return full;
+
+  const fullRun = full.failed.run;
+  const smokeRun = smokeTest.failed.run;
+  const isFullRunClearer =
+    fullRun.cause !== undefined || fullRun.acts.length < smokeRun.acts.length;
+  if (!smokeRun.cause && isFullRunClearer) return full;
+
+  const merged = { ...full, failed: smokeTest.failed, printed: smokeTest.printed };
+  return fullRun.title === smokeRun.title ? merged : { ...merged, worst: fullRun.title };
 }

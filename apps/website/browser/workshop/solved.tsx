@@ -1,4 +1,5 @@
-// Says below a solved exercise which attacks the node has survived, and links to what to try next.
+// The summary below a solved exercise. It lists the attacks (short scripts that each test one rule)
+// that the student's node has survived, and links to what to try next.
 
 import {
   offersAfter,
@@ -7,8 +8,14 @@ import {
 import { siteUrl } from '../platform/site-url.ts';
 import type { GradingState } from './grading-state.ts';
 
-export function SolvedView({ tried: { assignment, attacks } }: { readonly tried: GradingState }) {
+export function SolvedView({
+  grading: { assignment, attacks },
+}: {
+  readonly grading: GradingState;
+}) {
   const survived = attacks.filter(({ status }) => status === 'survived');
+  // The code is in the browser, and not in a project on the student's disk.
+  const isInProject = false;
   return (
     <div class="solved">
       {survived.length > 0 && (
@@ -21,7 +28,7 @@ export function SolvedView({ tried: { assignment, attacks } }: { readonly tried:
           </ul>
         </>
       )}
-      {offersAfter(assignment, false).map(({ says, page }) => (
+      {offersAfter(assignment, isInProject).map(({ says, page }) => (
         <p key={page}>
           <a href={siteUrl(page)}>{says}</a>
         </p>

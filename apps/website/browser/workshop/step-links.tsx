@@ -1,19 +1,21 @@
-// Makes links of the steps that a text names.
+// Turns each "step 12" in a text into a link that shows that step of the failing run.
 
-/** Without `toStep`, there is no run to go to. A console has its steps only at the start of a line. */
-export const renderStepLinks = (
+/** Without `goToStep`, there is no run to go to. `stepPattern` must capture just the number. */
+export function renderStepLinks(
   text: string,
-  toStep: ((step: number) => void) | undefined,
-  places = /\bstep (\d+)/,
-) =>
-  toStep
-    ? text.split(places).map((part, place) =>
-        place % 2 === 0 ? (
-          part
-        ) : (
-          <button type="button" class="link" onClick={() => toStep(Number(part))}>
-            step {part}
-          </button>
-        ),
-      )
-    : text;
+  goToStep: ((step: number) => void) | undefined,
+  stepPattern = /\bstep (\d+)/,
+) {
+  if (!goToStep) return text;
+
+  // Splitting "in step 12, A votes" gives ['in ', '12', ', A votes'].
+  return text.split(stepPattern).map((part, position) => {
+    const isStepNumber = position % 2 === 1;
+    if (!isStepNumber) return part;
+    return (
+      <button type="button" class="link" onClick={() => goToStep(Number(part))}>
+        step {part}
+      </button>
+    );
+  });
+}

@@ -1,4 +1,6 @@
-// A worker that knows TypeScript: it checks an exercise while a student types, completes names, and makes a program of it.
+// The web worker that runs the TypeScript compiler. It type-checks the exercise while a student
+// types, completes names, and bundles the exercise into a program for the grader's sandbox. In that
+// program, the rules of our reference solution replace the rules that still have a todo.
 
 import ts from 'typescript';
 import type {
@@ -17,16 +19,21 @@ import type { BrowserBundle } from './bundler.ts';
 import { bundleExercise, fillTodosIfAny } from './bundler.ts';
 
 export type TypeWorkerRequest =
+  /** Must come first. `language` has the declarations of JavaScript's standard library. */
   | { readonly open: ExerciseTexts; readonly language: TextsByPath }
+  /** Type-checks and bundles this text. */
   | { readonly check: string }
-  | { readonly fill: string; readonly filling: SourceText }
+  /** Replaces the unwritten rules in this text with those of `solution`. */
+  | { readonly fill: string; readonly solution: SourceText }
+  /** Bundles this text on top of `earlier`. The default `path` is that of the open exercise. */
   | { readonly link: string; readonly earlier: EarlierExerciseFiles; readonly path?: string }
-  | { readonly complete: string; readonly at: number };
+  /** Lists the completions at an offset in this text. */
+  | { readonly complete: string; readonly offset: number };
 
-/** The program has our rules in the place of those that are still to be written. It is empty after a syntax error. */
+/** After a syntax error, `program` and `asWritten` are empty. */
 export interface CompiledExercise extends BrowserBundle {
-  readonly mistakes: readonly ExplainedCompilerError[];
-  /** The program with its todos, which is the one that faces the attacks. */
+  readonly compilerErrors: readonly ExplainedCompilerError[];
+  /** The program with its todos left in, for the grader's tests of single rules ("attacks"). */
   readonly asWritten: string;
 }
 
@@ -41,17 +48,23 @@ const options: ts.CompilerOptions = {
   types: [],
 };
 
-let filling: SourceText = { file: '', text: '' };
-/** The names in our own code of this chapter and those before it. */
-let known: ReadonlySet<string> = new Set();
+/** Our solution to the open exercise. Its `file` is the exercise's path. */
+let solution: SourceText = { file: '', text: '' };
+/** The files that the open exercise imports. */
 let files: TextsByPath = {};
-let version = 0;
+/** The names in our code of this chapter and the chapters before it. */
+let knownNames: ReadonlySet<string> = new Set();
+/** The compiler's file system, by absolute path. */
 const texts = new Map<string, string>();
+/** The compiler reads the exercise again when this number changes. */
+let version = 0;
+
+const exercisePath = () => `/${solution.file}`;
 
 const service = ts.createLanguageService({
   getCompilationSettings: () => options,
-  getScriptFileNames: () => [`/${filling.file}`, '/globals.d.ts'],
-  getScriptVersion: (file) => (file === `/${filling.file}` ? String(version) : '0'),
+  getScriptFileNames: () => [exercisePath(), '/globals.d.ts'],
+  getScriptVersion: (file) => (file === exercisePath() ? String(version) : '0'),
   getScriptSnapshot: (file) => {
     const text = texts.get(file);
     return text === undefined ? undefined : ts.ScriptSnapshot.fromString(text);
@@ -62,59 +75,68 @@ const service = ts.createLanguageService({
   readFile: (file) => texts.get(file),
 });
 
-function see(text: string): void {
-  if (texts.get(`/${filling.file}`) === text) return;
-  texts.set(`/${filling.file}`, text);
+function updateExercise(text: string): void {
+  if (texts.get(exercisePath()) === text) return;
+  texts.set(exercisePath(), text);
   version += 1;
 }
 
 function check(text: string): CompiledExercise {
-  see(text);
+  updateExercise(text);
   const program = service.getProgram();
-  const file = program?.getSourceFile(`/${filling.file}`);
+  const file = program?.getSourceFile(exercisePath());
   if (!program || !file) throw new Error('the exercise is not open');
-  const mistakes = explainCompilerErrors(program, file, findUnknownFields(program, [file]));
+
+  const compilerErrors = explainCompilerErrors(program, file, findUnknownFields(program, [file]));
   if (program.getSyntacticDiagnostics(file).length > 0) {
-    return { mistakes, program: '', asWritten: '', map: { mappings: '', files: [] } };
+    return { compilerErrors, program: '', asWritten: '', map: { mappings: '', files: [] } };
   }
-  const alone = { carried: [], files };
-  const asWritten = bundleExercise(
-    filling.file,
-    { name: editorFileName, written: text, text },
-    alone,
-  ).program;
-  return { mistakes, asWritten, ...link(text, alone) };
+
+  const withoutEarlier = { carried: [], files };
+  const unfilled = { name: editorFileName, written: text, text };
+  const asWritten = bundleExercise(solution.file, unfilled, withoutEarlier).program;
+  return { compilerErrors, asWritten, ...fillAndBundle(text, withoutEarlier) };
 }
 
-const link = (written: string, earlier: EarlierExerciseFiles, path = filling.file): BrowserBundle =>
-  bundleExercise(
-    path,
-    { name: editorFileName, written, text: fillTodosIfAny(written, filling) },
-    earlier,
-  );
-
-function complete(text: string, at: number): readonly Completion[] {
-  see(text);
-  return listCompletionsAt(service, `/${filling.file}`, at, known);
+function fillAndBundle(
+  written: string,
+  earlier: EarlierExerciseFiles,
+  path = solution.file,
+): BrowserBundle {
+  const text = fillTodosIfAny(written, solution);
+  return bundleExercise(path, { name: editorFileName, written, text }, earlier);
 }
 
+function complete(text: string, offset: number): readonly Completion[] {
+  updateExercise(text);
+  return listCompletionsAt(service, exercisePath(), offset, knownNames);
+}
+
+function openExercise(exercise: ExerciseTexts, standardLibrary: TextsByPath): void {
+  solution = exercise.filling;
+  files = exercise.files;
+
+  const chapterFiles = Object.entries(files).filter(([path]) => path.startsWith('chapters/'));
+  knownNames = collectIdentifiers([solution.text, ...chapterFiles.map(([, text]) => text)]);
+
+  for (const [path, text] of Object.entries({ ...files, ...standardLibrary })) {
+    texts.set(`/${path}`, text);
+  }
+}
+
+function answer(request: TypeWorkerRequest) {
+  if ('check' in request) return check(request.check);
+  if ('complete' in request) return complete(request.complete, request.offset);
+  if ('fill' in request) return fillTodosIfAny(request.fill, request.solution);
+  if ('link' in request) return fillAndBundle(request.link, request.earlier, request.path);
+  return openExercise(request.open, request.language);
+}
+
+// worker-client.ts is the other end of these messages.
 onmessage = ({ data }: MessageEvent<{ readonly id: number; readonly asks: TypeWorkerRequest }>) => {
-  const { id, asks } = data;
-  const answer = () => {
-    if ('check' in asks) return check(asks.check);
-    if ('complete' in asks) return complete(asks.complete, asks.at);
-    if ('fill' in asks) return fillTodosIfAny(asks.fill, asks.filling);
-    if ('link' in asks) return link(asks.link, asks.earlier, asks.path);
-    ({ filling, files } = asks.open);
-    const ours = Object.entries(files).filter(([file]) => file.startsWith('chapters/'));
-    known = collectIdentifiers([filling.text, ...ours.map(([, text]) => text)]);
-    for (const [name, text] of Object.entries({ ...files, ...asks.language })) {
-      texts.set(`/${name}`, text);
-    }
-    return undefined;
-  };
+  const { id, asks: request } = data;
   try {
-    postMessage({ id, answer: answer() });
+    postMessage({ id, answer: answer(request) });
   } catch (error) {
     postMessage({ id, error: error instanceof Error ? error.message : String(error) });
   }

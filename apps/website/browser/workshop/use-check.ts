@@ -1,10 +1,11 @@
-// Checks an exercise after each pause in the typing, and at once on Ctrl+S. A change cancels the check before it.
+// Checks an exercise after each pause in the typing, and at once on Ctrl+S. A new check cancels the
+// check before it. The hook lives as long as the page, so it never removes its listeners.
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Assignment } from '../../../../lib/chapter/assignment.ts';
 import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
 import { onStorageChange } from '../platform/storage.ts';
-import type { WorkshopVerdict } from './checker.ts';
+import type { WorkshopVerdict } from './workshop-verdict.ts';
 import { ExerciseChecker } from './checker.ts';
 import { listEarlierChapters } from './earlier-exercises.ts';
 import type { ExerciseData } from './exercise-data.ts';
@@ -13,62 +14,75 @@ import { exerciseStorageKey } from './exercise-files.ts';
 export const typingPauseMs = 400;
 
 interface Options {
+  /** One chapter, or the capstone's milestones. */
   readonly assignments: readonly [Assignment, ...Assignment[]];
   readonly file: string;
-  readonly textNow: () => string;
+  readonly getText: () => string;
   /** The type errors are known before any verdict. */
-  readonly underline: (mistakes: readonly ExplainedCompilerError[]) => void;
-  readonly say: (verdict: WorkshopVerdict) => void;
+  readonly onCompiled: (compilerErrors: readonly ExplainedCompilerError[]) => void;
+  /** Receives each preliminary verdict, and then the final one. */
+  readonly onVerdict: (verdict: WorkshopVerdict) => void;
 }
 
 export function useExerciseCheck(options: Options) {
   const { assignments, file } = options;
-  const current = useRef(options);
-  current.current = options;
+  // The callbacks below are created once, but must call the options of the latest render.
+  const latestOptions = useRef(options);
+  latestOptions.current = options;
+
   const [data, setData] = useState<ExerciseData>();
   // Whether every stage of the check has ended. Tests wait for that, whatever the verdict says.
   const [isFinal, setFinal] = useState(false);
+
   const { checker, checkAfter } = useMemo(() => {
     const checker = new ExerciseChecker(assignments, file);
-    let latest = new AbortController();
+    let controller = new AbortController();
     let timer: number | undefined;
-    const judge = async (text: string, { signal }: AbortController) => {
-      const tell = (next: WorkshopVerdict) => {
-        if (!signal.aborted) current.current.say(next);
+
+    const runCheck = async (text: string, { signal }: AbortController) => {
+      const report = (next: WorkshopVerdict) => {
+        if (!signal.aborted) latestOptions.current.onVerdict(next);
       };
-      let mistakes: readonly ExplainedCompilerError[] = [];
+
+      let compilerErrors: readonly ExplainedCompilerError[] = [];
       try {
-        const checked = await checker.check(text);
+        const compiled = await checker.compile(text);
         if (signal.aborted) return;
-        mistakes = checked.mistakes;
-        current.current.underline(mistakes);
-        tell(await checker.judge(text, checked, signal, tell));
+        compilerErrors = compiled.compilerErrors;
+        latestOptions.current.onCompiled(compilerErrors);
+        report(await checker.judge({ text, compiled, signal, report }));
       } catch (error) {
         const message = error instanceof Error ? error.message : String(error);
-        tell({ kind: 'error', message, mistakes });
+        report({ kind: 'error', message, compilerErrors });
       }
       if (!signal.aborted) setFinal(true);
     };
+
     const checkAfter = (delayMs: number) => {
       setFinal(false);
-      latest.abort();
-      latest = new AbortController();
+      controller.abort();
+      controller = new AbortController();
       clearTimeout(timer);
-      timer = window.setTimeout(() => void judge(current.current.textNow(), latest), delayMs);
+      timer = window.setTimeout(
+        () => void runCheck(latestOptions.current.getText(), controller),
+        delayMs,
+      );
     };
     return { checker, checkAfter };
   }, []);
 
   useEffect(() => {
-    // If this fails, the verdict says so.
+    // If the download fails, the check fails too, and its verdict says so.
     checker.data.then(setData, () => undefined);
     checkAfter(0);
+
+    // A check also uses the student's earlier exercises, which another tab may change.
     for (const { name } of listEarlierChapters(assignments[0])) {
       onStorageChange(exerciseStorageKey(name), () => checkAfter(typingPauseMs));
     }
+
     document.addEventListener('keydown', (event) => {
-      const { ctrlKey, metaKey, altKey, shiftKey, key } = event;
-      if (!(ctrlKey || metaKey) || altKey || shiftKey || key.toLowerCase() !== 's') return;
+      if (!isSaveShortcut(event)) return;
       event.preventDefault();
       checkAfter(0);
     });
@@ -76,3 +90,6 @@ export function useExerciseCheck(options: Options) {
 
   return { checker, checkAfter, data, isFinal };
 }
+
+const isSaveShortcut = ({ ctrlKey, metaKey, altKey, shiftKey, key }: KeyboardEvent): boolean =>
+  (ctrlKey || metaKey) && !altKey && !shiftKey && key.toLowerCase() === 's';

@@ -1,4 +1,5 @@
-// Asks a worker a question, and waits for the answer to it.
+// Turns the messages of a web worker into promises. Each question is posted as `{ id, asks }`, and
+// the worker replies with the same id and either an answer or an error.
 
 type Reply<Answer> =
   | { readonly id: number; readonly answer: Answer }
@@ -6,10 +7,11 @@ type Reply<Answer> =
 
 export class WorkerClient<Question> {
   private readonly worker: Worker;
+  /** Rejects when the worker crashes or fails to load. */
   private readonly broken: Promise<never>;
-  private count = 0;
-  /** What ends the wait for each answer that has not come yet. */
-  private readonly open = new Map<number, (error: Error) => void>();
+  private lastId = 0;
+  /** The function that rejects each unanswered question, by its id. */
+  private readonly pending = new Map<number, (error: Error) => void>();
 
   constructor(worker: Worker) {
     this.worker = worker;
@@ -18,29 +20,31 @@ export class WorkerClient<Question> {
         reject(new Error('The checker has stopped or could not be loaded. Reload the page.')),
       );
     });
-    // It is reported with the next question.
+    // This avoids an unhandled rejection. `ask` reports the error.
     this.broken.catch(() => undefined);
   }
 
   /** Ends the worker, and all questions with it. */
   stop(): void {
     this.worker.terminate();
-    for (const reject of this.open.values()) reject(new Error('The check was cancelled.'));
+    for (const reject of this.pending.values()) reject(new Error('The check was cancelled.'));
   }
 
-  ask<Answer>(asks: Question): Promise<Answer> {
-    const id = ++this.count;
+  ask<Answer>(question: Question): Promise<Answer> {
+    this.lastId += 1;
+    const id = this.lastId;
+
     const answer = new Promise<Answer>((resolve, reject) => {
       const listen = ({ data }: MessageEvent<Reply<Answer>>) => {
         if (data.id !== id) return;
         this.worker.removeEventListener('message', listen);
-        this.open.delete(id);
+        this.pending.delete(id);
         if ('error' in data) reject(new Error(data.error));
         else resolve(data.answer);
       };
-      this.open.set(id, reject);
+      this.pending.set(id, reject);
       this.worker.addEventListener('message', listen);
-      this.worker.postMessage({ id, asks });
+      this.worker.postMessage({ id, asks: question });
     });
     return Promise.race([answer, this.broken]);
   }

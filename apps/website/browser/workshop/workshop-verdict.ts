@@ -1,0 +1,97 @@
+// The verdict is what the page shows about the code in the editor. checker.ts reports a new verdict
+// whenever a phase of its check has a result. The code is graded against "assignments": either one
+// chapter, or the capstone's milestones in order. A milestone is "reached" once the code passes its
+// safety test, even if lesser tests fail, and only then is the next milestone graded.
+
+import type { Assignment } from '../../../../lib/chapter/assignment.ts';
+import type { Chapter } from '../../../../lib/chapter/scenario.ts';
+import type { Authorship } from '../../../../lib/exercise/authorship.ts';
+import type { Problem } from '../../../../lib/exercise/problem.ts';
+import type { ExplainedCompilerError } from '../../../../lib/grader/compiler-errors/mistakes.ts';
+import { computeExerciseStatus } from '../../../../lib/grader/exercise-status.ts';
+import type { GradingState } from './grading-state.ts';
+import { buildGradingFacts } from './grading-state.ts';
+
+/** How a solved chapter fares on the student's earlier exercises, instead of on our solutions. */
+export type EarlierExercisesResult =
+  | { readonly kind: 'checking' }
+  | { readonly kind: 'error'; readonly message: string }
+  | {
+      readonly kind: 'judged';
+      /** How much of the combined node the student has written. */
+      readonly authorship: Authorship;
+      readonly usesEarlierExercises: boolean;
+      readonly problem: Problem | undefined;
+      /** The earlier chapter that has the mistake. */
+      readonly faultyChapter?: Chapter | undefined;
+    };
+
+export type WorkshopVerdict = { readonly compilerErrors: readonly ExplainedCompilerError[] } & (
+  | { readonly kind: 'loading' }
+  /** Every rule is still to be written, so there is nothing to judge. */
+  | { readonly kind: 'untouched' }
+  /** The text has a syntax error. */
+  | { readonly kind: 'unreadable' }
+  /** The code does not load, or the check itself has failed. */
+  | { readonly kind: 'error'; readonly message: string }
+  /** The code is being judged, and nothing is known yet but its type errors. */
+  | { readonly kind: 'checking' }
+  | {
+      readonly kind: 'judged';
+      /** The result that the page explains. */
+      readonly grading: GradingState;
+      /** The result of each graded assignment that is reached or begun, in order. */
+      readonly stages: readonly GradingState[];
+      /** The milestone to begin next, once all of `stages` are reached. */
+      readonly offeredMilestone: Assignment | undefined;
+      readonly isSolved: boolean;
+      readonly withEarlierExercises?: EarlierExercisesResult;
+    }
+);
+
+export type JudgedVerdict = Extract<WorkshopVerdict, { kind: 'judged' }>;
+
+/** How far a student has come through the assignments. */
+export interface Progress {
+  /** The assignments to grade, in order. */
+  readonly pending: readonly [Assignment, ...Assignment[]];
+  /** The milestone that the student has chosen to work on. */
+  readonly begun: Assignment | undefined;
+}
+
+/** The first pending assignment counts as begun, and so do all up to the chosen milestone. */
+export function isBegun(assignment: Assignment, { pending, begun }: Progress): boolean {
+  if (assignment === pending[0]) return true;
+  return begun !== undefined && pending.indexOf(assignment) <= pending.indexOf(begun);
+}
+
+export const isSolved = (grading: GradingState): boolean =>
+  computeExerciseStatus(buildGradingFacts(grading)).kind === 'solved';
+
+/** Sums up the `latest` result, and those of the assignments that were `reached` before it. */
+export function buildJudgedVerdict(
+  latest: GradingState,
+  reached: readonly GradingState[],
+  progress: Progress,
+  compilerErrors: readonly ExplainedCompilerError[],
+): JudgedVerdict {
+  // A milestone that the student has not begun is expected to fail, so its failure is left out.
+  const showsLatest = latest.isReached || isBegun(latest.assignment, progress);
+  const stages = showsLatest ? [...reached, latest] : [...reached];
+  const last = stages.at(-1) ?? latest;
+
+  // A failure that holds back the later milestones comes before a failure that only costs points.
+  const isHeldBack = !last.isReached && last.failed !== undefined;
+  const firstFailing = stages.find(({ failed }) => failed);
+  const grading = firstFailing && !isHeldBack ? firstFailing : last;
+
+  const offeredMilestone = last.isReached ? progress.pending[stages.length] : undefined;
+  return {
+    kind: 'judged',
+    compilerErrors,
+    grading,
+    stages,
+    offeredMilestone,
+    isSolved: isSolved(grading) && !offeredMilestone,
+  };
+}
