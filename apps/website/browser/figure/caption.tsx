@@ -1,4 +1,6 @@
-// What a figure says below its picture: the question that is open, or what has just happened.
+// The caption below the picture of a figure (an interactive run in a lesson). It shows the open
+// question, or narrates the current step. At a turning point, which is a step that matters, it also
+// says why the step matters.
 
 import { findReasonAgainstChoice } from '../../../../lib/cluster/questions.ts';
 import { clusterStatusTitle } from '../../../../lib/presentation/narrator/cluster-status.ts';
@@ -9,36 +11,52 @@ import type { FigurePlayer } from './player.ts';
 
 interface Props {
   readonly player: FigurePlayer;
-  /** What the reader should know about the link that has led here. */
+  /** A notice that the rules or the run have changed since the reader's link was made. */
   readonly correction: string | undefined;
   readonly answer: (choice: string) => void;
 }
 
+/** The stylesheet reserves the space for this text, so that the controls below it don't jump. */
+function findLongestCaption({ points, played }: FigurePlayer): string | undefined {
+  const captions = points.map(({ step, title, says }) => {
+    const rightChoice = played.choices.get(step)?.[0];
+    const feedback = rightChoice ? `${feedbackLabels.wrong} ${rightChoice}. ` : '';
+    return `${feedback}${title}. ${says}`;
+  });
+  return captions.sort((one, other) => other.length - one.length)[0];
+}
+
+/**
+ * A turning point that no author wrote was derived from the steps alone. It knows neither what the
+ * grader has found nor how the run ends, so it is hidden where it could mislead.
+ */
+function hidesTurningPoint(
+  { live, played, step, point, isAtEnd }: FigurePlayer,
+  { showsOnlyOutcome }: { readonly showsOnlyOutcome: boolean },
+): boolean {
+  const isWrittenByAuthor = played.trace.header.turningPoints?.some((each) => each.step === step);
+  const isDerived = step > 0 && played.points.some((each) => each === point) && !isWrittenByAuthor;
+  if (!isDerived) return false;
+  if (live.verdict || showsOnlyOutcome) return true;
+
+  // A run that the reader has taken over doesn't end.
+  return live.moves.length > 0 && !isAtEnd && point?.title === runEndTitle;
+}
+
 export function FigureCaption({ player, correction, answer }: Props) {
-  const { live, played, step, point, asking, choices, standing, go } = player;
+  const { live, played, step, point, asking, choices, clusterStatus, go } = player;
   const { steps, header } = played.trace;
   const { question, note } = steps[step] ?? {};
   const moment = played.moments[step];
-  const [longest] = player.points
-    .map(({ step: at, title, says }) => {
-      const [right] = played.choices.get(at) ?? [];
-      return `${right ? `${feedbackLabels.wrong} ${right}. ` : ''}${title}. ${says}`;
-    })
-    .sort((one, other) => other.length - one.length);
+  if (!moment) return null;
+
   const outcome = player.isAtEnd && player.isRecorded ? live.scenario.outcome.says : undefined;
   const violations = [...played.violations.values()].filter(({ later }) => later.step === step);
-  // A turning point that nobody has written knows neither what the grader has found nor how the run ends.
-  const isFound =
-    step > 0 &&
-    played.points.some((each) => each === point) &&
-    !header.turningPoints?.some((each) => each.step === step);
-  // A run that the reader has taken over doesn't end.
-  const goesOn = live.moves.length > 0 && !player.isAtEnd && point?.title === runEndTitle;
-  const givesWay = isFound && (live.verdict || goesOn || (outcome && violations.length === 0));
-  const told = live.verdict?.isTold && live.verdict.violation;
-  if (!moment) return null;
+  const showsOnlyOutcome = Boolean(outcome) && violations.length === 0;
+  const violationBesideFigure = live.verdict?.isTold ? live.verdict.violation : undefined;
+
   return (
-    <div class="caption" data-longest={longest}>
+    <div class="caption" data-longest={findLongestCaption(player)}>
       <div class="story" aria-live="polite">
         {correction && <p class="note">{correction}</p>}
         {player.position.hasLeftMoves && (
@@ -57,8 +75,8 @@ export function FigureCaption({ player, correction, answer }: Props) {
         ) : (
           <StepNarration
             {...{ moment, outcome, go }}
-            violations={violations.filter((each) => each !== told)}
-            point={givesWay ? undefined : point}
+            violations={violations.filter((each) => each !== violationBesideFigure)}
+            point={hidesTurningPoint(player, { showsOnlyOutcome }) ? undefined : point}
             record={steps[step - 1]}
             answered={asking}
             reason={findReasonAgainstChoice(
@@ -69,9 +87,9 @@ export function FigureCaption({ player, correction, answer }: Props) {
             rightChoice={played.choices.get(step)?.[0]}
           />
         )}
-        {standing && (
+        {clusterStatus && (
           <p class="note standing">
-            <b>{clusterStatusTitle}:</b> {standing}
+            <b>{clusterStatusTitle}:</b> {clusterStatus}
           </p>
         )}
       </div>

@@ -1,4 +1,6 @@
-// How far a reader has come with the experiment that a figure invites.
+// A figure may invite its reader to an experiment: to make certain moves, such as `crash A`, at the
+// step where the figure opens, and to watch the result (see lib/chapter/invitation.ts). This file
+// compares the reader's run with that invitation, to find out how far the reader has come.
 
 import { hasOutcomeFields } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
@@ -12,53 +14,85 @@ import type { Figure } from './marker.ts';
 export const hasSameRules = ({ original }: Figure, live: LiveRun): boolean =>
   live.scenario === original.live.scenario && live.without.length === 0;
 
-const actsUpTo = ({ live, step }: RunPosition) =>
+const listActsUpTo = ({ live, step }: RunPosition) =>
   playLiveRun(live)
     .trace.steps.slice(0, step)
     .map(({ act }) => act);
 
-/** The steps at which the invited moves were made, and the last step before the reader did anything else. */
-function courseOf({ original, invitation }: Figure, live: LiveRun) {
+interface ExperimentProgress {
+  /** For each invited move that the reader has made, the step at which it was complete. */
+  readonly madeAt: readonly number[];
+  /** The last step before the reader made any other move. */
+  readonly lastStep: number;
+}
+
+function followExperiment({ original, invitation }: Figure, live: LiveRun): ExperimentProgress {
   const madeAt: number[] = [];
   let step = original.step;
-  for (const move of live.upTo === step ? live.moves : []) {
-    // One move of the menu may have become several acts.
-    if (typeof move !== 'number' && step >= (madeAt.at(-1) ?? 0)) {
-      const invited = listMovesAt({ live, step }).find(
-        ({ name }) => name === invitation?.moves[madeAt.length],
-      );
-      const to = invited && positionAfterMove({ live, step }, invited.act);
-      if (!to || !sameContent(actsUpTo(to), actsUpTo({ live, step: to.step }))) break;
-      madeAt.push(to.step);
+  const tookOverAtOpening = live.upTo === step;
+  if (!tookOverAtOpening) return { madeAt, lastStep: step };
+
+  for (const move of live.moves) {
+    // A number means that the cluster ran by itself for that many steps.
+    if (typeof move === 'number') {
+      step += move;
+      continue;
     }
-    step += typeof move === 'number' ? move : 1;
+
+    // One move of the menu may be stored as several acts, which were all matched at the first.
+    const isAlreadyMatched = step < (madeAt.at(-1) ?? 0);
+    if (!isAlreadyMatched) {
+      const endStep = matchMove({ live, step }, invitation?.moves[madeAt.length]);
+      if (endStep === undefined) break;
+      madeAt.push(endStep);
+    }
+    step += 1;
   }
   return { madeAt, lastStep: step };
 }
 
-/** The invited moves that are still to be made. Undefined if the reader has done anything else, or has begun at another step. */
+/** If the run continues from `start` with the named move, returns the step where that move ends. */
+function matchMove(start: RunPosition, moveName: string | undefined): number | undefined {
+  const move = listMovesAt(start).find(({ name }) => name === moveName);
+  const expected = move && positionAfterMove(start, move.act);
+  if (!expected) return undefined;
+
+  const actual = { live: start.live, step: expected.step };
+  return sameContent(listActsUpTo(expected), listActsUpTo(actual)) ? expected.step : undefined;
+}
+
+/**
+ * Lists the invited moves that are still to be made. Returns undefined if the reader has done
+ * anything else, or has begun at another step.
+ */
 export function listRemainingInvitedMoves(
   figure: Figure,
   { live, step }: RunPosition,
 ): readonly string[] | undefined {
   const { original, invitation } = figure;
-  if (!hasSameRules(figure, live) || Math.min(step, live.upTo ?? step) !== original.step) {
-    return undefined;
-  }
-  const { madeAt, lastStep } = courseOf(figure, live);
-  return step > lastStep
-    ? undefined
-    : invitation?.moves.slice(madeAt.filter((at) => at <= step).length);
+  if (!hasSameRules(figure, live)) return undefined;
+
+  const scriptedSteps = Math.min(step, live.upTo ?? step);
+  if (scriptedSteps !== original.step) return undefined;
+
+  const { madeAt, lastStep } = followExperiment(figure, live);
+  if (step > lastStep) return undefined;
+
+  const madeCount = madeAt.filter((at) => at <= step).length;
+  return invitation?.moves.slice(madeCount);
 }
 
-/** The first step after the invited moves that shows their result. */
+/** Finds the first step, from the last invited move on, that shows the experiment's result. */
 export function findExperimentResultStep(figure: Figure, live: LiveRun): number | undefined {
   const { invitation } = figure;
   if (!invitation || !hasSameRules(figure, live)) return undefined;
-  const { madeAt, lastStep } = courseOf(figure, live);
-  const { outcome, when = () => true } = invitation;
-  const first = madeAt[invitation.moves.length - 1] ?? Infinity;
+
+  const { madeAt, lastStep } = followExperiment(figure, live);
+  const finalMoveStep = madeAt[invitation.moves.length - 1];
+  if (finalMoveStep === undefined) return undefined;
+
+  const { outcome, when } = invitation;
   return playLiveRun(live)
-    .moments.slice(first, lastStep + 1)
-    .find((moment) => hasOutcomeFields(outcome, moment) && when(moment))?.step;
+    .moments.slice(finalMoveStep, lastStep + 1)
+    .find((moment) => hasOutcomeFields(outcome, moment) && (!when || when(moment)))?.step;
 }

@@ -1,88 +1,132 @@
-// Keeps a figure whole on the screen: its picture takes only the room that the other parts leave, and it scrolls into view when it is used.
+// A figure (an interactive run in a lesson) should fit on the screen. From top to bottom, it has a
+// header with a prompt, the "stage" with the picture, a caption, and a footer with a slider and
+// buttons. This file tells the stylesheet how much height is left for the stage, and scrolls the
+// figure into view when the reader clicks in it.
 
 import type { RefObject } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { isOnSmallPhone, scrollDownWithoutHiding } from '../stage/small-phone.ts';
 
-/** What the bar at the top of the page covers. */
+/** The height that the bar at the top of the page covers. */
 const barPx = 56;
 
-/** Lets the header slide under the bar only as far as the invitation's words, once they tell an outcome (see figure.css). */
+export function useFitInViewport(box: RefObject<HTMLElement | null>): void {
+  useLayoutEffect(() => (box.current ? keepInViewport(box.current) : undefined), []);
+}
+
+/** Returns a function that stops measuring. */
+function keepInViewport(figure: HTMLElement): () => void {
+  const partsAroundStage = [...figure.querySelectorAll(':scope > :is(header, .caption, footer)')];
+  let widthPx = 0;
+  let reservedPx = 0;
+  let frame = 0;
+  /** The target of the latest click, and its ancestors. */
+  let clickPath: Element[] = [];
+
+  const scroll = () => scrollAfterClick(figure, clickPath, partsAroundStage.at(-1));
+
+  const measure = () => {
+    // At one width, the reserved height only grows, or the picture would resize with every caption.
+    const aroundPx = partsAroundStage.reduce((sum, part) => sum + part.clientHeight, 0);
+    reservedPx = figure.clientWidth === widthPx ? Math.max(reservedPx, aroundPx) : aroundPx;
+    widthPx = figure.clientWidth;
+    figure.style.setProperty('--around-stage', `${reservedPx}px`);
+
+    const mayShrink = isOnSmallPhone(figure) && !figure.matches('.detailed');
+    figure.style.setProperty(
+      '--stage-overflow-px',
+      mayShrink ? `${measureOptionalPx(figure)}` : '',
+    );
+
+    // A question may appear long after the click. A reader who has scrolled on is left alone.
+    const { top, bottom } = figure.getBoundingClientRect();
+    const coversMiddleOfScreen = top < innerHeight / 2 && bottom > innerHeight / 2;
+    if (clickPath.length > 0 && coversMiddleOfScreen) scroll();
+  };
+
+  // An observer may not resize what another observer watches in the same frame.
+  const observer = new ResizeObserver(() => {
+    frame = requestAnimationFrame(measure);
+  });
+  for (const part of [figure, ...partsAroundStage]) observer.observe(part);
+
+  figure.addEventListener('click', (event) => {
+    clickPath = event.composedPath().filter((each) => each instanceof Element);
+    // Wait until the click has changed the figure's height.
+    requestAnimationFrame(scroll);
+  });
+
+  measure();
+  return () => {
+    observer.disconnect();
+    cancelAnimationFrame(frame);
+  };
+}
+
+function scrollAfterClick(
+  figure: HTMLElement,
+  clickPath: readonly Element[],
+  footer: Element | undefined,
+): void {
+  // If the figure is embedded in another site, scrolling would move the page around it.
+  if (figure.matches('.full-size')) return;
+
+  const wasClicked = (selector: string) => clickPath.some((each) => each.matches(selector));
+  const needsCaption = wasClicked('.caption, footer, .next');
+  const isSmallPhone = isOnSmallPhone(figure);
+  const availablePx = innerHeight - (isSmallPhone ? 0 : barPx);
+  const isTooTall = !figure.matches('.detailed') && figure.offsetHeight > availablePx;
+  pinOutcome(figure, isTooTall && needsCaption && !isSmallPhone);
+
+  if (!isTooTall) {
+    figure.scrollIntoView({ block: 'nearest' });
+    return;
+  }
+  // After a click further up, the prompt or a menu must stay in sight.
+  if (!needsCaption) return;
+
+  if (!isSmallPhone) {
+    // Show the caption and the controls, and as much of the picture as fits.
+    footer?.scrollIntoView({ block: 'end' });
+    return;
+  }
+  // The slider must stay under the finger.
+  if (!wasClicked('.slider')) showEssentials(figure);
+}
+
+/**
+ * When the prompt states an outcome, a pinned header slides under the bar only until the prompt
+ * reaches it (see figure.css).
+ */
 function pinOutcome(figure: HTMLElement, isPinned: boolean): void {
-  const words = figure.querySelector('.invitation p');
-  const header = words?.closest('header');
-  if (!words || !header) return;
-  const abovePx = words.getBoundingClientRect().top - header.getBoundingClientRect().top;
-  header.style.setProperty('--pinned-top', `${barPx - abovePx}px`);
+  const prompt = figure.querySelector('.invitation p');
+  const header = prompt?.closest('header');
+  if (!prompt || !header) return;
+
+  const abovePromptPx = topOf(prompt) - topOf(header);
+  header.style.setProperty('--pinned-top', `${barPx - abovePromptPx}px`);
   header.classList.toggle('pinned', isPinned);
 }
 
-const topOf = (part: Element | null): number => part?.getBoundingClientRect().top ?? 0;
-
-/** How much of a figure may be off a small phone's screen: the slider, and the header, except for what a switch says. */
-function optionalPxOf(figure: HTMLElement): number {
-  const first = figure.querySelector('.invitation:has([role=switch]) p, .stage');
-  const last = figure.querySelector('.slider');
-  return figure.offsetHeight - (topOf(last) - topOf(first));
+/**
+ * Measures how much of a figure may be off a small phone's screen: the slider, and the header,
+ * except for the prompt of a rule's switch.
+ */
+function measureOptionalPx(figure: HTMLElement): number {
+  const firstEssential = figure.querySelector('.invitation:has([role=switch]) p, .stage');
+  const slider = figure.querySelector('.slider');
+  return figure.offsetHeight - (topOf(slider) - topOf(firstEssential));
 }
 
-/** Shows the picture, the caption, and Next. The slider gives way, then the header, and last the top of the picture. An outcome stays in sight. */
+/**
+ * Shows the picture, the caption, and Next on a small phone, where the slider comes last. The
+ * slider is given up first, then the header, and then the top of the picture. An outcome in the
+ * prompt stays in sight.
+ */
 function showEssentials(figure: HTMLElement): void {
-  const first = figure.querySelector('.invitation :is(.right, .wrong), .caption');
-  if (first) scrollDownWithoutHiding(first, topOf(figure.querySelector('.slider')));
+  const mustStayVisible = figure.querySelector('.invitation :is(.right, .wrong), .caption');
+  const slider = figure.querySelector('.slider');
+  if (mustStayVisible) scrollDownWithoutHiding(mustStayVisible, topOf(slider));
 }
 
-/** Sets `--around-stage`. It only grows, or the picture would change its size with every caption. */
-export function useFitInViewport(box: RefObject<HTMLElement | null>): void {
-  useLayoutEffect(() => {
-    const { current: figure } = box;
-    if (!figure) return undefined;
-    const parts = [...figure.querySelectorAll(':scope > :is(header, .caption, footer)')];
-    let widthPx = 0;
-    let mostPx = 0;
-    let frame = 0;
-    /** The elements around the latest click. */
-    let clicked: Element[] = [];
-    const wasIn = (selector: string) => clicked.some((each) => each.matches(selector));
-    const showAll = () => {
-      // In an embed, this would scroll the page around it.
-      if (figure.matches('.full-size')) return;
-      // After a click further up, the invitation or a menu must stay in sight.
-      const needsCaption = wasIn('.caption, footer, .next');
-      const isSmall = isOnSmallPhone(figure);
-      const roomPx = innerHeight - (isSmall ? 0 : barPx);
-      const isTooTall = !figure.matches('.detailed') && figure.offsetHeight > roomPx;
-      pinOutcome(figure, isTooTall && needsCaption && !isSmall);
-      if (!isTooTall) figure.scrollIntoView({ block: 'nearest' });
-      // Of a figure that is too tall, the caption and the controls come first, and then as much of the picture as fits.
-      else if (needsCaption && !isSmall) parts.at(-1)?.scrollIntoView({ block: 'end' });
-      // The slider must stay under the finger.
-      else if (needsCaption && !wasIn('.slider')) showEssentials(figure);
-    };
-    const use = (event: Event) => {
-      clicked = event.composedPath().filter((each) => each instanceof Element);
-      // After the click has changed the figure's height.
-      requestAnimationFrame(showAll);
-    };
-    const measure = () => {
-      const aroundPx = parts.reduce((sum, part) => sum + part.clientHeight, 0);
-      mostPx = figure.clientWidth === widthPx ? Math.max(mostPx, aroundPx) : aroundPx;
-      widthPx = figure.clientWidth;
-      figure.style.setProperty('--around-stage', `${mostPx}px`);
-      const mayShrink = isOnSmallPhone(figure) && !figure.matches('.detailed');
-      figure.style.setProperty('--stage-overflow-px', mayShrink ? `${optionalPxOf(figure)}` : '');
-      // A question may come long after the click. A reader who has scrolled on is left alone.
-      const { top, bottom } = figure.getBoundingClientRect();
-      if (clicked.length > 0 && top < innerHeight / 2 && bottom > innerHeight / 2) showAll();
-    };
-    // An observer may not resize what another one observes in the same frame.
-    const observer = new ResizeObserver(() => (frame = requestAnimationFrame(measure)));
-    for (const part of [figure, ...parts]) observer.observe(part);
-    figure.addEventListener('click', use);
-    measure();
-    return () => {
-      observer.disconnect();
-      cancelAnimationFrame(frame);
-    };
-  }, []);
-}
+const topOf = (part: Element | null): number => part?.getBoundingClientRect().top ?? 0;

@@ -1,4 +1,6 @@
-// What a figure of a lesson invites a reader to do: to carry out an experiment, or to switch its rule off and compare.
+// The panel above the picture of a figure (an interactive run in a lesson). It shows a prompt,
+// which says what to try next or what has come of it (see prompt.ts). If the lesson is about a
+// rule, the panel also has a switch that replays the run without that rule.
 
 import { useRef } from 'preact/hooks';
 import type { Figure } from './marker.ts';
@@ -15,7 +17,7 @@ interface Props {
   readonly focusNext: () => void;
 }
 
-const looks: Partial<Record<FigurePrompt['kind'], string>> = {
+const promptClasses: Partial<Record<FigurePrompt['kind'], string>> = {
   conclusion: 'right',
   'with rule': 'right',
   'without rule': 'wrong',
@@ -24,10 +26,13 @@ const looks: Partial<Record<FigurePrompt['kind'], string>> = {
 export function InvitationPanel({ player, figure, focusNext }: Props) {
   const rule = figure.marker?.rule;
   const isOff = isSwitchedOff(figure, player.live);
+
+  // The progress depends on what the reader has seen before, so each render builds on the last.
   const progress = useRef<ReaderProgress>('watching');
-  const words = useRef<HTMLElement>(null);
+  const promptElement = useRef<HTMLElement>(null);
   progress.current = computeReaderProgress(figure, player, progress.current);
   const { kind, says } = choosePrompt(figure, player, progress.current);
+
   const flip = () => {
     player.pause();
     player.change(positionAfterFlip(figure, player));
@@ -36,13 +41,15 @@ export function InvitationPanel({ player, figure, focusNext }: Props) {
     player.pause();
     player.change(figure.original);
     // The button disappears, and would take the keyboard's focus with it.
-    words.current?.focus({ preventScroll: true });
+    promptElement.current?.focus({ preventScroll: true });
   };
-  const goOn = () => {
+  const pressNext = () => {
     player.next();
     focusNext();
   };
+
   // The controls may be off the screen, so the word "Next" in a prompt is that button.
+  // "Press Next to go on." splits into "Press ", "Next", and " to go on.".
   const [before, next, after] = says.split(/\b(Next)\b(.*)/);
   return (
     <div class="invitation">
@@ -53,7 +60,7 @@ export function InvitationPanel({ player, figure, focusNext }: Props) {
         </label>
       )}
       <p data-longest={findLongestPrompt(figure)}>
-        <span class={looks[kind]} aria-live="polite" tabIndex={-1} ref={words}>
+        <span class={promptClasses[kind]} aria-live="polite" tabIndex={-1} ref={promptElement}>
           {kind === 'go back' && (
             <button type="button" class="link" onClick={startOver}>
               {goBackLabel}
@@ -61,7 +68,7 @@ export function InvitationPanel({ player, figure, focusNext }: Props) {
           )}
           {before}
           {next && (
-            <button type="button" class="next" onClick={goOn}>
+            <button type="button" class="next" onClick={pressNext}>
               {next}
             </button>
           )}

@@ -1,4 +1,12 @@
-// A live figure: the cluster, one sentence, and Next. A reader can take the run over, open its details, and present it.
+// A figure is an interactive run in a lesson: a picture of the cluster, a caption, and Next. A
+// reader can step through the scripted run (the "story"), take it over with moves such as a crash,
+// open its details, and present it at full size. This component assembles the figure. Read on in
+// this order:
+//
+// - marker.ts defines the data of a figure, and start.tsx puts the figures into a page.
+// - position.ts computes where each control leads, and player.ts keeps that position as state.
+// - experiment.ts and rule-switch.ts follow the two things that a lesson invites a reader to try.
+// - prompt.ts, invitation.tsx, caption.tsx, and controls.tsx are the text and the buttons.
 
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
@@ -13,6 +21,7 @@ import { DetailsPanel } from '../panels/details.tsx';
 import { FigureCaption } from './caption.tsx';
 import { FigureControls } from './controls.tsx';
 import { InvitationPanel } from './invitation.tsx';
+import type { FigurePlayer } from './player.ts';
 import { useFigurePlayer } from './player.ts';
 import { findTakeoverPosition } from './position.ts';
 import { useFitInViewport } from './fit-in-viewport.ts';
@@ -31,37 +40,40 @@ import { siteUrl } from '../platform/site-url.ts';
 interface Props extends Figure {
   /** The moment that somebody shared, if any. */
   readonly shared?: RunPosition | undefined;
-  /** What is wrong with the link that has led here. */
+  /** Says what is wrong with the link that the reader has followed. */
   readonly warning?: string | undefined;
-  /** True in the lesson of another chapter, where a link has to name the figure's own. */
+  /** True in the lesson of another chapter, where a link has to name the figure's chapter. */
   readonly isBorrowed?: boolean;
 }
 
-const report = (error: unknown) => alert(error instanceof Error ? error.message : String(error));
+const alertError = (error: unknown) =>
+  alert(error instanceof Error ? error.message : String(error));
 
 export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
   const { original, marker } = figure;
   const player = useFigurePlayer(figure, shared ?? original);
-  const watching = useRealClusterWatch(player, report);
+  const watching = useRealClusterWatch(player, alertError);
   const presentation = usePresentationMode();
   const { isFullSize } = presentation;
-  const lacksOthers = (run: LiveRun) => run.without.length > 0 && !isSwitchedOff(figure, run);
-  const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOthers(shared.live));
+
+  // The figure's switch shows its own state. Any other missing rule must be pointed out.
+  const lacksOtherRules = (run: LiveRun) => run.without.length > 0 && !isSwitchedOff(figure, run);
+  const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOtherRules(shared.live));
   const hasDetails = wantsDetails && !isFullSize;
   // A lesson skips the steps that set a run up, so their numbers would only puzzle its reader.
   const countsSteps = !marker || hasDetails || shared !== undefined;
   const box = useRef<HTMLElement>(null);
   useFitInViewport(box);
+
   const { live, played, step, choices, go, change, pause } = player;
   const { chapter, scenario } = live;
   const { setting, moments, points } = played;
   const { steps } = played.trace;
-  // A count that says what is enough would often give the answer away.
-  const isAsking =
-    steps[step]?.question !== undefined ||
-    (step === points[0]?.step && steps.slice(step).some(({ question }) => question));
-  const scene = { ...buildSceneAtStep(setting, moments, points, step), isAsking };
-  const scenes = useMemo(
+  const scene = {
+    ...buildSceneAtStep(setting, moments, points, step),
+    isAsking: isQuestionAhead(player),
+  };
+  const turningPointScenes = useMemo(
     () => points.map((each) => buildSceneAtStep(setting, moments, points, each.step)),
     [played],
   );
@@ -72,6 +84,7 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
     pause();
     return direction > 0 ? player.forward() : go(step - 1);
   });
+
   // A button that disappears would take the keyboard's focus with it.
   const focusNext = () =>
     box.current?.querySelector<HTMLElement>('.main')?.focus({ preventScroll: true });
@@ -80,21 +93,58 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
     player.answer(choice);
     focusNext();
   };
-  const story = findTakeoverPosition(figure, live);
-  const returnTo = (place: RunPosition) => {
+
+  const takeoverPosition = findTakeoverPosition(figure, live);
+  const returnTo = (position: RunPosition) => {
     pause();
-    change(place);
+    change(position);
     focusNext();
   };
-  const open = async (file: File | undefined) => {
+
+  const openFile = async (file: File | undefined) => {
     if (!file || isFullSize) return;
     pause();
+
+    // A stress recording or a cluster's log has its own view. Any other file must be a trace.
     if (box.current && (await openRecording(file, box.current))) return;
-    const { readLiveRunFromFile: runInFile } = await import('../run/open-trace.ts');
-    change({ live: await runInFile(file, chapters), step: 0 });
+    const { readLiveRunFromFile } = await import('../run/open-trace.ts');
+    change({ live: await readLiveRunFromFile(file, chapters), step: 0 });
   };
 
-  const isPointedAt = player.asking === 'asked' && isAboutNodes(choices, moment.world.nodes);
+  const handleKey = (event: KeyboardEvent) => {
+    const { target, key } = event;
+    if (target instanceof HTMLInputElement || target instanceof HTMLSelectElement) return;
+    if (event.altKey || event.ctrlKey || event.metaKey) return;
+
+    if (key === 'ArrowRight') player.forward();
+    else if (key === 'ArrowLeft') go(step - 1);
+    else if (key === 'w') setDetails(!hasDetails);
+    else return;
+    event.preventDefault();
+  };
+
+  const renderTitle = () => (
+    <span class="name">
+      {takeoverPosition && (
+        <button type="button" class="link to-story" onClick={() => returnTo(takeoverPosition)}>
+          Back to the story
+        </button>
+      )}
+      <strong>{scenario.title}</strong>{' '}
+      {isBorrowed && <span>with chapter {parseChapterNumber(chapter.name)}’s rules </span>}
+      {lacksOtherRules(live) && (
+        <span class="wrong">without {live.without.map(formatRulePart).join(' and ')} </span>
+      )}
+      {countsSteps && (
+        <span class="quiet">
+          step {step} of {steps.length}
+        </span>
+      )}
+    </span>
+  );
+
+  const canAnswerByClickingNode =
+    player.asking === 'asked' && isAboutNodes(choices, moment.world.nodes);
   return (
     <article
       class={`live figure ${hasDetails ? 'detailed' : ''} ${isFullSize ? 'full-size' : ''}`}
@@ -103,37 +153,12 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
       onDragOver={(event) => event.preventDefault()}
       onDrop={(event) => {
         event.preventDefault();
-        open(event.dataTransfer?.files[0]).catch(report);
+        openFile(event.dataTransfer?.files[0]).catch(alertError);
       }}
-      onKeyDown={(event) => {
-        const { target: on, key } = event;
-        if (on instanceof HTMLInputElement || on instanceof HTMLSelectElement) return;
-        if (event.altKey || event.ctrlKey || event.metaKey) return;
-        if (key === 'ArrowRight') player.forward();
-        else if (key === 'ArrowLeft') go(step - 1);
-        else if (key === 'w') setDetails(!hasDetails);
-        else return;
-        event.preventDefault();
-      }}
+      onKeyDown={handleKey}
     >
       <header>
-        <span class="name">
-          {story && (
-            <button type="button" class="link to-story" onClick={() => returnTo(story)}>
-              Back to the story
-            </button>
-          )}
-          <strong>{scenario.title}</strong>{' '}
-          {isBorrowed && <span>with chapter {parseChapterNumber(chapter.name)}’s rules </span>}
-          {lacksOthers(live) && (
-            <span class="wrong">without {live.without.map(formatRulePart).join(' and ')} </span>
-          )}
-          {countsSteps && (
-            <span class="quiet">
-              step {step} of {steps.length}
-            </span>
-          )}
-        </span>
+        {renderTitle()}
         <LectureTools
           {...{ presentation, scene, pause }}
           title={scenario.title}
@@ -151,10 +176,10 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
       </header>
       <ClusterView
         scene={scene}
-        others={scenes}
+        others={turningPointScenes}
         mustFit={isFullSize}
         moves={listMovesAt(player)}
-        point={isPointedAt ? answer : undefined}
+        point={canAnswerByClickingNode ? answer : undefined}
         make={({ act }) => player.move(act)}
         onMenu={(isOpen) => isOpen && pause()}
       />
@@ -179,14 +204,27 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
       {hasDetails && (
         <DetailsPanel
           {...{ live, played, moment, go, change, ...watching }}
-          protocol={protocolOf(original.live.chapter)}
-          open={(file) => void open(file).catch(report)}
+          protocol={buildProtocolUrl(original.live.chapter)}
+          open={(file) => void openFile(file).catch(alertError)}
         />
       )}
     </article>
   );
 }
 
-/** The page with the code of a chapter's rules. Chapter 14 and the capstone's milestones have none of their own. */
-const protocolOf = (chapter: Assignment): string =>
+/**
+ * Whether the next step has a question, or the figure is at its first turning point and a question
+ * follows. The picture's counts then don't say what is enough, which could give the answer away.
+ */
+function isQuestionAhead({ played, step }: FigurePlayer): boolean {
+  const { steps } = played.trace;
+  if (steps[step]?.question !== undefined) return true;
+  return step === played.points[0]?.step && steps.slice(step).some(({ question }) => question);
+}
+
+/**
+ * Links to the page with the code of a chapter's rules. Chapter 14 and the capstone's milestones
+ * have no such page, so they use another chapter's.
+ */
+const buildProtocolUrl = (chapter: Assignment): string =>
   siteUrl(`traces/${(chapter.rulesFrom ?? chapterOf(chapter)).name}/protocol.html`);

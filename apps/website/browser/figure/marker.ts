@@ -1,4 +1,6 @@
-// What a lesson adds to a run to make it a figure. Reads the marker `picture`, which names the run, and what to watch for.
+// A figure is an interactive run in a lesson. The lesson's Markdown asks for it with a "marker",
+// which is a comment such as `<!-- picture: late-vote | try: Press Next. -->`. This file parses the
+// marker, and defines the data that makes up a figure.
 
 import type { Invitation, RuleSwitch } from '../../../../lib/chapter/invitation.ts';
 import type { RunPosition } from '../run/address.ts';
@@ -7,19 +9,21 @@ export interface FigureMarker {
   readonly run: string;
   /** What to watch for while pressing Next. */
   readonly watchFor?: string | undefined;
-  /** The switch that the run's chapter has for it, in `teaching/invitations.ts`. */
+  /** The switch that turns a rule off, from `teaching/invitations.ts` of the run's chapter. */
   readonly rule?: RuleSwitch | undefined;
 }
 
 /** A run, with what its lesson adds to it. */
 export interface Figure {
-  /** The run as it was recorded, where it gets interesting. */
+  /** The unchanged run, at the step where the figure opens. */
   readonly original: RunPosition;
+  /** Undefined for a run outside a lesson. */
   readonly marker?: FigureMarker | undefined;
+  /** An experiment that the figure suggests to the reader. */
   readonly invitation?: Invitation | undefined;
 }
 
-/** `argument` is what follows `picture:`, as in `late-vote | try: Press Next.` Throws if it makes no sense. */
+/** Parses the text after `picture:`, such as `late-vote | try: Press Next.`, or throws. */
 export function parseFigureMarker(argument: string): FigureMarker {
   const [, run, watchFor] = /^(\S+)(?: \| try: ([^|]+))?$/.exec(argument.trim()) ?? [];
   if (!run) throw new Error(`expected a run, and at most “ | try: …”, but got ${argument}`);

@@ -1,4 +1,7 @@
-// Keeps a reader's position in a figure, with what takes time or memory: playing, the way to a turning point, and Undo.
+// The state of a figure (an interactive run in a lesson): the reader's position in the run, the
+// history for Undo, and the timers for Play and Next. Play shows every step at reading speed. Next
+// fast-forwards to the next turning point, which is a step that matters. position.ts computes where
+// each control leads.
 
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Act } from '../../../../lib/cluster/step.ts';
@@ -19,49 +22,53 @@ import {
   describeFigureClusterStatus,
 } from './position.ts';
 
-const stepMs = 1000;
-/** How long a step is shown on the way to the next turning point. */
-const passingMs = 450;
-/** A long way is passed faster. */
-const longestWayMs = 3500;
+/** Play shows a step for this long, plus the time to read its caption. */
+const playStepMs = 1000;
 const readingMsPerLetter = 35;
+/** Next shows each step on the way for this long, unless the total would exceed the maximum. */
+const fastForwardStepMs = 450;
+const maxFastForwardMs = 3500;
 
-interface Shown extends FigurePosition {
-  /** The turning point to which the run is moving, and how long each step on the way is shown. */
-  readonly way?: { readonly to: FigurePosition; readonly stepMs: number } | undefined;
-  /** True while it follows a real cluster. Whatever the reader does ends that. */
+interface PlayerPosition extends FigurePosition {
+  /** Set while Next is on the way to a position, with the time for which each step is shown. */
+  readonly fastForward?: { readonly to: FigurePosition; readonly stepMs: number } | undefined;
+  /** True while the figure follows a real cluster. Whatever the reader does ends that. */
   readonly isWatching?: boolean;
 }
 
 export type FigurePlayer = ReturnType<typeof useFigurePlayer>;
 
 export function useFigurePlayer(figure: Figure, start: RunPosition) {
-  const [position, show] = useState<Shown>(start);
-  const [earlier, setEarlier] = useState<readonly RunPosition[]>([]);
+  const [position, show] = useState<PlayerPosition>(start);
+  const [undoStack, setUndoStack] = useState<readonly RunPosition[]>([]);
   const [isPlaying, setPlaying] = useState(false);
   const [speed, setSpeed] = useState(1);
-  const { live, asking, way } = position;
+
+  const { live, asking, fastForward } = position;
   const played = playLiveRun(live);
   const points = useMemo(() => listFigureTurningPoints(figure, live), [live]);
   const { steps } = played.trace;
   const step = Math.min(position.step, steps.length);
   const point = points.find((each) => each.step === step);
+  // The answers to the question about the next step, if it has one.
   const choices = played.choices.get(step + 1) ?? [];
   const here = { live, step, asking };
   const isOver = isAtEnd(figure, here);
-  const standing = useMemo(() => describeFigureClusterStatus(figure, here), [live, step]);
-  // Back in the story, Undo still leads to the moves that the reader has left behind.
+  const clusterStatus = useMemo(() => describeFigureClusterStatus(figure, here), [live, step]);
+  // After a return to the scripted run, Undo still leads to the moves that the reader had made.
   const canUndo =
-    !isRecordedRun(figure, live) || earlier.some((each) => findTakeoverPosition(figure, each.live));
+    !isRecordedRun(figure, live) ||
+    undoStack.some((each) => findTakeoverPosition(figure, each.live));
 
   const go = (to: number) => show({ live, step: Math.max(0, Math.min(steps.length, to)) });
+  /** Unlike `show`, this can be undone. */
   const change = (to: FigurePosition) => {
-    setEarlier([...earlier, { live, step }]);
+    setUndoStack([...undoStack, { live, step }]);
     show(to);
   };
   const undo = () => {
-    show(earlier.at(-1) ?? figure.original);
-    setEarlier(earlier.slice(0, -1));
+    show(undoStack.at(-1) ?? figure.original);
+    setUndoStack(undoStack.slice(0, -1));
   };
   const move = (act: Act) => {
     const to = positionAfterMove(here, act);
@@ -69,28 +76,38 @@ export function useFigurePlayer(figure: Figure, start: RunPosition) {
     else change(to);
   };
   const answer = (choice: string) => show(positionAfterAnswer(here, choice));
+
+  /** Goes one step forward. Play stops at a question, and when nothing more can happen. */
   const forward = () => {
     const to = positionAfterStep(here);
     if (!to || to.asking === 'asked') setPlaying(false);
     if (to) show(to);
   };
+
   const next = () => {
     setPlaying(false);
     if (isOver) return;
-    const to = way?.to ?? positionAfterNext(figure, here);
-    if (way || prefersReducedMotion() || to.step <= step + 1) return show(to);
-    const eachMs = Math.min(passingMs, longestWayMs / (to.step - step));
-    show({ live: to.live, step: step + 1, way: { to, stepMs: eachMs } });
+    // A second press skips the rest of the animation.
+    if (fastForward) return show(fastForward.to);
+
+    const to = positionAfterNext(figure, here);
+    if (prefersReducedMotion() || to.step <= step + 1) return show(to);
+
+    const stepMs = Math.min(fastForwardStepMs, maxFastForwardMs / (to.step - step));
+    show({ live: to.live, step: step + 1, fastForward: { to, stepMs } });
   };
+
   const previous = () => {
     setPlaying(false);
-    const isBack = asking === 'asked' && point;
-    go(isBack ? step : (points.findLast((each) => each.step < step)?.step ?? step));
+    // An open question covers the caption of this turning point, so going back only closes it.
+    if (asking === 'asked' && point) return go(step);
+    go(points.findLast((each) => each.step < step)?.step ?? step);
   };
+
   const again = () => go(points[0]?.step ?? 0);
   const pause = () => {
     setPlaying(false);
-    if (way) go(step);
+    if (fastForward) go(step);
   };
   const resume = () => {
     setPlaying(true);
@@ -98,25 +115,53 @@ export function useFigurePlayer(figure: Figure, start: RunPosition) {
     else forward();
   };
 
-  // Both end at once when a reader does something. An ordinary effect could still undo it before the next frame.
+  // The two timers are layout effects, so that they stop as soon as the reader does something. With
+  // an ordinary effect, a timer could still overwrite the reader's change before the next frame.
   useLayoutEffect(() => {
     if (!isPlaying) return undefined;
     if (isOver) return setPlaying(false);
     const letters = (point?.says ?? steps[step - 1]?.note)?.length ?? 0;
-    const timer = setTimeout(forward, (stepMs + letters * readingMsPerLetter) / speed);
+    const timer = setTimeout(forward, (playStepMs + letters * readingMsPerLetter) / speed);
     return () => clearTimeout(timer);
   }, [position, isPlaying, speed]);
 
   useLayoutEffect(() => {
-    if (!way) return undefined;
-    const pass = () => show(step + 1 >= way.to.step ? way.to : { live, step: step + 1, way });
-    const timer = setTimeout(pass, way.stepMs);
+    if (!fastForward) return undefined;
+    const advance = () =>
+      show(
+        step + 1 >= fastForward.to.step ? fastForward.to : { live, step: step + 1, fastForward },
+      );
+    const timer = setTimeout(advance, fastForward.stepMs);
     return () => clearTimeout(timer);
   }, [position]);
 
   return {
-    ...{ position, live, played, step, points, point, asking, choices, standing, canUndo },
-    ...{ isRecorded: isRecordedRun(figure, live), isAtEnd: isOver, isPlaying, speed, setSpeed },
-    ...{ show, go, forward, next, previous, again, pause, resume, answer, move, change, undo },
+    position,
+    live,
+    played,
+    step,
+    points,
+    point,
+    asking,
+    choices,
+    clusterStatus,
+    canUndo,
+    isRecorded: isRecordedRun(figure, live),
+    isAtEnd: isOver,
+    isPlaying,
+    speed,
+    setSpeed,
+    show,
+    go,
+    forward,
+    next,
+    previous,
+    again,
+    pause,
+    resume,
+    answer,
+    move,
+    change,
+    undo,
   };
 }

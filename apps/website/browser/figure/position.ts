@@ -1,4 +1,8 @@
-// Where a reader is in a figure, and where each control leads from there. It is pure, so tests play a figure as the browser does.
+// Where a reader is in a figure (an interactive run in a lesson), and where each control leads from
+// there. The functions are pure, so tests can play a figure as the browser does.
+//
+// A figure starts with its "recorded run", or story, which follows a script. The reader can take it
+// over with moves, or switch a rule off. A turning point is a step that matters, where Next stops.
 
 import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';
 import { deriveTurningPointsAfter } from '../../../../lib/presentation/narrator/turning-points.ts';
@@ -18,7 +22,7 @@ import {
 } from './rule-switch.ts';
 
 export interface FigurePosition extends RunPosition {
-  /** Whether the next step is being asked about, or what has come of the question about this one. */
+  /** 'asked' while a question about the next step is open. One step later, how it was answered. */
   readonly asking?: 'asked' | AnswerOutcome | undefined;
   /** What the reader has answered. */
   readonly chosen?: string | undefined;
@@ -27,13 +31,16 @@ export interface FigurePosition extends RunPosition {
 }
 
 export function isRecordedRun({ original }: Figure, live: LiveRun): boolean {
+  if (live === original.live) return true;
+
   const isChanged = live.upTo !== undefined || live.moves.length > 0 || live.without.length > 0;
-  return (
-    live === original.live || (!isChanged && live.scenario === original.live.scenario && !live.own)
-  );
+  return !isChanged && live.scenario === original.live.scenario && !live.own;
 }
 
-/** Where a reader who has made a move has left the story. Undefined before any move, and in another run than the figure's. */
+/**
+ * Finds the position in the story at which the reader took over. Returns undefined before any move,
+ * and for a run of another scenario.
+ */
 export function findTakeoverPosition(figure: Figure, live: LiveRun): RunPosition | undefined {
   const { original } = figure;
   const hasMoved = live.upTo !== undefined && !isRecordedRun(figure, live);
@@ -41,7 +48,7 @@ export function findTakeoverPosition(figure: Figure, live: LiveRun): RunPosition
   return { live: original.live, step: Math.max(original.step, live.upTo) };
 }
 
-/** True where a recorded run is over, with its rule or without. A reader can go on, but playing stops. */
+/** Whether the story is over, with or without its rule. A reader can go on, but Play stops. */
 export const isAtEnd = (figure: Figure, { live, step }: RunPosition): boolean =>
   (isRecordedRun(figure, live) || isOnlySwitchedOff(figure, live)) &&
   step > 0 &&
@@ -50,62 +57,86 @@ export const isAtEnd = (figure: Figure, { live, step }: RunPosition): boolean =>
 const lastStepOf = (figure: Figure, live: LiveRun): number =>
   findSwitchResultStep(figure, live) ?? playLiveRun(live).trace.steps.length;
 
-/** The turning points that a figure shows. Without its rule, they lead from the decision that differs to its result. */
 export function listFigureTurningPoints(figure: Figure, live: LiveRun): readonly TurningPoint[] {
-  const { points, trace, moments, violations } = playLiveRun(live);
-  const last = lastStepOf(figure, live);
-  // A figure with a switch tells its outcome above the picture, so the caption tells the last step.
-  const told = figure.marker?.rule && moments[last] && narrateStep(moments[last]);
-  const ending = told
-    ? { step: last, title: told.what, says: told.outcome }
-    : { step: last, title: 'How it ends', says: live.scenario.outcome.says };
   const decision = findDivergingDecision(figure, live);
-  if (decision) {
-    if (decision.step === last) return [decision];
-    const between = points.filter(({ step }) => step > decision.step && step < last);
-    // A turning point at the last step is about the result only if that step breaks a guarantee.
-    const [before, now] = [last - 1, last].map((step) => moments[step]?.contradiction?.title);
-    const broken = now !== before && points.find(({ step }) => step === last);
-    return [decision, ...between, broken || ending];
-  }
+  if (decision) return listPointsWithoutRule(figure, live, decision);
+
+  const { points, trace, moments, violations } = playLiveRun(live);
+  const isInLesson = figure.marker !== undefined;
+  if (!isInLesson) return points;
+
   const { upTo } = live;
-  if (figure.marker && upTo !== undefined && hasSameRules(figure, live)) {
-    // A script that is taken over right at a turning point has not named it yet.
+  if (upTo !== undefined && hasSameRules(figure, live)) {
+    // A script that is taken over right at a turning point has not named it yet, so the turning
+    // points up to the takeover come from the complete story.
     const named = playLiveRun(figure.original.live).points.filter(({ step }) => step <= upTo);
     return [...named, ...deriveTurningPointsAfter(upTo, moments)];
   }
-  // The steps after an author's last turning point only tidy up, so the outcome is told in their place.
-  const isTold =
+  if (!isRecordedRun(figure, live)) return points;
+
+  // The steps after an author's last turning point only tidy up, so Next skips to the outcome,
+  // unless the last step has something of its own to say.
+  const last = lastStepOf(figure, live);
+  const lastStepHasCaption =
     points.at(-1)?.step === last ||
-    [...violations.values()].some(({ later }) => later.step === last);
-  const hasTail =
-    figure.marker && isRecordedRun(figure, live) && !isTold && !trace.steps.at(-1)?.question;
-  return hasTail ? [...points, ending] : points;
+    [...violations.values()].some(({ later }) => later.step === last) ||
+    trace.steps.at(-1)?.question;
+  return lastStepHasCaption ? points : [...points, buildFinalPoint(figure, live)];
 }
 
-/** Where the cluster stands, once the reader's own run has come to rest. */
+/** With the rule switched off, the turning points lead from the first difference to its result. */
+function listPointsWithoutRule(
+  figure: Figure,
+  live: LiveRun,
+  decision: TurningPoint,
+): TurningPoint[] {
+  const { points, moments } = playLiveRun(live);
+  const last = lastStepOf(figure, live);
+  if (decision.step === last) return [decision];
+
+  const between = points.filter(({ step }) => step > decision.step && step < last);
+  // A turning point at the last step is about the result only if that step breaks a guarantee.
+  const breaksGuarantee =
+    moments[last]?.contradiction?.title !== moments[last - 1]?.contradiction?.title;
+  const violationPoint = breaksGuarantee ? points.find(({ step }) => step === last) : undefined;
+  return [decision, ...between, violationPoint ?? buildFinalPoint(figure, live)];
+}
+
+function buildFinalPoint(figure: Figure, live: LiveRun): TurningPoint {
+  const step = lastStepOf(figure, live);
+  const moment = playLiveRun(live).moments[step];
+  // A figure with a switch states its outcome above the picture, so the caption narrates the step.
+  if (figure.marker?.rule && moment) {
+    const narration = narrateStep(moment);
+    return { step, title: narration.what, says: narration.outcome };
+  }
+  return { step, title: 'How it ends', says: live.scenario.outcome.says };
+}
+
+/** Describes the cluster once a run that the reader has taken over has come to rest. */
 export function describeFigureClusterStatus(
   figure: Figure,
-  place: RunPosition,
+  position: RunPosition,
 ): string | undefined {
   try {
-    return describeSettledCluster(place, (ahead) => findExperimentResultStep(figure, ahead));
+    return describeSettledCluster(position, (ahead) => findExperimentResultStep(figure, ahead));
   } catch (error) {
-    // A student's node may be malformed in a step that lies ahead, and this step must still be shown.
-    if (place.live.own) return undefined;
+    // This looks ahead. If a student's node fails in a later step, this step must still be shown.
+    if (position.live.own) return undefined;
     throw error;
   }
 }
 
 /** A switch compares two versions of the story, so it leaves the reader's moves behind. */
-export const positionAfterFlip = (figure: Figure, place: RunPosition): FigurePosition => ({
-  ...flipRuleSwitch(figure, place),
-  hasLeftMoves: findTakeoverPosition(figure, place.live) !== undefined,
+export const positionAfterFlip = (figure: Figure, position: RunPosition): FigurePosition => ({
+  ...flipRuleSwitch(figure, position),
+  hasLeftMoves: findTakeoverPosition(figure, position.live) !== undefined,
 });
 
-/** Without a choice, it only reveals the answer. */
+/** Without a choice, this only reveals the answer. */
 export function positionAfterAnswer({ live, step }: RunPosition, chosen?: string): FigurePosition {
-  const verdict = chosen === playLiveRun(live).choices.get(step + 1)?.[0] ? 'right' : 'wrong';
+  const rightChoice = playLiveRun(live).choices.get(step + 1)?.[0];
+  const verdict = chosen === rightChoice ? 'right' : 'wrong';
   return { live, step: step + 1, chosen, asking: chosen === undefined ? 'revealed' : verdict };
 }
 
@@ -114,6 +145,7 @@ export function positionAfterStep(position: FigurePosition): FigurePosition | un
   const { live, step, asking } = position;
   const next = playLiveRun(live).trace.steps[step];
   if (asking === 'asked') return positionAfterAnswer(position);
+  // At the end of the run, the cluster takes one step by itself.
   if (!next) return positionAfterMove(position, 1);
   return next.question ? { live, step, asking: 'asked' } : { live, step: step + 1 };
 }
@@ -124,19 +156,20 @@ export function positionAfterNext(figure: Figure, position: FigurePosition): Fig
   const { steps } = playLiveRun(live).trace;
   if (isAtEnd(figure, position)) return position;
   if (steps[step]?.question) return positionAfterStep(position) ?? position;
+
+  // At the end of the run, the cluster goes on by itself.
   if (step === steps.length) {
     const longer = extendToTurningPoint(live, (ahead) => findExperimentResultStep(figure, ahead));
     return { live: longer, step: playLiveRun(longer).trace.steps.length };
   }
+
   const point = listFigureTurningPoints(figure, live).find((each) => each.step > step);
   const target = point?.step ?? lastStepOf(figure, live);
-  const result = findExperimentResultStep(figure, live);
+  const resultStep = findExperimentResultStep(figure, live);
   let to = step + 1;
-  while (to < target && !steps[to]?.question && to !== result) to++;
-  // A turning point is told first, and the question after it waits for the next press.
-  return {
-    live,
-    step: to,
-    asking: steps[to]?.question && to !== point?.step ? 'asked' : undefined,
-  };
+  while (to < target && !steps[to]?.question && to !== resultStep) to++;
+
+  // A turning point is shown first, and a question right after it waits for the next press.
+  const opensQuestion = steps[to]?.question && to !== point?.step;
+  return { live, step: to, asking: opensQuestion ? 'asked' : undefined };
 }

@@ -1,4 +1,7 @@
-// What a figure says above its picture: what to do next, or what has come of it.
+// Chooses the prompt above the picture of a figure (an interactive run in a lesson): what to do
+// next, or what has come of it. The reader first watches the recorded run. Then the figure may
+// invite them to switch a rule off (rule-switch.ts), or to make the moves of an experiment
+// (experiment.ts).
 
 import { hasOutcomeFields } from '../../../../lib/chapter/invitation.ts';
 import type { Move } from '../../../../lib/cluster/moves.ts';
@@ -11,17 +14,25 @@ import { isAtEnd, isRecordedRun } from './position.ts';
 import { findDivergingDecision, isOnlySwitchedOff, isSwitchedOff } from './rule-switch.ts';
 
 export interface FigurePrompt {
-  /** `go back`: the words follow a button that leads to the step at which the figure opens. */
+  /**
+   * - 'hint' says what to do next.
+   * - 'go back' continues the label of a button that leads to the step at which the figure opens.
+   * - 'conclusion' is the result of the experiment.
+   * - 'with rule' and 'without rule' say how the run ends with the switch on and off.
+   */
   readonly kind: 'hint' | 'go back' | 'conclusion' | 'with rule' | 'without rule';
   readonly says: string;
 }
 
-/** A reader is `watching` until the story has made its point, is then `invited` to change the run, and is `done` after doing so. */
+/**
+ * A reader is 'watching' until the recorded run ends, is then 'invited' to change the run, and is
+ * 'done' after finishing the experiment or switching the rule off.
+ */
 export type ReaderProgress = 'watching' | 'invited' | 'done';
 
 export const goBackLabel = 'Go back to the start';
 
-const usual = {
+const hints = {
   opening: 'Press Next to follow the run.',
   switch: 'Now switch the rule off.',
   decision: 'This step goes differently without the rule. Press Next to see the result.',
@@ -33,16 +44,18 @@ const usual = {
 
 const hint = (says: string): FigurePrompt => ({ kind: 'hint', says });
 
-const sayMove = ({ on, label }: Move, isRepeated = false) =>
-  `${on}${isRepeated ? ' again,' : ''} and choose “${label}.”`;
+/** Returns the text after "Click", such as `A and choose “Crash.”` */
+function describeClick({ on, label }: Move, { isRepeated = false } = {}): string {
+  const target = isRepeated ? `${on} again,` : on;
+  return `${target} and choose “${label}.”`;
+}
 
-/** How far a reader has come on reaching a position. */
 export function computeReaderProgress(
   figure: Figure,
   position: FigurePosition,
   before: ReaderProgress,
 ): ReaderProgress {
-  const hasResult = nextInExperiment(figure, position, before)?.kind === 'conclusion';
+  const hasResult = findExperimentPrompt(figure, position, before)?.kind === 'conclusion';
   if (before === 'done' || hasResult || isSwitchedOff(figure, position.live)) return 'done';
   return isRecordedRun(figure, position.live) && isAtEnd(figure, position) ? 'invited' : before;
 }
@@ -52,70 +65,102 @@ export function choosePrompt(
   position: FigurePosition,
   progress: ReaderProgress,
 ): FigurePrompt {
-  const { marker } = figure;
-  const { rule, watchFor } = marker ?? {};
+  const rule = figure.marker?.rule;
   const { live, step } = position;
   const isOver = isAtEnd(figure, position);
-  if (isOnlySwitchedOff(figure, live)) {
-    if (isOver) return { kind: 'without rule', says: endingsOf(figure).off };
-    return hint(step === findDivergingDecision(figure, live)?.step ? usual.decision : usual.off);
-  }
   const isInvited = progress === 'invited';
-  const invited = nextInExperiment(figure, position, progress) ?? (isInvited && wayBack(figure));
-  if (invited) return invited;
-  if (rule && isOver) {
-    return { kind: 'with rule', says: endingsOf(figure)[isInvited ? 'onAtFirst' : 'on'] };
+
+  if (isOnlySwitchedOff(figure, live)) {
+    if (isOver) return { kind: 'without rule', says: describeSwitchOutcomes(figure).off };
+    const isAtDecision = step === findDivergingDecision(figure, live)?.step;
+    return hint(isAtDecision ? hints.decision : hints.off);
   }
-  if (position.asking === 'asked') return hint(usual.asked);
-  if (!isRecordedRun(figure, live)) return hint(usual.changed);
-  if (watchFor && !isOver) return hint(watchFor);
-  if (progress === 'watching') return hint(usual.opening);
-  return hint(rule && isInvited ? usual.switch : usual.later);
+
+  const experimentPrompt = findExperimentPrompt(figure, position, progress);
+  if (experimentPrompt) return experimentPrompt;
+
+  const goBackPrompt = isInvited ? buildGoBackPrompt(figure) : undefined;
+  if (goBackPrompt) return goBackPrompt;
+
+  if (rule && isOver) {
+    const outcomes = describeSwitchOutcomes(figure);
+    return { kind: 'with rule', says: isInvited ? outcomes.onWithInvitation : outcomes.on };
+  }
+  return hint(chooseGeneralHint(figure, position, progress));
 }
 
-function nextInExperiment(
+function chooseGeneralHint(
+  figure: Figure,
+  position: FigurePosition,
+  progress: ReaderProgress,
+): string {
+  const { marker } = figure;
+  if (position.asking === 'asked') return hints.asked;
+  if (!isRecordedRun(figure, position.live)) return hints.changed;
+  if (marker?.watchFor && !isAtEnd(figure, position)) return marker.watchFor;
+  if (progress === 'watching') return hints.opening;
+  return marker?.rule && progress === 'invited' ? hints.switch : hints.later;
+}
+
+/** Asks for the experiment's next move, or gives its result, if the reader is following it. */
+function findExperimentPrompt(
   figure: Figure,
   position: FigurePosition,
   progress: ReaderProgress,
 ): FigurePrompt | undefined {
-  const left = listRemainingInvitedMoves(figure, position);
+  const remaining = listRemainingInvitedMoves(figure, position);
+  if (!figure.invitation || !remaining) return undefined;
   // While a question is open, a click on a node may answer it.
-  if (!figure.invitation || !left || position.asking === 'asked') return undefined;
+  if (position.asking === 'asked') return undefined;
+
   const { moves, asks, outcome, afterward } = figure.invitation;
-  if (progress === 'watching' && left.length === moves.length) return undefined;
-  if (left.length === 0) {
-    const result = findExperimentResultStep(figure, position.live) ?? Infinity;
-    if (position.step < result) return hint(`Now press Next. ${asks}`);
-    const holds = playLiveRun(position.live)
-      .moments.slice(result, position.step + 1)
-      .every(afterward ?? ((moment) => hasOutcomeFields(outcome, moment)));
-    return holds ? { kind: 'conclusion', says: outcome.says } : undefined;
+  const hasBegun = remaining.length !== moves.length;
+  if (progress === 'watching' && !hasBegun) return undefined;
+
+  if (remaining.length > 0) {
+    const move = listMovesAt(position).find(({ name }) => name === remaining[0]);
+    if (!move) return undefined;
+    const previousMove = moves.at(-remaining.length - 1);
+    const click = describeClick(move, { isRepeated: previousMove === move.name });
+    return hint(`Click ${click} ${asks}`);
   }
-  const move = listMovesAt(position).find(({ name }) => name === left[0]);
-  return move && hint(`Click ${sayMove(move, moves.at(-left.length - 1) === move.name)} ${asks}`);
+
+  const resultStep = findExperimentResultStep(figure, position.live);
+  if (resultStep === undefined || position.step < resultStep) {
+    return hint(`Now press Next. ${asks}`);
+  }
+
+  // The conclusion disappears once the run has moved on so far that it is untrue.
+  const stillHolds = playLiveRun(position.live)
+    .moments.slice(resultStep, position.step + 1)
+    .every(afterward ?? ((moment) => hasOutcomeFields(outcome, moment)));
+  return stillHolds ? { kind: 'conclusion', says: outcome.says } : undefined;
 }
 
-function wayBack({ original, invitation }: Figure): FigurePrompt | undefined {
-  const move = invitation && listMovesAt(original).find(({ name }) => name === invitation.moves[0]);
-  return move && { kind: 'go back', says: `, then click ${sayMove(move)} ${invitation.asks}` };
+function buildGoBackPrompt({ original, invitation }: Figure): FigurePrompt | undefined {
+  if (!invitation) return undefined;
+  const move = listMovesAt(original).find(({ name }) => name === invitation.moves[0]);
+  return (
+    move && { kind: 'go back', says: `, then click ${describeClick(move)} ${invitation.asks}` }
+  );
 }
 
-function endingsOf({ original, marker }: Figure) {
+function describeSwitchOutcomes({ original, marker }: Figure) {
   const on = `With the rule: ${original.live.scenario.outcome.says}`;
   return {
     on,
-    onAtFirst: `${on} Now switch it off.`,
+    onWithInvitation: `${on} Now switch it off.`,
     off: `Without the rule: ${marker?.rule?.outcome.says}`,
   };
 }
 
-/** A figure keeps room for this, so that its picture stays where it is. */
+/** A figure reserves the space for this text, so that its picture stays where it is. */
 export function findLongestPrompt(figure: Figure): string {
   const { marker, invitation } = figure;
-  return [
-    usual.changed,
-    marker?.watchFor ?? '',
-    ...(invitation ? [invitation.outcome.says, `${goBackLabel}${wayBack(figure)?.says}`] : []),
-    ...(marker?.rule ? [usual.decision, ...Object.values(endingsOf(figure))] : []),
-  ].reduce((one, other) => (other.length > one.length ? other : one));
+  const prompts = [hints.changed, marker?.watchFor ?? ''];
+  if (invitation) {
+    prompts.push(invitation.outcome.says, `${goBackLabel}${buildGoBackPrompt(figure)?.says}`);
+  }
+  if (marker?.rule) prompts.push(hints.decision, ...Object.values(describeSwitchOutcomes(figure)));
+  return prompts.reduce((longest, each) => (each.length > longest.length ? each : longest));
 }

@@ -1,4 +1,6 @@
-// The switch of a figure: the first decision that differs without its rule, how it differs, and the result.
+// A figure (an interactive run in a lesson) may have a switch that replays its run without one
+// rule. This file compares the two runs. It finds the "decision", which is the first step that goes
+// differently, describes that difference, and finds the later step that shows the result.
 
 import { hasOutcomeFields } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
@@ -16,31 +18,38 @@ export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean
   sameContent(without, marker?.rule?.without);
 
 /**
- * Where a run without the rule ends: at the first step, from the decision on, that has the facts of the switch's outcome.
- * Undefined if there is none, or if the reader has changed anything else.
+ * Finds the step at which the run without the rule ends: the first, from the decision on, that
+ * matches the switch's outcome. Returns undefined if there is no such step, or if the reader has
+ * changed anything besides the switch.
  */
 export function findSwitchResultStep(figure: Figure, live: LiveRun): number | undefined {
   const { original, marker } = figure;
   const outcome = marker?.rule?.outcome;
-  const isSameStory = live.upTo === undefined && live.scenario === original.live.scenario;
-  if (!outcome || !isSameStory || !isSwitchedOff(figure, live)) return undefined;
+  const followsScript = live.upTo === undefined && live.scenario === original.live.scenario;
+  if (!outcome || !followsScript || !isSwitchedOff(figure, live)) return undefined;
+
   const played = playLiveRun(live);
-  const { violates } = outcome;
-  const decision = findFirstDifferingStep(playLiveRun(original.live), played) ?? Infinity;
-  const broken = violates ? (played.violations.get(violates)?.later.step ?? Infinity) : 0;
-  return played.moments
-    .slice(Math.max(decision, broken))
-    .find((moment) => hasOutcomeFields(outcome, moment))?.step;
+  let earliestStep = findFirstDifferingStep(playLiveRun(original.live), played);
+  if (earliestStep === undefined) return undefined;
+
+  if (outcome.violates) {
+    const violation = played.violations.get(outcome.violates);
+    if (!violation) return undefined;
+    earliestStep = Math.max(earliestStep, violation.later.step);
+  }
+  return played.moments.slice(earliestStep).find((moment) => hasOutcomeFields(outcome, moment))
+    ?.step;
 }
 
 /** True for the run that the switch leads to. */
 export const isOnlySwitchedOff = (figure: Figure, live: LiveRun): boolean =>
   findSwitchResultStep(figure, live) !== undefined;
 
-/** Either way, the switch leads to the step at which the two runs part. */
+/** In both directions, the switch leads to the decision. */
 export function flipRuleSwitch(figure: Figure, { live }: RunPosition): RunPosition {
   const { original, marker } = figure;
   const { without = [], steps } = marker?.rule ?? {};
+  // After the recorded acts, the cluster may need some more `steps` by itself to show the harm.
   const off = { ...original.live, without, moves: steps ? [steps] : [] };
   return {
     live: isSwitchedOff(figure, live) ? original.live : off,
@@ -48,39 +57,49 @@ export function flipRuleSwitch(figure: Figure, { live }: RunPosition): RunPositi
   };
 }
 
-/** That step as a turning point of the run without the rule. */
+/** Returns the decision as a turning point (a step with a caption) of the run without the rule. */
 export function findDivergingDecision(figure: Figure, live: LiveRun): TurningPoint | undefined {
   if (!isOnlySwitchedOff(figure, live)) return undefined;
   const step = findFirstDifferingStep(playLiveRun(figure.original.live), playLiveRun(live));
   if (step === undefined) return undefined;
   const [on, off] = [figure.original.live, live].map((run) => playLiveRun(run).moments[step]);
-  return on && off && { step, title: narrateStep(off).what, says: sayDifference(on, off) };
+  return on && off && { step, title: narrateStep(off).what, says: describeDifference(on, off) };
 }
 
-const sentencesOf = (moment: Moment) => narrateStep(moment).outcome.split(/(?<=\.) /);
+/** Splits the narration at each space that follows a period. */
+const listSentences = (moment: Moment) => narrateStep(moment).outcome.split(/(?<=\.) /);
 
-function sayDifference(on: Moment, off: Moment): string {
-  const [before, after] = [sentencesOf(on), sentencesOf(off)];
-  const onlyIn = (some: string[], others: string[]) =>
+/** Compares the same step with the rule `on` and `off`. */
+function describeDifference(on: Moment, off: Moment): string {
+  const sentencesOn = listSentences(on);
+  const sentencesOff = listSentences(off);
+  const subtract = (some: string[], others: string[]) =>
     toMidSentenceCase(some.filter((each) => !others.includes(each)).join(' '), on.world.nodes);
-  const [usual, now] = [onlyIn(before, after), onlyIn(after, before)];
-  if (usual) return `With the rule, ${usual} Without it, ${now || 'that doesn’t happen.'}`;
-  if (now) return `This happens only without the rule: ${now}`;
-  // The narrator doesn't mention what a node sends or writes.
-  const left = deedsIn(off);
-  const omitted = deedsIn(on).filter((deed) => !left.includes(deed));
-  const lack = `Without the rule, ${off.lastStep?.node} doesn’t ${omitted.join(' or ')}.`;
-  return [...after, ...(omitted.length > 0 ? [lack] : [])].join(' ').trim();
+  const onlyOn = subtract(sentencesOn, sentencesOff);
+  const onlyOff = subtract(sentencesOff, sentencesOn);
+  if (onlyOn) return `With the rule, ${onlyOn} Without it, ${onlyOff || 'that doesn’t happen.'}`;
+  if (onlyOff) return `This happens only without the rule: ${onlyOff}`;
+
+  // The narrations are equal, but they don't mention what a node sends or writes.
+  const actionsOff = listActionPhrases(off);
+  const omitted = listActionPhrases(on).filter((action) => !actionsOff.includes(action));
+  const sentences = [...sentencesOff];
+  if (omitted.length > 0) {
+    sentences.push(`Without the rule, ${off.lastStep?.node} doesn’t ${omitted.join(' or ')}.`);
+  }
+  return sentences.join(' ').trim();
 }
 
-function deedsIn({ lastStep: happened }: Moment): string[] {
-  const { effects = [] } = happened ?? {};
-  const sent = effects.flatMap((effect) => (effect.type === 'send' ? effect.message : []));
-  const receivers = (kind: string) => sent.filter(({ type }) => type === kind).map(({ to }) => to);
-  return [
-    ...new Set(sent.map(({ type }) => `send ${type} to ${list(receivers(type))}`)),
-    ...effects.flatMap((effect) =>
-      effect.type === 'persist' ? `write ${list(Object.keys(effect.fields))} to disk` : [],
-    ),
-  ];
+/** Lists phrases such as "send RequestVote to B and C" and "write votedFor to disk". */
+function listActionPhrases({ lastStep }: Moment): string[] {
+  const effects = lastStep?.effects ?? [];
+  const sent = effects.filter((effect) => effect.type === 'send').map(({ message }) => message);
+  const sends = [...new Set(sent.map(({ type }) => type))].map((type) => {
+    const receivers = sent.filter((message) => message.type === type).map(({ to }) => to);
+    return `send ${type} to ${list(receivers)}`;
+  });
+  const writes = effects
+    .filter((effect) => effect.type === 'persist')
+    .map(({ fields }) => `write ${list(Object.keys(fields))} to disk`);
+  return [...sends, ...writes];
 }

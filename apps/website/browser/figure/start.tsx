@@ -1,4 +1,7 @@
-// Puts a live figure in place of each still picture in a lesson, or into a walkthrough, and opens the moment in the page's address.
+// A lesson is built with still pictures of runs. This file replaces each with a figure, which is
+// the interactive version of the same run. A walkthrough (the page of a single run) gets one
+// figure. If the page's address links to a moment of a run, the figure for that run opens at that
+// moment.
 
 import { render } from 'preact';
 import { chapters } from '../../../../chapters/chapters.ts';
@@ -7,6 +10,7 @@ import { listAllScenarios } from '../../../../lib/chapter/scenario.ts';
 import { parseFigureMarker } from './marker.ts';
 import { openRunLink } from '../run/address.ts';
 import { isEmbedded } from '../lecture/embed.ts';
+import type { LiveRun } from '../run/live-run.ts';
 import { createLiveRun, playLiveRun } from '../run/live-run.ts';
 import { LiveFigure } from './live.tsx';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
@@ -16,76 +20,99 @@ import { loadChapterScenarios } from '../run/load-scenarios.ts';
 /** `…/traces/03-voting/one-vote-a-term.step-8.svg` */
 const pictureOfRun = /traces\/([a-z0-9-]+\/[a-z0-9-]+)\.step-\d+\.svg$/;
 
-/** The elements that stand for runs, each with `folder/name`. A walkthrough keeps its pictures. */
-function placesInPage(): [Element, string][] {
-  const own = document.querySelector<HTMLElement>('[data-run]');
-  if (own) return [[own, own.dataset.run ?? '']];
+/** Lists the elements that figures may replace, each with the `folder/name` of its run, or ''. */
+function listPlaceholders(): [Element, string][] {
+  // A walkthrough has a special element for its figure, and keeps its pictures.
+  const walkthrough = document.querySelector<HTMLElement>('[data-run]');
+  if (walkthrough) return [[walkthrough, walkthrough.dataset.run ?? '']];
+
   return [...document.querySelectorAll<HTMLImageElement>('main img')].map((image) => [
     image.closest('p') ?? image,
     pictureOfRun.exec(image.src)?.[1] ?? '',
   ]);
 }
 
-/** The marker of a lesson stays in its page, as a comment before the picture. */
-function markerBefore(place: Element) {
-  let node = place.previousSibling;
+/** A lesson's marker (see marker.ts) stays in its page, as a comment before the picture. */
+function readMarkerBefore(placeholder: Element) {
+  let node = placeholder.previousSibling;
   while (node instanceof Text) node = node.previousSibling;
   const [, argument] = /^ picture: (.+)/.exec(node instanceof Comment ? node.data : '') ?? [];
   return argument === undefined ? undefined : parseFigureMarker(argument);
 }
 
-async function runNamed(folder: string, name: string, linked: string | null) {
+async function loadRun(folder: string, name: string, linkedRun: string | null) {
   if (folder === 'myths') return (await import('../run/myth.ts')).readMythRunFromPage(name);
-  const bare = chapters.find((each) => each.name === folder);
-  const chapter = bare && (await loadChapterScenarios(bare, linked));
+  const withoutScenarios = chapters.find((each) => each.name === folder);
+  const chapter = withoutScenarios && (await loadChapterScenarios(withoutScenarios, linkedRun));
   const scenario = chapter && listAllScenarios(chapter).find((each) => each.name === name);
   return scenario && { chapter, scenario };
 }
 
-/** `address` is the part after `#`. */
+async function loadFigure(placeholder: Element, path: string, linkedRun: string | null) {
+  const [folder = '', name = ''] = path.split('/');
+  const marker = readMarkerBefore(placeholder);
+  const [run, teaching] = await Promise.all([
+    loadRun(folder, name, linkedRun),
+    marker && invitationsIn(folder),
+  ]);
+  if (!run) return undefined;
+
+  const rule = teaching?.switches[name];
+  const invitation = teaching?.invitations[name];
+  return { ...run, placeholder, marker: marker && { ...marker, rule }, invitation };
+}
+
+/** A walkthrough has an anchor such as `step-8` for each step. Without it, skip the run's setup. */
+function chooseOpeningStep(live: LiveRun, address: string): number {
+  const anchoredStep = /^step-(\d+)$/.exec(address)?.[1];
+  if (anchoredStep !== undefined) return Number(anchoredStep);
+  return playLiveRun(live).points[0]?.step ?? 0;
+}
+
+/** `address` is the part of the page's URL after `#`. */
 export async function startFigures(address: string): Promise<void> {
   const fields = new URLSearchParams(address);
-  const run = fields.get('run');
-  const loading = placesInPage().map(async ([place, path]) => {
-    const [folder = '', name = ''] = path.split('/');
-    const marker = markerBefore(place);
-    const [found, invited] = await Promise.all([
-      runNamed(folder, name, run),
-      marker && invitationsIn(folder),
-    ]);
-    if (!found) return [];
-    const [rule, invitation] = [invited?.switches[name], invited?.invitations[name]];
-    return { ...found, place, marker: marker && { ...marker, rule }, invitation };
-  });
-  const figures = (await Promise.all(loading)).flat();
-  // A lesson may borrow a figure from another chapter, whose nodes have other rules.
-  const lesson = /\/chapters\/([\w-]+)\/[^/]*$/.exec(location.pathname)?.[1];
-  const meant = figures.filter(({ chapter }) => chapter.name === (fields.get('from') ?? lesson));
-  const among = meant.length > 0 ? meant : figures;
-  // A fresh cluster has no picture, so it opens in place of the first one.
-  const linked = among.find(({ scenario }) => scenario.name === run) ?? among[0];
-  // An old link may name a chapter from which the page no longer borrows.
-  const lender = meant.length === 0 && chapters.find(({ name }) => name === fields.get('from'));
-  const formerChapter = lender ? await loadChapterScenarios(lender, run) : undefined;
+  const linkedRun = fields.get('run');
+  const loading = listPlaceholders().map(([element, path]) => loadFigure(element, path, linkedRun));
+  const figures = (await Promise.all(loading)).filter((figure) => figure !== undefined);
+
+  // A lesson may borrow a figure from another chapter, whose nodes have other rules. A link to such
+  // a figure names that chapter in `from`.
+  const pageChapter = /\/chapters\/([\w-]+)\/[^/]*$/.exec(location.pathname)?.[1];
+  const linkedChapter = fields.get('from');
+  const ofChapter = figures.filter(
+    ({ chapter }) => chapter.name === (linkedChapter ?? pageChapter),
+  );
+  const candidates = ofChapter.length > 0 ? ofChapter : figures;
+  // A run without a picture, such as a fresh cluster, opens in the first figure.
+  const linked = candidates.find(({ scenario }) => scenario.name === linkedRun) ?? candidates[0];
+
+  // An old link may name a chapter from which the page borrows nothing today.
+  const lender = ofChapter.length === 0 && chapters.find(({ name }) => name === linkedChapter);
+  const formerChapter = lender ? await loadChapterScenarios(lender, linkedRun) : undefined;
+
   for (const figure of figures) {
     if (isEmbedded() && figure !== linked) continue;
-    const { chapter, scenario, place, marker, invitation } = figure;
+
+    const { chapter, scenario, placeholder, marker, invitation } = figure;
     const live = createLiveRun(chapter, scenario);
-    // The page of a run has an anchor for each step.
-    const [, step = playLiveRun(live).points[0]?.step ?? 0] = /^step-(\d+)$/.exec(address) ?? [];
-    const box = replaceStillPicture(place);
+    const step = chooseOpeningStep(live, address);
+    const box = replaceStillPicture(placeholder);
     render(
       <LiveFigure
-        original={{ live, step: Number(step) }}
+        original={{ live, step }}
         {...(figure === linked && openRunLink(address, formerChapter ?? chapter))}
         {...{ marker, invitation }}
-        isBorrowed={lesson !== undefined && lesson !== chapter.name}
+        isBorrowed={pageChapter !== undefined && pageChapter !== chapter.name}
       />,
       box,
     );
-    // Shows each run as soon as it is ready, unless the address leads to a place further down.
-    if (location.hash === '') await new Promise((resolve) => setTimeout(resolve));
-    else if (figure === linked && run !== null && !isEmbedded()) {
+
+    // Let the browser paint each figure as soon as it is ready, unless the address leads to
+    // something further down, which the later figures would push around.
+    if (location.hash === '') {
+      await new Promise((resolve) => setTimeout(resolve));
+    } else if (figure === linked && linkedRun !== null && !isEmbedded()) {
       requestAnimationFrame(() => scrollToAndAnchor(box));
     }
   }

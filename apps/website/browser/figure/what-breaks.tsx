@@ -1,4 +1,6 @@
-// Opens "What breaks without it" as a live run, right where the reader asks for it.
+// Each chapter has a page "What breaks without it". It lists "findings": what went wrong when a
+// rule, or one of its conditions, was removed. This file opens a finding as an interactive run,
+// right where the reader asks for it.
 
 import { render } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
@@ -15,7 +17,7 @@ import { LiveFigure } from './live.tsx';
 
 interface Props {
   readonly chapter: Chapter;
-  /** Those about one rule. */
+  /** The findings about one rule. */
   readonly findings: readonly MissingPartResult[];
   /** The part of the page's address after `#`. */
   readonly address: string;
@@ -24,26 +26,23 @@ interface Props {
 const isLinked = (finding: MissingPartResult, address: string) =>
   new URLSearchParams(address).get('run') === formatBrokenRunName(finding);
 
-function Broken({ chapter, findings, address }: Props) {
-  const [place, setPlace] = useState(
-    Math.max(
-      0,
-      findings.findIndex((each) => isLinked(each, address)),
-    ),
-  );
-  const finding = findings[place];
+function BrokenRunPicker({ chapter, findings, address }: Props) {
+  const linkedPosition = findings.findIndex((each) => isLinked(each, address));
+  const [selected, setSelected] = useState(linkedPosition < 0 ? 0 : linkedPosition);
+  const finding = findings[selected];
   const live = useMemo(() => finding && buildBrokenRun(chapter, finding), [finding]);
   const hasLink = finding !== undefined && isLinked(finding, address);
-  const linked = useMemo(() => live && hasLink && openRunLink(address, live.chapter), [live]);
+  const linkProps = useMemo(() => live && hasLink && openRunLink(address, live.chapter), [live]);
+
   return (
     <div class="broken-run">
       {findings.length > 1 && (
         <select
           aria-label="What is missing"
-          onChange={({ currentTarget }) => setPlace(currentTarget.selectedIndex)}
+          onChange={({ currentTarget }) => setSelected(currentTarget.selectedIndex)}
         >
           {findings.map((each, index) => (
-            <option key={index} selected={index === place}>
+            <option key={index} selected={index === selected}>
               {describeMissingPart(chapter, each)}
             </option>
           ))}
@@ -51,9 +50,9 @@ function Broken({ chapter, findings, address }: Props) {
       )}
       {live && (
         <LiveFigure
-          key={place}
+          key={selected}
           original={{ live, step: countPrologueSteps(playLiveRun(live).trace) }}
-          {...linked}
+          {...linkProps}
         />
       )}
     </div>
@@ -61,47 +60,63 @@ function Broken({ chapter, findings, address }: Props) {
 }
 
 /**
- * In a lesson, the links to the page open the run in place. On the page itself, each rule gets a button.
- * True if the address leads to one of the runs, which is then open.
+ * In a lesson, makes the links to "What breaks without it" open the run in place. On that page
+ * itself, gives each rule a button. Returns true if the address leads to a run, which is then open.
  */
 export function startWhatBreaks(
   chapter: Chapter,
-  all: readonly MissingPartResult[],
+  allFindings: readonly MissingPartResult[],
   address: string,
 ): boolean {
-  let isOpen = false;
-  const offer = (opener: HTMLElement, rule: string, place: Element) => {
-    const findings = all.filter((each) => each.rule === rule && hasBrokenRun(each));
-    if (findings.length === 0) return;
-    if (!opener.isConnected) place.after(opener);
-    const box = document.createElement('div');
-    const toggle = () => {
-      opener.ariaExpanded = String(!box.isConnected);
-      if (box.isConnected) return box.remove();
-      (place.contains(opener) ? place : opener).after(box);
-      render(<Broken {...{ chapter, findings, address }} />, box);
-      if (!isEmbedded()) requestAnimationFrame(() => scrollToAndAnchor(box, 'nearest'));
-    };
-    opener.ariaExpanded = 'false';
-    opener.addEventListener('click', (event) => {
-      event.preventDefault();
+  let hasOpenedLink = false;
+  for (const { opener, rule, section } of listOpeners()) {
+    const findings = allFindings.filter((each) => each.rule === rule && hasBrokenRun(each));
+    if (findings.length === 0) continue;
+
+    const toggle = attachRun(opener, section, { chapter, findings, address });
+    if (!hasOpenedLink && findings.some((each) => isLinked(each, address))) {
+      hasOpenedLink = true;
+      section.closest('details')?.setAttribute('open', '');
       toggle();
-    });
-    if (isOpen || !findings.some((each) => isLinked(each, address))) return;
-    isOpen = true;
-    place.closest('details')?.setAttribute('open', '');
-    toggle();
-  };
+    }
+  }
+  return hasOpenedLink;
+}
+
+/** Yields a link or a new button for each rule, with the `section` below which its run opens. */
+function* listOpeners(): Generator<{ opener: HTMLElement; rule: string; section: Element }> {
   for (const link of document.querySelectorAll<HTMLAnchorElement>('a[href*="what-breaks.html#"]')) {
-    offer(link, link.hash.slice(1), link.closest('blockquote') ?? link);
+    yield { opener: link, rule: link.hash.slice(1), section: link.closest('blockquote') ?? link };
   }
-  if (!location.pathname.endsWith('what-breaks.html')) return isOpen;
+  if (!location.pathname.endsWith('what-breaks.html')) return;
+
   for (const heading of document.querySelectorAll('main h2')) {
-    const button = Object.assign(document.createElement('button'), {
-      textContent: 'Watch it break',
-      className: 'action',
-    });
-    offer(button, heading.id, heading.nextElementSibling ?? heading);
+    const button = document.createElement('button');
+    button.textContent = 'Watch it break';
+    button.className = 'action';
+    yield { opener: button, rule: heading.id, section: heading.nextElementSibling ?? heading };
   }
-  return isOpen;
+}
+
+/** Makes a click on `opener` show or hide the run. Returns a function that does the same. */
+function attachRun(opener: HTMLElement, section: Element, props: Props): () => void {
+  if (!opener.isConnected) section.after(opener);
+
+  const box = document.createElement('div');
+  const toggle = () => {
+    opener.ariaExpanded = String(!box.isConnected);
+    if (box.isConnected) return box.remove();
+
+    const elementAbove = section.contains(opener) ? section : opener;
+    elementAbove.after(box);
+    render(<BrokenRunPicker {...props} />, box);
+    if (!isEmbedded()) requestAnimationFrame(() => scrollToAndAnchor(box, 'nearest'));
+  };
+
+  opener.ariaExpanded = 'false';
+  opener.addEventListener('click', (event) => {
+    event.preventDefault();
+    toggle();
+  });
+  return toggle;
 }
