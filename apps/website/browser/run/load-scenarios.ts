@@ -1,10 +1,14 @@
-// Loads the runs and the challenges of a chapter when a page needs them. In the notebook, `chapters` comes without any
-// (apps/website/html/bundle.ts), because together they are larger than the rest of its code.
+// Loads a chapter's scenarios (scripted runs) and challenges when a page needs them. The browser's
+// copy of `chapters` comes without them (see apps/website/html/bundle.ts), because together they
+// are larger than the rest of the code.
 
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 
-/** The chapter with the runs that it shows. An old link may name one that only the tests have now. */
+/**
+ * Returns the chapter with the scenarios of its lesson. An old link may name a `wanted` scenario
+ * that only the tests use today, and then the tests' scenarios are loaded, too.
+ */
 export async function loadChapterScenarios(
   chapter: Chapter,
   wanted: string | null,
@@ -15,8 +19,8 @@ export async function loadChapterScenarios(
   )) as Chapter;
   const isShown = wanted === null || scenarios.some((each) => each.name === wanted);
   if (isShown || !chapter.testScenarios) return { ...chapter, scenarios };
-  const rare = (await import(`../../../../chapters/${name}/scenarios/for-tests.ts`)) as Chapter;
-  return { ...chapter, scenarios, testScenarios: rare.testScenarios ?? [] };
+  const forTests = (await import(`../../../../chapters/${name}/scenarios/for-tests.ts`)) as Chapter;
+  return { ...chapter, scenarios, testScenarios: forTests.testScenarios ?? [] };
 }
 
 export async function loadChapterChallenges({ name }: Chapter): Promise<readonly Challenge[]> {

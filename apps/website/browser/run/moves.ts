@@ -1,4 +1,7 @@
-// Changes a live run: one more move after some step, or other rules.
+// Changes a live run, which is a scenario up to step `upTo` and then the reader's moves (see
+// live-run.ts). A move is an act, or a number of steps in which the cluster runs by itself. This
+// file lists the possible moves, adds a move, and looks ahead for the next step that is worth
+// showing.
 
 import type { Move } from '../../../../lib/cluster/moves.ts';
 import {
@@ -20,14 +23,17 @@ export function listMovesAt({ live, step }: RunPosition): Move[] {
   const { moments, trace } = playLiveRun(live);
   const moment = moments[step];
   if (!moment) return [];
+
+  // Counting the requests so far gives the next write a new value: x=1, x=2, and so on.
   const { node } = live.chapter;
-  const calls = trace.steps.filter(({ act }) => /request|change|transfer/.test(act.type));
-  return listPossibleMoves(moment.world, {
-    ...buildAllPowers(node.rules, calls.length + 1),
-    ...(!live.own && detectDiskPowers(node)),
-  }).filter(
-    ({ on = '', act }) =>
-      act.type !== 'restart' || act.disk || moment.diskFaults[on]?.type !== 'destroyed',
+  const requests = trace.steps.filter(({ act }) => /request|change|transfer/.test(act.type));
+  const powers = buildAllPowers(node.rules, requests.length + 1);
+  const diskPowers = live.own ? {} : detectDiskPowers(node);
+
+  const restartsFromDestroyedDisk = ({ on, act }: Move) =>
+    act.type === 'restart' && !act.disk && moment.diskFaults[on ?? '']?.type === 'destroyed';
+  return listPossibleMoves(moment.world, { ...powers, ...diskPowers }).filter(
+    (move) => !restartsFromDestroyedDisk(move),
   );
 }
 
@@ -37,21 +43,25 @@ export const withMove = (
   played: PlayedRun,
   step: number,
   next: ReaderMove,
-): LiveRun => withLeadUp(appended(live, played, step, next));
+): LiveRun => withLeadUp(appendMove(live, played, step, next));
 
-function appended(live: LiveRun, { trace }: PlayedRun, step: number, next: ReaderMove): LiveRun {
-  const { upTo = trace.steps.length, moves } = live;
-  const hasOtherRules = live.without.length > 0;
-  if (step === trace.steps.length && (!hasOtherRules || live.upTo !== undefined)) {
-    return { ...live, upTo, moves: joined(moves, next) };
-  }
-  if (hasOtherRules) {
-    // With other rules, some acts of the scenario were not possible, so its steps have other numbers.
+function appendMove(live: LiveRun, { trace }: PlayedRun, step: number, next: ReaderMove): LiveRun {
+  const { moves } = live;
+  const upTo = live.upTo ?? trace.steps.length;
+  const isAtLastStep = step === trace.steps.length;
+  const extendsTakeover = isAtLastStep && live.upTo !== undefined;
+
+  if (live.without.length > 0 && !extendsTakeover) {
+    // With a rule switched off, some acts of the scenario were not possible, so `upTo` would count
+    // the wrong steps. Store all steps so far as moves instead.
     const acts = trace.steps.slice(0, step).map(({ act }) => act);
     return { ...live, upTo: 0, moves: [...acts, next] };
   }
-  const kept = Math.min(step, upTo);
-  return { ...live, upTo: kept, moves: joined(firstSteps(moves, step - kept), next) };
+  if (isAtLastStep) return { ...live, upTo, moves: joinMoves(moves, next) };
+
+  const scriptedSteps = Math.min(step, upTo);
+  const keptMoves = truncateMoves(moves, step - scriptedSteps);
+  return { ...live, upTo: scriptedSteps, moves: joinMoves(keptMoves, next) };
 }
 
 /** Where a move leads, which may take several steps. Undefined if it is not possible now. */
@@ -64,23 +74,27 @@ export function positionAfterMove(
   return length > step ? { live: moved, step: length } : undefined;
 }
 
-/** How far the cluster may run by itself in search of a turning point. An election of seven nodes fits. */
+/** How far the cluster runs in search of a notable step. An election of seven nodes fits. */
 const stepsAhead = 80;
 
 /** Finds the step of a longer run that the reader is waiting for. */
-type Awaited = (ahead: LiveRun) => number | undefined;
+type AwaitedStepFinder = (ahead: LiveRun) => number | undefined;
 
 /** The caption and the next press of Next look at the same steps, which are played only once. */
 const runsAhead = new WeakMap<LiveRun, LiveRun>();
 
-/** Lets the cluster go on by itself. `next` is the first step at which something important or awaited happens, or else at which the cluster stands differently. */
-function lookAhead(live: LiveRun, awaitedIn: Awaited) {
+/**
+ * Lets the cluster go on by itself from the run's `last` step. `next` is the first later step that
+ * is notable or awaited. Failing that, it is the step at which the cluster's status changes.
+ */
+function lookAhead(live: LiveRun, findAwaitedStep: AwaitedStepFinder) {
   const played = playLiveRun(live);
   const last = played.trace.steps.length;
   const ahead = runsAhead.get(live) ?? withMove(live, played, last, stepsAhead);
   runsAhead.set(live, ahead);
+
   const { moments } = playLiveRun(ahead);
-  const awaited = awaitedIn(ahead);
+  const awaited = findAwaitedStep(ahead);
   const important = moments.find((moment, step) => {
     const before = moments[step - 1];
     return step > last && before && (findNotableEvent(before, moment) || step === awaited);
@@ -88,39 +102,43 @@ function lookAhead(live: LiveRun, awaitedIn: Awaited) {
   return { last, moments, next: important?.step ?? findNextStatusChange(moments, last) };
 }
 
-/** The run after its cluster has gone on by itself up to that step, or for one step if there is none. */
-export function extendToTurningPoint(live: LiveRun, awaitedIn: Awaited): LiveRun {
-  const { last, next } = lookAhead(live, awaitedIn);
+/** Extends the run to the next step that is worth showing, or by one step if there is none. */
+export function extendToTurningPoint(live: LiveRun, findAwaitedStep: AwaitedStepFinder): LiveRun {
+  const { last, next } = lookAhead(live, findAwaitedStep);
   return withMove(live, playLiveRun(live), last, next === undefined ? 1 : next - last);
 }
 
-/** Where the cluster stands at the end of a run that the reader has let go on. Undefined while more is about to happen. */
+/**
+ * Describes the cluster at the end of a run that the reader has let go on by itself. Returns
+ * undefined while more is about to happen.
+ */
 export function describeSettledCluster(
   { live, step }: RunPosition,
-  awaitedIn: Awaited,
+  findAwaitedStep: AwaitedStepFinder,
 ): string | undefined {
   const hasGoneOn = live.upTo !== undefined && typeof live.moves.at(-1) === 'number';
   if (!hasGoneOn || step < playLiveRun(live).trace.steps.length) return undefined;
-  const { last, moments, next } = lookAhead(live, awaitedIn);
+  const { last, moments, next } = lookAhead(live, findAwaitedStep);
   const now = moments[last];
   if (!now || next !== undefined) return undefined;
   return describeLastingStatus(now.world, moments.length - 1 - last);
 }
 
 /** The moves that make up the first steps after the reader took over. */
-function firstSteps(moves: readonly ReaderMove[], count: number): readonly ReaderMove[] {
+function truncateMoves(moves: readonly ReaderMove[], count: number): readonly ReaderMove[] {
   const kept: ReaderMove[] = [];
-  let left = count;
+  let remainingSteps = count;
   for (const move of moves) {
-    if (left <= 0) break;
-    const steps = typeof move === 'number' ? Math.min(move, left) : 1;
+    if (remainingSteps <= 0) break;
+    const steps = typeof move === 'number' ? Math.min(move, remainingSteps) : 1;
     kept.push(typeof move === 'number' ? steps : move);
-    left -= steps;
+    remainingSteps -= steps;
   }
   return kept;
 }
 
-function joined(moves: readonly ReaderMove[], next: ReaderMove): readonly ReaderMove[] {
+/** Adds a move. Two numbers in a row are merged, so `[act, 2]` and 3 give `[act, 5]`. */
+function joinMoves(moves: readonly ReaderMove[], next: ReaderMove): readonly ReaderMove[] {
   const last = moves.at(-1);
   return typeof last === 'number' && typeof next === 'number'
     ? [...moves.slice(0, -1), last + next]
@@ -129,11 +147,11 @@ function joined(moves: readonly ReaderMove[], next: ReaderMove): readonly Reader
 
 /** The first step at which the second run does something different from the first one. */
 export function findFirstDifferingStep(one: PlayedRun, other: PlayedRun): number | undefined {
-  const say = ({ act, changed, effects }: PlayedRun['trace']['steps'][number]) =>
+  const fingerprint = ({ act, changed, effects }: PlayedRun['trace']['steps'][number]) =>
     JSON.stringify([act, changed, effects]);
   const found = other.trace.steps.find((step, index) => {
     const before = one.trace.steps[index];
-    return !before || say(before) !== say(step);
+    return !before || fingerprint(before) !== fingerprint(step);
   });
   return found?.step;
 }

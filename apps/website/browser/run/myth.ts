@@ -1,4 +1,5 @@
-// Finds the run of a myth on its page, and the rules that believe the myth.
+// A myth is a misconception about Raft. Its page shows how nodes that believe the myth fail. This
+// file reads that run from the page, and pairs it with the myth's faulty rules.
 
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import type { VariantMyth } from '../../../../myths/myth.ts';
@@ -12,7 +13,10 @@ interface MythRun {
   readonly scenario: Scenario;
 }
 
-/** Undefined if the page is not about a myth. A search has found its run, so the page contains the trace. */
+/**
+ * Returns undefined if the page is not about a myth. The run was found by a search and has no
+ * script, so the page contains its trace.
+ */
 export function readMythRunFromPage(name: string): MythRun | undefined {
   const text = document.querySelector('#trace')?.textContent;
   const myth = variantMyths.find((each) => each.name === name);

@@ -1,11 +1,14 @@
-// Opens a trace as a live run.
+// Turns a trace, which is a recorded run, into a live run that the reader can step through and take
+// over. It does so by building a scenario whose script repeats the recorded acts.
 
 import { findMismatchStep } from '../../../../lib/chapter/replay.ts';
 import type { Chapter, Scenario } from '../../../../lib/chapter/scenario.ts';
 import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
+import type { Run } from '../../../../lib/cluster/run.ts';
 import { describeFileTooLarge } from '../../../../lib/saved-text.ts';
 import { maxTraceBytes, parseTrace } from '../../../../lib/trace/format.ts';
 import { normalizeTrace } from '../../../../lib/trace/readable.ts';
+import type { Trace } from '../../../../lib/trace/trace.ts';
 import { openFileAsSource } from '../platform/file-source.ts';
 import type { LiveRun } from './live-run.ts';
 import { createLiveRun } from './live-run.ts';
@@ -31,41 +34,57 @@ export async function readLiveRunFromFile(
 /** The run of a trace, with the acts that it records. Throws TraceError if the text is no trace. */
 export function parseLiveRun(text: string, name: string, chapters: readonly Chapter[]): LiveRun {
   const trace = normalizeTrace(parseTrace(text, name));
-  const { header, steps } = trace;
+  const { header } = trace;
   const chapter = chapters.find((each) => each.name === header.chapter);
   if (!chapter) throw new Error(`${name}: there is no chapter ${header.chapter}`);
-  const { scenario, title, about, nodes, variant, clockRates, seed, outcome, given } = header;
-  const { story, sites, shows, turningPoints = [] } = header;
-  const recorded: Scenario = {
-    ...{ name: scenario, title, about, nodes, outcome },
+
+  const live = {
+    ...createLiveRun(chapter, buildScenario(trace)),
+    without: header.without ? [header.without] : [],
+  };
+  // A trace from the grader shows what a student's node did, which our node may not reproduce.
+  const differsFromOurNode =
+    findMismatchStep(trace, resolveChapterNode(chapter, header)) !== undefined;
+  return differsFromOurNode ? { ...live, own: new RecordedNode(trace) } : live;
+}
+
+function buildScenario(trace: Trace): Scenario {
+  const { header } = trace;
+  const { title, about, nodes, outcome, variant, clockRates, seed, story, sites, shows } = header;
+  return {
+    name: header.scenario,
+    title,
+    about,
+    nodes,
+    outcome,
+    // A setting that the trace lacks must be absent, and not undefined.
     ...(variant !== undefined && { variant }),
     ...(clockRates && { clockRates }),
     ...(seed !== undefined && { seed }),
-    ...(given && { start: header.initial }),
+    ...(header.given && { start: header.initial }),
     ...(story && { story }),
     ...(sites && { sites }),
     ...(shows && { shows }),
-    script(run) {
-      const name = () =>
-        run.turningPoints.push(...turningPoints.filter(({ step }) => step === run.steps));
-      name();
-      for (const { act, note, question, prologue, disk } of steps) {
-        const perform = () =>
-          disk === 'destroyed' && act.type === 'crash' ? run.destroy(act.node) : run.act(act);
-        if (disk === 'stalls') run.stallDisk();
-        if (note !== undefined) run.note(note);
-        if (question) run.ask(question.asks, question.answer);
-        if (prologue) run.prologue(perform);
-        else perform();
-        name();
-      }
-    },
+    script: (run) => repeatSteps(run, trace),
   };
-  // A run that was graded shows what a student's nodes did, and not ours.
-  const isOwn = findMismatchStep(trace, resolveChapterNode(chapter, header)) !== undefined;
-  return {
-    ...createLiveRun(chapter, recorded),
-    without: header.without ? [header.without] : [],
-    ...(isOwn && { own: new RecordedNode(trace) }),
-  };
+}
+
+/** Repeats each act, along with the notes, questions, and turning points that the author added. */
+function repeatSteps(run: Run, { header, steps }: Trace): void {
+  const turningPoints = header.turningPoints ?? [];
+  const addTurningPoints = () =>
+    run.turningPoints.push(...turningPoints.filter(({ step }) => step === run.steps));
+
+  addTurningPoints();
+  for (const { act, note, question, prologue, disk } of steps) {
+    if (disk === 'stalls') run.stallDisk();
+    if (note !== undefined) run.note(note);
+    if (question) run.ask(question.asks, question.answer);
+
+    const perform = () =>
+      disk === 'destroyed' && act.type === 'crash' ? run.destroy(act.node) : run.act(act);
+    if (prologue) run.prologue(perform);
+    else perform();
+    addTurningPoints();
+  }
 }

@@ -1,4 +1,5 @@
-// Shows what the cluster of `npm run cluster` does at the moment. The notebook only reads from it.
+// Fetches the current states of the cluster that `npm run cluster` has started, and turns them into
+// a simulated run. The website only reads from that cluster.
 
 import { chapter } from '../../../../chapters/13-database/teaching/chapter.ts';
 import { unescapingReviver } from '../../../database/commands.ts';
@@ -12,17 +13,20 @@ const address = 'http://localhost:8008/';
 /** Whether a real cluster can run the rules of a chapter that a reader looks at. */
 export const runsOnRealCluster = ({ name }: Chapter): boolean => name === chapter.name;
 
-/** A run that begins in the current states of the nodes. Whatever a reader does in it is only simulated. */
+/** Returns a run that begins in the nodes' current states. The reader's moves are simulated. */
 export async function fetchRealClusterRun(): Promise<LiveRun> {
   const response = await fetch(address).catch(() => {
     throw new Error(
       'No cluster answers. Start one with npx raft-notebook cluster, and watch it from npx raft-notebook notebook. Other websites cannot see it.',
     );
   });
+
+  // A node that is down has the state null.
   const states = JSON.parse(await response.text(), unescapingReviver) as Readonly<
     Record<NodeId, NodeState | null>
   >;
   const nodes = Object.keys(states);
+
   return createLiveRun(chapter, {
     name: 'real-cluster',
     title: 'A real cluster at this moment',

@@ -1,4 +1,6 @@
-// A node that does again what the nodes of a trace did. This way, a run of somebody's own program can be shown without it.
+// A node that repeats what the nodes of a trace (a recorded run) did, so that a run of a student's
+// program can be shown without that program. A node is a pure function, so two lookup tables can
+// stand in for it. They throw for any input that the trace does not contain.
 
 import { canonical } from '../../../../lib/node/canonical.ts';
 import type {
@@ -17,7 +19,9 @@ import {
 } from '../../../../lib/trace/trace.ts';
 
 export class RecordedNode implements RaftNode {
+  /** The results of `init`, by the node's id and the contents of its disk. */
   private readonly starts = new Map<string, NodeState>();
+  /** The results of `step`, by the state and the event. */
   private readonly results = new Map<string, StepResult<NodeState>>();
 
   constructor(trace: Trace) {
@@ -27,14 +31,18 @@ export class RecordedNode implements RaftNode {
     for (const [id, state] of Object.entries(header.initial)) {
       this.starts.set(keyOf(id, undefined), state);
     }
+
     for (const { step, act, node, event, effects, fired } of steps) {
-      const [before, after] = [states[step - 1], states[step]].map((all) =>
-        node === undefined ? undefined : all?.[node],
-      );
-      if (node === undefined || !before || !after) continue;
+      if (node === undefined) continue;
+      const before = states[step - 1]?.[node];
+      const after = states[step]?.[node];
+      if (!before || !after) continue;
+
+      // With `act.disk`, the node has lost its disk, and starts as it did the first time.
       if (act.type === 'restart' && !act.disk) {
         this.starts.set(keyOf(node, disks[step - 1]?.[node]?.synced), after);
       }
+
       if (!event || !effects) continue;
       const result = {
         state: after,
@@ -60,4 +68,4 @@ export class RecordedNode implements RaftNode {
 
 const notRecorded = 'this run was recorded, and the program that did it is not here';
 
-const keyOf = (...question: readonly unknown[]): string => canonical(question);
+const keyOf = (...inputs: readonly unknown[]): string => canonical(inputs);

@@ -1,4 +1,5 @@
-// Searches for the shortest run that violates a property, in a worker of its own, so that the page stays responsive.
+// When a reader has switched rules off, the page can search for the shortest run that violates a
+// property. The search runs in a worker, so that the page stays responsive. Both sides are here.
 
 import type { Act } from '../../../../lib/cluster/step.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
@@ -8,22 +9,25 @@ import { removeRuleParts } from './live-run.ts';
 import { siteUrl } from '../platform/site-url.ts';
 
 /** What a page asks the worker. */
-interface Question {
+interface SearchRequest {
   readonly chapter: string;
   readonly without: readonly Part[];
 }
 
-/** What the worker answers: first how far it has come, and then what it has found. */
+/** The worker first reports how many states it has visited, and finally what it has found. */
 export type SearchUpdate =
   | { readonly states: number }
   | { readonly found: { readonly property: string; readonly acts: readonly Act[] } | undefined };
 
 export const searchedNodes = ['A', 'B', 'C'];
-const mostStates = 3_000_000;
+const maxStates = 3_000_000;
 const reportEveryMs = 200;
 
-/** Asks a new worker that runs the notebook's own script. The function that is returned stops it. */
-export function startViolationSearch(question: Question, listen: (answer: SearchUpdate) => void) {
+/** Starts a worker with the script of ../notebook.tsx. Returns a function that stops it. */
+export function startViolationSearch(
+  question: SearchRequest,
+  listen: (answer: SearchUpdate) => void,
+) {
   const worker = new Worker(siteUrl('notebook.js'));
   worker.onmessage = ({ data }: MessageEvent<SearchUpdate>) => {
     listen(data);
@@ -35,8 +39,8 @@ export function startViolationSearch(question: Question, listen: (answer: Search
 
 /** Answers the question that a page asks this worker. */
 export function serveViolationSearch(chapters: readonly Chapter[]): void {
-  const answer = (answer: SearchUpdate) => postMessage(answer);
-  onmessage = ({ data }: MessageEvent<Question>) => {
+  const postUpdate = (update: SearchUpdate) => postMessage(update);
+  onmessage = ({ data }: MessageEvent<SearchRequest>) => {
     const chapter = chapters.find(({ name }) => name === data.chapter);
     if (!chapter) throw new Error(`there is no chapter ${data.chapter}`);
     const running = searchInPasses({
@@ -45,24 +49,27 @@ export function serveViolationSearch(chapters: readonly Chapter[]): void {
       properties: chapter.properties,
       bounds: {
         terms: 3,
+        // The nodes of the first chapters have no log.
         log: chapter.node.init('A', []).log === undefined ? 0 : 2,
         // Paxos chooses only one value, so equal requests cannot lead to a conflict.
         requests: chapter.beside ? 2 : Infinity,
         restarts: chapter.rubric.abilities.restarts ? 1 : 0,
         depth: Infinity,
       },
-      limit: mostStates,
+      limit: maxStates,
     });
+
     let reportedAt = performance.now();
-    let step = running.next();
-    while (!step.done) {
+    let progress = running.next();
+    while (!progress.done) {
       if (performance.now() > reportedAt + reportEveryMs) {
-        answer({ states: step.value.states });
+        postUpdate({ states: progress.value.states });
         reportedAt = performance.now();
       }
-      step = running.next();
+      progress = running.next();
     }
-    const { violation, acts = [] } = step.value.at(-1)?.counterexample ?? {};
-    answer({ found: violation && { property: violation.property, acts } });
+
+    const { violation, acts = [] } = progress.value.at(-1)?.counterexample ?? {};
+    postUpdate({ found: violation && { property: violation.property, acts } });
   };
 }
