@@ -1,4 +1,5 @@
-// A cluster for somebody who knows none of Raft's words: what the picture leaves out, and the first page's caption.
+// The front page and the tour show a cluster to readers who know none of Raft's vocabulary. This
+// file simplifies a scene (the input of a picture) for them, and writes the front page's caption.
 
 import type { World } from '../../../../lib/cluster/world.ts';
 import { reachesMajority, reachOf, runningIn } from '../../../../lib/presentation/moment/reach.ts';
@@ -12,17 +13,21 @@ import type { Message, NodeId, NodeState } from '../../../../lib/node/contract.t
 import { noOp } from '../../../../lib/node/key-value.ts';
 import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
 
-/** The picture draws no terms for nodes that have none, and no role above a follower. */
+/**
+ * Hides the terms, and shows a pre-candidate as a follower. The picture draws no term for a node
+ * that has none, and no role above a follower.
+ */
 export function withoutTerms(world: World): World {
-  const newestNear = (id: NodeId) =>
+  const newestReachableTerm = (id: NodeId) =>
     Math.max(...[...reachOf(world, id)].map((other) => world.states[other]?.currentTerm ?? 0));
   const states = Object.values(world.states).map(({ currentTerm = 0, ...state }): NodeState => ({
     ...state,
     // Without its term, a vote from an earlier election would pass for one in this election.
-    ...(currentTerm < newestNear(state.id) && { votedFor: null }),
+    ...(currentTerm < newestReachableTerm(state.id) && { votedFor: null }),
     role: state.role === 'pre-candidate' ? 'follower' : state.role,
   }));
-  // A message has the color of its term.
+
+  // A message is drawn in the color of its term, so give all messages the same term.
   const inFlight = world.inFlight.map((each) => ({
     ...each,
     message: { ...each.message, term: 1 },
@@ -47,7 +52,8 @@ export function buildBeginnerScene({ moment }: Scene): Scene {
   const world = withoutTerms(moment.world);
   return {
     features: { clients: true, stores: true, timers: true },
-    // An older write that got no answer would look like a second client, and “stepped down” would hide the data.
+    // An older write that got no answer would look like a second client, and the label “stepped
+    // down” of a demotion would hide the data.
     moment: {
       ...moment,
       world,
@@ -61,11 +67,11 @@ export function buildBeginnerScene({ moment }: Scene): Scene {
 }
 
 export function describeForBeginner(world: World): string {
-  const able = runningIn(world).filter((state) => reachesMajority(world, state));
-  if (able.length === 0) {
+  const nodesWithMajority = runningIn(world).filter((state) => reachesMajority(world, state));
+  if (nodesWithMajority.length === 0) {
     return 'You stopped them. New writes wait until a majority can talk, and no finished write is lost.';
   }
-  const leader = able.find(({ role }) => role === 'leader');
+  const leader = nodesWithMajority.find(({ role }) => role === 'leader');
   if (!leader) return 'The servers that can talk have no leader. Soon they will vote for one.';
   const reached = reachOf(world, leader.id).size;
   const all = world.nodes.length;

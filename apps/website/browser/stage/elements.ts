@@ -10,7 +10,10 @@ export type InlineStyle = Readonly<Record<string, string>>;
 export const formatCssTranslate = ({ x, y }: Point): string =>
   `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px)`;
 
-/** A place is a style and no attribute, so that it can change gradually. `styles` adds to the shapes with these keys. */
+/**
+ * A shape's position becomes a style instead of an attribute, so that CSS can animate it. `styles`
+ * has extra styles for shapes that have a position, by their keys.
+ */
 export function renderShape(shape: Shape, styles: ReadonlyMap<string, InlineStyle>): VNode {
   const { tag, attributes, children, at, key } = shape;
   const style = at && { transform: formatCssTranslate(at), ...styles.get(key ?? '') };

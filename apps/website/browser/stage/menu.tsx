@@ -1,4 +1,5 @@
-// The menu at a node or a message: what it is, and what the reader can make happen to it.
+// The menu that opens at a node or a message in the cluster's picture. It describes that target,
+// and offers the moves that the reader can make on it, such as Crash or Deliver.
 
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Move } from '../../../../lib/cluster/moves.ts';
@@ -11,26 +12,33 @@ export interface MoveMenuSection {
 }
 
 interface Props {
-  /** What it belongs to. */
+  /** The center and size of the target, in pixels within the stage. */
   readonly at: Box;
+  /** The size of the picture, which the menu stays inside. */
   readonly stage: PixelSize;
-  /** One for a node, and one for each message of a link. */
+  /** A node has one section, and a group of messages has one for each message. */
   readonly offers: readonly MoveMenuSection[];
   readonly make: (move: Move) => void;
   readonly close: () => void;
 }
 
+const gapPx = 6;
+const sideMarginPx = 4;
+
 export function MoveMenu({ at, stage, offers, make, close }: Props) {
   const box = useRef<HTMLDivElement>(null);
+
+  // Put the menu below its target, or above it if it doesn't fit there.
   useLayoutEffect(() => {
     if (!box.current) return;
     const { offsetWidth: width, offsetHeight: height, style } = box.current;
-    const below = at.y + at.height / 2 + 6;
-    const top = below + height <= stage.height ? below : at.y - at.height / 2 - 6 - height;
-    style.left = `${clamp(at.x - width / 2, 4, stage.width - width - 4)}px`;
+    const below = at.y + at.height / 2 + gapPx;
+    const top = below + height <= stage.height ? below : at.y - at.height / 2 - gapPx - height;
+    style.left = `${clamp(at.x - width / 2, sideMarginPx, stage.width - width - sideMarginPx)}px`;
     style.top = `${clamp(top, 0, stage.height - height)}px`;
   });
   useLayoutEffect(() => box.current?.querySelector('button')?.focus({ preventScroll: true }), []);
+
   // A button elsewhere may change the run, and leave the menu with nothing to offer.
   useLayoutEffect(() => {
     const onClick = ({ target }: MouseEvent) => {
@@ -39,19 +47,20 @@ export function MoveMenu({ at, stage, offers, make, close }: Props) {
     document.addEventListener('click', onClick, true);
     return () => document.removeEventListener('click', onClick, true);
   });
+
   return (
     <div
       class="menu"
       ref={box}
       onKeyDown={(event) => {
         if (event.key !== 'Escape') return;
-        // Or it would end a presentation, too.
+        // Otherwise, Escape would end a presentation, too.
         event.stopPropagation();
         close();
       }}
     >
-      {offers.map(({ title, moves }, place) => (
-        <div key={place} role="group" aria-label={title}>
+      {offers.map(({ title, moves }, position) => (
+        <div key={position} role="group" aria-label={title}>
           <p>{title}</p>
           {moves.map((move) => (
             <button type="button" key={move.name} data-move={move.name} onClick={() => make(move)}>

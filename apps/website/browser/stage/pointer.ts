@@ -1,4 +1,5 @@
-// What the stage needs to know from the browser: its own size, and where a node is being dragged.
+// Two hooks for the cluster's picture: one measures an element, and one lets the reader drag a
+// node.
 
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -19,17 +20,21 @@ export function useSize(box: RefObject<HTMLElement | null>): PixelSize {
   return size;
 }
 
-/** A shorter way is the click of an unsteady hand. */
-const shortestDrag = 24;
+/** A shorter movement is the click of an unsteady hand. */
+const minDragPx = 24;
 
-export function useDrag(dropped: (node: NodeId) => void, clicked: (node: NodeId) => void) {
-  const [drag, setDrag] = useState<Point & { readonly node: NodeId }>();
+/** The node that is being dragged, and how far the pointer has moved, in pixels. */
+export type Drag = Point & { readonly node: NodeId };
+
+export function useDrag(onDrop: (node: NodeId) => void, onNodeClick: (node: NodeId) => void) {
+  const [drag, setDrag] = useState<Drag>();
   const start = useRef<Point>(undefined);
   const wasDragged = useRef(false);
   const end = () => {
     start.current = undefined;
     setDrag(undefined);
   };
+
   const listenersOf = (node: NodeId, canDrag: boolean) => ({
     onPointerDown({ clientX, clientY, pointerId, currentTarget }: PointerEvent) {
       wasDragged.current = false;
@@ -41,17 +46,18 @@ export function useDrag(dropped: (node: NodeId) => void, clicked: (node: NodeId)
       if (!start.current) return;
       const x = clientX - start.current.x;
       const y = clientY - start.current.y;
-      wasDragged.current ||= Math.hypot(x, y) >= shortestDrag;
+      wasDragged.current ||= Math.hypot(x, y) >= minDragPx;
       if (wasDragged.current) setDrag({ node, x, y });
     },
     onPointerUp() {
-      if (start.current && wasDragged.current) dropped(node);
+      if (start.current && wasDragged.current) onDrop(node);
       end();
     },
     onPointerCancel: end,
     onClick({ detail }: MouseEvent) {
-      // A drag ends with a click, too. One from the keyboard has no count.
-      if (!wasDragged.current || detail === 0) clicked(node);
+      // A drag ends with a click, too, which must be ignored. `detail` counts the mouse's clicks.
+      const isFromKeyboard = detail === 0;
+      if (!wasDragged.current || isFromKeyboard) onNodeClick(node);
     },
   });
   return { drag, listenersOf };
