@@ -1,4 +1,5 @@
-// Tells a reader who has opened a page as a file what to do, because a browser lets such a page load no data and no modules.
+// A browser lets a page that was opened as a file load no data and no modules. This file tells the
+// reader of such a page what to do instead.
 
 import { render } from 'preact';
 
@@ -14,7 +15,10 @@ export function NeedsServer({ what }: { readonly what: string }) {
   );
 }
 
-/** Says so on the page of an exercise. The workshop cannot, because its own script is a module. */
+/**
+ * Shows that advice on the page of an exercise, which has the class `wide`. The workshop (the
+ * exercise editor) cannot do so, because its own script is a module.
+ */
 export function explainMissingWorkshop(): void {
   if (!isFromDisk() || !document.body.classList.contains('wide')) return;
   const note = document.createElement('p');

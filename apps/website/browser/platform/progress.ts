@@ -2,7 +2,7 @@
 
 import { writeStorage, readStorage } from './storage.ts';
 
-/** What the browser has stored may be damaged. */
+/** Returns an empty object if the stored value is missing or damaged. */
 function read(key: string): Readonly<Record<string, unknown>> {
   try {
     const value: unknown = JSON.parse(readStorage(key) ?? '{}');
@@ -26,7 +26,7 @@ export const saveChallengeWin = (challenge: string, moves: number): void =>
     [challenge]: Math.min(moves, readFewestMoves(challenge) ?? moves),
   });
 
-/** `page` is a path from the first page. */
+/** `page` is a path from the website's root. */
 export const savePageToContinue = (page: string, title: string): void =>
   write('continue', { page, title });
 

@@ -1,47 +1,63 @@
-// Keeps the reader's place while pictures load and figures grow above it, in a browser without scroll anchoring, such as Safari.
+// When pictures load and figures grow above the visible text, that text moves. Most browsers undo
+// this with scroll anchoring. For the others, such as Safari, this file picks a visible element as
+// the "anchor", and scrolls so that it stays at the same height on the screen.
 
-/** An event, because each of a page's scripts has its own copy of this module. */
-const landing = 'land';
+/** Sets the anchor. It is an event, because each script has its own copy of this module. */
+const anchorEvent = 'land';
 
-/** Scrolls to the place that a link names. It stays there until the reader scrolls or clicks. */
-export function scrollToAndAnchor(place: Element, block: ScrollLogicalPosition = 'start'): void {
-  place.scrollIntoView({ block });
-  place.dispatchEvent(new Event(landing, { bubbles: true }));
+/** Scrolls to the target of a link, which stays there until the reader scrolls or clicks. */
+export function scrollToAndAnchor(target: Element, block: ScrollLogicalPosition = 'start'): void {
+  target.scrollIntoView({ block });
+  target.dispatchEvent(new Event(anchorEvent, { bubbles: true }));
 }
 
 const topOf = (element: Element) => element.getBoundingClientRect().top;
 
-/** A picture is no anchor, because a figure may take its place. */
-const firstInSight = (main: Element): Element =>
+/**
+ * Finds the first block that reaches below the top eighth of the screen. Pictures are skipped,
+ * because an interactive figure may replace them.
+ */
+const findFirstVisible = (main: Element): Element =>
   [...main.querySelectorAll(':scope > :not(p:has(img))')].find(
     (each) => each.getBoundingClientRect().bottom > innerHeight / 8,
   ) ?? main;
 
 export function installScrollAnchoring(main: Element): void {
-  if (getComputedStyle(main).overflowAnchor === 'auto') return;
+  const hasNativeAnchoring = getComputedStyle(main).overflowAnchor === 'auto';
+  if (hasNativeAnchoring) return;
+
   let anchor = main;
-  let onScreenPx = topOf(main);
-  let scrolledPx = scrollY;
-  let inPagePx = onScreenPx + scrollY;
+  let topOnScreenPx = topOf(main);
+  let lastScrollPx = scrollY;
+  let topInPagePx = topOnScreenPx + scrollY;
+
   const measure = () => {
-    scrolledPx = scrollY;
-    inPagePx = topOf(anchor) + scrollY;
+    lastScrollPx = scrollY;
+    topInPagePx = topOf(anchor) + scrollY;
   };
-  const hold = (element: Element) => {
+  const setAnchor = (element: Element) => {
     anchor = element;
-    onScreenPx = topOf(anchor);
+    topOnScreenPx = topOf(anchor);
     measure();
   };
   const update = () => {
-    if (!anchor.checkVisibility()) return hold(firstInSight(main));
-    if (Math.abs(topOf(anchor) + scrollY - inPagePx) >= 1) {
-      scrollBy(0, topOf(anchor) - onScreenPx);
+    if (!anchor.checkVisibility()) return setAnchor(findFirstVisible(main));
+
+    const hasLayoutShifted = Math.abs(topOf(anchor) + scrollY - topInPagePx) >= 1;
+    if (hasLayoutShifted) {
+      scrollBy(0, topOf(anchor) - topOnScreenPx);
       measure();
-    } else if (scrollY !== scrolledPx) hold(firstInSight(main));
+    } else if (scrollY !== lastScrollPx) {
+      // The reader has scrolled.
+      setAnchor(findFirstVisible(main));
+    }
   };
+
   new ResizeObserver(update).observe(main);
   addEventListener('scroll', update);
-  main.addEventListener(landing, ({ target }) => target instanceof Element && hold(target));
+  main.addEventListener(anchorEvent, ({ target }) => {
+    if (target instanceof Element) setAnchor(target);
+  });
   // What a click opens must grow downward, even if the anchor was below it.
-  main.addEventListener('click', () => hold(firstInSight(main)), { capture: true });
+  main.addEventListener('click', () => setAnchor(findFirstVisible(main)), { capture: true });
 }

@@ -1,5 +1,8 @@
 // Finds the files of the website from whichever page is open.
 
-/** The address of a file, by its path from the first page. The frame of every page knows the way there. */
+/**
+ * Turns a path from the website's root into a relative URL. Each page has the relative path to the
+ * root in the `data-root` attribute of its search box.
+ */
 export const siteUrl = (path: string): string =>
   (document.querySelector<HTMLElement>('#search')?.dataset.root ?? '') + path;

@@ -2,11 +2,11 @@
 
 import { writeStorage, readStorage } from './storage.ts';
 
-const place = 'solved';
+const storageKey = 'solved';
 
 export const readSolvedChapters = (): readonly string[] =>
-  (readStorage(place) ?? '').split(' ').filter(Boolean);
+  (readStorage(storageKey) ?? '').split(' ').filter(Boolean);
 
 export function markChapterSolved(chapter: string): void {
-  writeStorage(place, [...new Set([...readSolvedChapters(), chapter])].join(' '));
+  writeStorage(storageKey, [...new Set([...readSolvedChapters(), chapter])].join(' '));
 }

@@ -1,5 +1,6 @@
 // Makes room for a live figure on the screen, and keeps its still picture for paper.
 
+/** Returns an empty element, right after the picture, into which the figure can be rendered. */
 export function replaceStillPicture(still: Element): HTMLElement {
   const box = document.createElement('div');
   box.className = 'screen-only';

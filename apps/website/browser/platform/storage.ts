@@ -1,5 +1,7 @@
-// Everything that the notebook keeps in a browser goes through here. In a frame on another site, or if the reader blocks
-// cookies, even looking at the storage throws.
+// Wraps what the website keeps in a browser: values in `localStorage`, and an offline copy of all
+// its files, which the service worker in ../offline.ts stores. In a frame on another site, or if
+// the reader blocks cookies, even reading the storage throws, so these functions report failure
+// instead.
 
 import { siteUrl } from './site-url.ts';
 
@@ -31,15 +33,23 @@ export function removeFromStorage(key: string): boolean {
   }
 }
 
-/** Tells what another page has stored under a key: one in another tab, or one that was open before the reader went back. */
-export function onStorageChange(key: string, tell: (text: string | undefined) => void): void {
-  let left: string | undefined;
-  window.addEventListener('storage', (event) => event.key === key && tell(readStorage(key)));
-  window.addEventListener('pagehide', () => (left = readStorage(key)));
-  window.addEventListener(
-    'pageshow',
-    ({ persisted }) => persisted && readStorage(key) !== left && tell(readStorage(key)),
-  );
+/**
+ * Calls `notify` when another page has changed the key's value: a page in another tab, or a page
+ * that was open before the reader went back to this one.
+ */
+export function onStorageChange(key: string, notify: (text: string | undefined) => void): void {
+  window.addEventListener('storage', (event) => {
+    if (event.key === key) notify(readStorage(key));
+  });
+
+  // A page in the browser's back/forward cache gets no storage events.
+  let textWhenHidden: string | undefined;
+  window.addEventListener('pagehide', () => {
+    textWhenHidden = readStorage(key);
+  });
+  window.addEventListener('pageshow', ({ persisted }) => {
+    if (persisted && readStorage(key) !== textWhenHidden) notify(readStorage(key));
+  });
 }
 
 const cacheName = 'raft-notebook';
@@ -47,14 +57,14 @@ const cacheName = 'raft-notebook';
 /** Whether the whole website is stored. Undefined if the browser doesn't allow that. */
 export async function isWebsiteStored(): Promise<boolean | undefined> {
   try {
-    return Boolean((await workerOf())?.active) && (await caches.has(cacheName));
+    return Boolean((await findOurWorker())?.active) && (await caches.has(cacheName));
   } catch {
     return undefined;
   }
 }
 
 /** Another website on the same host may have a worker for a folder above ours. */
-async function workerOf(): Promise<ServiceWorkerRegistration | undefined> {
+async function findOurWorker(): Promise<ServiceWorkerRegistration | undefined> {
   const { href } = new URL(siteUrl('./'), location.href);
   const found = await navigator.serviceWorker.getRegistration(href);
   return found?.scope === href ? found : undefined;
@@ -71,7 +81,8 @@ export async function storeWebsite(): Promise<boolean> {
 
 /** The worker stores all files while it is being installed. */
 async function installWorker(): Promise<boolean> {
-  // A removed worker lives on while its pages are open. Given the same address, the browser would revive it, and install nothing.
+  // A removed worker lives on while its pages are open. Given the same URL, the browser would
+  // revive that worker and install nothing, so the URL includes the time.
   const registering = navigator.serviceWorker.register(siteUrl(`offline.js?${Date.now()}`));
   const { installing } = (await registering.catch(() => undefined)) ?? {};
   if (!installing) return false;
@@ -84,6 +95,6 @@ async function installWorker(): Promise<boolean> {
 }
 
 export async function removeStoredWebsite(): Promise<void> {
-  await (await workerOf())?.unregister();
+  await (await findOurWorker())?.unregister();
   await caches.delete(cacheName);
 }
