@@ -1,4 +1,7 @@
-// A stop of the tour: the running cluster, one caption, and what the reader can do now.
+// Shows one "stop" of the tour, which introduces Raft: a running cluster, a caption, and the
+// reader's choices. A `Visit` (chapters/tour/stop.ts) is the reader's mutable progress through the
+// stop's steps, and its `play` is the simulated cluster. film.ts animates what a choice leads to,
+// and scene.ts simplifies the picture.
 
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { TourChoice, Stop } from '../../../../chapters/tour/stop.ts';
@@ -11,8 +14,8 @@ import { ClusterView } from '../stage/cluster-view.tsx';
 import { useFilm } from './film.ts';
 import { buildTourScene } from './scene.ts';
 
-/** The scenes on the way to the goal, so that the picture keeps its size. */
-function scenesOf(stop: Stop): Scene[] {
+/** Plays the stop's solution and lists its scenes, so that the picture can keep one size. */
+function listSolutionScenes(stop: Stop): Scene[] {
   const visit = new Visit(stop);
   const scenes = [];
   for (;;) {
@@ -23,18 +26,23 @@ function scenesOf(stop: Stop): Scene[] {
   }
 }
 
+/** Renders `**term**` as a definition. After the split, every second piece is such a term. */
 const withBold = (says: string) =>
   says
     .split('**')
-    .map((words, place) => (place % 2 === 1 ? <dfn key={words}>{words}</dfn> : words));
+    .map((text, position) => (position % 2 === 1 ? <dfn key={text}>{text}</dfn> : text));
 
+/** `next` is the anchor of the section after this stop. */
+// oxlint-disable-next-line complexity -- The markup is a flat list of the buttons of each state.
 export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next: string }) {
   const visit = useMemo(() => new Visit(stop), [stop]);
-  const others = useMemo(() => scenesOf(stop), [stop]);
+  const others = useMemo(() => listSolutionScenes(stop), [stop]);
   const [isPaused, setPaused] = useState(prefersReducedMotion);
   const [isHinting, setHinting] = useState(false);
   const film = useFilm(visit, !isPaused);
   const { step, outcome, play } = visit;
+  // The state is 'playing' while a choice is animated. Otherwise, a step without a task is
+  // 'reading', and a step with a task is 'choosing', 'won', or 'failed'.
   const state = film.says === undefined ? visit.state : 'playing';
   const choices = state === 'choosing' ? visit.choices : [];
 
@@ -48,7 +56,9 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
         ?.focus({ preventScroll: true });
     }
   }, [state, step, outcome]);
-  // On a small phone, the title of a stop gives way to the choices, and once the reader acts, to the minor buttons.
+
+  // On a small phone, scroll the stop's title away to show the choices. Once the reader has acted,
+  // also show the minor buttons below them.
   useLayoutEffect(() => {
     // By the next frame, the picture has its size.
     const frame = requestAnimationFrame(() => {
@@ -64,25 +74,46 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
     });
     return () => cancelAnimationFrame(frame);
   }, [state, step, outcome, isHinting]);
-  const change = (how?: () => void) => () => {
+
+  /** Changes the visit, and animates the result. Without a change, skips the current animation. */
+  const act = (change?: () => void) => {
     hasActed.current = true;
     setHinting(false);
-    film.show(how);
+    film.show(change);
   };
-  const choose = (label: string) => change(() => visit.choose(label))();
-  const tryAgain = change(() => visit.tryAgain());
-  const button = (says: string, onClick: () => void, look = 'aside') => (
-    <button type="button" key={says} class={look} onClick={onClick}>
+  const choose = (label: string) => act(() => visit.choose(label));
+  const tryAgain = () => act(() => visit.tryAgain());
+  const goOn = () => act(() => visit.goOn());
+  const showMe = () => act(() => visit.showMe());
+  const skipAhead = () => act();
+
+  const button = (says: string, onClick: () => void, className = 'aside') => (
+    <button type="button" key={says} class={className} onClick={onClick}>
       {says}
     </button>
   );
 
-  const moves = choices.flatMap((each): Move[] =>
-    each.move && !each.isOff ? [{ ...each.move, name: labelOf(each), label: labelOf(each) }] : [],
-  );
+  const moves = listPictureMoves(choices);
+  // Choices with the same verb share a row. With one verb, a click on a node needs no menu.
   const verbs = [...new Set(choices.map(({ verb }) => verb))];
+  // A task with a hint takes several moves, so its buttons have other labels.
   const hint = step.task?.hint;
-  const says = film.says ?? (isHinting ? hint : undefined) ?? outcome ?? step.says;
+
+  const chooseCaption = () => {
+    if (film.says !== undefined) return film.says;
+    if (isHinting && hint !== undefined) return hint;
+    return outcome ?? step.says;
+  };
+  const says = chooseCaption();
+
+  const forwardButton = visit.isLast ? (
+    <a class="button main" href={`#${next}`}>
+      {hint ? 'Finish' : 'Next stop'} →
+    </a>
+  ) : (
+    button('Continue', goOn, 'main')
+  );
+
   return (
     <article class="live" aria-label={stop.title} data-state={state}>
       <div class={isPaused || play.leaders.length > 0 ? undefined : 'leaderless'}>
@@ -108,36 +139,22 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
         </div>
         <div class="choices">
           {verbs.map((verb) => (
-            <Row
+            <ChoiceRow
               key={verb}
               choices={choices.filter((each) => each.verb === verb)}
               choose={choose}
             />
           ))}
           {state === 'failed' && button('Try again', tryAgain, 'main')}
-          {(state === 'won' || state === 'reading') &&
-            (visit.isLast ? (
-              <a class="button main" href={`#${next}`}>
-                {hint ? 'Finish' : 'Next stop'} →
-              </a>
-            ) : (
-              button(
-                'Continue',
-                change(() => visit.goOn()),
-                'main',
-              )
-            ))}
+          {(state === 'won' || state === 'reading') && forwardButton}
         </div>
         <div class="asides">
           {state === 'choosing' && hint && button('Hint', () => setHinting(!isHinting))}
           {(state === 'choosing' || state === 'failed') &&
-            button(
-              hint ? 'Show me a move' : 'Show me',
-              change(() => visit.showMe()),
-            )}
+            button(hint ? 'Show me a move' : 'Show me', showMe)}
           {state === 'choosing' && outcome !== undefined && button('Start over', tryAgain)}
           {state === 'won' && button(hint ? 'Play again' : 'Try another choice', tryAgain)}
-          {state === 'playing' && button('Skip ahead', change(), 'aside skip-ahead')}
+          {state === 'playing' && button('Skip ahead', skipAhead, 'aside skip-ahead')}
           {button(isPaused ? 'Animate' : 'Pause', () => setPaused(!isPaused), 'aside pause')}
         </div>
       </footer>
@@ -145,7 +162,18 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
   );
 }
 
-function Row(props: {
+/** Lists the choices that can also be made by clicking a node in the picture. */
+function listPictureMoves(choices: readonly TourChoice[]): Move[] {
+  const moves: Move[] = [];
+  for (const choice of choices) {
+    if (!choice.move || choice.isOff) continue;
+    const label = labelOf(choice);
+    moves.push({ ...choice.move, name: label, label });
+  }
+  return moves;
+}
+
+function ChoiceRow(props: {
   readonly choices: readonly TourChoice[];
   readonly choose: (label: string) => void;
 }) {

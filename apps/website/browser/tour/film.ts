@@ -1,4 +1,6 @@
-// Shows the frames of a visit in the reader's time. When they are over, the cluster goes on with its heartbeats.
+// In the tour, a choice is simulated at once, and leaves a list of frames: states of the cluster,
+// each with a caption and a duration. This hook plays those frames in real time. When they run out,
+// it asks the `Visit` (the reader's progress through a stop) for idle frames with heartbeats.
 
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import type { Frame } from '../../../../chapters/tour/play.ts';
@@ -6,11 +8,13 @@ import { postponeTimers } from '../../../../chapters/tour/play.ts';
 import type { Visit } from '../../../../chapters/tour/stop.ts';
 import { onEachFrame } from '../platform/motion.ts';
 
+/** The playback state. It is mutated in each animation frame, and `redraw` then renders it. */
 interface Reel {
+  /** The current frame, and the frames after it. */
   frames: Frame[];
-  /** How long the first of them has been seen. */
+  /** How long the current frame has been shown. */
   seconds: number;
-  /** True while they show what has come of a choice. */
+  /** True while the frames show the result of a choice, and false for idle frames. */
   isPlaying: boolean;
 }
 
@@ -24,7 +28,8 @@ export function useFilm(visit: Visit, isMoving: boolean) {
     return onEachFrame((seconds) => {
       reel.seconds += seconds;
       while (reel.frames[0] && reel.seconds >= reel.frames[0].seconds) {
-        reel.seconds -= reel.frames.shift()?.seconds ?? 0;
+        reel.seconds -= reel.frames[0].seconds;
+        reel.frames.shift();
       }
       if (reel.frames.length === 0) {
         visit.play.rest();
@@ -34,7 +39,7 @@ export function useFilm(visit: Visit, isMoving: boolean) {
     });
   }, [visit, isMoving]);
 
-  /** Changes the visit, and shows what that has filmed. Without a change, it skips to the end. */
+  /** Changes the visit, and plays the resulting frames. Without a change, it skips to the end. */
   const show = (change?: () => void) => {
     change?.();
     const filmed = visit.play.takeFrames();
@@ -43,6 +48,7 @@ export function useFilm(visit: Visit, isMoving: boolean) {
     redraw();
   };
 
+  // Within a frame, the simulated time runs evenly from the frame's start to `untilMs`.
   const [frame] = reel.frames;
   const moment = frame?.moment ?? visit.play.moment;
   const { time } = moment.world;

@@ -1,4 +1,5 @@
-// Turns a frame of the tour into a scene for the picture, without the words that the reader has not met yet.
+// Turns a moment of the tour (the state of its cluster) into a scene, which is the input of a
+// picture. The scene leaves out the concepts that the tour has not introduced yet, such as terms.
 
 import { commandsOf, lostWriteIn } from '../../../../chapters/tour/play.ts';
 import type { Step, Visit } from '../../../../chapters/tour/stop.ts';
@@ -13,8 +14,8 @@ import { isHeartbeat } from '../../../../lib/presentation/narrator/messages.ts';
 import type { Scene } from '../../../../lib/presentation/picture/scene.ts';
 import { formatBeginnerLabel, withoutTerms } from '../stage/beginner-scene.ts';
 
-/** The two disasters that the tour knows. */
-function alarmOf(moment: Moment): Contradiction | undefined {
+/** Finds one of the two disasters that the tour points out: a lost write, or two leaders. */
+function findDisaster(moment: Moment): Contradiction | undefined {
   const lost = lostWriteIn(moment);
   if (lost) {
     return {
@@ -24,6 +25,8 @@ function alarmOf(moment: Moment): Contradiction | undefined {
       answers: [lost.askedAt],
     };
   }
+
+  // A contradiction that marks no log entry is about leaders.
   const { contradiction } = moment;
   const isOfLeaders = contradiction?.marks.every(({ index }) => index === undefined);
   return contradiction && isOfLeaders
@@ -31,36 +34,48 @@ function alarmOf(moment: Moment): Contradiction | undefined {
     : undefined;
 }
 
-/** A client stands in the picture before it has asked. */
-function withPlanned({ planned = {} }: Step, { exchanges, step }: Moment): Exchange[] {
-  const unsent = Object.entries(planned).flatMap(([client, command], place): Exchange[] => {
-    if (exchanges.some((each) => each.command === command)) return [];
-    const askedAt = step + 1 + place;
-    return [{ client, command, node: '', status: 'planned', askedAt, changedAt: step + 2 - place }];
-  });
-  // Each client is drawn once.
-  const isPast = ({ client }: Exchange) => unsent.some((each) => each.client === client);
-  return [...exchanges.filter((each) => !isPast(each)), ...unsent];
+/**
+ * Adds the writes that clients are about to send to the exchanges (requests and their answers), so
+ * that a client appears in the picture before it has asked.
+ */
+function withPlannedWrites({ planned = {} }: Step, { exchanges, step }: Moment): Exchange[] {
+  const unsent: Exchange[] = [];
+  for (const [position, [client, command]] of Object.entries(planned).entries()) {
+    if (exchanges.some((each) => each.command === command)) continue;
+
+    // These step numbers are made up. The first planned write is asked first, and changed last.
+    const askedAt = step + 1 + position;
+    const changedAt = step + 2 - position;
+    unsent.push({ client, command, node: '', status: 'planned', askedAt, changedAt });
+  }
+
+  // Each client is drawn once, so a planned write replaces that client's earlier exchanges.
+  const isReplaced = ({ client }: Exchange) => unsent.some((each) => each.client === client);
+  return [...exchanges.filter((each) => !isReplaced(each)), ...unsent];
 }
 
-/** Where nodes that have all writes hold different ones. */
-function disorderIn(world: World): ContradictionMark[] {
+/** If all nodes hold the same writes, but end with different ones, marks each node's last write. */
+function markDifferentOrder(world: World): ContradictionMark[] {
   const logs = world.nodes.map((node) => ({ node, commands: commandsOf(world, node) }));
-  if (new Set(logs.map(({ commands }) => commands.toSorted().join())).size > 1) return [];
-  const isDisputed = (place: number) => new Set(logs.map((log) => log.commands[place])).size > 1;
-  return logs.flatMap(({ node, commands }) =>
-    isDisputed(commands.length - 1) ? { node, index: commands.length } : [],
-  );
+  const distinctContents = new Set(logs.map(({ commands }) => commands.toSorted().join()));
+  if (distinctContents.size > 1) return [];
+
+  const isDisputed = (position: number) =>
+    new Set(logs.map((log) => log.commands[position])).size > 1;
+  return logs
+    .filter(({ commands }) => isDisputed(commands.length - 1))
+    .map(({ node, commands }) => ({ node, index: commands.length }));
 }
 
+/** `shown` says what the tour has introduced, and `since` is the world before the last choice. */
 export function buildTourScene({ shown, since, step }: Visit, moment: Moment): Scene {
-  const { terms, verdicts, ...topics } = shown;
-  const plain = terms ? (world: World) => world : withoutTerms;
-  const world = plain(moment.world);
-  const contradiction = alarmOf(moment);
-  const exchanges = withPlanned(step, moment);
+  const { terms: showsTerms, verdicts: showsVerdicts, ...features } = shown;
+  const simplify = showsTerms ? (world: World) => world : withoutTerms;
+  const world = simplify(moment.world);
+  const contradiction = findDisaster(moment);
+  const exchanges = withPlannedWrites(step, moment);
   return {
-    features: topics,
+    features,
     moment: {
       ...moment,
       world,
@@ -70,14 +85,15 @@ export function buildTourScene({ shown, since, step }: Visit, moment: Moment): S
       contradiction,
       exchanges,
     },
-    marks: disorderIn(world),
+    marks: markDifferentOrder(world),
     twoMajorities: step.twoMajorities?.(world),
     labelFor(message) {
       if (world.down.has(message.to)) return '';
       // Beside writes, heartbeats are only arrows.
-      return !topics.logs && isHeartbeat(message) ? 'heartbeat' : formatBeginnerLabel(message);
+      return !features.logs && isHeartbeat(message) ? 'heartbeat' : formatBeginnerLabel(message);
     },
-    since: plain(since),
-    isAsking: !verdicts,
+    since: simplify(since),
+    // As during a question, the picture then doesn't say whether a count is a majority.
+    isAsking: !showsVerdicts,
   };
 }
