@@ -1,4 +1,5 @@
-// Adds what every page of the website has: the search, and how far the reader has come.
+// The script that every page of the website loads. It adds the search, marks the chapters and the
+// challenges that the reader has finished, and offers to store the website for offline use.
 
 import { render } from 'preact';
 import { isEmbedded } from './lecture/embed.ts';
@@ -11,58 +12,92 @@ import { readSolvedChapters } from './platform/solved.ts';
 import { isWebsiteStored, readStorage } from './platform/storage.ts';
 import { explainMissingWorkshop } from './platform/from-disk.tsx';
 
-const search = document.querySelector<HTMLElement>('#search');
-if (search) render(<PageSearch />, search);
-const column = document.querySelector('.column main');
-if (column) installScrollAnchoring(column);
-const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-showPassage(column !== null && !isEmbedded() && arrival?.type === 'navigate');
-addEventListener('hashchange', () => showPassage(false));
-explainMissingWorkshop();
+interface Lesson {
+  readonly link: HTMLAnchorElement;
+  /** The chapter's folder, such as `03-voting`. */
+  readonly chapter: string;
+  /** The path from the website's root. */
+  readonly page: string;
+  readonly title: string;
+}
 
-const lessons = [...document.querySelectorAll<HTMLAnchorElement>('#chapters a[data-chapter]')].map(
-  (link) => {
-    const { chapter = '' } = link.dataset;
-    return {
-      link,
-      chapter,
-      page: `chapters/${chapter}/index.html`,
-      title: link.textContent.replace(/^(\d+) /, 'Chapter $1: '),
-    };
-  },
-);
-for (const { link, chapter, page, title } of lessons) {
-  if (readSolvedChapters().includes(chapter)) link.append(' ✓ solved');
-  if (location.pathname.includes(`/chapters/${chapter}/`) && !isEmbedded()) {
-    savePageToContinue(page, title);
+startSearchAndScrolling();
+explainMissingWorkshop();
+const allLessons = listLessons();
+trackLessons(allLessons);
+markWonChallenges();
+updateContinueLink(allLessons);
+offerOfflineCopy();
+
+function startSearchAndScrolling(): void {
+  const search = document.querySelector<HTMLElement>('#search');
+  if (search) render(<PageSearch />, search);
+
+  const column = document.querySelector('.column main');
+  if (column) installScrollAnchoring(column);
+
+  // A search result links to a passage of the page. After a reload or Back, the browser restores
+  // the scroll position by itself.
+  const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  const hasJustArrived = column !== null && !isEmbedded() && arrival?.type === 'navigate';
+  showPassage(hasJustArrived);
+  addEventListener('hashchange', () => showPassage(false));
+}
+
+function listLessons(): Lesson[] {
+  const links = document.querySelectorAll<HTMLAnchorElement>('#chapters a[data-chapter]');
+  return [...links].map((link) => {
+    const chapter = link.dataset.chapter ?? '';
+    // "3 Voting" becomes "Chapter 3: Voting".
+    const title = link.textContent.replace(/^(\d+) /, 'Chapter $1: ');
+    return { link, chapter, page: `chapters/${chapter}/index.html`, title };
+  });
+}
+
+/** Marks the solved chapters, and remembers the chapter that is open. */
+function trackLessons(lessons: readonly Lesson[]): void {
+  for (const { link, chapter, page, title } of lessons) {
+    if (readSolvedChapters().includes(chapter)) link.append(' ✓ solved');
+    if (location.pathname.includes(`/chapters/${chapter}/`) && !isEmbedded()) {
+      savePageToContinue(page, title);
+    }
   }
 }
 
-for (const link of document.querySelectorAll<HTMLElement>('a[data-challenge]')) {
-  const best = readFewestMoves(link.dataset.challenge ?? '');
-  if (best === undefined) continue;
-  link.classList.add('won');
-  link
-    .querySelector('small')
-    ?.append(best <= Number(link.dataset.par) ? ` · ★ won in ${best}` : ` · ✓ won in ${best}`);
+function markWonChallenges(): void {
+  for (const link of document.querySelectorAll<HTMLElement>('a[data-challenge]')) {
+    const fewestMoves = readFewestMoves(link.dataset.challenge ?? '');
+    if (fewestMoves === undefined) continue;
+
+    // As in golf, par is the number of moves to match.
+    const symbol = fewestMoves <= Number(link.dataset.par) ? '★' : '✓';
+    link.classList.add('won');
+    link.querySelector('small')?.append(` · ${symbol} won in ${fewestMoves}`);
+  }
 }
 
-const start = document.querySelector<HTMLAnchorElement>('#continue');
-// Earlier versions stored only the name of the chapter.
-const last = readPageToContinue() ?? lessons.find(({ chapter }) => chapter === readStorage('last'));
-if (start && last) {
-  const place = lessons.findIndex(({ page }) => page === last.page);
-  const unsolved = lessons
-    .slice(place)
-    .find(({ chapter }) => !readSolvedChapters().includes(chapter));
-  const { page, title } = (place >= 0 && unsolved) || last;
-  start.href = `./${page}`;
-  start.textContent = `Continue: ${title}`;
+function updateContinueLink(lessons: readonly Lesson[]): void {
+  const link = document.querySelector<HTMLAnchorElement>('#continue');
+  // Earlier releases stored only the name of the chapter, under the key 'last'.
+  const lastVisited =
+    readPageToContinue() ?? lessons.find(({ chapter }) => chapter === readStorage('last'));
+  if (!link || !lastVisited) return;
+
+  // If that page is a lesson, continue with the first unsolved lesson from there on.
+  const position = lessons.findIndex(({ page }) => page === lastVisited.page);
+  const lessonsAhead = position < 0 ? [] : lessons.slice(position);
+  const unsolved = lessonsAhead.find(({ chapter }) => !readSolvedChapters().includes(chapter));
+  const { page, title } = unsolved ?? lastVisited;
+  link.href = `./${page}`;
+  link.textContent = `Continue: ${title}`;
 }
 
-const offline = document.querySelector('#offline');
-if (offline && !isEmbedded()) {
+function offerOfflineCopy(): void {
+  const box = document.querySelector('#offline');
+  if (!box || isEmbedded()) return;
+
   void isWebsiteStored().then((isStored) => {
-    if (isStored !== undefined) render(<OfflineChoice isStored={isStored} />, offline);
+    const isSupported = isStored !== undefined;
+    if (isSupported) render(<OfflineChoice isStored={isStored} />, box);
   });
 }

@@ -1,4 +1,5 @@
-// Starts the cluster of the first page. It has a small script of its own, so that it moves at once.
+// Starts the simulated cluster on the website's front page. This is a small script of its own, so
+// that the cluster starts moving at once.
 
 import { render } from 'preact';
 import { persistence } from '../../../chapters/08-persistence/persistence.ts';
@@ -9,7 +10,7 @@ if (box) {
   render(<SimulationView node={persistence} rules={persistence.rules} size={5} isSimple />, box);
 }
 
-// Released links may lead to a figure that this page had. Chapter 1 has the same one.
+// Links from earlier releases may lead to a run on this page. Chapter 1 shows the same run.
 if (location.hash.startsWith('#run=')) {
   location.replace(`chapters/01-roles/index.html${location.hash}`);
 }

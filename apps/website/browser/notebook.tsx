@@ -1,4 +1,11 @@
-// Starts the notebook in a page: each still picture of a run becomes a live run. In a worker, it searches.
+// The main script of the website's lessons: it turns each still picture of a run into a "figure",
+// which the reader can step through and change. Loaded in a worker, it searches for violations.
+// The other scripts in this folder are the entry points of other pages. Read on in this order:
+//
+// - run/live-run.ts is the model: a scripted run plus the reader's moves.
+// - stage/cluster-view.tsx draws the cluster, and figure/live.tsx builds a figure around it.
+// - challenges/, playground/, tour/, and workshop/ each hold one feature.
+// - platform/ wraps the browser's storage, scrolling, and files.
 
 import { render } from 'preact';
 import { chapters } from '../../../chapters/chapters.ts';
@@ -10,7 +17,7 @@ import { loadChapterChallenges } from './run/load-scenarios.ts';
 import { serveViolationSearch } from './run/violation-search.ts';
 import { startWhatBreaks } from './figure/what-breaks.tsx';
 
-/** A file that is dropped beside a run opens in the first one, instead of leaving the page. */
+/** A file that is dropped beside a figure opens in the first figure, and not as a new page. */
 function openDroppedFiles(): void {
   document.addEventListener('dragover', (event) => event.preventDefault());
   document.addEventListener('drop', (event) => {
@@ -22,32 +29,39 @@ function openDroppedFiles(): void {
   });
 }
 
-/** A challenge and the playground have a page of their own. */
-async function startGames(): Promise<void> {
-  const [box, playground] = ['#challenge', '#playground'].map((id) =>
-    document.querySelector<HTMLElement>(id),
-  );
-  if (playground) {
-    const { Playground } = await import('./playground/playground.tsx');
-    render(<Playground />, playground);
-  }
+async function startPlayground(box: HTMLElement): Promise<void> {
+  const { Playground } = await import('./playground/playground.tsx');
+  render(<Playground />, box);
+}
+
+/** A challenge is a puzzle in which the reader plays the network. Each has its own page. */
+async function startChallenge(): Promise<void> {
+  const box = document.querySelector<HTMLElement>('#challenge');
   const chapter = chapters.find(({ name }) => name === box?.dataset.chapter);
   if (!box || !chapter) return;
-  const [{ ChallengeGame: Game }, all] = await Promise.all([
+
+  const [{ ChallengeGame }, challenges] = await Promise.all([
     import('./challenges/game.tsx'),
     loadChapterChallenges(chapter),
   ]);
   const { name, next, nextTitle = '' } = box.dataset;
-  const challenge = all.find((each) => each.name === name);
+  const challenge = challenges.find((each) => each.name === name);
   if (!challenge) return;
-  const isFirst = chapter === chapters[0] && challenge === all[0];
+
+  const isFirst = chapter === chapters[0] && challenge === challenges[0];
   const following = next ? { name: next, title: nextTitle } : undefined;
-  const whole = { ...chapter, challenges: all };
-  render(<Game {...{ challenge, isFirst }} chapter={whole} next={following} />, box);
+  const chapterWithChallenges = { ...chapter, challenges };
+  render(
+    <ChallengeGame {...{ challenge, isFirst }} chapter={chapterWithChallenges} next={following} />,
+    box,
+  );
 }
 
-/** A lesson contains what is known to break without its rules. True if the address leads to one of those runs. */
-function startFindings(address: string): boolean {
+/**
+ * A lesson embeds, as JSON, the runs that break without its rules. Returns true if the address
+ * leads to one of those runs.
+ */
+function startBrokenRuns(address: string): boolean {
   const data = document.querySelector<HTMLElement>('#what-breaks');
   const chapter = chapters.find(({ name }) => name === data?.dataset.chapter);
   if (!data || !chapter) return false;
@@ -56,21 +70,28 @@ function startFindings(address: string): boolean {
 
 async function startPage(): Promise<void> {
   const address = location.hash.slice(1);
-  await startGames();
-  const isOpen = startFindings(address);
+  const playground = document.querySelector<HTMLElement>('#playground');
+  if (playground) await startPlayground(playground);
+  await startChallenge();
+  const linksToBrokenRun = startBrokenRuns(address);
   openDroppedFiles();
   addReturnAnchors();
-  if (!isOpen || !isEmbedded()) await startFigures(isOpen ? '' : address);
+
+  // A page that is embedded in another site shows only the run that the address names.
+  if (!linksToBrokenRun) await startFigures(address);
+  else if (!isEmbedded()) await startFigures('');
+
   if (!document.querySelector('.full-size')) showWholePage();
   scrollToReturnAnchor();
 }
 
-if (typeof document === 'undefined') serveViolationSearch(chapters);
-else {
+const isWorker = typeof document === 'undefined';
+if (isWorker) {
+  serveViolationSearch(chapters);
+} else {
   void startPage();
-  // A shared moment of a run on the page that is open.
-  addEventListener(
-    'hashchange',
-    () => /^#(run|moves|chapter)=/.test(location.hash) && location.reload(),
-  );
+  // The address is read at startup, so a link to a run on the open page needs a reload.
+  addEventListener('hashchange', () => {
+    if (/^#(run|moves|chapter)=/.test(location.hash)) location.reload();
+  });
 }

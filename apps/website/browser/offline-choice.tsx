@@ -3,7 +3,7 @@
 import { useState } from 'preact/hooks';
 import { removeStoredWebsite, storeWebsite } from './platform/storage.ts';
 
-const says = {
+const statusTexts = {
   absent: 'This stores the whole website in this browser: about 30 MB.',
   storing: 'Storing the website…',
   stored: 'The website now works without a network.',
@@ -11,11 +11,13 @@ const says = {
 };
 
 export function OfflineChoice({ isStored }: { readonly isStored: boolean }) {
-  const [state, setState] = useState<keyof typeof says>(isStored ? 'stored' : 'absent');
+  const [state, setState] = useState<keyof typeof statusTexts>(isStored ? 'stored' : 'absent');
   const toggle = async () => {
     if (state === 'storing') return;
     if (state === 'stored') {
-      return setState(await removeStoredWebsite().then(() => 'absent' as const));
+      await removeStoredWebsite();
+      setState('absent');
+      return;
     }
     setState('storing');
     setState((await storeWebsite()) ? 'stored' : 'failed');
@@ -25,7 +27,7 @@ export function OfflineChoice({ isStored }: { readonly isStored: boolean }) {
       <button type="button" aria-disabled={state === 'storing'} onClick={() => void toggle()}>
         {state === 'stored' ? 'Remove the offline copy' : 'Save for offline use'}
       </button>
-      <small role="status">{says[state]}</small>
+      <small role="status">{statusTexts[state]}</small>
     </>
   );
 }

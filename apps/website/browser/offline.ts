@@ -1,10 +1,11 @@
-// A service worker that keeps the notebook working without a network: it stores the whole website, once a reader asks for that.
+// A service worker that keeps the website working without a network. It is installed when a reader
+// asks for an offline copy, and then stores every file. It tries the network before that copy.
 
 /// <reference lib="webworker" />
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** Every file. The website puts the list here. */
+/** The paths of all files of the website. The build puts the list here. */
 declare const FILES: readonly string[];
 
 const cacheName = 'raft-notebook';
@@ -15,23 +16,24 @@ self.addEventListener('install', (event) => {
   event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(FILES)));
 });
 
-// We keep serving open pages after the reader has removed the copy, and opening the cache then would create it again.
-let opened: Promise<Cache | undefined> | undefined;
+// The worker keeps serving open pages after the reader has removed the copy, and opening the cache
+// then would create it again.
+let openedCache: Promise<Cache | undefined> | undefined;
 const openIfStored = async () =>
   (await caches.has(cacheName)) ? caches.open(cacheName) : undefined;
 
 self.addEventListener('fetch', (event) => {
-  const { request } = event;
-  if (request.method !== 'GET') return;
-  const answer = async () => {
-    const cache = await (opened ??= openIfStored());
-    try {
-      const response = await fetch(request);
-      if (response.ok) await cache?.put(request, response.clone());
-      return response;
-    } catch {
-      return (await caches.match(request, { cacheName, ignoreSearch: true })) ?? Response.error();
-    }
-  };
-  event.respondWith(answer());
+  if (event.request.method === 'GET') event.respondWith(fetchOrReadCache(event.request));
 });
+
+async function fetchOrReadCache(request: Request): Promise<Response> {
+  openedCache ??= openIfStored();
+  const cache = await openedCache;
+  try {
+    const response = await fetch(request);
+    if (response.ok) await cache?.put(request, response.clone());
+    return response;
+  } catch {
+    return (await caches.match(request, { cacheName, ignoreSearch: true })) ?? Response.error();
+  }
+}

@@ -1,5 +1,7 @@
-// Shows the moment of a stress run: the one that `raft-notebook notebook` serves, or that of a file, which is read here and sent nowhere.
-// It also shows the log of a real cluster that a reader has dropped on a run.
+// `stress` tests a real program, and records its messages. This script shows an excerpt of such a
+// recording, step by step. The recording is either served by `raft-notebook notebook`, or is a file
+// that the reader drops on the page, which is read here and sent nowhere. The script also shows the
+// log of a real cluster that a reader drops on a figure (an interactive run in a lesson).
 
 import { render } from 'preact';
 import { buildLessonSitePath } from '../../stress/report/lessons.ts';
@@ -14,9 +16,10 @@ import { openRecordingEvent } from './recording/open.ts';
 import { ExcerptStepper } from './recording/stepper.tsx';
 
 const script = document.currentScript;
+// This script lies in the website's root, so links to lessons are relative to its URL.
 const root = script instanceof HTMLScriptElement ? script.src : location.href;
 
-async function momentOf(file: File): Promise<RecordingExcerpt> {
+async function readExcerpt(file: File): Promise<RecordingExcerpt> {
   const source = await openFileAsSource(file);
   const header = await readRecordingHeader(source);
   if (!header) throw new Error(`${file.name} is no recording of a stress run.`);
@@ -28,56 +31,64 @@ async function momentOf(file: File): Promise<RecordingExcerpt> {
   );
 }
 
-async function served(): Promise<RecordingExcerpt> {
+async function fetchServedExcerpt(): Promise<RecordingExcerpt> {
   const response = await fetch('moment.json').catch(() => undefined);
   if (response?.ok) return (await response.json()) as RecordingExcerpt;
   throw new Error('No recording is being served. Drop one on this page.');
 }
 
-async function show(
+/** `close` brings back the figure that the recording has replaced, if there is such a figure. */
+async function showExcerpt(
   box: Element,
-  moment: Promise<RecordingExcerpt>,
+  excerpt: Promise<RecordingExcerpt>,
   close?: () => void,
 ): Promise<void> {
   render(<p role="status">Reading the recording…</p>, box);
   try {
-    render(<ExcerptStepper moment={await moment} close={close} />, box);
+    render(<ExcerptStepper moment={await excerpt} close={close} />, box);
   } catch (error) {
-    const says = error instanceof Error ? error.message : String(error);
-    if (close) alert(says);
-    else render(<p role="alert">{says}</p>, box);
-    close?.();
+    const message = error instanceof Error ? error.message : String(error);
+    if (close) {
+      alert(message);
+      close();
+    } else {
+      render(<p role="alert">{message}</p>, box);
+    }
   }
 }
 
+/** Returns false if the file is neither a recording nor the log of a cluster. */
 async function showInPlaceOf(run: HTMLElement, file: File): Promise<boolean> {
-  const isRecording = await readRecordingHeader(await openFileAsSource(file));
-  const log = isRecording ? undefined : await readClusterLog(file);
-  if (!isRecording && !log) return false;
+  const recordingHeader = await readRecordingHeader(await openFileAsSource(file));
+  const log = recordingHeader ? undefined : await readClusterLog(file);
+  if (!recordingHeader && !log) return false;
+
   const box = document.createElement('div');
   const close = () => {
     render(null, box);
     box.replaceWith(run);
   };
   run.replaceWith(box);
+
   if (log) render(<ClusterLogView log={log} close={close} />, box);
   else {
-    openDropped(box, box, close);
-    await show(box, momentOf(file), close);
+    acceptDroppedRecordings(box, box, close);
+    await showExcerpt(box, readExcerpt(file), close);
   }
   box.scrollIntoView();
   return true;
 }
 
-function openDropped(area: HTMLElement, box: Element, close?: () => void): void {
+function acceptDroppedRecordings(area: HTMLElement, box: Element, close?: () => void): void {
   area.addEventListener('dragover', (event) => event.preventDefault());
   area.addEventListener('drop', (event) => {
     event.preventDefault();
     const file = event.dataTransfer?.files[0];
-    if (file) void show(box, momentOf(file), close);
+    if (file) void showExcerpt(box, readExcerpt(file), close);
   });
 }
 
+// A figure loads this script on demand, and passes it the file in an event (see recording/open.ts).
 script?.addEventListener(openRecordingEvent, (event) => {
   const { file, run, answer } = (event as CustomEvent<OpenRecordingRequest>).detail;
   answer(showInPlaceOf(run, file));
@@ -85,6 +96,6 @@ script?.addEventListener(openRecordingEvent, (event) => {
 
 const page = document.querySelector('#recording');
 if (page) {
-  openDropped(document.documentElement, page);
-  void show(page, served());
+  acceptDroppedRecordings(document.documentElement, page);
+  void showExcerpt(page, fetchServedExcerpt());
 }
