@@ -1,4 +1,7 @@
-// Says what has happened at a step of an attempt.
+// The caption under the picture of a challenge, which says what happened at one step. An attempt is
+// a player's moves, played out in the simulator. A move takes one or more steps; a `talk` move
+// takes many, because it delivers messages among some nodes until none is left. A world is the
+// state of the whole cluster after a step.
 
 import type { World } from '../../../../lib/cluster/world.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
@@ -14,18 +17,18 @@ import { describeNodeChanges } from '../../../../lib/presentation/narrator/outco
 import { StepSentence } from '../panels/narration.tsx';
 
 interface Props {
-  readonly played: Attempt;
+  readonly attempt: Attempt;
   readonly step: number;
 }
 
-export function AttemptCaption({ played, step }: Props) {
-  const { worlds, setupStepCount: begins, moves, wonAt = Infinity } = played;
-  const moment = listAttemptMoments(played)[step];
-  if (!moment || step <= begins) return null;
-  const move = moves.findIndex(({ ends }) => Math.min(ends, wonAt) === step);
-  // After a talk, its last message says less than what has come of it all.
-  const start = moves[move]?.name.startsWith('talk') && worlds[moves[move - 1]?.ends ?? begins];
-  if (!start) {
+const maxNodesInSummary = 2;
+
+export function AttemptCaption({ attempt, step }: Props) {
+  const moment = listAttemptMoments(attempt)[step];
+  if (!moment || step <= attempt.setupStepCount) return null;
+
+  const talk = findTalkEndingAt(attempt, step);
+  if (!talk) {
     return (
       <>
         <StepSentence moment={moment} /> {describeRefusalCondition(moment)}
@@ -33,21 +36,37 @@ export function AttemptCaption({ played, step }: Props) {
     );
   }
 
-  const results = [summaryOf(start, moment.world), describeRefusalsInTalk(played, step)];
+  // The overall result of a talk says more than its last message does.
+  const changes = summarizeTalk(talk.worldBefore, moment.world);
+  const refusals = describeRefusalsInTalk(attempt, step);
+  const result = [changes, refusals].filter(Boolean).join(' ');
+  const isBeforeWin = step < (attempt.wonAt ?? Infinity);
   return (
     <>
-      <b>{describeAttemptMoves(played)[move]}</b>{' '}
-      {results.filter(Boolean).join(' ') || (step < wonAt && 'Nothing changes.')}
+      <b>{describeAttemptMoves(attempt)[talk.movePosition]}</b>{' '}
+      {result || (isBeforeWin && 'Nothing changes.')}
     </>
   );
 }
 
-/** Why a talk matters, or else what it has changed, above all on leaders. */
-function summaryOf(before: World, after: World): string {
-  const leads = (node: NodeId) => Number(after.states[node]?.role === 'leader');
+function findTalkEndingAt(attempt: Attempt, step: number) {
+  const { worlds, setupStepCount, moves, wonAt = Infinity } = attempt;
+
+  // A win can come in the middle of a talk, and the steps after it are not shown.
+  const movePosition = moves.findIndex((move) => Math.min(move.ends, wonAt) === step);
+  if (!moves[movePosition]?.name.startsWith('talk')) return undefined;
+
+  const stepBefore = moves[movePosition - 1]?.ends ?? setupStepCount;
+  const worldBefore = worlds[stepBefore];
+  return worldBefore && { movePosition, worldBefore };
+}
+
+/** Says why a talk matters, or else which nodes it changed, with leaders first. */
+function summarizeTalk(before: World, after: World): string {
+  const rankOf = (node: NodeId) => (after.states[node]?.role === 'leader' ? 0 : 1);
   const changes = after.nodes
-    .toSorted((one, other) => leads(other) - leads(one))
+    .toSorted((one, other) => rankOf(one) - rankOf(other))
     .map((node) => describeNodeChanges(before.states[node], after.states[node]))
     .filter(Boolean);
-  return describeConsequence(before, after) || changes.slice(0, 2).join(' ');
+  return describeConsequence(before, after) || changes.slice(0, maxNodesInSummary).join(' ');
 }

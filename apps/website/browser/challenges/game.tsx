@@ -1,4 +1,12 @@
-// A challenge in the browser. It keeps the reader's moves while they play, and while they watch something else.
+// A challenge is a puzzle in which the reader acts as the network until the cluster reaches some
+// goals. Its whole state is a list of move names, such as `crash A`, and playing that list in the
+// simulator yields an attempt. This component keeps the list, and chooses the view to show.
+//
+// Read the rest of this folder in this order:
+// - play.tsx: the reader's own game.
+// - replays.tsx and playback.tsx: the runs that the reader only watches.
+// - screen.tsx: the layout of all views, with panel.tsx, caption.tsx, talk.tsx, and setting.ts.
+// - saved-moves.ts and return-link.ts: leaving the page, and coming back.
 
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { playAttempt } from '../../../../lib/chapter/game/attempt.ts';
@@ -19,79 +27,113 @@ interface Props extends Omit<ChallengeProps, 'presentation'> {
   readonly isFirst: boolean;
 }
 
-/** More moves than anybody plays. It keeps a link from freezing the page. */
-const mostMoves = 300;
+/** This is more moves than anybody plays. The limit keeps a link from freezing the page. */
+const maxLinkedMoves = 300;
 
-const sharedMoves = () =>
-  (new URLSearchParams(location.hash.slice(1)).get('moves') ?? '')
-    .split(',')
-    .filter(Boolean)
-    .slice(0, mostMoves);
-
-/** A solution plays by itself. In a walk, it waits for the lecturer's keys. */
-type View = 'start' | 'own game' | 'solution' | 'walk' | 'real rules';
+type View =
+  // The reader's game, as the page opens.
+  | 'start'
+  // The reader's game, after they have watched one of the views below.
+  | 'own game'
+  // A solution that plays by itself.
+  | 'solution'
+  // A solution that waits for a lecturer's keys.
+  | 'walk'
+  // The reader's winning moves, played against nodes without the challenge's flaw.
+  | 'real rules';
 
 export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
-  const subject = { chapter, challenge, presentation: usePresentationMode() };
-  const shared = useMemo(
-    () => playAttempt(chapter, challenge, readMovesFromHistory() ?? sharedMoves()).moves,
+  const challengeProps = { chapter, challenge, presentation: usePresentationMode() };
+  const restoredMoves = useMemo(
+    () => playAttempt(chapter, challenge, readMovesFromHistory() ?? readMovesFromLink()).moves,
     [],
   );
-  const linked = useMemo(() => shared.flatMap((move) => (move.isPossible ? move.name : [])), []);
-  const [names, setNames] = useState<readonly string[]>(linked);
+  const initialMoveNames = useMemo(
+    () => restoredMoves.filter((move) => move.isPossible).map((move) => move.name),
+    [],
+  );
+  const [moveNames, setMoveNames] = useState<readonly string[]>(initialMoveNames);
   const [view, setView] = useState<View>('start');
-  const played = useMemo(() => playAttempt(chapter, challenge, names), [names]);
+  const attempt = useMemo(() => playAttempt(chapter, challenge, moveNames), [moveNames]);
 
   useEffect(() => {
     if (!isEmbedded()) savePageToContinue(challengePage(challenge.name), challenge.title);
   }, []);
 
-  const playTo = (to: readonly string[]) => {
-    setNames(to);
-    saveMovesInHistory(to);
-    if (playAttempt(chapter, challenge, to).wonAt === undefined) return;
-    saveChallengeWin(challenge.name, to.length);
+  const changeMoves = (newMoveNames: readonly string[]) => {
+    setMoveNames(newMoveNames);
+    saveMovesInHistory(newMoveNames);
+
+    const isWon = playAttempt(chapter, challenge, newMoveNames).wonAt !== undefined;
+    if (!isWon) return;
+    saveChallengeWin(challenge.name, newMoveNames.length);
     if (next) savePageToContinue(challengePage(next.name), next.title);
   };
-  const leave = () => setView('own game');
-  const back = findReturnLink(chapter, challenge);
-  const onward = (
+  const returnToGame = () => setView('own game');
+
+  const returnLink = findReturnLink(chapter, challenge);
+  const linksAfterWin = (
     <>
-      {back && (
-        <a class="button main" href={back.href}>
-          {back.label}
+      {returnLink && (
+        <a class="button main" href={returnLink.href}>
+          {returnLink.label}
         </a>
       )}
-      <a class={back ? 'button' : 'button main'} href={next ? `${next.name}.html` : 'index.html'}>
+      <a
+        class={returnLink ? 'button' : 'button main'}
+        href={next ? `${next.name}.html` : 'index.html'}
+      >
         {next ? 'Next challenge' : 'All challenges'}
       </a>
     </>
   );
+
   if (view === 'solution' || view === 'walk') {
-    const isOnTheWay = names.every((name, place) => name === challenge.solution[place]);
+    // A walk makes the solution's next move, or its first if the player has strayed from it.
+    const followsSolution = moveNames.every(
+      (name, position) => name === challenge.solution[position],
+    );
+    const nextMoveNumber = followsSolution ? moveNames.length + 1 : 1;
     return (
       <SolutionReplay
-        {...{ ...subject, leave }}
-        made={view === 'walk' ? (isOnTheWay ? names.length : 0) + 1 : undefined}
-        takeOver={(to) => {
-          playTo(to);
-          leave();
+        {...challengeProps}
+        leave={returnToGame}
+        pauseAfterMove={view === 'walk' ? nextMoveNumber : undefined}
+        takeOver={(newMoveNames) => {
+          changeMoves(newMoveNames);
+          returnToGame();
         }}
       />
     );
   }
+
   if (view === 'real rules') {
-    return <RealRulesReplay {...{ ...subject, names, leave }}>{onward}</RealRulesReplay>;
+    return (
+      <RealRulesReplay {...challengeProps} moveNames={moveNames} leave={returnToGame}>
+        {linksAfterWin}
+      </RealRulesReplay>
+    );
   }
+
+  const isUntouched = moveNames === initialMoveNames;
   return (
     <PlayerAttempt
-      {...{ ...subject, names, played, isFirst }}
-      setNames={playTo}
+      {...challengeProps}
+      moveNames={moveNames}
+      attempt={attempt}
+      isFirst={isFirst}
+      setMoveNames={changeMoves}
       watch={setView}
-      isDamaged={names === linked && linked.length < shared.length}
-      isBack={view === 'own game'}
+      isLinkDamaged={isUntouched && initialMoveNames.length < restoredMoves.length}
+      isBackFromWatching={view === 'own game'}
     >
-      {onward}
+      {linksAfterWin}
     </PlayerAttempt>
   );
+}
+
+/** Reads the move names from an address such as `#moves=timeout+A,crash+B`. */
+function readMovesFromLink(): string[] {
+  const field = new URLSearchParams(location.hash.slice(1)).get('moves') ?? '';
+  return field.split(',').filter(Boolean).slice(0, maxLinkedMoves);
 }

@@ -1,14 +1,42 @@
-// What stands beside the stage of a challenge: the flawed rule, the goals, and what a win teaches.
+// The text beside the picture of a challenge: the task, the goals, and the lesson that a win
+// teaches. Most challenges give their nodes a flaw, which is a rule of Raft that is missing or
+// changed, or that skips one of its conditions. A `says` field holds a sentence for the reader.
 
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
 import { findChallengeFlaw, selectChallengeNode } from '../../../../lib/chapter/challenge.ts';
+import type { RuleInfo } from '../../../../lib/rules/rule.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { resolveChapterNode } from '../../../../lib/chapter/scenario.ts';
 
-interface FlawProps {
+interface Props {
   readonly chapter: Chapter;
   readonly challenge: Challenge;
-  /** Whether to show the rule as it should be. */
+}
+
+export function ChallengeTask({
+  chapter,
+  challenge,
+  showsFlaw = true,
+}: Props & { readonly showsFlaw?: boolean }) {
+  return (
+    <>
+      <p class="about">{challenge.about}</p>
+      {showsFlaw && <Flaw chapter={chapter} challenge={challenge} isRepaired={false} />}
+    </>
+  );
+}
+
+export function ChallengeLesson({ chapter, challenge }: Props) {
+  return (
+    <>
+      <p>{challenge.lesson}</p>
+      {findChallengeFlaw(challenge) && <Flaw chapter={chapter} challenge={challenge} isRepaired />}
+    </>
+  );
+}
+
+interface FlawProps extends Props {
+  /** Whether to show the rule as it should be, rather than as the challenge's nodes have it. */
   readonly isRepaired: boolean;
 }
 
@@ -22,31 +50,12 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
       </p>
     );
   }
-  const name = <code>{rule.name}</code>;
+
   if (flaw.condition !== undefined) {
-    return (
-      <div class="flaw">
-        {isRepaired ? (
-          <>This condition of {name} stops it:</>
-        ) : (
-          <>The rule {name} skips a condition:</>
-        )}
-        <ul>
-          {rule.conditions.map(({ name: condition }) =>
-            condition !== flaw.condition ? (
-              <li class="kept quiet">✓ {condition}</li>
-            ) : isRepaired ? (
-              <li class="right">✓ {condition}</li>
-            ) : (
-              <li class="wrong">
-                ✕ <s>{condition}</s>
-              </li>
-            ),
-          )}
-        </ul>
-      </div>
-    );
+    return <SkippedCondition rule={rule} skipped={flaw.condition} isRepaired={isRepaired} />;
   }
+
+  const name = <code>{rule.name}</code>;
   if (isRepaired) {
     return (
       <p class="flaw">
@@ -54,74 +63,93 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
       </p>
     );
   }
-  const flawed = resolveChapterNode(chapter, selectChallengeNode(challenge));
-  const instead = flawed.rules.find((each) => each.name === rule.name)?.says;
-  return instead !== undefined && instead !== rule.says ? (
+
+  const flawedNode = resolveChapterNode(chapter, selectChallengeNode(challenge));
+  const flawedRule = flawedNode.rules.find((each) => each.name === rule.name);
+  if (flawedRule && flawedRule.says !== rule.says) {
+    return (
+      <p class="flaw">
+        The rule {name} only says: <span class="wrong">{flawedRule.says}</span>
+      </p>
+    );
+  }
+
+  return (
     <p class="flaw">
-      The rule {name} only says: <span class="wrong">{instead}</span>
-    </p>
-  ) : (
-    <p class="flaw">
-      {instead === undefined ? (
-        <>The rule {name} is missing:</>
-      ) : (
+      {flawedRule ? (
         <>The rule {name} does not do all of this:</>
+      ) : (
+        <>The rule {name} is missing:</>
       )}{' '}
       <s class="wrong">{rule.says}</s>
     </p>
   );
 }
 
-type Props = Omit<FlawProps, 'isRepaired'>;
+interface SkippedConditionProps {
+  readonly rule: RuleInfo;
+  readonly skipped: string;
+  readonly isRepaired: boolean;
+}
 
-export const ChallengeTask = ({
-  hasFlaw = true,
-  ...props
-}: Props & { readonly hasFlaw?: boolean }) => (
-  <>
-    <p class="about">{props.challenge.about}</p>
-    {hasFlaw && <Flaw {...props} isRepaired={false} />}
-  </>
-);
+function SkippedCondition({ rule, skipped, isRepaired }: SkippedConditionProps) {
+  const name = <code>{rule.name}</code>;
+  const renderCondition = (condition: string) => {
+    if (condition !== skipped) return <li class="kept quiet">✓ {condition}</li>;
+    if (isRepaired) return <li class="right">✓ {condition}</li>;
+    return (
+      <li class="wrong">
+        ✕ <s>{condition}</s>
+      </li>
+    );
+  };
 
-export const ChallengeLesson = (props: Props) => (
-  <>
-    <p>{props.challenge.lesson}</p>
-    {findChallengeFlaw(props.challenge) && <Flaw {...props} isRepaired />}
-  </>
-);
+  return (
+    <div class="flaw">
+      {isRepaired ? (
+        <>This condition of {name} stops it:</>
+      ) : (
+        <>The rule {name} skips a condition:</>
+      )}
+      <ul>{rule.conditions.map((condition) => renderCondition(condition.name))}</ul>
+    </div>
+  );
+}
 
-const looks = {
-  done: { sign: '☑', label: 'done', style: 'right' },
-  open: { sign: '☐', label: 'open', style: '' },
-  inVain: { sign: '⊟', label: 'done, but in vain', style: 'later' },
-  outOfReach: { sign: '☒', label: 'not done', style: 'wrong' },
+const goalStyles = {
+  done: { sign: '☑', label: 'done', className: 'right' },
+  open: { sign: '☐', label: 'open', className: '' },
+  inVain: { sign: '⊟', label: 'done, but in vain', className: 'later' },
+  outOfReach: { sign: '☒', label: 'not done', className: 'wrong' },
 };
 
-export const ChallengeGoals = ({
-  challenge,
-  reached,
-  isLost,
-}: {
+interface GoalsProps {
   readonly challenge: Challenge;
-  readonly reached: number;
-  /** Then no goal counts, not even one that was reached. */
+  /** Goals are reached in their order, so a count says which ones are done. */
+  readonly reachedCount: number;
+  /** In a lost game, no goal counts, even if it was reached. */
   readonly isLost: boolean;
-}) => (
-  <ul class="goals" aria-label="Your goal">
-    {challenge.goals.map(({ says }, place) => {
-      const [done, open] = isLost ? [looks.inVain, looks.outOfReach] : [looks.done, looks.open];
-      const { sign, label, style } = place < reached ? done : open;
-      const isLater = place > reached && !isLost;
-      return (
-        <li key={says} class={isLater ? 'later' : style}>
-          <span role="img" aria-label={label}>
-            {sign}
-          </span>{' '}
-          {isLater && 'Later: '}
-          {says}
-        </li>
-      );
-    })}
-  </ul>
-);
+}
+
+export function ChallengeGoals({ challenge, reachedCount, isLost }: GoalsProps) {
+  const reachedStyle = isLost ? goalStyles.inVain : goalStyles.done;
+  const unreachedStyle = isLost ? goalStyles.outOfReach : goalStyles.open;
+
+  return (
+    <ul class="goals" aria-label="Your goal">
+      {challenge.goals.map(({ says }, position) => {
+        const { sign, label, className } = position < reachedCount ? reachedStyle : unreachedStyle;
+        const isLater = position > reachedCount && !isLost;
+        return (
+          <li key={says} class={isLater ? 'later' : className}>
+            <span role="img" aria-label={label}>
+              {sign}
+            </span>{' '}
+            {isLater && 'Later: '}
+            {says}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}

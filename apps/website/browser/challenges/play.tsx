@@ -1,7 +1,11 @@
-// The reader's own game in a challenge: their moves, the hints, and how it has ended.
+// The view in which the reader plays a challenge: it takes their moves, offers hints, and shows a
+// win or a loss. A move, such as `crash A`, takes one or more steps of the simulator, and the
+// attempt is the run that results from all moves. Par is the length of the best known solution.
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import type { World } from '../../../../lib/cluster/world.ts';
+import type { Move } from '../../../../lib/cluster/moves.ts';
 import { listPossibleMoves } from '../../../../lib/cluster/moves.ts';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
 import { findChallengeFlaw } from '../../../../lib/chapter/challenge.ts';
@@ -16,154 +20,146 @@ import { ChallengeScreen } from './screen.tsx';
 import { TalkControls } from './talk.tsx';
 
 interface Props extends ChallengeProps {
-  readonly names: readonly string[];
-  readonly played: Attempt;
-  readonly setNames: (names: readonly string[]) => void;
+  readonly moveNames: readonly string[];
+  readonly attempt: Attempt;
+  readonly setMoveNames: (moveNames: readonly string[]) => void;
+  /** Switches to a replay. A `walk` is a solution that a lecturer steps through with keys. */
   readonly watch: (what: 'solution' | 'walk' | 'real rules') => void;
   /** The very first challenge points at what to click. */
   readonly isFirst: boolean;
   /** True if the moves come from a link of which some were not possible. */
-  readonly isDamaged: boolean;
+  readonly isLinkDamaged: boolean;
   /** True if the reader has just stopped watching something. */
-  readonly isBack: boolean;
-  /** The ways to go on after a win. */
+  readonly isBackFromWatching: boolean;
+  /** The links to follow after a win. */
   readonly children: ComponentChildren;
 }
 
 export function PlayerAttempt(props: Props) {
-  const { chapter, challenge, names, played, setNames, watch, isFirst, presentation } = props;
-  const subject = { chapter, challenge, presentation };
-  const { trace, worlds, setupStepCount: begins, wonAt, wonAt: end = trace.steps.length } = played;
+  const { chapter, challenge, moveNames, attempt, watch, isFirst, presentation } = props;
+  const { worlds, wonAt, lost } = attempt;
+  const challengeProps = { chapter, challenge, presentation };
+  const lastStep = wonAt ?? attempt.trace.steps.length;
   const par = challenge.solution.length;
-  /** The stage lags behind the moves, so that the eye can follow. */
-  const [drawn, setDrawn] = useState(Infinity);
-  const [turn, setTurn] = useState(0);
-  const step = Math.min(drawn, end);
+
+  // The picture catches up with a move one step at a time, so that the eye can follow. Infinity
+  // shows the last step at once.
+  const [animatedStep, setAnimatedStep] = useState(Infinity);
+  const [changeCount, setChangeCount] = useState(0);
+  const step = Math.min(animatedStep, lastStep);
+  const hasCaughtUp = step === lastStep;
   const isWon = step === wonAt;
-  const { lost } = played;
-  /** The hints that the reader has asked for. Each stays as long as it fits the position. */
-  const [asked, setAsked] = useState<readonly string[]>([]);
-  /** Finding hints takes many replays, so it is not done after every move of a reader who has never asked for one. */
-  const hintsHere = useMemo(() => {
-    let found: readonly string[] | undefined;
-    return () => (found ??= listChallengeHints(chapter, challenge, names));
-  }, [names]);
-  const hints = asked.length > 0 ? hintsHere() : [];
-  const nextHint = () => hintsHere().find((hint) => !asked.includes(hint));
-  const askForHint = () => {
-    const hint = nextHint();
-    if (hint !== undefined) setAsked([...asked, hint]);
-  };
-  const onward = useRef<HTMLParagraphElement>(null);
+
+  const hints = useHints(props);
+  const linksAfterWin = useRef<HTMLParagraphElement>(null);
   const newestHint = useRef<HTMLParagraphElement>(null);
   const watchButton = useRef<HTMLButtonElement>(null);
 
   useEffect(() => {
-    if (step === end) return undefined;
-    const timer = setTimeout(() => setDrawn(step + 1), talkStepMs);
+    if (hasCaughtUp) return undefined;
+    const timer = setTimeout(() => setAnimatedStep(step + 1), talkStepMs);
     return () => clearTimeout(timer);
-  }, [step, played]);
+  }, [step, attempt]);
   useEffect(() => {
-    if (props.isBack) watchButton.current?.focus({ preventScroll: true });
+    if (props.isBackFromWatching) watchButton.current?.focus({ preventScroll: true });
   }, []);
   // The hints may be taller than the window, so we scroll to the one that was just asked for.
   useEffect(() => {
     newestHint.current?.scrollIntoView({ block: 'nearest' });
-  }, [asked]);
-  useEffect(() => onward.current?.querySelector('a')?.focus({ preventScroll: true }), [isWon]);
+  }, [hints.requested]);
+  useEffect(
+    () => linksAfterWin.current?.querySelector('a')?.focus({ preventScroll: true }),
+    [isWon],
+  );
 
-  const playTo = (to: readonly string[], at = Infinity) => {
-    setNames(to);
-    setDrawn(at);
-    setTurn(turn + 1);
+  const changeMoves = (newMoveNames: readonly string[], animateFromStep = Infinity) => {
+    props.setMoveNames(newMoveNames);
+    setAnimatedStep(animateFromStep);
+    setChangeCount(changeCount + 1);
   };
-  const make = (move: string) => {
-    if (wonAt === undefined) playTo([...names, move], prefersReducedMotion() ? Infinity : end + 1);
+  const makeMove = (name: string) => {
+    if (wonAt !== undefined) return;
+    changeMoves([...moveNames, name], prefersReducedMotion() ? Infinity : lastStep + 1);
   };
+  const undo = () => changeMoves(moveNames.slice(0, -1));
 
   useClicker(presentation.isPresenting, (direction) => {
-    if (direction < 0) playTo(names.slice(0, -1));
+    if (direction < 0) undo();
     else if (wonAt === undefined) watch('walk');
   });
 
   const world = worlds[step];
   if (!world) return null;
-  const moves =
-    wonAt === undefined && step === end ? listPossibleMoves(world, challenge.powers) : [];
-  const first = moves.find(({ on }) => typeof on === 'number') ?? moves[0];
-  const task = !isWon && <ChallengeTask {...subject} hasFlaw={!isFirst} />;
-  const caption = (
-    <>
-      <AttemptCaption played={played} step={step} />
-      {step === begins && <b>Click a node{world.inFlight.length > 0 && ' or a message'}.</b>}
-      {isFirst && step > begins && !isWon && <b> Now click a message, and deliver it.</b>}
-      {props.isDamaged && (
-        <span class="wrong"> Some moves in this link are not possible. Was it cut off?</span>
-      )}
-    </>
-  );
-  const news = lost && step === end && (
+
+  const canMove = wonAt === undefined && hasCaughtUp;
+  const possibleMoves = canMove ? listPossibleMoves(world, challenge.powers) : [];
+
+  const lossNotice = lost && hasCaughtUp && (
     <p class="note news wrong">
       <span>
         <b>You can no longer win.</b> {lost.says}
       </span>
-      <button type="button" class="main" onClick={() => playTo(names.slice(0, lost.afterMove))}>
+      <button
+        type="button"
+        class="main"
+        onClick={() => changeMoves(moveNames.slice(0, lost.afterMove))}
+      >
         Go back to before move {lost.afterMove + 1}
       </button>
     </p>
   );
+
   const controls = (
     <>
-      {!isFirst && <TalkControls world={worlds[end] ?? world} make={make} />}
+      {!isFirst && <TalkControls world={worlds[lastStep] ?? world} makeMove={makeMove} />}
       <div class="controls">
         <span class="count">
-          <b>{names.length}</b> {names.length === 1 ? 'move' : 'moves'}{' '}
+          <b>{moveNames.length}</b> {moveNames.length === 1 ? 'move' : 'moves'}{' '}
           <span class="quiet">· par {par}</span>
         </span>
-        <button
-          type="button"
-          aria-disabled={names.length === 0}
-          onClick={() => playTo(names.slice(0, -1))}
-        >
+        <button type="button" aria-disabled={moveNames.length === 0} onClick={undo}>
           Undo
         </button>
-        <button type="button" aria-disabled={names.length === 0} onClick={() => playTo([])}>
+        <button
+          type="button"
+          aria-disabled={moveNames.length === 0}
+          onClick={() => changeMoves([])}
+        >
           Start over
         </button>
         <button
           type="button"
           class="hint"
-          aria-disabled={isWon || (asked.length > 0 && nextHint() === undefined)}
-          onClick={askForHint}
+          aria-disabled={isWon || hints.isExhausted}
+          onClick={hints.requestNext}
         >
           Hint
         </button>
       </div>
     </>
   );
+
   return (
     <ChallengeScreen
-      {...{
-        ...subject,
-        played,
-        names,
-        step,
-        isWon,
-        task,
-        caption,
-        news,
-        controls,
-        moves,
-        make,
-        turn,
-      }}
+      {...challengeProps}
+      attempt={attempt}
+      moveNames={moveNames}
+      step={step}
+      isWon={isWon}
       isLost={lost !== undefined}
-      highlighted={isFirst ? first?.on : undefined}
+      task={!isWon && <ChallengeTask {...challengeProps} showsFlaw={!isFirst} />}
+      caption={<PlayerCaption {...props} step={step} world={world} />}
+      notice={lossNotice}
+      controls={controls}
+      possibleMoves={possibleMoves}
+      makeMove={makeMove}
+      scrollTrigger={changeCount}
+      highlighted={isFirst ? suggestTarget(possibleMoves) : undefined}
     >
       {isWon ? (
         <>
-          <h2 class="right">{sayWin(names.length, par)}</h2>
-          <p class="choices" ref={onward}>
+          <h2 class="right">{describeWin(moveNames.length, par)}</h2>
+          <p class="choices" ref={linksAfterWin}>
             {props.children}
             {findChallengeFlaw(challenge) && (
               <button type="button" onClick={() => watch('real rules')}>
@@ -171,18 +167,14 @@ export function PlayerAttempt(props: Props) {
               </button>
             )}
           </p>
-          <ChallengeLesson {...subject} />
+          <ChallengeLesson {...challengeProps} />
         </>
       ) : (
-        hints
-          .filter((hint) => asked.includes(hint))
-          // Beside a large picture, there is room for only one.
-          .slice(presentation.isFullSize ? -1 : 0)
-          .map((hint) => (
-            <p class="note" key={hint} ref={hint === asked.at(-1) ? newestHint : null}>
-              {hint}
-            </p>
-          ))
+        hints.shown.map((hint) => (
+          <p class="note" key={hint} ref={hint === hints.requested.at(-1) ? newestHint : null}>
+            {hint}
+          </p>
+        ))
       )}
       <p class="choices watch">
         <button type="button" class="link" ref={watchButton} onClick={() => watch('solution')}>
@@ -193,7 +185,57 @@ export function PlayerAttempt(props: Props) {
   );
 }
 
-function sayWin(moves: number, par: number): string {
-  if (moves > par) return `You won. It can be done in ${par} moves.`;
-  return moves < par ? '★ You beat par!' : '★ You won at par.';
+/** A hint that the reader has requested is shown as long as it fits the moves made so far. */
+function useHints({ chapter, challenge, moveNames, presentation }: Props) {
+  const [requested, setRequested] = useState<readonly string[]>([]);
+
+  // Finding hints takes many replays, so it waits until the reader asks for the first one.
+  const listFittingHints = useMemo(() => {
+    let cached: readonly string[] | undefined;
+    return () => {
+      cached ??= listChallengeHints(chapter, challenge, moveNames);
+      return cached;
+    };
+  }, [moveNames]);
+
+  const findNext = () => listFittingHints().find((hint) => !requested.includes(hint));
+  const requestNext = () => {
+    const hint = findNext();
+    if (hint !== undefined) setRequested([...requested, hint]);
+  };
+
+  const hasAsked = requested.length > 0;
+  const revealed = hasAsked ? listFittingHints().filter((hint) => requested.includes(hint)) : [];
+  // Beside a full-size picture, there is room for only one hint.
+  const shown = presentation.isFullSize ? revealed.slice(-1) : revealed;
+  const isExhausted = hasAsked && findNext() === undefined;
+  return { requested, shown, isExhausted, requestNext };
+}
+
+/** Says what has happened, and tells a beginner what to do next. */
+function PlayerCaption(props: Props & { readonly step: number; readonly world: World }) {
+  const { attempt, step, world, isFirst, isLinkDamaged } = props;
+  const isAtStart = step === attempt.setupStepCount;
+  const isUnderway = step > attempt.setupStepCount && step !== attempt.wonAt;
+  return (
+    <>
+      <AttemptCaption attempt={attempt} step={step} />
+      {isAtStart && <b>Click a node{world.inFlight.length > 0 && ' or a message'}.</b>}
+      {isFirst && isUnderway && <b> Now click a message, and deliver it.</b>}
+      {isLinkDamaged && (
+        <span class="wrong"> Some moves in this link are not possible. Was it cut off?</span>
+      )}
+    </>
+  );
+}
+
+/** Chooses what a beginner should click. It prefers a message, whose ID is a number, to a node. */
+function suggestTarget(moves: readonly Move[]): Move['on'] {
+  const move = moves.find(({ on }) => typeof on === 'number') ?? moves[0];
+  return move?.on;
+}
+
+function describeWin(moveCount: number, par: number): string {
+  if (moveCount > par) return `You won. It can be done in ${par} moves.`;
+  return moveCount < par ? '★ You beat par!' : '★ You won at par.';
 }

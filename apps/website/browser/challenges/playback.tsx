@@ -1,4 +1,6 @@
-// Plays an attempt that the reader only watches, with buttons to pause, to step, and to leave.
+// Plays an attempt at a challenge that the reader only watches, with buttons to pause, step, and
+// leave. An attempt is a run of the simulator: some setup steps, which are not shown, and then a
+// list of moves, each of which takes one or more steps.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Attempt } from '../../../../lib/chapter/game/attempt.ts';
@@ -6,66 +8,80 @@ import type { StepDirection } from '../lecture/presentation.ts';
 import { useClicker } from '../lecture/presentation.ts';
 import { prefersReducedMotion } from '../platform/motion.ts';
 
-/** How long a step is shown while nodes talk. */
+/** How long a step is shown in the middle of a move, such as while nodes exchange messages. */
 export const talkStepMs = 320;
-/** How long the end of a move is shown: enough to read its caption. */
-const moveMs = 2200;
+/** How long the last step of a move is shown, which is enough to read its caption. */
+const moveEndMs = 2200;
 
 interface Options {
   readonly leave: () => void;
   readonly isPresenting: boolean;
-  /** It stops by itself at this step, and at the end. */
-  readonly halt?: number | undefined;
-  /** It begins at this step, and waits there. */
-  readonly from?: number | undefined;
+  /** Playback pauses by itself when it reaches this step. */
+  readonly pauseAtStep?: number | undefined;
+  readonly startPausedAtStep?: number | undefined;
 }
 
-export function usePlayback(played: Attempt, { leave, isPresenting, halt, from }: Options) {
-  const { setupStepCount: begins, moves, trace, wonAt: end = trace.steps.length } = played;
-  const stops = [begins, halt ?? begins, ...moves.map(({ ends }) => Math.min(ends, end))];
-  const isStill = prefersReducedMotion() || from !== undefined;
-  const [step, setStep] = useState(isStill ? (from ?? halt ?? begins) : begins);
-  const [wantsPlay, setPlay] = useState(!isStill);
-  const isPlaying = wantsPlay && step < end;
-  const main = useRef<HTMLButtonElement>(null);
+export function usePlayback(
+  attempt: Attempt,
+  { leave, isPresenting, pauseAtStep, startPausedAtStep }: Options,
+) {
+  const firstStep = attempt.setupStepCount;
+  const lastStep = attempt.wonAt ?? attempt.trace.steps.length;
+  const moveEnds = attempt.moves.map((move) => Math.min(move.ends, lastStep));
+  const firstPause = pauseAtStep ?? firstStep;
+  /** The steps to which Previous and Next jump. */
+  const stops = [firstStep, firstPause, ...moveEnds];
 
-  useEffect(() => main.current?.focus({ preventScroll: true }), []);
+  const startsPaused = prefersReducedMotion() || startPausedAtStep !== undefined;
+  const initialStep = startsPaused ? (startPausedAtStep ?? firstPause) : firstStep;
+  const [step, setStep] = useState(initialStep);
+  const [wantsPlay, setWantsPlay] = useState(!startsPaused);
+  const isPlaying = wantsPlay && step < lastStep;
+  const playButton = useRef<HTMLButtonElement>(null);
+
+  useEffect(() => playButton.current?.focus({ preventScroll: true }), []);
   useEffect(() => {
     if (!isPlaying) return undefined;
-    const advance = () => {
+    const showNextStep = () => {
       setStep(step + 1);
-      if (step + 1 === halt) setPlay(false);
+      if (step + 1 === pauseAtStep) setWantsPlay(false);
     };
-    const isRead = stops.includes(step) && step !== begins && step !== halt;
-    const timer = setTimeout(advance, isRead ? moveMs : talkStepMs);
+    // Where playback starts or resumes, the reader has already had time for the caption.
+    const needsReadingTime = moveEnds.includes(step) && step !== firstStep && step !== pauseAtStep;
+    const timer = setTimeout(showNextStep, needsReadingTime ? moveEndMs : talkStepMs);
     return () => clearTimeout(timer);
   }, [step, isPlaying]);
 
-  const pause = () => setPlay(false);
-  const turn = (direction: StepDirection, isSingleStep = false) => {
-    const places = isSingleStep ? [step + direction] : stops;
+  const pause = () => setWantsPlay(false);
+  const jump = (direction: StepDirection, isSingleStep = false) => {
+    const targets = isSingleStep ? [step + direction] : stops;
     pause();
     setStep(
       direction > 0
-        ? Math.min(end, ...places.filter((stop) => stop > step))
-        : Math.max(begins, ...places.filter((stop) => stop < step)),
+        ? Math.min(lastStep, ...targets.filter((stop) => stop > step))
+        : Math.max(firstStep, ...targets.filter((stop) => stop < step)),
     );
   };
-  useClicker(isPresenting, turn);
-  const toggle = () => {
-    if (step === end) setStep(begins);
-    setPlay(!isPlaying);
+  useClicker(isPresenting, jump);
+
+  const togglePlay = () => {
+    if (step === lastStep) setStep(firstStep);
+    setWantsPlay(!isPlaying);
   };
-  const start = step === end ? 'Play again' : step === begins ? 'Play' : 'Play on';
+
+  let playLabel = 'Play on';
+  if (step === lastStep) playLabel = 'Play again';
+  else if (step === firstStep) playLabel = 'Play';
+
   const controls = (
     <div class="controls">
-      <button type="button" aria-disabled={step === begins} onClick={() => turn(-1)}>
+      <button type="button" aria-disabled={step === firstStep} onClick={() => jump(-1)}>
         Previous
       </button>
-      <button type="button" class="main" ref={main} onClick={toggle}>
-        {isPlaying ? 'Pause' : start}
+      <button type="button" class="main" ref={playButton} onClick={togglePlay}>
+        {isPlaying ? 'Pause' : playLabel}
       </button>
-      <button type="button" aria-disabled={step === end} onClick={() => turn(1)}>
+      <button type="button" aria-disabled={step === lastStep} onClick={() => jump(1)}>
         Next
       </button>
       <button type="button" onClick={leave}>
@@ -73,5 +89,5 @@ export function usePlayback(played: Attempt, { leave, isPresenting, halt, from }
       </button>
     </div>
   );
-  return { step, isOver: step === end, isPlaying, pause, controls };
+  return { step, isOver: step === lastStep, isPlaying, pause, controls };
 }

@@ -1,4 +1,6 @@
-// What a reader can watch in a challenge: a solution, and their own win against the real rules.
+// The two replays that a reader can watch in a challenge: a solution, and their own winning moves
+// played against the real rules, which lack the flaw that the challenge gives its nodes. An attempt
+// is the run that results from a list of moves, each of which takes one or more steps.
 
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -22,64 +24,79 @@ interface Props extends ChallengeProps {
 }
 
 interface SolutionProps extends Props {
-  /** For a lecturer who walks through it: how many of its moves are made at first. */
-  readonly made: number | undefined;
-  /** Goes on with these moves as the reader's own game. */
-  readonly takeOver: (names: readonly string[]) => void;
+  /** For a lecturer: the replay opens paused after this move, counted from 1. */
+  readonly pauseAfterMove: number | undefined;
+  /** Leaves the replay, and continues from these moves as the reader's own game. */
+  readonly takeOver: (moveNames: readonly string[]) => void;
 }
 
-export function SolutionReplay({ leave, made, takeOver, ...subject }: SolutionProps) {
-  const { chapter, challenge, presentation } = subject;
+/** A `scrollTrigger` that is positive and never changes scrolls when the replay opens. */
+const scrollOnOpening = 1;
+
+export function SolutionReplay({
+  leave,
+  pauseAfterMove,
+  takeOver,
+  ...challengeProps
+}: SolutionProps) {
+  const { chapter, challenge, presentation } = challengeProps;
   const { isPresenting, isFullSize } = presentation;
-  const played = useMemo(() => playAttempt(chapter, challenge, challenge.solution), []);
-  const ends = played.moves.map((each) => Math.min(each.ends, played.wonAt ?? Infinity));
-  const from = made === undefined ? undefined : ends[made - 1];
-  const { step, isOver, isPlaying, pause, controls } = usePlayback(played, {
+  const attempt = useMemo(() => playAttempt(chapter, challenge, challenge.solution), []);
+  const moveEnds = attempt.moves.map((move) => Math.min(move.ends, attempt.wonAt ?? Infinity));
+  const { step, isOver, isPlaying, pause, controls } = usePlayback(attempt, {
     leave,
     isPresenting,
-    from,
+    startPausedAtStep: pauseAfterMove === undefined ? undefined : moveEnds[pauseAfterMove - 1],
   });
-  const names = challenge.solution.slice(0, ends.filter((end) => end <= step).length);
-  const world = played.worlds[step];
-  const isBetweenMoves = [played.setupStepCount, ...ends].includes(step) && !isOver && !isPlaying;
-  const moves =
-    world && isPresenting && isBetweenMoves ? listPossibleMoves(world, challenge.powers) : [];
-  const make = (name: string) => takeOver([...names, name]);
-  const words = describeAttemptMoves(played);
-  const move =
-    step > played.setupStepCount ? played.moves.findIndex(({ ends }) => ends >= step) : -1;
+  const finishedMoveCount = moveEnds.filter((end) => end <= step).length;
+  const moveNames = challenge.solution.slice(0, finishedMoveCount);
+
+  // A lecturer may branch off from the solution while it is paused between two moves.
+  const world = attempt.worlds[step];
+  const isBetweenMoves = [attempt.setupStepCount, ...moveEnds].includes(step);
+  const canTakeOver = isPresenting && isBetweenMoves && !isOver && !isPlaying;
+  const possibleMoves = world && canTakeOver ? listPossibleMoves(world, challenge.powers) : [];
+  const makeMove = (name: string) => takeOver([...moveNames, name]);
+
+  const moveDescriptions = describeAttemptMoves(attempt);
+  const moveCount = moveDescriptions.length;
+  // Moves count from 1, so this is 0 before the first move.
+  const moveNumber =
+    step > attempt.setupStepCount ? attempt.moves.findIndex(({ ends }) => ends >= step) + 1 : 0;
   const caption = (
     <>
       <span class="quiet">
-        {move < 0 ? `A solution in ${words.length} moves.` : `Move ${move + 1} of ${words.length}:`}
+        {moveNumber === 0
+          ? `A solution in ${moveCount} moves.`
+          : `Move ${moveNumber} of ${moveCount}:`}
       </span>{' '}
-      <AttemptCaption played={played} step={step} />
+      <AttemptCaption attempt={attempt} step={step} />
     </>
   );
   return (
     <ChallengeScreen
-      {...{ ...subject, played, names, step, caption, moves, make, pause }}
+      {...{ ...challengeProps, attempt, moveNames, step, caption, possibleMoves, makeMove, pause }}
       controls={
         <>
           {isPresenting && world && (
-            <TalkControls world={world} make={make} isOff={!isBetweenMoves} />
+            <TalkControls world={world} makeMove={makeMove} isDisabled={!canTakeOver} />
           )}
           {controls}
         </>
       }
-      task={isFullSize && !isOver && <ChallengeTask {...subject} />}
-      turn={1}
+      task={isFullSize && !isOver && <ChallengeTask {...challengeProps} />}
+      scrollTrigger={scrollOnOpening}
     >
       {isFullSize ? (
-        isOver && <ChallengeLesson {...subject} />
+        isOver && <ChallengeLesson {...challengeProps} />
       ) : (
         <>
           <h2>A solution</h2>
           <ol class="solution">
-            {words.map((says, place) => (
+            {moveDescriptions.map((says, position) => (
               <li
-                aria-current={place === move ? 'step' : undefined}
-                class={place > move ? 'later' : ''}
+                aria-current={position + 1 === moveNumber ? 'step' : undefined}
+                class={position + 1 > moveNumber ? 'later' : ''}
               >
                 {says}
               </li>
@@ -92,54 +109,59 @@ export function SolutionReplay({ leave, made, takeOver, ...subject }: SolutionPr
   );
 }
 
-interface RealProps extends Props {
-  readonly names: readonly string[];
-  /** The ways to go on. */
+interface RealRulesProps extends Props {
+  readonly moveNames: readonly string[];
+  /** The links to follow after a win. */
   readonly children: ComponentChildren;
 }
 
-export function RealRulesReplay({ names, leave, children, ...subject }: RealProps) {
-  const { chapter, challenge } = subject;
-  const played = useMemo(() => playAttempt(chapter, challenge, names, true), []);
-  const prevention = useMemo(() => findPrevention(chapter, challenge, played), []);
-  const { isPresenting } = subject.presentation;
-  const { step, isOver, pause, controls } = usePlayback(played, {
+export function RealRulesReplay({ moveNames, leave, children, ...challengeProps }: RealRulesProps) {
+  const { chapter, challenge } = challengeProps;
+  const realRules = true;
+  const attempt = useMemo(() => playAttempt(chapter, challenge, moveNames, realRules), []);
+  // The prevention is the step at which the real rules stop the win, with an explanation.
+  const prevention = useMemo(() => findPrevention(chapter, challenge, attempt), []);
+  const { isPresenting } = challengeProps.presentation;
+  const { step, isOver, pause, controls } = usePlayback(attempt, {
     leave,
     isPresenting,
-    halt: prevention?.step,
+    pauseAtStep: prevention?.step,
   });
-  const saved = prevention?.step === step ? prevention : undefined;
-  const record = played.trace.steps[step - 1];
+
+  const shownPrevention = prevention?.step === step ? prevention : undefined;
+  const record = attempt.trace.steps[step - 1];
   const caption = (
     <>
       <span class="quiet">With the real rules:</span>{' '}
-      {saved && record ? (
+      {shownPrevention && record ? (
         <b>{describeActBriefly(record)}.</b>
       ) : (
-        <AttemptCaption played={played} step={step} />
+        <AttemptCaption attempt={attempt} step={step} />
       )}
     </>
   );
-  const news = (saved ?? isOver) && (
+
+  const notice = (shownPrevention ?? isOver) && (
     <>
-      {saved && (
+      {shownPrevention && (
         <p class="note news saved">
           <span>
-            <b class="right">Here Raft saves you.</b> <b>{saved.says}</b> {saved.because}
+            <b class="right">Here Raft saves you.</b> <b>{shownPrevention.says}</b>{' '}
+            {shownPrevention.because}
           </span>
         </p>
       )}
-      {isOver && <p class="note news saved">{describeOutcomeWithRealRules(played)}</p>}
+      {isOver && <p class="note news saved">{describeOutcomeWithRealRules(attempt)}</p>}
     </>
   );
   return (
     <ChallengeScreen
-      {...{ ...subject, played, names, step, caption, news, controls, pause }}
-      marked={saved?.marks}
-      turn={1}
+      {...{ ...challengeProps, attempt, moveNames, step, caption, notice, controls, pause }}
+      marks={shownPrevention?.marks}
+      scrollTrigger={scrollOnOpening}
     >
       <h2>Your moves against the real rules</h2>
-      <ChallengeLesson {...subject} />
+      <ChallengeLesson {...challengeProps} />
       <p class="choices">{children}</p>
     </ChallengeScreen>
   );

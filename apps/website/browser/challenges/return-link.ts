@@ -1,10 +1,13 @@
-// Leads from a challenge back to where the reader came from. An address only chooses among known places.
+// Leads from a challenge back to the lesson or the tour that the reader came from. A link to a
+// challenge names its origin in `?from=`. That value only chooses among known pages, so a crafted
+// address can't send the reader elsewhere.
 
 import type { Challenge } from '../../../../lib/chapter/challenge.ts';
 import type { Chapter } from '../../../../lib/chapter/scenario.ts';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
 
-const anchorOf = (challenge: string) => `challenge-${challenge}`;
+const anchorPrefix = 'challenge-';
+const anchorOf = (challengeName: string) => anchorPrefix + challengeName;
 
 export function findReturnLink(chapter: Chapter, { name }: Challenge) {
   const from = new URLSearchParams(location.search).get('from');
@@ -14,21 +17,28 @@ export function findReturnLink(chapter: Chapter, { name }: Challenge) {
   return { href, label: 'Back to the lesson' };
 }
 
-/** In a lesson, lets each link to a challenge say where it comes from, and be the place to come back to. */
+/**
+ * In a lesson, adds `?from=` to each link to a challenge. The first link to each challenge also
+ * becomes the anchor to which the reader returns.
+ */
 export function addReturnAnchors(): void {
+  // For `/chapters/03-voting/index.html`, the chapter is `03-voting`.
   const [, chapter] = /\/chapters\/([\w-]+)\/(?:index\.html)?$/.exec(location.pathname) ?? [];
   if (chapter === undefined) return;
+
   for (const link of document.querySelectorAll<HTMLAnchorElement>('main p a, main li a')) {
+    // For `/challenges/two-leaders.html`, the name is `two-leaders`.
     const [, name] = /\/challenges\/([\w-]+)\.html$/.exec(link.pathname) ?? [];
     if (name === undefined || link.protocol !== location.protocol) continue;
+
     link.search = `from=${chapter}`;
     if (!document.getElementById(anchorOf(name))) link.id = anchorOf(name);
   }
 }
 
-/** Shows the place to which the reader has come back. Call it once the figures above it have their size. */
+/** Scrolls to the link by which the reader left. Call it once the figures above have their size. */
 export function scrollToReturnAnchor(): void {
-  if (!location.hash.startsWith(`#${anchorOf('')}`)) return;
+  if (!location.hash.startsWith(`#${anchorPrefix}`)) return;
   const link = document.getElementById(location.hash.slice(1));
   if (link) scrollToAndAnchor(link, 'center');
   link?.focus({ preventScroll: true });

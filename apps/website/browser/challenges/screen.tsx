@@ -1,4 +1,7 @@
-// The page of a challenge at one step of an attempt: the task, the stage with its caption, and room for the rest.
+// Lays out the page of a challenge at one step of an attempt (the run that results from a list of
+// moves). The reader's own game and the replays share this layout: first the task and the goals,
+// then the board, which is the picture of the cluster with its caption and controls, and last
+// whatever the view adds.
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
@@ -26,55 +29,70 @@ export interface ChallengeProps {
 }
 
 interface Props extends ChallengeProps {
-  readonly played: Attempt;
+  readonly attempt: Attempt;
   readonly step: number;
-  /** The moves of a link to this moment. */
-  readonly names: readonly string[];
+  /** The moves that a shared link to this step should contain. */
+  readonly moveNames: readonly string[];
   readonly isWon?: boolean;
   readonly isLost?: boolean;
-  /** What stands between the title and the goals. */
+  /** This is shown between the title and the goals. */
   readonly task?: ComponentChildren;
   readonly caption: ComponentChildren;
-  /** What the reader must not miss. */
-  readonly news?: ComponentChildren;
+  /** An announcement below the caption, such as that the game is lost. */
+  readonly notice?: ComponentChildren;
   readonly controls: ComponentChildren;
-  readonly marked?: readonly ContradictionMark[] | undefined;
-  readonly moves?: readonly Move[];
-  readonly make?: (name: string) => void;
+  /** Nodes or entries to highlight in the picture. */
+  readonly marks?: readonly ContradictionMark[] | undefined;
+  /** The moves that the reader can make by clicking in the picture. */
+  readonly possibleMoves?: readonly Move[];
+  readonly makeMove?: (name: string) => void;
   readonly pause?: () => void;
+  /** The node or message that the reader is invited to click. */
   readonly highlighted?: Move['on'];
-  /** Whenever this changes, the board comes into sight. Zero leaves the page where it is. */
-  readonly turn: number;
-  /** What stands below the goals. */
+  /** Whenever this changes, the board scrolls into view. While it is 0, the page does not move. */
+  readonly scrollTrigger: number;
   readonly children: ComponentChildren;
 }
 
 export function ChallengeScreen(props: Props) {
-  const { chapter, challenge, played, turn, isWon = false, isLost = false } = props;
+  const { chapter, challenge, attempt, step, moveNames, presentation, scrollTrigger } = props;
+  const { isWon = false, isLost = false } = props;
   const { title } = challenge;
-  const { step, names, presentation } = props;
   const { isFullSize } = presentation;
-  const { setupStepCount: begins, reachedAt, wonAt } = played;
-  const { usual, scenes } = useMemo(() => buildChallengeSetting(chapter, challenge), [challenge]);
-  const moments = listAttemptMoments(played);
-  const finding = useMemo(() => findWinEvidence(played), [played]);
-  const found = props.step === wonAt ? finding : undefined;
+  const { setupStepCount, reachedAt, wonAt } = attempt;
+
+  const { baseSetting, scenes } = useMemo(
+    () => buildChallengeSetting(chapter, challenge),
+    [challenge],
+  );
+  const moments = listAttemptMoments(attempt);
+  const winEvidence = useMemo(() => findWinEvidence(attempt), [attempt]);
+  const shownEvidence = step === wonAt ? winEvidence : undefined;
+
   const board = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    if (turn > 0 && !isFullSize) board.current?.scrollIntoView({ block: 'nearest' });
-  }, [turn, found, Boolean(props.news)]);
+    if (scrollTrigger > 0 && !isFullSize) board.current?.scrollIntoView({ block: 'nearest' });
+  }, [scrollTrigger, shownEvidence, Boolean(props.notice)]);
 
   const moment = moments[step];
   if (!moment) return null;
-  const soFar = moments.slice(begins + 1, step + 1);
-  const topics = mergeRunFeatures(usual.features, computePlayerFeatures(moment, soFar));
+
+  const playerMoments = moments.slice(setupStepCount + 1, step + 1);
+  const features = mergeRunFeatures(
+    baseSetting.features,
+    computePlayerFeatures(moment, playerMoments),
+  );
+  // A contradiction (a broken guarantee) is highlighted anyway, and needs no marks for the win.
+  const winMarks = moment.contradiction ? [] : shownEvidence?.marks;
+  const turningPoints = [{ step: setupStepCount }];
   const scene = {
-    ...buildSceneAtStep({ ...usual, features: topics }, moments, [{ step: begins }], step),
-    marks: props.marked ?? (moment.contradiction ? [] : found?.marks),
+    ...buildSceneAtStep({ ...baseSetting, features }, moments, turningPoints, step),
+    marks: props.marks ?? winMarks,
     showsEveryMessage: step !== wonAt,
   };
-  const place = (chapter.challenges ?? []).indexOf(challenge) + 1;
-  const reached = reachedAt.filter((at) => at <= props.step).length;
+
+  const challengeNumber = (chapter.challenges ?? []).indexOf(challenge) + 1;
+  const reachedCount = reachedAt.filter((goalStep) => goalStep <= step).length;
   return (
     <article
       class={`live game ${isWon ? 'won' : ''} ${isFullSize ? 'full-size' : ''}`}
@@ -86,28 +104,30 @@ export function ChallengeScreen(props: Props) {
             <a href={`../chapters/${chapter.name}/index.html`} title={chapter.title}>
               Chapter {parseChapterNumber(chapter.name)}
             </a>{' '}
-            · challenge {place} of {chapter.challenges?.length}
+            · challenge {challengeNumber} of {chapter.challenges?.length}
           </span>
           <LectureTools
             {...{ presentation, title, scene }}
-            name={`${challenge.name}.move-${names.length}`}
+            name={`${challenge.name}.move-${moveNames.length}`}
             hash={() =>
-              names.length > 0 ? String(new URLSearchParams({ moves: names.join(',') })) : ''
+              moveNames.length > 0
+                ? String(new URLSearchParams({ moves: moveNames.join(',') }))
+                : ''
             }
             pause={props.pause}
           />
         </header>
         <h1>{title}</h1>
         {props.task}
-        <ChallengeGoals challenge={challenge} reached={reached} isLost={isLost} />
+        <ChallengeGoals challenge={challenge} reachedCount={reachedCount} isLost={isLost} />
       </div>
       <div class="board" ref={board}>
         <ClusterView
           scene={scene}
           others={isFullSize ? scenes : undefined}
           mustFit={isFullSize}
-          moves={props.moves ?? []}
-          make={(move) => props.make?.(move.name)}
+          moves={props.possibleMoves ?? []}
+          make={(move) => props.makeMove?.(move.name)}
           highlighted={props.highlighted}
         />
         <footer>
@@ -115,15 +135,15 @@ export function ChallengeScreen(props: Props) {
             {props.caption}
           </p>
           <div class="announcements" role="status">
-            {found && (
+            {shownEvidence && (
               <p class="note news">
                 <span>
                   {isWon && <b class="right">You did it. </b>}
-                  <b>{found.says}</b>
+                  <b>{shownEvidence.says}</b>
                 </span>
               </p>
             )}
-            {props.news}
+            {props.notice}
           </div>
           {props.controls}
         </footer>

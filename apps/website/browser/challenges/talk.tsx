@@ -1,22 +1,28 @@
-// The move that takes care of routine traffic: the chosen nodes exchange messages until they are quiet.
+// The controls for the `talk` move of a challenge, which saves the player from delivering routine
+// messages one by one: the checked nodes exchange messages until none is left between them.
 
 import { useState } from 'preact/hooks';
 import { findNextMessageAmong, formatTalkMove } from '../../../../lib/cluster/moves.ts';
 import type { World } from '../../../../lib/cluster/world.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 
-export function TalkControls({
-  world,
-  make,
-  isOff = false,
-}: {
+interface Props {
+  /** The current state of the cluster, with its messages in flight. */
   readonly world: World;
-  readonly make: (name: string) => void;
-  readonly isOff?: boolean;
-}) {
-  const [left, setLeft] = useState<readonly NodeId[]>([]);
-  const among = world.nodes.filter((node) => !left.includes(node));
-  const isPossible = !isOff && findNextMessageAmong(world, among) !== undefined;
+  readonly makeMove: (name: string) => void;
+  readonly isDisabled?: boolean;
+}
+
+export function TalkControls({ world, makeMove, isDisabled = false }: Props) {
+  const [uncheckedNodes, setUncheckedNodes] = useState<readonly NodeId[]>([]);
+  const checkedNodes = world.nodes.filter((node) => !uncheckedNodes.includes(node));
+  const isPossible = !isDisabled && findNextMessageAmong(world, checkedNodes) !== undefined;
+
+  const toggleNode = (node: NodeId) => {
+    const otherUnchecked = uncheckedNodes.filter((each) => each !== node);
+    setUncheckedNodes(uncheckedNodes.includes(node) ? otherUnchecked : [...otherUnchecked, node]);
+  };
+
   return (
     <div class="talk" role="group" aria-label="Who talks">
       <small>Who talks:</small>
@@ -24,11 +30,9 @@ export function TalkControls({
         <label key={node}>
           <input
             type="checkbox"
-            checked={among.includes(node)}
-            onChange={() =>
-              setLeft(left.includes(node) ? left.filter((each) => each !== node) : [...left, node])
-            }
-            // In a presentation, Space is taken.
+            checked={checkedNodes.includes(node)}
+            onChange={() => toggleNode(node)}
+            // In a presentation, Space goes to the next step, so Enter must work instead.
             onKeyDown={({ key, currentTarget }) => key === 'Enter' && currentTarget.click()}
           />
           {node}
@@ -38,7 +42,7 @@ export function TalkControls({
         type="button"
         title="One move: deliver all messages between the checked nodes, until they are quiet"
         aria-disabled={!isPossible}
-        onClick={() => isPossible && make(formatTalkMove(among))}
+        onClick={() => isPossible && makeMove(formatTalkMove(checkedNodes))}
       >
         Let them talk
       </button>
