@@ -1,8 +1,11 @@
-// Replaces the still picture of the paper's experiment with the live one. Only the lesson that shows it loads this script.
+// This folder lets a reader repeat the experiment in Figure 16 of the Raft paper: how long is a
+// cluster without a leader after a crash? Only the lesson with that chart loads this script, which
+// replaces the still chart with the live one. Read experiment.tsx next, and then worker.ts, which
+// runs the simulation, and range.tsx, which is the slider.
 
 import { render } from 'preact';
 import { replaceStillPicture } from '../platform/still-picture.ts';
 import { DowntimeExperiment } from './experiment.tsx';
 
-const still = document.querySelector('main p:has(> img[src$="/downtime.chart.svg"])');
-if (still) render(<DowntimeExperiment />, replaceStillPicture(still));
+const stillPicture = document.querySelector('main p:has(> img[src$="/downtime.chart.svg"])');
+if (stillPicture) render(<DowntimeExperiment />, replaceStillPicture(stillPicture));

@@ -1,4 +1,6 @@
-// The paper's experiment in a lesson: the reader chooses the timeouts, and sees how long a cluster is without a leader.
+// The experiment of Figure 16 in the Raft paper, live. The reader chooses the range of the election
+// timeout, a worker crashes a simulated leader many times, and a histogram shows how long the
+// cluster was without a leader.
 
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { chartHeight, chartStyle, drawChart } from '../../../../chapters/experiment/chart.ts';
@@ -16,55 +18,71 @@ import { prefersReducedMotion } from '../platform/motion.ts';
 import { RangeSlider } from './range.tsx';
 import type { DowntimeMeasurement, DowntimeRequest } from './worker.ts';
 
-/** The code of the worker. The website puts it here, because a page that was opened from a disk may not load a worker's file. */
+/**
+ * The bundled code of worker.ts. The website's build inlines it, because a page that was opened
+ * from a disk may not load a worker's file.
+ */
 declare const WORKER: string;
 
-/** The latest answer of the worker, which may still be about earlier timeouts. */
-function useAnswer(
+/**
+ * Returns the worker's latest report, which may be partial, or still be about an earlier range. It
+ * is undefined until the first report arrives.
+ */
+function useMeasurement(
   { lowMs, highMs }: Range,
-  isWanted: boolean,
+  isEnabled: boolean,
 ): DowntimeMeasurement | 'failed' | undefined {
-  const [answer, setAnswer] = useState<DowntimeMeasurement | 'failed'>();
+  const [measurement, setMeasurement] = useState<DowntimeMeasurement | 'failed'>();
   const worker = useRef<Worker>(undefined);
   useEffect(() => {
-    if (!isWanted) return;
+    if (!isEnabled) return;
+
     worker.current ??= new Worker(
       URL.createObjectURL(new Blob([WORKER], { type: 'text/javascript' })),
     );
-    worker.current.onmessage = ({ data }: MessageEvent<DowntimeMeasurement>) => setAnswer(data);
-    worker.current.onerror = () => setAnswer('failed');
-    // A chart that changes many times a second is an animation.
+    worker.current.onmessage = ({ data }: MessageEvent<DowntimeMeasurement>) =>
+      setMeasurement(data);
+    worker.current.onerror = () => setMeasurement('failed');
+
+    // A chart that changes many times a second counts as an animation.
     const reportEveryMs = prefersReducedMotion() ? 2000 : 0;
     worker.current.postMessage({
       timeout: { lowMs, highMs },
       reportEveryMs,
     } satisfies DowntimeRequest);
-  }, [lowMs, highMs, isWanted]);
-  return answer;
+  }, [lowMs, highMs, isEnabled]);
+  return measurement;
 }
 
 export function DowntimeExperiment() {
-  const [timeout, setTimeouts] = useState<Range>(littleRandomness);
-  const [isNear, setNear] = useState(false);
-  const [width, setWidth] = useState(0);
+  const [timeout, setTimeoutRange] = useState<Range>(littleRandomness);
+  const [isNearViewport, setNearViewport] = useState(false);
+  const [widthPx, setWidthPx] = useState(0);
   const chart = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const box = chart.current;
     if (!box) return;
-    new ResizeObserver(() => setWidth(box.clientWidth)).observe(box);
-    new IntersectionObserver(
-      (entries) => entries.some(({ isIntersecting }) => isIntersecting) && setNear(true),
-      { rootMargin: '300px' },
-    ).observe(box);
+    new ResizeObserver(() => setWidthPx(box.clientWidth)).observe(box);
+
+    // The simulation is costly, so it starts only when the chart is about to scroll into view.
+    const startIfNear = (entries: IntersectionObserverEntry[]) => {
+      if (entries.some((entry) => entry.isIntersecting)) setNearViewport(true);
+    };
+    new IntersectionObserver(startIfNear, { rootMargin: '300px' }).observe(box);
   }, []);
 
-  const latest = useAnswer(timeout, isNear);
-  const answer = latest === 'failed' ? undefined : latest;
-  const current = answer && sayRange(answer.timeout) === sayRange(timeout) ? answer : undefined;
-  const complete = current?.isComplete ? current : undefined;
+  const report = useMeasurement(timeout, isNearViewport);
+  const hasFailed = report === 'failed';
+  // The chart keeps showing a measurement of an earlier range, dimmed, until a new one arrives.
+  const latest = hasFailed ? undefined : report;
+  const isUpToDate = latest !== undefined && sayRange(latest.timeout) === sayRange(timeout);
+  const complete = isUpToDate && latest.isComplete ? latest : undefined;
+
   const isFixed = timeout.lowMs === timeout.highMs;
   const caution = cautionAbout(timeout);
-  const drawn = width > 0 ? drawChart(answer ?? { timeout, downtimesMs: [] }, width) : '';
+  const chartData = latest ?? { timeout, downtimesMs: [] };
+  const chartSvg = widthPx > 0 ? drawChart(chartData, widthPx) : '';
+
   return (
     <section class="experiment" aria-label="The paper’s experiment">
       <header>
@@ -72,13 +90,13 @@ export function DowntimeExperiment() {
           Election timeout: {isFixed ? 'always' : 'random,'}{' '}
           <b>{isFixed ? sayDuration(timeout.lowMs) : sayRange(timeout)}</b>
         </p>
-        <RangeSlider range={timeout} change={setTimeouts} />
+        <RangeSlider range={timeout} change={setTimeoutRange} />
         <div class="presets" role="group" aria-label="The paper’s ranges">
           {paperRanges.map((range) => (
             <button
               type="button"
               aria-pressed={range === inPaper(timeout)}
-              onClick={() => setTimeouts(range)}
+              onClick={() => setTimeoutRange(range)}
             >
               {range.name} <small>{sayRange(range)}</small>
             </button>
@@ -86,23 +104,23 @@ export function DowntimeExperiment() {
         </div>
       </header>
       <style>{chartStyle}</style>
-      <div ref={chart} class={current ? 'plot' : 'plot outdated'}>
+      <div ref={chart} class={isUpToDate ? 'plot' : 'plot outdated'}>
         <svg
           width="100%"
           height={chartHeight}
           role="img"
           aria-label="A histogram of the time without a leader. The result follows in words."
-          dangerouslySetInnerHTML={{ __html: drawn }}
+          dangerouslySetInnerHTML={{ __html: chartSvg }}
         />
       </div>
       <footer>
-        {!complete && latest !== 'failed' && (
+        {!complete && !hasFailed && (
           <p class="quiet">
-            Crashing the leader… {current && `${sayCrashes(current.downtimesMs.length)} so far.`}
+            Crashing the leader… {isUpToDate && `${sayCrashes(latest.downtimesMs.length)} so far.`}
           </p>
         )}
         <div role="status">
-          {latest === 'failed' && <p>This browser could not run the experiment.</p>}
+          {hasFailed && <p>This browser could not run the experiment.</p>}
           {complete && <p class="result">{sayResult(complete)}</p>}
           {complete && <p class="quiet">{sayPaper(complete)}</p>}
           {caution && <p class="caution">{caution}</p>}

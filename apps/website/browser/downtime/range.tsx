@@ -1,4 +1,5 @@
-// A slider with two handles, made of two of the browser's own, so that keys, touch, and screen readers work as usual.
+// A slider with two handles, for the shortest and the longest election timeout. It is made of two
+// native range inputs, so that keys, touch, and screen readers work as usual.
 
 import type { Range } from '../../../../chapters/experiment/downtime.ts';
 
@@ -11,8 +12,8 @@ interface Props {
 }
 
 export function RangeSlider({ range: { lowMs, highMs }, change }: Props) {
-  const share = (ms: number) => (ms - minMs) / (maxMs - minMs);
-  const handle = (label: string, ms: number, movedTo: (ms: number) => Range) => (
+  const fractionOfTrack = (ms: number) => (ms - minMs) / (maxMs - minMs);
+  const renderHandle = (label: string, ms: number, rangeAfterMove: (ms: number) => Range) => (
     <input
       type="range"
       min={minMs}
@@ -20,13 +21,21 @@ export function RangeSlider({ range: { lowMs, highMs }, change }: Props) {
       value={ms}
       aria-label={label}
       aria-valuetext={`${ms} milliseconds`}
-      onInput={({ currentTarget }) => change(movedTo(currentTarget.valueAsNumber))}
+      onInput={({ currentTarget }) => change(rangeAfterMove(currentTarget.valueAsNumber))}
     />
   );
+
+  // A handle can't pass the other one.
+  const moveLow = (ms: number) => ({ lowMs: Math.min(ms, highMs), highMs });
+  const moveHigh = (ms: number) => ({ lowMs, highMs: Math.max(ms, lowMs) });
+
   return (
-    <div class="range" style={{ '--low': share(lowMs), '--high': share(highMs) }}>
-      {handle('Shortest timeout', lowMs, (ms) => ({ lowMs: Math.min(ms, highMs), highMs }))}
-      {handle('Longest timeout', highMs, (ms) => ({ lowMs, highMs: Math.max(ms, lowMs) }))}
+    <div
+      class="range"
+      style={{ '--low': fractionOfTrack(lowMs), '--high': fractionOfTrack(highMs) }}
+    >
+      {renderHandle('Shortest timeout', lowMs, moveLow)}
+      {renderHandle('Longest timeout', highMs, moveHigh)}
     </div>
   );
 }
