@@ -1,4 +1,7 @@
-// Draws a history as SVG of any width: a bar and a dot for each operation, and below them the value of x over time.
+// Draws a history of operations on a variable x as SVG. Each operation has a row, with a bar from
+// its request to its answer, and a dot at the instant when it takes effect. A strip below the rows
+// shows the value of x over time. Times are percentages of the width, so the drawing fits any
+// width; vertical positions are in pixels.
 
 import { isRead } from '../../../../lib/node/key-value.ts';
 import { element, textElement } from '../../../../lib/presentation/diagram/svg.ts';
@@ -6,10 +9,19 @@ import type { PlacedOperation } from './histories.ts';
 import { executeInInstantOrder, describePlacedOperation } from './histories.ts';
 
 const rowPx = 52;
-/** The middle of a row's bar. */
+const barHeightPx = 14;
+const stripHeightPx = 26;
+/** A value that lasts for less than this has no room for the words "x is". */
+const minSentenceWidthPercent = 16;
+
+/** The middle of a row's bar. The space above the bar is for its label. */
 export const barY = (row: number) => row * rowPx + 36;
+
+const stripTopY = (rowCount: number) => rowCount * rowPx + 12;
+
+/** Below the strip, 20 pixels are left for the label of the time axis. */
 export const computeHistoryHeight = (operations: readonly PlacedOperation[]) =>
-  operations.length * rowPx + 58;
+  stripTopY(operations.length) + stripHeightPx + 20;
 
 export const historyStyle = `
 .history text{fill:var(--text);font-size:14px;stroke:var(--page);stroke-width:5px;paint-order:stroke}
@@ -21,39 +33,67 @@ export const historyStyle = `
 .history .axis{fill:var(--muted);font-size:12px}
 `.trim();
 
-const between = (from: number, to: number) => ({ x: `${from}%`, width: `${to - from}%` });
+type ExecutedOperation = ReturnType<typeof executeInInstantOrder>[number];
 
 export function drawExampleHistory(operations: readonly PlacedOperation[]): string {
-  const order = executeInInstantOrder(operations);
-  const bottom = operations.length * rowPx + 12;
-  const bars = order.map(({ invoked, answered, row }) =>
-    element('rect', { class: 'span', ...between(invoked, answered), y: barY(row) - 7, height: 14 }),
+  const executed = executeInInstantOrder(operations);
+  const stripY = stripTopY(operations.length);
+  const axisY = stripY + stripHeightPx + 16;
+
+  return element(
+    'g',
+    { class: 'history' },
+    ...executed.map(drawBar),
+    ...executed.map((operation) => drawLineToStrip(operation, stripY)),
+    ...executed.flatMap(drawLabelAndDot),
+    ...drawValueStrip(executed, stripY),
+    textElement('text', { class: 'axis', x: '100%', y: axisY, 'text-anchor': 'end' }, 'time →'),
   );
-  const lines = order.map(({ instant, row }) =>
-    element('line', { x1: `${instant}%`, x2: `${instant}%`, y1: barY(row), y2: bottom }),
-  );
-  const dots = order.flatMap((operation) => {
-    const { command, invoked, instant, row, isExplained } = operation;
-    const look = isExplained ? undefined : 'unexplained';
-    const mark = isExplained ? ' ✓' : ' ✗';
-    const label = describePlacedOperation(operation) + (isRead(command) ? mark : '');
+}
+
+const spanBetween = (from: number, to: number) => ({ x: `${from}%`, width: `${to - from}%` });
+
+function drawBar({ invoked, answered, row }: ExecutedOperation) {
+  const y = barY(row) - barHeightPx / 2;
+  return element('rect', {
+    class: 'span',
+    ...spanBetween(invoked, answered),
+    y,
+    height: barHeightPx,
+  });
+}
+
+function drawLineToStrip({ instant, row }: ExecutedOperation, stripY: number) {
+  return element('line', { x1: `${instant}%`, x2: `${instant}%`, y1: barY(row), y2: stripY });
+}
+
+/** A read gets a check mark if it returned the value that x has at its instant. */
+function drawLabelAndDot(operation: ExecutedOperation) {
+  const { command, invoked, instant, row, isExplained } = operation;
+  const className = isExplained ? undefined : 'unexplained';
+  const mark = isExplained ? ' ✓' : ' ✗';
+  const label = describePlacedOperation(operation) + (isRead(command) ? mark : '');
+  return [
+    textElement('text', { class: className, x: `${invoked}%`, y: barY(row) - 16 }, label),
+    element('circle', { class: className, cx: `${instant}%`, cy: barY(row), r: 11 }),
+  ];
+}
+
+/** Each write gets a box that lasts until the next write, or until the right edge. */
+function drawValueStrip(executed: readonly ExecutedOperation[], stripY: number) {
+  const writes = executed.filter(({ command }) => !isRead(command));
+  return writes.flatMap(({ instant, x: value }, position) => {
+    const until = writes[position + 1]?.instant ?? 100;
+    const centered = { x: `${(instant + until) / 2}%`, 'text-anchor': 'middle' };
+    const label = until - instant < minSentenceWidthPercent ? `${value}` : `x is ${value}`;
     return [
-      textElement('text', { class: look, x: `${invoked}%`, y: barY(row) - 16 }, label),
-      element('circle', { class: look, cx: `${instant}%`, cy: barY(row), r: 11 }),
+      element('rect', {
+        class: 'value',
+        ...spanBetween(instant, until),
+        y: stripY,
+        height: stripHeightPx,
+      }),
+      textElement('text', { ...centered, y: stripY + 18 }, label),
     ];
   });
-  const writes = order.filter(({ command }) => !isRead(command));
-  const values = writes.flatMap(({ instant, x }, place) => {
-    const until = writes[place + 1]?.instant ?? 100;
-    const middle = { x: `${(instant + until) / 2}%`, 'text-anchor': 'middle' };
-    // A value that lasts only briefly has no room for a sentence.
-    const label = until - instant < 16 ? `${x}` : `x is ${x}`;
-    return [
-      element('rect', { class: 'value', ...between(instant, until), y: bottom, height: 26 }),
-      textElement('text', { ...middle, y: bottom + 18 }, label),
-    ];
-  });
-  const axis = { class: 'axis', x: '100%', y: bottom + 42, 'text-anchor': 'end' };
-  const parts = [...bars, ...lines, ...dots, ...values, textElement('text', axis, 'time →')];
-  return element('g', { class: 'history' }, ...parts);
 }

@@ -1,20 +1,30 @@
-// The two histories in chapter 9's figure of linearizability, and what follows from the instants that a reader chooses.
+// The two example histories in chapter 9's figure of linearizability. A history is linearizable if
+// each operation can be given an instant between its request and its answer, such that executing
+// the operations in that order yields the results that the clients saw. The reader chooses the
+// instants, and the functions here judge and describe that choice.
 
 import type { Operation } from '../../../../lib/checks/operation.ts';
 import type { KeyValues } from '../../../../lib/node/key-value.ts';
 import { execute, isRead } from '../../../../lib/node/key-value.ts';
 
-/** An operation with an instant at which it takes effect. Times are percentages of the figure's width. */
+/**
+ * An operation with an instant at which it takes effect. Times are percentages of the figure's
+ * width.
+ */
 export type PlacedOperation = Required<Omit<Operation, 'sequence'>> & { readonly instant: number };
 
 export interface ExampleHistory {
   readonly title: string;
-  /** Placed as well as they can be. The still picture shows them like this. */
+  /** The best possible placement, which the still picture shows. */
   readonly operations: readonly PlacedOperation[];
   readonly conclusion: string;
 }
 
-/** An instant moves this far at a time. Each request has its own remainder by it, so no two instants can tie. */
+/**
+ * An instant starts at its operation's `invoked` time, and moves in multiples of this stride. In
+ * each history, those times differ modulo 4 (0, 25, 30, and 43 give 0, 1, 2, and 3), so no two
+ * instants can tie.
+ */
 export const instantStride = 4;
 
 const setByAnn = { client: 'Ann', command: 'x=1', result: '1', invoked: 0, answered: 20 };
@@ -45,17 +55,24 @@ export const exampleHistories: readonly ExampleHistory[] = [
   },
 ];
 
-/** Executes the operations in the order of their instants, as a single server would. `x` is the value after each. */
+/**
+ * Executes the operations in the order of their instants, as a single server would. Each gains its
+ * original position (`row`), the value of `x` after it, and whether this order yields the result
+ * that its client saw (`isExplained`).
+ */
 export function executeInInstantOrder(operations: readonly PlacedOperation[]) {
-  let store: KeyValues = {};
-  return operations
+  const inInstantOrder = operations
     .map((operation, row) => ({ ...operation, row }))
-    .sort((one, other) => one.instant - other.instant)
-    .map((operation) => {
-      const executed = execute(store, operation.command);
-      store = executed.store;
-      return { ...operation, x: store.x, isExplained: executed.result === operation.result };
-    });
+    .sort((one, other) => one.instant - other.instant);
+
+  let store: KeyValues = {};
+  const results = [];
+  for (const operation of inInstantOrder) {
+    const executed = execute(store, operation.command);
+    store = executed.store;
+    results.push({ ...operation, x: store.x, isExplained: executed.result === operation.result });
+  }
+  return results;
 }
 
 export const explainsAllResults = (operations: readonly PlacedOperation[]): boolean =>
@@ -68,8 +85,8 @@ export const describeInstantOrder = (operations: readonly PlacedOperation[]): st
   `The order: ${executeInInstantOrder(operations).map(describePlacedOperation).join(', then ')}.`;
 
 export function describePlacementVerdict(operations: readonly PlacedOperation[]): string {
-  const wrong = executeInInstantOrder(operations)
+  const mismatches = executeInInstantOrder(operations)
     .filter(({ isExplained }) => !isExplained)
     .map((read) => `${describePlacedOperation(read)}, but x is ${read.x} at that instant.`);
-  return wrong.join(' ') || 'This order explains every answer.';
+  return mismatches.join(' ') || 'This order explains every answer.';
 }

@@ -1,4 +1,7 @@
-// Replaces the still picture of linearizability with a figure in which the reader places each operation's instant.
+// This folder makes the lesson's picture of linearizability interactive. Each client operation is a
+// bar from its request to its answer. The reader drags a dot along the bar to choose the instant at
+// which the operation takes effect, and tries to find an order that explains every read. This
+// script replaces the still picture. Read histories.ts next, and then drawing.ts.
 
 import { render } from 'preact';
 import { replaceStillPicture } from '../platform/still-picture.ts';
@@ -14,20 +17,23 @@ import {
   instantStride,
 } from './histories.ts';
 
-function inTheMiddle(operation: PlacedOperation): PlacedOperation {
+function withInstantInMiddle(operation: PlacedOperation): PlacedOperation {
   const { invoked, answered } = operation;
   const strides = Math.floor((answered - invoked) / instantStride / 2);
   return { ...operation, instant: invoked + strides * instantStride };
 }
 
-function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
-  const [operations, setOperations] = useState(best.map(inTheMiddle));
-  // A reader has tried once a dot has gone as far as it can.
-  const [hasTried, setHasTried] = useState(false);
-  const isOver = explainsAllResults(best) ? explainsAllResults(operations) : hasTried;
-  const move = (moved: PlacedOperation, instant: number) => {
+function Puzzle({ title, operations: bestPlacement, conclusion }: ExampleHistory) {
+  const [operations, setOperations] = useState(bestPlacement.map(withInstantInMiddle));
+  const [hasReachedBarEnd, setHasReachedBarEnd] = useState(false);
+
+  // A puzzle without a solution ends once the reader has dragged a dot as far as it can go.
+  const isSolvable = explainsAllResults(bestPlacement);
+  const showsConclusion = isSolvable ? explainsAllResults(operations) : hasReachedBarEnd;
+
+  const moveInstant = (moved: PlacedOperation, instant: number) => {
     setOperations(operations.map((each) => (each === moved ? { ...each, instant } : each)));
-    if (instant === moved.invoked || instant === moved.answered) setHasTried(true);
+    if (instant === moved.invoked || instant === moved.answered) setHasReachedBarEnd(true);
   };
   return (
     <div role="group" aria-label={title}>
@@ -38,6 +44,7 @@ function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
           height={computeHistoryHeight(operations)}
           dangerouslySetInnerHTML={{ __html: drawExampleHistory(operations) }}
         />
+        {/* An invisible slider lies on each bar of the drawing. */}
         {operations.map((operation, row) => {
           const { invoked, answered, instant } = operation;
           return (
@@ -51,7 +58,7 @@ function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
               aria-label={describePlacedOperation(operation)}
               aria-valuetext={`at time ${instant}, in a bar from ${invoked} to ${answered}`}
               style={{ '--from': `${invoked}%`, '--to': `${answered}%`, top: `${barY(row)}px` }}
-              onInput={({ currentTarget }) => move(operation, currentTarget.valueAsNumber)}
+              onInput={({ currentTarget }) => moveInstant(operation, currentTarget.valueAsNumber)}
             />
           );
         })}
@@ -62,15 +69,19 @@ function Puzzle({ title, operations: best, conclusion }: ExampleHistory) {
           {describePlacementVerdict(operations)}
         </p>
         <p>
-          <b>{isOver ? conclusion : 'Can you move the dots so that every read is explained?'}</b>
+          <b>
+            {showsConclusion
+              ? conclusion
+              : 'Can you move the dots so that every read is explained?'}
+          </b>
         </p>
       </div>
     </div>
   );
 }
 
-const still = document.querySelector('main p:has(> img[src$="/linearizability.chart.svg"])');
-if (still) {
+const stillPicture = document.querySelector('main p:has(> img[src$="/linearizability.chart.svg"])');
+if (stillPicture) {
   render(
     <div class="instants">
       <style>{historyStyle}</style>
@@ -78,6 +89,6 @@ if (still) {
         <Puzzle key={history.title} {...history} />
       ))}
     </div>,
-    replaceStillPicture(still),
+    replaceStillPicture(stillPicture),
   );
 }
