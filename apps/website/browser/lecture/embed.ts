@@ -1,14 +1,18 @@
-// An embed is the page of a figure or a challenge with `?embed` in its address. It shows nothing else.
+// Builds links and embed codes for an interactive figure or a challenge. An embed is such a page
+// with `?embed` in its address, which hides everything else so that it fits into an iframe.
 
 import { escapeMarkup } from '../../../../lib/presentation/diagram/markup.ts';
 
-/** The head of the page sets this class before anything is drawn (`apps/website/html/site-frame.ts`). */
+/**
+ * The head of the page sets this class before anything is drawn
+ * (`apps/website/html/site-frame.ts`).
+ */
 export const isEmbedded = (): boolean => document.documentElement.classList.contains('embedded');
 
-/** For a page that turns out to have nothing to embed. */
+/** Ends embedded mode, for a page that turns out to have nothing to embed. */
 export const showWholePage = (): void => document.documentElement.classList.remove('embedded');
 
-/** The address of a moment on this page. `hash` is the part after `#`. */
+/** Returns this page's address without its query. `hash` is the part after `#`. */
 export function buildPageLink(hash: string): string {
   const address = new URL(location.href);
   address.search = '';
@@ -16,7 +20,7 @@ export function buildPageLink(hash: string): string {
   return address.href;
 }
 
-/** The HTML that shows the moment of a link in another page. */
+/** Returns the HTML that shows `link` as an embed inside another page. */
 export function buildEmbedCode(link: string, title: string): string {
   const address = new URL(link);
   address.search = 'embed';

@@ -1,38 +1,47 @@
-// Lets a figure or a challenge fill the screen, and follow the arrow keys and a clicker.
+// Presentation mode, in which an interactive figure or a challenge fills the screen, and a lecturer
+// steps through it with the arrow keys or a clicker (a remote control for slides).
 
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { isEmbedded } from './embed.ts';
 
 export interface PresentationMode {
   readonly isPresenting: boolean;
-  /** True if it is all that the window shows: presented, or embedded. */
+  /** True if the figure is all that the window shows, because it is presented or embedded. */
   readonly isFullSize: boolean;
-  readonly present: (isNow: boolean) => void;
+  readonly present: (shouldPresent: boolean) => void;
 }
 
 export function usePresentationMode(): PresentationMode {
   const [isPresenting, present] = useState(false);
   useLayoutEffect(() => {
     if (!isPresenting) return undefined;
-    const shown = document.querySelector('.full-size');
+    const presentedElement = document.querySelector('.full-size');
     const root = document.documentElement;
+
+    root.classList.add('presenting');
+    // The whole page goes full screen, because a challenge replaces its own elements. If the
+    // browser refuses, filling the window must do.
+    if (document.fullscreenEnabled) root.requestFullscreen().catch(() => undefined);
+
     const listening = new AbortController();
     const { signal } = listening;
-    root.classList.add('presenting');
-    // The whole page, because a challenge replaces its elements. Where that is not allowed, the window must do.
-    if (document.fullscreenEnabled) root.requestFullscreen().catch(() => undefined);
-    window.addEventListener(
-      'fullscreenchange',
-      () => document.fullscreenElement ?? present(false),
-      { signal },
-    );
-    window.addEventListener('keydown', ({ key }) => key === 'Escape' && present(false), { signal });
+    const exitWithFullscreen = () => {
+      if (!document.fullscreenElement) present(false);
+    };
+    const exitOnEscape = ({ key }: KeyboardEvent) => {
+      if (key === 'Escape') present(false);
+    };
+    window.addEventListener('fullscreenchange', exitWithFullscreen, { signal });
+    window.addEventListener('keydown', exitOnEscape, { signal });
+
     return () => {
       listening.abort();
       root.classList.remove('presenting');
       if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined);
-      // Once the figure has its place in the page again.
-      requestAnimationFrame(() => isEmbedded() || shown?.scrollIntoView());
+      // By the next frame, the figure is back at its position in the page.
+      requestAnimationFrame(() => {
+        if (!isEmbedded()) presentedElement?.scrollIntoView();
+      });
     };
   }, [isPresenting]);
   return { isPresenting, isFullSize: isPresenting || isEmbedded(), present };
@@ -41,7 +50,7 @@ export function usePresentationMode(): PresentationMode {
 export type StepDirection = 1 | -1;
 
 /** A clicker sends Page Down and Page Up, or arrows. */
-const directions: Readonly<Record<string, StepDirection>> = {
+const directionByKey: Readonly<Record<string, StepDirection>> = {
   ArrowRight: 1,
   ArrowDown: 1,
   PageDown: 1,
@@ -51,24 +60,27 @@ const directions: Readonly<Record<string, StepDirection>> = {
   PageUp: -1,
 };
 
-/** Takes these keys away from whatever has the focus, which is only what the lecturer has clicked last. */
+/**
+ * Calls `onStep` for the keys of a clicker; Shift asks for a single step. The focused element does
+ * not get these keys, because it is merely what the lecturer clicked last.
+ */
 export function useClicker(
-  isOn: boolean,
-  turn: (direction: StepDirection, isSingleStep: boolean) => void,
+  isEnabled: boolean,
+  onStep: (direction: StepDirection, isSingleStep: boolean) => void,
 ): void {
   useLayoutEffect(() => {
-    if (!isOn) return undefined;
-    const take = (event: KeyboardEvent) => {
-      const direction = directions[event.key];
+    if (!isEnabled) return undefined;
+    const interceptKey = (event: KeyboardEvent) => {
+      const direction = directionByKey[event.key];
       if (!direction || event.altKey || event.ctrlKey || event.metaKey) return;
       event.preventDefault();
       event.stopPropagation();
-      if (event.type === 'keydown') turn(direction, event.shiftKey);
+      if (event.type === 'keydown') onStep(direction, event.shiftKey);
     };
     const listening = new AbortController();
-    // Space presses a button when it is released.
+    // `keyup` is intercepted too, because Space presses a focused button when it is released.
     for (const type of ['keydown', 'keyup'] as const) {
-      addEventListener(type, take, { capture: true, signal: listening.signal });
+      addEventListener(type, interceptKey, { capture: true, signal: listening.signal });
     }
     return () => listening.abort();
   });

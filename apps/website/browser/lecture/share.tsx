@@ -1,4 +1,5 @@
-// The Share menu: a link to the moment that is shown, the code to embed it, and its picture as a file.
+// The Share menu of a picture of the cluster. It copies a link to the moment that is shown, or the
+// HTML that embeds it in another page, and it downloads the picture as SVG or PNG.
 
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { renderSceneSvg } from '../../../../lib/presentation/picture/svg-file.ts';
@@ -8,19 +9,20 @@ import { buildEmbedCode, buildPageLink } from './embed.ts';
 
 export interface ShareMenuProps {
   readonly title: string;
+  /** Everything that is needed to draw the picture. */
   readonly scene: Scene;
   /** The name of the picture's file, without its extension. */
   readonly name: string;
-  /** The part of the address after `#`. A run that only this browser knows has none. */
+  /** Returns the link's part after `#`. Undefined for a run that exists only in this browser. */
   readonly hash: (() => string) | undefined;
-  /** Lets time stand still, so that the reader shares what they see. */
+  /** Called when the menu opens, so that the reader shares the moment that they see. */
   readonly pause?: (() => void) | undefined;
 }
 
-/** So that a picture is sharp when it fills a slide. */
+/** The PNG is enlarged, so that it is sharp when it fills a slide. */
 const pngScale = 3;
 
-async function pngOf(svg: string): Promise<Blob> {
+async function convertSvgToPng(svg: string): Promise<Blob> {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
   await image.decode();
@@ -32,27 +34,29 @@ async function pngOf(svg: string): Promise<Blob> {
 export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }) {
   const { title, scene, name, hash, canEmbed } = props;
   const [isOpen, setOpen] = useState(false);
-  const [copied, setCopied] = useState<string>();
-  /** What the browser has not let the page copy. */
-  const [refused, setRefused] = useState<string>();
-  const box = useRef<HTMLDivElement>(null);
-  const open = (isNow: boolean) => {
-    setOpen(isNow);
-    setCopied(undefined);
-    setRefused(undefined);
-    if (isNow) props.pause?.();
+  const [confirmation, setConfirmation] = useState<string>();
+  /** If the browser refuses to copy a text, the menu shows it for the reader to copy by hand. */
+  const [uncopiedText, setUncopiedText] = useState<string>();
+  const menu = useRef<HTMLDivElement>(null);
+
+  const openOrClose = (shouldOpen: boolean) => {
+    setOpen(shouldOpen);
+    setConfirmation(undefined);
+    setUncopiedText(undefined);
+    if (shouldOpen) props.pause?.();
   };
-  const close = () => {
-    open(false);
-    box.current?.querySelector('button')?.focus({ preventScroll: true });
+  const closeAndRefocus = () => {
+    openOrClose(false);
+    menu.current?.querySelector('button')?.focus({ preventScroll: true });
   };
-  const copy = async (text: string, says: string) => {
+
+  const copy = async (text: string, successMessage: string) => {
     try {
       await navigator.clipboard.writeText(text);
-      close();
-      setCopied(says);
+      closeAndRefocus();
+      setConfirmation(successMessage);
     } catch {
-      setRefused(text);
+      setUncopiedText(text);
     }
   };
   const copyLink = (link: string) => {
@@ -61,31 +65,33 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
   };
 
   useLayoutEffect(() => {
-    if (!isOpen && !copied) return undefined;
-    const leave = ({ target }: Event) => {
-      if (target instanceof Node && !box.current?.contains(target)) open(false);
+    // A click or a focus elsewhere dismisses the menu, or the confirmation.
+    if (!isOpen && !confirmation) return undefined;
+    const closeIfOutside = ({ target }: Event) => {
+      if (target instanceof Node && !menu.current?.contains(target)) openOrClose(false);
     };
     const listening = new AbortController();
     for (const type of ['pointerdown', 'focusin']) {
-      addEventListener(type, leave, { signal: listening.signal });
+      addEventListener(type, closeIfOutside, { signal: listening.signal });
     }
     return () => listening.abort();
-  }, [isOpen, copied]);
+  }, [isOpen, confirmation]);
   useLayoutEffect(() => {
-    const field = box.current?.querySelector('input');
+    // Selecting the uncopied text leaves the reader only one key to press.
+    const field = menu.current?.querySelector('input');
     field?.focus();
     field?.select();
-  }, [refused]);
+  }, [uncopiedText]);
 
   return (
     <div
       class="share"
-      ref={box}
+      ref={menu}
       onKeyDown={(event) => {
-        if (isOpen && event.key === 'Escape') close();
+        if (isOpen && event.key === 'Escape') closeAndRefocus();
       }}
     >
-      <button type="button" aria-expanded={isOpen} onClick={() => open(!isOpen)}>
+      <button type="button" aria-expanded={isOpen} onClick={() => openOrClose(!isOpen)}>
         Share
       </button>
       {isOpen && (
@@ -109,7 +115,7 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
             type="button"
             onClick={() => {
               downloadFile(`${name}.svg`, renderSceneSvg(scene, title), 'image/svg+xml');
-              close();
+              closeAndRefocus();
             }}
           >
             Download this picture (SVG)
@@ -117,23 +123,23 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
           <button
             type="button"
             onClick={() => {
-              void pngOf(renderSceneSvg(scene, title)).then((png) =>
+              void convertSvgToPng(renderSceneSvg(scene, title)).then((png) =>
                 downloadFile(`${name}.png`, png, png.type),
               );
-              close();
+              closeAndRefocus();
             }}
           >
             Download for slides (PNG)
           </button>
-          {refused && (
+          {uncopiedText && (
             <label>
               The browser won’t let us copy. Please copy this:
-              <input readOnly value={refused} />
+              <input readOnly value={uncopiedText} />
             </label>
           )}
         </div>
       )}
-      <span aria-live="polite">{copied && <span class="ways">✓ {copied}</span>}</span>
+      <span aria-live="polite">{confirmation && <span class="ways">✓ {confirmation}</span>}</span>
     </div>
   );
 }

@@ -1,4 +1,7 @@
-// What a figure and a challenge offer in their header: Present, and Share. An embed leads to the notebook instead.
+// This folder has what a lecturer needs to show an interactive figure or a challenge. This file is
+// the toolbar in their header, with Present and Share. An embed (the figure in an iframe of another
+// site) has a link to the notebook instead of Share. Read presentation.ts next, and then share.tsx
+// and embed.ts.
 
 import { isEmbedded, buildPageLink } from './embed.ts';
 import type { PresentationMode } from './presentation.ts';
@@ -7,7 +10,7 @@ import { ShareMenu } from './share.tsx';
 
 export function LectureTools({
   presentation,
-  ...shared
+  ...shareProps
 }: ShareMenuProps & { presentation: PresentationMode }) {
   const { isPresenting, isFullSize, present } = presentation;
   return (
@@ -19,9 +22,9 @@ export function LectureTools({
       >
         {isPresenting ? 'Exit' : 'Present'}
       </button>
-      {!isFullSize && <ShareMenu {...shared} canEmbed />}
+      {!isFullSize && <ShareMenu {...shareProps} canEmbed />}
       {isEmbedded() && !isPresenting && (
-        <a href={buildPageLink(shared.hash?.() ?? '')}>Raft notebook ↗</a>
+        <a href={buildPageLink(shareProps.hash?.() ?? '')}>Raft notebook ↗</a>
       )}
     </div>
   );
