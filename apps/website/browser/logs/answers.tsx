@@ -1,4 +1,7 @@
-// The three answers about logs, which are also the key to the grid's marks, and the reason for the one that the reader picks.
+// Shows the three answers about a set of Raft logs: whether they can occur, which nodes can win an
+// election, and which entries are safe (every future leader has them). The summary doubles as the
+// legend for the marks in the grid of logs. The explanation gives the reason for the node or entry
+// that the reader picked, and can play a proof, which is a simulated run that shows it.
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { proofOf } from '../../../../chapters/06-partitions/scenarios/proofs.ts';
@@ -40,51 +43,55 @@ export function AnswerSummary({
   );
 }
 
-/** A figure measures itself and grows for this long. */
-const settlingMs = 500;
+/** After it appears, an interactive figure measures itself and grows for about this long. */
+const figureSettlingMs = 500;
 
 function ProofRun({ grid, proof }: { readonly grid: Grid; readonly proof: Proof }) {
   const original = useMemo(() => {
     const live = createLiveRun(chapter, proofOf(grid, proof));
-    return { live, step: playLiveRun(live).points[0]?.step ?? 0 };
+    const firstTurningPoint = playLiveRun(live).points[0];
+    return { live, step: firstTurningPoint?.step ?? 0 };
   }, []);
-  const box = useRef<HTMLDivElement>(null);
-  // Of a figure that is taller than the screen, the reader needs the bottom: the logs, the caption, and Next.
+  const container = useRef<HTMLDivElement>(null);
+
+  // If the figure is taller than the screen, the reader needs its bottom, with the logs, the
+  // caption, and Next. So we keep the footer in view while the figure grows.
   useEffect(() => {
     const observer = new ResizeObserver(() =>
-      box.current?.querySelector('footer')?.scrollIntoView({ block: 'nearest' }),
+      container.current?.querySelector('footer')?.scrollIntoView({ block: 'nearest' }),
     );
-    if (box.current) observer.observe(box.current);
-    setTimeout(() => observer.disconnect(), settlingMs);
+    if (container.current) observer.observe(container.current);
+    setTimeout(() => observer.disconnect(), figureSettlingMs);
   }, []);
   return (
-    <div ref={box}>
+    <div ref={container}>
       <LiveFigure original={original} marker={{ run: original.live.scenario.name }} />
     </div>
   );
 }
 
-/** "Show me" plays the run that proves the answer. */
 export function AnswerExplanation({
   grid,
   answers,
   picked,
 }: LogsSolution & { readonly picked: AnswerSubject }) {
   const answer = findAnswerAbout(grid, answers, picked);
-  const [shown, show] = useState<Proof>();
+  const [shownProof, setShownProof] = useState<Proof>();
   const { verdict, reason, proof } = answer;
-  const isShown = proof !== undefined && proof === shown;
+  // The summary already shows the verdict on whether the logs can occur.
+  const isVerdictInSummary = answer === answers.possible;
+  const isShown = proof !== undefined && proof === shownProof;
   return (
     <>
       <div class="log-answer">
         <p aria-live="polite">
-          {answer !== answers.possible && <strong>{verdict}</strong>} {reason}
+          {!isVerdictInSummary && <strong>{verdict}</strong>} {reason}
         </p>
         {proof && (
           <button
             type="button"
             aria-expanded={isShown}
-            onClick={() => show(isShown ? undefined : proof)}
+            onClick={() => setShownProof(isShown ? undefined : proof)}
           >
             {isShown ? 'Hide' : 'Show me'}
           </button>

@@ -1,4 +1,6 @@
-// The reader's own logs, as a grid and as text, and the answers about them.
+// Lets the reader enter the logs of a cluster, and shows whether they can occur, who can win an
+// election, and which entries are safe. The logs can be edited as a grid or as text. Every edit
+// goes through the text, so the parser enforces the same limits for both.
 
 import { useState } from 'preact/hooks';
 import { describeAmbiguousLogs } from '../../../../lib/log-puzzles/ambiguous-input.ts';
@@ -19,43 +21,50 @@ import {
 import { defaultLogPreset, logPresets } from './presets.ts';
 import { useLogsSolution } from './solution.ts';
 
-export function CustomLogsPanel({ place }: { readonly place: Element }) {
+export function CustomLogsPanel({ container }: { readonly container: Element }) {
   const [text, setText] = useState(defaultLogPreset.text);
   const [grid, setGrid] = useState(() => parseLogs(text));
+  /** The node or entry whose answer is explained. `{}` stands for the logs as a whole. */
   const [picked, pick] = useState<AnswerSubject>({});
   const [error, setError] = useState<string>();
-  const read = (typed: string) => {
-    setText(typed);
+
+  const editText = (newText: string) => {
+    setText(newText);
     try {
-      setGrid(parseLogs(typed));
+      setGrid(parseLogs(newText));
       setError(undefined);
     } catch (thrown) {
       if (!(thrown instanceof UnclearLogsError)) throw thrown;
       setError(`${thrown.message} The grid has not changed.`);
     }
   };
-  const replace = (typed: string) => {
-    read(typed);
+  const replaceLogs = (newText: string) => {
+    editText(newText);
     pick({});
   };
-  const change = (to: Grid) => read(formatLogs(to));
-  useAddressField('logs', place, (fields) => {
-    const linked = parseLogsAddress(fields);
-    if (linked) replace(formatLogs(linked));
+  const editGrid = (newGrid: Grid) => editText(formatLogs(newGrid));
+
+  useAddressField('logs', container, (fields) => {
+    const linkedGrid = parseLogsAddress(fields);
+    if (linkedGrid) replaceLogs(formatLogs(linkedGrid));
     else setError(damagedLogsLinkWarning);
   });
+
   const { solution, isWorking } = useLogsSolution({ grid });
   const isStale = isWorking || error !== undefined;
+  const currentAnalysis = isWorking ? undefined : solution?.analysis;
+  const warning = error ?? (currentAnalysis && describeAmbiguousLogs(text, currentAnalysis));
+
   return (
     <section class="log-panel" aria-label="Your own logs">
       <div class="log-tools" role="group" aria-label="Logs from the paper">
-        {logPresets.map((each) => (
+        {logPresets.map((preset) => (
           <button
             type="button"
-            aria-pressed={each.text === formatLogs(grid)}
-            onClick={() => replace(each.text)}
+            aria-pressed={preset.text === formatLogs(grid)}
+            onClick={() => replaceLogs(preset.text)}
           >
-            {each.name}
+            {preset.name}
           </button>
         ))}
       </div>
@@ -65,9 +74,10 @@ export function CustomLogsPanel({ place }: { readonly place: Element }) {
         {describeSkippedEntries(grid)}
       </p>
       <LogGridEditor
-        {...{ grid, picked, pick, change }}
-        analysis={isWorking ? undefined : solution?.analysis}
-        paste={replace}
+        {...{ grid, picked, pick }}
+        change={editGrid}
+        analysis={currentAnalysis}
+        paste={replaceLogs}
       >
         <div class="log-answers" role="status" inert={isStale}>
           {solution ? (
@@ -86,11 +96,11 @@ export function CustomLogsPanel({ place }: { readonly place: Element }) {
           value={text}
           spellcheck={false}
           autocapitalize="off"
-          onInput={({ currentTarget }) => replace(currentTarget.value)}
+          onInput={({ currentTarget }) => replaceLogs(currentTarget.value)}
         />
       </label>
       <p class="log-error" role="alert">
-        {error ?? (!isWorking && solution && describeAmbiguousLogs(text, solution.analysis))}
+        {warning}
       </p>
       <div class="log-tools">
         <CopyLinkButton address={formatLogsAddress(grid)} />

@@ -1,4 +1,6 @@
-// A grid that the reader edits: one entry is picked, and buttons or keys change it.
+// Lets the reader edit a grid of Raft logs with buttons and keys. A row is a node (counted from 0),
+// a column is a log index (counted from 1), and a cell is the term of an entry. The first `skipped`
+// entries of every log are hidden, and can't be edited. The picked cell is the cursor.
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -19,40 +21,27 @@ interface Props {
   /** Refuses logs that exceed a limit, and tells the reader why. */
   readonly change: (grid: Grid) => void;
   readonly paste: (text: string) => void;
-  /** What stands beside the grid. */
+  /** This is shown beside the grid. */
   readonly children: ComponentChildren;
 }
 
-/** A disabled button would lose the focus. */
-const tool = (label: string, isPossible: boolean, act: () => void) => (
-  <button type="button" aria-disabled={!isPossible} onClick={() => isPossible && act()}>
-    {label}
-  </button>
-);
-
-/** The first name that is free, and like the last one: S4 after S3, and else a letter. */
-function nextName({ names }: Grid): string {
-  const [, prefix] = /^(\D+)\d+$/.exec(names.at(-1) ?? '') ?? [];
-  const all = [...names, ''].map((_, place) =>
-    prefix ? `${prefix}${place + 1}` : nodeLetter(place),
-  );
-  return all.find((name) => !names.includes(name)) ?? '';
-}
-
 export function LogGridEditor({ grid, analysis, picked, pick, change, paste, children }: Props) {
-  const { logs, names, skipped } = grid;
-  // The name of a node counts as the column before its first entry.
+  const { logs, skipped } = grid;
+  // The name of a node counts as the column before its first visible entry.
   const { node = 0, index = skipped } = picked;
   const log = logs[node] ?? [];
-  const term = index > skipped ? log[index - 1] : undefined;
-  const box = useRef<HTMLDivElement>(null);
-  const hasFocus = () => box.current?.contains(document.activeElement);
-  // Read before the grid changes, because the cell with the focus may disappear.
+  const pickedTerm = index > skipped ? log[index - 1] : undefined;
+  const tableBox = useRef<HTMLDivElement>(null);
+  const hasFocus = () => tableBox.current?.contains(document.activeElement);
+
+  // The focus follows the cursor. We check it before the DOM changes, because the focused cell may
+  // disappear.
   const hadFocus = hasFocus();
   useLayoutEffect(() => {
-    if (hadFocus) box.current?.querySelector<HTMLElement>('[aria-current=true]')?.focus();
+    if (hadFocus) tableBox.current?.querySelector<HTMLElement>('[aria-current=true]')?.focus();
   }, [node, index]);
-  // Browsers send this event to the page, and not to the button with the focus.
+
+  // Browsers send `paste` to the page, and not to the button with the focus.
   useLayoutEffect(() => {
     const onPaste = ({ clipboardData }: ClipboardEvent) => {
       if (hasFocus() && clipboardData) paste(clipboardData.getData('text'));
@@ -61,67 +50,115 @@ export function LogGridEditor({ grid, analysis, picked, pick, change, paste, chi
     return () => document.removeEventListener('paste', onPaste);
   }, [paste]);
 
-  const moveTo = (row: number, column: number, entries = logs[row]) => {
-    if (!entries) return;
-    const nearest = Math.min(column, entries.length + 1, skipped + logPuzzleLimits.entries);
+  /** The cursor can go one cell past the end of a log. Pass `rowLog` if it has just changed. */
+  const moveCursor = (row: number, column: number, rowLog = logs[row]) => {
+    if (!rowLog) return;
+    const nearest = Math.min(column, rowLog.length + 1, skipped + logPuzzleLimits.entries);
     pick(nearest > skipped ? { node: row, index: nearest } : { node: row });
   };
-  const setLog = (row: number, to: Terms) => change({ ...grid, logs: logs.with(row, to) });
-  const setTerm = (to: number) => setLog(node, log.toSpliced(index - 1, 1, to));
-  const remove = () => {
-    const at = Math.min(index, log.length);
-    if (at <= skipped) return;
-    setLog(node, log.toSpliced(at - 1, 1));
-    moveTo(node, Math.min(index, log.length));
+
+  const setLog = (row: number, terms: Terms) => change({ ...grid, logs: logs.with(row, terms) });
+  const addToTerm = (amount: number) => {
+    if (pickedTerm !== undefined) setLog(node, log.toSpliced(index - 1, 1, pickedTerm + amount));
   };
+  const typeTerm = (term: number) => {
+    const typedIndex = Math.max(index, skipped + 1);
+    const newLog = log.toSpliced(typedIndex - 1, 1, term);
+    setLog(node, newLog);
+    moveCursor(node, typedIndex + 1, newLog);
+  };
+  const appendEntry = (row: number) => {
+    const rowLog = logs[row] ?? [];
+    setLog(row, [...rowLog, rowLog.at(-1) ?? 1]);
+  };
+  /** Removes the picked entry, or the last entry if the cursor is past the end of the log. */
+  const removeEntry = () => {
+    const removedIndex = Math.min(index, log.length);
+    if (removedIndex <= skipped) return;
+    setLog(node, log.toSpliced(removedIndex - 1, 1));
+    moveCursor(node, removedIndex);
+  };
+
+  const addNode = () => {
+    const hiddenEntries = log.slice(0, skipped);
+    change({
+      ...grid,
+      logs: [...logs, hiddenEntries],
+      names: [...grid.names, chooseNewName(grid)],
+    });
+  };
+  const removeLastNode = () => {
+    change({ ...grid, logs: logs.slice(0, -1), names: grid.names.slice(0, -1) });
+    pick({});
+  };
+
+  const hasEntry = pickedTerm !== undefined;
   const onKeyDown = (event: KeyboardEvent) => {
     const { key } = event;
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    if (/^[1-9]$/.test(key)) {
-      const at = Math.max(index, skipped + 1);
-      const typed = log.toSpliced(at - 1, 1, Number(key));
-      setLog(node, typed);
-      moveTo(node, at + 1, typed);
-    } else if (key === 'ArrowRight') moveTo(node, index + 1);
-    else if (key === 'ArrowLeft') moveTo(node, index - 1);
-    else if (key === 'ArrowDown') moveTo(node + 1, index);
-    else if (key === 'ArrowUp') moveTo(node - 1, index);
-    else if (key === 'Backspace' || (key === 'Delete' && term)) remove();
-    // A space between two typed terms would press the button that adds an entry.
+
+    if (/^[1-9]$/.test(key)) typeTerm(Number(key));
+    else if (key === 'ArrowRight') moveCursor(node, index + 1);
+    else if (key === 'ArrowLeft') moveCursor(node, index - 1);
+    else if (key === 'ArrowDown') moveCursor(node + 1, index);
+    else if (key === 'ArrowUp') moveCursor(node - 1, index);
+    else if (key === 'Backspace') removeEntry();
+    else if (key === 'Delete' && hasEntry) removeEntry();
+    // Space is swallowed: between two typed terms, it would press the button that adds an entry.
     else if (key !== ' ') return;
     event.preventDefault();
   };
-  const append = (row: number) => setLog(row, [...(logs[row] ?? []), logs[row]?.at(-1) ?? 1]);
-  const removeNode = () => {
-    change({ ...grid, logs: logs.slice(0, -1), names: names.slice(0, -1) });
-    pick({});
-  };
+
   return (
     <>
       <div class="log-board">
-        <div ref={box} onKeyDown={onKeyDown}>
+        <div ref={tableBox} onKeyDown={onKeyDown}>
           <LogTable
             {...{ grid, analysis, picked, pick }}
-            append={{ to: append, most: logPuzzleLimits.entries }}
+            editing={{ appendEntry, maxEntries: logPuzzleLimits.entries }}
           />
         </div>
         {children}
       </div>
       <div class="log-tools">
-        {tool('Lower term', term !== undefined && term > 1, () => setTerm((term ?? 0) - 1))}
-        {tool('Raise term', term !== undefined && term < logPuzzleLimits.term, () =>
-          setTerm((term ?? 0) + 1),
-        )}
-        {tool('Remove entry', term !== undefined, remove)}
-        {tool('Add a node', logs.length < logPuzzleLimits.nodes, () =>
-          change({
-            ...grid,
-            logs: [...logs, log.slice(0, skipped)],
-            names: [...names, nextName(grid)],
-          }),
-        )}
-        {tool(`Remove node ${nameIn(grid, logs.length - 1)}`, logs.length > 1, removeNode)}
+        <Tool label="Lower term" isEnabled={hasEntry && pickedTerm > 1} run={() => addToTerm(-1)} />
+        <Tool
+          label="Raise term"
+          isEnabled={hasEntry && pickedTerm < logPuzzleLimits.term}
+          run={() => addToTerm(1)}
+        />
+        <Tool label="Remove entry" isEnabled={hasEntry} run={removeEntry} />
+        <Tool label="Add a node" isEnabled={logs.length < logPuzzleLimits.nodes} run={addNode} />
+        <Tool
+          label={`Remove node ${nameIn(grid, logs.length - 1)}`}
+          isEnabled={logs.length > 1}
+          run={removeLastNode}
+        />
       </div>
     </>
   );
+}
+
+interface ToolProps {
+  readonly label: string;
+  readonly isEnabled: boolean;
+  readonly run: () => void;
+}
+
+/** It uses `aria-disabled`, because a button that became `disabled` would lose the focus. */
+function Tool({ label, isEnabled, run }: ToolProps) {
+  return (
+    <button type="button" aria-disabled={!isEnabled} onClick={() => isEnabled && run()}>
+      {label}
+    </button>
+  );
+}
+
+/** Returns the first free name in the style of the last one: S4 after S3, and else a letter. */
+function chooseNewName({ names }: Grid): string {
+  const [, prefix] = /^(\D+)\d+$/.exec(names.at(-1) ?? '') ?? [];
+  for (let position = 0; ; position++) {
+    const name = prefix ? `${prefix}${position + 1}` : nodeLetter(position);
+    if (!names.includes(name)) return name;
+  }
 }

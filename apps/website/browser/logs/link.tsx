@@ -1,4 +1,8 @@
-// Links to a grid, such as `#logs=1.2.4_1.2_-&nodes=3` or `#logs=3_3.4&names=S1.S2&first=10&nodes=2`, and to a practice problem, `#problem=7`.
+// Writes and reads links to a grid of Raft logs, and to a practice problem (`#problem=7`).
+//
+// In `#logs=1.2.4_1.2_-&nodes=3`, underscores separate the logs, dots separate the terms of their
+// entries, and `-` is an empty log. `#logs=3_3.4&names=S1.S2&first=10&nodes=2` also names the
+// nodes, and says that the first entry shown has index 10.
 
 import { useLayoutEffect, useState } from 'preact/hooks';
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
@@ -11,22 +15,24 @@ import { buildPageLink } from '../lecture/embed.ts';
 
 export const damagedLogsLinkWarning = 'This link is incomplete or damaged. Ask for the whole link.';
 
-/** The number of nodes comes last. Without it, a link that was cut off would pass for other logs. */
-export const formatLogsAddress = (grid: Grid): string =>
-  [
-    `logs=${listShownLogs(grid)
-      .map((log) => log.join('.') || '-')
-      .join('_')}`,
-    ...(hasOwnNames(grid) ? [`names=${grid.names.join('.')}`] : []),
-    ...(grid.skipped > 0 ? [`first=${grid.skipped + 1}`] : []),
-    `nodes=${grid.logs.length}`,
-  ].join('&');
+export function formatLogsAddress(grid: Grid): string {
+  const logs = listShownLogs(grid).map((log) => log.join('.') || '-');
+  const fields = [`logs=${logs.join('_')}`];
+  if (hasOwnNames(grid)) fields.push(`names=${grid.names.join('.')}`);
+  if (grid.skipped > 0) fields.push(`first=${grid.skipped + 1}`);
+
+  // The number of nodes comes last. Without it, a link that was cut off would pass for other logs.
+  fields.push(`nodes=${grid.logs.length}`);
+  return fields.join('&');
+}
 
 /** Undefined if the link is damaged. */
 export function parseLogsAddress(fields: URLSearchParams): Grid | undefined {
   const logs = (fields.get('logs') ?? '').replaceAll('.', ' ').split('_');
   const names = fields.get('names')?.split('.') ?? logs.map((_, node) => nodeLetter(node));
   if (names.length !== logs.length || logs.includes('')) return undefined;
+
+  // We rebuild the text that a reader could have typed, so that its parser validates the link.
   const rows = logs.map((log, node) => `${names[node]}: ${log}`);
   try {
     const grid = parseLogs([`index ${fields.get('first') ?? 1}`, ...rows].join('\n'));
@@ -37,37 +43,37 @@ export function parseLogsAddress(fields: URLSearchParams): Grid | undefined {
   }
 }
 
-/** Whenever the page's address has this field, opens it and scrolls to `place`. */
+/** Calls `open`, and scrolls to the target, whenever the part after `#` has this field. */
 export function useAddressField(
   field: string,
-  place: Element,
+  scrollTarget: Element,
   open: (fields: URLSearchParams) => void,
 ): void {
   useLayoutEffect(() => {
-    const follow = () => {
+    const followAddress = () => {
       const fields = new URLSearchParams(location.hash.slice(1));
       if (!fields.has(field)) return;
       open(fields);
-      requestAnimationFrame(() => scrollToAndAnchor(place));
+      requestAnimationFrame(() => scrollToAndAnchor(scrollTarget));
     };
-    follow();
-    addEventListener('hashchange', follow);
-    return () => removeEventListener('hashchange', follow);
+    followAddress();
+    addEventListener('hashchange', followAddress);
+    return () => removeEventListener('hashchange', followAddress);
   }, []);
 }
 
 /** `address` is the part after `#`. */
 export function CopyLinkButton({ address }: { readonly address: string }) {
-  const [last, setLast] = useState<{ address: string; says: string }>();
+  const [lastCopy, setLastCopy] = useState<{ address: string; message: string }>();
   const copy = async () => {
     try {
       history.replaceState(null, '', buildPageLink(address));
       await navigator.clipboard.writeText(buildPageLink(address));
-      setLast({ address, says: '✓ Link copied' });
+      setLastCopy({ address, message: '✓ Link copied' });
     } catch {
-      setLast({
+      setLastCopy({
         address,
-        says: `The browser won’t let us copy. Please copy this: ${buildPageLink(address)}`,
+        message: `The browser won’t let us copy. Please copy this: ${buildPageLink(address)}`,
       });
     }
   };
@@ -76,7 +82,7 @@ export function CopyLinkButton({ address }: { readonly address: string }) {
       <button type="button" onClick={() => void copy()}>
         Copy a link
       </button>
-      <span aria-live="polite">{last?.address === address && last.says}</span>
+      <span aria-live="polite">{lastCopy?.address === address && lastCopy.message}</span>
     </>
   );
 }

@@ -1,4 +1,6 @@
-// One practice problem after another. The reader answers first, and then sees the answers on the grid.
+// Poses random multiple-choice problems about Raft logs, such as "who can win an election?". The
+// reader answers first, and then sees the solution marked on the grid of logs. A problem's number
+// is the seed from which it is generated, so a link can name it.
 
 import { useState } from 'preact/hooks';
 import type { PracticeProblem } from '../../../../lib/log-puzzles/practice.ts';
@@ -18,45 +20,59 @@ import { useLogsSolution } from './solution.ts';
 import { LogTable } from './table.tsx';
 import type { LogsSolution } from './worker.ts';
 
-function Attempt({ problem, ...solution }: LogsSolution & { readonly problem: PracticeProblem }) {
+function ProblemForm({
+  problem,
+  ...solution
+}: LogsSolution & { readonly problem: PracticeProblem }) {
   const { question, choices, isMultiple } = problem;
   const { grid, analysis } = solution;
+  /** The positions in `choices` that the reader has selected. */
   const [chosen, setChosen] = useState<number[]>([]);
-  const [wantsCheck, setWantsCheck] = useState(false);
+  const [hasPressedCheck, setHasPressedCheck] = useState(false);
+  /** The node or entry whose answer is explained. `{}` stands for the logs as a whole. */
   const [picked, pick] = useState<AnswerSubject>({});
-  const mistakes = wantsCheck && chosen.length > 0 ? listWrongChoices(problem, chosen) : undefined;
-  const choose = (at: number) => {
-    const others = isMultiple ? chosen.filter((each) => each !== at) : [];
-    setChosen(chosen.includes(at) ? others : [...others, at]);
-    setWantsCheck(false);
+
+  const isGraded = hasPressedCheck && chosen.length > 0;
+  const mistakes = isGraded ? listWrongChoices(problem, chosen) : [];
+  const [firstMistake] = mistakes;
+  const rightChoices = choices.filter(({ isRight }) => isRight);
+
+  const choose = (position: number) => {
+    const others = isMultiple ? chosen.filter((each) => each !== position) : [];
+    setChosen(chosen.includes(position) ? others : [...others, position]);
+    setHasPressedCheck(false);
   };
   const check = () => {
-    setWantsCheck(true);
-    pick(
-      (listWrongChoices(problem, chosen)[0] ?? choices.find(({ isRight }) => isRight))?.subject ??
-        {},
-    );
+    setHasPressedCheck(true);
+    // Explain the first mistake, or the right answer if there is no mistake.
+    const choiceToExplain = listWrongChoices(problem, chosen)[0] ?? rightChoices[0];
+    pick(choiceToExplain?.subject ?? {});
   };
-  const rightOnes = list(choices.filter(({ isRight }) => isRight).map(({ label }) => label));
+  const classOfChoice = (isRight: boolean, position: number) => {
+    if (!isGraded) return undefined;
+    if (isRight) return 'right';
+    return chosen.includes(position) ? 'wrong' : '';
+  };
+
+  const rightLabels = list(rightChoices.map(({ label }) => label));
+  const gradeClass = firstMistake ? 'wrong' : 'right';
   return (
     <>
       <p class="log-note">Each box is an entry, and shows its term. {restartAssumption}</p>
       <div class="log-board">
-        <LogTable grid={grid} {...(mistakes && { analysis, picked, pick })} />
-        {mistakes && <AnswerSummary {...solution} pick={pick} />}
+        <LogTable grid={grid} {...(isGraded && { analysis, picked, pick })} />
+        {isGraded && <AnswerSummary {...solution} pick={pick} />}
       </div>
       <fieldset>
         <legend>{question}</legend>
         <div class="log-tools">
-          {choices.map((choice, at) => (
-            <label
-              class={mistakes && (choice.isRight ? 'right' : chosen.includes(at) ? 'wrong' : '')}
-            >
+          {choices.map((choice, position) => (
+            <label class={classOfChoice(choice.isRight, position)}>
               <input
                 type={isMultiple ? 'checkbox' : 'radio'}
                 name="choice"
-                checked={chosen.includes(at)}
-                onChange={() => choose(at)}
+                checked={chosen.includes(position)}
+                onChange={() => choose(position)}
               />
               {choice.label}
             </label>
@@ -67,18 +83,18 @@ function Attempt({ problem, ...solution }: LogsSolution & { readonly problem: Pr
         <button type="button" class="main" onClick={check}>
           Check my answer
         </button>
-        <span role="status" class={mistakes && (mistakes.length === 0 ? 'right' : 'wrong')}>
-          {wantsCheck && !mistakes && 'Choose an answer first.'}
-          {mistakes?.length === 0 && '✓ That’s right.'}
-          {mistakes?.[0] && `✗ Not quite. The answer: ${rightOnes}. ${mistakes[0].trap ?? ''}`}
+        <span role="status" class={isGraded ? gradeClass : undefined}>
+          {hasPressedCheck && !isGraded && 'Choose an answer first.'}
+          {isGraded && !firstMistake && '✓ That’s right.'}
+          {firstMistake && `✗ Not quite. The answer: ${rightLabels}. ${firstMistake.trap ?? ''}`}
         </span>
       </div>
-      {mistakes && (
+      {isGraded && (
         <>
           <AnswerExplanation {...solution} picked={picked} />
           <p class="log-note">
             Pick a node or an entry to see why, or{' '}
-            <a href={`#${formatLogsAddress(grid)}`} onClick={forgetLink}>
+            <a href={`#${formatLogsAddress(grid)}`} onClick={clearAddress}>
               edit these logs in the grid
             </a>
             .
@@ -89,35 +105,43 @@ function Attempt({ problem, ...solution }: LogsSolution & { readonly problem: Pr
   );
 }
 
-/** A link to the address that the page already has would do nothing. */
-const forgetLink = () => history.replaceState(null, '', '#');
+/** Runs before a link is followed, since a link to the current address fires no `hashchange`. */
+const clearAddress = () => history.replaceState(null, '', '#');
 
-export function PracticePanel({ place }: { readonly place: Element }) {
+export function PracticePanel({ container }: { readonly container: Element }) {
+  // The seed is undefined after a damaged link. A hook can't be skipped, so problem 1 is then
+  // generated, but not shown.
   const [seed, setSeed] = useState<number | undefined>(
     () => 1 + Math.floor(Math.random() * 99_999),
   );
-  useAddressField('problem', place, (fields) => setSeed(parseCountField(fields.get('problem'))));
+  useAddressField('problem', container, (fields) =>
+    setSeed(parseCountField(fields.get('problem'))),
+  );
   const { solution, isWorking } = useLogsSolution({ seed: seed ?? 1 });
   const problem = isWorking || seed === undefined ? undefined : solution?.problem;
-  const next = () => {
+
+  const showNextProblem = () => {
     setSeed((seed ?? 0) + 1);
-    const title = place.querySelector('strong');
+    const title = container.querySelector('strong');
     title?.focus({ preventScroll: true });
     title?.scrollIntoView({ block: 'nearest' });
   };
-  const waiting = isWorking ? 'Making a problem…' : 'This browser could not make this problem.';
+
+  const waitingMessage = isWorking
+    ? 'Making a problem…'
+    : 'This browser could not make this problem.';
   return (
     <section class="log-panel" aria-label="Practice">
       <p>
         <strong tabIndex={-1}>Problem {seed}</strong>
       </p>
       {solution && problem ? (
-        <Attempt key={seed} {...solution} problem={problem} />
+        <ProblemForm key={seed} {...solution} problem={problem} />
       ) : (
-        <p class="log-waiting">{seed === undefined ? damagedLogsLinkWarning : waiting}</p>
+        <p class="log-waiting">{seed === undefined ? damagedLogsLinkWarning : waitingMessage}</p>
       )}
       <div class="log-tools">
-        <button type="button" onClick={next}>
+        <button type="button" onClick={showNextProblem}>
           Next problem
         </button>
         {problem && <CopyLinkButton address={`problem=${problem.seed}`} />}

@@ -1,4 +1,6 @@
-// Logs as a table, with a row for each node and a column for each index, and with the answers drawn on it.
+// Shows Raft logs as a table, with a row for each node (counted from 0), a column for each log
+// index, and the term of an entry in each cell. With an analysis, a crown marks each node that can
+// win an election, and an entry may be marked as safe, undecided, or part of a contradiction.
 
 import type { LogAnalysis } from '../../../../lib/log-puzzles/analyze.ts';
 import type { Grid } from '../../../../lib/log-puzzles/grid.ts';
@@ -11,11 +13,14 @@ interface Props {
   readonly grid: Grid;
   /** Without it, nothing is marked. */
   readonly analysis?: LogAnalysis | undefined;
+  /** The selected node or entry. `{}` selects neither. */
   readonly picked?: AnswerSubject;
-  /** Makes a button of each name and each entry. */
+  /** Without it, the buttons for names and entries are disabled. */
   readonly pick?: ((subject: AnswerSubject) => void) | undefined;
-  /** Adds a button after each log that has fewer than `most` entries in view. The reader then moves among the buttons with the arrow keys. */
-  readonly append?: { readonly to: (node: number) => void; readonly most: number };
+  /**
+   * Adds a "+" button after each log, as long as it has fewer than `maxEntries` visible entries.
+   */
+  readonly editing?: { readonly appendEntry: (node: number) => void; readonly maxEntries: number };
 }
 
 export const Crown = () => (
@@ -24,73 +29,86 @@ export const Crown = () => (
   </svg>
 );
 
-export function LogTable({ grid, analysis, picked = {}, pick, append }: Props) {
+export function LogTable({ grid, analysis, picked = {}, pick, editing }: Props) {
   const indexes = listGridIndexes(grid);
-  const longest = Math.max(...grid.logs.map(({ length }) => length));
-  if (append && longest === indexes.at(-1) && indexes.length < append.most) {
-    indexes.push(longest + 1);
+  const longestLength = Math.max(...grid.logs.map(({ length }) => length));
+  const isLastColumnUsed = longestLength === indexes.at(-1);
+  if (editing && isLastColumnUsed && indexes.length < editing.maxEntries) {
+    // The "+" of the longest log needs another column.
+    indexes.push(longestLength + 1);
   }
-  const button = (subject: AnswerSubject, label: string, press = () => {}) => {
+
+  const buttonProps = (subject: AnswerSubject, label: string, onPress = () => {}) => {
     const isPicked = subject.node === picked.node && subject.index === picked.index;
-    const isFirst = picked.node === undefined && subject.node === 0 && subject.index === undefined;
+    const isFirstName = subject.node === 0 && subject.index === undefined;
+    // An editor is navigated with the arrow keys, so Tab stops at only one of its buttons.
+    const isCursor = isPicked || (picked.node === undefined && isFirstName);
     return {
       type: 'button' as const,
       disabled: !pick,
       'aria-label': label,
       'aria-current': isPicked,
-      tabIndex: !append || isPicked || isFirst ? 0 : -1,
+      tabIndex: !editing || isCursor ? 0 : -1,
       onFocus: () => pick?.(subject),
       onClick: ({ currentTarget }: { currentTarget: HTMLElement }) => {
         // Safari gives no focus to a button that is clicked.
         currentTarget.focus();
         pick?.(subject);
-        press();
+        onPress();
       },
     };
   };
-  const head = (node: number) => {
+
+  const renderName = (node: number) => {
     const name = nameIn(grid, node);
-    const wins = analysis?.possible.answer !== 'impossible' && analysis?.votes[node]?.canWin;
+    const canWin = analysis?.possible.answer !== 'impossible' && analysis?.votes[node]?.canWin;
     return (
-      <button {...button({ node }, wins ? `${name}, can win` : name)}>
-        {wins && <Crown />}
+      <button {...buttonProps({ node }, canWin ? `${name}, can win` : name)}>
+        {canWin && <Crown />}
         {name}
       </button>
     );
   };
-  const cell = (node: number, index: number) => {
-    const [name, log = []] = [nameIn(grid, node), grid.logs[node]];
+
+  const renderCell = (node: number, index: number) => {
+    const name = nameIn(grid, node);
+    const log = grid.logs[node] ?? [];
     const term = log[index - 1];
-    if (append && index === log.length + 1) {
+    if (editing && index === log.length + 1) {
       return (
         <button
           class="term new"
-          {...button({ node, index }, `Add an entry to ${name}`, () => append.to(node))}
+          {...buttonProps({ node, index }, `Add an entry to ${name}`, () =>
+            editing.appendEntry(node),
+          )}
         >
           +
         </button>
       );
     }
     if (term === undefined) return null;
+
     const mark = analysis && findEntryMark(analysis, node, index);
-    const label = `${name}, index ${index}: term ${term}${mark ? `, ${mark}` : ''}`;
+    const markSuffix = mark ? `, ${mark}` : '';
+    const label = `${name}, index ${index}: term ${term}${markSuffix}`;
     return (
       <button
         class="term"
         data-mark={mark}
         style={{ '--term': termColor(term) }}
-        {...button({ node, index }, label)}
+        {...buttonProps({ node, index }, label)}
       >
         {term}
       </button>
     );
   };
-  const letters = Math.max(3, ...grid.names.map(({ length }) => length));
+
+  const nameLength = Math.max(3, ...grid.names.map(({ length }) => length));
   return (
     <table
       class="log-grid"
       aria-label="The term of each entry"
-      style={{ '--columns': indexes.length, '--letters': letters }}
+      style={{ '--columns': indexes.length, '--letters': nameLength }}
     >
       <thead>
         <tr>
@@ -103,9 +121,9 @@ export function LogTable({ grid, analysis, picked = {}, pick, append }: Props) {
       <tbody>
         {grid.logs.map((_, node) => (
           <tr>
-            <th scope="row">{head(node)}</th>
+            <th scope="row">{renderName(node)}</th>
             {indexes.map((index) => (
-              <td>{cell(node, index)}</td>
+              <td>{renderCell(node, index)}</td>
             ))}
           </tr>
         ))}
