@@ -1,4 +1,10 @@
-// What a figure shows on request: the course of the run, the tables, the rules with their switches, and other runs.
+// This folder has the panels and controls around the picture of a simulated run. This file is the
+// Details panel of a figure (an interactive run in a lesson), which combines several of them.
+//
+// - timeline.tsx, fields.tsx, and properties.tsx show the whole run, the nodes, and the invariants.
+// - rules.tsx (with paper.tsx) shows what Raft's rules did, and lets the reader switch them off.
+// - what-if.tsx (with part-picker.tsx) searches for what breaks without them.
+// - narration.tsx, question.tsx, slider.tsx, and speed.tsx are used outside the Details panel.
 
 import { useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
@@ -20,46 +26,60 @@ import { Timeline } from './timeline.tsx';
 import { WhatIf } from './what-if.tsx';
 
 interface Props {
+  /** The description of the run: a scenario, the reader's moves, and what they switched off. */
   readonly live: LiveRun;
+  /** The result of simulating `live`. */
   readonly played: PlayedRun;
+  /** The state of the cluster after the step that is shown. */
   readonly moment: Moment;
-  /** Where the page with the code of all rules is. */
+  /** The address of the page with the code of all rules. */
   readonly protocol: string;
   readonly go: (step: number) => void;
+  /** Replaces the run, and goes to a step of the new one. */
   readonly change: (to: RunPosition) => void;
+  /** Opens a saved run. */
   readonly open: (file: File | undefined) => void;
+  /** Whether the figure follows a real cluster instead of a simulated one. */
   readonly isWatching: boolean;
-  readonly watch: (isNow: boolean) => void;
+  readonly watch: (shouldWatch: boolean) => void;
 }
 
 export function DetailsPanel(props: Props) {
   const { live, played, moment, protocol, go, change, open, isWatching, watch } = props;
-  const [saysWhy, setWhy] = useState(true);
-  const { chapter, without, own } = live;
+  const [showsConditions, setShowsConditions] = useState(true);
+  const { chapter, without, own: studentNode } = live;
   const { step } = moment;
-  /** Searches and saved runs know only the chapters, not the rules that a myth changes. */
-  const isChapter = chapters.some(({ node }) => node === chapter.node);
+
+  // A myth (a misconception about Raft) has modified rules, which searches and saved runs can't
+  // refer to.
+  const hasChapterRules = chapters.some(({ node }) => node === chapter.node);
+  // The conditions of a rule that the student has to write would give the exercise away.
+  const isLeftToStudent = (ruleName: string) => studentNode && chapter.tasks?.[ruleName];
+
   const save = async () => {
-    const { formatTraceUnchecked: traceText } = await import('../../../../lib/trace/format.ts');
-    downloadFile(`${live.scenario.name}.trace.jsonl`, traceText(played.trace));
+    const { formatTraceUnchecked } = await import('../../../../lib/trace/format.ts');
+    downloadFile(`${live.scenario.name}.trace.jsonl`, formatTraceUnchecked(played.trace));
   };
+
+  /** Switches a rule or a condition off or on, and goes to the first step that this changes. */
   const toggle = (part: Part) => {
-    const to = { ...live, without: togglePart(without, part) };
-    change({ live: to, step: findFirstDifferingStep(played, playLiveRun(to)) ?? step });
+    const changedRun = { ...live, without: togglePart(without, part) };
+    const firstDifference = findFirstDifferingStep(played, playLiveRun(changedRun));
+    change({ live: changedRun, step: firstDifference ?? step });
   };
+
   return (
     <div class="details" role="group" aria-label="Details">
       <Timeline played={played} step={step} go={go} />
-      {/* Our conditions would give away what the exercise leaves to the student. */}
       <RulesPanel
         played={played}
-        rules={chapter.node.rules.filter(({ name }) => !(own && chapter.tasks?.[name]))}
+        rules={chapter.node.rules.filter(({ name }) => !isLeftToStudent(name))}
         moment={moment}
         without={without}
-        toggle={own ? undefined : toggle}
-        saysWhy={saysWhy}
-        askWhy={() => setWhy(!saysWhy)}
-        protocol={protocol}
+        toggle={studentNode ? undefined : toggle}
+        showsConditions={showsConditions}
+        toggleConditions={() => setShowsConditions(!showsConditions)}
+        codePageUrl={protocol}
       />
       <NodeFieldsTable played={played} moment={moment} />
       <PropertiesPanel
@@ -68,7 +88,7 @@ export function DetailsPanel(props: Props) {
         step={step}
         go={go}
       />
-      {!own && isChapter && (
+      {!studentNode && hasChapterRules && (
         <WhatIf
           chapter={chapter}
           without={without}
@@ -80,7 +100,7 @@ export function DetailsPanel(props: Props) {
         />
       )}
       <section class="others" aria-label="Other runs">
-        {isChapter && (
+        {hasChapterRules && (
           <button type="button" title="For the stepper in the terminal" onClick={() => void save()}>
             Save this run
           </button>

@@ -1,4 +1,6 @@
-// Shows what else the nodes remember: the fields that a run is about, such as votedFor.
+// A table of the node state that the pictures don't show, such as `votedFor`. It has a row for each
+// node, and a column for each of the few fields that matter most in this run. A value that changed
+// in the current step is bold.
 
 import { diskOf } from '../../../../lib/node/disk.ts';
 import { findNewestLeader, countPrologueSteps } from '../../../../lib/trace/trace.ts';
@@ -10,17 +12,21 @@ import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
 import { findLeadingConfiguration } from '../../../../lib/presentation/picture/groups.ts';
 
 /** The pictures of the cluster and of the logs already show these. */
-const shownElsewhere = ['role', 'currentTerm', 'log', 'commitIndex', 'peers'];
-/** These say most about a run, the most important first. */
+const fieldsInPictures = ['role', 'currentTerm', 'log', 'commitIndex', 'peers'];
+/** These fields say the most about a run. The most important one comes first. */
 const mainFields = [
-  ...['configuration', 'machine', 'votedFor', 'nextIndex'],
-  ...['preVotesGranted', 'matchIndex'],
+  'configuration',
+  'machine',
+  'votedFor',
+  'nextIndex',
+  'preVotesGranted',
+  'matchIndex',
 ];
-const mostFields = 4;
-const longestValue = 24;
+const maxFields = 4;
+const maxValueLength = 24;
 
-/** Values that a reader may skip. */
-const nothing = new Set(['–', ...[null, [], {}].map((value) => formatValue(value))]);
+/** These values are dimmed, so that the reader can skip them. */
+const emptyValues = new Set(['–', ...[null, [], {}].map((value) => formatValue(value))]);
 
 export function NodeFieldsTable({
   played,
@@ -29,12 +35,13 @@ export function NodeFieldsTable({
   readonly played: PlayedRun;
   readonly moment: Moment;
 }) {
-  const fields = fieldsOf(played);
+  const fields = getShownFields(played);
   if (fields.length === 0) return null;
+
   const { nodes, down } = moment.world;
-  const recorded = computeStatesByStep(played.trace);
-  const states = recorded[moment.step] ?? {};
-  const before = recorded[moment.step - 1] ?? states;
+  const statesByStep = computeStatesByStep(played.trace);
+  const states = statesByStep[moment.step] ?? {};
+  const previousStates = statesByStep[moment.step - 1] ?? states;
   const voters = findLeadingConfiguration(moment.world).flat();
   const leader = findNewestLeader(states, down);
   return (
@@ -44,7 +51,8 @@ export function NodeFieldsTable({
           <th>node</th>
           {fields.map((field) => (
             <th key={field}>
-              {leader && isProgress(field) && `${leader.id}'s `}
+              {leader && isLeaderField(field) && `${leader.id}'s `}
+              {/* A long name may wrap between its words: `next`, `Index`. */}
               {field.split(/(?=[A-Z])/).map((word) => (
                 <>
                   {word}
@@ -62,11 +70,11 @@ export function NodeFieldsTable({
               {node} {!voters.includes(node) && <small>non-voter</small>}
             </th>
             {fields.map((field) => {
-              const says = sayField(states, node, field, down);
-              const isNew = says !== sayField(before, node, field, down);
+              const text = formatField(states, node, field, down);
+              const isNew = text !== formatField(previousStates, node, field, down);
               return (
-                <td key={field} class={nothing.has(says) ? 'quiet' : ''}>
-                  {isNew ? <b>{says}</b> : says}
+                <td key={field} class={emptyValues.has(text) ? 'quiet' : ''}>
+                  {isNew ? <b>{text}</b> : text}
                 </td>
               );
             })}
@@ -77,56 +85,64 @@ export function NodeFieldsTable({
   );
 }
 
-const isProgress = (field: string) => field === 'nextIndex' || field === 'matchIndex';
+/** The leader keeps these fields, with a value for each node. */
+const isLeaderField = (field: string) => field === 'nextIndex' || field === 'matchIndex';
 
-/** A field of a node. What the leader knows about each node stands with that node, as in the pictures of the lessons. */
-function sayField(
+/** For a leader's field, this shows the leader's value for `node`, as the lessons' pictures do. */
+function formatField(
   states: StatesByNode,
   node: string,
   field: string,
   down: ReadonlySet<string> = new Set(),
 ): string {
-  if (!isProgress(field)) {
-    const state = states[node] ?? {};
-    // Of a node that is down, only its disk is left.
-    const left: object = down.has(node) ? diskOf(state).synced : state;
-    // A pair such as `x 1` stays on one line.
-    const says = Object.hasOwn(left, field) ? formatValue(Reflect.get(left, field)) : '–';
-    return says.replace(/(?<=\{.*)(?<!,) /g, '\u00a0');
-  }
-  return String(findNewestLeader(states, down)?.[field]?.[node] ?? '–');
+  if (isLeaderField(field)) return String(findNewestLeader(states, down)?.[field]?.[node] ?? '–');
+
+  // A node that is down has lost everything but its disk.
+  const state = states[node] ?? {};
+  const remaining: object = down.has(node) ? diskOf(state).synced : state;
+  const text = Object.hasOwn(remaining, field) ? formatValue(Reflect.get(remaining, field)) : '–';
+
+  // After a `{`, a line may break only at a comma, so that `{x 1, y 2}` keeps its pairs together.
+  return text.replace(/(?<=\{.*)(?<!,) /g, '\u00a0');
 }
 
-const known = new WeakMap<PlayedRun, string[]>();
+const shownFieldsCache = new WeakMap<PlayedRun, string[]>();
 
-function fieldsOf(played: PlayedRun): string[] {
-  const found = known.get(played) ?? findFields(played);
-  known.set(played, found);
-  return found;
+function getShownFields(played: PlayedRun): string[] {
+  const fields = shownFieldsCache.get(played) ?? chooseFields(played);
+  shownFieldsCache.set(played, fields);
+  return fields;
 }
 
-/** The fields that show how the run ends, and then the others that change once it gets interesting, in the order of the pages. */
-function findFields({ trace, node }: PlayedRun): string[] {
-  const states = computeStatesByStep(trace);
-  const { outcome, log } = trace.header;
-  const shown = trace.steps.slice(countPrologueSteps(trace));
-  const changed = new Set(shown.flatMap((step) => Object.keys(step.changed ?? {})));
-  const isShort = (field: string) =>
-    states.every((all) =>
-      Object.keys(all).every((node) => sayField(all, node, field).length <= longestValue),
-    );
-  const order = Object.keys(node.init('A', []));
-  const all = new Set([
+/** Prefers the fields in the run's expected outcome, and then other fields that change. */
+function chooseFields({ trace, node }: PlayedRun): string[] {
+  const statesByStep = computeStatesByStep(trace);
+  const { outcome, log: realClusterLog } = trace.header;
+
+  // The prologue only sets the run up, so what changes there is of no interest.
+  const mainSteps = trace.steps.slice(countPrologueSteps(trace));
+  const changedFields = new Set(mainSteps.flatMap((step) => Object.keys(step.changed ?? {})));
+  const candidates = new Set([
     ...Object.values(outcome.nodes).flatMap((fields) => Object.keys(fields)),
-    ...mainFields.filter((field) => changed.has(field)),
-    ...changed,
+    ...mainFields.filter((field) => changedFields.has(field)),
+    ...changedFields,
   ]);
-  return (
-    [...all]
-      // The log of a real cluster has no entries, so no picture shows what is committed.
-      .filter((field) => !shownElsewhere.includes(field) || (log && field === 'commitIndex'))
-      .filter(isShort)
-      .slice(0, mostFields)
-      .sort((one, other) => order.indexOf(one) - order.indexOf(other))
-  );
+
+  const isInPictures = (field: string) => {
+    // A run read from a real cluster's log has no entries, so no picture shows what is committed.
+    if (realClusterLog && field === 'commitIndex') return false;
+    return fieldsInPictures.includes(field);
+  };
+  const isAlwaysShort = (field: string) =>
+    statesByStep.every((states) =>
+      Object.keys(states).every((id) => formatField(states, id, field).length <= maxValueLength),
+    );
+
+  // The columns have the order in which a node's initial state lists its fields.
+  const fieldOrder = Object.keys(node.init('A', []));
+  return [...candidates]
+    .filter((field) => !isInPictures(field))
+    .filter(isAlwaysShort)
+    .slice(0, maxFields)
+    .sort((one, other) => fieldOrder.indexOf(one) - fieldOrder.indexOf(other));
 }

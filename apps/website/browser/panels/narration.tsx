@@ -1,4 +1,6 @@
-// Says what has just happened in a run.
+// Says what has just happened in a run. The text has three possible sources: a turning point (a key
+// step, with a title and an explanation), the notes that the scenario's author wrote for the step,
+// and the narrator, which generates sentences from the moment (the state after the step).
 
 import type { Violation } from '../../../../lib/checks/property.ts';
 import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
@@ -8,66 +10,74 @@ import { ViolationNote } from './properties.tsx';
 import type { AnswerOutcome } from './question.tsx';
 import { AnswerFeedback } from './question.tsx';
 
-interface Told {
+interface StepProps {
   readonly moment: Moment;
-  /** The step as it was recorded, with what its author says. */
+  /** The step as it was recorded, with its author's note and question. */
   readonly record?: TraceStep | undefined;
   readonly point?: TurningPoint | undefined;
 }
 
-/** The turning point or the step in bold, and why it matters. */
-export function StepSentence({ moment, record, point }: Told) {
-  const { what, outcome } = narrateStep(moment);
-  const authors = [record?.question?.answer, record?.note].filter(Boolean).join(' ');
+/** Shows a headline in bold, and then why the step matters. */
+export function StepSentence({ moment, record, point }: StepProps) {
+  const narration = narrateStep(moment);
+  const headline = point ? endWithPunctuation(point.title) : narration.what;
+  const authorText = [record?.question?.answer, record?.note].filter(Boolean).join(' ');
+
+  // The first source that has something to say wins.
+  const explanation = point?.says || authorText || narration.outcome;
   return (
     <>
-      <b>{point ? point.title.replace(/(?<![.?!])$/, '.') : what}</b>{' '}
-      {point?.says || authors || outcome}
+      <b>{headline}</b> {explanation}
     </>
   );
 }
 
-interface Props extends Told {
-  /** What has come of the question about this step, if the reader was asked. */
+const endWithPunctuation = (title: string) => (/[.?!]$/.test(title) ? title : `${title}.`);
+
+interface Props extends StepProps {
+  /** How the reader did on the question about this step, if they were asked. */
   readonly answered?: AnswerOutcome | undefined;
   readonly rightChoice?: string | undefined;
   /** Why the reader's choice is wrong. */
   readonly reason?: string | undefined;
+  /** The closing sentence of the scenario, if this is its last step. */
   readonly outcome: string | undefined;
   /** The properties that this step violates for the first time. */
   readonly violations: readonly Violation[];
   readonly go: (step: number) => void;
 }
 
-export function StepNarration({
-  answered,
-  rightChoice,
-  reason,
-  outcome,
-  violations,
-  go,
-  ...told
-}: Props) {
-  const { question } = told.record ?? {};
-  // A trace from a file has no choices.
-  const choice = `${rightChoice ? `${rightChoice}.` : question?.answer} `;
+export function StepNarration(props: Props) {
+  const { moment, record, point, answered, rightChoice, reason, outcome, violations, go } = props;
+  const question = record?.question;
+  const showsFeedback = answered && question;
+
+  // A turning point explains the answer itself, so the feedback only names the right choice. A
+  // trace from a file has no choices, so there it gives the full answer anyway.
+  const shortAnswer = rightChoice ? `${rightChoice}.` : question?.answer;
+
+  // A turning point also covers violations and the outcome in its own words.
+  const shownViolations = point ? [] : violations.slice(0, 1);
+  const showsOutcome = !point && violations.length === 0;
+
   return (
     <>
       <p>
-        {/* A turning point explains the answer itself, so it needs only the right choice before it. */}
-        {answered && question && (
+        {showsFeedback && (
           <AnswerFeedback
-            {...{ answered, reason }}
-            answer={told.point ? choice : question.answer}
+            answered={answered}
+            reason={reason}
+            answer={point ? `${shortAnswer} ` : question.answer}
           />
         )}
-        {(!answered || !question || told.point) && <StepSentence {...told} />}
+        {(!showsFeedback || point) && (
+          <StepSentence moment={moment} record={record} point={point} />
+        )}
       </p>
-      {/* A turning point says all that in its own words. */}
-      {violations.slice(0, told.point ? 0 : 1).map((violation) => (
+      {shownViolations.map((violation) => (
         <ViolationNote key={violation.property} violation={violation} go={go} />
       ))}
-      {!told.point && violations.length === 0 && outcome && <p class="note">{outcome}</p>}
+      {showsOutcome && outcome && <p class="note">{outcome}</p>}
     </>
   );
 }

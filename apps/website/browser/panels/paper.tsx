@@ -1,11 +1,12 @@
-// Links a rule's place in the paper, such as `§5.2, Fig. 2 Candidates 1, thesis §9.6`, to the page where it is.
+// Turns the citations of a rule, such as `§5.2, Fig. 2 Candidates 1, thesis §9.6`, into links. A
+// link to the Raft paper opens the page with that section or figure.
 
 const raftPaper = 'https://raft.github.io/raft.pdf';
 const dissertation = 'https://github.com/ongardie/dissertation';
 const paxosPaper = 'https://lamport.azurewebsites.net/pubs/paxos-simple.pdf';
 
 /** On which page of the extended Raft paper each section begins, and each figure is. */
-const pages: Readonly<Record<string, number>> = {
+const pageByLocation: Readonly<Record<string, number>> = {
   '§2': 1,
   '§5': 3,
   'Fig. 2': 4,
@@ -26,19 +27,39 @@ const pages: Readonly<Record<string, number>> = {
   '§8': 13,
 };
 
-/** Each part of a reference, with its address. */
-export function parsePaperLinks(paper: string): { readonly says: string; readonly href: string }[] {
-  let book = raftPaper;
+interface PaperLink {
+  /** The citation as it was written. */
+  readonly says: string;
+  readonly href: string;
+}
+
+/**
+ * A citation that names no source continues with the source before it, as in `thesis §4.1, §4.2`.
+ * Likewise, a citation without a known page keeps the previous page.
+ */
+export function parsePaperLinks(citations: string): PaperLink[] {
+  const links: PaperLink[] = [];
+  let source = raftPaper;
   let page = 1;
-  return paper.split(', ').map((says) => {
-    const [place = ''] = /(§|Fig\. )\d+(\.\d+)*/.exec(says) ?? [];
-    if (says.startsWith('thesis')) book = dissertation;
-    else if (says.startsWith('Paxos')) book = paxosPaper;
-    // The sections of the dissertation have other numbers, but its figures have a chapter's number first.
-    else if (/^Fig\. \d+(?!\.)\b/.test(says)) book = raftPaper;
-    page = pages[place] ?? page;
-    return { says, href: book === raftPaper ? `${book}#page=${page}` : book };
-  });
+
+  for (const citation of citations.split(', ')) {
+    source = detectSource(citation) ?? source;
+    // The location in `Fig. 2 Candidates 1` is `Fig. 2`.
+    const [location = ''] = /(§|Fig\. )\d+(\.\d+)*/.exec(citation) ?? [];
+    page = pageByLocation[location] ?? page;
+    links.push({ says: citation, href: source === raftPaper ? `${source}#page=${page}` : source });
+  }
+  return links;
+}
+
+function detectSource(citation: string): string | undefined {
+  if (citation.startsWith('thesis')) return dissertation;
+  if (citation.startsWith('Paxos')) return paxosPaper;
+
+  // A section number could belong to any source. But `Fig. 2` is in the paper, because the
+  // dissertation's figures begin with a chapter's number, as in `Fig. 3.1`.
+  if (/^Fig\. \d+(?!\.)\b/.test(citation)) return raftPaper;
+  return undefined;
 }
 
 export function PaperLinks({ paper }: { readonly paper: string }) {

@@ -1,4 +1,5 @@
-// Lets a reader switch off any rule or condition, and switch it on again.
+// Lets a reader switch off a part of Raft, and switch it on again. A node is a list of named rules,
+// and a part is a rule, one of its conditions, or the latest change to it (`asBefore`).
 
 import type { Part, RuleNode } from '../../../../lib/rules/node.ts';
 import { partName, partsOf } from '../../../../lib/rules/node.ts';
@@ -10,29 +11,35 @@ export const togglePart = (parts: readonly Part[], part: Part): readonly Part[] 
     ? parts.filter((each) => !isSamePart(each, part))
     : [...parts, part];
 
-export const formatRulePart = ({ rule, condition, asBefore }: Part): string =>
-  condition ? `“${condition}” in ${rule}` : asBefore ? `what is new in ${rule}` : rule;
+export function formatRulePart({ rule, condition, asBefore }: Part): string {
+  if (condition) return `“${condition}” in ${rule}`;
+  if (asBefore) return `what is new in ${rule}`;
+  return rule;
+}
 
 interface Props {
   readonly node: RuleNode;
+  /** The parts that are switched off. */
   readonly without: readonly Part[];
   readonly toggle: (part: Part) => void;
 }
 
 export function PartPicker({ node, without, toggle }: Props) {
-  const parts = partsOf(node).filter((part) => !without.some((each) => isSamePart(each, part)));
+  const activeParts = partsOf(node).filter(
+    (part) => !without.some((each) => isSamePart(each, part)),
+  );
   return (
     <div class="parts">
       <select
         aria-label="Switch off a rule or a condition"
         value=""
         onChange={({ currentTarget: { value } }) => {
-          const part = parts.find((each) => partName(each) === value);
+          const part = activeParts.find((each) => partName(each) === value);
           if (part) toggle(part);
         }}
       >
         <option value="">Switch off a rule or a condition…</option>
-        {parts.map((part) => (
+        {activeParts.map((part) => (
           <option key={partName(part)}>{partName(part)}</option>
         ))}
       </select>

@@ -1,9 +1,12 @@
-// Shows for each property of the chapter whether it still holds, and the two facts that contradict each other if not.
+// Shows whether each property (an invariant of Raft, such as Election Safety) still holds at a step
+// of a run. A violation consists of two facts that contradict each other, `earlier` and `later`,
+// and it happens at the step of the later fact.
 
 import type { Violation } from '../../../../lib/checks/property.ts';
 import type { PlayedRun } from '../run/live-run.ts';
 
 interface Props {
+  /** The chapter's properties. Any other property is listed once it is violated. */
   readonly names: readonly string[];
   readonly played: PlayedRun;
   readonly step: number;
@@ -11,19 +14,22 @@ interface Props {
 }
 
 export function PropertiesPanel({ names, played, step, go }: Props) {
-  const broken = [...played.violations.values()].filter(({ later }) => later.step <= step);
-  const others = broken.map(({ property }) => property).filter((name) => !names.includes(name));
-  const all = [...names, ...others];
-  if (all.length === 0) return null;
+  const violations = [...played.violations.values()].filter(({ later }) => later.step <= step);
+  const unlistedNames = violations
+    .map(({ property }) => property)
+    .filter((name) => !names.includes(name));
+  const shownNames = [...names, ...unlistedNames];
+  if (shownNames.length === 0) return null;
+
   return (
     <section class="properties" aria-label="Properties">
-      <details open={broken.length > 0}>
+      <details open={violations.length > 0}>
         <summary>
-          {broken.length === 0 ? '✓ Every property holds so far' : '✗ A property is violated'}
+          {violations.length === 0 ? '✓ Every property holds so far' : '✗ A property is violated'}
         </summary>
         <ul>
-          {all.map((name) => {
-            const isBroken = broken.some(({ property }) => property === name);
+          {shownNames.map((name) => {
+            const isBroken = violations.some(({ property }) => property === name);
             return (
               <li key={name} class={isBroken ? 'broken' : ''}>
                 {isBroken ? '✗' : '✓'} {name}
@@ -33,8 +39,8 @@ export function PropertiesPanel({ names, played, step, go }: Props) {
         </ul>
       </details>
       <div aria-live="polite">
-        {broken
-          // The story says it in the step where it happens.
+        {violations
+          // A violation in the current step is reported by the step's narration instead.
           .filter(({ later }) => later.step < step)
           .map((violation) => (
             <ViolationNote key={violation.property} violation={violation} go={go} />

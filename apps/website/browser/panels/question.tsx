@@ -1,4 +1,5 @@
-// Asks the reader what will happen next, and says whether the answer was right.
+// A run in a lesson may pause before a step, and ask the reader what will happen next. These
+// components show that question, and then the feedback on the reader's answer.
 
 import { sortChoicesForDisplay } from '../../../../lib/cluster/questions.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
@@ -10,8 +11,9 @@ export const isAboutNodes = (choices: readonly string[], nodes: readonly NodeId[
 interface Props {
   /** What the narrator says about the step, which leads up to the question. */
   readonly note: string | undefined;
+  /** The text of the question. */
   readonly asks: string;
-  /** A trace from a file has none. */
+  /** This is empty for a trace that was loaded from a file. */
   readonly choices: readonly string[];
   readonly nodes: readonly NodeId[];
   readonly answer: (choice: string) => void;
@@ -38,6 +40,7 @@ export function QuestionPanel({ note, asks, choices, nodes, answer }: Props) {
 const notQuite = '✗ Not quite.';
 const theAnswer = 'The answer:';
 
+/** `revealed` means that the reader went on to the answer without choosing. */
 export const feedbackLabels = {
   right: '✓ Right:',
   wrong: `${notQuite} ${theAnswer}`,
@@ -53,7 +56,7 @@ interface FeedbackProps {
   readonly reason?: string | undefined;
 }
 
-/** The question has already said what happens in the step, so the answer follows the verdict at once. */
+/** Shows the verdict and the answer. The question has already said what happens in the step. */
 export const AnswerFeedback = ({ answered, answer, reason }: FeedbackProps) => (
   <>
     <b class={answered}>{reason ? notQuite : feedbackLabels[answered]}</b>{' '}

@@ -1,9 +1,12 @@
-// Says what the rules did in the last step and why, and lets the reader switch off a rule or one of its conditions.
+// Shows what the rules did in the current step and why. A node is a list of named rules, and a rule
+// fires if all of its conditions hold. The reader can switch off a part, which is a whole rule or
+// one of its conditions, to see what goes wrong without it.
 
 import type { Part } from '../../../../lib/rules/node.ts';
 import type { RuleInfo } from '../../../../lib/rules/rule.ts';
 import type { RuleDescription } from '../../../../lib/trace/describe.ts';
 import { describeStep, formatFieldChange } from '../../../../lib/trace/describe.ts';
+import type { TraceStep } from '../../../../lib/trace/trace.ts';
 import { countPrologueSteps, computeStatesByStep } from '../../../../lib/trace/trace.ts';
 import type { PlayedRun } from '../run/live-run.ts';
 import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
@@ -12,101 +15,103 @@ import { isSamePart } from './part-picker.tsx';
 
 interface Props {
   readonly played: PlayedRun;
-  /** The rules of the chapter, with those that are switched off. */
+  /** The rules of the chapter, including those that are switched off. */
   readonly rules: readonly RuleInfo[];
   readonly moment: Moment;
+  /** The parts that are switched off. */
   readonly without: readonly Part[];
-  /** Undefined if the rules did not run, and only explain what another node did. */
+  /** Undefined if these rules did not run, and only explain what a student's node did. */
   readonly toggle: ((part: Part) => void) | undefined;
-  readonly protocol: string;
-  /** Whether to show the conditions of every rule that did something. */
-  readonly saysWhy: boolean;
-  readonly askWhy: () => void;
+  readonly codePageUrl: string;
+  /** Whether to expand the rules that fired, so that their conditions are visible. */
+  readonly showsConditions: boolean;
+  readonly toggleConditions: () => void;
 }
 
 export function RulesPanel(props: Props) {
-  const { played, rules, moment, without, toggle, protocol, saysWhy, askWhy } = props;
-  const before = computeStatesByStep(played.trace)[moment.step - 1] ?? {};
-  // Where a run gets interesting, nobody asks what happened just before.
-  const record =
-    moment.step === countPrologueSteps(played.trace)
-      ? undefined
-      : played.trace.steps[moment.step - 1];
-  const step = record && describeStep(record, before[record.node ?? ''], played.node);
-  const described = step?.rules ?? [];
-  const shown = described.filter(({ outcome }) => outcome === 'fired' || outcome === 'refused');
+  const { played, rules, moment, without, toggle, codePageUrl, showsConditions, toggleConditions } =
+    props;
+  const { trace } = played;
+  const previousStates = computeStatesByStep(trace)[moment.step - 1] ?? {};
+
+  // The reader starts at the end of the prologue (the setup), so its last step is not explained.
+  const isAtStart = moment.step === countPrologueSteps(trace);
+  const record = isAtStart ? undefined : trace.steps[moment.step - 1];
+  const step = record && describeStep(record, previousStates[record.node ?? ''], played.node);
+  const descriptions = step?.rules ?? [];
+
+  // A rule has `refused` if it did not fire, but came closest to handling the event.
+  const involvedNames = descriptions
+    .filter(({ outcome }) => outcome === 'fired' || outcome === 'refused')
+    .map(({ name }) => name);
   // A rule that the reader has changed stays in sight, so that it is easy to change it back.
   const isVisible = ({ name }: RuleInfo) =>
-    shown.some((each) => each.name === name) || without.some(({ rule }) => rule === name);
-  const others = rules.filter((rule) => !isVisible(rule));
+    involvedNames.includes(name) || without.some(({ rule }) => rule === name);
+  const otherRules = rules.filter((rule) => !isVisible(rule));
+
   const isOff = (part: Part) => without.some((each) => isSamePart(each, part));
-  const row = (rule: RuleInfo, isShown: boolean) => (
+  const renderRule = (rule: RuleInfo) => (
     <Rule
       key={rule.name}
       rule={rule}
-      description={described.find(({ name }) => name === rule.name)}
-      isShown={isShown}
-      saysWhy={saysWhy}
+      description={descriptions.find(({ name }) => name === rule.name)}
+      isInvolved={involvedNames.includes(rule.name)}
+      showsConditions={showsConditions}
       isOff={isOff}
       toggle={toggle}
-      href={`${protocol}#code-${rule.name}`}
+      href={`${codePageUrl}#code-${rule.name}`}
     />
   );
   return (
     <section class="rules" aria-label="Rules">
       <div class="heading">
         <p class="title">{toggle ? 'What the rules did' : "What the chapter's rules say"}</p>
-        <button type="button" aria-pressed={saysWhy} onClick={askWhy}>
+        <button type="button" aria-pressed={showsConditions} onClick={toggleConditions}>
           Why?
         </button>
       </div>
-      {shown.length === 0 && (
-        <p class="quiet">
-          {record === undefined
-            ? 'Take a step to see which rules fire.'
-            : record.event
-              ? 'No rule reacts to this event.'
-              : 'No node handled an event in this step.'}
-        </p>
-      )}
+      {involvedNames.length === 0 && <p class="quiet">{explainWhyNoRuleRan(record)}</p>}
       {step?.other.changes.map((change) => (
         <p key={change.field}>{formatFieldChange(change)}</p>
       ))}
-      {rules.filter(isVisible).map((rule) =>
-        row(
-          rule,
-          shown.some(({ name }) => name === rule.name),
-        ),
-      )}
+      {rules.filter(isVisible).map(renderRule)}
       <details>
-        <summary>{others.length === rules.length ? 'All rules' : 'Other rules'}</summary>
-        {others.map((rule) => row(rule, false))}
+        <summary>{otherRules.length === rules.length ? 'All rules' : 'Other rules'}</summary>
+        {otherRules.map((rule) => renderRule(rule))}
       </details>
     </section>
   );
 }
 
+function explainWhyNoRuleRan(record: TraceStep | undefined): string {
+  if (record === undefined) return 'Take a step to see which rules fire.';
+  return record.event ? 'No rule reacts to this event.' : 'No node handled an event in this step.';
+}
+
 interface RuleProps {
   readonly rule: RuleInfo;
+  /** What the rule did in this step, and which of its conditions held. */
   readonly description: RuleDescription | undefined;
-  /** Whether the rule did something, or came closest to it. */
-  readonly isShown: boolean;
-  readonly saysWhy: boolean;
+  /** Whether the rule fired, or came closest to handling the event. */
+  readonly isInvolved: boolean;
+  readonly showsConditions: boolean;
   readonly isOff: (part: Part) => boolean;
   readonly toggle: ((part: Part) => void) | undefined;
   readonly href: string;
 }
 
-function Rule({ rule, description, isShown, saysWhy, isOff, toggle, href }: RuleProps) {
+function Rule({ rule, description, isInvolved, showsConditions, isOff, toggle, href }: RuleProps) {
   const { name, paper, says, conditions } = rule;
-  const fired = description?.outcome === 'fired';
+  const hasFired = description?.outcome === 'fired';
   const isPartlyOff = conditions.some((each) => isOff({ rule: name, condition: each.name }));
-  const work = [
+  const hasRefused = isInvolved && !hasFired;
+  const isExpanded = hasRefused || (isInvolved && showsConditions) || isPartlyOff;
+  const actions = [
     ...(description?.changes.map(formatFieldChange) ?? []),
     ...(description?.effects ?? []),
   ];
   return (
-    <div class={`rule ${fired ? 'fired' : ''} ${isOff({ rule: name }) ? 'off' : ''}`}>
+    <div class={`rule ${hasFired ? 'fired' : ''} ${isOff({ rule: name }) ? 'off' : ''}`}>
       {toggle && (
         <Switch
           label={`Rule ${name}`}
@@ -114,10 +119,10 @@ function Rule({ rule, description, isShown, saysWhy, isOff, toggle, href }: Rule
           flip={() => toggle({ rule: name })}
         />
       )}
-      <details open={(isShown && (saysWhy || !fired)) || isPartlyOff}>
+      <details open={isExpanded}>
         <summary>
-          <b>{name}</b> {isShown && !fired && <small>did not fire</small>}
-          {work.length > 0 && <span>{work.join('; ')}</span>}
+          <b>{name}</b> {hasRefused && <small>did not fire</small>}
+          {actions.length > 0 && <span>{actions.join('; ')}</span>}
         </summary>
         {conditions.map((condition) => {
           const part = { rule: name, condition: condition.name };

@@ -1,10 +1,10 @@
-// A slider over the steps of a run, with marks at the moments that matter.
+// A slider over the steps of a run, with a clickable mark at each step that matters.
 
 export interface SliderMark {
   readonly step: number;
-  /** Its name for a screen reader, and under the pointer. */
+  /** The mark's name for a screen reader, and its tooltip. */
   readonly label: string;
-  /** What it shows: a number, or a sign. */
+  /** The text inside the mark: a number, or a symbol. */
   readonly sign: string;
   readonly isAlarming?: boolean;
 }
@@ -15,23 +15,39 @@ interface Props {
   readonly last: number;
   readonly marks: readonly SliderMark[];
   readonly go: (step: number) => void;
-  /** The reader has taken hold of it. */
+  /** Called when the reader presses the pointer on the slider. */
   readonly onGrab?: () => void;
 }
 
+/** The marks are smaller than the slider's text (0.8em), so its 1em handle is 1.25 of their ems. */
+const handleWidthEm = 1.25;
+const markSpacingEm = 1.75;
+/** A few marks make room for each other. More than this would drift away from their steps. */
+const maxSpacedMarks = 9;
+
 export function StepSlider({ step, first, last, marks, go, onGrab }: Props) {
-  const shareOf = (at: number) => (at - first) / Math.max(1, last - first);
-  /** A few marks make room for each other. Many would only drift away from their steps. */
-  const leftOf = (place: number) => {
-    const at = (each: SliderMark) => `0.625em + ${shareOf(each.step).toFixed(4)} * (100% - 1.25em)`;
-    const apartEm = marks.length > 9 ? 0 : 1.75;
-    const pushed = marks
-      .slice(0, place + 1)
-      .map((each, other) => `${at(each)} + ${(place - other) * apartEm}em`);
-    return `min(max(${pushed.slice(-9).join()}), 100% - 0.625em - ${(marks.length - 1 - place) * apartEm}em)`;
+  const fractionAt = (atStep: number) => ((atStep - first) / Math.max(1, last - first)).toFixed(4);
+
+  /** Returns a mark's `left` as a CSS expression, because only the browser knows the width. */
+  const computeLeft = (position: number) => {
+    const spacingEm = marks.length > maxSpacedMarks ? 0 : markSpacingEm;
+    // The center of the handle stops half a handle short of each end of the track.
+    const insetEm = handleWidthEm / 2;
+
+    // A mark is at its own step, unless an earlier mark pushes it to the right.
+    const lowerBounds = marks.slice(0, position + 1).map((mark, markPosition) => {
+      const atItsStep = `${insetEm}em + ${fractionAt(mark.step)} * (100% - ${handleWidthEm}em)`;
+      return `${atItsStep} + ${(position - markPosition) * spacingEm}em`;
+    });
+
+    // It must also leave room for the later marks.
+    const laterMarkCount = marks.length - 1 - position;
+    const upperBound = `100% - ${insetEm}em - ${laterMarkCount * spacingEm}em`;
+    return `min(max(${lowerBounds.slice(-maxSpacedMarks).join()}), ${upperBound})`;
   };
+
   return (
-    <div class="slider" style={{ '--done': shareOf(step).toFixed(4) }}>
+    <div class="slider" style={{ '--done': fractionAt(step) }}>
       <input
         type="range"
         aria-label="Step"
@@ -42,16 +58,16 @@ export function StepSlider({ step, first, last, marks, go, onGrab }: Props) {
         onPointerDown={onGrab}
         onInput={({ currentTarget }) => go(currentTarget.valueAsNumber)}
       />
-      {marks.map(({ step: at, label, sign, isAlarming }, place) => (
+      {marks.map(({ step: markStep, label, sign, isAlarming }, position) => (
         <button
           type="button"
-          key={at}
-          class={`${at <= step ? 'passed' : ''} ${isAlarming ? 'alarming' : ''}`}
-          style={{ left: leftOf(place) }}
+          key={markStep}
+          class={`${markStep <= step ? 'passed' : ''} ${isAlarming ? 'alarming' : ''}`}
+          style={{ left: computeLeft(position) }}
           aria-label={label}
           title={label}
-          aria-current={at === step ? 'step' : undefined}
-          onClick={() => go(at)}
+          aria-current={markStep === step ? 'step' : undefined}
+          onClick={() => go(markStep)}
         >
           {sign}
         </button>

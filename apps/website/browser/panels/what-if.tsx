@@ -1,4 +1,5 @@
-// Searches for the shortest run that breaks something with the rules that are switched on, and opens it.
+// The "What if?" panel. The reader switches off parts of Raft (rules, or their conditions), and a
+// worker searches for the shortest run that then violates a property, such as Election Safety.
 
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Act } from '../../../../lib/cluster/step.ts';
@@ -11,58 +12,83 @@ import { isFromDisk } from '../platform/from-disk.tsx';
 
 interface Props {
   readonly chapter: Chapter;
+  /** The parts that are switched off. */
   readonly without: readonly Part[];
   readonly toggle: (part: Part) => void;
+  /** Opens the run that the search found. An act is one input, such as a delivery or a crash. */
   readonly show: (acts: readonly Act[]) => void;
 }
 
 export function WhatIf({ chapter, without, toggle, show }: Props) {
-  const [answer, setAnswer] = useState<SearchUpdate>();
-  const stop = useRef<() => void>(undefined);
-  const reset = () => {
-    stop.current?.();
-    stop.current = undefined;
-    setAnswer(undefined);
+  const [update, setUpdate] = useState<SearchUpdate>();
+  const stopWorker = useRef<() => void>(undefined);
+
+  const startSearch = () => {
+    setUpdate({ states: 0 });
+    stopWorker.current = startViolationSearch({ chapter: chapter.name, without }, setUpdate);
   };
-  // An answer is about the rules that were searched, so it goes when they change.
-  const rules = JSON.stringify(without);
-  useEffect(() => reset, [rules]);
-  const start = () => {
-    setAnswer({ states: 0 });
-    stop.current = startViolationSearch({ chapter: chapter.name, without }, setAnswer);
+  const resetSearch = () => {
+    stopWorker.current?.();
+    stopWorker.current = undefined;
+    setUpdate(undefined);
   };
+
+  // A result holds only for the rules that were searched, so it is discarded when they change.
+  const rulesKey = JSON.stringify(without);
+  useEffect(() => resetSearch, [rulesKey]);
+
+  function renderSearch() {
+    if (chapter.properties.length === 0) return null;
+
+    // A page that was opened from a disk may not load the worker's file.
+    if (isFromDisk()) {
+      return (
+        <p class="quiet">
+          To search for the shortest run that breaks something, open the notebook from a server,
+          such as npx raft-notebook notebook.
+        </p>
+      );
+    }
+
+    if (update === undefined) {
+      return (
+        <button type="button" onClick={startSearch}>
+          Find the shortest run that breaks something
+        </button>
+      );
+    }
+
+    const isSearching = 'states' in update;
+    if (isSearching) {
+      return (
+        <p>
+          {update.states.toLocaleString('en-US')} states searched{' '}
+          <button type="button" onClick={resetSearch}>
+            Stop
+          </button>
+        </p>
+      );
+    }
+
+    const { found } = update;
+    if (!found) {
+      return <p>Nothing breaks in a cluster of three within three terms, as far as we searched.</p>;
+    }
+    return (
+      <p>
+        <b>{found.property}</b> breaks in {found.acts.length} steps.{' '}
+        <button type="button" onClick={() => show(found.acts)}>
+          Show the run
+        </button>
+      </p>
+    );
+  }
+
   return (
     <section class="what-if" aria-label="What if?">
       <p class="title">What if?</p>
       <PartPicker node={chapter.node} without={without} toggle={toggle} />
-      <div aria-live="polite">
-        {chapter.properties.length === 0 ? null : isFromDisk() ? (
-          <p class="quiet">
-            To search for the shortest run that breaks something, open the notebook from a server,
-            such as npx raft-notebook notebook.
-          </p>
-        ) : answer === undefined ? (
-          <button type="button" onClick={start}>
-            Find the shortest run that breaks something
-          </button>
-        ) : 'states' in answer ? (
-          <p>
-            {answer.states.toLocaleString('en-US')} states searched{' '}
-            <button type="button" onClick={reset}>
-              Stop
-            </button>
-          </p>
-        ) : answer.found ? (
-          <p>
-            <b>{answer.found.property}</b> breaks in {answer.found.acts.length} steps.{' '}
-            <button type="button" onClick={() => show(answer.found?.acts ?? [])}>
-              Show the run
-            </button>
-          </p>
-        ) : (
-          <p>Nothing breaks in a cluster of three within three terms, as far as we searched.</p>
-        )}
-      </div>
+      <div aria-live="polite">{renderSearch()}</div>
     </section>
   );
 }
