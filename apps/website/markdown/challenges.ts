@@ -1,4 +1,6 @@
-// Writes the page that lists the challenges. Lessons link to it, and the website leads such a link to the challenge itself.
+// Writes the page that lists the challenges: puzzles in which the reader plays the network and has
+// to reach a goal. Lessons link to this page. On the website, such a link leads to the playable
+// challenge instead.
 
 import { chapterRunFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -7,23 +9,28 @@ import { challengesFile, lessonLink, generatedNote } from './links.ts';
 import { markdownCode, escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 
 export function renderChallengesPage(chapters: readonly Chapter[]): string {
-  const sections = chapters.flatMap((chapter) =>
-    (chapter.challenges ?? []).map(({ name, title, about, solution }, place) =>
-      joinLineBlocks(
-        place === 0 ? [`## ${lessonLink(challengesFile, chapter)}`] : [],
-        [`### ${name}`],
-        [`**${escapeMarkdown(title)}.** ${escapeMarkdown(about)} Par is ${solution.length} moves.`],
-        [markdownCode(`npx tsx ${chapterRunFile(chapter.name)} --challenge ${name}`)],
-      ),
-    ),
-  );
   const lines = joinLineBlocks(
     [generatedNote],
     ['# Challenges'],
     [
       'You are the network. Reach each goal by delivering, dropping, and copying messages, letting timers run out, and crashing nodes. Play in the terminal, or in a browser with `npx raft-notebook notebook`.',
     ],
-    ...sections,
+    ...chapters.map(renderChapterSection),
   );
   return `${lines.join('\n')}\n`;
+}
+
+/** A chapter without challenges gets no lines, not even a heading. */
+function renderChapterSection(chapter: Chapter): readonly string[] {
+  const { challenges = [] } = chapter;
+  if (challenges.length === 0) return [];
+
+  const entries = challenges.map(({ name, title, about, solution }) =>
+    joinLineBlocks(
+      [`### ${name}`],
+      [`**${escapeMarkdown(title)}.** ${escapeMarkdown(about)} Par is ${solution.length} moves.`],
+      [markdownCode(`npx tsx ${chapterRunFile(chapter.name)} --challenge ${name}`)],
+    ),
+  );
+  return joinLineBlocks([`## ${lessonLink(challengesFile, chapter)}`], ...entries);
 }

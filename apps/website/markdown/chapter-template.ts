@@ -1,4 +1,5 @@
-// Cuts one chapter's program out of a source that holds those of all chapters. These are the markers:
+// The early chapters each show their Raft as one program. All those programs come from a single
+// template, and this file extracts one chapter's version. The template has these markers:
 //
 //   code //@ 3+      this line exists from chapter 3 on; `3-5` and `3` work, too
 //   //> 3+           so do all lines up to the matching //<, and such blocks may nest
@@ -11,43 +12,67 @@ export interface ChapterProgram {
   readonly ruleLines: ReadonlyMap<string, number>;
 }
 
-/** Throws, with the line, at a marker that makes no sense. */
-export function extractChapterProgram(source: string, chapter: number): ChapterProgram {
+/** A block whose `//>` has been read, but whose `//<` has not. */
+interface OpenBlock {
+  readonly isKept: boolean;
+  readonly lineIndex: number;
+}
+
+/** Matches a line that is only a marker. For `  //> 3+`, it captures `>` and `3+`. */
+const markerLine = /^ *\/\/([<>=@]) ?(.*)$/;
+
+/** Throws an error with the template's line number if a marker is invalid. */
+export function extractChapterProgram(template: string, chapter: number): ChapterProgram {
   const lines: string[] = [];
   const ruleLines = new Map<string, number>();
-  const blocks: { readonly isKept: boolean; readonly index: number }[] = [];
-  for (const [index, marked] of source.trimEnd().split('\n').entries()) {
-    const [line = '', range] = marked.split(' //@ ');
-    const [, marker, argument = ''] = /^ *\/\/([<>=@]) ?(.*)$/.exec(line) ?? [];
-    const isKept =
-      (range === undefined || includes(range, chapter, index)) &&
-      blocks.every((block) => block.isKept);
-    if (marker === '>') blocks.push({ isKept: includes(argument, chapter, index), index });
-    else if (marker === '<') {
-      if (!blocks.pop()) fail(index, 'no block is open');
-    } else if (marker === '@') fail(index, '//@ belongs at the end of a line of code');
-    else if (!isKept) continue;
-    else if (marker === '=') {
-      if (ruleLines.has(argument)) fail(index, `${argument} starts twice in chapter ${chapter}`);
+  const openBlocks: OpenBlock[] = [];
+
+  for (const [lineIndex, templateLine] of template.trimEnd().split('\n').entries()) {
+    const [line = '', range] = templateLine.split(' //@ ');
+    const isInRange = range === undefined || includesChapter(range, chapter, lineIndex);
+    const isKept = isInRange && openBlocks.every((block) => block.isKept);
+
+    const [, marker, argument = ''] = markerLine.exec(line) ?? [];
+    if (marker === '@') fail(lineIndex, '//@ belongs at the end of a line of code');
+
+    if (marker === '>') {
+      openBlocks.push({ isKept: includesChapter(argument, chapter, lineIndex), lineIndex });
+    } else if (marker === '<') {
+      if (openBlocks.length === 0) fail(lineIndex, 'no block is open');
+      openBlocks.pop();
+    } else if (isKept && marker === '=') {
+      if (ruleLines.has(argument)) {
+        fail(lineIndex, `${argument} starts twice in chapter ${chapter}`);
+      }
       ruleLines.set(argument, lines.length + 1);
-    } else addLine(lines, line.replaceAll('{chapter}', `${chapter}`));
+    } else if (isKept) {
+      addLine(lines, line.replaceAll('{chapter}', `${chapter}`));
+    }
   }
-  if (blocks[0]) fail(blocks[0].index, 'this block is never closed');
+
+  const [unclosed] = openBlocks;
+  if (unclosed) fail(unclosed.lineIndex, 'this block is never closed');
   return { text: `${lines.join('\n')}\n`, ruleLines };
 }
 
-/** Where a block was left out, two blank lines may meet, or one may end up before a closing brace. */
+/**
+ * Where a block was left out, a blank line may end up before another blank line or a closing brace.
+ * This function drops it.
+ */
 function addLine(lines: string[], line: string): void {
   if (lines.at(-1) === '' && (line === '' || line.trim() === '}')) lines.pop();
   lines.push(line);
 }
 
-function includes(range: string, chapter: number, index: number): boolean {
-  const [, first, isOpen, last = first] = /^(\d+)(?:(\+)|-(\d+))?$/.exec(range) ?? [];
-  if (first === undefined) fail(index, `expected chapters such as 3, 3+, or 3-5, not "${range}"`);
-  return chapter >= Number(first) && (isOpen !== undefined || chapter <= Number(last));
+function includesChapter(range: string, chapter: number, lineIndex: number): boolean {
+  const match = /^(\d+)(?:(\+)|-(\d+))?$/.exec(range);
+  if (!match) fail(lineIndex, `expected chapters such as 3, 3+, or 3-5, not "${range}"`);
+
+  const [, first, plusSign, last] = match;
+  const lastChapter = plusSign ? Infinity : Number(last ?? first);
+  return chapter >= Number(first) && chapter <= lastChapter;
 }
 
-function fail(index: number, what: string): never {
-  throw new Error(`line ${index + 1} of the source: ${what}`);
+function fail(lineIndex: number, problem: string): never {
+  throw new Error(`line ${lineIndex + 1} of the source: ${problem}`);
 }

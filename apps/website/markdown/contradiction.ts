@@ -1,4 +1,6 @@
-// Draws what clients were told in a run, if no order of their commands explains it.
+// Looks for a violation of linearizability in a trace (a recorded run): answers to clients that no
+// order of their commands explains. If there is such a contradiction, the page of the run shows a
+// picture of the requests and answers that prove it.
 
 import type { MinimalCounterexample } from '../../../lib/checks/linearizability/counterexample.ts';
 import { LinearizabilityMonitor } from '../../../lib/checks/linearizability/monitor.ts';
@@ -13,78 +15,88 @@ import { renderHistorySvg } from '../../../lib/presentation/diagram/history.ts';
 import { contradictionFile, pathBetween } from './links.ts';
 import { escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
 
-/** What clients contradict each other in; undefined when some order explains all their answers. */
+/** Returns undefined if some order of the commands explains all the answers. */
 export const findClientContradiction = memoizePerTrace(
   (recorded): MinimalCounterexample | undefined => {
     const trace = normalizeTrace(recorded);
-    const watch = new LinearizabilityMonitor();
-    for (const state of Object.values(listTraceMoments(trace)[0]?.world.states ?? {})) {
-      watch.start(state);
-    }
-    for (const step of trace.steps) {
-      const found = watch.see(seenIn(withNames(trace, step)));
-      if (found) return found;
+    const monitor = new LinearizabilityMonitor();
+    const initialStates = listTraceMoments(trace)[0]?.world.states ?? {};
+    for (const state of Object.values(initialStates)) monitor.start(state);
+
+    for (const record of trace.steps) {
+      const contradiction = monitor.see(toMonitorStep(identifyAnonymousCommands(trace, record)));
+      if (contradiction) return contradiction;
     }
     return undefined;
   },
 );
 
 /**
- * The monitor takes a command without a client to be unanswered, because a node's answer doesn't say which request it is for.
- * Here we know that, so the command gets a client and a number. Only a plain write has a result that is known without being told.
+ * The monitor treats a command without a client as unanswered, because a node's answer doesn't say
+ * which request it is for. A whole trace does show that. So this returns a copy of the step in
+ * which such a request has a client and a sequence number, and its completion has an answer.
  */
-function withNames(trace: Trace, record: TraceStep): TraceStep {
+function identifyAnonymousCommands(trace: Trace, record: TraceStep): TraceStep {
   const { step, event, effects = [] } = record;
-  const nameAt = (askedAt: number) => ({
-    client: 'a client',
-    sequence: trace.steps.slice(0, askedAt).filter((each) => isUnnamed(each.event)).length,
-  });
-  const done = (listTraceMoments(trace)[step]?.exchanges ?? []).filter(
-    ({ client, status, changedAt, askedAt, command }) =>
-      !client &&
-      status === 'done' &&
-      changedAt === step &&
-      askedAt > 0 &&
-      !isRead(command) &&
-      !hasInformativeResult(command),
+
+  const answers = listAnonymousWritesDoneAt(trace, step).map(
+    ({ command, askedAt, node }): EffectRecord => {
+      const { result } = execute({}, command);
+      const identity = inventIdentity(trace, askedAt);
+      return { type: 'answer', command, applied: true, leaderId: node, result, ...identity };
+    },
   );
-  const answers = done.map(({ command, askedAt, node }): EffectRecord => {
-    const { result } = execute({}, command);
-    return { type: 'answer', command, applied: true, leaderId: node, result, ...nameAt(askedAt) };
-  });
-  return {
-    ...record,
-    ...(event && isUnnamed(event) && { event: { ...event, ...nameAt(step) } }),
-    effects: [...effects, ...answers],
-  };
+
+  const withAnswers = { ...record, effects: [...effects, ...answers] };
+  if (!event || !isAnonymousRequest(event)) return withAnswers;
+  return { ...withAnswers, event: { ...event, ...inventIdentity(trace, step) } };
 }
 
-function isUnnamed(event: TraceStep['event']): boolean {
+/** Lists only plain writes such as `x=1`, because their result does not depend on the store. */
+function listAnonymousWritesDoneAt(trace: Trace, step: number) {
+  // An exchange is a client's request, with what has become of it by this step.
+  const exchanges = listTraceMoments(trace)[step]?.exchanges ?? [];
+  return exchanges.filter(({ client, status, changedAt, askedAt, command }) => {
+    const isJustDone = status === 'done' && changedAt === step;
+    const wasAskedDuringRun = askedAt > 0;
+    const isPlainWrite = !isRead(command) && !hasInformativeResult(command);
+    return !client && isJustDone && wasAskedDuringRun && isPlainWrite;
+  });
+}
+
+/** Numbers the anonymous requests 1, 2, 3, and so on, as if one client had sent them all. */
+function inventIdentity(trace: Trace, requestStep: number) {
+  const stepsSoFar = trace.steps.slice(0, requestStep);
+  const sequence = stepsSoFar.filter(({ event }) => isAnonymousRequest(event)).length;
+  return { client: 'a client', sequence };
+}
+
+function isAnonymousRequest(event: TraceStep['event']): boolean {
   const request = clientRequestIn(event);
   return request !== undefined && request.client === undefined;
 }
 
-/** A recorded step, as clients see it. */
-const seenIn = (record: TraceStep) => {
+function toMonitorStep(record: TraceStep) {
   const { step, event, effects = [] } = record;
-  return {
-    step,
-    effects: effects.map(effectFromRecord),
-    ...(event && (crashesMidStep(record) ? { interrupted: event } : { event })),
-  };
-};
-
-/** The picture of a contradiction with its path, if there is one. */
-export function generateContradictionFiles(trace: Trace): [file: string, svg: string][] {
-  const found = findClientContradiction(trace);
-  return found ? [[contradictionFile(trace.header), renderHistorySvg(found)]] : [];
+  const withoutEvent = { step, effects: effects.map(effectFromRecord) };
+  if (!event) return withoutEvent;
+  if (crashesMidStep(record)) return { ...withoutEvent, interrupted: event };
+  return { ...withoutEvent, event };
 }
 
-/** The lines of a page that show the picture, if there is one. */
+/** Returns the picture and its path, or an empty list if the run has no contradiction. */
+export function generateContradictionFiles(trace: Trace): [file: string, svg: string][] {
+  const contradiction = findClientContradiction(trace);
+  if (!contradiction) return [];
+  return [[contradictionFile(trace.header), renderHistorySvg(contradiction)]];
+}
+
+/** Returns the Markdown that shows the picture, or no lines if the run has no contradiction. */
 export function renderContradictionImage(page: string, trace: Trace): readonly string[] {
-  const found = findClientContradiction(trace);
-  if (!found) return [];
+  const contradiction = findClientContradiction(trace);
+  if (!contradiction) return [];
+
   const file = pathBetween(page, contradictionFile(trace.header));
-  const says = `What the clients were told, with the number of each step: ${found.reason}`;
-  return [`![${escapeMarkdown(says)}](${file})`];
+  const altText = `What the clients were told, with the number of each step: ${contradiction.reason}`;
+  return [`![${escapeMarkdown(altText)}](${file})`];
 }

@@ -1,4 +1,6 @@
-// Finds the declaration behind a name in the source files of chapters and myths, also through their imports.
+// Generated pages quote the source code of chapters/ and myths/. This file finds the statement that
+// declares a name there, and follows relative imports and re-exports to do so. It goes by syntax
+// alone, without a type checker. All paths are relative to the root of the project.
 
 import { posix } from 'node:path';
 import ts from 'typescript';
@@ -10,68 +12,83 @@ export interface SourceDeclaration {
   readonly statement: ts.Statement;
 }
 
-const parsed = new Map<string, ts.SourceFile>();
-const declarations = new Map<string, SourceDeclaration | undefined>();
+const sourceFileCache = new Map<string, ts.SourceFile>();
+const declarationCache = new Map<string, SourceDeclaration | undefined>();
 
-/** `file` is a path from the root of the project. */
 export function parseProjectFile(file: string): ts.SourceFile {
-  const known = parsed.get(file);
-  if (known) return known;
-  const source = ts.createSourceFile(file, readPackageFile(file), ts.ScriptTarget.Latest, true);
-  parsed.set(file, source);
+  const cached = sourceFileCache.get(file);
+  if (cached) return cached;
+
+  const setParentNodes = true;
+  const text = readPackageFile(file);
+  const source = ts.createSourceFile(file, text, ts.ScriptTarget.Latest, setParentNodes);
+  sourceFileCache.set(file, source);
   return source;
 }
 
 /**
- * The declaration of a name as a file uses it: `majority`, or `chapter3.majority` after
- * `import * as chapter3`. Undefined for what lib/ and packages declare.
+ * Resolves a name as `file` uses it: `majority`, or `chapter3.majority` after `import * as
+ * chapter3`. Returns undefined for a name that lib/ or a package declares.
  */
 export function resolveDeclaration(file: string, name: string): SourceDeclaration | undefined {
   const key = `${file} ${name}`;
-  if (!declarations.has(key)) declarations.set(key, search(file, name));
-  return declarations.get(key);
+  if (!declarationCache.has(key)) declarationCache.set(key, findDeclaration(file, name));
+  return declarationCache.get(key);
 }
 
-function search(file: string, name: string): SourceDeclaration | undefined {
+function findDeclaration(file: string, name: string): SourceDeclaration | undefined {
   if (file.startsWith('lib/')) return undefined;
-  const [first = '', second] = name.split('.');
+
+  const [identifier = '', member] = name.split('.');
   for (const statement of parseProjectFile(file).statements) {
-    if (second === undefined && declares(statement, first)) return { file, statement };
-    const from = moduleOf(statement, file);
-    if (from === undefined) continue;
-    const found = ts.isExportDeclaration(statement)
-      ? resolveDeclaration(from, name)
-      : ts.isImportDeclaration(statement) && imported(statement, from, first, second);
-    if (found) return found;
+    if (member === undefined && declares(statement, identifier)) return { file, statement };
+
+    const moduleFile = findReferencedFile(statement, file);
+    if (moduleFile === undefined) continue;
+
+    // A statement that refers to a file is either an import or a re-export.
+    const declaration = ts.isImportDeclaration(statement)
+      ? followImport(statement, moduleFile, identifier, member)
+      : resolveDeclaration(moduleFile, name);
+    if (declaration) return declaration;
   }
   return undefined;
 }
 
-function imported(
+/** Returns undefined if this import does not bind `identifier`. */
+function followImport(
   { importClause }: ts.ImportDeclaration,
-  from: string,
-  name: string,
+  moduleFile: string,
+  identifier: string,
   member: string | undefined,
 ): SourceDeclaration | undefined {
   const bindings = importClause?.namedBindings;
   if (!bindings) return undefined;
+
   if (ts.isNamespaceImport(bindings)) {
-    return bindings.name.text === name && member ? resolveDeclaration(from, member) : undefined;
+    if (bindings.name.text !== identifier || !member) return undefined;
+    return resolveDeclaration(moduleFile, member);
   }
-  const found = bindings.elements.find((element) => element.name.text === name);
-  return found && resolveDeclaration(from, (found.propertyName ?? found.name).text);
+
+  const specifier = bindings.elements.find((element) => element.name.text === identifier);
+  if (!specifier) return undefined;
+
+  // In `import { a as b }`, the property name is `a`.
+  const exportedName = specifier.propertyName ?? specifier.name;
+  return resolveDeclaration(moduleFile, exportedName.text);
 }
 
-/** The file that an import or `export * from` names. */
-function moduleOf(statement: ts.Statement, file: string): string | undefined {
+/** Returns the file that an import or a re-export names, if it does so by a relative path. */
+function findReferencedFile(statement: ts.Statement, file: string): string | undefined {
   if (!ts.isImportDeclaration(statement) && !ts.isExportDeclaration(statement)) return undefined;
+
   const { moduleSpecifier } = statement;
-  return moduleSpecifier && ts.isStringLiteral(moduleSpecifier) && moduleSpecifier.text[0] === '.'
-    ? posix.join(posix.dirname(file), moduleSpecifier.text)
-    : undefined;
+  if (!moduleSpecifier || !ts.isStringLiteral(moduleSpecifier)) return undefined;
+  if (!moduleSpecifier.text.startsWith('.')) return undefined;
+  return posix.join(posix.dirname(file), moduleSpecifier.text);
 }
 
-/** True for a statement that declares a variable, function, class or type of that name. */
+/** True for a statement that declares a variable, function, class, or type of that name. */
 function declares(statement: ts.Statement, name: string): boolean {
   if (ts.isVariableStatement(statement)) {
     return statement.declarationList.declarations.some((each) => each.name.getText() === name);

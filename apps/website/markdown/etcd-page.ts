@@ -1,4 +1,6 @@
-// Writes the walkthrough of etcd's Raft from the run that tools/record-etcd.ts has recorded.
+// Writes the walkthrough of a run of etcd's Raft library, in which a bug that we planted violates
+// State Machine Safety. A walkthrough is a page that tells a run in words and pictures. The run
+// needs Go, so tools/record-etcd.ts has recorded it as a trace, which this file only reads.
 
 import { basename, join } from 'node:path';
 import { stateMachineSafety } from '../../../lib/checks/properties/log.ts';
@@ -12,19 +14,22 @@ import { generatedNote } from './links.ts';
 import type { PageFiles } from './run-page.ts';
 import { renderTerminalCommand, stepThroughHeading, assembleWalkthroughFiles } from './run-page.ts';
 
-const run = 'traces/etcd/uncapped-heartbeat';
-export const etcdTraceFile = `${run}.trace.jsonl`;
+/** The path of the trace and of the page, without an extension. */
+const runPath = 'traces/etcd/uncapped-heartbeat';
+export const etcdTraceFile = `${runPath}.trace.jsonl`;
 
 export function generateEtcdWalkthroughFiles(chapters: readonly Chapter[]): PageFiles {
   const trace = readTrace(join(packageRoot, etcdTraceFile));
   const { title, scenario, violation } = trace.header;
   const chapter = chapters.find(({ name }) => name === trace.header.chapter);
   if (!chapter || !violation) throw new Error(`${etcdTraceFile} needs a chapter and a violation`);
-  const told = buildWalkthrough(trace, {
+
+  const walkthrough = buildWalkthrough(trace, {
     node: chapter.node,
     name: scenario,
     broken: { violation, says: stateMachineSafety.says, isGuarantee: true },
   });
+
   const lines = joinLineBlocks(
     [generatedNote],
     [`# ${title}`],
@@ -37,20 +42,20 @@ export function generateEtcdWalkthroughFiles(chapters: readonly Chapter[]): Page
     [
       'The nodes in this run are the Raft library of etcd 3.4.23, unmodified. **The bug is ours, not etcd’s:** our adapter undoes the cap in each heartbeat that it sends.',
     ],
-    told.story,
+    walkthrough.story,
     ['## What went wrong'],
     [
       'A commit index says how far the *leader’s* log is committed. It holds for a follower’s log only as far as the two are known to match, so one of the two nodes has to check.',
     ],
-    told.violation,
+    walkthrough.violation,
     [
       'Without our bug, the same steps are harmless. `sendHeartbeat` in etcd’s `raft.go` sends the smaller of `Match` and the commit index, which is 0 here. A becomes B’s follower, and commits nothing yet.',
     ],
-    renderTerminalCommand(`npx raft-notebook run ${basename(run)}`, [
+    renderTerminalCommand(`npx raft-notebook run ${basename(runPath)}`, [
       ...stepThroughHeading,
       '',
       'This needs no Go:',
     ]),
   );
-  return assembleWalkthroughFiles(`${run}.md`, lines, told);
+  return assembleWalkthroughFiles(`${runPath}.md`, lines, walkthrough);
 }

@@ -1,4 +1,6 @@
-// Fills the marked regions of the lessons and the README.
+// The lessons and the README are handwritten, but have generated regions between markers such as
+// `<!-- rules -->` and `<!-- /rules -->`. regions.ts parses the markers. This file says which kinds
+// of marker a page may use, and which function, or "filler", writes the lines for each kind.
 
 import { posix } from 'node:path';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
@@ -15,7 +17,7 @@ import {
 import { drawExperimentPicture } from './experiment.ts';
 import { drawInstantsPicture } from './instants.ts';
 import { parseFigureMarker } from '../browser/figure/marker.ts';
-import { experimentFile, overviewPage, safetyPage } from './links.ts';
+import { overviewPage, safetyPage } from './links.ts';
 import { renderExerciseInvitation } from './exercise.ts';
 import { lessonFile } from '../../../lib/chapter/files.ts';
 import type { LessonPicture } from './pictures.ts';
@@ -28,92 +30,129 @@ import { statementText } from './source.ts';
 import { readPackageFile } from '../../../lib/root.ts';
 import { resolveDeclaration } from './declarations.ts';
 
-/** The text of the README and of every lesson, by path, and the pictures that they ask for. */
+type DeclarationFinder = (rule: RuleInfo) => SourceDeclaration;
+
+/**
+ * Returns the new text of the README and of every lesson, and the pictures that they show. `traces`
+ * are the recorded runs of all chapters.
+ */
 export function fillLessons(
   chapters: readonly Chapter[],
   traces: readonly Trace[],
-  declarationOf: (rule: RuleInfo) => SourceDeclaration,
+  declarationOf: DeclarationFinder,
 ): [file: string, text: string][] {
-  const pictures = new Map<string, string>();
-  const lessons = chapters.map((chapter): [string, string] => {
+  // A filler returns only lines, so the SVG files that those lines refer to are collected here.
+  const svgByFile = new Map<string, string>();
+  const addPicture = ({ file, svg, line }: LessonPicture) => {
+    svgByFile.set(file, svg);
+    return line;
+  };
+
+  const lessons = chapters.map((chapter) => {
     const file = lessonFile(chapter.name);
-    const cardOf = (argument: string) => {
-      const [name, ...helpers] = argument.split(' ');
-      const rule = chapter.node.rules.find((each) => each.name === name);
-      if (!rule) throw new Error(`chapter ${chapter.name} has no rule ${name}`);
-      const found = declarationOf(rule);
-      const source = sourceOf([...declared(found.file, helpers), found]);
-      return renderRuleCard(file, chapter, rule, source);
-    };
-    const fillers = {
-      ...fillersOf(file, traces, pictures, chapter),
-      rules: (argument?: string) =>
-        argument === undefined
-          ? renderRulesInOrder(file, chapters, chapter)
-          : renderFoldedRules(argument.split(', ').map(cardOf)),
-      exercise: () => renderExerciseInvitation(chapter),
-      scenarios: () => renderScenarioIndexLink(file, chapter),
-      neighbors: () => ['---', '', renderNeighborLinks(file, chapters)],
-    };
-    return [file, fillRegions(readPackageFile(file), file, fillers)];
+    return fillPage(file, {
+      ...createCommonFillers(file, traces, addPicture, chapter),
+      ...createLessonFillers(chapter, chapters, declarationOf),
+    });
   });
-  const others = ['README.md', overviewPage.file, safetyPage.file].map((file): [string, string] => {
-    const fillers = {
-      ...fillersOf(file, traces, pictures),
+
+  const otherPages = ['README.md', overviewPage.file, safetyPage.file].map((file) =>
+    fillPage(file, {
+      ...createCommonFillers(file, traces, addPicture),
       chapters: () => renderChapterTable(file, chapters),
-    };
-    return [file, fillRegions(readPackageFile(file), file, fillers)];
-  });
-  return [...others, ...lessons, ...pictures];
+    }),
+  );
+  return [...otherPages, ...lessons, ...svgByFile];
 }
 
-/** What these names stand for in a file. */
-const declared = (file: string, names: readonly string[]): SourceDeclaration[] =>
-  names.map((name) => {
-    const found = resolveDeclaration(file, name);
-    if (!found) throw new Error(`${file} has no ${name}`);
-    return found;
-  });
-
-const sourceOf = (declarations: readonly SourceDeclaration[]): string =>
-  declarations.map(({ statement }) => statementText(statement)).join('\n\n');
-
-function fillersOf(
+function fillPage(
   file: string,
+  fillers: Record<string, RegionFiller>,
+): [file: string, text: string] {
+  return [file, fillRegions(readPackageFile(file), file, fillers)];
+}
+
+/**
+ * Creates the fillers that every page has. `addPicture` keeps a picture's file, and returns the
+ * line of Markdown that shows it.
+ */
+function createCommonFillers(
+  page: string,
   traces: readonly Trace[],
-  pictures: Map<string, string>,
+  addPicture: (picture: LessonPicture) => string,
   chapter?: Chapter,
 ): Record<string, RegionFiller> {
-  const runNamed = (name: string): Trace => {
-    const path = name.includes('/') ? name : `${chapter?.name}/${name}`;
-    const found = traces.find(({ header }) => `${header.chapter}/${header.scenario}` === path);
-    if (!found) throw new Error(`there is no recorded run ${path}`);
-    return found;
+  // A run is named as in `03-voting/split-vote`. A lesson may leave out its own chapter.
+  const getTrace = (runName: string): Trace => {
+    const path = runName.includes('/') ? runName : `${chapter?.name}/${runName}`;
+    const trace = traces.find(({ header }) => `${header.chapter}/${header.scenario}` === path);
+    if (!trace) throw new Error(`there is no recorded run ${path}`);
+    return trace;
   };
-  const shown = (some: readonly LessonPicture[]) =>
-    some.map(({ file: path, svg, line }) => {
-      pictures.set(path, svg);
-      return line;
-    });
+
   return {
+    // `<!-- code: state.ts majority -->` quotes declarations from a file.
     code: (argument = '') => {
-      const [path = '', ...names] = argument.split(' ');
-      const source = sourceOf(declared(posix.join(posix.dirname(file), path), names));
+      const [relativePath = '', ...names] = argument.split(' ');
+      const file = posix.join(posix.dirname(page), relativePath);
+      const source = joinSources(getDeclarations(file, names));
       return ['```ts', ...source.split('\n'), '```'];
     },
-    picture: (argument = '', _, above) =>
-      renderMainPicture(file, runNamed(parseFigureMarker(argument).run), above),
-    terminal: (_, text) => [text],
-    instants: () => shown([drawInstantsPicture(file)]),
+    // `<!-- picture: first-to-time-out -->` shows the main point of a run.
+    picture: (argument = '', _oldContent, textAbove) =>
+      renderMainPicture(page, getTrace(parseFigureMarker(argument).run), textAbove),
+    // This region is handwritten. Its markers only tell the website to leave it out.
+    terminal: (_argument, oldContent) => [oldContent],
+    instants: () => [addPicture(drawInstantsPicture(page))],
+    // `<!-- logs: entry-before 4 -->` shows the logs after step 4 of that run.
     logs: (argument = '') => {
-      const [name = '', ...words] = argument.split(' ');
-      return shown(drawLogsPictures(file, runNamed(name), words));
+      const [runName = '', ...args] = argument.split(' ');
+      return drawLogsPictures(page, getTrace(runName), args).map(addPicture);
     },
-    proof: (step) => shown([drawProofFigure(file, Number(step))]),
-    experiment: () => {
-      const { svg, line } = drawExperimentPicture(file);
-      pictures.set(experimentFile, svg);
-      return [line];
-    },
+    proof: (step) => [addPicture(drawProofFigure(page, Number(step)))],
+    experiment: () => [addPicture(drawExperimentPicture(page))],
   };
 }
+
+/** Creates the fillers that only the lesson of a chapter has. */
+function createLessonFillers(
+  chapter: Chapter,
+  chapters: readonly Chapter[],
+  declarationOf: DeclarationFinder,
+): Record<string, RegionFiller> {
+  const lesson = lessonFile(chapter.name);
+
+  // `names` has a rule's name, and then any helpers whose code is shown with it.
+  const renderCard = (names: string) => {
+    const [ruleName, ...helperNames] = names.split(' ');
+    const rule = chapter.node.rules.find(({ name }) => name === ruleName);
+    if (!rule) throw new Error(`chapter ${chapter.name} has no rule ${ruleName}`);
+
+    const declaration = declarationOf(rule);
+    const helpers = getDeclarations(declaration.file, helperNames);
+    return renderRuleCard(lesson, chapter, rule, joinSources([...helpers, declaration]));
+  };
+
+  return {
+    // `<!-- rules: start-election, become-leader -->` shows those two rules with their code.
+    // Without an argument, the marker lists all the rules.
+    rules: (argument) =>
+      argument === undefined
+        ? renderRulesInOrder(lesson, chapters, chapter)
+        : renderFoldedRules(argument.split(', ').map(renderCard)),
+    exercise: () => renderExerciseInvitation(chapter),
+    scenarios: () => renderScenarioIndexLink(lesson, chapter),
+    neighbors: () => ['---', '', renderNeighborLinks(lesson, chapters)],
+  };
+}
+
+function getDeclarations(file: string, names: readonly string[]): SourceDeclaration[] {
+  return names.map((name) => {
+    const declaration = resolveDeclaration(file, name);
+    if (!declaration) throw new Error(`${file} has no ${name}`);
+    return declaration;
+  });
+}
+
+const joinSources = (declarations: readonly SourceDeclaration[]): string =>
+  declarations.map(({ statement }) => statementText(statement)).join('\n\n');

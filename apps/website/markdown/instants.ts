@@ -1,4 +1,7 @@
-// Makes the still picture of linearizability, for the marker `instants` of a lesson.
+// Draws the picture that explains linearizability, for a lesson's `<!-- instants -->` marker. A
+// history is a set of client operations, each of which must seem to take effect at one instant
+// between its request and its answer. On the website, the reader drags those instants. This still
+// picture shows the best placement for each example history.
 
 import { element, renderPanelSvg, textElement } from '../../../lib/presentation/diagram/svg.ts';
 import { escapeMarkdown } from '../../../lib/presentation/walkthrough/markdown.ts';
@@ -19,27 +22,33 @@ import { siteColors, siteStyle } from './site-style.ts';
 const width = 440;
 const margin = 24;
 
-/** Nobody can drag a picture, so it shows the best placement for each history. */
+/** The height of a history's heading and verdict together. All lengths are in pixels. */
+const textHeight = 80;
+
 export function drawInstantsPicture(lesson: string): LessonPicture {
+  const elements: string[] = [];
   let height = 0;
-  const parts = exampleHistories.flatMap(({ title, operations }) => {
+  for (const { title, operations } of exampleHistories) {
     const top = height;
-    height += computeHistoryHeight(operations) + 80;
+    const bottom = top + computeHistoryHeight(operations) + textHeight;
     const box = { x: margin, y: top + 44, width: width - 2 * margin, overflow: 'visible' };
-    return [
+    elements.push(
       textElement('text', { class: 'heading', x: margin, y: top + 32 }, title),
       element('svg', box, drawExampleHistory(operations)),
-      textElement('text', { x: margin, y: height - 20 }, describePlacementVerdict(operations)),
-    ];
-  });
+      textElement('text', { x: margin, y: bottom - 20 }, describePlacementVerdict(operations)),
+    );
+    height = bottom;
+  }
+
   const title = 'Each operation is a bar from its request to its answer, with a dot at its instant';
   const says = exampleHistories
     .map((each) => `${each.title}. ${describeInstantOrder(each.operations)} ${each.conclusion}`)
     .join(' ');
   const style = `${siteStyle}\n${historyStyle}`;
+  const altText = escapeMarkdown(`${title}. ${says}`);
   return {
     file: instantsFile,
-    svg: renderPanelSvg({ title, says, width, height, style, colors: siteColors }, parts),
-    line: `![${escapeMarkdown(`${title}. ${says}`)}](${pathBetween(lesson, instantsFile)})`,
+    svg: renderPanelSvg({ title, says, width, height, style, colors: siteColors }, elements),
+    line: `![${altText}](${pathBetween(lesson, instantsFile)})`,
   };
 }

@@ -1,4 +1,7 @@
-// Fills the marked regions of a lesson: its rules, its runs, and links to the other lessons.
+// Renders the generated parts of the handwritten lessons and the README: a chapter's rules, the
+// table of chapters, and links for navigation. fill-lessons.ts puts them into the pages. A
+// parameter named `lesson` or `page` is the path of the page that is being filled, to which links
+// are relative.
 
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';
@@ -14,57 +17,69 @@ import {
 } from '../../../lib/presentation/walkthrough/markdown.ts';
 import { joinLineBlocks } from '../../../lib/trace/format-values.ts';
 
-/** A rule in words, with its note. Its code, with the conditions, is folded, so that a reader can write it first. */
+/**
+ * Describes a rule in a block quote. Its code is folded, so that the reader can try to write it
+ * first.
+ */
 export function renderRuleCard(
   lesson: string,
   chapter: Chapter,
   rule: RuleInfo,
   source: string,
 ): readonly string[] {
-  const breaks = `${pathBetween(lesson, whatBreaksFile(chapter.name))}#${rule.name}`;
+  const whatBreaksUrl = `${pathBetween(lesson, whatBreaksFile(chapter.name))}#${rule.name}`;
   const note = exercisePlans[chapter.name]?.notes?.[rule.name];
+
   const card = joinLineBlocks(
     [
       `**${markdownCode(rule.name)}** on ${formatRuleTrigger(rule.on)} · ${escapeMarkdown(rule.paper)}`,
     ],
     [escapeMarkdown(rule.says)],
     note === undefined ? [] : [`**Note:** ${escapeMarkdown(note)}`],
-    [`[What breaks without it](${breaks})`],
+    [`[What breaks without it](${whatBreaksUrl})`],
     markdownDetails('Show the code', ['```ts', ...source.split('\n'), '```']),
   );
   return card.map((line) => `> ${line}`.trimEnd());
 }
 
-/** The rules for one idea, for those who want them. */
+/** Folds the cards of the rules behind one idea, so that a reader can skip them. */
 export const renderFoldedRules = (cards: readonly (readonly string[])[]): readonly string[] =>
   markdownDetails(
     cards.length > 1 ? `The ${cards.length} rules that do this` : 'The rule that does this',
     joinLineBlocks(...cards),
   );
 
-/** Every rule of a chapter in its order, folded. */
+/** Lists every rule of a chapter, and marks those that are new or changed in it. */
 export function renderRulesInOrder(
   lesson: string,
   chapters: readonly Chapter[],
   chapter: Chapter,
 ): readonly string[] {
   const { rules } = chapter.node;
-  const before = chapter.beside ? [] : chapters.slice(0, chapters.indexOf(chapter));
-  const earlier = before.flatMap(({ node }) => node.rules);
-  const changeOf = (rule: RuleInfo) => {
-    if (earlier.length === 0 || earlier.includes(rule)) return '';
-    return earlier.some(({ name }) => name === rule.name) ? ' (changed)' : ' (new)';
-  };
+
+  // A chapter that is `beside` the others teaches another protocol, and builds on none of them.
+  const earlierChapters = chapter.beside ? [] : chapters.slice(0, chapters.indexOf(chapter));
+  const earlierRules = earlierChapters.flatMap(({ node }) => node.rules);
+
+  const items = rules.map((rule, position) => {
+    const link = ruleLink(lesson, chapter, rule);
+    const trigger = formatRuleTrigger(rule.on);
+    const change = formatChangeSuffix(rule, earlierRules);
+    return `${position + 1}. ${link} on ${trigger}${change}: ${escapeMarkdown(rule.says)}`;
+  });
   return markdownDetails(
     `All ${rules.length} rules in the order in which a node applies them`,
-    rules.map(
-      (rule, index) =>
-        `${index + 1}. ${ruleLink(lesson, chapter, rule)} on ${formatRuleTrigger(rule.on)}${changeOf(rule)}: ${escapeMarkdown(rule.says)}`,
-    ),
+    items,
   );
 }
 
-/** The way to the runs of a chapter. */
+function formatChangeSuffix(rule: RuleInfo, earlierRules: readonly RuleInfo[]): string {
+  // If all the rules are new, marking each of them would say nothing.
+  if (earlierRules.length === 0) return '';
+  if (earlierRules.includes(rule)) return '';
+  return earlierRules.some(({ name }) => name === rule.name) ? ' (changed)' : ' (new)';
+}
+
 export const renderScenarioIndexLink = (
   lesson: string,
   { name, scenarios }: Chapter,
@@ -72,42 +87,50 @@ export const renderScenarioIndexLink = (
   `[All ${scenarios.length} runs of this chapter](${pathBetween(lesson, runIndexFile(name))}) have walkthroughs with pictures.`,
 ];
 
-/** All chapters: what each one adds, in plain words and in Raft's terms, and the way to its walkthroughs. */
 export const renderChapterTable = (page: string, chapters: readonly Chapter[]): readonly string[] =>
   markdownTable(
     ['chapter', 'adds', "in Raft's terms", 'walkthroughs'],
     chapters.map((chapter) => [
-      linkTo(page, pageOf(chapter)),
-      escapeMarkdown(chapter.adds.replace(/\. .*/, '')),
+      renderPageLink(page, lessonPageOf(chapter)),
+      escapeMarkdown(firstSentenceOf(chapter.adds)),
       escapeMarkdown(chapter.keywords),
       `[${chapter.scenarios.length} runs](${pathBetween(page, runIndexFile(chapter.name))})`,
     ]),
   );
 
-/** Links to the lesson before this one, to the list of all lessons, and to the next one. */
+const firstSentenceOf = (text: string) => text.replace(/\. .*/, '');
+
+/**
+ * Links to the previous page in reading order, to the list of all chapters, and to the next page.
+ */
 export function renderNeighborLinks(lesson: string, chapters: readonly Chapter[]) {
-  const pages = chapters.flatMap((each) => [
-    pageOf(each),
-    ...(each.name === safetyPage.after ? [safetyPage] : []),
-  ]);
-  const index = pages.findIndex(({ file }) => file === lesson);
-  const before = pages[index - 1];
-  const after = pages[index + 1];
-  return [
-    ...(before ? [linkTo(lesson, before, '← ')] : []),
-    `[All chapters](${pathBetween(lesson, 'README.md')}#the-chapters)`,
-    ...(after ? [linkTo(lesson, after, '', ' →')] : []),
-  ].join(' · ');
+  const pages: TitledPage[] = [];
+  for (const chapter of chapters) {
+    pages.push(lessonPageOf(chapter));
+    if (chapter.name === safetyPage.after) pages.push(safetyPage);
+  }
+
+  const position = pages.findIndex(({ file }) => file === lesson);
+  const previous = pages[position - 1];
+  const next = pages[position + 1];
+
+  const links: string[] = [];
+  if (previous) links.push(renderPageLink(lesson, previous, { prefix: '← ' }));
+  links.push(`[All chapters](${pathBetween(lesson, 'README.md')}#the-chapters)`);
+  if (next) links.push(renderPageLink(lesson, next, { suffix: ' →' }));
+  return links.join(' · ');
 }
 
-const pageOf = ({ name, title }: Chapter) => ({
+interface TitledPage {
+  readonly file: string;
+  readonly title: string;
+}
+
+const lessonPageOf = ({ name, title }: Chapter): TitledPage => ({
   file: lessonFile(name),
   title: `${parseChapterNumber(name)} ${title}`,
 });
 
-const linkTo = (
-  page: string,
-  { file, title }: ReturnType<typeof pageOf>,
-  before = '',
-  after = '',
-) => `[${before}${escapeMarkdown(title)}${after}](${pathBetween(page, file)})`;
+function renderPageLink(page: string, target: TitledPage, { prefix = '', suffix = '' } = {}) {
+  return `[${prefix}${escapeMarkdown(target.title)}${suffix}](${pathBetween(page, target.file)})`;
+}

@@ -1,4 +1,7 @@
-// Writes the pages of all myths and the list of them, from the committed runs and the code.
+// Writes the pages about myths, which are common misconceptions about Raft. A "variant" myth has a
+// node whose rules we changed to match its claim, and a stored trace of a run that shows what goes
+// wrong. It gets a page of its own. The other myths are refuted by runs from the chapters, and
+// appear only on the page that lists all myths.
 
 import { join } from 'node:path';
 import { chapters, gradedChapters } from '../../../chapters/chapters.ts';
@@ -33,45 +36,49 @@ import { listProjectFilesIn } from './files.ts';
 import { packageRoot } from '../../../lib/root.ts';
 import { createRuleDeclarationFinder } from './source.ts';
 
-/** The file with the run of a myth, from the root. */
 export const mythTraceFile = ({ name, chapter }: VariantMyth): string =>
   traceFile({ chapter, scenario: name, myth: name });
 
-/** The run of a myth as it is committed. */
+/** Reads the stored trace, which myth-traces.ts generates. */
 export const readMythTrace = (myth: VariantMyth): Trace =>
   readTrace(join(packageRoot, mythTraceFile(myth)));
 
-/** The rules that a myth is compared with. */
+/** Returns the node that a myth's rules are compared with, by default that of its chapter. */
 export const baselineNodeOf = (myth: VariantMyth) => myth.instead ?? chapterOf(myth).node;
 
-/** Every page and diagram of a myth, and the list of all: path from the root, and text. */
+/** Returns each variant myth's page and pictures, and the list of all myths. */
 export function generateMythPages(): [file: string, text: string][] {
   const declarationOf = createRuleDeclarationFinder([
     ...gradedChapters.map(({ name }) => chapterRulesFile(name)),
     ...listProjectFilesIn('myths').filter((file) => file !== 'myths/run.ts'),
   ]);
+
   const runs = variantMyths.map((myth) => ({ myth, trace: readMythTrace(myth) }));
   const pages = runs.flatMap(({ myth, trace }): [string, string][] => {
-    const texts = claimedRules(myth).map((rule) =>
+    const ruleSources = listChangedRules(myth).map((rule) =>
       formatUnindentedSource(declarationOf(rule).statement),
     );
-    return pageOf(myth, trace, texts);
+    return generateMythFiles(myth, trace, ruleSources);
   });
-  return [...pages, [mythsFile, listOf(runs)]];
+  return [...pages, [mythsFile, renderMythList(runs)]];
 }
 
-/** The rules that the claim adds or changes. */
-const claimedRules = (myth: VariantMyth) =>
+/** Lists the rules that were added or changed to match the claim. */
+const listChangedRules = (myth: VariantMyth) =>
   myth.node.rules.filter((rule) => !baselineNodeOf(myth).rules.includes(rule));
 
-function pageOf(myth: VariantMyth, trace: Trace, texts: readonly string[]): PageFiles {
+function generateMythFiles(
+  myth: VariantMyth,
+  trace: Trace,
+  ruleSources: readonly string[],
+): PageFiles {
   const page = runPageFile(trace.header);
   const chapter = chapterOf(myth);
-  const names = myth.node.rules.map(({ name }) => name);
-  const removed = baselineNodeOf(myth).rules.filter(({ name }) => !names.includes(name));
+  // The lesson with the real rule may come later than the chapter whose rules the myth changes.
   const lesson = chapters.find(({ name }) => name === myth.answeredIn) ?? chapter;
   const links = `*[All myths](${pathBetween(page, mythsFile)}) · ${lessonLink(page, lesson)}* · ${walkthroughShortcutLinks}`;
-  const told = buildWalkthrough(trace, buildWalkthroughOptions(chapter, trace, chapters));
+  const walkthrough = buildWalkthrough(trace, buildWalkthroughOptions(chapter, trace, chapters));
+
   const lines = joinLineBlocks(
     [generatedNote],
     [`# Myth: ${escapeMarkdown(myth.claim)}`],
@@ -79,19 +86,15 @@ function pageOf(myth: VariantMyth, trace: Trace, texts: readonly string[]): Page
     stakeLines(findPropertyHarm(chapter.rubric, trace.header.outcome.violates)),
     [`**Why it sounds right.** ${escapeMarkdown(myth.appeal)}`],
     ['**To test the claim,** we changed the rules to match it:'],
-    claimedRules(myth).map(({ says }) => `- ${escapeMarkdown(says)}`),
+    listChangedRules(myth).map(({ says }) => `- ${escapeMarkdown(says)}`),
     myth.written === undefined ? [] : [escapeMarkdown(myth.written)],
-    told.story,
+    walkthrough.story,
     ['## What is true'],
     [`${escapeMarkdown(myth.truth)} (${escapeMarkdown(myth.paper)})`],
-    told.violation,
-    ['## The claim as a rule'],
-    removed.length === 0 ? [] : [`Without ${list(removed.map(({ name }) => markdownCode(name)))}.`],
-    texts.length === 0
-      ? []
-      : markdownDetails('Show the code', ['```ts', texts.join('\n\n'), '```']),
-    isSearched(myth) ? foundLines(myth) : [],
-    told.questions,
+    walkthrough.violation,
+    renderClaimAsRule(myth, ruleSources),
+    isSearched(myth) ? renderSearchNote(myth) : [],
+    walkthrough.questions,
     renderStepThroughSection(trace, `npx raft-notebook run ${myth.name}`),
     ['## Where to go next'],
     [
@@ -99,25 +102,44 @@ function pageOf(myth: VariantMyth, trace: Trace, texts: readonly string[]): Page
       `- Test yourself on [the other myths](${pathBetween(page, mythsFile)}).`,
     ],
   );
-  return assembleWalkthroughFiles(page, lines, told);
+  return assembleWalkthroughFiles(page, lines, walkthrough);
 }
 
-/** Where the run comes from, and that it is the shortest, unless the search left something out to be fast enough. */
-function foundLines(myth: RefutedBySearch): readonly string[] {
+function renderClaimAsRule(myth: VariantMyth, ruleSources: readonly string[]): readonly string[] {
+  const keptNames = myth.node.rules.map(({ name }) => name);
+  const removedNames = baselineNodeOf(myth)
+    .rules.filter(({ name }) => !keptNames.includes(name))
+    .map(({ name }) => markdownCode(name));
+
+  const code = ['```ts', ruleSources.join('\n\n'), '```'];
+  return joinLineBlocks(
+    ['## The claim as a rule'],
+    removedNames.length > 0 ? [`Without ${list(removedNames)}.`] : [],
+    ruleSources.length > 0 ? markdownDetails('Show the code', code) : [],
+  );
+}
+
+function renderSearchNote(myth: RefutedBySearch): readonly string[] {
   const { bounds, filter } = problemOf(myth);
-  const found =
+  const origin =
     'A search found this run. Messages and heartbeats that make no difference are left out, as if they were lost.';
-  const shortest = `No run within these bounds is shorter: ${formatSearchBounds(bounds)}.`;
-  return [filter === 'none' ? `${found} ${shortest}` : found];
+
+  // A search that filters out messages to be fast enough may have missed a shorter run.
+  if (filter !== 'none') return [origin];
+  return [`${origin} No run within these bounds is shorter: ${formatSearchBounds(bounds)}.`];
 }
 
-/** The list of all myths. The ones that need no other rules come last. */
-function listOf(runs: readonly { readonly myth: VariantMyth; readonly trace: Trace }[]): string {
+/** Renders a table of the variant myths, and then a section for each of the other myths. */
+function renderMythList(
+  runs: readonly { readonly myth: VariantMyth; readonly trace: Trace }[],
+): string {
   const rows = runs.map(({ myth, trace: { header, steps } }) => [
     `[${escapeMarkdown(myth.claim)}](${pathBetween(mythsFile, runPageFile(header))})`,
     escapeMarkdown(isUnsafe(myth) ? `breaks ${myth.breaks}` : `costs ${myth.costs}`),
     isUnsafe(myth) ? String(steps.length) : '',
   ]);
+  const otherMyths = myths.filter((myth): myth is RefutedByRuns => !isVariant(myth));
+
   const lines = joinLineBlocks(
     [generatedNote],
     ['# Myths about Raft'],
@@ -130,19 +152,21 @@ function listOf(runs: readonly { readonly myth: VariantMyth; readonly trace: Tra
     [
       'To disprove these, we did not have to change any rules. The runs of the chapters are enough.',
     ],
-    ...myths.flatMap((myth) => (isVariant(myth) ? [] : [asRecorded(myth)])),
+    ...otherMyths.map(renderMythRefutedByRuns),
   );
   return `${lines.join('\n')}\n`;
 }
 
-/** A claim that the recorded runs of the chapters refute. */
-function asRecorded({ claim, truth, paper, runs }: RefutedByRuns): readonly string[] {
+function renderMythRefutedByRuns({ claim, truth, paper, runs }: RefutedByRuns): readonly string[] {
   const links = runs.map((run) => {
+    // A run is named as in `03-voting/split-vote`.
     const [name = '', scenario = ''] = run.split('/');
     const chapter = chapters.find((each) => each.name === name);
     if (!chapter) throw new Error(`there is no chapter ${name}`);
+
+    const { title } = getScenarioByName(chapter, scenario);
     const file = runPageFile({ chapter: name, scenario });
-    return `[${escapeMarkdown(getScenarioByName(chapter, scenario).title)}](${pathBetween(mythsFile, file)})`;
+    return `[${escapeMarkdown(title)}](${pathBetween(mythsFile, file)})`;
   });
   return joinLineBlocks(
     [`### ${escapeMarkdown(claim)}`],

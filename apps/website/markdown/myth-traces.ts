@@ -1,4 +1,5 @@
-// Searches for a run that refutes each myth, or records a run that shows what it costs.
+// Records the run that refutes each myth (a misconception about Raft) for which we have changed a
+// node's rules. The traces are stored, and myth-pages.ts makes pages from them.
 
 import type { VariantMyth } from '../../../myths/myth.ts';
 import { isSearched, isUnsafe } from '../../../myths/myth.ts';
@@ -9,9 +10,11 @@ import type { Trace } from '../../../lib/trace/trace.ts';
 import type { GeneratedFiles } from './files.ts';
 import { mythTraceFile } from './myth-pages.ts';
 
-/** The trace of a myth, made again. */
 export function recordMythTrace(myth: VariantMyth): Trace {
+  // A myth that breaks no safety property only costs time, and has an example run that shows it.
   if (!isUnsafe(myth)) return shownTrace(myth);
+
+  // An unsafe myth's counterexample either comes from a search or is scripted by hand.
   return isSearched(myth) ? searchedTrace(myth) : scriptedTrace(myth);
 }
 

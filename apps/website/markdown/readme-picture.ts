@@ -1,4 +1,6 @@
-// Makes the README's moving picture: moments of one run, stacked in an SVG file whose style sheet shows them in turn.
+// Draws the README's animated picture, in which a cluster survives the crash of its leader. The
+// frames are moments of one simulated run. They are stacked in one SVG file, whose style sheet
+// shows them in turn.
 
 import { three } from '../../../chapters/tour/choices.ts';
 import { Play } from '../../../chapters/tour/play.ts';
@@ -15,7 +17,7 @@ const width = 736;
 const captionPx = 44;
 const frameSeconds = 3;
 
-/** Each caption, and what happens before its frame. */
+/** Maps the caption of each frame to the actions that lead up to that frame. */
 const story: Record<string, (play: Play) => void> = {
   'Three servers need a leader. A asks the others for their votes.': (play) => play.timeOut('A'),
   'A is elected. Ann writes x=1, and A sends copies to the others.': (play) => {
@@ -32,31 +34,49 @@ const story: Record<string, (play: Play) => void> = {
 };
 
 export function drawReadmePicture(): string {
-  const play = new Play({ node: raft, nodes: three });
-  const topics = { clients: true, logs: true, lastIndex: 2 };
-  const scenes = Object.entries(story).map(([caption, happen]) => {
-    happen(play);
-    return {
-      caption,
-      scene: { ...buildBeginnerScene({ features: topics, moment: play.moment }), features: topics },
-    };
-  });
+  const scenes = playStory();
   const height = Math.max(...scenes.map(({ scene }) => measurePictureHeight(scene, width)));
-  const frames = scenes.map(({ caption, scene }, place) => {
+  const captionCenter = { x: width / 2, y: height + captionPx / 2 - 6 };
+
+  const frames = scenes.map(({ caption, scene }, position) => {
     const { shape } = drawScenePicture(scene, width, height);
-    const font = { size: 19, isBold: true };
-    const words = text(caption, { x: width / 2, y: height + captionPx / 2 - 6 }, font);
+    const captionShape = text(caption, captionCenter, { size: 19, isBold: true });
+
     // Without animation, only the last frame shows.
-    const opacity = place === scenes.length - 1 ? 1 : 0;
-    const style = `animation-delay:${place * frameSeconds}s`;
-    return group({ ...shape.attributes, opacity, style }, shape, words);
+    const opacity = position === scenes.length - 1 ? 1 : 0;
+    const style = `animation-delay:${position * frameSeconds}s`;
+    return group({ ...shape.attributes, opacity, style }, shape, captionShape);
   });
-  const style =
-    `@keyframes frame{0%{opacity:1}${100 / frames.length}%,100%{opacity:0}}` +
-    `@media (prefers-reduced-motion:no-preference){.picture>g{opacity:0;animation:frame ${frames.length * frameSeconds}s step-end infinite}}`;
+
+  const style = buildAnimationCss(frames.length);
   const says = Object.keys(story).join(' ');
   return renderShapesSvg(
     { title: 'Raft survives a crash', says, width, height: height + captionPx, style },
     frames,
+  );
+}
+
+/** Returns each caption with its scene, which is the data that the frame is drawn from. */
+function playStory() {
+  const play = new Play({ node: raft, nodes: three });
+  const features = { clients: true, logs: true, lastIndex: 2 };
+  return Object.entries(story).map(([caption, advance]) => {
+    advance(play);
+    // A beginner's scene has features of its own, without the logs, so ours replace them.
+    const scene = { ...buildBeginnerScene({ features, moment: play.moment }), features };
+    return { caption, scene };
+  });
+}
+
+/**
+ * All frames run the same looping animation, which shows a frame for the first 1/frameCount of the
+ * loop. Their different delays make them take turns.
+ */
+function buildAnimationCss(frameCount: number): string {
+  const visiblePercent = 100 / frameCount;
+  const loopSeconds = frameCount * frameSeconds;
+  return (
+    `@keyframes frame{0%{opacity:1}${visiblePercent}%,100%{opacity:0}}` +
+    `@media (prefers-reduced-motion:no-preference){.picture>g{opacity:0;animation:frame ${loopSeconds}s step-end infinite}}`
   );
 }

@@ -1,19 +1,25 @@
-// Fills the marked regions of a lesson: everything between `<!-- rules -->` and `<!-- /rules -->` is
+// Fills the marked regions of a lesson: everything between `<!-- rules -->` and `<!-- /rules -->`
+// is
 // replaced, and everything else stays as its author wrote it.
 
-/** Gives the lines of a region, by what follows the colon in its marker, what it held before, and the page above it. Throws when it cannot. */
+/**
+ * Returns the new lines of a region, or throws if it can't. In `<!-- proof: 3 -->`, the argument is
+ * `3`. `textAbove` is the page up to and including the opening marker, already filled.
+ */
 export type RegionFiller = (
   argument: string | undefined,
-  before: string,
-  above: string,
+  oldContent: string,
+  textAbove: string,
 ) => readonly string[];
 
-const marker = /^<!-- (\/?)([a-z-]+)(?:: (.+?))? -->$/;
-const fence = /^\s*(```|~~~)/;
+/** Captures the slash of a closing marker, the marker's kind, and its argument. */
+const markerLine = /^<!-- (\/?)([a-z-]+)(?:: (.+?))? -->$/;
+const codeFence = /^\s*(```|~~~)/;
 
 /**
- * The text with every region filled again. Throws, with the file and the line, at a marker that is
- * unknown or not closed, and when a filler throws.
+ * Fills every region of `text` with the filler for its kind. Markers in code blocks are ignored.
+ * Throws an error with the file and the line if a marker is unknown or not closed, or if a filler
+ * throws.
  */
 export function fillRegions(
   text: string,
@@ -21,36 +27,46 @@ export function fillRegions(
   fillers: Readonly<Record<string, RegionFiller>>,
 ): string {
   const lines = text.split('\n');
-  const filled: string[] = [];
-  let fenced = false;
+  const output: string[] = [];
+  let isInCodeBlock = false;
+
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index] ?? '';
-    filled.push(line);
-    if (fence.test(line)) fenced = !fenced;
-    const found = fenced ? null : marker.exec(line);
-    if (!found) continue;
-    const [, slash, kind = '', argument] = found;
+    output.push(line);
+    if (codeFence.test(line)) isInCodeBlock = !isInCodeBlock;
+    if (isInCodeBlock) continue;
+
+    const marker = markerLine.exec(line);
+    if (!marker) continue;
+
+    const [, closingSlash, kind = '', argument] = marker;
     const fill = Object.hasOwn(fillers, kind) ? fillers[kind] : undefined;
     if (!fill) fail(file, index, `there is no marker named ${kind}`);
-    if (slash) fail(file, index, `nothing is open that ${line} could close`);
-    const end = lines.findIndex((other, at) => at > index && marker.test(other));
-    if (lines[end] !== `<!-- /${kind} -->`) {
-      fail(file, index, `expected <!-- /${kind} --> before the next marker`);
+    if (closingSlash) fail(file, index, `nothing is open that ${line} could close`);
+
+    // Regions don't nest, so the next marker must close this one.
+    const closingMarker = `<!-- /${kind} -->`;
+    const endIndex = lines.findIndex(
+      (other, position) => position > index && markerLine.test(other),
+    );
+    if (lines[endIndex] !== closingMarker) {
+      fail(file, index, `expected ${closingMarker} before the next marker`);
     }
+
+    const oldLines = lines.slice(index + 1, endIndex);
     try {
-      const before = lines
-        .slice(index + 1, end)
-        .join('\n')
-        .trim();
-      filled.push('', ...fill(argument, before, filled.join('\n')), '', `<!-- /${kind} -->`);
+      const newLines = fill(argument, oldLines.join('\n').trim(), output.join('\n'));
+      output.push('', ...newLines, '', closingMarker);
     } catch (error) {
       fail(file, index, error instanceof Error ? error.message : String(error));
     }
-    index = end;
+
+    // Go on after the closing marker.
+    index = endIndex;
   }
-  return filled.join('\n');
+  return output.join('\n');
 }
 
-function fail(file: string, index: number, what: string): never {
-  throw new Error(`${file}:${index + 1}: ${what}`);
+function fail(file: string, index: number, problem: string): never {
+  throw new Error(`${file}:${index + 1}: ${problem}`);
 }

@@ -1,4 +1,6 @@
-// Writes the index of a chapter's runs: in which order to read them, and what each shows.
+// Writes the index of a chapter's scenarios, which the pages call runs: in which order to read
+// them, and what each shows. A scenario is a scripted run of a cluster. If it makes the same point
+// as another scenario, its `repeats` field names that one, and it is listed as optional reading.
 
 import type { Chapter, Scenario } from '../../../lib/chapter/scenario.ts';
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
@@ -14,45 +16,64 @@ import {
   whatBreaksFile,
 } from './links.ts';
 
-/** The runs that make a point of their own, with the closing one last, and then those that repeat one. */
-export const listScenariosInReadingOrder = ({ scenarios }: Chapter): readonly Scenario[] =>
-  scenarios.toSorted((one, other) => rankOf(one) - rankOf(other));
-
-const rankOf = ({ repeats, closesChapter }: Scenario) =>
-  repeats !== undefined ? 2 : closesChapter ? 1 : 0;
-
-export const runLink = (page: string, chapter: Chapter, { name, title }: Scenario): string =>
-  `[${escapeMarkdown(title)}](${pathBetween(page, runPageFile({ chapter: chapter.name, scenario: name }))})`;
-
 export function renderRunIndexPage(chapter: Chapter): string {
   const page = runIndexFile(chapter.name);
-  const entryOf = (scenario: Scenario) =>
-    `**${runLink(page, chapter, scenario)}.** ${escapeMarkdown(scenario.story?.stake ?? scenario.about)}`;
-  const own = listScenariosInReadingOrder(chapter).filter(({ repeats }) => repeats === undefined);
-  const others = chapter.scenarios.flatMap((scenario) => {
-    if (scenario.repeats === undefined) return [];
-    const original = own.find(({ name }) => name === scenario.repeats);
+  const ordered = listScenariosInReadingOrder(chapter);
+  const mainScenarios = ordered.filter(({ repeats }) => repeats === undefined);
+  const repetitions = ordered.filter(({ repeats }) => repeats !== undefined);
+
+  const renderEntry = (scenario: Scenario) => {
+    const summary = scenario.story?.stake ?? scenario.about;
+    return `**${runLink(page, chapter, scenario)}.** ${escapeMarkdown(summary)}`;
+  };
+  const renderRepetition = (scenario: Scenario) => {
+    const original = mainScenarios.find(({ name }) => name === scenario.repeats);
     if (!original) {
       throw new Error(
         `${scenario.name} repeats ${scenario.repeats}, which is no run of ${chapter.name} with a point of its own`,
       );
     }
-    return `- ${entryOf(scenario)} Read it after ${runLink(page, chapter, original)}.`;
-  });
+    return `- ${renderEntry(scenario)} Read it after ${runLink(page, chapter, original)}.`;
+  };
+
   const lines = joinLineBlocks(
     [generatedNote],
     [`# The runs of chapter ${parseChapterNumber(chapter.name)}: ${escapeMarkdown(chapter.title)}`],
     [
       `${escapeMarkdown(chapter.adds)} Each run has a walkthrough with pictures, and you can read it without the lesson, ${lessonLink(page, chapter)}. They are best read in this order:`,
     ],
-    own.map((scenario, place) => `${place + 1}. ${entryOf(scenario)}`),
-    others.length > 0 ? ['## More of the same'] : [],
-    others,
-    chapter.rulesFrom
-      ? []
-      : [
-          `To look something up, see [all the rules of this chapter](${pathBetween(page, protocolFile(chapter.name))}), and [what breaks without each](${pathBetween(page, whatBreaksFile(chapter.name))}).`,
-        ],
+    mainScenarios.map((scenario, position) => `${position + 1}. ${renderEntry(scenario)}`),
+    repetitions.length > 0 ? ['## More of the same'] : [],
+    repetitions.map(renderRepetition),
+    renderReferenceLinks(page, chapter),
   );
   return `${lines.join('\n')}\n`;
+}
+
+function renderReferenceLinks(page: string, chapter: Chapter): readonly string[] {
+  // A chapter that borrows its rules from another one has no pages about them.
+  if (chapter.rulesFrom) return [];
+
+  const protocol = pathBetween(page, protocolFile(chapter.name));
+  const whatBreaks = pathBetween(page, whatBreaksFile(chapter.name));
+  return [
+    `To look something up, see [all the rules of this chapter](${protocol}), and [what breaks without each](${whatBreaks}).`,
+  ];
+}
+
+/**
+ * Puts the scenarios with a point of their own first, ending with the one that closes the chapter,
+ * and then the repetitions. Otherwise, it keeps the chapter's order.
+ */
+export const listScenariosInReadingOrder = ({ scenarios }: Chapter): readonly Scenario[] =>
+  scenarios.toSorted((a, b) => readingRankOf(a) - readingRankOf(b));
+
+function readingRankOf({ repeats, closesChapter }: Scenario): number {
+  if (repeats !== undefined) return 2;
+  return closesChapter ? 1 : 0;
+}
+
+export function runLink(page: string, chapter: Chapter, { name, title }: Scenario): string {
+  const target = runPageFile({ chapter: chapter.name, scenario: name });
+  return `[${escapeMarkdown(title)}](${pathBetween(page, target)})`;
 }

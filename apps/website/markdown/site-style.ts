@@ -1,7 +1,9 @@
-// The website's colors and type, for the still pictures of figures that are drawn with them.
+// Some interactive figures of the website also exist as still SVG files, for the Markdown lessons.
+// Those files can't use the website's style sheet, so they embed these colors and fonts.
 
 import type { ColorPairs } from '../../../lib/presentation/diagram/svg.ts';
 
+/** Each pair has the color for light mode, and then the color for dark mode. */
 export const siteColors: ColorPairs = {
   page: ['#ffffff', '#0f141b'],
   text: ['#1f2328', '#e6ebf1'],

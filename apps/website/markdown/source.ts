@@ -1,4 +1,6 @@
-// Finds source code: files of the project, the files of a chapter, and the exports in them.
+// Generated pages quote or link to the source code of rules and scenarios (scripted runs). At run
+// time, those are only objects, so this file loads modules and searches their exports to find where
+// each one is written. All paths are relative to the root of the project.
 
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
@@ -12,14 +14,22 @@ import { resolveDeclaration } from './declarations.ts';
 import { packageRoot } from '../../../lib/root.ts';
 import { stateFile, chapterRulesFile } from '../../../lib/chapter/files.ts';
 
-/** The exports of a source file, by its path from the root. */
-const load = (file: string): unknown => createRequire(__filename)(join(packageRoot, file));
+function loadExports(file: string): [name: string, value: unknown][] {
+  const loaded: unknown = createRequire(__filename)(join(packageRoot, file));
+  return Object.entries(loaded ?? {});
+}
 
-/** A statement as it is written, with its comment. */
-export const statementText = (statement: ts.Statement): string =>
-  statement.getSourceFile().text.slice(statement.getStart(undefined, true), statement.end);
+/** Returns a statement as it is written, with its doc comment. */
+export function statementText(statement: ts.Statement): string {
+  const includeJsDoc = true;
+  const start = statement.getStart(undefined, includeJsDoc);
+  return statement.getSourceFile().text.slice(start, statement.end);
+}
 
-/** The files that declare the state of each of these chapters, after the fields that all nodes have. */
+/**
+ * Lists the files that may declare a node's state: first the one with the fields that all nodes
+ * have, and then those of each chapter.
+ */
 export const listStateFiles = (chapters: readonly { readonly name: string }[]): string[] => [
   'lib/node/contract.ts',
   ...chapters
@@ -27,38 +37,46 @@ export const listStateFiles = (chapters: readonly { readonly name: string }[]): 
     .filter((file) => existsSync(join(packageRoot, file))),
 ];
 
-/** The file with the script of a scenario. One that no other file exports is written in the chapter's list of them. */
 export function findScenarioScriptFile(chapter: Chapter, scenario: Scenario): string {
   const folder = `chapters/${chapter.name}/scenarios`;
-  const index = `${folder}/index.ts`;
-  const sources = listProjectFilesIn(folder).filter(
-    (file) => file.endsWith('.ts') && file !== index,
+  const indexFile = `${folder}/index.ts`;
+  const files = listProjectFilesIn(folder).filter(
+    (file) => file.endsWith('.ts') && file !== indexFile,
   );
-  // The list may hold an altered copy of the scenario, so the name identifies it.
+
+  // The chapter's list may hold an altered copy of the scenario, so the name identifies it.
   const isScenario = (value: unknown) =>
     value instanceof Object && 'script' in value && 'name' in value && value.name === scenario.name;
-  const exportsOf = (file: string): unknown[] => Object.values(load(file) ?? {});
-  // An exported list counts only second, because it may borrow from other files.
-  return (
-    sources.find((file) => exportsOf(file).some(isScenario)) ??
-    sources.find((file) => exportsOf(file).flat().some(isScenario)) ??
-    index
-  );
+  const listExportedValues = (file: string) => loadExports(file).map(([, value]) => value);
+
+  const exportingFile = files.find((file) => listExportedValues(file).some(isScenario));
+  if (exportingFile) return exportingFile;
+
+  // An exported array is weaker evidence, because it may include scenarios from other files.
+  const listingFile = files.find((file) => listExportedValues(file).flat().some(isScenario));
+  if (listingFile) return listingFile;
+
+  // A scenario that no other file exports is written in the index itself.
+  return indexFile;
 }
 
-/** Finds the declaration of any rule that one of these files exports. The function throws when none does. */
+/**
+ * Returns a function that finds the declaration of a rule, and throws if none of these files
+ * exports it. If several do, the first one counts.
+ */
 export function createRuleDeclarationFinder(
   files: readonly string[],
 ): (rule: RuleInfo) => SourceDeclaration {
-  const exports = new Map<unknown, readonly [file: string, name: string]>();
+  const exportsByValue = new Map<unknown, { readonly file: string; readonly name: string }>();
   for (const file of files) {
-    for (const [name, value] of Object.entries(load(file) ?? {})) {
-      if (!exports.has(value)) exports.set(value, [file, name]);
+    for (const [name, value] of loadExports(file)) {
+      if (!exportsByValue.has(value)) exportsByValue.set(value, { file, name });
     }
   }
+
   return (rule) => {
-    const found = exports.get(rule);
-    const declaration = found && resolveDeclaration(...found);
+    const exported = exportsByValue.get(rule);
+    const declaration = exported && resolveDeclaration(exported.file, exported.name);
     if (!declaration) throw new Error(`the rule ${rule.name} is not exported`);
     return declaration;
   };
