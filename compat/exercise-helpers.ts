@@ -1,8 +1,11 @@
-// Functions that the exercises of earlier releases import from a chapter's state.ts, and that no rule of ours uses anymore.
+// Students' exercises from earlier releases import these functions from a chapter's state.ts, which
+// re-exports them. The current rules don't use them. `me` is the state of a Raft node.
 
 import type { ClientCommand } from '../lib/node/contract.ts';
 
-/** Chapter 9: the session of the client, if this is its latest command. */
+/**
+ * For chapter 9. Returns the client's session, if this command is the latest one recorded in it.
+ */
 export function sessionOf<Session extends { readonly sequence: number }>(
   me: { readonly sessions: Readonly<Record<string, Session>> },
   { client, sequence }: ClientCommand,
@@ -17,7 +20,10 @@ interface SnapshotData {
   readonly data: readonly unknown[];
 }
 
-/** Chapter 10: true if the snapshot is complete with this chunk. */
+/**
+ * For chapter 10. True if `install` is the last chunk of the snapshot that the node is receiving,
+ * and the data received so far ends where that chunk ends.
+ */
 export const isComplete = (
   { receiving }: { readonly receiving: SnapshotData | null },
   install: SnapshotData & { readonly offset: number; readonly done: boolean },

@@ -1,6 +1,8 @@
-// What earlier releases called the checks, the attacks, and a course's own tests.
+// Stored traces, scripts, and a course's points.json may use names from earlier releases. This file
+// translates the names of properties (invariants of Raft) and of attacks (scripts that test an
+// exercise), and computes the ids that a course's own tests had.
 
-const formerNames = new Map([
+const currentNamesByFormerName = new Map([
   ['A client hears only of applied commands', 'A client hears only of committed commands'],
   ['A command is executed once', 'The state machine follows the log'],
   ['A node follows the leader of its term', 'A node follows the leader'],
@@ -10,11 +12,15 @@ const formerNames = new Map([
   ['followers that wait for heartbeats', 'a heartbeat timer that runs out'],
 ]);
 
-/** Scripts and stored traces may use the former name of a property or an attack. */
-export const currentNameOf = (name: string): string => formerNames.get(name) ?? name;
+/** A name that was never changed is returned as is. */
+export const currentNameOf = (name: string): string => currentNamesByFormerName.get(name) ?? name;
 
-/** The words in the former id of a test. If its title had any letters of ASCII, all others were dropped. */
+/**
+ * Returns the words from which earlier releases built the id of a test, or null if the title has
+ * none. If the title had any ASCII letters or digits, all other letters were dropped: `Wähle 1`
+ * gave `w`, `hle`, and `1`.
+ */
 export function formerIdWords(title: string): string[] | null {
-  const lower = title.toLowerCase();
-  return lower.match(/[a-z0-9]+/g) ?? lower.match(/[\p{L}\p{N}]+/gu);
+  const lowercase = title.toLowerCase();
+  return lowercase.match(/[a-z0-9]+/g) ?? lowercase.match(/[\p{L}\p{N}]+/gu);
 }

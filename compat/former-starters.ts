@@ -1,4 +1,6 @@
-// The capstone's blank files as earlier releases wrote them. Every project has one for each language, and an untouched one must not be graded.
+// For the capstone, in which students write a whole Raft, a project has a blank starter file for
+// each language. The grader must not take an untouched starter for the student's work. This file
+// has the starters of earlier releases, so that the grader recognizes those, too.
 
 /** raft.py up to 0.9.0. */
 const python = `"""Your own Raft. docs/figure-2.md has the names to use, and the capstone's lesson has the milestones.

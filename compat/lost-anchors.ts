@@ -1,8 +1,10 @@
-// Keeps the anchors that a walkthrough has lost because its run was revised: those of former scenes, and of steps beyond its end.
+// A walkthrough is a generated page that tells a run in sections. When we revise the run, the page
+// can lose the anchors of former sections, or of steps beyond its new end. This file adds those
+// anchors back, so that old links still work.
 
-/** By run, and by the place of the scene that now has them, which counts from 0. */
+/** Anchors, separated by spaces, by run and by the position of the section that inherits them. */
 // prettier-ignore
-const lost: Readonly<Record<string, Readonly<Record<number, string>>>> = {
+const anchorsByRun: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   '01-roles/first-to-time-out': { 3: '2-b-and-c-follow-a b-and-c-follow-a' },
   '03-voting/nothing-is-stored': { 1: '1-a-crashes-without-an-answer a-crashes-without-an-answer' },
   '04-replication/longest-log-leads': { 0: 'a-appends-x1-which-reaches-nobody', 1: '1-b-leads-term-2-and-a-tries-for-term-3 b-leads-term-2-and-a-tries-for-term-3', 2: '2-b-commits-x2-at-the-same-index b-commits-x2-at-the-same-index' },
@@ -16,7 +18,8 @@ const lost: Readonly<Record<string, Readonly<Record<number, string>>>> = {
   '07-prevote/stalled': { 1: '1-b-wont-help-c-replace-the-leader b-wont-help-c-replace-the-leader', 2: '2-a-doesnt-step-down 3-the-cluster-is-stuck a-doesnt-step-down the-cluster-is-stuck' },
 };
 
-export function lostAnchors(run: { chapter: string; scenario: string }, place: number): string {
-  const anchors = lost[`${run.chapter}/${run.scenario}`]?.[place]?.split(' ') ?? [];
+/** Returns the HTML to put before a section. `position` counts from 0. */
+export function lostAnchors(run: { chapter: string; scenario: string }, position: number): string {
+  const anchors = anchorsByRun[`${run.chapter}/${run.scenario}`]?.[position]?.split(' ') ?? [];
   return anchors.map((id) => `<a id="${id}"></a>`).join('');
 }
