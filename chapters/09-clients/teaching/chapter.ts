@@ -1,4 +1,6 @@
-// Chapter 9 as the tools see it.
+// Describes chapter 9 (clients) to the commands, the grader, and the website: its reference node,
+// its scripted runs (scenarios), its exercise, and how that exercise is graded. `Chapter` in
+// lib/chapter/scenario.ts explains each field.
 
 import { linearizability } from '../../../lib/checks/properties/client.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';

@@ -1,4 +1,7 @@
-// How chapter 9 is graded. A node may send every read through its log. If it does not, its reads must be linearizable.
+// How chapter 9 is graded. A node may send every read through its log. If it does not, its reads
+// must still be linearizable. A feature lists checks, which must hold at every step, goals, which
+// the cluster must reach in time, and the runs that test them (see lib/chapter/rubric.ts). A check
+// is wrapped in its severity (see lib/checks/stakes.ts).
 
 import {
   answersMatchFirstExecution,
@@ -18,7 +21,7 @@ import { readsAfterRestart } from '../../../lib/trials/safety/interrupted-reads.
 import { readsAfterElection } from '../../../lib/trials/safety/reads-after-election.ts';
 import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
 import { appliesAtOnce } from '../../04-replication/teaching/rubric.ts';
-import { rubric as before } from '../../08-persistence/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../08-persistence/teaching/rubric.ts';
 import { answerReads } from '../clients.ts';
 
 export const sessions: Feature = {
@@ -29,7 +32,7 @@ export const sessions: Feature = {
     unsafe(readsAreFresh, staleRead),
     unsafe(readsAreConfirmed, staleRead),
     unsafe(votersHonorLeases, staleRead, usesLeases),
-    // A client that numbers its requests asks again, so Raft needs no such answer.
+    // A client that numbers its requests can safely ask again, so Raft does not require a refusal.
     difference(
       waitingReadsAreRefused,
       'A client waits for its timeout before it asks another node.',
@@ -39,7 +42,8 @@ export const sessions: Feature = {
   shortRuns: [readsAfterElection, readsAtOldLeader, readsAfterRestart],
 };
 
-export const rubric = rubricOf([...before.features, sessions], {
+/** The points for safety require the `idea` goals. Later chapters inherit only the features. */
+export const rubric = rubricOf([...previousRubric.features, sessions], {
   idea: [exactlyOnce],
   checks: [
     appliesAtOnce,

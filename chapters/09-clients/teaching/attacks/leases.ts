@@ -1,4 +1,7 @@
-// The attacks on leases: on the leader that relies on one, and on the voters that have to honor it.
+// The attacks on leases (thesis §6.4.1): on the leader that relies on a lease to answer reads
+// without any messages, and on the voters that have to honor it. An attack is a script in which the
+// network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls for
+// it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts).
 
 import {
   exchangeNewest,
@@ -14,14 +17,15 @@ import type { NodeId } from '../../../../lib/node/contract.ts';
 import { readByAnn } from '../../scenarios/requests.ts';
 import { confirmB, electUninformedB, overwriteAt, startWithX, takeOver, valueAt } from './moves.ts';
 
-/** What a node answers in the very step in which the read arrives. */
-const readAtOnce = (run: Run, id: NodeId, sequence = 2) =>
+/** Sends Ann's read by lease, and returns the results that the node gives in that very step. */
+const readAtOnce = (run: Run, id: NodeId, sequence: number = readByAnn.sequence) =>
   collectClientResults(run, () => run.request(id, { ...readByAnn, sequence, read: 'lease' }));
 
-/** The ordinary job of read-by-lease. */
+/** Checks the ordinary job of read-by-lease: B has a fresh lease, and must answer at once. */
 function readWithLeaseAtB(run: Run): void {
   timeOut(run, 'B', 'heartbeat');
-  if (readAtOnce(run, 'B', 3).length === 0) {
+  const nextSequence = readByAnn.sequence + 1;
+  if (readAtOnce(run, 'B', nextSequence).length === 0) {
     failsJob({
       network:
         'A majority has just replied to B, whose whole log is committed, and Ann asks for a read by lease.',
@@ -37,7 +41,10 @@ function readWithLeaseAtB(run: Run): void {
   }
 }
 
-/** A's clock keeps running, as a lease assumes, but its heartbeats are lost until the others time out. */
+/**
+ * Elects A, commits x=1, and cuts A off. A's clock keeps running, as a lease assumes, but its
+ * heartbeats are lost until the others time out.
+ */
 function cutOffA(run: Run): void {
   startWithX(run);
   run.partition(['A'], ['B', 'C']);
@@ -106,9 +113,13 @@ export const electionDuringLease: Attack = {
   shows: { stores: true, leases: true, contact: true },
   play(run) {
     cutOffA(run);
+
+    // B's contact timer runs out, so B stops believing in a leader, and grants C's pre-vote.
     run.timeout('B', 'contact');
     run.timeout('C');
     run.deliver('PreVote', 'C', 'B');
+
+    // A renews its lease with B before C asks for the real vote.
     run.heal();
     run.timeout('A', 'heartbeat');
     exchangeNewest(run, 'AppendEntries', 'A', 'B');
@@ -127,6 +138,8 @@ export const electionDuringLease: Attack = {
         },
       });
     }
+
+    // Once A is gone and its lease is over, B has to vote.
     run.crash('A');
     run.dropAll();
     run.timeout('B', 'contact');

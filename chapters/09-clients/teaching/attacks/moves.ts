@@ -1,4 +1,6 @@
-// The moves of the attacks in which clients write and read.
+// Steps that the attacks share in which clients write and read. An attack is a script that drives a
+// simulated cluster (a `Run`) to test one of a student's rules. The cluster has the nodes A, B, and
+// C, and the clients are Ann and Ben. A prologue marks steps that only set the scene.
 
 import {
   campaign,
@@ -10,13 +12,16 @@ import type { Run } from '../../../../lib/cluster/run.ts';
 import type { ClientCommand, NodeId } from '../../../../lib/node/contract.ts';
 import { setByAnn, setByBen } from '../../scenarios/requests.ts';
 
-/** What a node's state machine holds for a key. */
+/** Returns the value of a key in a node's state machine, or `nothing`, for use in a sentence. */
 export function valueAt(run: Run, id: NodeId, key: string): string {
   const machine: unknown = Reflect.get(run.stateOf(id), 'machine');
   return String(Reflect.get(Object(machine), key) ?? 'nothing');
 }
 
-/** The results that a leader gives if every message arrives. It may leave a read's round to its next heartbeat. */
+/**
+ * Sends requests to a leader, delivers every message, and returns the results that clients get. A
+ * heartbeat follows, because a leader may wait until then to confirm a read with a majority.
+ */
 export const ask = (run: Run, leader: NodeId, ...requests: (ClientCommand | string)[]) =>
   collectClientResults(run, () => {
     for (const request of requests) run.request(leader, request);
@@ -37,13 +42,16 @@ export function takeOver(run: Run, candidate: NodeId, voter: NodeId): void {
   campaign(run, candidate, voter);
 }
 
-/** Ben's x=2 is committed, and the third node hears nothing of it. */
+/** Commits Ben's x=2 on these two nodes. The third node hears nothing of it. */
 export function overwriteAt(run: Run, leader: NodeId, follower: NodeId): void {
   run.request(leader, setByBen);
   run.settle(leader, follower);
 }
 
-/** B doesn't know that x=2 is committed, and C lacks as many entries as fit in one message. */
+/**
+ * A commits x=2 and crashes, and B is elected without knowing that x=2 is committed. C lacks as
+ * many entries as fit in one message, so B's no-op can't reach it in the same message as those.
+ */
 export function electUninformedB(run: Run): void {
   startWithX(run);
   run.prologue(() => {
@@ -56,7 +64,10 @@ export function electUninformedB(run: Run): void {
   takeOver(run, 'B', 'C');
 }
 
-/** C rejects B's no-op, and then accepts the entries before it. Both replies confirm B, and neither commits anything. */
+/**
+ * Continues `electUninformedB`. C rejects B's no-op, and then accepts the entries before it. Both
+ * replies confirm that B leads, but neither lets B commit anything.
+ */
 export function confirmB(run: Run): void {
   exchangeNewest(run, 'AppendEntries', 'B', 'C');
   exchangeNewest(run, 'AppendEntries', 'B', 'C');

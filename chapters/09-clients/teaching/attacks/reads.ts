@@ -1,4 +1,8 @@
-// The attacks on ReadIndex: a read that bypasses the log must still see the latest write.
+// The attacks on ReadIndex (thesis §6.4): a read that bypasses the log must still see the latest
+// write. The leader first has a majority reply to a numbered batch of heartbeats, called a round.
+// An attack is a script in which the network tries to make one of a student's rules misbehave. It
+// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
+// (see lib/chapter/attack.ts).
 
 import { collectClientResults, three, timeOut } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -18,8 +22,8 @@ import {
   valueAt,
 } from './moves.ts';
 
-/** The ordinary job of read-by-index and note-round. */
-function readInPeace(run: Run, leader: NodeId): void {
+/** Checks the ordinary job of read-by-index and note-round: a read on a healthy network. */
+function expectOrdinaryRead(run: Run, leader: NodeId): void {
   const { lastIndex } = logOf(run.stateOf(leader));
   const [result] = ask(run, leader, { ...readByAnn, sequence: 3 });
   const x = valueAt(run, leader, 'x');
@@ -41,10 +45,11 @@ function readInPeace(run: Run, leader: NodeId): void {
   }
 }
 
-/** That of the oldest waiting read. A rule that answers at once leaves none. */
+/** Returns the readIndex of the oldest waiting read. If a rule answers at once, no read waits. */
 function readIndexAt(run: Run, id: NodeId): number | undefined {
   const reads: unknown = Reflect.get(run.stateOf(id), 'waitingReads');
-  const index: unknown = Array.isArray(reads) && Reflect.get(Object(reads[0]), 'readIndex');
+  if (!Array.isArray(reads)) return undefined;
+  const index: unknown = Reflect.get(Object(reads[0]), 'readIndex');
   return typeof index === 'number' ? index : undefined;
 }
 
@@ -62,7 +67,8 @@ export const replacedLeader: Attack = {
   shows: { stores: true },
   play(run) {
     startWithX(run);
-    const round = Number(Reflect.get(run.stateOf('A'), 'round'));
+    const confirmedRound = Number(Reflect.get(run.stateOf('A'), 'round'));
+
     // ReadIndex assumes nothing about clocks, so A may stall for any time.
     takeOver(run, 'B', 'C');
     overwriteAt(run, 'B', 'C');
@@ -74,12 +80,13 @@ export const replacedLeader: Attack = {
       beaten({
         network:
           "While A is stalled, B takes over and commits Ben's x=2. Then A wakes up, and Ann asks it for x.",
-        node: `Your A answers 1 before it hears from anybody: round ${round} had been confirmed before the read arrived.`,
+        node: `Your A answers 1 before it hears from anybody: round ${confirmedRound} had been confirmed before the read arrived.`,
         risk: 'Ann misses a write that was done before she asked.',
       });
     }
+
     run.settle();
-    readInPeace(run, 'B');
+    expectOrdinaryRead(run, 'B');
   },
   hints: [
     'When did the followers send the replies that the leader relies on? What could have happened between then and the read?',
@@ -97,7 +104,8 @@ export const newLeader: Attack = {
   shows: { stores: true },
   play(run) {
     electUninformedB(run);
-    const step = run.steps + 1;
+    const readStep = run.steps + 1;
+
     // A refusal is an answer, too: Ann can try again at once.
     let isAnswered = false;
     run.listen(({ effects = [] }) => {
@@ -105,33 +113,39 @@ export const newLeader: Attack = {
         (effect) => effect.type === 'answer' && effect.command === readByAnn.command,
       );
     });
+
     const results = collectClientResults(run, () => run.request('B', readByAnn));
     const readIndex = readIndexAt(run, 'B');
     const laterResults = collectClientResults(run, () => {
       run.timeout('B', 'heartbeat');
       confirmB(run);
     });
-    const gives = readIndex === undefined ? '' : `gives the read readIndex ${readIndex}, and `;
+
+    const readIndexClause =
+      readIndex === undefined ? '' : `gives the read readIndex ${readIndex}, and `;
     const indexOfWrite = run.log('B').findIndex(({ command }) => command === 'x=2') + 1;
     if ([...results, ...laterResults].includes('1')) {
       beaten({
         network:
           'A tells Ben that x=2 is done, and crashes. B is elected, and Ann asks it for x right away.',
-        node: `Your B ${gives}answers 1, although x=2 is in its log at index ${indexOfWrite}.`,
+        node: `Your B ${readIndexClause}answers 1, although x=2 is in its log at index ${indexOfWrite}.`,
         risk: "To Ann, Ben's write has vanished.",
       });
     }
+
+    // B now commits its no-op, so it has no reason left to keep Ann waiting.
     run.settle();
     timeOut(run, 'B', 'heartbeat');
+    // This must be noted before the next read, whose answer would set `isAnswered`, too.
     const isIgnored = !isAnswered;
-    readInPeace(run, 'B');
+    expectOrdinaryRead(run, 'B');
     if (isIgnored) {
       failsJob({
         network: 'B is elected, and Ann asks it for x before its no-op is committed.',
         node: 'Your B takes the read, but has not answered it even a heartbeat after that commit.',
         risk: 'Ann has to time out and ask again.',
         isOnlySlower: true,
-        step,
+        step: readStep,
         hints: [
           'Your rule fires for this read. What becomes of the read then, and what would if the rule did not fire?',
           'A new leader may put off a read until its no-op is committed (thesis §6.4), but should still answer it. Once this rule fires, no later rule sees the request, even if `then` returns early. A read that the condition turns down goes through the log.',
@@ -156,21 +170,25 @@ export const lateReply: Attack = {
   shows: { stores: true },
   play(run) {
     startWithX(run);
+
+    // B's reply to this round stays in flight.
     run.timeout('A', 'heartbeat');
     run.deliver('AppendEntries', 'A', 'B');
     run.settle('A', 'C');
+
+    // A leads a new term, in which it numbers its rounds from 1 again. Then C replaces it.
     run.crash('A');
     run.restart('A');
     takeOver(run, 'A', 'C');
     run.settle('A', 'C');
     takeOver(run, 'C', 'B');
     overwriteAt(run, 'C', 'B');
+
     run.request('A', readByAnn);
     // A leader may leave the read's round to its next heartbeat.
     run.timeout('A', 'heartbeat');
-    if (
-      collectClientResults(run, () => run.deliver('AppendEntriesReply', 'B', 'A')).includes('1')
-    ) {
+    const results = collectClientResults(run, () => run.deliver('AppendEntriesReply', 'B', 'A'));
+    if (results.includes('1')) {
       beaten({
         network:
           'The network holds a reply from B while A restarts, is elected again, and is replaced by C. It arrives just after Ann asks A for x.',
@@ -178,8 +196,9 @@ export const lateReply: Attack = {
         risk: 'But C has already committed x=2.',
       });
     }
+
     run.settle();
-    readInPeace(run, 'C');
+    expectOrdinaryRead(run, 'C');
   },
   hints: [
     'When did the leader start the round that this reply is for?',

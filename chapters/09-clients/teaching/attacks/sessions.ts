@@ -1,4 +1,8 @@
-// The attacks on sessions: copies of a command must not change the data or its answer.
+// The attacks on client sessions (§8): copies of a command must change neither the data nor the
+// command's answer. Clients append letters to x, so x shows which commands were executed, and how
+// often. An attack is a script in which the network tries to make one of a student's rules
+// misbehave. It calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its
+// ordinary job (see lib/chapter/attack.ts).
 
 import { electA, lastIndexOf, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -8,12 +12,13 @@ import type { Run } from '../../../../lib/cluster/run.ts';
 import type { ClientCommand } from '../../../../lib/node/contract.ts';
 import { ask, takeOver, valueAt } from './moves.ts';
 
-const lookUp =
+// Several hints quote these two pieces of the solution.
+const lookUpSessionCode =
   "`const { client, sequence = 0 } = command;` `const session = me.sessions[client ?? ''];`";
-const skipLateCopy = '`if (session && session.sequence > sequence) return undefined;`';
+const skipLateCopyCode = '`if (session && session.sequence > sequence) return undefined;`';
 
-const first = { command: 'x+=a', client: 'Ann', sequence: 1 };
-const second = { command: 'x+=b', client: 'Ann', sequence: 2 };
+const appendA = { command: 'x+=a', client: 'Ann', sequence: 1 };
+const appendB = { command: 'x+=b', client: 'Ann', sequence: 2 };
 
 const jobHints: Hint = [
   'This command is new. Does executeOnce get as far as executing it, and what does it keep and return?',
@@ -28,33 +33,42 @@ const sessionHints: Hint = [
 ];
 
 const targets = ['A', 'B'];
-const findDiffering = (run: Run, x: string) => targets.find((id) => valueAt(run, id, 'x') !== x);
 
-/** The ordinary job of apply-committed. A new command takes effect, and its client gets the result. */
-function executeNew(run: Run, request: ClientCommand, x: string): void {
+/** Finds a node that runs the student's rule, and whose x is not the expected one. */
+const findNodeWithWrongX = (run: Run, expectedX: string) =>
+  targets.find((id) => valueAt(run, id, 'x') !== expectedX);
+
+/**
+ * Checks the ordinary job of apply-committed: a new command takes effect, and its client gets the
+ * result.
+ */
+function executeNew(run: Run, request: ClientCommand, expectedX: string): void {
   const [result] = ask(run, 'A', request);
-  const network = `${request.client ?? 'A client without a session'} sends a new command, ${request.command}, and it is committed.`;
-  const wrong = findDiffering(run, x);
-  if (wrong) {
+  const sender = request.client ?? 'A client without a session';
+  const network = `${sender} sends a new command, ${request.command}, and it is committed.`;
+
+  const wrongNode = findNodeWithWrongX(run, expectedX);
+  if (wrongNode) {
     failsJob({
       network,
-      node: `Your ${wrong} then holds ${valueAt(run, wrong, 'x')} for x.`,
-      risk: `The commands so far should have made it ${x}.`,
+      node: `Your ${wrongNode} then holds ${valueAt(run, wrongNode, 'x')} for x.`,
+      risk: `The commands so far should have made it ${expectedX}.`,
     });
   }
-  if (request.client && result !== x) {
+
+  if (request.client && result !== expectedX) {
     failsJob({
       network,
       node: `Your A executes it, but returns ${result ?? 'no result'}.`,
-      risk: `${request.client} is waiting to hear that x is ${x}.`,
+      risk: `${request.client} is waiting to hear that x is ${expectedX}.`,
     });
   }
 }
 
-/** `earlier` are the results that Ann has had for copies of her second command. */
-function retrySecond(run: Run, earlier: (string | null)[]): void {
-  const [latest] = ask(run, 'A', second);
-  for (const result of [...earlier, latest]) {
+/** Ann sends x+=b once more. This copy and her earlier ones must all have the result ab. */
+function retryAppendB(run: Run, earlierResults: (string | null)[]): void {
+  const [latest] = ask(run, 'A', appendB);
+  for (const result of [...earlierResults, latest]) {
     if (result !== 'ab') {
       failsJob({
         network: 'Ann misses the answer to x+=b, and sends that command again.',
@@ -68,34 +82,45 @@ function retrySecond(run: Run, earlier: (string | null)[]): void {
 
 const sessionsAtA = (run: Run): object => new Object(Reflect.get(run.stateOf('A'), 'sessions'));
 
-/** Ann retries after another entry was applied. If that entry has changed her session, its step is at fault, and not the retry's. */
-function retrySecondAfter(run: Run, meanwhile: string, applyOther: () => void): void {
+/**
+ * Ann retries x+=b after `applyOtherEntry`, which the clause `meanwhile` describes to the student.
+ * If that entry has changed her session, the blame goes to its step, and not to the retry's.
+ */
+function retryAppendBAfter(run: Run, meanwhile: string, applyOtherEntry: () => void): void {
   const sessionOfAnn = () => JSON.stringify(Reflect.get(sessionsAtA(run), 'Ann'));
-  const before = sessionOfAnn();
-  applyOther();
-  const step = sessionOfAnn() === before ? undefined : run.steps;
-  const [result] = ask(run, 'A', second);
+  const sessionBefore = sessionOfAnn();
+  applyOtherEntry();
+  const isOverwritten = sessionOfAnn() !== sessionBefore;
+  const otherEntryStep = run.steps;
+
+  const [result] = ask(run, 'A', appendB);
   if (result !== 'ab') {
+    const overwriteClause = isOverwritten ? 'has overwritten her session by then, and ' : '';
     failsJob({
       network: `Ann misses the answer to x+=b. ${meanwhile}, and then she sends x+=b again.`,
-      node: `Your A ${step ? 'has overwritten her session by then, and ' : ''}returns ${result ?? 'no result'}.`,
+      node: `Your A ${overwriteClause}returns ${result ?? 'no result'}.`,
       risk: 'But the result of her command was ab.',
       hints: sessionHints,
-      ...(step && { step }),
+      ...(isOverwritten && { step: otherEntryStep }),
     });
   }
 }
 
-/** A leader answers only for entries of its own term, so here only the second copy can get an answer. */
+/**
+ * Ann's command is logged in one term, and her retry in the next. A leader answers only for entries
+ * of its own term, so her answer has to come from the second copy.
+ */
 function retryInNextTerm(run: Run): void {
-  const third = { command: 'x+=e', client: 'Ann', sequence: 3 };
-  run.request('A', third);
+  const appendE = { command: 'x+=e', client: 'Ann', sequence: 3 };
+  run.request('A', appendE);
   reboot(run, 'A');
   run.dropAll();
   takeOver(run, 'A', 'B');
-  const before = lastIndexOf(run, 'A');
-  const results = ask(run, 'A', third);
-  if (results.length === 0 && lastIndexOf(run, 'A') > before) {
+
+  const lastIndexBefore = lastIndexOf(run, 'A');
+  const results = ask(run, 'A', appendE);
+  const isRetryLogged = lastIndexOf(run, 'A') > lastIndexBefore;
+  if (results.length === 0 && isRetryLogged) {
     beaten({
       network:
         "A stores Ann's x+=e, restarts, and is elected again. She retries, and both copies are committed.",
@@ -120,30 +145,34 @@ export const duplicateEntry: Attack = {
   shows: { stores: true },
   play(run) {
     electA(run);
-    executeNew(run, first, 'a');
-    const results = ask(run, 'A', second, second);
-    const wrong = findDiffering(run, 'ab');
-    if (wrong) {
-      const x = valueAt(run, wrong, 'x');
+    executeNew(run, appendA, 'a');
+
+    const results = ask(run, 'A', appendB, appendB);
+    const wrongNode = findNodeWithWrongX(run, 'ab');
+    if (wrongNode) {
+      const x = valueAt(run, wrongNode, 'x');
       const network =
         'After x+=a, Ann sends x+=b. The network is slow, so she retries, and both copies get into the log.';
       if (x === 'abb') {
         beaten({
           network,
-          node: `Your ${wrong} executes both.`,
+          node: `Your ${wrongNode} executes both.`,
           risk: 'Ann wanted one b, and now x is abb.',
         });
       }
       failsJob({
         network,
-        node: `Your ${wrong} ends up with ${x} for x.`,
+        node: `Your ${wrongNode} ends up with ${x} for x.`,
         risk: 'Her two commands should have made it ab.',
       });
     }
-    retrySecond(run, results);
-    retrySecondAfter(run, "Ben's x+=c is executed", () =>
+
+    retryAppendB(run, results);
+    retryAppendBAfter(run, "Ben's x+=c is executed", () =>
       executeNew(run, { command: 'x+=c', client: 'Ben', sequence: 1 }, 'abc'),
     );
+
+    // A command without a client is executed each time, and needs no session.
     for (const x of ['abcd', 'abcdd']) executeNew(run, { command: 'x+=d' }, x);
     if (Object.keys(sessionsAtA(run)).length > ['Ann', 'Ben'].length) {
       failsJob({
@@ -158,33 +187,36 @@ export const duplicateEntry: Attack = {
         ],
       });
     }
+
     retryInNextTerm(run);
   },
   hints: [
     'Look at the client and the number of each entry. Which command should have changed nothing, and how could the node tell?',
     'A request that arrives again may get a second entry, for example if the first is not committed yet. So the state machine checks the session when it applies an entry, and executes only a command with a higher number (§8, thesis §6.3).',
-    `Before you execute the command: ${lookUp} ${skipLateCopy} \`if (session?.sequence === sequence) return { ...whose(command), result: session.result };\``,
+    `Before you execute the command: ${lookUpSessionCode} ${skipLateCopyCode} \`if (session?.sequence === sequence) return { ...whose(command), result: session.result };\``,
   ],
   jobHints,
 };
 
+/** Sends x+=a again after x+=b is done. A may stay silent, or repeat the original result. */
 function deliverLateCopy(run: Run): void {
-  const [result] = ask(run, 'A', first);
+  const [result] = ask(run, 'A', appendA);
   const network =
     "Ann's x+=a and x+=b are both done when the network delivers an old copy of x+=a.";
-  const wrong = findDiffering(run, 'ab');
-  if (wrong) {
+  const wrongNode = findNodeWithWrongX(run, 'ab');
+  if (wrongNode) {
     beaten({
       network,
-      node: `Your ${wrong} changes x from ab to ${valueAt(run, wrong, 'x')}.`,
+      node: `Your ${wrongNode} changes x from ab to ${valueAt(run, wrongNode, 'x')}.`,
       risk: 'Nobody wanted a third write.',
       hints: [
         "Compare this entry's number with the one in Ann's session. Can the command be new?",
         'Our clients send one command at a time, and count up. So a lower number belongs to a command that its client is done with, and must not be executed (§8, thesis §6.3).',
-        `Before you execute the command: ${lookUp} ${skipLateCopy}`,
+        `Before you execute the command: ${lookUpSessionCode} ${skipLateCopyCode}`,
       ],
     });
   }
+
   if (result && result !== 'a') {
     beaten({
       network,
@@ -203,14 +235,14 @@ export const lateCommand: Attack = {
   shows: { stores: true },
   play(run) {
     electA(run);
-    executeNew(run, first, 'a');
-    executeNew(run, second, 'ab');
-    retrySecondAfter(run, 'An old copy of her x+=a arrives', () => deliverLateCopy(run));
+    executeNew(run, appendA, 'a');
+    executeNew(run, appendB, 'ab');
+    retryAppendBAfter(run, 'An old copy of her x+=a arrives', () => deliverLateCopy(run));
   },
   hints: [
     'Which command does the result in the session belong to? Does the client still wait for this answer?',
     'A retry must get the result that its command had (§8, thesis §6.3), and a session keeps only the latest one. Our clients send one command at a time. So a lower number is a late copy of a command that its client no longer waits for, and it needs no answer.',
-    `Return the saved result only for the same number. Before that: ${lookUp} ${skipLateCopy}`,
+    `Return the saved result only for the same number. Before that: ${lookUpSessionCode} ${skipLateCopyCode}`,
   ],
   jobHints,
 };
