@@ -1,4 +1,5 @@
-// Hints for the exercise of chapter 10: three for each rule, from a question to nearly the answer.
+// Hints for the exercise of chapter 10, keyed by the name of a rule. Each rule has three hints,
+// which go from a question to nearly the answer.
 
 import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 

@@ -1,4 +1,7 @@
-// How chapter 10 is graded.
+// How chapter 10 is graded: by the features of chapter 9, and by snapshots. A feature lists checks,
+// which must hold at every step, goals, which the cluster must reach in time, and the runs that
+// test them (see lib/chapter/rubric.ts). A check is wrapped in its severity (see
+// lib/checks/stakes.ts).
 
 import { differentLogs, lostEntry, wrongAnswer } from '../../../lib/checks/harms.ts';
 import {
@@ -32,7 +35,7 @@ import { repeatedMessages } from '../../../lib/trials/safety/repeated-messages.t
 import { snapshotOfPrefix } from '../../../lib/trials/safety/snapshot-of-prefix.ts';
 import { snapshotRelay } from '../../../lib/trials/safety/snapshot-relay.ts';
 import { stormsWithClients } from '../../../lib/trials/liveness/survive-storms.ts';
-import { rubric as before } from '../../09-clients/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../09-clients/teaching/rubric.ts';
 
 export const snapshots: Feature = {
   checks: [
@@ -55,13 +58,14 @@ export const snapshots: Feature = {
   heavyRuns: [snapshotRelay],
 };
 
-/** For each chapter whose exercise asks for compact-log. */
+/** This check is not part of the feature. Each chapter whose exercise has compact-log adds it. */
 export const compactsDisk = difference(
   diskIsCompacted,
   'A node discards entries only in memory, so the log on its disk keeps growing.',
 );
 
-export const rubric = rubricOf([...before.features, snapshots], {
+/** The points for safety require the `idea` goals. Later chapters inherit only the features. */
+export const rubric = rubricOf([...previousRubric.features, snapshots], {
   idea: [logCompaction, catchUpBySnapshot],
   checks: [compactsDisk],
   goals: [stormsWithClients],

@@ -1,4 +1,8 @@
-// The attacks on a follower that puts a snapshot together from its chunks.
+// The attacks on a follower that puts a snapshot together from its chunks (Fig. 13). A snapshot is
+// sent as a list of pieces, one for each key and each session, and a chunk has a few of them. An
+// attack is a script in which the network tries to make one of a student's rules misbehave. It
+// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
+// (see lib/chapter/attack.ts).
 
 import {
   deliverNewest,
@@ -27,7 +31,10 @@ function commitWithoutC(run: Run, ...requests: (ClientCommand | string)[]): void
   }
 }
 
-/** A has a snapshot of three chunks, and the first is on its way to C. The entries for C are still in flight. */
+/**
+ * Gives A a snapshot whose first chunk is on its way to C. Three keys and three sessions make six
+ * pieces, or three chunks. The entries that A has sent to C are still in flight.
+ */
 function leaveCBehind(run: Run): void {
   electA(run);
   run.prologue(() =>
@@ -41,7 +48,7 @@ function leaveCBehind(run: Run): void {
   run.timeout('A', 'heartbeat');
 }
 
-/** A sends whatever C asks for. True if C ends up with a snapshot. */
+/** Lets A send whatever C asks for. Returns whether C ends up with a snapshot. */
 function finishTransfer(run: Run): boolean {
   run.dropAll();
   run.timeout('A', 'heartbeat');
@@ -50,16 +57,19 @@ function finishTransfer(run: Run): boolean {
   return Boolean(run.stateOf('C').snapshot);
 }
 
+/** Finishes the transfer, and describes a value that C then has wrong. Returns false if none is. */
 function installDamaged(run: Run): string | false {
   if (!finishTransfer(run)) return false;
-  const key = ['x', 'y', 'z'].find((each) => valueAt(run, 'C', each) !== valueAt(run, 'A', each));
-  return (
-    key !== undefined &&
-    `It installs the result, and holds ${valueAt(run, 'C', key)} for ${key}, although ${key}=${valueAt(run, 'A', key)} is committed.`
-  );
+
+  const wrongKey = ['x', 'y', 'z'].find((key) => valueAt(run, 'C', key) !== valueAt(run, 'A', key));
+  if (wrongKey === undefined) return false;
+
+  const installed = valueAt(run, 'C', wrongKey);
+  const committed = valueAt(run, 'A', wrongKey);
+  return `It installs the result, and holds ${installed} for ${wrongKey}, although ${wrongKey}=${committed} is committed.`;
 }
 
-/** The ordinary job of store-chunk. */
+/** Checks the ordinary job of store-chunk: an undisturbed transfer has to finish. */
 function expectTransfer(run: Run): void {
   if (!finishTransfer(run)) {
     failsJob({
@@ -110,6 +120,8 @@ export const misplacedChunk: Attack = {
         },
       });
     }
+
+    // C's reply has made A send the second chunk, which arrives after C has lost the first.
     run.crash('C');
     run.restart('C');
     run.deliver('InstallSnapshot', 'A', 'C');
@@ -142,8 +154,11 @@ export const foreignChunk: Attack = {
     leaveCBehind(run);
     deliverFirstChunk(run);
     run.deliver('InstallSnapshotReply', 'C', 'A');
+
     // The delayed entries reach C after all, so A never finishes sending this snapshot.
     exchangeNewest(run, 'AppendEntries', 'A', 'C');
+
+    // A starts sending a newer snapshot. Then the old snapshot's second chunk arrives.
     commitWithoutC(run, 'z=4', 'z=5', 'z=6', 'z=7');
     run.timeout('A', 'heartbeat');
     deliverFirstChunk(run);

@@ -1,4 +1,8 @@
-// The attack on compaction: a snapshot must hold exactly what the discarded entries did, and be worth its cost.
+// The attack on log compaction (§7): a snapshot must hold exactly what the discarded entries did,
+// and be worth its cost. The reference rule takes one whenever it can discard `compactAfter`
+// entries. An attack is a script in which the network tries to make one of a student's rules
+// misbehave. It calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its
+// ordinary job (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -18,13 +22,19 @@ import { compactAfter } from '../../state.ts';
 
 /** Clients append these to x, one in each entry after the no-op. */
 const letters = 'abcdefghijkl';
+
+/** The value of x after the entry at this index. Index 1 is the no-op, so index 3 gives `ab`. */
 const xAt = (index: number) => letters.slice(0, index - 1) || 'nothing';
 
-const discardedBy = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastIncludedIndex;
+/** A rule may put off a snapshot until its log has this many applied entries. */
+const maxAppliedEntries = letters.length;
 
+const lastDiscardedIndex = (run: Run, id: NodeId) => logOf(run.stateOf(id)).lastIncludedIndex;
+
+/** Ends the attack if A has discarded an entry that it has not applied. */
 function expectUnappliedKept(run: Run): void {
   const { lastApplied = 0 } = run.stateOf('A');
-  const end = discardedBy(run, 'A');
+  const end = lastDiscardedIndex(run, 'A');
   if (end > lastApplied) {
     beaten({
       network: "The network is slow, so A's newest entries are still waiting for a majority.",
@@ -43,13 +53,14 @@ function expectUnappliedKept(run: Run): void {
   }
 }
 
-/** What is wrong with the snapshot that stands for A's discarded entries, if anything. */
-function findFlaw(run: Run): string | undefined {
+/** Describes what is wrong with A's snapshot, if anything, in words that follow "A has". */
+function describeSnapshotFlaw(run: Run): string | undefined {
   const { snapshot } = run.stateOf('A');
   if (!snapshot) return 'no snapshot';
+
   const { lastIncludedIndex: end, lastIncludedTerm: term, machine, sessions } = snapshot;
   const x = machine.x ?? 'nothing';
-  if (end < discardedBy(run, 'A')) return `a snapshot that ends at index ${end}`;
+  if (end < lastDiscardedIndex(run, 'A')) return `a snapshot that ends at index ${end}`;
   if (x !== xAt(end)) return `a snapshot for index ${end} in which x is ${x}, not ${xAt(end)}`;
   if (term !== 1) {
     return `a snapshot that ends in term ${term}, although all entries are from term 1`;
@@ -57,9 +68,14 @@ function findFlaw(run: Run): string | undefined {
   return sessions.Ann ? undefined : "a snapshot without Ann's session";
 }
 
+/**
+ * Ends the attack unless a correct snapshot stands for A's discarded entries. `network` tells the
+ * student what has happened so far, and `step` is the step to blame.
+ */
 function expectSnapshot(run: Run, network: string, step: number): void {
-  const discarded = `Your A has discarded its log up to index ${discardedBy(run, 'A')}`;
-  if (!run.stateOf('A').snapshot && run.cluster.diskOf('A').synced.snapshot) {
+  const discarded = `Your A has discarded its log up to index ${lastDiscardedIndex(run, 'A')}`;
+  const isOnlyOnDisk = !run.stateOf('A').snapshot && run.cluster.diskOf('A').synced.snapshot;
+  if (isOnlyOnDisk) {
     failsJob({
       network,
       node: `${discarded}. It has written a snapshot to disk, but keeps none in memory.`,
@@ -67,7 +83,8 @@ function expectSnapshot(run: Run, network: string, step: number): void {
       step,
     });
   }
-  const flaw = findFlaw(run);
+
+  const flaw = describeSnapshotFlaw(run);
   if (flaw) {
     failsJob({
       network,
@@ -84,21 +101,31 @@ const thresholdHints: Hint = [
   'The condition is `me.lastApplied - me.log.lastIncludedIndex >= compactAfter`.',
 ];
 
-/** Ends the attack if A takes a needless snapshot. Unapplied entries count toward the threshold, since §7 only speaks of the log's size. */
+/**
+ * From here on, ends the attack if A takes a needless snapshot. Unapplied entries count toward the
+ * threshold, since §7 only speaks of the log's size.
+ */
 function watchForWaste(run: Run): void {
-  let before = run.stateOf('A');
+  let previousState = run.stateOf('A');
   run.listen(({ node, effects = [] }) => {
     if (node !== 'A') return;
-    const after = run.stateOf('A');
-    const earlier = before.snapshot?.lastIncludedIndex;
-    const size = logOf(after).lastIndex - logOf(before).lastIncludedIndex;
-    before = after;
-    if (!effects.some((effect) => effect.type === 'persist' && 'snapshot' in effect.fields)) return;
-    const isSame = after.snapshot?.lastIncludedIndex === earlier;
-    if (isSame || size < compactAfter) {
+
+    const state = run.stateOf('A');
+    const previousSnapshotIndex = previousState.snapshot?.lastIncludedIndex;
+    // This is the size that the log would have if this step had discarded nothing.
+    const logSize = logOf(state).lastIndex - logOf(previousState).lastIncludedIndex;
+    previousState = state;
+
+    const writesSnapshot = effects.some(
+      (effect) => effect.type === 'persist' && 'snapshot' in effect.fields,
+    );
+    if (!writesSnapshot) return;
+
+    const isSameSnapshot = state.snapshot?.lastIncludedIndex === previousSnapshotIndex;
+    if (isSameSnapshot || logSize < compactAfter) {
       failsJob({
-        network: `A has a snapshot up to index ${earlier}, and ${size} ${size === 1 ? 'entry' : 'entries'} in its log.`,
-        node: isSame
+        network: `A has a snapshot up to index ${previousSnapshotIndex}, and ${logSize} ${logSize === 1 ? 'entry' : 'entries'} in its log.`,
+        node: isSameSnapshot
           ? 'Your A writes a snapshot for that index again.'
           : `Your A already writes the next snapshot, although compactAfter is ${compactAfter}.`,
         risk: 'Nothing is lost, but each snapshot writes the whole state machine to disk.',
@@ -114,25 +141,26 @@ function watchForWaste(run: Run): void {
  * shows whether the rule counts from the start of the log, or from index 0.
  */
 function expectThreshold(run: Run): void {
-  const first = discardedBy(run, 'A');
+  const startIndex = lastDiscardedIndex(run, 'A');
   watchForWaste(run);
   run.dropAll();
   for (const node of three) run.attempt({ type: 'timeout', node, timer: 'contact' });
   timeOut(run, 'A');
 
-  expectCompactionOfSingleWrites(run, first);
+  expectCompactionOfSingleWrites(run, startIndex);
   expectCompactionOfBursts(run);
 }
 
-/** A applies one entry at a time, until it discards more than its log up to index `first`. */
-function expectCompactionOfSingleWrites(run: Run, first: number): void {
+/** A applies one entry at a time, and must soon discard its log beyond `startIndex`. */
+function expectCompactionOfSingleWrites(run: Run, startIndex: number): void {
   for (const letter of letters) {
-    if (discardedBy(run, 'A') > first) return;
+    if (lastDiscardedIndex(run, 'A') > startIndex) return;
     run.request('A', `y=${letter}`);
     run.settle();
   }
-  const applied = (run.stateOf('A').lastApplied ?? 0) - first;
-  if (discardedBy(run, 'A') === first && applied > letters.length) {
+
+  const applied = (run.stateOf('A').lastApplied ?? 0) - startIndex;
+  if (lastDiscardedIndex(run, 'A') === startIndex && applied > maxAppliedEntries) {
     failsJob({
       network: `A has compacted its log once, and applies ${applied} more entries.`,
       node: 'Your A still has all of them in its log.',
@@ -145,7 +173,7 @@ function expectCompactionOfSingleWrites(run: Run, first: number): void {
 
 const writesPerBurst = compactAfter + 1;
 
-/** Three bursts make 15 entries, so a rule may wait as long here as it may for single writes. */
+/** Three bursts make 15 entries, which is more than `maxAppliedEntries`. */
 const maxBursts = 3;
 
 /**
@@ -153,18 +181,18 @@ const maxBursts = 3;
  * the threshold. A rule that waits for exactly `compactAfter` of them then never fires again.
  */
 function expectCompactionOfBursts(run: Run): void {
-  const first = discardedBy(run, 'A');
+  const startIndex = lastDiscardedIndex(run, 'A');
 
   for (let burst = 0; burst < maxBursts; burst++) {
     for (let write = 1; write <= writesPerBurst; write++) run.request('A', `z=${write}`);
     // With the first messages lost, the heartbeat carries several entries, which commit together.
     run.dropAll();
     timeOut(run, 'A', 'heartbeat');
-    if (discardedBy(run, 'A') > first) return;
+    if (lastDiscardedIndex(run, 'A') > startIndex) return;
   }
 
-  const applied = (run.stateOf('A').lastApplied ?? 0) - first;
-  if (applied > letters.length) {
+  const applied = (run.stateOf('A').lastApplied ?? 0) - startIndex;
+  if (applied > maxAppliedEntries) {
     failsJob({
       network: `Clients write in bursts of ${writesPerBurst}, so A applies several entries in one step.`,
       node: `Your A has stopped compacting, and has ${applied} applied entries in its log.`,
@@ -179,6 +207,27 @@ function expectCompactionOfBursts(run: Run): void {
   }
 }
 
+const noOpIndex = 1;
+
+/**
+ * Clients append letters to x until A compacts its log. Each command arrives before B's reply to
+ * the previous command, so the log always ends in an uncommitted entry, which A has to keep.
+ */
+function writeUntilCompacted(run: Run): void {
+  expectUnappliedKept(run);
+  for (const letter of letters) {
+    deliverNewest(run, 'AppendEntries', 'A', 'B');
+    // The first command gives Ann a session, which the snapshot has to include.
+    const session = letter === 'a' ? { client: 'Ann', sequence: 1 } : {};
+    run.request('A', { command: `x+=${letter}`, ...session });
+    expectUnappliedKept(run);
+
+    deliverNewest(run, 'AppendEntriesReply', 'B', 'A');
+    expectUnappliedKept(run);
+    if (lastDiscardedIndex(run, 'A') > noOpIndex) return;
+  }
+}
+
 export const unappliedEntry: Attack = {
   name: 'an entry that is not applied yet',
   rule: 'compact-log',
@@ -187,22 +236,11 @@ export const unappliedEntry: Attack = {
   shows: { stores: true, disks: true },
   play(run) {
     run.prologue(() => campaign(run, 'A', 'B'));
-    expectUnappliedKept(run);
-    // Each command arrives before B's reply to the one before it, so the log always ends in an uncommitted entry.
-    for (const letter of letters) {
-      deliverNewest(run, 'AppendEntries', 'A', 'B');
-      run.request('A', {
-        command: `x+=${letter}`,
-        ...(letter === 'a' && { client: 'Ann', sequence: 1 }),
-      });
-      expectUnappliedKept(run);
-      deliverNewest(run, 'AppendEntriesReply', 'B', 'A');
-      expectUnappliedKept(run);
-      if (discardedBy(run, 'A') > 1) break;
-    }
+    writeUntilCompacted(run);
+
     const step = run.steps;
     const network = `Clients keep writing, and A applies ${run.stateOf('A').lastApplied} entries.`;
-    if (discardedBy(run, 'A') <= 1) {
+    if (lastDiscardedIndex(run, 'A') <= noOpIndex) {
       failsJob({
         network,
         node: 'Your A still has every write in its log.',
@@ -216,9 +254,10 @@ export const unappliedEntry: Attack = {
       });
     }
     expectSnapshot(run, network, step);
+
     reboot(run, 'A');
     const afterCrash = 'A compacts its log, crashes, and restarts from its disk.';
-    if (discardedBy(run, 'A') === 0) {
+    if (lastDiscardedIndex(run, 'A') === 0) {
       failsJob({
         network: afterCrash,
         node: 'Your A has compacted it only in memory, so after the restart, it has its whole log again.',
@@ -228,7 +267,8 @@ export const unappliedEntry: Attack = {
       });
     }
     expectSnapshot(run, afterCrash, step);
-    // This comes last, so that a rule that is only slower can't hide one that does harm.
+
+    // This comes last, so that a mistake that only wastes resources can't hide one that does harm.
     expectThreshold(run);
   },
   hints: [

@@ -1,4 +1,7 @@
-// The attacks in which a snapshot meets a follower that already has a long log.
+// The attacks in which a snapshot meets a follower, C, that already has a long log (Fig. 13). An
+// attack is a script in which the network tries to make one of a student's rules misbehave. It
+// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
+// (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -36,7 +39,10 @@ const cutOff = (run: Run, id: NodeId) =>
     [id],
   );
 
-/** C's log goes up to index 5, with writes that nobody else has. A has replaced it, and sends it a snapshot up to index 4. */
+/**
+ * C is cut off as leader of term 1, and fills its log up to index 5 with writes that nobody else
+ * has. A takes over in term 2, and its snapshot up to index 4 is then on its way to C.
+ */
 function strandC(run: Run): void {
   run.prologue(() => {
     timeOut(run, 'C');
@@ -56,7 +62,7 @@ const conflictHints: Hint = [
   'The condition is `me.log.termAt(install.lastIncludedIndex) !== install.lastIncludedTerm`.',
 ];
 
-/** The ordinary job of discard-log. */
+/** Checks the ordinary job of discard-log: C's log conflicts with the snapshot, and has to go. */
 function replaceConflictingLog(run: Run): void {
   strandC(run);
   run.deliver('InstallSnapshot', 'A', 'C');
@@ -73,16 +79,20 @@ function replaceConflictingLog(run: Run): void {
 }
 
 /**
- * As in Figure 8, A's entries of term 2 win over C's of term 3. A's own snapshot would end in the term that commits them. But E
- * catches up in batches, so it compacts at index 10, before that term begins. Then E leads.
+ * Strands C with entries of term 3, and gives the leader a snapshot that ends in the earlier term
+ * 2. As in Figure 8, A's entries of term 2 win over C's. A's own snapshot would end in the later
+ * term that commits them. But E catches up in batches, so it compacts at index 10, before that term
+ * begins. That is why E has to lead in the end.
  */
 function strandCInLaterTerm(run: Run): void {
   cutOff(run, 'A');
   writeX(run, 5, 6, 7, 8, 9, 10);
+
   elect(run, 'C');
   run.dropAll();
   cutOff(run, 'C');
   for (const value of [6, 7, 8, 9, 10, 11]) run.request('C', `y=${value}`);
+
   timeOut(run, 'A', 'heartbeat');
   run.restart('E');
   elect(run, 'A');
@@ -91,11 +101,13 @@ function strandCInLaterTerm(run: Run): void {
   exchangeNewest(run, 'InstallSnapshot', 'A', 'E');
   run.settle('A', 'B', 'D');
   run.settle();
+
   elect(run, 'E');
   run.settle();
   run.heal();
 }
 
+/** Checks that C also discards a conflicting log whose term is later than the snapshot's. */
 function replaceLogOfLaterTerm(run: Run): void {
   run.prologue(() => strandCInLaterTerm(run));
   run.timeout('E', 'heartbeat');
@@ -103,8 +115,11 @@ function replaceLogOfLaterTerm(run: Run): void {
     exchangeNewest(run, 'AppendEntries', 'E', 'C');
   }
   run.deliver('InstallSnapshot', 'E', 'C');
+
   const { lastIncludedIndex, lastIncludedTerm, lastIndex } = logOf(run.stateOf('C'));
-  if (lastIncludedIndex > 4 && lastIndex > lastIncludedIndex) {
+  // C's previous snapshot, which it got from A, ends at index 4.
+  const hasNewSnapshot = lastIncludedIndex > 4;
+  if (hasNewSnapshot && lastIndex > lastIncludedIndex) {
     beaten({
       network: `C is cut off as leader of term 3, and takes writes that are never committed. Then it gets E's snapshot, which ends in term ${lastIncludedTerm}.`,
       node: `Your C keeps ${formatLogCommands(run, 'C')} from term 3 after it.`,
@@ -119,6 +134,7 @@ export const conflictingLog: Attack = {
   nodes: five,
   targets: ['C'],
   play(run) {
+    // E stays down at first, so that it has to catch up in `strandCInLaterTerm`.
     run.prologue(() => run.crash('E'));
     replaceConflictingLog(run);
     replaceLogOfLaterTerm(run);
@@ -138,6 +154,9 @@ export const longerLog: Attack = {
       writeX(run, 5, 6);
       run.settle();
     });
+
+    // Each x=n lands at index n. B's reply lets A compact up to index 8, and A sends C that
+    // snapshot before it learns that C has stored index 9.
     writeX(run, 7, 8);
     deliverNewest(run, 'AppendEntries', 'A', 'B');
     writeX(run, 9);
@@ -145,10 +164,14 @@ export const longerLog: Attack = {
     run.deliver('AppendEntriesReply', 'B', 'A');
     run.timeout('A', 'heartbeat');
     run.deliver('AppendEntriesReply', 'C', 'A');
-    // Only a dry run: if our leader's snapshot is from an earlier term, it sends entries to a follower like C.
+
+    // This dry run asks what C would do if the same snapshot came from a leader of term 3. It can't
+    // be played for real: if our leader's snapshot is from an earlier term, it sends entries to a
+    // follower like C.
     const { message } = run.cluster.find({ type: 'InstallSnapshot', from: 'A', to: 'C' });
     const resent = { ...message, term: 3 };
-    const inLaterTerm = run.cluster.ask(run.stateOf('C'), resent);
+    const dryRun = run.cluster.ask(run.stateOf('C'), resent);
+
     run.deliver('InstallSnapshot', 'A', 'C');
     if (logOf(run.stateOf('C')).lastIndex < 9) {
       beaten({
@@ -169,7 +192,8 @@ export const longerLog: Attack = {
         },
       });
     }
-    if (inLaterTerm && logOf(inLaterTerm.state).lastIndex < 9) {
+
+    if (dryRun && logOf(dryRun.state).lastIndex < 9) {
       beaten({
         network: 'C gets a snapshot up to index 8, which ends in term 2.',
         node: 'Your C keeps x=9 at index 9, but would drop it if a leader of term 3 sent the same snapshot.',
@@ -202,6 +226,7 @@ const lateHints: Hint = [
   'The condition is `install.lastIncludedIndex <= me.commitIndex`.',
 ];
 
+/** Continues `strandC`. C's log is longer than the snapshot, but C still has to install it. */
 function deliverNeededSnapshot(run: Run): void {
   run.deliver('InstallSnapshot', 'A', 'C');
   if (valueAt(run, 'C', 'x') !== '4') {
@@ -215,7 +240,10 @@ function deliverNeededSnapshot(run: Run): void {
   }
 }
 
-/** The ordinary job of skip-old-snapshot. */
+/**
+ * Checks the ordinary job of skip-old-snapshot: C is already beyond the snapshot in flight.
+ * `network` tells the student how that came about.
+ */
 function deliverOldSnapshot(run: Run, network: string): void {
   const before = valueAt(run, 'C', 'x');
   run.deliver('InstallSnapshot', 'A', 'C');
@@ -240,6 +268,7 @@ export const wrongEntries: Attack = {
     strandC(run);
     run.duplicate('InstallSnapshot', 'A', 'C');
     deliverNeededSnapshot(run);
+
     run.deliver('InstallSnapshotReply', 'C', 'A');
     writeX(run, 5);
     exchangeNewest(run, 'AppendEntries', 'A', 'C');
@@ -266,7 +295,9 @@ export const lateSnapshot: Attack = {
       run.settle();
       writeX(run, 5, 6, 7);
       run.settle();
-      // C learns of three commits at once, so it compacts at 10, and not again when A does, at 12.
+
+      // Each x=n lands at index n. C learns of three commits at once, so it compacts at index 10,
+      // and not again when A does, at index 12.
       writeX(run, 8, 9, 10);
       run.settle('A', 'B');
       exchangeNewest(run, 'AppendEntries', 'A', 'C');
@@ -274,6 +305,8 @@ export const lateSnapshot: Attack = {
       writeX(run, 11);
       run.settle();
     });
+
+    // A sends C its snapshot up to index 12, but the entries reach C first.
     writeX(run, 12);
     run.settle('A', 'B');
     run.timeout('A', 'heartbeat');
