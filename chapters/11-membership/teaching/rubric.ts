@@ -1,4 +1,7 @@
-// How chapter 11 is graded.
+// How chapter 11 is graded: by the features of chapter 10, by membership changes, and by leadership
+// transfers. A feature lists checks, which must hold at every step, goals, which the cluster must
+// reach in time, and the runs that test them (see lib/chapter/rubric.ts). A check is wrapped in its
+// severity (see lib/checks/stakes.ts).
 
 import { lostEntry, needlessElections, staleRead, twoLeaders } from '../../../lib/checks/harms.ts';
 import {
@@ -43,7 +46,7 @@ import { stormsWithChanges } from '../../../lib/trials/liveness/survive-storms.t
 import { transferUnderLoad } from '../../../lib/trials/liveness/transfers.ts';
 import { discardedConfiguration } from '../../../lib/trials/safety/discarded-configuration.ts';
 import { rivalOfTransferTarget } from '../../../lib/trials/safety/rival-candidates.ts';
-import { compactsDisk, rubric as before } from '../../10-snapshots/teaching/rubric.ts';
+import { compactsDisk, rubric as previousRubric } from '../../10-snapshots/teaching/rubric.ts';
 
 export const membership: Feature = {
   abilities: { changes: true },
@@ -84,12 +87,14 @@ const transfer: Feature = {
   shortRuns: [rivalOfTransferTarget],
   checks: [
     unsafe(noLeaseAfterTransfer, staleRead),
+    // Obeying a stale TimeoutNow is unsafe for a node that uses leases, and otherwise disruptive.
     unsafe(staleTimeoutNowIsIgnored, staleRead, usesLeases),
     departure(staleTimeoutNowIsIgnored, needlessElections),
     departure(successorHasCaughtUp, failedTransfer),
     difference(successorIsVoter, failedTransfer),
     departure(successorGetsVotes, 'The chosen node cannot win its election.'),
-    // The lesson of commit 140f19b3 allowed these two, so they cost no points.
+    // A version of the lesson (commit 140f19b3) allowed what the next two checks forbid, so they
+    // cost no points.
     difference(transferKeepsDeadline, 'An administrator who keeps asking stops the cluster.'),
     difference(noChangeDuringTransfer, 'The successor may depose the leader, and then lose.'),
   ],
@@ -97,7 +102,8 @@ const transfer: Feature = {
   furtherRuns: [{ goal: transferUnderLoad, script: deposedDuringTransfer }],
 };
 
-export const rubric = rubricOf([...before.features, membership, transfer], {
+/** The points for safety require the `idea` goals. Later chapters inherit only the features. */
+export const rubric = rubricOf([...previousRubric.features, membership, transfer], {
   idea: [removeAndAdd],
   checks: [compactsDisk],
   goals: [logCompaction],

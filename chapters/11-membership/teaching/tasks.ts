@@ -1,4 +1,5 @@
-// What a student decides in the exercise of chapter 11.
+// The rules that a student has to work out from their purpose alone, in the exercise of chapter 11.
+// `when` maps each condition that the student writes to the reference conditions that it replaces.
 
 import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
@@ -26,7 +27,7 @@ export const tasks: Readonly<Record<string, ExerciseTask>> = {
   },
   'become-leader': {
     purpose: 'A candidate that has won the election becomes leader.',
-    // Only under this name does it replace the condition of chapter 3.
+    // The student's condition has to keep this name, or it would not replace that of chapter 3.
     when: { 'has votes from a majority': ['has votes from a majority'] },
   },
   resign: {

@@ -1,4 +1,9 @@
-// The attacks on the rules with which a leader changes the configuration.
+// The attacks on the rules with which a leader changes the configuration (§6). An attack is a
+// script in which the network tries to make one of a student's rules misbehave. It calls `beaten`
+// if the rule falls for it, and `failsJob` if the rule fails at its ordinary job (see
+// lib/chapter/attack.ts). In `run.change`, `changeTo`, and `hasVoters`, the first node is the one
+// that is asked, and the rest are the voters. With `foundedBy(three, five)`, five nodes run, but
+// only A, B, and C start as voters.
 
 import {
   four,
@@ -22,7 +27,10 @@ import {
   replaceUnreachable,
 } from './moves.ts';
 
-/** The harm, if A decides without B and C, which are cut off from it. */
+/**
+ * Plays out the harm if A decides without B and C, which are cut off from it. Returns a sentence
+ * about the lost write, or false if the run takes another course.
+ */
 function splitBrain(run: Run): string | false {
   const results = collectClientResults(run, () => {
     run.request('A', 'x=1');
@@ -56,6 +64,7 @@ export const secondChange: Attack = {
         harm: () => splitBrain(run),
       });
     }
+
     run.heal();
     timeOut(run, 'A', 'heartbeat');
     changeTo(run, 'A', 'A', 'B', 'D');
@@ -77,7 +86,10 @@ export const secondChange: Attack = {
   ],
 };
 
-/** The bug of 2015. B and D are a majority of B's voters, and A and C of A's. */
+/**
+ * The bug in the dissertation's single-server changes, which Ongaro corrected in 2015. B and D are
+ * a majority of B's voters [B, C, D], and A and C are a majority of A's voters [A, B, C].
+ */
 export const rivalChange: Attack = {
   name: 'a change that an earlier leader left behind',
   rule: 'begin-change',
@@ -113,6 +125,7 @@ export const rivalChange: Attack = {
         },
       });
     }
+
     timeOut(run, 'B', 'heartbeat');
     changeTo(run, 'B', 'B', 'C', 'D');
   },
@@ -130,20 +143,25 @@ export const unawareVoters: Attack = {
   start: foundedBy(three, five),
   targets: ['A'],
   play(run) {
-    let step = 0;
+    // The blame goes to the first step after which A has only the new voters.
+    let leaveJointStep: number | undefined;
     run.listen(() => {
-      if (step === 0 && hasVoters(run, 'A', 'A', 'D', 'E')) step = run.steps;
+      if (leaveJointStep === undefined && hasVoters(run, 'A', 'A', 'D', 'E')) {
+        leaveJointStep = run.steps;
+      }
     });
+
     replaceUnreachable(run);
-    if (step > 0) {
+    if (leaveJointStep !== undefined) {
       beaten({
         network: 'A is asked to replace B and C with D and E, while B and C are cut off.',
         node: 'Your A ends joint consensus without them.',
         risk: 'B and C can still elect a leader of their own.',
         harm: () => splitBrain(run),
-        step,
+        step: leaveJointStep,
       });
     }
+
     run.heal();
     for (let beats = 0; beats < 2; beats++) timeOut(run, 'A', 'heartbeat');
     if (!hasVoters(run, 'A', 'A', 'D', 'E')) {
@@ -153,6 +171,7 @@ export const unawareVoters: Attack = {
         risk: 'The rule is too strict, and the cluster still depends on the old voters.',
       });
     }
+
     removeTwoWhileBusy(
       run,
       'A',
@@ -197,6 +216,7 @@ export const unknownRemoval: Attack = {
         ],
       });
     }
+
     run.change('A', 'B', 'C');
     run.dropAll();
     if (!leads(run, 'A')) {
@@ -215,6 +235,7 @@ export const unknownRemoval: Attack = {
         },
       });
     }
+
     for (let beats = 0; beats < 2 && leads(run, 'A'); beats++) timeOut(run, 'A', 'heartbeat');
     if (leads(run, 'A')) {
       failsJob({
@@ -223,6 +244,7 @@ export const unknownRemoval: Attack = {
         risk: 'The rule is too strict: the cluster depends on a machine that is about to be shut down.',
       });
     }
+
     run.prologue(() => {
       loseLeader(run, 'B', 'C');
       timeOut(run, 'C');

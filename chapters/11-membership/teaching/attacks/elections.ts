@@ -1,4 +1,7 @@
-// The attacks on elections in a cluster whose members change.
+// The attacks on elections in a cluster whose members change (§6). An attack is a script in which
+// the network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls
+// for it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts). With
+// `foundedBy(three, five)`, five nodes run, but only A, B, and C start as voters.
 
 import {
   four,
@@ -25,15 +28,18 @@ function voteForD(run: Run, ...voters: NodeId[]): void {
   for (const voter of voters) if (!leads(run, 'D')) exchangeNewest(run, 'RequestVote', 'D', voter);
 }
 
-const votesOfD = (run: Run) =>
-  `[${[Reflect.get(run.stateOf('D'), 'votesGranted')].flat().join(', ')}]`;
+/** Formats the votes that D has collected, as in `[A, D]`. */
+function formatVotesOfD(run: Run): string {
+  const votes: unknown = Reflect.get(run.stateOf('D'), 'votesGranted');
+  return `[${[votes].flat().join(', ')}]`;
+}
 
-/** The ordinary job of become-leader. E's vote completes D's quorum. */
+/** Checks the ordinary job of become-leader: E's vote completes D's quorum, so D has to lead. */
 function winWithE(run: Run, situation: string): void {
   exchangeNewest(run, 'RequestVote', 'D', 'E');
   if (!leads(run, 'D')) {
     failsJob({
-      network: `${situation} D gets the votes ${votesOfD(run)}.`,
+      network: `${situation} D gets the votes ${formatVotesOfD(run)}.`,
       node: 'Your D does not take the lead.',
       risk: 'The rule is too strict, because no rival can win this term.',
     });
@@ -52,13 +58,16 @@ export const wrongMajority: Attack = {
       loseLeader(run, ...five);
       run.heal();
     });
-    const joint = 'The voters are changing from [A, B, C] to [A, D, E] when an election begins.';
-    const takesLead = () => `Your D takes the lead with the votes ${votesOfD(run)}.`;
+    const duringJoint =
+      'The voters are changing from [A, B, C] to [A, D, E] when an election begins.';
+    const describeWin = () => `Your D takes the lead with the votes ${formatVotesOfD(run)}.`;
+
+    // These votes are a majority of the new voters, but not of the old ones.
     voteForD(run, 'A', 'E');
     if (leads(run, 'D')) {
       beaten({
-        network: joint,
-        node: takesLead(),
+        network: duringJoint,
+        node: describeWin(),
         risk: 'B and C can still elect a second leader.',
         harm() {
           campaign(run, 'B', 'C');
@@ -69,26 +78,29 @@ export const wrongMajority: Attack = {
         },
       });
     }
+
+    // These votes are a majority of the old voters, but not of the new ones.
     voteForD(run, 'B', 'C');
     if (leads(run, 'D')) {
       beaten({
-        network: joint,
-        node: takesLead(),
+        network: duringJoint,
+        node: describeWin(),
         risk: 'If A and E had already finished the change, they could elect a second leader.',
       });
     }
-    winWithE(run, joint);
+    winWithE(run, duringJoint);
 
+    // D removes itself, so its own vote stops counting.
     run.settle();
     run.change('D', 'A', 'E');
     loseLeader(run, 'A', 'D', 'E');
-    const removed =
+    const afterRemoval =
       'D makes A and E the only voters, but has to run again before that is committed.';
     voteForD(run, 'A');
     if (leads(run, 'D')) {
       beaten({
-        network: removed,
-        node: takesLead(),
+        network: afterRemoval,
+        node: describeWin(),
         risk: 'That is no quorum, and only a quorum rules out a second leader.',
         hints: [
           'How many of these votes come from voters? Is that a majority of two?',
@@ -97,7 +109,7 @@ export const wrongMajority: Attack = {
         ],
       });
     }
-    winWithE(run, removed);
+    winWithE(run, afterRemoval);
   },
   hints: [
     'Which group of voters does each of these votes belong to? Could the nodes that did not vote for this candidate elect somebody else?',
@@ -111,7 +123,10 @@ export const wrongMajority: Attack = {
   ],
 };
 
-/** The voters wait for a whole election timeout, so that none has any reason left to believe in a leader. */
+/**
+ * Lets a candidate run for election after the voters have waited for a whole election timeout, so
+ * that none of them has any reason left to believe in a leader.
+ */
 function replaceLeader(run: Run, candidate: NodeId, ...voters: NodeId[]): void {
   loseLeader(run, candidate, ...voters);
   for (const voter of voters) run.timeout(voter);
@@ -132,6 +147,7 @@ export const disruptiveCandidate: Attack = {
     exchangeNewest(run, 'PreVote', 'C', 'B');
     run.timeout('A', 'heartbeat');
     exchangeNewest(run, 'AppendEntries', 'A', 'B');
+
     const network =
       'C becomes a candidate during a short outage. When its requests arrive, A and B are in touch again.';
     run.deliver('RequestVote', 'C', 'B');
@@ -150,6 +166,7 @@ export const disruptiveCandidate: Attack = {
         },
       });
     }
+
     run.deliver('RequestVote', 'C', 'A');
     if (!leads(run, 'A')) {
       beaten({
@@ -172,6 +189,8 @@ export const disruptiveCandidate: Attack = {
         risk: 'The rule is too strict with candidates, and the cluster stays without a leader.',
       });
     }
+
+    // B misses the change that adds D, and must still vote for D.
     run.partition(['A', 'C', 'D'], ['B']);
     run.change('C', ...four);
     run.settle();
@@ -179,10 +198,11 @@ export const disruptiveCandidate: Attack = {
     run.heal();
     replaceLeader(run, 'D', 'A', 'B');
     if (!leads(run, 'D')) {
+      const ignoringVoter = run.stateOf('B').votedFor === 'D' ? 'A' : 'B';
       failsJob({
         network:
           'C adds D while B is cut off, and then crashes. D needs the votes of both A and B.',
-        node: `Your ${run.stateOf('B').votedFor === 'D' ? 'A' : 'B'} ignores it.`,
+        node: `Your ${ignoringVoter} ignores it.`,
         risk: 'The rule is too strict with candidates, and an election that the cluster needs fails.',
       });
     }

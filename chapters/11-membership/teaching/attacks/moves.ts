@@ -1,4 +1,7 @@
-// The moves and questions that the attacks of chapter 11 share.
+// Steps and questions that the attacks of chapter 11 share. An attack is a script that drives a
+// simulated cluster (a `Run`) to test one of a student's rules. `failsJob` ends it if that rule
+// fails at its ordinary job. A configuration is one group of voters, or two during joint consensus
+// (§6).
 
 import {
   countInFlight,
@@ -18,7 +21,9 @@ import { commandOf } from '../../state.ts';
 export const hasVoters = (run: Run, id: NodeId, ...voters: NodeId[]): boolean =>
   commandOf(run.stateOf(id).configuration ?? []) === commandOf([voters]);
 
-/** Every message is lost, until none of these nodes leads or hears from a leader. */
+/**
+ * Fires these nodes' timers until none of them leads or hears from a leader. All messages are lost.
+ */
 export function loseLeader(run: Run, ...nodes: NodeId[]): void {
   for (const node of nodes) {
     run.attempt({ type: 'timeout', node, timer: 'contact' });
@@ -27,7 +32,10 @@ export function loseLeader(run: Run, ...nodes: NodeId[]): void {
   run.dropAll();
 }
 
-/** A begins to replace B and C with D and E, while B and C are cut off. So it can't commit the joint configuration. */
+/**
+ * Elects A, and has it begin to replace B and C with D and E. B and C are cut off, so A can't
+ * commit the joint configuration.
+ */
 export function replaceUnreachable(run: Run): void {
   electA(run);
   run.partition(['A', 'D', 'E'], ['B', 'C']);
@@ -35,7 +43,9 @@ export function replaceUnreachable(run: Run): void {
   run.settle();
 }
 
-/** The ordinary job of begin-change, for a leader whose whole log is committed. */
+/**
+ * Checks the ordinary job of begin-change: a leader whose whole log is committed makes a change.
+ */
 export function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
   run.change(leader, ...voters);
   run.settle();
@@ -53,22 +63,31 @@ export function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
   }
 }
 
-/** Makes all five nodes voters, one at a time. A refused request is repeated after a write and a heartbeat. */
+/**
+ * Makes all five nodes voters, one at a time. A refused request is repeated after a write and a
+ * heartbeat.
+ */
 function growToFive(run: Run, leader: NodeId): void {
   for (const node of five) {
     const voters = five.filter((id) => id === node || votersOf(run, leader).includes(id));
     const isOver = () => hasVoters(run, leader, ...voters) || !leads(run, leader);
+
     for (let tries = 0; tries < 2 && !isOver(); tries++) {
       run.change(leader, ...voters);
       run.settle();
       if (!isOver()) run.request(leader, 'x=0');
       if (!isOver()) timeOut(run, leader, 'heartbeat');
     }
+
+    // This last attempt ends the attack if the leader still refuses.
     if (!isOver()) changeTo(run, leader, ...voters);
   }
 }
 
-/** Keeps only the newest message of each type on each link. A reply may cause another request, so they would pile up otherwise. */
+/**
+ * Keeps only the newest message of each type on each link. A reply may cause another request, so
+ * the messages would otherwise pile up.
+ */
 function dropOvertaken(run: Run): void {
   const messages = run.cluster.inFlight.map(({ message }) => message);
   for (const { type, from, to } of messages) {
@@ -76,12 +95,16 @@ function dropOvertaken(run: Run): void {
   }
 }
 
-/** Our rules need at most four. The rest are for a rule that waits for a heartbeat, a snapshot, or another request. */
-const roundsOfWrites = 15;
+/**
+ * The reference rules finish a removal within four writes. The rest are for a rule that waits for a
+ * heartbeat, a snapshot, or another request.
+ */
+const maxWrites = 15;
 
 /**
- * The cluster grows to five voters, and two of them are removed while clients write. Each write reaches the leader before the
- * replies to the one before it, so its log always ends in an uncommitted entry. `hints` are for a rule that waits for that to end.
+ * Grows the cluster to five voters, and checks that two of them can be removed while clients write.
+ * Each write reaches the leader before the replies to the previous write, so the log always ends in
+ * an uncommitted entry. `hints` are for a rule that waits until the whole log is committed.
  */
 export function removeTwoWhileBusy(
   run: Run,
@@ -90,32 +113,45 @@ export function removeTwoWhileBusy(
   hints: Hint,
 ): void {
   run.prologue(() => growToFive(run, leader));
+
   const staying = five.filter((id) => !leaving.includes(id));
-  const isOver = () =>
-    !leads(run, leader) || (hasVoters(run, leader, ...staying) && staying.includes(leader));
-  for (let round = 0; round < roundsOfWrites && !isOver(); round++) {
+  const isOver = () => {
+    if (!leads(run, leader)) return true;
+    // A leader that removes itself is not done until it has stepped down.
+    return hasVoters(run, leader, ...staying) && staying.includes(leader);
+  };
+
+  for (let round = 0; round < maxWrites && !isOver(); round++) {
     run.request(leader, `x=${round + 1}`);
+
     const voters = votersOf(run, leader);
-    const next = leaving.find((id) => voters.includes(id));
-    // A leader may take only single-server changes (thesis §4.1), so every other request is one.
-    const wanted =
-      round % 2 === 0 ? staying : five.filter((id) => id !== next && voters.includes(id));
+    const nextToLeave = leaving.find((id) => voters.includes(id));
     const isJoint = !hasVoters(run, leader, ...voters);
-    if (next && !isJoint) run.change(leader, ...wanted);
+    if (nextToLeave && !isJoint) {
+      // A leader may accept only single-server changes (thesis §4.1), so every other request
+      // removes just one node.
+      const withoutNext = five.filter((id) => id !== nextToLeave && voters.includes(id));
+      const requestedVoters = round % 2 === 0 ? staying : withoutNext;
+      run.change(leader, ...requestedVoters);
+    }
+
+    // Every third round has a heartbeat.
     if (round % 3 === 2) run.timeout(leader, 'heartbeat');
     dropOvertaken(run);
     run.deliverAll();
   }
   if (isOver()) return;
+
   failsJob({
     network: `Clients keep writing. An administrator asks ${leader} to remove ${leaving.join(' and ')}, two of five voters, and retries if it refuses.`,
-    node: `After ${roundsOfWrites} writes, your ${leader} ${phaseOf(run, leader)}.`,
+    node: `After ${maxWrites} writes, your ${leader} ${describeStall(run, leader)}.`,
     risk: 'The rule is too strict: the busy cluster still depends on a machine that has to go.',
     hints,
   });
 }
 
-function phaseOf(run: Run, leader: NodeId): string {
+/** Describes where a removal is stuck, in words that follow the leader's name. */
+function describeStall(run: Run, leader: NodeId): string {
   const voters = votersOf(run, leader);
   if (!voters.includes(leader)) return 'still leads, although it is no longer a voter';
   return hasVoters(run, leader, ...voters)
