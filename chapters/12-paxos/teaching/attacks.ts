@@ -1,4 +1,5 @@
-// The attacks on the exercise of chapter 12, in the order in which a student meets them.
+// The attacks on the exercise of chapter 12, in the order in which a student meets them. An attack
+// is a script in which the network tries to make one of the student's rules misbehave.
 
 import * as acceptances from './attacks/acceptances.ts';
 import * as promises from './attacks/promises.ts';

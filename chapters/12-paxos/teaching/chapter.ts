@@ -1,4 +1,6 @@
-// Chapter 12 as the tools see it.
+// Describes chapter 12 (Paxos) to the commands, the grader, and the website: its reference node,
+// its scripted runs (scenarios), its exercise, and how that exercise is graded. `Chapter` in
+// lib/chapter/scenario.ts explains each field.
 
 import { electionSafety, termsNeverDecrease } from '../../../lib/checks/properties/election.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';

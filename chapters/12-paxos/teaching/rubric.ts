@@ -1,4 +1,7 @@
-// How chapter 12 is graded.
+// How chapter 12 is graded. Paxos is a single feature, which builds on no earlier chapter. A
+// feature lists checks, which must hold at every step, goals, which the cluster must reach in time,
+// and the runs that test them (see lib/chapter/rubric.ts). A check is wrapped in its severity (see
+// lib/checks/stakes.ts).
 
 import {
   electionSafety,
@@ -38,6 +41,7 @@ const paxos: Feature = {
     unsafe(acceptedIsOnDisk, twoValues),
     ...promisesOnDisk,
   ],
+  // Requirements cost no points. They explain a failed run, and name the rules to look at.
   requirements: [
     ...requirements,
     { property: promisesAreKept, rules: () => ['accept'], explains: 'unsafety' },

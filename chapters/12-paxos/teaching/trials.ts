@@ -1,4 +1,6 @@
-// The trials of Paxos: through the storms that Raft survives, and one value is chosen when they are over.
+// The simulated runs that grade Paxos. The trial puts it through the same kind of storm (all faults
+// at once) that Raft has to survive, and demands that a value is chosen afterward. The short runs
+// set up situations in which a faulty node would let two values be chosen.
 
 import { deliverAtRandom } from '../../../lib/trials/drivers/deliver.ts';
 import type { Run } from '../../../lib/cluster/run.ts';
@@ -24,7 +26,17 @@ const stormyFaults: Faults = {
 /** Once the faults stop, every running node learns the value within this time. */
 const chosenWithinMs = 4000;
 
+const stormMs = 2500;
+const pollEveryMs = 200;
 const load = { requestEveryMs: 30 };
+
+/** Finds a running node that has not learned which value is chosen. */
+function findUninformedNode({ cluster }: Run): NodeId | undefined {
+  return cluster.nodes.find((id) => {
+    const state = cluster.stateOf(id);
+    return cluster.isUp(id) && (!('chosen' in state) || state.chosen === null);
+  });
+}
 
 export const paxosStorms: Trial = {
   name: 'paxos-storms',
@@ -34,28 +46,29 @@ export const paxosStorms: Trial = {
     'Messages are lost, late, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every node ' +
     'learns which value is chosen.',
   runs: 3,
+  // The cluster has three, five, or seven nodes.
   nodes: (seed) => firstNodeIds(3 + 2 * (seed % 3)),
   timing: jitteryTiming,
   play(run) {
-    run.runFor(2500, { ...stormyFaults, ...load });
+    run.runFor(stormMs, { ...stormyFaults, ...load });
     run.heal();
+
     expectGoal(run, neverLearned, (run) => {
-      const { cluster } = run;
-      const ignorant = () =>
-        cluster.nodes.find((id) => {
-          const state = cluster.stateOf(id);
-          return cluster.isUp(id) && (!('chosen' in state) || state.chosen === null);
-        });
-      for (let waitedMs = 0; waitedMs < chosenWithinMs && ignorant(); waitedMs += 200) {
-        run.runFor(200, load);
+      for (let waitedMs = 0; waitedMs < chosenWithinMs; waitedMs += pollEveryMs) {
+        if (!findUninformedNode(run)) break;
+        run.runFor(pollEveryMs, load);
       }
-      const id = ignorant();
+
+      const id = findUninformedNode(run);
       if (id) missGoal(`after ${chosenWithinMs} ms without faults, ${id} still does not know`);
     });
   },
 };
 
-/** Every node wants a value of its own. They try one after the other, and each gets only so far with only some of the others. */
+/**
+ * Every node wants a value of its own. Random nodes propose one after the other, and each reaches
+ * only some of its peers, for a limited number of messages.
+ */
 export const rivalProposals: ShortRun = {
   name: 'rival-proposals',
   runs: 60,
@@ -69,11 +82,13 @@ export const rivalProposals: ShortRun = {
         run.attempt({ type: 'restart', node });
         if (!cluster.isUp(node)) return;
       }
+
       run.request(node, `from-${node}`);
       run.attempt({ type: 'timeout', node, timer: 'election' });
+
       const group = cluster.nodes.filter((id) => id === node || random.chance(0.6));
-      const most = random.between(2, 5 * group.length);
-      deliverAtRandom(run, random, group, { arrive: 0.9, duplicate: 0.1, maxMessages: most });
+      const maxMessages = random.between(2, 5 * group.length);
+      deliverAtRandom(run, random, group, { arrive: 0.9, duplicate: 0.1, maxMessages });
       if (random.chance(0.5)) run.dropAll();
     }
   },

@@ -1,4 +1,8 @@
-// The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned.
+// The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned. An attack is
+// a script in which the network tries to make one of a student's rules misbehave. It calls `beaten`
+// if the rule falls for it, and `failsJob` if the rule fails at its ordinary job (see
+// lib/chapter/attack.ts). The helpers from moves.ts take the proposer first, and the peers that it
+// reaches last.
 
 import {
   countInFlight,
@@ -15,7 +19,7 @@ import { ask, runBothPhases, chosenAt, disagree, prepare, proposalOf } from './m
 
 const risk = 'Another value can still be chosen.';
 
-/** The ordinary job of phase 2. This peer completes the majority for A's x=1. */
+/** Checks the ordinary job of phase 2: this peer completes the majority that chooses A's x=1. */
 function finishWith(run: Run, peer: NodeId): void {
   ask(run, 'Accept', 'A', peer);
   if (chosenAt(run, 'A') !== 'x=1') {
@@ -46,6 +50,7 @@ export const lateProposal: Attack = {
         },
       });
     }
+
     run.timeout('A');
     ask(run, 'Prepare', 'A', 'B');
     finishWith(run, 'B');
@@ -85,7 +90,7 @@ export const forgottenValue: Attack = {
   ],
 };
 
-/** The harm, if x=1 has not got past A and B. */
+/** Plays out the harm if at most A and B have accepted x=1: C, D, and E choose x=2. */
 function chooseRival(run: Run): string | false {
   prepare(run, 'C', 'x=2', 'D', 'E');
   return disagree(run, 'C', 'D', 'E');
@@ -118,7 +123,10 @@ export const duplicateAcceptance: Attack = {
   ],
 };
 
-/** E has missed A's announcement, so it has the value chosen again, and announces it, too. */
+/**
+ * E has missed A's announcement, so it has the value chosen again, and announces it, too. The
+ * attack is lost if the two nodes then keep answering each other's announcements.
+ */
 function announceTwice(run: Run): void {
   run.dropAll();
   runBothPhases(run, 'E', 'x=2', 'B', 'C');
@@ -157,6 +165,7 @@ export const minority: Attack = {
         harm: () => chooseRival(run),
       });
     }
+
     finishWith(run, 'C');
     const step = run.steps;
     run.settle('A', 'D');
@@ -168,6 +177,7 @@ export const minority: Attack = {
         step,
       });
     }
+
     announceTwice(run);
   },
 };

@@ -1,10 +1,14 @@
-// The moves and questions that the attacks of chapter 12 share.
+// Steps and questions that the attacks on Paxos share. An attack is a script that drives a
+// simulated cluster (a `Run`) to test one of a student's rules. `failsJob` ends it if that rule
+// fails at its ordinary job. In phase 1, a proposer sends Prepare to collect promises. In phase 2,
+// it sends Accept to propose a value. A term is what Paxos calls a proposal number.
 
 import { countInFlight, deliverNewest } from '../../../../lib/chapter/attack-moves.ts';
 import { failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 
+/** Returns the value that a node believes is chosen, or null if it knows of none. */
 export function chosenAt(run: Run, id: NodeId): string | null {
   const chosen: unknown = Reflect.get(run.stateOf(id), 'chosen');
   return typeof chosen === 'string' ? chosen : null;
@@ -12,13 +16,15 @@ export function chosenAt(run: Run, id: NodeId): string | null {
 
 /** The value in the newest Accept from this node that is in flight. */
 export function proposalOf(run: Run, id: NodeId): string | undefined {
-  const found = run.cluster.inFlight.findLast(
+  const accept = run.cluster.inFlight.findLast(
     ({ message }) => message.type === 'Accept' && message.from === id,
   );
-  return found && String(Reflect.get(found.message, 'value'));
+  return accept && String(Reflect.get(accept.message, 'value'));
 }
 
-/** A round trip with each of these peers, as far as the nodes send the messages for it. */
+/**
+ * Delivers a node's newest request to each peer, and then the reply. Unsent messages are skipped.
+ */
 export function ask(run: Run, type: 'Prepare' | 'Accept', id: NodeId, ...peers: NodeId[]): void {
   for (const peer of peers) {
     if (countInFlight(run, type, id, peer) === 0) continue;
@@ -29,7 +35,7 @@ export function ask(run: Run, type: 'Prepare' | 'Accept', id: NodeId, ...peers: 
   }
 }
 
-/** Phase 1: a node wants a value, starts a term, and hears from these peers. */
+/** Plays phase 1: a client asks a node for a value, and the node starts a term with these peers. */
 export function prepare(run: Run, id: NodeId, value: string, ...peers: NodeId[]): void {
   run.request(id, value);
   run.timeout(id);
@@ -42,19 +48,28 @@ export function runBothPhases(run: Run, id: NodeId, value: string, ...peers: Nod
   ask(run, 'Accept', id, ...peers);
 }
 
-/** The harm: these peers get a node's proposal, and then two nodes disagree about what is chosen. */
+/**
+ * Plays out the harm of a mistake by delivering a node's proposal to these peers. Returns a
+ * sentence if two nodes then disagree about what is chosen, and otherwise false.
+ */
 export function disagree(run: Run, id: NodeId, ...peers: NodeId[]): string | false {
   ask(run, 'Accept', id, ...peers);
   const value = chosenAt(run, id);
-  const other = run.cluster.nodes.find((each) => ![null, value].includes(chosenAt(run, each)));
-  return (
-    value !== null &&
-    other !== undefined &&
-    `In the end, ${id} believes that ${value} is chosen, and ${other} that ${chosenAt(run, other)} is.`
-  );
+  if (value === null) return false;
+
+  const dissenter = run.cluster.nodes.find((other) => {
+    const otherValue = chosenAt(run, other);
+    return otherValue !== null && otherValue !== value;
+  });
+  if (dissenter === undefined) return false;
+
+  return `In the end, ${id} believes that ${value} is chosen, and ${dissenter} that ${chosenAt(run, dissenter)} is.`;
 }
 
-/** The ordinary job of phase 1, once a majority has been asked, and none of them has accepted another value. */
+/**
+ * Checks the ordinary job of phase 1: the node proposes its client's value. Call it once a majority
+ * has been asked, none of which has accepted another value.
+ */
 export function expectProposal(run: Run, id: NodeId, value: string): void {
   const proposed = proposalOf(run, id);
   if (proposed !== value) {

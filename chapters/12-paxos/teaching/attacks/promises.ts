@@ -1,4 +1,8 @@
-// The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose.
+// The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose. An
+// attack is a script in which the network tries to make one of a student's rules misbehave. It
+// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
+// (see lib/chapter/attack.ts). The helpers from moves.ts take the proposer first, and the peers
+// that it reaches last.
 
 import { five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -58,6 +62,7 @@ function requestLate(run: Run): void {
       ],
     });
   }
+
   run.request('A', 'x=1');
   if (!hasTimer(run)) {
     beaten({
@@ -70,22 +75,26 @@ function requestLate(run: Run): void {
 }
 
 /** A node may back off, and let a few timeouts pass before it tries again. */
-const patienceInTimeouts = 8;
+const maxBackoffTimeouts = 8;
 
-/** `step` is that of A's latest attempt. */
-function expectRetry(run: Run, step: number): void {
+/**
+ * Loses all messages, and checks that A tries again. If A has no timer running, the blame goes to
+ * `attemptStep`, the step of its latest attempt.
+ */
+function expectRetry(run: Run, attemptStep: number): void {
   run.dropAll();
-  for (let waited = 0; waited < patienceInTimeouts && hasTimer(run); waited++) {
+  for (let waited = 0; waited < maxBackoffTimeouts && hasTimer(run); waited++) {
     run.timeout('A');
     if (run.cluster.inFlight.length > 0) return;
   }
+
   beaten({
     network: 'A and C each start a term, but the network loses their latest messages.',
     node: hasTimer(run)
-      ? `Your A times out ${patienceInTimeouts} times, and does not try again.`
+      ? `Your A times out ${maxBackoffTimeouts} times, and does not try again.`
       : 'Your A has no election timer running, so it does not try again.',
     risk: 'If no node does, nothing is ever chosen.',
-    ...(!hasTimer(run) && { step }),
+    ...(!hasTimer(run) && { step: attemptStep }),
     hints: timerHints,
   });
 }
@@ -98,9 +107,10 @@ export const twoProposers: Attack = {
   play(run) {
     requestLate(run);
     run.timeout('A');
-    const firstAttempt = run.steps;
+    const firstAttemptStep = run.steps;
     ask(run, 'Prepare', 'A', 'B');
     expectProposal(run, 'A', 'x=1');
+
     prepare(run, 'C', 'x=2', 'B');
     const { currentTerm } = run.stateOf('C');
     if (currentTerm === run.stateOf('A').currentTerm) {
@@ -114,8 +124,9 @@ export const twoProposers: Attack = {
         },
       });
     }
+
     // First A's proposal is lost, and then its next Prepare.
-    expectRetry(run, firstAttempt);
+    expectRetry(run, firstAttemptStep);
     expectRetry(run, run.steps);
   },
   hints: [
@@ -125,19 +136,23 @@ export const twoProposers: Attack = {
   ],
 };
 
-/** A and B choose x=1. Then one of B and C wants x=2, and asks the other. Only B can tell it of x=1. */
-function proposeAfterChoice(run: Run, id: NodeId, peer: NodeId, hints: Hint): void {
+/**
+ * A and B choose x=1. Then the proposer, which is B or C, wants x=2, and asks the other of the two.
+ * Only B knows of x=1, and the proposer has to propose that value anyway.
+ */
+function proposeAfterChoice(run: Run, proposer: NodeId, peer: NodeId, hints: Hint): void {
   prepare(run, 'A', 'x=1', 'B');
   expectProposal(run, 'A', 'x=1');
   ask(run, 'Accept', 'A', 'B');
   run.dropAll();
-  prepare(run, id, 'x=2', peer);
-  const network = `A and B accept x=1, but only A learns that it is chosen. Then ${id} wants x=2, and can reach only ${peer}.`;
-  const proposed = proposalOf(run, id);
-  const node = `With your rule, ${id} proposes ${proposed || 'nothing'}.`;
+
+  prepare(run, proposer, 'x=2', peer);
+  const network = `A and B accept x=1, but only A learns that it is chosen. Then ${proposer} wants x=2, and can reach only ${peer}.`;
+  const proposed = proposalOf(run, proposer);
+  const node = `With your rule, ${proposer} proposes ${proposed || 'nothing'}.`;
   if (!proposed) failsJob({ network, node, risk: 'B and C are a majority, but learn no value.' });
   if (proposed !== 'x=1') {
-    beaten({ network, node, risk, hints, harm: () => disagree(run, id, peer) });
+    beaten({ network, node, risk, hints, harm: () => disagree(run, proposer, peer) });
   }
 }
 
@@ -166,6 +181,7 @@ export const forgottenPromise: Attack = {
     prepare(run, 'C', 'x=2', 'B');
     expectProposal(run, 'C', 'x=2');
     const step = run.steps;
+
     reboot(run, 'B');
     ask(run, 'Accept', 'A', 'B');
     if (chosenAt(run, 'A') !== null) {
@@ -220,6 +236,7 @@ export const latePromise: Attack = {
         harm,
       });
     }
+
     ask(run, 'Prepare', 'A', 'B');
     const network = "B promises A's current term, and reports that it has accepted x=2.";
     const proposed = proposalOf(run, 'A');
@@ -260,12 +277,15 @@ export const rivalValues: Attack = {
         ],
       });
     }
+
     ask(run, 'Prepare', 'A', 'E');
     expectProposal(run, 'A', 'x=1');
     ask(run, 'Accept', 'A', 'E');
     runBothPhases(run, 'B', 'x=2', 'C', 'D');
     run.dropAll();
-    // The right value is neither the first, nor the last, nor the most common one.
+
+    // A's promises report x=1 (its own), x=2 (C's), and x=1 (E's). So the right value, x=2, is
+    // neither the first, nor the last, nor the most common one.
     run.timeout('A');
     ask(run, 'Prepare', 'A', 'C', 'E');
     const network =
@@ -278,6 +298,7 @@ export const rivalValues: Attack = {
     if (proposed !== 'x=2') {
       beaten({ network, node, risk, harm: () => disagree(run, 'A', 'C', 'E') });
     }
+
     const step = run.steps;
     ask(run, 'Accept', 'A', 'C', 'E');
     if (chosenAt(run, 'A') !== 'x=2') {
