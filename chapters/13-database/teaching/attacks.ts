@@ -1,4 +1,9 @@
-// The attacks on the exercise of chapter 13, in the order in which a student meets them. Most of them only waste time or messages.
+// The attacks on the exercise of chapter 13, in the order in which a student meets them. An attack
+// is a script in which the network tries to make one of a student's rules misbehave. It calls
+// `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job (see
+// lib/chapter/attack.ts). Most mistakes here only waste time or messages (`isOnlySlower`). A round
+// is a numbered batch of AppendEntries, one for each peer. Once a majority replies, it confirms the
+// reads that arrived before it began (thesis §6.4).
 
 import {
   campaign,
@@ -18,7 +23,9 @@ import type { Step } from '../../../lib/cluster/step.ts';
 
 const read = (run: Run, client: string) =>
   run.request('A', { command: 'x?', client, sequence: 1, read: 'index' });
-const countToB = (run: Run) => countInFlight(run, 'AppendEntries', 'A', 'B');
+
+/** Counts the AppendEntries that are in flight from A to B. */
+const countAppendsToB = (run: Run) => countInFlight(run, 'AppendEntries', 'A', 'B');
 
 function write(run: Run, count: number): void {
   for (let value = 1; value <= count; value++) run.request('A', `x=${value}`);
@@ -54,16 +61,17 @@ const burstOfWrites: Attack = {
   play(run) {
     electA(run);
     write(run, 4);
-    const sent = countToB(run);
+    const sent = countAppendsToB(run);
     const network = 'Four writes reach an idle leader before any follower can reply.';
-    const { length } = collectClientResults(run, () => {
+    const { length: answerCount } = collectClientResults(run, () => {
       run.settle();
       timeOut(run, 'A', 'heartbeat');
     });
-    if (length !== 4) {
+
+    if (answerCount !== 4) {
       failsJob({
         network,
-        node: `Your A confirms ${length} of them, even after a heartbeat.`,
+        node: `Your A confirms ${answerCount} of them, even after a heartbeat.`,
         risk: 'Each client needs an answer to its write.',
       });
     }
@@ -102,7 +110,7 @@ const crossingHeartbeat: Attack = {
     write(run, 8);
     run.roundTrip('AppendEntries', 'A', 'B');
     const network = 'While B stores one write, seven more reach A. Then B replies.';
-    if (countToB(run) === 0) {
+    if (countAppendsToB(run) === 0) {
       failsJob({
         network,
         node: 'Your A sends it nothing.',
@@ -110,6 +118,7 @@ const crossingHeartbeat: Attack = {
         isOnlySlower: true,
       });
     }
+
     run.deliver('AppendEntries', 'A', 'B');
     const missing = lastIndexOf(run, 'A') - lastIndexOf(run, 'B');
     if (missing > 0) {
@@ -120,11 +129,12 @@ const crossingHeartbeat: Attack = {
         isOnlySlower: true,
       });
     }
+
     run.request('A', 'y=1');
     run.timeout('A', 'heartbeat');
-    const before = countToB(run);
+    const sentBefore = countAppendsToB(run);
     run.deliver('AppendEntriesReply', 'B', 'A');
-    if (countToB(run) > before) {
+    if (countAppendsToB(run) > sentBefore) {
       beaten({
         network: 'A heartbeat is carrying y=1 to B when an earlier reply from B arrives.',
         node: 'Your A sends B another message, although it has nothing new.',
@@ -150,8 +160,9 @@ function leaveCBehind(run: Run): void {
 }
 
 /**
- * A round for reads postpones the next heartbeat, so it has to carry what that heartbeat would.
- * Otherwise, a follower whose replies come too late for catch-up gets only small messages.
+ * Checks the step in which A may have started a round for reads. Such a round postpones the next
+ * heartbeat, so it has to carry what that heartbeat would. Otherwise, a follower whose replies come
+ * too late for the rule catch-up gets only small messages.
  */
 function expectRoundToCatchUpC(run: Run, { effects = [], sent = [] }: Step): void {
   const step = run.steps;
@@ -187,24 +198,25 @@ const burstOfReads: Attack = {
   targets: ['A'],
   play(run) {
     electA(run);
-    const before = lastIndexOf(run, 'A');
+    const lastIndexBefore = lastIndexOf(run, 'A');
     let sent = 0;
-    const { length } = collectClientResults(run, () => {
+    const { length: answerCount } = collectClientResults(run, () => {
       for (const client of ['Ann', 'Bob', 'Cy', 'Dee']) read(run, client);
-      sent = countToB(run);
+      sent = countAppendsToB(run);
       run.settle();
       timeOut(run, 'A', 'heartbeat');
     });
+
     const network = 'Four reads reach an idle leader before any follower can reply.';
-    if (length < 4) {
+    if (answerCount < 4) {
       failsJob({
         network,
-        node: `Your A answers ${length} of them, even after a heartbeat.`,
+        node: `Your A answers ${answerCount} of them, even after a heartbeat.`,
         risk: 'Clients are left waiting in a healthy cluster.',
         isOnlySlower: true,
       });
     }
-    expectNoEntryAfter(run, before);
+    expectNoEntryAfter(run, lastIndexBefore);
     if (sent >= 4) {
       beaten({
         network,
@@ -224,20 +236,21 @@ const burstOfReads: Attack = {
   ],
 };
 
-/** A catches up with C, takes the lead back, and then gets one read. */
+/** A learns of C's term, takes the lead back, and must answer a single read in one round trip. */
 function readAlone(run: Run): void {
   timeOut(run, 'C', 'heartbeat');
   run.timeout('B', 'contact');
   campaign(run, 'A', 'B');
   run.settle();
-  const step = run.steps + 1;
+
+  const readStep = run.steps + 1;
   let sent = 0;
-  const { length } = collectClientResults(run, () => {
+  const { length: answerCount } = collectClientResults(run, () => {
     read(run, 'Eve');
-    sent = countToB(run);
+    sent = countAppendsToB(run);
     for (let trips = 0; trips < sent; trips++) run.roundTrip('AppendEntries', 'A', 'B');
   });
-  if (length === 0) {
+  if (answerCount === 0) {
     failsJob({
       network: 'Later, A leads again, and a single read arrives while no round is under way.',
       node:
@@ -246,7 +259,7 @@ function readAlone(run: Run): void {
           : 'Your A starts no round for it, and no rule after read-by-index sees the request (last: true).',
       risk: 'The client waits longer than the one round trip that it needs.',
       isOnlySlower: true,
-      step,
+      step: readStep,
       hints: [
         'If no round is under way, which round can serve this read, and who starts it?',
         'Any round that begins after the read has arrived serves it (thesis §6.4), so an idle leader starts one at once. read-by-index has to do that itself, because no later rule sees the request.',
@@ -256,6 +269,7 @@ function readAlone(run: Run): void {
   }
 }
 
+/** Ends the attack if a read has made A's log grow beyond this index. */
 function expectNoEntryAfter(run: Run, index: number): void {
   if (lastIndexOf(run, 'A') > index) {
     failsJob({
@@ -278,13 +292,16 @@ const oldRound: Attack = {
       write(run, 1);
       run.settle();
     });
+
+    // B's reply to this heartbeat stays in flight while C takes over.
     run.timeout('A', 'heartbeat');
     run.deliver('AppendEntries', 'A', 'B');
     for (const id of ['B', 'C']) run.timeout(id, 'contact');
     campaign(run, 'C', 'B');
     run.request('C', 'x=2');
     run.settle('B', 'C');
-    const before = lastIndexOf(run, 'A');
+
+    const lastIndexBefore = lastIndexOf(run, 'A');
     const [result] = collectClientResults(run, () => {
       read(run, 'Ann');
       run.deliver('AppendEntriesReply', 'B', 'A');
@@ -297,7 +314,7 @@ const oldRound: Attack = {
         risk: 'She misses a write that was confirmed before she asked.',
       });
     }
-    expectNoEntryAfter(run, before);
+    expectNoEntryAfter(run, lastIndexBefore);
     readAlone(run);
   },
 };
@@ -309,18 +326,19 @@ const idleRounds: Attack = {
   targets: ['A'],
   play(run) {
     run.timeout('A');
-    if (countToB(run) > 0) {
+    if (countAppendsToB(run) > 0) {
       beaten({
         network: "A's election timer runs out, and no client has asked for anything.",
         node: 'Your A starts a round of heartbeats, although it does not lead.',
         risk: 'The others can mistake it for their leader.',
       });
     }
+
     for (const type of ['PreVote', 'RequestVote']) exchangeNewest(run, type, 'A', 'B');
-    for (let trips = 0; trips < 4 && countToB(run) > 0; trips++) {
+    for (let trips = 0; trips < 4 && countAppendsToB(run) > 0; trips++) {
       run.roundTrip('AppendEntries', 'A', 'B');
     }
-    if (countToB(run) > 0) {
+    if (countAppendsToB(run) > 0) {
       beaten({
         network: 'A leads a cluster without clients, and B replies to each message at once.',
         node: 'After four round trips, your A is still sending more, although no heartbeat is due.',
@@ -328,6 +346,7 @@ const idleRounds: Attack = {
         isOnlySlower: true,
       });
     }
+
     run.timeout('A', 'heartbeat');
     const results = collectClientResults(run, () => {
       read(run, 'Ann');

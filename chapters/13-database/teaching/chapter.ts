@@ -1,4 +1,6 @@
-// Chapter 13 as the tools see it.
+// Describes chapter 13 (a real database) to the commands, the grader, and the website: its
+// reference node, its scripted runs (scenarios), its exercise, and how that exercise is graded.
+// `Chapter` in lib/chapter/scenario.ts explains each field.
 
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

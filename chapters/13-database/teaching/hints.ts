@@ -1,4 +1,5 @@
-// Help with the exercise of chapter 13: for each rule three hints, from a question to nearly the answer.
+// Hints for the exercise of chapter 13, keyed by the name of a rule. Each rule has three hints,
+// which go from a question to nearly the answer.
 
 import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 

@@ -1,4 +1,6 @@
-// The switches that the figures of chapter 13 invite a reader to try.
+// What a reader can try in the figures (interactive runs) of chapter 13, keyed by the run's name. A
+// switch replays the run without a rule or a condition. A figure shows the sentence of an `outcome`
+// once the nodes have the listed fields.
 
 import type { Switches } from '../../../lib/chapter/invitation.ts';
 

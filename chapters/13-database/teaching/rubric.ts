@@ -1,5 +1,6 @@
-// How chapter 13 is graded: like chapter 11, and by the number of messages. A database takes snapshots less often, so its logs
-// need not be short.
+// How chapter 13 is graded: by the features of chapter 11, and by the number of messages. A
+// database takes snapshots less often, so its logs need not be short. The points for safety require
+// the `idea` goal, while a `difference` only earns the student a note (see lib/chapter/rubric.ts).
 
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { leaderSendsBeforeWriting } from '../../../lib/checks/properties/advisory.ts';
@@ -9,9 +10,9 @@ import {
   batchedWrites,
   largeMessages,
 } from '../../../lib/trials/liveness/batching.ts';
-import { rubric as before } from '../../11-membership/teaching/rubric.ts';
+import { rubric as membershipRubric } from '../../11-membership/teaching/rubric.ts';
 
-export const rubric = rubricOf(before.features, {
+export const rubric = rubricOf(membershipRubric.features, {
   idea: [batchedWrites],
   checks: [
     difference(

@@ -1,4 +1,6 @@
-// What a student decides in the exercise of chapter 13.
+// The rules that a student has to work out from their purpose alone, in the exercise of chapter 13.
+// `when` maps each condition that the student writes to the reference conditions that it replaces.
+// `writes` names the actions and functions that the student writes.
 
 import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
