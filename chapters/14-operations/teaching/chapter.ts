@@ -1,4 +1,6 @@
-// Chapter 14 as the tools see it.
+// Describes chapter 14 (operating Raft) to the commands and the website. It has no rules or
+// exercise of its own, and plays its scripted runs (scenarios) with the node of chapter 11.
+// `Chapter` in lib/chapter/scenario.ts explains each field.
 
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

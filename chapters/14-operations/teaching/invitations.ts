@@ -1,4 +1,7 @@
-// The experiments and switches that the figures of chapter 14 invite a reader to try.
+// What a reader can try in the figures (interactive runs) of chapter 14, keyed by the run's name.
+// An invitation asks the reader to make some moves, such as crashing a node. A switch replays the
+// run without a rule or a condition. A figure shows the sentence of an `outcome` once the nodes
+// have the listed fields.
 
 import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
