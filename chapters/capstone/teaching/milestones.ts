@@ -1,15 +1,19 @@
-// The five milestones on the way from a blank file to Figure 2. Each asks for all that the one before it does, and no more than the last.
+// In the capstone, a student writes Raft from a blank file, in five stages called milestones. Each
+// milestone demands everything that the previous one does, and nothing beyond the last one, which
+// is all of Figure 2.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { withFeatures } from '../../teaching/features.ts';
 import { milestonesWithoutDisk } from './without-disk.ts';
 
-/** In order. */
+/** The milestones, in the order in which a student reaches them. */
 export const milestones: readonly Assignment[] = [
   ...milestonesWithoutDisk,
   {
+    // Without extra features, this is the assignment for Figure 2.
     ...withFeatures([]),
-    // Whoever gets here has been through their runs.
+    // That assignment also plays the runs of the earlier milestones, but a student who gets here
+    // has already been through them.
     includes: [],
     name: 'capstone-restart',
     title: 'Restart',

@@ -1,4 +1,7 @@
-// The words in which a verdict on a capstone quotes our rules. They have only the ideas of Figure 2, and are never run.
+// When the grader explains a failure, it quotes one of the reference rules. The chapters' rules
+// have ideas beyond Figure 2, which the capstone (Raft from a blank file) does not ask for. So this
+// file rewords them for each of its stages, or milestones. `says` is a rule's description, and
+// `paper` its citation. These rules are only quoted, and never run.
 
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
@@ -65,9 +68,10 @@ const restart = replacing(
   }),
 );
 
+/** The rules to quote, by milestone. */
 export const plainRules = {
   elect: voting.rules,
-  // A student who has worked ahead can get these two wrong.
+  // A student who has worked ahead can already get these two rules of the next milestone wrong.
   replicate: [
     ...replicate.rules,
     ...repair.rules.filter(({ name }) => ['truncate-conflict', 'jump-back'].includes(name)),

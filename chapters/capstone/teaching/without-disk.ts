@@ -1,4 +1,6 @@
-// The first four milestones, in which no node restarts. A node that is graded by Figure 2 goes through their runs, too.
+// The first four milestones (stages) of the capstone, in which a student writes Raft from a blank
+// file. No node restarts in them, so none needs a disk. Each milestone is graded like one of the
+// chapters 3 to 6. A node that is graded by Figure 2 goes through their runs, too.
 
 import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { gradedBy, rubricOf } from '../../../lib/chapter/rubric.ts';
@@ -16,29 +18,32 @@ import { chapter as partitions } from '../../06-partitions/teaching/chapter.ts';
 import { commitRule } from '../../06-partitions/teaching/rubric.ts';
 import { plainRules } from './plain-rules.ts';
 
-/** Judged like a chapter, but without its exercise. */
-const like = (chapter: Chapter): Assignment => ({
+/**
+ * Makes an assignment that is graded like a chapter, but has no hints for the chapter's exercise.
+ */
+const assignmentLike = (chapter: Chapter): Assignment => ({
   ...chapter,
   hints: {},
   standsIn: chapter,
   scenariosFrom: [chapter],
 });
 
-/** In order. `adds` says what the student has to write for each. */
+/** The milestones in order. `adds` says what the student has to write for each. */
 export const milestonesWithoutDisk: readonly Assignment[] = [
   {
-    ...like(voting),
+    ...assignmentLike(voting),
     name: 'capstone-elect',
     title: 'Elect',
     quotedRules: plainRules.elect,
     adds: 'Terms, votes, and heartbeats: a majority elects one leader, and replaces it if it crashes (§5.1, §5.2).',
   },
   {
-    ...like(replication),
+    ...assignmentLike(replication),
     name: 'capstone-replicate',
     title: 'Replicate',
     quotedRules: plainRules.replicate,
-    // The chapter's own checks are about the task of its exercise.
+    // Keep only the checks of the rubric's features. The checks that the chapter adds to those are
+    // about the task of its exercise.
     ...gradedBy({
       ...replication.rubric,
       checks: replication.rubric.features.flatMap(({ checks = [] }) => checks),
@@ -46,14 +51,14 @@ export const milestonesWithoutDisk: readonly Assignment[] = [
     adds: 'The log: append, check, commit, apply, and answer. On a conflict, delete or, for now, refuse. Only an up-to-date candidate gets a vote (§5.3, §5.4.1).',
   },
   {
-    ...like(backoff),
+    ...assignmentLike(backoff),
     name: 'capstone-repair',
     title: 'Repair',
     quotedRules: plainRules.repair,
     adds: 'A leader goes back to where the logs match, and a follower deletes entries that conflict (§5.3).',
   },
   {
-    ...like(partitions),
+    ...assignmentLike(partitions),
     name: 'capstone-commit-safely',
     title: 'Commit safely',
     quotedRules: plainRules.commitSafely,
