@@ -94,6 +94,10 @@ function built(program: ExternalProgram): ExternalProgram {
     throw new LimitError(`building it took more than ${maxBuildSeconds} s`, { wasTooSlow: true });
   }
   if (status === 0) return program;
+  if (stderr.trim() === '') {
+    const reason = 'its build command failed, and wrote nothing to standard error';
+    throw new BuildError(reason, undefined);
+  }
   const lines = stderr.trim().split(/\r?\n/);
   // The first line with a line number says what to fix.
   const says = lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '';

@@ -1,0 +1,13 @@
+// Tests the message for a program whose build command fails.
+
+import test from 'tape';
+import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
+import { holding } from '../handed-in.ts';
+
+test('a build that fails without any output still gets a reason', async (t) => {
+  const program = { build: 'exit 1', command: './a.out', folder: holding({ 'raft.c': '' }) };
+
+  const message = await loadSubmittedNode(program).catch((error) => error.message);
+
+  t.equal(message, 'its build command failed, and wrote nothing to standard error');
+});
