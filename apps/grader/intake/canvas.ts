@@ -1,160 +1,248 @@
-// Reads the names in a download from Canvas, where both a group's name and a student's file may have numbers that look like IDs.
+// Finds out who uploaded each file in a download from Canvas, a course platform. Canvas renames an
+// upload to `doejane_LATE_1234_56789_exercise.ts`: a name, an optional mark, the user's ID, the
+// upload's ("attachment") ID, and the student's file name. But both names may contain numbers, so
+// `lab_1_4001_90001_a.ts` is from user 4001 in the group `lab_1`, or from user 1 called `lab`.
+// Each way to split a file name is a "reading". The rest of the class helps to choose among them.
 
 import type { UploadOrigin } from './origin.ts';
 
-/** One way to split a name. */
 interface Reading {
+  /** The whole file name in the download. */
   readonly file: string;
-  /** Up to the user's ID. */
+  /** The file name up to and including the user's ID. A submission's files share it. */
   readonly key: string;
-  /** Of the student, or of the group. Then the ID is that of one member. */
+  /** The name of the student or group. For a group, `id` is the user ID of one member. */
   readonly name: string;
   readonly isLate: boolean;
   readonly id: string;
+  /** This and `studentFileName` are undefined for a text or link that was typed into a form. */
   readonly attachment: string | undefined;
-  readonly ownName: string | undefined;
+  readonly studentFileName: string | undefined;
 }
 
-/** What follows the name in `doejane_LATE_1234_56789_exercise.ts`: the user, and then the attachment. Or `doejane_1234_text.html`. */
-const afterName =
-  /^((LATE_)?([1-9]\d*|anon_[a-zA-Z\d]+))_(?:([1-9]\d*)_(.+)|(?:text|link)\.html)$/su;
+/** The readings of one file name. It has none if it isn't from Canvas. */
+type Readings = readonly Reading[];
 
-/** All ways in which lib/content_zipper.rb of canvas-lms could have made this name, the one with the shortest name first. */
-function readingsOf(file: string): Reading[] {
-  const starts = [0, ...[...file.matchAll(/_/g)].map(({ index }) => index + 1)];
-  const all = starts.flatMap((start): Reading[] => {
-    const [, user, late, id = '', attachment, ownName] = afterName.exec(file.slice(start)) ?? [];
-    if (user === undefined) return [];
-    const before = file.slice(0, start);
-    const isLate = late !== undefined;
-    return [
-      { file, key: before + user, name: before.slice(0, -1), isLate, id, attachment, ownName },
-    ];
-  });
-  if (all[0]?.id.startsWith('anon')) return all.slice(0, 1);
-  // Canvas begins with a name, writes it in lowercase, and turns `_1_` in it into `1`.
-  const possible = all.filter(
-    ({ key, name }) => !/^\d+$/.test(key) && !/_\d+_|(^|_)LATE(_|$)/.test(name),
-  );
-  return possible.length > 0 ? possible : all.slice(0, 1);
-}
-
-export const isFromCanvas = (file: string): boolean => readingsOf(file).length > 0;
-
-const count = (values: readonly unknown[]) => new Set(values).size;
-
-/** A function that lists the readings that agree with a given one in `by`. */
-function alike(all: readonly Reading[], by: (reading: Reading) => string | undefined) {
-  const groups = new Map<string | undefined, Reading[]>();
-  for (const each of all) if (!groups.get(by(each))?.push(each)) groups.set(by(each), [each]);
-  return (reading: Reading): readonly Reading[] => groups.get(by(reading)) ?? [];
-}
-
-/** A function that tells whether a number is far from all of these. */
-function farFrom(known: readonly (string | undefined)[], factor: number) {
-  const sorted = known
-    .map(Number)
-    .filter((each) => each > 0)
-    .sort((one, other) => one - other);
-  const least = sorted[0] ?? 0;
-  const most = sorted.at(-1) ?? Infinity;
-  return (number: string | undefined) =>
-    Number(number) < least / factor || Number(number) > most * factor;
-}
-
-/** `lab_1_4001_90001_a.ts` is from user 4001 in the group lab_1, or from user 1. It is settled only if the other names speak against all readings but one. */
-function settled(files: readonly (readonly Reading[])[]): (readonly Reading[])[] {
-  const certain = files.filter(({ length }) => length === 1).flat();
-  const open = files.filter(({ length }) => length > 1);
-  // Canvas counts both upward, and the files for one assignment are uploaded at about the same time.
-  const isOddUser = farFrom(
-    certain.map(({ id }) => id),
-    10,
-  );
-  const isOddAttachment = farFrom(
-    certain.map(({ attachment }) => attachment),
-    2,
-  );
-  const certainKeys = new Set(certain.map(({ key }) => key));
-  const sameFile = alike(open.flat(), ({ key, attachment }) => `${key}/${attachment}`);
-  const submitters = count(open.map(([first]) => first?.key));
-  // Two may be namesakes by chance, unless they are all there is.
-  const areMany = (those: readonly Reading[]) =>
-    count(those.map(({ key }) => key)) >
-    (those.length === open.length + certain.length ? 1 : Math.max(2, submitters / 2));
-  const sharedByMany = (by: (reading: Reading) => string) => {
-    const same = alike(open.flat(), by);
-    const shared = [...new Set(open.flat().map(same))];
-    return new Set(shared.filter(areMany).flat());
-  };
-  const withCommonName = sharedByMany(({ name }) => name);
-  const withCommonAttachment = sharedByMany(({ file, attachment }) => attachment ?? file);
-  const isUnlikely = (reading: Reading, all: readonly Reading[]) =>
-    isOddAttachment(reading.attachment) ||
-    sameFile(reading).length > 1 ||
-    // Not everybody is called `team`, and not everybody has handed in attachment 3.
-    withCommonName.has(reading) ||
-    withCommonAttachment.has(reading) ||
-    all.some(({ key }) => key !== reading.key && certainKeys.has(key));
-  return files.map((all) => {
-    const likely = all.length > 1 ? all.filter((each) => !isUnlikely(each, all)) : all;
-    // An odd user is a reason to doubt a reading, but none to choose another: the account may just be old.
-    return likely.length === 1 && !isOddUser(likely[0]?.id) ? likely : all;
-  });
-}
-
-/** `cs_425_3_ann.ts` looks like a name from Canvas, too. Only the other names can tell that it is none. */
+/**
+ * Maps each of `names` that is from Canvas to its origin. Other names, such as `cs_425_3_ann.ts`,
+ * can fit the pattern by chance, so they are compared with each other and with `classmates`, which
+ * are more file names from the same class.
+ */
 export function parseCanvasOrigins(
   names: readonly string[],
   classmates: readonly string[] = [],
 ): ReadonlyMap<string, UploadOrigin> {
-  const inClass = settled(
-    [...names, ...classmates.filter((name) => !names.includes(name))].map(readingsOf),
-  );
-  const files = inClass.slice(0, names.length);
-  const all = inClass.flatMap((readings) => readings.slice(0, 1));
-  const isOnePrefix =
-    all.length > 1 &&
-    count(all.map(({ key, name }) => name || key)) === 1 &&
-    !inClass.flat().some(({ ownName = '' }) => /^(exercise|raft)\b/i.test(ownName));
-  if (isOnePrefix) return new Map();
-  const sameUser = alike(files.filter(({ length }) => length === 1).flat(), ({ id }) => id);
-  // A user has one name, and each of their files has a number of its own.
-  const mayBeUser = (own: readonly Reading[]) =>
-    count(own.map(({ name }) => name)) === 1 &&
-    count(own.map(({ attachment }) => attachment)) === own.length;
-  // `hw_3_1001_exercise.ts` and `hw_3_1002_exercise.ts` may be from two students, unless other names show that this is Canvas.
-  const certain = inClass.filter(({ length }) => length === 1).flat();
-  const isSurelyCanvas =
-    certain.some(({ isLate }) => isLate) ||
-    (count(certain.map(({ name }) => name)) > 1 && count(certain.map(({ id }) => id)) > 1);
-  const isUser = (own: readonly Reading[]) =>
-    mayBeUser(own) &&
-    (isSurelyCanvas || count(own.map(({ key, ownName }) => `${key}/${ownName}`)) === own.length);
-  const users = new Set([...new Set(files.flat().map(sameUser))].filter(isUser));
-  return new Map(
-    files.flatMap((readings): [string, UploadOrigin][] => {
-      const [first] = readings;
-      if (!first) return [];
-      const { file, key, ownName, ...student } = first;
-      if (readings.length === 1) {
-        return users.has(sameUser(first))
-          ? [[file, { key, studentFileName: ownName, student: { ...student, platform: 'canvas' } }]]
-          : [];
-      }
+  const otherNames = classmates.filter((name) => !names.includes(name));
+  const classFiles = resolveAmbiguities([...names, ...otherNames].map(listReadings));
+  if (looksLikeSharedPrefix(classFiles)) return new Map();
+
+  const files = classFiles.slice(0, names.length);
+  const plausibleIds = findPlausibleUserIds(files, isSurelyCanvas(classFiles));
+
+  const origins = new Map<string, UploadOrigin>();
+  for (const readings of files) {
+    const [first] = readings;
+    if (!first) continue;
+
+    const { file, key, studentFileName, ...student } = first;
+    if (readings.length > 1) {
       const possibleIds = readings.map(({ id }) => id);
-      const unknown = { name: key, id: '', platform: 'canvas', possibleIds } as const;
-      // A name has no slash, so it is not put together with files whose user is known.
-      return [[file, { key: `${key}/`, studentFileName: ownName, student: unknown }]];
-    }),
-  );
+      const unknownStudent = { name: key, id: '', platform: 'canvas', possibleIds } as const;
+      // No file name has a slash, so this key differs from the key of any file with a known user.
+      origins.set(file, { key: `${key}/`, studentFileName, student: unknownStudent });
+    } else if (plausibleIds.has(student.id)) {
+      origins.set(file, { key, studentFileName, student: { ...student, platform: 'canvas' } });
+    }
+  }
+  return origins;
 }
 
-/** The attachment ID in each name, if those from Canvas are all one student's. */
+/**
+ * Maps each name from Canvas to its attachment ID, or to 0 if it has none. The map is empty if the
+ * names are from several students.
+ */
 export function parseSingleStudentAttachments(
   names: readonly string[],
 ): ReadonlyMap<string, number> {
   const origins = [...parseCanvasOrigins(names)];
-  if (count(origins.map(([, { student }]) => student?.id)) > 1) return new Map();
+  if (countDistinct(origins, ([, { student }]) => student?.id) > 1) return new Map();
   return new Map(origins.map(([name, { student }]) => [name, Number(student?.attachment ?? 0)]));
+}
+
+export const isFromCanvas = (file: string): boolean => listReadings(file).length > 0;
+
+/**
+ * Matches what follows the name: `LATE_1234_56789_exercise.ts`, or `1234_text.html` for a typed
+ * entry. With anonymous grading, the user's ID is like `anon_x7Qp2`.
+ */
+const afterNamePattern =
+  /^((LATE_)?([1-9]\d*|anon_[a-zA-Z\d]+))_(?:([1-9]\d*)_(.+)|(?:text|link)\.html)$/su;
+
+/**
+ * Lists the ways in which lib/content_zipper.rb of canvas-lms could have built a file name. The
+ * reading with the shortest name of a student or group comes first.
+ */
+function listReadings(file: string): Reading[] {
+  const afterUnderscores = [...file.matchAll(/_/g)].map(({ index }) => index + 1);
+  const readings: Reading[] = [];
+  for (const offset of [0, ...afterUnderscores]) {
+    const match = afterNamePattern.exec(file.slice(offset));
+    if (!match) continue;
+
+    const [, lateAndId, late, id = '', attachment, studentFileName] = match;
+    const prefix = file.slice(0, offset);
+    readings.push({
+      file,
+      key: prefix + lateAndId,
+      name: prefix.slice(0, -1),
+      isLate: late !== undefined,
+      id,
+      attachment,
+      studentFileName,
+    });
+  }
+  if (readings[0]?.id.startsWith('anon')) return readings.slice(0, 1);
+
+  // Canvas begins with a name, writes it in lowercase, and turns `_1_` in it into `1`.
+  const possible = readings.filter(
+    ({ key, name }) => !/^\d+$/.test(key) && !/_\d+_|(^|_)LATE(_|$)/.test(name),
+  );
+  return possible.length > 0 ? possible : readings.slice(0, 1);
+}
+
+/**
+ * Reduces a file's readings to one if the other files speak against all the rest. Otherwise, the
+ * file keeps all its readings.
+ */
+function resolveAmbiguities(files: readonly Readings[]): Readings[] {
+  const certain = listCertainReadings(files);
+  const ambiguousFiles = files.filter((readings) => readings.length > 1);
+
+  // Canvas counts IDs upward, and the files for one assignment are uploaded at about the same time.
+  const certainUserIds = certain.map(({ id }) => id);
+  const certainAttachments = certain.map(({ attachment }) => attachment);
+  const isOutlyingUser = createOutlierTest(certainUserIds, { factor: 10 });
+  const isOutlyingAttachment = createOutlierTest(certainAttachments, { factor: 2 });
+
+  const certainKeys = new Set(certain.map(({ key }) => key));
+  const implausible = findImplausibleRepeats(ambiguousFiles, certain.length);
+
+  function isLikely(reading: Reading, alternatives: Readings): boolean {
+    if (isOutlyingAttachment(reading.attachment) || implausible.has(reading)) return false;
+    // A reading loses to an alternative that names a submitter whom we know from another file.
+    return !alternatives.some(({ key }) => key !== reading.key && certainKeys.has(key));
+  }
+
+  return files.map((readings) => {
+    if (readings.length <= 1) return readings;
+
+    const likely = readings.filter((reading) => isLikely(reading, readings));
+    if (likely.length !== 1) return readings;
+    // An outlying user ID is a reason for doubt, but not for choosing another reading, because the
+    // account may just be old.
+    return isOutlyingUser(likely[0]?.id) ? readings : likely;
+  });
+}
+
+/** Finds the readings of ambiguous files that repeat what should differ from file to file. */
+function findImplausibleRepeats(
+  ambiguousFiles: readonly Readings[],
+  certainFileCount: number,
+): Set<Reading> {
+  const fileCount = ambiguousFiles.length + certainFileCount;
+  const submitterCount = countDistinct(ambiguousFiles, ([first]) => first?.key);
+
+  function hasTooManySubmitters(group: Readings): boolean {
+    const submittersInGroup = countDistinct(group, ({ key }) => key);
+    // Two submitters may agree by chance, unless their files are the whole class.
+    if (group.length === fileCount) return submittersInGroup > 1;
+    return submittersInGroup > Math.max(2, submitterCount / 2);
+  }
+
+  const readings = ambiguousFiles.flat();
+  const byUpload = groupBy(readings, ({ key, attachment }) => `${key}/${attachment}`);
+  const byName = groupBy(readings, ({ name }) => name);
+  const byAttachment = groupBy(readings, ({ file, attachment }) => attachment ?? file);
+  const implausibleGroups = [
+    // Two files can't be the same upload.
+    ...byUpload.filter((group) => group.length > 1),
+    // Not everybody is called `team`, and not everybody has handed in attachment 3.
+    ...byName.filter(hasTooManySubmitters),
+    ...byAttachment.filter(hasTooManySubmitters),
+  ];
+  return new Set(implausibleGroups.flat());
+}
+
+/**
+ * Whether all files begin with the same name, such as the `cs` of `cs_425_3_ann.ts`, which is then
+ * a course's naming scheme. A file that was called `exercise` or `raft` suggests a student instead.
+ */
+function looksLikeSharedPrefix(files: readonly Readings[]): boolean {
+  const firstReadings = files.flatMap((readings) => readings.slice(0, 1));
+  if (firstReadings.length <= 1) return false;
+  // An anonymous upload has no name, so its key stands in.
+  if (countDistinct(firstReadings, ({ key, name }) => name || key) !== 1) return false;
+  return !files
+    .flat()
+    .some(({ studentFileName }) => /^(exercise|raft)\b/i.test(studentFileName ?? ''));
+}
+
+function isSurelyCanvas(files: readonly Readings[]): boolean {
+  const certain = listCertainReadings(files);
+  if (certain.some(({ isLate }) => isLate)) return true;
+  return (
+    countDistinct(certain, ({ name }) => name) > 1 && countDistinct(certain, ({ id }) => id) > 1
+  );
+}
+
+/** Finds the IDs whose files could all be from one user. */
+function findPlausibleUserIds(files: readonly Readings[], isCanvas: boolean): Set<string> {
+  function mayBeOneUser(uploads: Readings): boolean {
+    // A user has one name, and each of their uploads has an ID of its own.
+    if (countDistinct(uploads, ({ name }) => name) !== 1) return false;
+    if (countDistinct(uploads, ({ attachment }) => attachment) !== uploads.length) return false;
+    if (isCanvas) return true;
+
+    // `hw_3_1001_exercise.ts` and `hw_3_1002_exercise.ts` may be from two students.
+    const fileNameCount = countDistinct(uploads, (each) => `${each.key}/${each.studentFileName}`);
+    return fileNameCount === uploads.length;
+  }
+
+  const uploadsByUser = groupBy(listCertainReadings(files), ({ id }) => id);
+  const plausibleUploads = uploadsByUser.filter(mayBeOneUser).flat();
+  return new Set(plausibleUploads.map(({ id }) => id));
+}
+
+const listCertainReadings = (files: readonly Readings[]): Readings =>
+  files.filter((readings) => readings.length === 1).flat();
+
+/**
+ * Returns a test for an ID that lies outside the known range by more than `factor`. With the IDs
+ * 400 to 500 and a factor of 2, that is below 200 or above 1000. Anonymous IDs never count.
+ */
+function createOutlierTest(
+  knownIds: readonly (string | undefined)[],
+  { factor }: { factor: number },
+) {
+  const sorted = knownIds
+    .map(Number)
+    .filter((id) => id > 0)
+    .sort((one, other) => one - other);
+  const least = sorted[0] ?? 0;
+  const most = sorted.at(-1) ?? Infinity;
+  return (id: string | undefined) => Number(id) < least / factor || Number(id) > most * factor;
+}
+
+function countDistinct<Item>(items: readonly Item[], valueOf: (item: Item) => unknown): number {
+  return new Set(items.map(valueOf)).size;
+}
+
+function groupBy(readings: Readings, valueOf: (reading: Reading) => string): Readings[] {
+  const groups = new Map<string, Reading[]>();
+  for (const reading of readings) {
+    const group = groups.get(valueOf(reading));
+    if (group) group.push(reading);
+    else groups.set(valueOf(reading), [reading]);
+  }
+  return [...groups.values()];
 }

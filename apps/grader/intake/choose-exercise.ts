@@ -1,4 +1,6 @@
-// Chooses the file with the exercise of a chapter, among all that a student has handed in.
+// Chooses the file with a chapter's exercise among everything that a student has handed in. We ask
+// for `chapters/03-voting/exercise.ts`, but get renamed files, backups, compiled copies, and whole
+// clones of our repository. A "rival" is a different file that could also have been meant.
 
 import { gradedChapters as chapters } from '../../../chapters/chapters.ts';
 import { sanitizeLine } from '../../../lib/grader/report/sanitize.ts';
@@ -18,42 +20,17 @@ import {
   stemOf,
 } from './sources.ts';
 
-/** More files that could be the exercise are not read. */
+/** We read at most this many files when we look for a student's work. */
 export const maxCandidateFiles = 100;
-
-/** The chapter that a path names, by a folder or by the name of the file; the innermost one. */
-export const findChapterInPath = (path: readonly string[]): Chapter | undefined =>
-  path
-    .map((part) => chapters.find(({ name }) => part.toLowerCase().includes(name)))
-    .findLast((chapter) => chapter !== undefined);
-
-export const isCalledExercise = ({ file }: LocatedFile): boolean =>
-  /exercise(?!s)/i.test(file.name);
-
-/** The files whose paths say that they are the exercise of this chapter. */
-function exercisesOf(chapter: Chapter, files: readonly LocatedFile[]): LocatedFile[] {
-  // In a copy of our repository, these are tests and compiled files.
-  const isAside = createSideFolderMatcher(
-    files.map(({ path }) => path),
-    /^(dist|suites|test)$/,
-  );
-  return files.filter(
-    (found) =>
-      isScriptFileName(found.file.name) &&
-      findChapterInPath(found.path)?.name === chapter.name &&
-      (isCalledExercise(found) || originalStemOf(found.file.name) === chapter.name) &&
-      !isAside(found.path),
-  );
-}
 
 export interface ChosenFile {
   readonly found: LocatedFile;
-  /** Which other files could have been meant. */
+  /** A message for people that names the chosen file and its rivals, if it has any. */
   readonly note?: string;
   readonly rivals?: readonly LocatedFile[];
-  /** Those of them that no documented rule puts behind it. */
+  /** The rivals that no documented rule ranks behind the chosen file. */
   readonly tied?: readonly LocatedFile[];
-  /** Whether their names show all of them to be backups or copies. */
+  /** Whether the paths of all rivals show them to be backups or copies. */
   readonly hasOnlyBackups?: boolean;
 }
 
@@ -65,103 +42,169 @@ export interface CandidateFile {
 export const filesOfCandidates = (candidates: readonly CandidateFile[]): LocatedFile[] =>
   candidates.map(({ found }) => found);
 
-/** If the chapter is the only one that counts, no path has to name it. */
+/** If this is the only chapter that is graded, the file's path doesn't have to name it. */
 export async function chooseExerciseFile(
   chapter: Chapter,
-  all: readonly LocatedFile[],
-  isOnly: boolean,
+  files: readonly LocatedFile[],
+  isOnlyChapter: boolean,
 ): Promise<ChosenFile | undefined> {
-  const unnamed = isOnly
-    ? all.filter(
-        ({ file, path }) =>
-          isScriptFileName(file.name) && (findChapterInPath(path) ?? chapter).name === chapter.name,
-      )
-    : [];
-  const named = exercisesOf(chapter, all);
-  // Beside a file that names the chapter, only one nearer to the top can be meant.
-  const isRival = ({ path }: LocatedFile) =>
-    !findChapterInPath(path) && named.every((each) => path.length < each.path.length);
-  const likely = new Set([...named, ...unnamed.filter(isCalledExercise).filter(isRival)]);
-  // Somebody who knows what an exercise is called has not hidden this one under another name.
-  const isGuess =
-    likely.size === 0 &&
-    !all.some((each) => isScriptFileName(each.file.name) && isCalledExercise(each));
-  const candidates = isGuess ? unnamed : [...likely];
-  const sources = await Promise.all(
-    candidates
-      .toSorted(byPlainness)
-      .slice(0, maxCandidateFiles)
-      .map(async (found) => {
-        const { text } = await readSubmittedFile(found.file, '');
-        return { found, text: text.trim() };
-      }),
+  const scripts = isOnlyChapter ? files.filter((found) => mayBelongTo(chapter, found)) : [];
+  const likely = listLikelyExercises(chapter, files, scripts);
+  if (likely.length > 0) return chooseBest(chapter, await readCandidates(likely), files);
+
+  // A student who has called some file `exercise` hasn't hidden this one under another name.
+  if (files.some((each) => isScriptFileName(each.file.name) && isCalledExercise(each))) {
+    return undefined;
+  }
+
+  // No name helps, so we go by the contents. A project's run.ts only opens the stepper.
+  const guesses = (await readCandidates(scripts)).filter(
+    ({ text }) => !listImportedPaths(text).includes(runImportSpecifier),
   );
-  // A project's run.ts only opens the stepper.
-  const read = sources.filter(
-    ({ text }) => !isGuess || !listImportedPaths(text).includes(runImportSpecifier),
+  const eligible = guesses.length > 1 ? guesses.filter(({ text }) => looksLikeNode(text)) : guesses;
+  return chooseBest(chapter, guesses, files, eligible);
+}
+
+/** Whether a file is a script whose path names this chapter, or no chapter. */
+function mayBelongTo(chapter: Chapter, { file, path }: LocatedFile): boolean {
+  if (!isScriptFileName(file.name)) return false;
+  const named = findChapterInPath(path);
+  return named === undefined || named.name === chapter.name;
+}
+
+/** Lists the files whose paths name the exercise, and any of `scripts` called `exercise`. */
+function listLikelyExercises(
+  chapter: Chapter,
+  files: readonly LocatedFile[],
+  scripts: readonly LocatedFile[],
+): LocatedFile[] {
+  // In a clone of our repository, these folders hold tests and compiled files.
+  const isInSideFolder = createSideFolderMatcher(
+    files.map(({ path }) => path),
+    /^(dist|suites|test)$/,
   );
-  const nodes = read.filter(({ text }) => looksLikeNode(text));
-  const gapsIn = (text: string) => (looksLikeNode(text) ? countTodos(text) : 1000);
-  const isCompiled = ({ file }: LocatedFile) =>
+  const withChapter = files.filter(
+    (found) =>
+      isScriptFileName(found.file.name) &&
+      findChapterInPath(found.path)?.name === chapter.name &&
+      (isCalledExercise(found) || originalStemOf(found.file.name) === chapter.name) &&
+      !isInSideFolder(found.path),
+  );
+
+  // To compete with a path that names the chapter, a plain `exercise.ts` must be nearer to the top.
+  const withoutChapter = scripts
+    .filter((found) => isCalledExercise(found) && !findChapterInPath(found.path))
+    .filter(({ path }) => withChapter.every((each) => path.length < each.path.length));
+  return [...withChapter, ...withoutChapter];
+}
+
+/** Reads the files in the order of `rankPath`, which later breaks ties. */
+function readCandidates(files: readonly LocatedFile[]): Promise<CandidateFile[]> {
+  const sorted = files.toSorted((one, other) => rankPath(one) - rankPath(other));
+  return Promise.all(
+    sorted.slice(0, maxCandidateFiles).map(async (found) => {
+      const { text } = await readSubmittedFile(found.file, '');
+      return { found, text: text.trim() };
+    }),
+  );
+}
+
+/**
+ * A lower rank is better. The weights put an original name before the name of a copy, then the
+ * path nearest to the top, and then TypeScript before what was compiled from it.
+ */
+function rankPath({ file: { name }, path }: LocatedFile): number {
+  const copyPenalty = isNameOfCopy(name) ? 100 : 0;
+  const extensionPenalty = /\.ts$/i.test(name) ? 0 : 1;
+  return copyPenalty + 2 * path.length + extensionPenalty;
+}
+
+/** Chooses among the `eligible` candidates. The others only help to spot backups and builds. */
+function chooseBest(
+  chapter: Chapter,
+  candidates: readonly CandidateFile[],
+  allFiles: readonly LocatedFile[],
+  eligible = candidates,
+): ChosenFile | undefined {
+  const candidateFiles = filesOfCandidates(candidates);
+  const isCompiled = ({ found: { file } }: CandidateFile) =>
     /\.[cm]?js$/i.test(file.name) &&
-    read.some(({ found }) => found.file.name.toLowerCase() === `${stemOf(file.name)}.ts`);
+    candidateFiles.some((each) => each.file.name.toLowerCase() === `${stemOf(file.name)}.ts`);
   const isBackup = ({ found }: CandidateFile) =>
-    isBackupOf(`chapters/${chapter.name}/exercise.ts`, found, filesOfCandidates(read));
+    isBackupOf(`chapters/${chapter.name}/exercise.ts`, found, candidateFiles);
+  const isCopy = ({ found }: CandidateFile) => isNameOfCopy(found.file.name);
   const byPreference = (one: CandidateFile, other: CandidateFile) =>
-    gapsIn(one.text) - gapsIn(other.text) ||
-    Number(isCompiled(one.found)) - Number(isCompiled(other.found)) ||
+    countMissingWork(one) - countMissingWork(other) ||
+    Number(isCompiled(one)) - Number(isCompiled(other)) ||
     byLatestUpload(one.found.file, other.found.file) ||
     Number(isBackup(one)) - Number(isBackup(other)) ||
-    Number(isNameOfCopy(one.found.file.name)) - Number(isNameOfCopy(other.found.file.name));
-  const [best, ...others] = (isGuess && read.length > 1 ? nodes : read).toSorted(byPreference);
+    Number(isCopy(one)) - Number(isCopy(other));
+
+  const [best, ...others] = eligible.toSorted(byPreference);
   if (!best) return undefined;
-  // A copy of our repository has sources that are named after exercises, but are none.
-  const isCheckout = all.some(({ file }) => file.name === 'chapters.ts');
-  const rivals = others
-    .filter(({ text }) => text !== best.text)
-    .filter(
-      ({ found, text }) => !isCheckout || findChapterInPath(found.path) || looksLikeNode(text),
-    );
+
+  const isClone = allFiles.some(({ file }) => file.name === 'chapters.ts');
+  const rivals = others.filter(({ found, text }) => {
+    if (text === best.text) return false;
+    if (!isClone) return true;
+    // Our repository has source files with `exercise` in their names that are not exercises.
+    return findChapterInPath(found.path) !== undefined || looksLikeNode(text);
+  });
   if (rivals.length === 0) return { found: best.found };
-  const note = `It is unclear which file is meant. ${formatFileList([best.found])} was graded, and not ${formatFileList(filesOfCandidates(rivals), 2)}.`;
+
+  const rivalFiles = filesOfCandidates(rivals);
   return {
     found: best.found,
-    note,
-    rivals: filesOfCandidates(rivals),
-    tied: filesOfCandidates(rivals.filter((each) => byPreference(best, each) === 0)),
-    hasOnlyBackups: rivals.every((each) => isBackup(each) || isNameOfCopy(each.found.file.name)),
+    note: `It is unclear which file is meant. ${formatFileList([best.found])} was graded, and not ${formatFileList(rivalFiles, 2)}.`,
+    rivals: rivalFiles,
+    tied: filesOfCandidates(rivals.filter((rival) => byPreference(best, rival) === 0)),
+    hasOnlyBackups: rivals.every((rival) => isBackup(rival) || isCopy(rival)),
   };
 }
 
-/** Whether one of `all` has a better claim to the path that we assigned. A file of that name above all others may be meant, too. */
+/** Counts the todos. A file that defines no Raft node counts as more than any exercise has. */
+const countMissingWork = ({ text }: CandidateFile) =>
+  looksLikeNode(text) ? countTodos(text) : 1000;
+
+/** Whether one of the `candidates` fits the path that we asked for better than `found` does. */
 export function isBackupOf(
-  assigned: string,
+  assignedPath: string,
   found: LocatedFile,
-  all: readonly LocatedFile[],
+  candidates: readonly LocatedFile[],
 ): boolean {
-  const isAssigned = ({ path }: LocatedFile) => `/${path.join('/')}`.endsWith(`/${assigned}`);
-  const hasName = ({ file }: LocatedFile) => assigned.endsWith(`/${file.name}`);
-  const isBeside = ({ enclosingFolders: around }: LocatedFile) =>
-    around.at(-1) === found.enclosingFolders.at(-1);
-  if (!hasName(found)) {
-    return all.some((each) => isAssigned(each) || (hasName(each) && isBeside(each)));
+  const hasAssignedPath = ({ path }: LocatedFile) =>
+    `/${path.join('/')}`.endsWith(`/${assignedPath}`);
+  const hasAssignedName = ({ file }: LocatedFile) => assignedPath.endsWith(`/${file.name}`);
+  const isInSameFolder = ({ enclosingFolders }: LocatedFile) =>
+    enclosingFolders.at(-1) === found.enclosingFolders.at(-1);
+
+  // `exercise-old.ts` loses to the assigned path, and to an `exercise.ts` beside it.
+  if (!hasAssignedName(found)) {
+    return candidates.some(
+      (each) => hasAssignedPath(each) || (hasAssignedName(each) && isInSameFolder(each)),
+    );
   }
+  if (hasAssignedPath(found)) return false;
+
+  // `old/exercise.ts` loses to the assigned path, but an `exercise.ts` at the top may be meant.
   const folders = found.path.slice(0, -1);
-  const isOnTop = all.every(({ path }) => folders.every((name, depth) => path[depth] === name));
-  return !isAssigned(found) && !isOnTop && all.some(isAssigned);
-}
-
-/** `a.ts, b.ts, and 3 more`. */
-export function formatFileList(files: readonly LocatedFile[], most = 3): string {
-  const names = files.slice(0, most).map(({ path }) => sanitizeLine(path.join('/'), 80));
-  return list(files.length > most ? [...names, `${files.length - most} more`] : names);
-}
-
-/** An unchanged name before that of a copy, then the one nearest to the top, and TypeScript before what was compiled from it. */
-function byPlainness(...both: [LocatedFile, LocatedFile]): number {
-  const [one = 0, other = 0] = both.map(
-    ({ file: { name }, path }) =>
-      (isNameOfCopy(name) ? 100 : 0) + 2 * path.length + (/\.ts$/i.test(name) ? 0 : 1),
+  const isAboveAllOthers = candidates.every(({ path }) =>
+    folders.every((name, depth) => path[depth] === name),
   );
-  return one - other;
+  return !isAboveAllOthers && candidates.some(hasAssignedPath);
+}
+
+/** Finds the chapter whose name is in a folder's or the file's name. The innermost name wins. */
+export const findChapterInPath = (path: readonly string[]): Chapter | undefined =>
+  path
+    .map((segment) => chapters.find(({ name }) => segment.toLowerCase().includes(name)))
+    .findLast((chapter) => chapter !== undefined);
+
+export const isCalledExercise = ({ file }: LocatedFile): boolean =>
+  /exercise(?!s)/i.test(file.name);
+
+/** Returns text such as `a.ts, b.ts, and 3 more`. */
+export function formatFileList(files: readonly LocatedFile[], maxNames = 3): string {
+  const names = files.slice(0, maxNames).map(({ path }) => sanitizeLine(path.join('/'), 80));
+  return list(files.length > maxNames ? [...names, `${files.length - maxNames} more`] : names);
 }

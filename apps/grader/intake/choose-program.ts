@@ -1,4 +1,6 @@
-// Chooses the Raft that a student has written from a blank file, in any of our languages, among all that they have handed in.
+// Chooses the file with a student's full Raft among everything that they have handed in. For the
+// capstone, a student writes Raft from a nearly blank "starter": `raft.ts`, `raft.py`, or
+// `raft.go`. The upload may also hold untouched starters, exercises, helpers, and backups.
 
 import { formerStarters } from '../../../compat/former-starters.ts';
 import { readPackageFile } from '../../../lib/root.ts';
@@ -28,123 +30,153 @@ export function languageOf(name: string): ProgramLanguage | undefined {
   return isScriptFileName(name) ? 'TypeScript' : undefined;
 }
 
-/** The nearly blank files by name, as a student's project has them. */
+/** Reads the starters, with their imports as a student's project has them. */
 export const readCapstoneStarters = (): [name: string, text: string][] =>
   ['raft.ts', 'raft.py', 'raft.go'].map((name) => [
     name,
     readPackageFile(`starters/capstone/${name}`).replaceAll("from '../../", "from 'raft-notebook/"),
   ]);
 
-/** Their texts, in this release and in earlier ones. */
+/** Lists the texts of the starters of this release and of earlier releases. */
 export const listAllStarterTexts = (): string[] => [
   ...readCapstoneStarters().map(([, text]) => text),
   ...formerStarters,
 ];
 
-/** Without what differs between releases, editors, and formatters: comments, the start of import paths, spaces, and punctuation. */
-const codeOf = (text: string) =>
+/**
+ * Removes what differs between releases, editors, and formatters: first comments and docstrings,
+ * and then the start of import paths, whitespace, quotes, semicolons, and commas.
+ */
+const normalizeCode = (text: string) =>
   text
     .replace(/\/\*[^]*?(\*\/|$)|"""[^]*?("""|$)|(\/\/|#).*/g, '')
     .replace(/raft-notebook\/|\.\.\/|[\s'";,]/g, '');
 
 export const isBlankStarter = (text: string): boolean =>
-  codeOf(text) === '' || listAllStarterTexts().some((blank) => codeOf(blank) === codeOf(text));
+  normalizeCode(text) === '' ||
+  listAllStarterTexts().some((blank) => normalizeCode(blank) === normalizeCode(text));
 
 /** Whether a file with any name could be a whole program. */
 export const looksLikeProgram: Readonly<Record<ProgramLanguage, (text: string) => boolean>> = {
-  // An exercise may have been renamed.
+  // A node with todos is an exercise that has been renamed.
   TypeScript: (text) => looksLikeNode(text) && countTodos(text) === 0,
   Python: (text) => /\bstdin\b|\binput\(/.test(text) && /\bstep\b/.test(text),
   Go: (text) => /\bfunc main\(/.test(text) && /\bstep\b/i.test(text),
 };
 
-/** The name without its ending, so that the rules for TypeScript's names apply. */
-const bare = ({ file }: LocatedFile) => file.name.replace(/\.(py|go)(\.txt)?$/i, '');
+/** The functions of sources.ts strip the extensions of scripts, but not those of Python and Go. */
+const withoutPythonOrGoExtension = ({ file }: LocatedFile) =>
+  file.name.replace(/\.(py|go)(\.txt)?$/i, '');
 
-export const isCalledRaft = (found: LocatedFile): boolean => originalStemOf(bare(found)) === 'raft';
+/** Whether a file is called `raft`, or is a copy such as `raft (1).py`. */
+export const isCalledRaft = (found: LocatedFile): boolean =>
+  originalStemOf(withoutPythonOrGoExtension(found)) === 'raft';
 
-/** The files that are neither an exercise, nor a test, nor compiled, nor ours. */
-function candidatesIn(all: readonly LocatedFile[]): LocatedFile[] {
-  // A copy of our repository has many whole Rafts.
-  const isCheckout = all.some(({ path }) => path.join('/').endsWith('chapters/chapters.ts'));
-  const paths = new Set(all.map(({ path }) => path.join('/')));
-  const isAside = createSideFolderMatcher(
-    all.map(({ path }) => path),
-    /^(dist|suites|tests?)$/,
-  );
-  return all.filter((found) => {
-    const folders = found.path.slice(0, -1);
-    const isCompiled = /\.js$/.test(found.file.name) && paths.has(asTypeScript(found.path));
-    if (!languageOf(found.file.name) || isCompiled) return false;
-    if (isAside(found.path) || folders.some((name) => /^(vendor|site-packages)$/.test(name))) {
-      return false;
-    }
-    if (isCalledRaft(found)) return !isCheckout || folders.at(-1) === 'capstone';
-    return !isCheckout && !isCalledExercise(found) && !findChapterInPath(found.path);
-  });
+/** A lower rank is better: `raft`, which `grade capstone` looks for, a copy, or any other name. */
+function rankName(found: LocatedFile): number {
+  if (stemOf(withoutPythonOrGoExtension(found)) === 'raft') return 0;
+  return isCalledRaft(found) ? 1 : 2;
 }
 
-const asTypeScript = (path: LocatedFile['path']) => path.join('/').replace(/\.js$/, '.ts');
-
-/** The name that `grade capstone` looks for, then a copy of it, then any other. */
-const rankOf = (found: LocatedFile) =>
-  Number(!isCalledRaft(found)) + Number(stemOf(bare(found)) !== 'raft');
-
 /**
- * Undefined if none is begun. A zip file has no times that can be trusted, so among equal names, the longest program is taken.
- * `alsoMeant` are other files for the note.
+ * Returns undefined if the student has begun no program. The result's note lists the other files
+ * that could have been meant, including the caller's `extraRivals`.
  */
 export async function chooseFullRaftFile(
-  all: readonly LocatedFile[],
-  alsoMeant: readonly LocatedFile[] = [],
+  files: readonly LocatedFile[],
+  extraRivals: readonly LocatedFile[] = [],
 ): Promise<ChosenFile | undefined> {
-  const begun: CandidateFile[] = [];
-  const candidates = candidatesIn(all).sort((one, other) => rankOf(one) - rankOf(other));
-  for (const found of candidates.slice(0, maxCandidateFiles)) {
-    const { text, problem } = await readSubmittedFile(found.file, '');
-    const isMeant =
-      isCalledRaft(found) || looksLikeProgram[languageOf(found.file.name) ?? 'TypeScript'](text);
-    if (isMeant && (problem !== undefined || !isBlankStarter(text))) begun.push({ found, text });
-  }
-  const imported = ({ found }: { found: LocatedFile }) =>
-    begun.some(
-      (other) =>
-        other.found !== found &&
-        listImportedPaths(other.text).some((path) =>
-          stemOf(path).endsWith(`/${stemOf(found.file.name)}`),
-        ),
-    );
-  const programs = begun.filter((each) => isCalledRaft(each.found) || !imported(each));
-  // Files of one hand-in have different IDs, too. So only one of the same kind replaces another.
-  const isReplaced = ({ found: old }: CandidateFile) =>
-    programs.some(
-      ({ found }) =>
-        byLatestUpload(found.file, old.file) < 0 &&
-        languageOf(found.file.name) === languageOf(old.file.name) &&
-        isCalledRaft(found) >= isCalledRaft(old),
-    );
+  const begun = await readBegunPrograms(listCandidates(files));
+  const programs = begun.filter(({ found }) => isCalledRaft(found) || !isImported(found, begun));
+
   const isBackup = ({ found }: CandidateFile) =>
     isBackupOf(`capstone/${found.file.name}`, found, filesOfCandidates(programs));
+  // The times in a zip file can't be trusted, so among equal names, the longest program wins.
   const byPreference = (one: CandidateFile, other: CandidateFile) =>
-    Number(isReplaced(one)) - Number(isReplaced(other)) ||
-    rankOf(one.found) - rankOf(other.found) ||
-    codeOf(other.text).length - codeOf(one.text).length ||
+    Number(isReplaced(one.found, programs)) - Number(isReplaced(other.found, programs)) ||
+    rankName(one.found) - rankName(other.found) ||
+    normalizeCode(other.text).length - normalizeCode(one.text).length ||
     Number(isBackup(one)) - Number(isBackup(other));
   const [best, ...others] = programs.toSorted(byPreference);
   if (!best) return undefined;
-  const asSource = ({ found: { file }, text }: CandidateFile) => ({ ...file, text });
-  const isPart = (each: CandidateFile) =>
-    [each, best].every(({ found }) => languageOf(found.file.name) === 'Go') &&
-    each.found.enclosingFolders.at(-1) === best.found.enclosingFolders.at(-1) &&
-    selectGoCompanionFiles(asSource(best), [asSource(each)]).length > 0;
-  const different = others.filter((each) => each.text !== best.text && !isPart(each));
-  const rivals = [...filesOfCandidates(different), ...alsoMeant];
+
+  const different = others.filter((each) => each.text !== best.text && !isGoCompanion(each, best));
+  const rivals = [...filesOfCandidates(different), ...extraRivals];
   if (rivals.length === 0) return { found: best.found };
-  const note = `Several programs are begun. ${formatFileList([best.found])} was taken, and not ${formatFileList(rivals)}. If another is meant, grade that file by itself.`;
+
   return {
     found: best.found,
-    note,
+    note: `Several programs are begun. ${formatFileList([best.found])} was taken, and not ${formatFileList(rivals)}. If another is meant, grade that file by itself.`,
     rivals,
     tied: filesOfCandidates(different.filter((each) => byPreference(best, each) === 0)),
   };
+}
+
+/** Lists the source files that are not exercises, tests, compiled output, libraries, or ours. */
+function listCandidates(files: readonly LocatedFile[]): LocatedFile[] {
+  const isClone = files.some(({ path }) => path.join('/').endsWith('chapters/chapters.ts'));
+  const paths = new Set(files.map(({ path }) => path.join('/')));
+  const isInSideFolder = createSideFolderMatcher(
+    files.map(({ path }) => path),
+    /^(dist|suites|tests?)$/,
+  );
+
+  return files.filter((found) => {
+    if (!languageOf(found.file.name)) return false;
+
+    const typeScriptPath = found.path.join('/').replace(/\.js$/, '.ts');
+    const isCompiled = /\.js$/.test(found.file.name) && paths.has(typeScriptPath);
+    const folders = found.path.slice(0, -1);
+    const isLibrary = folders.some((name) => /^(vendor|site-packages)$/.test(name));
+    if (isCompiled || isInSideFolder(found.path) || isLibrary) return false;
+
+    // A clone of our repository has many full Rafts that the student didn't write.
+    if (isClone) return isCalledRaft(found) && folders.at(-1) === 'capstone';
+    if (isCalledRaft(found)) return true;
+    return !isCalledExercise(found) && !findChapterInPath(found.path);
+  });
+}
+
+async function readBegunPrograms(candidates: readonly LocatedFile[]): Promise<CandidateFile[]> {
+  const sorted = candidates.toSorted((one, other) => rankName(one) - rankName(other));
+  const begun: CandidateFile[] = [];
+  for (const found of sorted.slice(0, maxCandidateFiles)) {
+    const { text, problem } = await readSubmittedFile(found.file, '');
+    const language = languageOf(found.file.name) ?? 'TypeScript';
+    if (!isCalledRaft(found) && !looksLikeProgram[language](text)) continue;
+
+    // An unreadable file comes with an empty text, but that doesn't make it a blank starter.
+    if (problem !== undefined || !isBlankStarter(text)) begun.push({ found, text });
+  }
+  return begun;
+}
+
+function isImported(found: LocatedFile, importers: readonly CandidateFile[]): boolean {
+  const leadsToFile = (path: string) => stemOf(path).endsWith(`/${stemOf(found.file.name)}`);
+  return importers.some(
+    (importer) => importer.found !== found && listImportedPaths(importer.text).some(leadsToFile),
+  );
+}
+
+/**
+ * Whether a later upload to Canvas replaces a file. Files that were handed in together also have
+ * different IDs, so the later file must be in the same language, and have as good a name.
+ */
+function isReplaced(old: LocatedFile, programs: readonly CandidateFile[]): boolean {
+  return programs.some(({ found }) => {
+    const isLater = byLatestUpload(found.file, old.file) < 0;
+    if (!isLater || languageOf(found.file.name) !== languageOf(old.file.name)) return false;
+    return isCalledRaft(found) || !isCalledRaft(old);
+  });
+}
+
+/** Whether a file is built together with a Go program, so that it is no alternative to it. */
+function isGoCompanion(candidate: CandidateFile, program: CandidateFile): boolean {
+  if ([candidate, program].some(({ found }) => languageOf(found.file.name) !== 'Go')) return false;
+  if (candidate.found.enclosingFolders.at(-1) !== program.found.enclosingFolders.at(-1)) {
+    return false;
+  }
+
+  const toGoSource = ({ found: { file }, text }: CandidateFile) => ({ ...file, text });
+  return selectGoCompanionFiles(toGoSource(program), [toGoSource(candidate)]).length > 0;
 }

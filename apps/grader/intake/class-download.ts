@@ -1,4 +1,6 @@
-// Splits the folder or the zip file of a whole class into submissions.
+// Splits the download of a whole class, a folder or a zip file, into one upload for each student.
+// Each file or folder at the top is a student's, and a course platform may give one student
+// several. platforms.ts reads from their names which of them belong together.
 
 import { existsSync } from 'node:fs';
 import { parse, resolve } from 'node:path';
@@ -22,164 +24,227 @@ const maxFilesInClass = 500_000;
 
 /** What one student has handed in. */
 export interface StudentUpload {
-  /** Safe as the name of a file, and unique in the class. */
+  /** A name for the upload that is safe as a file name, and unique in the class. */
   readonly name: string;
   /** The names of its files and folders in the download. */
   readonly originals: readonly string[];
   readonly student: Student | undefined;
-  /** The same in every download: the student's ID, or else the original name without its ending. */
+  /**
+   * Identifies the student across downloads: by ID, or else by the original name without its
+   * extension.
+   */
   readonly owner: string;
   /** Its files and nobody else's, with the names that the student gave them. */
   readonly folder: IntakeFolder;
-  /** Turns the hash of its files into the one from before its program wrote among them. */
+  /**
+   * A graded program may write into its folder. This turns the hash of the folder's files into the
+   * hash from before those writes.
+   */
   readonly originalHash?: (hash: string) => string;
 }
 
 export interface ClassDownload {
   readonly handedIn: readonly StudentUpload[];
-  /** What is no submission, each with the reason. */
+  /** The items that are not submissions, each as `name: reason`. */
   readonly leftOut: readonly string[];
-  /** If it looks like the inside of one project, the file or folder with the work. */
+  /** If the download looks like one student's project instead, the item with the work. */
   readonly projectWork: IntakeItem | undefined;
-  /** The submissions that there would be if the download had only these of its `originals`. */
+  /** Lists the uploads that there would be if the download had only the items with these names. */
   selectUploads(originals: readonly string[]): Promise<StudentUpload[]>;
   close(): void;
 }
 
-/** `out` is the folder for the results, which may be among the submissions. `classmates` are the names in the class's earlier downloads. */
+/**
+ * `resultsFolder` may be among the submissions, and is then left out. `classmates` are the names
+ * of the items in the class's earlier downloads. The caller must `close` the result.
+ */
 export async function openClassDownload(
   path: string,
-  out: string,
+  resultsFolder: string,
   classmates: readonly string[] = [],
 ): Promise<ClassDownload> {
-  const item = existsSync(path) ? openIntakeItem(path) : undefined;
-  if (!item || (item.kind !== 'folder' && !isSupportedArchive(item))) {
-    throw new UsageError(
-      `--all expects a folder or a zip file of submissions; ${path} is neither.`,
-    );
-  }
-  if (item.kind === 'file' && isTar(item)) {
-    throw new UsageError(
-      `--all expects a folder or a zip file. Unpack ${path}, and name the folder.`,
-    );
-  }
-  const { folder, close } =
-    item.kind === 'folder'
-      ? { folder: item, close: () => {} }
-      : await (await import('./zip.ts')).unzip(path, path, maxFilesInClass);
-  const items = await topOf(folder, item.kind === 'folder' ? 0 : 3);
-  const { handedIn, leftOut } = await split(items, out, classmates);
+  const { folder, close, maxWrappers } = await openFolderOrZip(path);
+  const items = await listUnwrappedItems(folder, maxWrappers);
+  const { handedIn, leftOut } = await splitIntoUploads(items, resultsFolder, classmates);
   if (handedIn.length === 0) {
     close();
     throw new UsageError(`${path} holds no submissions.`);
   }
-  const everybody = [...new Set([...items.map(({ name }) => name), ...classmates])];
-  const only = async (originals: readonly string[]) => {
+
+  const allNames = [...new Set([...items.map(({ name }) => name), ...classmates])];
+  const selectUploads = async (originals: readonly string[]) => {
     const wanted = new Set([...originals, gradescopeMetadataFile]);
-    const some = items.filter(({ name }) => wanted.has(name));
-    return (await split(some, out, everybody)).handedIn;
+    const selected = items.filter(({ name }) => wanted.has(name));
+    return (await splitIntoUploads(selected, resultsFolder, allNames)).handedIn;
   };
-  return {
-    handedIn,
-    leftOut,
-    projectWork: await findProjectWork(items),
-    selectUploads: only,
-    close,
-  };
+  return { handedIn, leftOut, projectWork: await findProjectWork(items), selectUploads, close };
 }
 
-/** The submissions in a folder, if it were that of a class. */
+/** Lists the uploads that a folder would have if it were the download of a class. */
 export async function listStudentUploads(folder: IntakeFolder): Promise<StudentUpload[]> {
-  const items = folder.items().filter((item) => !isJunkFile(item));
-  return (await split(items, undefined, [])).handedIn;
+  return (await splitIntoUploads(listWithoutJunk(folder), undefined, [])).handedIn;
 }
 
-async function split(
+const listWithoutJunk = (folder: IntakeFolder) =>
+  folder.items().filter((item) => !isJunkFile(item));
+
+async function openFolderOrZip(path: string) {
+  const item = existsSync(path) ? openIntakeItem(path) : undefined;
+  if (item?.kind === 'folder') return { folder: item, close: () => {}, maxWrappers: 0 };
+
+  if (!item || !isSupportedArchive(item)) {
+    throw new UsageError(
+      `--all expects a folder or a zip file of submissions; ${path} is neither.`,
+    );
+  }
+  if (isTar(item)) {
+    throw new UsageError(
+      `--all expects a folder or a zip file. Unpack ${path}, and name the folder.`,
+    );
+  }
+
+  const { unzip } = await import('./zip.ts');
+  const { folder, close } = await unzip(path, path, maxFilesInClass);
+  return { folder, close, maxWrappers: 3 };
+}
+
+/**
+ * Lists the students' items, even if they are inside "wrappers": folders that are alone in their
+ * parent. People zip the folder of submissions as often as its contents, and Gradescope always
+ * does. A wrapper around names from a platform is opened even beyond `maxWrappers`.
+ */
+async function listUnwrappedItems(
+  folder: IntakeFolder,
+  maxWrappers: number,
+): Promise<IntakeItem[]> {
+  const items = listWithoutJunk(folder);
+  const [wrapper] = items;
+  if (items.length > 1 || wrapper?.kind !== 'folder') return items;
+  // A folder that a platform has named belongs to the only student in the class.
+  if (isFromPlatform(wrapper.name)) return items;
+
+  const innerItems = listWithoutJunk(wrapper);
+  const holdsClass =
+    innerItems.some(({ name }) => isFromPlatform(name)) ||
+    (maxWrappers > 0 && !(await looksLikeOneStudent(innerItems)));
+  return holdsClass ? listUnwrappedItems(wrapper, maxWrappers - 1) : items;
+}
+
+async function looksLikeOneStudent(items: readonly IntakeItem[]): Promise<boolean> {
+  const hasProjectName = ({ name }: IntakeItem) =>
+    /^(exercise\b|chapters$|package\.json$)/i.test(name) ||
+    findChapterInPath([name])?.name === name;
+  return items.some(hasProjectName) || (await findProjectWork(items)) !== undefined;
+}
+
+interface ItemWithOrigin {
+  readonly item: IntakeItem;
+  readonly origin: UploadOrigin;
+}
+
+/** The items of one student. */
+type ItemGroup = [ItemWithOrigin, ...ItemWithOrigin[]];
+
+async function splitIntoUploads(
   items: readonly IntakeItem[],
-  out: string | undefined,
+  resultsFolder: string | undefined,
   classmates: readonly string[],
 ) {
   const originOf = await createOriginLookup(items, classmates);
-  const groups = new Map<string, [IntakeItem, UploadOrigin][]>();
+  const groups = new Map<string, ItemGroup>();
   const leftOut: string[] = [];
-  for (const each of items) {
-    const origin = originOf(each.name);
-    const reason = origin.student ? undefined : whyLeftOut(each, out);
-    if (reason !== undefined) leftOut.push(`${each.name}: ${reason}`);
-    else groups.set(origin.key, [...(groups.get(origin.key) ?? []), [each, origin]]);
+  for (const item of items) {
+    const origin = originOf(item.name);
+    const reason = origin.student ? undefined : findReasonToLeaveOut(item, resultsFolder);
+    if (reason !== undefined) {
+      leftOut.push(`${item.name}: ${reason}`);
+      continue;
+    }
+
+    const group = groups.get(origin.key);
+    if (group) group.push({ item, origin });
+    else groups.set(origin.key, [{ item, origin }]);
   }
-  const taken = new Set<string>();
-  return { handedIn: [...groups.values()].map((group) => handedInOf(group, taken)), leftOut };
+
+  const takenNames = new Set<string>();
+  const handedIn: StudentUpload[] = [];
+  for (const group of groups.values()) {
+    const name = chooseUploadName(group, takenNames);
+    takenNames.add(name.toLowerCase());
+    handedIn.push({
+      name,
+      originals: group.map(({ item }) => item.name),
+      student: group[0].origin.student,
+      owner: identifyOwner(group[0]),
+      folder: buildStudentFolder(group),
+    });
+  }
+  return { handedIn, leftOut };
 }
 
-/** People zip the folder with the submissions as often as its content, and Gradescope always does. */
-async function topOf(folder: IntakeFolder, levels: number): Promise<IntakeItem[]> {
-  const itemsOf = (each: IntakeFolder) => each.items().filter((item) => !isJunkFile(item));
-  const items = itemsOf(folder);
-  const [only] = items;
-  if (items.length > 1 || only?.kind !== 'folder' || isFromPlatform(only.name)) return items;
-  const inner = itemsOf(only).map(({ name }) => name);
-  const isOneStudent = inner.some(
-    (name) =>
-      /^(exercise\b|chapters$|package\.json$)/i.test(name) ||
-      findChapterInPath([name])?.name === name,
-  );
-  return inner.some(isFromPlatform) ||
-    (levels > 0 && !isOneStudent && !(await findProjectWork(itemsOf(only))))
-    ? topOf(only, levels - 1)
-    : items;
-}
-
-function whyLeftOut(item: IntakeItem, out: string | undefined): string | undefined {
+function findReasonToLeaveOut(
+  item: IntakeItem,
+  resultsFolder: string | undefined,
+): string | undefined {
   if (item.name === gradescopeMetadataFile) return 'it only says who the students are';
-  if (
-    item.kind === 'folder' &&
-    item.path !== undefined &&
-    out !== undefined &&
-    resolve(item.path) === resolve(out)
-  ) {
-    return 'it is the folder for the results';
-  }
+  if (isFolderAt(item, resultsFolder)) return 'it is the folder for the results';
   if (item.name.startsWith('.')) return 'its name begins with a dot';
-  return item.kind === 'file' && /\.(md|csv|xlsx?|json|ya?ml)$/i.test(item.name)
-    ? 'it is no source file, and its name names no student'
-    : undefined;
+  if (item.kind === 'file' && /\.(md|csv|xlsx?|json|ya?ml)$/i.test(item.name)) {
+    return 'it is no source file, and its name names no student';
+  }
+  return undefined;
 }
 
-function handedInOf(
-  group: readonly [IntakeItem, UploadOrigin][],
-  taken: Set<string>,
-): StudentUpload {
-  const items = group.map(([item, { studentFileName: ownName = item.name, student }]) => ({
-    ...item,
-    name: ownName,
-    attachment: Number(student?.attachment ?? 0),
-  }));
-  const [[first, { key, student }] = [createVirtualFolder('', []), { key: '' }]] = group;
-  const stem = withoutArchiveExtension(first.name.replace(sourceExtensionPattern, ''));
-  // A long name from a platform would be cut before the part that tells students apart.
-  const names =
-    student && (group.length > 1 || stem.length > maxNameLength) ? [key] : [stem, first.name];
-  const name =
-    names.map(toSafeFileName).find((each) => !taken.has(each.toLowerCase())) ??
-    `${toSafeFileName(stem)}-${taken.size}`;
-  taken.add(name.toLowerCase());
-  const [only] = items;
-  const folder =
-    items.length === 1 && only?.kind === 'folder' ? only : createVirtualFolder(first.name, items);
-  const bareName = stem === first.name ? parse(stem).name : stem;
-  // No name has a slash.
-  const owner = student?.id
-    ? `${student.platform ?? ''}/${student.id}`
-    : first.kind === 'folder'
-      ? first.name
-      : bareName;
-  return { name, originals: group.map(([item]) => item.name), student, owner, folder };
+function isFolderAt(item: IntakeItem, path: string | undefined): boolean {
+  if (item.kind !== 'folder' || item.path === undefined || path === undefined) return false;
+  return resolve(item.path) === resolve(path);
 }
+
+/** `takenNames` are in lowercase, because many file systems ignore case. */
+function chooseUploadName(group: ItemGroup, takenNames: ReadonlySet<string>): string {
+  const [{ item, origin }] = group;
+  const stem = withoutKnownExtension(item.name);
+
+  // A long name from a platform would be cut before the part that tells students apart.
+  const usesKey = origin.student !== undefined && (group.length > 1 || stem.length > maxNameLength);
+  const preferredNames = usesKey ? [origin.key] : [stem, item.name];
+  const freeName = preferredNames
+    .map(toSafeFileName)
+    .find((name) => !takenNames.has(name.toLowerCase()));
+  return freeName ?? `${toSafeFileName(stem)}-${takenNames.size}`;
+}
+
+function identifyOwner({ item, origin: { student } }: ItemWithOrigin): string {
+  // No file name has a slash, so an ID can't be confused with one.
+  if (student?.id) return `${student.platform ?? ''}/${student.id}`;
+  if (item.kind === 'folder') return item.name;
+
+  const stem = withoutKnownExtension(item.name);
+  const hasKnownExtension = stem !== item.name;
+  return hasKnownExtension ? stem : parse(item.name).name;
+}
+
+function buildStudentFolder(group: ItemGroup): IntakeFolder {
+  const items = group.map(({ item, origin }) => ({
+    ...item,
+    name: origin.studentFileName ?? item.name,
+    attachment: Number(origin.student?.attachment ?? 0),
+  }));
+  const [first] = items;
+  if (items.length === 1 && first?.kind === 'folder') return first;
+  return createVirtualFolder(group[0].item.name, items);
+}
+
+/** Removes the extension of a script or an archive, which may have two parts, as `.tar.gz` does. */
+const withoutKnownExtension = (name: string) =>
+  withoutArchiveExtension(name.replace(sourceExtensionPattern, ''));
 
 const maxNameLength = 60;
 
-/** Only letters with their marks, digits, emoji, spaces and `.-_`, and not too long. */
+/**
+ * Shortens a name, and keeps only letters with their marks, digits, emoji, spaces, and `.-_`. The
+ * result isn't empty, and doesn't begin with a hyphen, a dot, or a space.
+ */
 export const toSafeFileName = (name: string): string =>
   name
     // Cut first, so that half an emoji at the end is replaced, too.

@@ -1,4 +1,6 @@
-// Tells the folder of a class from the project of one student, where nobody has said which it is.
+// Detects that a folder holds the work of several students. A test suite tests one program, so in
+// a class's folder, it would report on one student and hide the rest. To find out, we split a
+// folder into uploads as if it were a class, and ask how many of them look like separate work.
 
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import { listImportedPaths, looksLikeNode } from '../../../lib/exercise/module-outline.ts';
@@ -18,41 +20,89 @@ import {
   stemOf,
 } from './sources.ts';
 
-/** Whether any project could have a file or folder with this name, so that it names no student. */
-function isUsualName(name: string): boolean {
-  const stem = originalStemOf(name.replace(/\.(py|go)(\.txt)?$/i, ''));
-  return (
-    /^(exercise|raft|main|chapters|capstone|src|lib|dist|build|tests?|suites|vendor|graded)$/.test(
-      stem,
-    ) || findChapterInPath([stem])?.name === stem
-  );
-}
-
-/** The path of each student's work, if a folder around the `chosen` file has that of several. Otherwise empty. */
+/**
+ * Looks for a class in each folder around the `chosen` file, from the outside in. Returns the path
+ * of each student's work in the first class that it finds, or else an empty list.
+ */
 export async function findClassmatePaths(
   chosen: LocatedFile,
   files: readonly LocatedFile[],
   chapters: readonly Chapter[],
 ): Promise<string[][]> {
-  for (const [depth, folder] of chosen.enclosingFolders.slice(-chosen.path.length).entries()) {
-    const above = chosen.path.slice(0, depth);
-    const inside = files
-      .filter(({ path }) => above.every((name, at) => path[at] === name))
-      .map((found) => ({ ...found, path: found.path.slice(depth) }));
-    const students = await studentsIn(
-      folder,
-      { ...chosen, path: chosen.path.slice(depth) },
-      inside,
-      chapters,
-    );
-    if (students.length > 1) return students.map((each) => [...above, pathSegmentOfUpload(each)]);
+  // The folders before these are outside the submission.
+  const folders = chosen.enclosingFolders.slice(-chosen.path.length);
+  for (const [depth, folder] of folders.entries()) {
+    const folderPath = chosen.path.slice(0, depth);
+    const isInFolder = ({ path }: LocatedFile) =>
+      folderPath.every((name, level) => path[level] === name);
+    const relativeToFolder = (found: LocatedFile) => ({ ...found, path: found.path.slice(depth) });
+    const filesInFolder = files.filter(isInFolder).map(relativeToFolder);
+
+    const students = await listStudents(folder, relativeToFolder(chosen), filesInFolder, chapters);
+    if (students.length > 1) {
+      return students.map((each) => [...folderPath, pathSegmentOfUpload(each)]);
+    }
   }
   return [];
 }
 
-/** Several files of one student go by the name of their submission. */
+/** In a path, an upload of several files goes by the upload's name, as if it were a folder. */
 export const pathSegmentOfUpload = ({ name, originals }: StudentUpload): string =>
   originals.length > 1 ? name : (originals[0] ?? name);
+
+/** The list is empty unless the folder is a class. The files' paths are relative to the folder. */
+async function listStudents(
+  folder: IntakeFolder,
+  chosen: LocatedFile,
+  files: readonly LocatedFile[],
+  chapters: readonly Chapter[],
+): Promise<StudentUpload[]> {
+  const uploads = await listStudentUploads(folder);
+  const chosenItemName = chosen.path[0] ?? '';
+  const holdsChosen = ({ originals }: StudentUpload) => originals.includes(chosenItemName);
+
+  const platformUploads = selectPlatformUploads(uploads, holdsChosen);
+  // A file has an attachment ID if the names from Canvas around it are all from one student.
+  const isOneCanvasStudent = Boolean(chosen.file.attachment);
+  if (platformUploads.length > 1 && !isOneCanvasStudent) return uploads;
+
+  const names = uploads.flatMap(({ originals }) => originals);
+  const hasOurLayout = names.some((name) => /^(chapters(\.ts)?|capstone|bug\.ts)$/.test(name));
+  if (hasOurLayout && isGenericName(chosenItemName)) return [];
+
+  const importedStems = await readImportedStems(chosen);
+  const isHelperOrCopy = (name: string) =>
+    importedStems.includes(stemOf(name)) || isCopyOfAny(name, names);
+
+  const owners = new Set<string>();
+  for (const upload of uploads) {
+    const { originals } = upload;
+    if (platformUploads.length === 0 && originals.every(isGenericName)) continue;
+    if (originals.every(isHelperOrCopy)) continue;
+    if (holdsChosen(upload) || (await mayHoldWork(upload, files, chapters))) {
+      owners.add(upload.owner);
+    }
+  }
+  if (owners.size < 2) return [];
+
+  // In a class, even a plain `exercise.ts` is somebody's.
+  const hasSourceFile = ({ originals }: StudentUpload) =>
+    originals.some((name) => languageOf(name) !== undefined);
+  return uploads.filter(
+    (each) => owners.has(each.owner) || holdsChosen(each) || hasSourceFile(each),
+  );
+}
+
+/** Selects the uploads that a course platform, such as Canvas, has named after a student. */
+function selectPlatformUploads(
+  uploads: readonly StudentUpload[],
+  holdsChosen: (upload: StudentUpload) => boolean,
+): StudentUpload[] {
+  const withStudent = uploads.filter(({ student }) => student !== undefined);
+  if (withStudent.some(holdsChosen)) return withStudent;
+  // In a project, `lecture_3_2_slides.pdf` only looks like a name from Canvas.
+  return withStudent.filter(({ folder }) => folder.items().some(mayHoldCode));
+}
 
 const mayHoldCode = (item: IntakeItem): boolean =>
   item.kind === 'folder' ||
@@ -60,70 +110,51 @@ const mayHoldCode = (item: IntakeItem): boolean =>
   unsupportedArchivePattern.test(item.name) ||
   isSupportedArchive(item);
 
-/** The paths of `chosen` and `files` begin in this folder. */
-async function studentsIn(
-  folder: IntakeFolder,
-  chosen: LocatedFile,
-  files: readonly LocatedFile[],
-  chapters: readonly Chapter[],
-) {
-  const all = await listStudentUploads(folder);
-  const [top = ''] = chosen.path;
-  const isDownload = all.some(({ student, originals }) => student && originals.includes(top));
-  // In a project, `lecture_3_2_slides.pdf` only looks like a name from Canvas.
-  const known = all.filter(
-    (each) => each.student && (isDownload || each.folder.items().some(mayHoldCode)),
-  );
-  // Canvas's IDs put one student's hand-ins in order.
-  if (known.length > 1 && !chosen.file.attachment) return all;
-  const names = all.flatMap(({ originals }) => originals);
-  const isOurLayout = names.some((name) => /^(chapters(\.ts)?|capstone|bug\.ts)$/.test(name));
-  if (isOurLayout && isUsualName(top)) return [];
-  const { text } = await readSubmittedFile(chosen.file, '');
-  const imported = listImportedPaths(text)
-    .filter((path) => path.startsWith('.'))
-    .flatMap((path) => path.split('/').map(stemOf));
-  const isPartOfOther = (name: string) =>
-    imported.includes(stemOf(name)) ||
-    (isScriptFileName(name) &&
-      isNameOfCopy(name) &&
-      names.some((each) => stemOf(each) === originalStemOf(name)));
-  const students = new Map<string, StudentUpload>();
-  for (const each of all) {
-    const { originals, owner } = each;
-    if (known.length === 0 && originals.every(isUsualName)) continue;
-    const own = files.filter(({ path: [name = ''] }) => originals.includes(name));
-    const isUnreadable = own.length === 0 && each.folder.items().some(isSupportedArchive);
-    if (originals.every(isPartOfOther)) continue;
-    if (originals.includes(top) || isUnreadable || (await hasWork(own, chapters))) {
-      students.set(owner, each);
-    }
-  }
-  if (students.size < 2) return [];
-  // In a class, even a plain `exercise.ts` is somebody's.
-  return all.filter(
-    ({ owner, originals }) =>
-      students.has(owner) || originals.some((name) => name === top || languageOf(name)),
-  );
+/** Whether any project could have a file or folder with this name, so that it names no student. */
+function isGenericName(name: string): boolean {
+  const stem = originalStemOf(name.replace(/\.(py|go)(\.txt)?$/i, ''));
+  const genericStems =
+    /^(exercise|raft|main|chapters|capstone|src|lib|dist|build|tests?|suites|vendor|graded)$/;
+  return genericStems.test(stem) || findChapterInPath([stem])?.name === stem;
 }
 
-async function hasWork(
-  files: readonly LocatedFile[],
+/** For an import of `./lib/util.ts`, the list includes `lib` and `util`. */
+async function readImportedStems({ file }: LocatedFile): Promise<string[]> {
+  const { text } = await readSubmittedFile(file, '');
+  return listImportedPaths(text)
+    .filter((path) => path.startsWith('.'))
+    .flatMap((path) => path.split('/').map(stemOf));
+}
+
+function isCopyOfAny(name: string, names: readonly string[]): boolean {
+  if (!isScriptFileName(name) || !isNameOfCopy(name)) return false;
+  return names.some((each) => stemOf(each) === originalStemOf(name));
+}
+
+/** Whether an upload has an exercise or a Raft, or an archive that we can't look into. */
+async function mayHoldWork(
+  upload: StudentUpload,
+  filesInFolder: readonly LocatedFile[],
   chapters: readonly Chapter[],
 ): Promise<boolean> {
+  const files = filesInFolder.filter(({ path }) => upload.originals.includes(path[0] ?? ''));
+  const isUnreadableArchive = files.length === 0 && upload.folder.items().some(isSupportedArchive);
+  if (isUnreadableArchive) return true;
   if (files.some(({ file }) => unsupportedArchivePattern.test(file.name))) return true;
-  const sources = files.filter(
-    ({ file, path }) =>
-      languageOf(file.name) &&
-      !/[._](test|spec)\./.test(file.name) &&
-      // One student may have `my-02-terms.ts` beside `my-03-voting.ts`.
-      chapters.some(({ name }) => (findChapterInPath(path.slice(0, 1))?.name ?? name) === name),
-  );
+
+  const sources = files.filter(({ file, path }) => {
+    if (!languageOf(file.name) || /[._](test|spec)\./.test(file.name)) return false;
+    // Other chapters don't count: one student may have `my-02-terms.ts` beside `my-03-voting.ts`.
+    const named = findChapterInPath(path.slice(0, 1));
+    return chapters.some(({ name }) => named === undefined || named.name === name);
+  });
   for (const found of sources.slice(0, maxCandidateFiles)) {
     if (isCalledExercise(found) || isCalledRaft(found)) return true;
+
     const { text } = await readSubmittedFile(found.file, '');
     const language = languageOf(found.file.name) ?? 'TypeScript';
-    if ((language === 'TypeScript' ? looksLikeNode : looksLikeProgram[language])(text)) return true;
+    const looksLikeWork = language === 'TypeScript' ? looksLikeNode : looksLikeProgram[language];
+    if (looksLikeWork(text)) return true;
   }
   return false;
 }

@@ -1,10 +1,14 @@
-// Lists all files of one submission, also those in zip files, within its limits.
+// Flattens one student's submission into a list of files, including the files in its archives.
+// A submission is untrusted, and may be a zip bomb, so everything is counted against limits.
 
 import { parseSingleStudentAttachments } from './canvas.ts';
 import type { IntakeFile, IntakeFolder, IntakeItem } from './items.ts';
 import { isJunkFile, isTar, isSupportedArchive, SubmissionRefusedError } from './items.ts';
 
-/** For one submission. They leave room for a project that was zipped with its node_modules. */
+/**
+ * These limits leave room for a project that was zipped with its node_modules. Tar files count as
+ * zip files.
+ */
 export const submissionLimits = {
   zipBytes: 100_000_000,
   unpackedBytes: 500_000_000,
@@ -13,108 +17,154 @@ export const submissionLimits = {
   zipDepth: 3,
 };
 
-/** A file, and the way to it. */
+/** A file, and where it is in its submission. */
 export interface LocatedFile {
   readonly file: IntakeFile;
   /** The folders around it that it may import from, the innermost last. */
   readonly enclosingFolders: readonly IntakeFolder[];
-  /** Its name, after those of the folders inside the submission. */
+  /** Its path from the top of the submission, such as `['work.zip', 'src', 'raft.ts']`. */
   readonly path: readonly string[];
 }
 
 export interface SubmissionContents {
   readonly files: readonly LocatedFile[];
-  /** What could not be looked into, and why. */
+  /** A message for each link or archive that could not be opened. */
   readonly problems: readonly string[];
 }
-
-const askAgain = 'Hand it in again, as a new zip file.';
 
 /** Archives for which we have no library. */
 export const unsupportedArchivePattern = /\.(rar|7z|zipx|gz|bz2|tbz2?|xz|txz|zst)$/i;
 
-const megabytes = (bytes: number) => `${bytes / 1_000_000} MB`;
-
-/** `tar -czf work.zip` makes no zip file, so the first bytes count before the name. */
-function holdsTar(archive: IntakeFile, bytes: Buffer): boolean {
-  const has = (magic: string, at = 0) => bytes.toString('latin1', at, at + magic.length) === magic;
-  return !has('PK\x03\x04') && (has('\x1f\x8b') || has('ustar', 257) || isTar(archive));
+/** Where an item is in the submission. */
+interface ItemLocation extends Omit<LocatedFile, 'file'> {
+  /** The number of archives around the item. */
+  readonly archiveDepth: number;
+  /** Canvas's ID of the upload that the item is part of, or 0 if that is unknown. */
+  readonly attachment: number;
 }
 
-/** Throws Refused if the submission is past a limit. */
+/**
+ * `outerFolders` are folders around `top` that its files may import from; they are not listed.
+ * Throws SubmissionRefusedError if the submission exceeds a limit.
+ */
 export async function listSubmissionContents(
   top: IntakeFolder,
-  outside: readonly IntakeFolder[] = [],
+  outerFolders: readonly IntakeFolder[] = [],
 ): Promise<SubmissionContents> {
-  const files: LocatedFile[] = [];
-  const problems: string[] = [];
-  const used = { zipBytes: 0, unpackedBytes: 0, files: 0 };
-  const refuse = (what: string) => new SubmissionRefusedError(`It is past a limit: ${what}.`);
+  const walker = new SubmissionWalker();
+  await walker.visit(top, {
+    enclosingFolders: outerFolders,
+    path: [],
+    archiveDepth: 0,
+    attachment: 0,
+  });
+  return { files: walker.files, problems: walker.problems };
+}
 
-  const opened = async (zip: IntakeFile, zips: number): Promise<IntakeFolder | undefined> => {
-    if (zips === submissionLimits.zipDepth) {
-      throw refuse(`zip files are nested more than ${zips} deep`);
-    }
-    if ((used.zipBytes += zip.bytes) > submissionLimits.zipBytes) {
-      throw refuse(`its zip files have more than ${megabytes(submissionLimits.zipBytes)}`);
-    }
-    try {
-      const bytes = await zip.read();
-      if (holdsTar(zip, bytes)) {
-        const { untar } = await import('./tar.ts');
-        return await untar(zip.name, bytes, submissionLimits);
-      }
-      const { unzip } = await import('./zip.ts');
-      return (await unzip(zip.name, bytes, submissionLimits.files)).folder;
-    } catch (error) {
-      if (!(error instanceof SubmissionRefusedError)) throw error;
-      return void problems.push(`${error.message} ${askAgain}`);
-    }
-  };
+class SubmissionWalker {
+  readonly files: LocatedFile[] = [];
+  readonly problems: string[] = [];
+  private readonly used = { zipBytes: 0, unpackedBytes: 0, files: 0 };
 
-  const visit = async (
-    item: IntakeItem,
-    around: LocatedFile['enclosingFolders'],
-    path: string[],
-    zips: number,
-    outerAttachment = 0,
-  ) => {
-    const attachment = outerAttachment || (item.kind === 'file' && item.attachment) || 0;
-    if (++used.files > submissionLimits.files) {
-      throw refuse(`it has more than ${submissionLimits.files.toLocaleString('en')} files`);
+  async visit(item: IntakeItem, location: ItemLocation): Promise<void> {
+    this.used.files++;
+    if (this.used.files > submissionLimits.files) {
+      throw limitError(`it has more than ${submissionLimits.files.toLocaleString('en')} files`);
     }
-    if (path.length > submissionLimits.folderDepth) {
-      throw refuse(`folders are nested more than ${submissionLimits.folderDepth} deep`);
+    if (location.path.length > submissionLimits.folderDepth) {
+      throw limitError(`folders are nested more than ${submissionLimits.folderDepth} deep`);
     }
-    if (item.kind === 'link') return void problems.push(`${path.join('/')} is a link, not a file.`);
-    if (item.kind === 'file' && !isSupportedArchive(item)) {
-      if (unsupportedArchivePattern.test(item.name)) {
-        problems.push(
-          `${path.join('/')} cannot be opened: an archive must be zip or tar.gz. Pack its files as zip, under the same name with .zip, and put that in its place.`,
-        );
-      }
-      if (zips > 0 && (used.unpackedBytes += item.bytes) > submissionLimits.unpackedBytes) {
-        throw refuse(`it unpacks to more than ${megabytes(submissionLimits.unpackedBytes)}`);
-      }
-      return void files.push({ file: { ...item, attachment }, enclosingFolders: around, path });
+
+    if (item.kind === 'link') {
+      this.problems.push(`${location.path.join('/')} is a link, not a file.`);
+    } else if (item.kind === 'folder') {
+      await this.visitFolder(item, location);
+    } else {
+      await this.visitFile(item, location);
     }
-    const folder = item.kind === 'folder' ? item : await opened(item, zips);
-    const items = folder?.items() ?? [];
-    const attachments = parseSingleStudentAttachments(
-      items.slice(0, submissionLimits.files).map(({ name }) => name),
-    );
-    for (const each of items) {
-      if (!folder || isJunkFile(each) || each.name.startsWith('.')) continue;
-      await visit(
-        each,
-        [...around, folder],
-        [...path, each.name],
-        zips + Number(isSupportedArchive(item)),
-        attachment || attachments.get(each.name),
+  }
+
+  private async visitFolder(folder: IntakeFolder, location: ItemLocation): Promise<void> {
+    const items = folder.items();
+    const names = items.slice(0, submissionLimits.files).map(({ name }) => name);
+    const attachmentByName = parseSingleStudentAttachments(names);
+
+    for (const item of items) {
+      if (isJunkFile(item) || item.name.startsWith('.')) continue;
+      await this.visit(item, {
+        enclosingFolders: [...location.enclosingFolders, folder],
+        path: [...location.path, item.name],
+        archiveDepth: location.archiveDepth,
+        // The outermost ID wins: everything in an uploaded archive has the archive's ID.
+        attachment: location.attachment || (attachmentByName.get(item.name) ?? 0),
+      });
+    }
+  }
+
+  private async visitFile(file: IntakeFile, location: ItemLocation): Promise<void> {
+    const { enclosingFolders, path, archiveDepth } = location;
+    // A file in a class's download carries its ID in a field, and not in its name.
+    const attachment = location.attachment || (file.attachment ?? 0);
+
+    if (isSupportedArchive(file)) {
+      const folder = await this.openArchive(file, archiveDepth);
+      const inArchive = { ...location, archiveDepth: archiveDepth + 1, attachment };
+      if (folder) await this.visitFolder(folder, inArchive);
+      return;
+    }
+
+    if (unsupportedArchivePattern.test(file.name)) {
+      this.problems.push(
+        `${path.join('/')} cannot be opened: an archive must be zip or tar.gz. Pack its files as zip, under the same name with .zip, and put that in its place.`,
       );
     }
-  };
+    if (archiveDepth > 0) this.used.unpackedBytes += file.bytes;
+    if (this.used.unpackedBytes > submissionLimits.unpackedBytes) {
+      throw limitError(
+        `it unpacks to more than ${formatMegabytes(submissionLimits.unpackedBytes)}`,
+      );
+    }
+    this.files.push({ file: { ...file, attachment }, enclosingFolders, path });
+  }
 
-  await visit(top, outside, [], 0);
-  return { files, problems };
+  /** If the archive can't be opened, this records the problem, and returns undefined. */
+  private async openArchive(archive: IntakeFile, depth: number): Promise<IntakeFolder | undefined> {
+    if (depth === submissionLimits.zipDepth) {
+      throw limitError(`zip files are nested more than ${depth} deep`);
+    }
+    this.used.zipBytes += archive.bytes;
+    if (this.used.zipBytes > submissionLimits.zipBytes) {
+      throw limitError(
+        `its zip files have more than ${formatMegabytes(submissionLimits.zipBytes)}`,
+      );
+    }
+
+    try {
+      const bytes = await archive.read();
+      if (holdsTar(archive, bytes)) {
+        const { untar } = await import('./tar.ts');
+        return await untar(archive.name, bytes, submissionLimits);
+      }
+      const { unzip } = await import('./zip.ts');
+      return (await unzip(archive.name, bytes, submissionLimits.files)).folder;
+    } catch (error) {
+      if (!(error instanceof SubmissionRefusedError)) throw error;
+      this.problems.push(`${error.message} Hand it in again, as a new zip file.`);
+      return undefined;
+    }
+  }
 }
+
+/** `tar -czf work.zip` doesn't make a zip file, so a format's signature counts before the name. */
+function holdsTar(archive: IntakeFile, bytes: Buffer): boolean {
+  const hasSignature = (signature: string, offset = 0) =>
+    bytes.toString('latin1', offset, offset + signature.length) === signature;
+  const isZip = hasSignature('PK\x03\x04');
+  const isGzip = hasSignature('\x1f\x8b');
+  const isPlainTar = hasSignature('ustar', 257);
+  return !isZip && (isGzip || isPlainTar || isTar(archive));
+}
+
+const limitError = (reason: string) => new SubmissionRefusedError(`It is past a limit: ${reason}.`);
+
+const formatMegabytes = (bytes: number) => `${bytes / 1_000_000} MB`;

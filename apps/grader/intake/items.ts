@@ -1,4 +1,13 @@
-// Files and folders that somebody has handed in, whether they are on disk or in a zip file. Nothing is read before it is needed.
+// This folder finds a student's work among whatever was handed in. Read its files in this order:
+//
+// 1. items.ts shows files on disk and in archives (zip.ts, tar.ts) as one tree of "items".
+// 2. class-download.ts splits a class into students, with platforms.ts, canvas.ts, and origin.ts.
+// 3. contents.ts lists the files of one student, and sources.ts reads them.
+// 4. choose-exercise.ts and choose-program.ts choose the file to grade.
+// 5. imports.ts and go-companion-files.ts add the files that it needs.
+// 6. project.ts and classmates.ts notice a project given as a class, and the reverse.
+//
+// This file defines the items. A folder is listed, and a file is read, only on request.
 
 import { lstatSync, readdirSync, statSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
@@ -9,7 +18,10 @@ export interface IntakeFile {
   readonly kind: 'file';
   readonly name: string;
   readonly bytes: number;
-  /** Canvas's ID of the upload that it is, or is in. A later upload has a higher one. */
+  /**
+   * The ID that Canvas, a course platform, gave the upload that this file is, or is in. A later
+   * upload has a higher ID. It is 0 or absent if unknown.
+   */
   readonly attachment?: number;
   read(): Promise<Buffer>;
 }
@@ -22,7 +34,10 @@ export interface IntakeFolder {
   items(): readonly IntakeItem[];
 }
 
-/** A link could lead to the work of somebody else, and a pipe could block the grader. So neither is ever opened. */
+/**
+ * Anything but a plain file or folder. A link could lead to somebody else's work, and a pipe
+ * could block the grader, so neither is opened.
+ */
 interface Link {
   readonly kind: 'link';
   readonly name: string;
@@ -30,7 +45,7 @@ interface Link {
 
 export type IntakeItem = IntakeFile | IntakeFolder | Link;
 
-/** What was handed in cannot be graded: a mistake of who handed it in, and not of who grades it. */
+/** What was handed in can't be graded, through the student's mistake and not the teacher's. */
 export class SubmissionRefusedError extends UsageError {}
 
 /** Everything could be read, and none of it is what was asked for. */
@@ -42,12 +57,13 @@ export const createVirtualFolder = (name: string, items: readonly IntakeItem[]):
   items: () => items,
 });
 
-/** What is at a path that somebody has typed. That may be a link, but links inside it are not followed. */
+/** Opens a path that the user gave. The path may be a link, but links inside it aren't followed. */
 export function openIntakeItem(path: string, stat: typeof statSync = statSync): IntakeItem {
   const name = basename(resolve(path));
-  const about = stat(path);
-  if (about.isFile()) return { kind: 'file', name, bytes: about.size, read: () => readFile(path) };
-  if (!about.isDirectory()) return { kind: 'link', name };
+  const stats = stat(path);
+  if (stats.isFile()) return { kind: 'file', name, bytes: stats.size, read: () => readFile(path) };
+  if (!stats.isDirectory()) return { kind: 'link', name };
+
   const items = () =>
     readdirSync(path, { withFileTypes: true })
       .sort(byItemName)
@@ -57,8 +73,10 @@ export function openIntakeItem(path: string, stat: typeof statSync = statSync): 
   return { kind: 'folder', name, path, items };
 }
 
-export const byItemName = (one: { name: string }, other: { name: string }): number =>
-  one.name < other.name ? -1 : Number(one.name > other.name);
+export function byItemName(one: { name: string }, other: { name: string }): number {
+  if (one.name === other.name) return 0;
+  return one.name < other.name ? -1 : 1;
+}
 
 /** Sorts the last upload to Canvas first. */
 export const byLatestUpload = (one: IntakeFile, other: IntakeFile): number =>
@@ -69,42 +87,53 @@ export const isJunkFile = ({ name }: Pick<IntakeItem, 'name'>): boolean =>
   /^(__MACOSX|\._.*|\.DS_Store|\.git|node_modules|Thumbs\.db|desktop\.ini)$/i.test(name);
 
 /** Canvas and browsers mark a copy before the last dot: `a.tar-1.gz`, `a.tar (1).gz`. */
-const tarEnding = /\.(tar|tgz|tar(\.\d+|[^.a-z][^.]*)?\.gz)$/i;
+const tarExtensionPattern = /\.(tar|tgz|tar(\.\d+|[^.a-z][^.]*)?\.gz)$/i;
 
-export const isTar = ({ name }: Pick<IntakeItem, 'name'>): boolean => tarEnding.test(name);
+export const isTar = ({ name }: Pick<IntakeItem, 'name'>): boolean =>
+  tarExtensionPattern.test(name);
 
-/** A zip file, or another archive that can be opened. */
+/** Whether an item is a zip or tar file, which we can open. */
 export const isSupportedArchive = (item: IntakeItem): boolean =>
   item.kind === 'file' && (/\.zip$/i.test(item.name) || isTar(item));
 
 export const withoutArchiveExtension = (name: string): string =>
-  name.replace(/\.zip$/i, '').replace(tarEnding, '');
+  name.replace(/\.zip$/i, '').replace(tarExtensionPattern, '');
 
 /** A file in an archive. */
 export interface ArchiveEntry {
+  /** The names of the folders around it, the outermost first. */
   readonly folders: readonly string[];
   readonly item: IntakeItem;
 }
 
-/** Without `..`, no path leads out of its folder. */
+/** Splits a path in an archive. It drops `..`, so that no path leads out of its folder. */
 export const safePathSegments = (path: string): string[] =>
   path.split('/').filter((part) => !['', '.', '..'].includes(part));
 
+/** Turns an archive's flat list into a tree. All `files` share their first `depth` folders. */
 export function buildArchiveFolder(
   name: string,
   files: readonly ArchiveEntry[],
   depth = 0,
 ): IntakeFolder {
   const items = () => {
-    const here: IntakeItem[] = [];
-    const below = new Map<string, ArchiveEntry[]>();
+    const directItems: IntakeItem[] = [];
+    const filesBySubfolder = new Map<string, ArchiveEntry[]>();
     for (const file of files) {
-      const folder = file.folders[depth];
-      if (folder === undefined) here.push(file.item);
-      else if (!below.get(folder)?.push(file)) below.set(folder, [file]);
+      const subfolder = file.folders[depth];
+      if (subfolder === undefined) {
+        directItems.push(file.item);
+        continue;
+      }
+      const siblings = filesBySubfolder.get(subfolder) ?? [];
+      siblings.push(file);
+      filesBySubfolder.set(subfolder, siblings);
     }
-    const folders = [...below].map(([each, those]) => buildArchiveFolder(each, those, depth + 1));
-    return [...here, ...folders].sort(byItemName);
+
+    const subfolders = [...filesBySubfolder].map(([subfolder, entries]) =>
+      buildArchiveFolder(subfolder, entries, depth + 1),
+    );
+    return [...directItems, ...subfolders].sort(byItemName);
   };
   return { kind: 'folder', name, items };
 }

@@ -1,14 +1,15 @@
-// Who has handed in a file, as far as its name in a download tells.
+// A course platform, such as Canvas or Moodle, names each file in a class's download after the
+// student who handed it in. These types hold what platforms.ts and canvas.ts read from such a name.
 
 export interface Student {
   readonly name: string;
   readonly id: string;
-  /** Set if the name of the file does not tell which of these it is. Then `id` is empty. */
+  /** Set if the file's name fits several user IDs. Then `id` is empty. */
   readonly possibleIds?: readonly string[];
   readonly isLate?: boolean;
-  /** Set if grades can be taken back to where the download is from. */
+  /** Set if we can export grades for the platform that the download is from. */
   readonly platform?: 'canvas' | 'moodle';
-  /** Canvas's number of a file that was handed in. */
+  /** Canvas's ID of one uploaded file. */
   readonly attachment?: string | undefined;
 }
 
@@ -17,6 +18,6 @@ export interface UploadOrigin {
   /** The same for all items of one submission. */
   readonly key: string;
   readonly student?: Student;
-  /** What the student has called it, if the platform has renamed it. */
+  /** The name that the student gave the item, if the platform has renamed it. */
   readonly studentFileName?: string | undefined;
 }

@@ -1,9 +1,11 @@
-// Recognizes the inside of one student's project where a class is expected, so that `src` doesn't become a student.
+// `grade --all` takes each item in a folder for a student. If it is given one student's project by
+// mistake, `src` would become a student. This file recognizes such a project: it has an item with
+// "work", such as `chapters/` or `raft.py`, and no item that may be a classmate's.
 
 import { looksLikeNode } from '../../../lib/exercise/module-outline.ts';
 import { findChapterInPath } from './choose-exercise.ts';
 import { unsupportedArchivePattern } from './contents.ts';
-import type { IntakeFile, IntakeItem } from './items.ts';
+import type { IntakeFile, IntakeFolder, IntakeItem } from './items.ts';
 import { isJunkFile, isSupportedArchive } from './items.ts';
 import { languageOf, looksLikeProgram } from './choose-program.ts';
 import { isFromPlatform } from './platforms.ts';
@@ -13,38 +15,59 @@ import { readSubmittedFile } from './sources.ts';
 export const isWorkFolder = (name: string): boolean =>
   /^(chapters|capstone|src)$/.test(name) || findChapterInPath([name])?.name === name;
 
-const workFile = /^(exercise|raft|node|main)\.\w+$/i;
-const otherPart = /^(\..*|lib|dist|build|docs|tests?|suites|vendor|graded|__pycache__|bug\.ts)$/;
+const workFilePattern = /^(exercise|raft|node|main)\.\w+$/i;
 
-/** A source file for `--exec`, in which we can't tell a node from a helper. */
+/** The other things that a project typically has. */
+const projectItemPattern =
+  /^(\..*|lib|dist|build|docs|tests?|suites|vendor|graded|__pycache__|bug\.ts)$/;
+
+/**
+ * Whether a file is in a language that needs `--exec`, where we can't tell a student's Raft node
+ * from a helper. A name such as `main.c` is part of a project in any language.
+ */
 const isInOtherLanguage = ({ name }: IntakeItem) =>
   /\.(c|cc|clj|cpp|cs|dart|erl|exs?|hs|jar|java|jl|kt|lua|ml|php|pl|rb|rkt|rs|scala|swift|zig)$/i.test(
     name,
-  ) && !workFile.test(name);
+  ) && !workFilePattern.test(name);
 
-/** The item with the project's work. Undefined if there is none, or if another item may be a student's. */
+/** Finds the item with the project's work, unless the items may be a class after all. */
 export async function findProjectWork(
   items: readonly IntakeItem[],
 ): Promise<IntakeItem | undefined> {
   const work = items.find(isWork);
-  if (!work || (await countStudents(items)) > 0) return undefined;
-  const sources = work.kind === 'folder' ? work.items() : items;
-  if (work.name !== 'src' && sources.some(isInOtherLanguage)) return undefined;
-  if (work.kind !== 'folder') {
-    // Chapter 13's exercise has no node, so a classmate's file can't be told from a helper.
-    const isOnlySource = items.every((item) => item === work || !languageOf(item.name));
-    return isOnlySource || (work.kind === 'file' && (await hasNode(work))) ? work : undefined;
-  }
-  // A teacher may collect a class in a folder of such a name. In `src`, a student's one node may have any name.
-  return (await countStudents(sources)) > (work.name === 'src' ? 1 : 0) ? undefined : work;
+  if (!work) return undefined;
+  if ((await countPossibleStudents(items)) > 0) return undefined;
+
+  const isProject =
+    work.kind === 'folder' ? await isProjectFolder(work) : await isProjectFile(work, items);
+  return isProject ? work : undefined;
+}
+
+/** A teacher may also collect a class in a folder with a name such as `capstone`. */
+async function isProjectFolder(folder: IntakeFolder): Promise<boolean> {
+  const items = folder.items();
+  // In `src`, the student's one node may have any name, and so it looks like one student.
+  if (folder.name === 'src') return (await countPossibleStudents(items)) <= 1;
+  if (items.some(isInOtherLanguage)) return false;
+  return (await countPossibleStudents(items)) === 0;
+}
+
+async function isProjectFile(work: IntakeItem, items: readonly IntakeItem[]): Promise<boolean> {
+  if (items.some(isInOtherLanguage)) return false;
+  const isOnlySource = items.every((item) => item === work || !languageOf(item.name));
+  if (isOnlySource) return true;
+
+  // The other sources have no node. That makes them helpers only if the work has a node: chapter
+  // 13's exercise has none, so there a classmate's file can't be told from a helper.
+  return work.kind === 'file' && (await hasNode(work));
 }
 
 const isWork = (item: IntakeItem) =>
   item.kind === 'folder'
     ? isWorkFolder(item.name)
-    : workFile.test(item.name) && languageOf(item.name) !== undefined;
+    : workFilePattern.test(item.name) && languageOf(item.name) !== undefined;
 
-async function countStudents(items: readonly IntakeItem[]): Promise<number> {
+async function countPossibleStudents(items: readonly IntakeItem[]): Promise<number> {
   let count = 0;
   for (const item of items) if (await mayBeStudent(item)) count++;
   return count;
@@ -52,21 +75,18 @@ async function countStudents(items: readonly IntakeItem[]): Promise<number> {
 
 async function mayBeStudent(item: IntakeItem): Promise<boolean> {
   const { name } = item;
-  if (isWork(item) || isJunkFile(item) || otherPart.test(name)) return false;
-  if (
-    item.kind !== 'file' ||
-    isSupportedArchive(item) ||
-    unsupportedArchivePattern.test(name) ||
-    isFromPlatform(name)
-  ) {
-    return true;
-  }
+  if (isWork(item) || isJunkFile(item) || projectItemPattern.test(name)) return false;
+
+  if (item.kind !== 'file') return true;
+  if (isSupportedArchive(item) || unsupportedArchivePattern.test(name)) return true;
+  if (isFromPlatform(name)) return true;
   return hasNode(item);
 }
 
+/** Whether a file seems to implement a Raft node, finished or not. */
 async function hasNode(file: IntakeFile): Promise<boolean> {
   const language = languageOf(file.name);
   if (!language) return false;
   const { text } = await readSubmittedFile(file, file.name);
-  return (language === 'TypeScript' ? looksLikeNode : looksLikeProgram[language])(text);
+  return language === 'TypeScript' ? looksLikeNode(text) : looksLikeProgram[language](text);
 }

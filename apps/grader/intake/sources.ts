@@ -1,4 +1,5 @@
-// Recognizes source files by their names, however they were renamed on the way, and reads them.
+// Recognizes and reads a student's source files. On the way to us, browsers, editors, and course
+// platforms rename them (`exercise (1).ts.txt`), and students save them in the wrong format.
 
 import {
   maxSourceBytes,
@@ -12,18 +13,22 @@ import { sourceExtensionPattern } from '../../../lib/exercise/imports.ts';
 import type { IntakeFile } from './items.ts';
 import { SubmissionRefusedError } from './items.ts';
 
+/** Whether a file is TypeScript or JavaScript. An exercise may have lost its extension. */
 export const isScriptFileName = (name: string): boolean =>
   (sourceExtensionPattern.test(name) && !/\.d\.ts$/i.test(name)) ||
   /^exercise[^.]*(\.txt)?$/i.test(name);
 
-/** `exercise` for `Exercise.TS`. */
+/** Returns a script's name in lowercase, without extensions: `exercise` for `Exercise.TS`. */
 export const stemOf = (name: string): string =>
   name
     .replace(sourceExtensionPattern, '')
     .replace(/\.txt$/i, '')
     .toLowerCase();
 
-/** The same without what browsers, file managers, and Canvas add to the name of a copy: `util (1)`, `util copy`, `util-2`, or a UUID. */
+/**
+ * Returns the stem without what browsers, file managers, and Canvas add to the name of a copy. It
+ * is `util` for `util (1)`, `util-<UUID>`, `util-2`, `util copy 2`, and `util - Copy`.
+ */
 export const originalStemOf = (name: string): string =>
   stemOf(name).replace(
     /( ?\(\d+\)|-[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}|-\d+|( -)? copy( \d+)?)+$/,
@@ -32,16 +37,24 @@ export const originalStemOf = (name: string): string =>
 
 export const isNameOfCopy = (name: string): boolean => stemOf(name) !== originalStemOf(name);
 
+/**
+ * Reads a file's code, and labels it with `name` for messages. If the student's file is unusable,
+ * the result has an empty text and a `problem`.
+ */
 export async function readSubmittedFile(file: IntakeFile, name: string): Promise<SubmissionFile> {
   const unusable = (problem: string) => ({ name, text: '', problem });
   const tooLong = unusable(`${file.name} is too long: ${sourceLimitText}`);
   if (file.bytes > maxSourceBytes) return tooLong;
+
   try {
     const text = decodeSavedText(await file.read());
     if (text.length > maxSourceCharacters) return tooLong;
+
+    // RTF, PDF, and zip files (such as .docx) begin like this.
     if (/^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text)) {
       return unusable(`${file.name} is a document or an archive; save the code as plain text`);
     }
+
     const code = stripMarkdownFence(text);
     return code === undefined
       ? unusable(`${file.name} has several blocks of Markdown; save only the code`)

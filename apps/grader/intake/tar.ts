@@ -1,4 +1,5 @@
-// Opens a tar file, with or without gzip, as a folder. Nothing is written to disk.
+// Presents a student's tar file, with or without gzip, as a read-only folder. Nothing is written to
+// disk. A tar file has no index, so it can only be scanned from its start.
 
 import { createGunzip } from 'node:zlib';
 import type { ReadEntry } from 'tar';
@@ -11,7 +12,9 @@ import {
   SubmissionRefusedError,
 } from './items.ts';
 
-/** A tar file has no index. So files are kept while it is listed, up to this much, and each of the others takes another pass. */
+/**
+ * The first scan keeps this much content in memory. Reading any other file takes another scan.
+ */
 const maxKeptBytes = 50_000_000;
 
 const fileTypes = ['File', 'OldFile', 'ContiguousFile'];
@@ -21,46 +24,52 @@ interface Limits {
   readonly unpackedBytes: number;
 }
 
-/** Throws Refused. */
+/** Throws SubmissionRefusedError if the archive is invalid, or exceeds a limit. */
 export async function untar(name: string, source: Buffer, limits: Limits): Promise<IntakeFolder> {
-  const files: ArchiveEntry[] = [];
-  let keptBytes = 0;
-  const readAgain = async (wanted: number) => {
+  async function rescanForEntry(wantedPosition: number): Promise<Buffer[]> {
     let chunks: Buffer[] = [];
-    await scan(name, source, limits, (entry, place) => {
-      if (place === wanted) chunks = chunksOf(entry);
+    await scan(name, source, limits, (entry, position) => {
+      if (position === wantedPosition) chunks = collectChunks(entry);
     });
     return chunks;
-  };
-  await scan(name, source, limits, (entry, place) => {
-    const folders = safePathSegments(entry.path);
-    const last = folders.pop();
-    if (last === undefined || entry.type === 'Directory') return;
+  }
+
+  const files: ArchiveEntry[] = [];
+  let keptBytes = 0;
+  await scan(name, source, limits, (entry, position) => {
+    const segments = safePathSegments(entry.path);
+    const folders = segments.slice(0, -1);
+    const fileName = segments.at(-1);
+    if (fileName === undefined || entry.type === 'Directory') return;
     if (!fileTypes.includes(entry.type)) {
-      return void files.push({ folders, item: { kind: 'link', name: last } });
+      files.push({ folders, item: { kind: 'link', name: fileName } });
+      return;
     }
-    const isKept =
-      keptBytes + entry.size <= maxKeptBytes && !folders.some((each) => isJunkFile({ name: each }));
+
+    const isInJunkFolder = folders.some((folder) => isJunkFile({ name: folder }));
+    const isKept = keptBytes + entry.size <= maxKeptBytes && !isInJunkFolder;
     if (isKept) keptBytes += entry.size;
-    const kept = isKept ? chunksOf(entry) : undefined;
-    const read = async () => Buffer.concat(kept ?? (await readAgain(place)));
-    files.push({ folders, item: { kind: 'file', name: last, bytes: entry.size, read } });
+    const keptChunks = isKept ? collectChunks(entry) : undefined;
+
+    const read = async () => Buffer.concat(keptChunks ?? (await rescanForEntry(position)));
+    files.push({ folders, item: { kind: 'file', name: fileName, bytes: entry.size, read } });
   });
   return buildArchiveFolder(name, files);
 }
 
-/** The list fills as the entry is read. It holds copies, which keep no larger buffer alive. */
-function chunksOf(entry: ReadEntry): Buffer[] {
+/** The list fills as the scan goes on. It holds copies, which keep no larger buffer alive. */
+function collectChunks(entry: ReadEntry): Buffer[] {
   const chunks: Buffer[] = [];
   entry.on('data', (chunk) => chunks.push(Buffer.from(chunk)));
   return chunks;
 }
 
+/** Calls `onEntry` for each entry, with its position in the archive. */
 async function scan(
   name: string,
   source: Buffer,
   limits: Limits,
-  onEntry: (entry: ReadEntry, place: number) => void,
+  onEntry: (entry: ReadEntry, position: number) => void,
 ): Promise<void> {
   const used = { files: 0, bytes: 0 };
   const errors: unknown[] = [];
@@ -69,22 +78,27 @@ async function scan(
     brotli: false,
     zstd: false,
     onReadEntry: (entry) => {
-      onEntry(entry, used.files++);
+      const position = used.files;
+      used.files++;
+      onEntry(entry, position);
       entry.resume();
     },
   }).on('error', (error) => errors.push(error));
+
   try {
-    // The parser could unpack it itself, but then nobody would count the bytes.
+    // The parser could decompress gzip itself, but then we couldn't count the unpacked bytes.
     const chunks: AsyncIterable<Buffer> | Buffer[] = isGzip(source)
       ? createGunzip().end(source)
       : [source];
     for await (const chunk of chunks) {
       if (used.bytes === 0 && isGzip(chunk)) throw new Error('it is compressed twice');
-      if ((used.bytes += chunk.length) > limits.unpackedBytes) {
+      used.bytes += chunk.length;
+      if (used.bytes > limits.unpackedBytes) {
         throw new SubmissionRefusedError(
           `${name} unpacks to more than ${limits.unpackedBytes / 1_000_000} MB.`,
         );
       }
+
       parser.write(chunk);
       if (used.files > limits.files) {
         throw new SubmissionRefusedError(
@@ -96,8 +110,10 @@ async function scan(
     parser.end();
   } catch (error) {
     if (error instanceof SubmissionRefusedError) throw error;
+    // An error from decompressing is reported in preference to the parser's errors.
     errors.unshift(error);
   }
+
   const [error] = errors;
   if (error instanceof Error) {
     throw new SubmissionRefusedError(`${name} cannot be unpacked: ${error.message}.`);
