@@ -1,4 +1,6 @@
-// Builds the submission for a chapter on the student's earlier exercises, without changing any file.
+// An exercise normally builds on our solutions of the earlier chapters. This file builds it on the
+// student's own earlier exercises instead (`--own`), without changing any file on disk. Where such
+// an exercise still has todos, our code fills them in.
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -29,91 +31,119 @@ import { openSubmissionAtPath } from './submissions.ts';
 
 export interface StudentRaft {
   readonly submission: Submission;
+  /** How much of the resulting Raft the student wrote. */
   readonly authorship: Authorship;
-  /** The earlier exercises that are part of it. */
+  /** The earlier exercises that the submission builds on. */
   readonly earlierExercises: readonly SubmittedEarlierExercise[];
   readonly source: StudentSource;
-  /** The submission on only some of them. */
+  /** Builds the same submission on only some of the earlier exercises. */
   readonly withExercises: (some: readonly SubmittedEarlierExercise[]) => Submission;
 }
 
-/** `path` is the chapter's exercise, and the earlier ones are in the folders beside its own. Throws UsageError if it is no script. */
+/**
+ * `path` leads to the chapter's exercise, and the earlier exercises are in the folders beside its
+ * own. Throws UsageError unless the exercise is in TypeScript or JavaScript.
+ */
 export async function buildOnEarlierExercises(
   submission: Submission,
   chapter: Chapter,
   path: string,
 ): Promise<StudentRaft> {
-  const { submitted: alone, notes = [] } = submission.exercises.get(chapter) ?? {};
-  if (!alone || 'command' in alone) {
+  const exercise = submission.exercises.get(chapter);
+  const program = exercise?.submitted;
+  // A program with a `command` is in another language.
+  if (!program || 'command' in program) {
     throw new UsageError(submission.problem ?? '--own needs an exercise in TypeScript.');
   }
+
   // A node that is written from scratch builds on nobody's chapters.
-  const below = importsOtherChapter(alone, chapter)
+  const prerequisites = importsOtherChapter(program, chapter)
     ? listPrerequisiteChapters(chapter, gradedChapters)
     : [];
-  const candidates = (await Promise.all(below.map((each) => workOn(each, path)))).flat();
-  const carried = await selectCompatibleExercises(candidates, (some) =>
-    loads({ ...alone, carried: some }),
+  const begun = await Promise.all(prerequisites.map((each) => readBegunExercise(each, path)));
+  const candidates = begun.filter((each) => each !== undefined);
+
+  const programWith = (earlier: readonly SubmittedEarlierExercise[]) => ({
+    ...program,
+    carried: earlier,
+  });
+  const earlierExercises = await selectCompatibleExercises(candidates, (earlier) =>
+    canLoad(programWith(earlier)),
   );
-  const on = (some: readonly SubmittedEarlierExercise[]) => {
-    const submitted = { ...alone, carried: some };
-    return { ...submission, exercises: new Map([[chapter, { submitted, notes }]]) };
+
+  const withExercises = (earlier: readonly SubmittedEarlierExercise[]) => {
+    const rebuilt = { submitted: programWith(earlier), notes: exercise.notes };
+    return { ...submission, exercises: new Map([[chapter, rebuilt]]) };
   };
-  const source = linkSubmittedSource({ ...alone, carried });
+  const source = linkSubmittedSource(programWith(earlierExercises));
   return {
-    submission: on(carried),
-    authorship: measureAuthorship(chapter, source, { below, candidates, carried }),
-    earlierExercises: carried,
+    submission: withExercises(earlierExercises),
+    authorship: measureAuthorship(chapter, source, {
+      below: prerequisites,
+      candidates,
+      carried: earlierExercises,
+    }),
+    earlierExercises,
     source,
-    withExercises: on,
+    withExercises,
   };
 }
 
 function importsOtherChapter({ files }: SubmittedProgram, chapter: Chapter): boolean {
-  const places = [...files].flatMap(([importer, { text }]) =>
+  const modulePaths = [...files].flatMap(([importer, { text }]) =>
     listImportedPaths(text).flatMap((path) => resolveImportPath(path, importer) ?? []),
   );
   return gradedChapters.some(
     ({ name }) =>
-      name !== chapter.name && places.some((each) => each.startsWith(`chapters/${name}/`)),
+      name !== chapter.name && modulePaths.some((each) => each.startsWith(`chapters/${name}/`)),
   );
 }
 
-/** The `later` exercise may be named by its project, its folder, or its file. */
-const exerciseNear = (later: string, { name }: Chapter) =>
+/**
+ * Finds a chapter's exercise from the path of a later one. That path may be the project,
+ * `chapters/`, the later chapter's folder, or its file, so we try one route from each.
+ */
+const findExerciseNear = (laterPath: string, { name }: Chapter) =>
   ['chapters', '.', '..', '../..']
-    .map((folder) => join(later, folder, name, 'exercise.ts'))
+    .map((route) => join(laterPath, route, name, 'exercise.ts'))
     .find((each) => existsSync(each));
 
-/** The files of the exercises that the one at this path can build on. */
+/** Lists the files of the earlier exercises that the exercise at `path` can build on. */
 export const listEarlierExercisePaths = (chapter: Chapter, path: string): string[] =>
   listPrerequisiteChapters(chapter, gradedChapters).flatMap(
-    (each) => exerciseNear(path, each) ?? [],
+    (each) => findExerciseNear(path, each) ?? [],
   );
 
-/** Empty if the exercise is missing or blank. */
-async function workOn(chapter: Chapter, later: string): Promise<SubmittedEarlierExercise[]> {
-  const path = exerciseNear(later, chapter);
-  if (path === undefined) return [];
-  const found = await openSubmissionAtPath(path, { chapters: [chapter] }).catch(
+/** Returns undefined if the exercise is missing, refused, or blank. */
+async function readBegunExercise(
+  chapter: Chapter,
+  laterPath: string,
+): Promise<SubmittedEarlierExercise | undefined> {
+  const path = findExerciseNear(laterPath, chapter);
+  if (path === undefined) return undefined;
+
+  const submission = await openSubmissionAtPath(path, { chapters: [chapter] }).catch(
     (error: unknown) => {
       if (!(error instanceof SubmissionRefusedError)) throw error;
     },
   );
-  const submitted = found?.exercises.get(chapter)?.submitted;
-  if (!submitted || 'command' in submitted) return [];
-  const { files, place } = submitted;
-  const written = files.get(place)?.text ?? '';
-  if (isBlankExercise(chapter, written)) return [];
-  const text =
-    findTodoLines(written).size > 0
-      ? (await import('../exercises/exercises.ts')).fillInExercise(chapter, written).text
-      : written;
-  // All exercises have the same base name, so this one keeps its folder wherever it is.
-  return [{ chapter: chapter.name, name: relative('', path), text, written, files }];
+  const submitted = submission?.exercises.get(chapter)?.submitted;
+  if (!submitted || 'command' in submitted) return undefined;
+
+  const { files, place: exerciseModulePath } = submitted;
+  const written = files.get(exerciseModulePath)?.text ?? '';
+  if (isBlankExercise(chapter, written)) return undefined;
+
+  let text = written;
+  if (findTodoLines(written).size > 0) {
+    const { fillInExercise } = await import('../exercises/exercises.ts');
+    text = fillInExercise(chapter, written).text;
+  }
+  // All exercises are called exercise.ts, so the name for messages must include the folder.
+  return { chapter: chapter.name, name: relative('', path), text, written, files };
 }
 
-async function loads(submitted: SubmittedProgram): Promise<boolean> {
+async function canLoad(submitted: SubmittedProgram): Promise<boolean> {
   try {
     (await loadSubmittedNode(submitted)).stop();
     return true;

@@ -1,4 +1,5 @@
-// Lists the files from which a Go program on disk is built.
+// Decides from which files on disk a student's Go program is built. Other Go files in its folder,
+// its "companions", may be parts of the program or mere drafts. So we try several sets of files.
 
 import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
@@ -9,8 +10,8 @@ import { dependsOnGoFile, selectGoCompanionFiles } from '../intake/go-companion-
 /** With these variables, a build downloads nothing, and starts no C compiler. */
 export const offlineGoEnv = { GOPROXY: 'off', GOTOOLCHAIN: 'local', CGO_ENABLED: '0' };
 
-/** An editor may remove a file for a moment while it saves. */
-function textAt(path: string): string {
+/** Returns no text if the file can't be read: an editor may remove it briefly while it saves. */
+function readText(path: string): string {
   try {
     return statSync(path).isFile() ? decodeSavedText(readFileSync(path)) : '';
   } catch {
@@ -18,18 +19,18 @@ function textAt(path: string): string {
   }
 }
 
-/** The paths of the other files that may belong to a program. Empty unless it is Go. */
+/** Lists the other files that may belong to a program. The list is empty unless it is Go. */
 export function listGoCompanionPaths(file: string): string[] {
-  if (!file.endsWith('.go') || textAt(file) === '') return [];
+  if (!file.endsWith('.go') || readText(file) === '') return [];
   const folder = dirname(file);
-  const read = (name: string) => ({ name, text: textAt(join(folder, name)) });
+  const read = (name: string) => ({ name, text: readText(join(folder, name)) });
   const names = readdirSync(folder).filter((name) => name.endsWith('.go'));
   return selectGoCompanionFiles(read(basename(file)), names.map(read)).map(({ name }) =>
     join(folder, name),
   );
 }
 
-const goBeside = (file: string, args: readonly string[], variables: NodeJS.ProcessEnv) =>
+const runGoInFolderOf = (file: string, args: readonly string[], variables: NodeJS.ProcessEnv) =>
   spawnSync('go', args, {
     cwd: dirname(file),
     env: { ...process.env, ...variables },
@@ -38,33 +39,45 @@ const goBeside = (file: string, args: readonly string[], variables: NodeJS.Proce
     timeout: 120_000,
   });
 
-/** The names that `go build .` would skip. Go applies no build constraint to a file that its command names. */
-function excludedBeside(file: string): string[] {
+/**
+ * Lists the names that `go build .` would skip for their build constraints, which Go ignores in
+ * files that are named on its command line. No name has a slash, so that can separate them.
+ */
+function listExcludedNames(file: string): string[] {
   const args = ['list', '-e', '-f', '{{join .IgnoredGoFiles "/"}}', '.'];
-  const { status, stdout } = goBeside(file, args, { ...offlineGoEnv, GO111MODULE: 'off' });
+  const { status, stdout } = runGoInFolderOf(file, args, { ...offlineGoEnv, GO111MODULE: 'off' });
   return status === 0 ? stdout.trim().split('/') : [];
 }
 
 /**
- * Lists of paths, of which the first that builds is the program. The file alone comes first, so that no draft beside it can cost
- * points. If none builds, the student is shown the errors of the last.
+ * Lists the sets of files to try, in order. The first set that compiles is the program. If none
+ * does, the student is shown the errors of the last.
  */
-export function listGoBuildsToTry(file: string, parts: readonly string[]): string[][] {
-  if (parts.length === 0) return [[file]];
-  const excluded = excludedBeside(file);
-  const included = parts.filter((part) => !excluded.includes(basename(part)));
-  const builds = [[file], [file, ...parts]];
-  if (included.length < parts.length) builds.push([file, ...included]);
-  if (!included.some((part) => dependsOnGoFile(textAt(file), textAt(part)))) builds.push([file]);
+export function listGoBuildsToTry(file: string, companions: readonly string[]): string[][] {
+  if (companions.length === 0) return [[file]];
+
+  // The file alone comes first, so that no draft beside it can cost points.
+  const builds = [[file], [file, ...companions]];
+
+  const excludedNames = listExcludedNames(file);
+  const included = companions.filter((path) => !excludedNames.includes(basename(path)));
+  if (included.length < companions.length) builds.push([file, ...included]);
+
+  // If the file needs no companion, its own errors are the ones to show, so it also comes last.
+  const needsCompanion = included.some((path) => dependsOnGoFile(readText(file), readText(path)));
+  if (!needsCompanion) builds.push([file]);
   return builds;
 }
 
+/** Returns the first set of files that compiles, or else the last set, which isn't tried here. */
 export function chooseFilesToBuild(file: string, variables: NodeJS.ProcessEnv = {}): string[] {
-  const nowhere = process.platform === 'win32' ? 'NUL' : '/dev/null';
+  const nullDevice = process.platform === 'win32' ? 'NUL' : '/dev/null';
   const compiles = (files: readonly string[]) => {
     const names = files.map((each) => `./${basename(each)}`);
-    return goBeside(file, ['build', '-o', nowhere, ...names], variables).status === 0;
+    return runGoInFolderOf(file, ['build', '-o', nullDevice, ...names], variables).status === 0;
   };
+
   const builds = listGoBuildsToTry(file, listGoCompanionPaths(file));
-  return builds.find((files) => files === builds.at(-1) || compiles(files)) ?? [file];
+  const lastBuild = builds.at(-1) ?? [file];
+  return builds.slice(0, -1).find(compiles) ?? lastBuild;
 }

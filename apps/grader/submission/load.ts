@@ -1,4 +1,6 @@
-// Loads the node of a submission: into the sandbox, or as a process.
+// Turns a submitted program into a Raft node that the grader can step. TypeScript and JavaScript
+// (a SubmittedProgram, with `files`) are bundled into the sandbox. Any other language (an
+// ExternalProgram, with a `command`) is compiled if necessary, and runs as a process.
 
 import { runCommandSync } from '../../../lib/grader/sandbox/command.ts';
 import { LimitError, HostMemoryError, ProgramError } from '../../../lib/grader/sandbox/errors.ts';
@@ -15,7 +17,7 @@ import { UsageError } from '../../../lib/terminal/flags.ts';
 import { describeOutdatedToolchain } from './outdated-toolchain.ts';
 
 export class BuildError extends ProgramError {
-  /** Why our compiler may be to blame, if it may. */
+  /** A note for the instructor if the compiler on this computer may be too old. */
   readonly doubt: string | undefined;
 
   constructor(message: string, doubt: string | undefined) {
@@ -25,47 +27,55 @@ export class BuildError extends ProgramError {
 }
 
 /** Throws ProgramError or LimitError if it cannot be loaded. */
-export const loadSubmittedNode = async (
+export async function loadSubmittedNode(
   submitted: SubmittedProgram | ExternalProgram,
-): Promise<JsonNode> =>
-  'command' in submitted
-    ? new ProcessNode(built(submitted))
-    : Sandbox.load(await bundleSubmission(submitted));
+): Promise<JsonNode> {
+  if ('command' in submitted) {
+    compileProgram(submitted);
+    return new ProcessNode(submitted);
+  }
+  return Sandbox.load(await bundleSubmission(submitted));
+}
 
-/** The same for somebody who has named it on a command line. Throws UsageError. */
+/** Loads a node that the user asked for by `name`, and reports a failure as a UsageError. */
 export async function requireSubmittedNode(
   submitted: SubmittedProgram | ExternalProgram | undefined,
   name: string,
 ): Promise<JsonNode> {
+  if (!submitted) throw new UsageError(`${name} cannot be loaded: it has no exercise`);
+
   try {
-    if (submitted) return await loadSubmittedNode(submitted);
-    throw new ProgramError('it has no exercise');
+    return await loadSubmittedNode(submitted);
   } catch (error) {
     if (error instanceof HostMemoryError) throw new UsageError(error.message);
     if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
-    const place = error instanceof ProgramError ? error.location : undefined;
-    throw new UsageError(
-      `${place ? `${place.file}:${place.line}` : name} cannot be loaded: ${error.message}`,
-    );
+
+    const location = error instanceof ProgramError ? error.location : undefined;
+    const subject = location ? `${location.file}:${location.line}` : name;
+    throw new UsageError(`${subject} cannot be loaded: ${error.message}`);
   }
 }
 
-/** The file that has the rules of a submission. A program in another language has none. */
+/** Returns the file that exports the node. A program in another language has none. */
 export function mainSourceOf(
   submitted: SubmittedProgram | ExternalProgram | undefined,
 ): GradedSource | undefined {
-  const file = submitted && 'files' in submitted ? submitted.files.get(submitted.place) : undefined;
+  if (!submitted || !('files' in submitted)) return undefined;
+  const file = submitted.files.get(submitted.place);
   return file && { file: file.name, text: file.text };
 }
 
-/** The node in a file, a folder, or a zip file, for a suite. Throws UsageError. */
+/**
+ * Loads the node in a file, a folder, or an archive, for a course's test suite. If the path holds
+ * several, this throws a UsageError, which suggests `commandFor` each of their paths.
+ */
 export async function loadNodeForSuite(
   path: string,
   assignment: Assignment,
   commandFor: (path: string) => string,
 ) {
-  const { openTestedSubmission: testedAt } = await import('./suite-submission.ts');
-  const { exercises, title, rivalsNote } = await testedAt(
+  const { openTestedSubmission } = await import('./suite-submission.ts');
+  const { exercises, title, rivalsNote } = await openTestedSubmission(
     path,
     { chapters: [assignment] },
     commandFor,
@@ -79,10 +89,11 @@ export async function loadNodeForSuite(
   };
 }
 
-/** The program after it was compiled. Throws BuildError if it cannot be, and LimitError if that takes too long. */
-function built(program: ExternalProgram): ExternalProgram {
+/** Runs the build command, if any. Throws BuildError if it fails, or LimitError on a timeout. */
+function compileProgram(program: ExternalProgram): void {
   const { build, folder, env, maxBuildSeconds, buildLimits, version } = program;
-  if (build === undefined) return program;
+  if (build === undefined) return;
+
   const { status, stderr, error } = runCommandSync(build, {
     cwd: folder,
     env,
@@ -93,16 +104,18 @@ function built(program: ExternalProgram): ExternalProgram {
   if (error && 'code' in error && error.code === 'ETIMEDOUT') {
     throw new LimitError(`building it took more than ${maxBuildSeconds} s`, { wasTooSlow: true });
   }
-  if (status === 0) return program;
+  if (status === 0) return;
+
   if (stderr.trim() === '') {
     const reason = 'its build command failed, and wrote nothing to standard error';
     throw new BuildError(reason, undefined);
   }
+
   const lines = stderr.trim().split(/\r?\n/);
-  // The first line with a line number says what to fix.
-  const says = lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '';
+  // The first line with a line number says what to fix. Failing that, we show the last line.
+  const reason = lines.find((line) => /:\d+/.test(line)) ?? lines.at(-1) ?? '';
   throw new BuildError(
-    says + describeLimitHit(stderr, buildLimits),
+    reason + describeLimitHit(stderr, buildLimits),
     describeOutdatedToolchain(version, { during: 'build', says: stderr }),
   );
 }

@@ -1,18 +1,26 @@
-// Tells whether a program may have failed only because the Go or Python on this computer is older than its author's.
-// We can't know which release is the newest, so only the kind of failure decides.
+// Tells whether a student's program may have failed only because the Go or Python on this computer
+// is older than the student's. We can't know which release is the newest, so we go by the error
+// message alone, and not by the version number.
 
-/** How newer syntax and annotations fail while a Python program starts. Since 3.14, an annotation may name a class that comes later. */
-const missesSyntax = [
+/** The errors that newer syntax and annotations cause while an older Python starts a program. */
+const newerSyntaxErrors = [
+  // Unbalanced brackets and "Maybe you meant '=='" are mistakes in any version.
   /^SyntaxError: (?!'.' was never closed|unmatched|closing parenthesis|.*Maybe you meant)/,
+  // Annotations such as `int | None` and `list[int]` cause these.
   /^TypeError: (.* for \|:|.*\b(type|ABCMeta)\b.* not subscriptable)/,
+  // Since 3.14, an annotation may name a class that is defined later.
   /^NameError: name '[A-Z]/,
 ];
 
 const standardModule =
   '(bisect|collections|copy|dataclasses|datetime|enum|functools|heapq|itertools|math|operator|statistics|types|typing|warnings)';
 
-/** A typo raises the same errors as a missing feature. So the error must name a standard module, or something that Python added after 3.8. */
-const missesLibrary = [
+/**
+ * A typo raises the same errors as a missing feature. So the error must name a standard module,
+ * or something that Python added after 3.8, such as `removeprefix`, `zip(strict=True)`, or `|`
+ * between dictionaries.
+ */
+const newerLibraryErrors = [
   new RegExp(`^(AttributeError: module|ImportError: .* from) '${standardModule}'`),
   /^ModuleNotFoundError: .*'(annotationlib|compression|graphlib|tomllib|zoneinfo)'/,
   /^NameError: name '(aiter|anext|(Base)?ExceptionGroup|frozendict)'/,
@@ -21,26 +29,33 @@ const missesLibrary = [
   /^TypeError: .* for \|=?: 'dict' and 'dict'/,
 ];
 
-/** A newer feature of Go can look like any error in a line of code, and `go.mod` can ask for a newer release. */
-const missesInGo = /\.go:\d+|go\.mod/;
+/**
+ * A newer feature of Go can cause any error in a line of code (`raft.go:87`), and `go.mod` can
+ * ask for a newer release.
+ */
+const newerGoError = /\.go:\d+|go\.mod/;
 
 export interface ProgramFailureInfo {
   readonly during: 'build' | 'start' | 'step';
+  /** The error message of the compiler or the program. */
   readonly says: string;
 }
 
-/** A sentence for the student and the instructor. `version` is such as `Go 1.19.8`. Undefined if it can't be the reason. */
+/**
+ * Returns a sentence for the student and the instructor if the toolchain may be to blame. Its
+ * `version` is like `Go 1.19.8` or `Python 3.10.12`.
+ */
 export function describeOutdatedToolchain(
   version: string | undefined,
-  { during, says }: ProgramFailureInfo,
+  failure: ProgramFailureInfo,
 ): string | undefined {
-  if (version === undefined) return undefined;
-  const mayBeWhy = version.startsWith('Go ')
-    ? during === 'build' && missesInGo.test(says)
-    : [...missesLibrary, ...(during === 'start' ? missesSyntax : [])].some((sign) =>
-        sign.test(says),
-      );
-  return mayBeWhy
-    ? `If it works on another computer, ${version} may be too old for it.`
-    : undefined;
+  if (version === undefined || !mayNeedNewerVersion(version, failure)) return undefined;
+  return `If it works on another computer, ${version} may be too old for it.`;
+}
+
+function mayNeedNewerVersion(version: string, { during, says }: ProgramFailureInfo): boolean {
+  if (version.startsWith('Go ')) return during === 'build' && newerGoError.test(says);
+
+  if (newerLibraryErrors.some((pattern) => pattern.test(says))) return true;
+  return during === 'start' && newerSyntaxErrors.some((pattern) => pattern.test(says));
 }

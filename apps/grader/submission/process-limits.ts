@@ -1,5 +1,7 @@
-// Prepares a Python or Go program that was found in a submission: in a folder of its own, under limits, and with nothing left
-// afterward. That stops accidents. It is no sandbox: the program has the rights of the user who grades it.
+// Prepares a student's Python or Go program to run "confined": in a temporary folder, under limits
+// on time, memory, and file size, and with no process or file left afterward. That stops accidents.
+// It is not a sandbox, because the program has the rights of the user who grades it. Windows gets
+// the folder, but not these limits.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -31,31 +33,44 @@ import { SubmissionRefusedError } from '../intake/items.ts';
 import { languageOf } from '../intake/choose-program.ts';
 import { readSubmittedFile } from '../intake/sources.ts';
 
-/** For each process of a node. One needs about 10 MB, and all answers of a milestone may take 120 s together. */
+/**
+ * The limits for each process of a Raft node. A node needs about 10 MB, and all its answers in
+ * one stage of the capstone may take 120 s together.
+ */
 const nodeLimits = { cpuSeconds: 150, memoryMegabytes: 250, fileMegabytes: 20 };
 
-/** For each process of Go's compiler. With an empty cache, it has to compile the standard library first. */
+/**
+ * The limits for each process of Go's compiler. With an empty cache, it has to compile the
+ * standard library first.
+ */
 const buildLimits = { cpuSeconds: 120, memoryMegabytes: 2000, fileMegabytes: 200 };
 
-/** A whole Raft has about 10,000. */
+/** A full Raft has about 10,000 bytes. */
 const maxSourceBytes = 5_000_000;
 
-/** Each process has its temporary folder in this variable, so that one which has detached can be found. */
-const mark = 'RAFT_CONFINED_IN';
+/**
+ * This variable holds the temporary folder in each process, so that even a process that has
+ * detached can be found.
+ */
+const markerVariable = 'RAFT_CONFINED_IN';
 
 /**
- * Waits until its input is closed, which also happens if the grader is killed. Then it kills all processes with the mark, again
- * if they have started more, and removes the folder. Only Linux has /proc.
+ * This script waits until its input is closed, which also happens if the grader is killed. Then
+ * it kills all processes that have the marker variable, repeats that in case they have started
+ * more, and removes the folder `$1`. Only Linux has /proc, so elsewhere it finds no processes.
  */
-const cleaner = `read -r line
+const cleanupScript = `read -r line
 for round in 1 2 3 4 5 6 7 8 9 10; do
-  left=$(grep -lsF "${mark}=$1" /proc/[0-9]*/environ | cut -d/ -f3)
+  left=$(grep -lsF "${markerVariable}=$1" /proc/[0-9]*/environ | cut -d/ -f3)
   [ -z "$left" ] && break
   kill -9 $left
 done
 chmod -R u+rwx "$1"; rm -rf "$1"`;
 
-/** It was not run, and that is no mistake of its student. So it gets no result at all, which any format would show as 0. */
+/**
+ * The program was not run, through no fault of the student. So it gets no result at all, since
+ * any format would show a result as 0 points.
+ */
 export class NotRunError extends SubmissionRefusedError {}
 
 export interface ConfinedProgram {
@@ -64,22 +79,134 @@ export interface ConfinedProgram {
   readonly close: () => Promise<void>;
 }
 
-/** `shown` is its name for messages. Throws NotRunError if it cannot run on this computer. */
-export async function confineProgram(found: LocatedFile, shown: string): Promise<ConfinedProgram> {
+/** What the commands for a program are made of. `tool` and `mainFile` are quoted for a shell. */
+interface Setup {
+  readonly isGo: boolean;
+  /** The Go compiler or the Python interpreter. */
+  readonly tool: string;
+  readonly goEnv: Record<string, string>;
+  /** The temporary folder. The commands run in its subfolder `program`, among the sources. */
+  readonly home: string;
+  readonly mainFile: string;
+  /** For Go, the sets of files to try to compile, in order. */
+  readonly goBuilds: readonly string[][];
+}
+
+/** `name` is for messages. Throws NotRunError if this computer lacks the program's language. */
+export async function confineProgram(found: LocatedFile, name: string): Promise<ConfinedProgram> {
   const isGo = languageOf(found.file.name) === 'Go';
-  const [tool, cache = '', goRoot = ''] = isGo ? findGoToolchain() : [findPythonCommand()];
+  const [tool, goCache = '', goRoot = ''] = isGo ? findGoToolchain() : [findPythonCommand()];
   if (tool === undefined) {
-    const needs = isGo ? 'go' : pythonCommandNames()[0];
-    throw new NotRunError(`${shown} needs ${needs}. Install that, and grade again.`);
+    const missingTool = isGo ? 'go' : pythonCommandNames()[0];
+    throw new NotRunError(`${name} needs ${missingTool}. Install that, and grade again.`);
   }
-  const parts = isGo ? await goPartsOf(found) : [];
-  const sources = await sourcesOf(found, parts);
+
+  const companions = isGo ? await findGoCompanions(found) : [];
+  const sources = await readSources(found, companions);
+  const { home, folder, close } = await writeToTemporaryFolder(sources);
+
+  const pathOf = (file: IntakeFile) => join(folder, nameOnDisk(file));
+  const common = { folder, file: name, version: readToolVersion(tool) };
+  const setup: Setup = {
+    isGo,
+    tool,
+    goEnv: { GOROOT: goRoot, GOCACHE: goCache, ...offlineGoEnv },
+    home,
+    mainFile: toShellWord(pathOf(found.file)),
+    goBuilds: isGo ? listGoBuildsToTry(pathOf(found.file), companions.map(pathOf)) : [],
+  };
+
+  if (isWindows()) {
+    return {
+      program: { ...buildWindowsCommands(setup), ...common, env: buildWindowsEnv(setup) },
+      close,
+    };
+  }
+  return {
+    program: { ...buildUnixCommands(setup), ...common, limits: nodeLimits, buildLimits },
+    close,
+  };
+}
+
+const isWindows = () => process.platform === 'win32';
+
+/** `loop` is a variant of `command` that restarts the program cheaply after a crash. */
+function buildUnixCommands({ isGo, tool, goEnv, home, mainFile, goBuilds }: Setup) {
+  // We pass on no other variables of the grader, because they may hold secrets.
+  const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;
+  const env = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [markerVariable]: home };
+
+  if (!isGo) {
+    const pythonEnv = { ...env, PYTHONUTF8: '1' };
+    return {
+      command: withLimits(nodeLimits, pythonEnv, `${tool} ${mainFile}`),
+      loop: withLimits(nodeLimits, pythonEnv, buildPythonRestartLoop(tool, mainFile)),
+    };
+  }
+
+  const command = withLimits(nodeLimits, env, '../raft');
+  return {
+    build: chainGoBuilds(goBuilds, (files) =>
+      withLimits(buildLimits, { ...env, ...goEnv }, `${tool} build -o ../raft ${files}`),
+    ),
+    maxBuildSeconds: buildLimits.cpuSeconds,
+    command,
+    loop: buildShellRestartLoop(command),
+  };
+}
+
+function buildWindowsCommands({ isGo, tool, mainFile, goBuilds }: Setup) {
+  if (!isGo) return { command: `${tool} ${mainFile}` };
+  return {
+    build: chainGoBuilds(goBuilds, (files) => `${tool} build -o ../raft.exe ${files}`),
+    maxBuildSeconds: buildLimits.cpuSeconds,
+    command: '../raft.exe',
+  };
+}
+
+function buildWindowsEnv({ isGo, goEnv, home }: Setup) {
+  const env = { PATH: process.env.PATH ?? '', USERPROFILE: home, TEMP: home, TMP: home };
+  return isGo ? { ...env, ...goEnv } : env;
+}
+
+/** Returns `(first) 2>/dev/null || (second)`, so that only the last attempt's errors are shown. */
+function chainGoBuilds(builds: Setup['goBuilds'], toCommand: (files: string) => string): string {
+  const nullDevice = isWindows() ? 'NUL' : '/dev/null';
+  return builds
+    .map((files) => toCommand(files.map(toShellWord).join(' ')))
+    .map((command) => (builds.length > 1 ? `(${command})` : command))
+    .join(` 2>${nullDevice} || `);
+}
+
+/** Wraps a command so that it runs under these limits, and with no variables but `env`. */
+function withLimits(
+  limits: typeof nodeLimits,
+  env: Record<string, string>,
+  command: string,
+): string {
+  const { cpuSeconds, memoryMegabytes, fileMegabytes } = limits;
+  const variables = Object.entries(env).map(([name, value]) => `${name}=${quoteForShell(value)}`);
+
+  // A shell counts memory in KiB, and files in blocks of 512 bytes.
+  return [
+    'ulimit -c 0',
+    `ulimit -t ${cpuSeconds}`,
+    // Go reserves far more addresses than it uses, so -v would not let it start. macOS may refuse
+    // -d, and its complaint must not be taken for the program's.
+    `ulimit -d ${1024 * memoryMegabytes} 2>/dev/null`,
+    `ulimit -f ${2048 * fileMegabytes}`,
+    `exec env -i ${variables.join(' ')} ${command}`,
+  ].join('\n');
+}
+
+async function writeToTemporaryFolder(sources: ReadonlyMap<string, Buffer>) {
   const home = mkdtempSync(join(tmpdir(), 'raft-confined-'));
-  const isWindows = process.platform === 'win32';
-  // Windows can't remove a folder until the programs in it have ended. One that stays must not cost a grade.
-  const close = isWindows
+  // Windows can't remove a folder until the programs in it have ended. A folder that stays behind
+  // must not cost a grade.
+  const close = isWindows()
     ? () => rm(home, { recursive: true, force: true, maxRetries: 6 }).catch(() => undefined)
-    : cleanerOf(home);
+    : startCleanupScript(home);
+
   const folder = join(home, 'program');
   try {
     for (const [path, bytes] of sources) {
@@ -90,136 +217,99 @@ export async function confineProgram(found: LocatedFile, shown: string): Promise
     await close();
     throw error;
   }
-  // The grader's own variables may hold secrets.
-  const { PATH = '', LD_LIBRARY_PATH = '' } = process.env;
-  const usual = { PATH, LD_LIBRARY_PATH, HOME: home, TMPDIR: home, [mark]: home };
-  const pathOf = (each: IntakeFile) => join(folder, nameOf(each));
-  const file = asWord(pathOf(found.file));
-  const about = { folder, file: shown, version: readToolVersion(tool) };
-  const offline = { GOROOT: goRoot, GOCACHE: cache, ...offlineGoEnv };
-  const building = (command: (files: string) => string) => {
-    const builds = listGoBuildsToTry(pathOf(found.file), parts.map(pathOf));
-    return builds
-      .map((files) => command(files.map(asWord).join(' ')))
-      .map((line) => (builds.length > 1 ? `(${line})` : line))
-      .join(` 2>${isWindows ? 'NUL' : '/dev/null'} || `);
-  };
-  if (isWindows) {
-    const env = { PATH, USERPROFILE: home, TEMP: home, TMP: home, ...(isGo && offline) };
-    const commands = isGo
-      ? {
-          build: building((files) => `${tool} build -o ../raft.exe ${files}`),
-          maxBuildSeconds: buildLimits.cpuSeconds,
-          command: '../raft.exe',
-        }
-      : { command: `${tool} ${file}` };
-    return { program: { ...commands, ...about, env }, close };
-  }
-  const forPython = { ...usual, PYTHONUTF8: '1' };
-  const commands = isGo
-    ? {
-        build: building((files) =>
-          limited(buildLimits, { ...usual, ...offline }, `${tool} build -o ../raft ${files}`),
-        ),
-        maxBuildSeconds: buildLimits.cpuSeconds,
-        command: limited(nodeLimits, usual, '../raft'),
-        loop: buildShellRestartLoop(limited(nodeLimits, usual, '../raft')),
-      }
-    : {
-        command: limited(nodeLimits, forPython, `${tool} ${file}`),
-        loop: limited(nodeLimits, forPython, buildPythonRestartLoop(tool, file)),
-      };
-  return { program: { ...commands, ...about, limits: nodeLimits, buildLimits }, close };
+  return { home, folder, close };
 }
 
-/** Starts the cleaner. The result sets it off. */
-function cleanerOf(home: string): ConfinedProgram['close'] {
-  const child = spawn('sh', ['-c', cleaner, 'sh', home], {
+/** Returns a function that tells the waiting script to clean up, and waits until it is done. */
+function startCleanupScript(home: string): ConfinedProgram['close'] {
+  const child = spawn('sh', ['-c', cleanupScript, 'sh', home], {
     detached: true,
     stdio: ['pipe', 'ignore', 'ignore'],
   });
-  const ended = once(child, 'exit');
+  const exited = once(child, 'exit');
   child.unref();
+
   return async () => {
     child.ref();
     child.stdin.destroy();
-    await ended;
+    await exited;
   };
 }
 
-/** The command with these limits and only these variables. A shell counts memory in KiB, and files in blocks of 512 bytes. */
-function limited(limits: typeof nodeLimits, env: Record<string, string>, command: string): string {
-  const { cpuSeconds, memoryMegabytes, fileMegabytes } = limits;
-  const variables = Object.entries(env).map(([name, value]) => `${name}=${quoteForShell(value)}`);
-  return [
-    'ulimit -c 0',
-    `ulimit -t ${cpuSeconds}`,
-    // Go reserves far more addresses than it uses, so -v would not let it start. macOS may refuse -d, and its complaint
-    // must not be taken for the program's.
-    `ulimit -d ${1024 * memoryMegabytes} 2>/dev/null`,
-    `ulimit -f ${2048 * fileMegabytes}`,
-    `exec env -i ${variables.join(' ')} ${command}`,
-  ].join('\n');
-}
+/** Turns `raft.GO.txt` into `raft.go`, because Go accepts no other extension. */
+const nameOnDisk = (file: IntakeFile) =>
+  file.name.replace(/\.(py|go)(\.txt)?$/i, (_, extension: string) => `.${extension.toLowerCase()}`);
 
-/** Go takes only a name that ends with .go. */
-const nameOf = (file: IntakeFile) =>
-  file.name.replace(/\.(py|go)(\.txt)?$/i, (_, ending: string) => `.${ending.toLowerCase()}`);
+const toShellWord = (path: string) => quoteForShell(`./${basename(path)}`);
 
-const asWord = (path: string) => quoteForShell(`./${basename(path)}`);
-
-async function goPartsOf(found: LocatedFile): Promise<IntakeFile[]> {
-  const beside = (found.enclosingFolders.at(-1)?.items() ?? [])
+/** Finds the other Go files in the program's folder that may be parts of it. */
+async function findGoCompanions(found: LocatedFile): Promise<IntakeFile[]> {
+  const hasPlainName = (name: string) => /^[\p{L}\d][\p{L}\w .()-]*$/u.test(name);
+  const goFiles = (found.enclosingFolders.at(-1)?.items() ?? [])
     .filter((item) => item.kind === 'file')
-    .filter(({ name }) => languageOf(name) === 'Go' && /^[\p{L}\d][\p{L}\w .()-]*$/u.test(name));
-  const attachments = parseSingleStudentAttachments(beside.map(({ name }) => name));
+    .filter(({ name }) => languageOf(name) === 'Go' && hasPlainName(name));
+
+  // Canvas's attachment IDs tell which upload is later. If a file carries no ID, its name may have
+  // one. Otherwise, it was uploaded together with the program.
+  const attachmentByName = parseSingleStudentAttachments(goFiles.map(({ name }) => name));
   const read = async (file: IntakeFile) => ({
-    ...(await readSubmittedFile(file, nameOf(file))),
-    attachment: file.attachment ?? attachments.get(file.name) ?? found.file.attachment,
+    ...(await readSubmittedFile(file, nameOnDisk(file))),
+    attachment: file.attachment ?? attachmentByName.get(file.name) ?? found.file.attachment,
     file,
   });
+
   const sources: (GoSource & { file: IntakeFile })[] = [];
-  for (const file of beside.slice(0, maxCandidateFiles)) sources.push(await read(file));
+  for (const file of goFiles.slice(0, maxCandidateFiles)) sources.push(await read(file));
   return selectGoCompanionFiles(await read(found.file), sources).map(({ file }) => file);
 }
 
-/** The program, the files of its language beside it, and those in folders that they name. By their paths from there. */
-async function sourcesOf(
+/**
+ * Reads the program, the files of its language beside it, and such files in the subfolders that
+ * the code mentions. The keys are paths from the program's folder.
+ */
+async function readSources(
   found: LocatedFile,
-  parts: readonly IntakeFile[],
+  companions: readonly IntakeFile[],
 ): Promise<Map<string, Buffer>> {
   const language = languageOf(found.file.name);
   const sources = new Map<string, Buffer>();
-  let bytes = 0;
-  let texts = '';
-  const add = async (path: string, file: LocatedFile['file']) => {
-    if ((bytes += file.bytes) > maxSourceBytes) {
+  let totalBytes = 0;
+  let codeSoFar = '';
+
+  async function addFile(path: string, file: IntakeFile): Promise<void> {
+    totalBytes += file.bytes;
+    if (totalBytes > maxSourceBytes) {
       throw new SubmissionRefusedError(
         `It is past a limit: its sources have more than ${maxSourceBytes} bytes.`,
       );
     }
+
     const content = await file.read();
     const text = decodeSavedText(content);
     const code = stripMarkdownFence(text) ?? text;
-    // Other files keep their bytes, because Python lets a file declare its encoding.
+    // A file without a Markdown fence keeps its bytes, because Python lets it declare its encoding.
     sources.set(path, code === text ? content : Buffer.from(code));
-    texts += content.toString();
-  };
-  const visit = async (folder: IntakeFolder | undefined, path: string): Promise<void> => {
+    codeSoFar += content.toString();
+  }
+
+  async function addFolder(folder: IntakeFolder | undefined, prefix: string): Promise<void> {
     const items = (folder?.items() ?? []).filter(({ name }) => /^\w[\w.-]*$/.test(name));
     for (const item of items) {
       const isWanted = languageOf(item.name) === language || item.name === 'go.mod';
-      if (item.kind === 'file' && isWanted && !sources.has(path + item.name)) {
-        await add(path + item.name, item);
+      if (item.kind === 'file' && isWanted && !sources.has(prefix + item.name)) {
+        await addFile(prefix + item.name, item);
       }
     }
+
+    // The files come first, because their code decides which subfolders may be imported.
     for (const item of items) {
-      if (item.kind === 'folder' && texts.includes(item.name)) {
-        await visit(item, `${path}${item.name}/`);
+      if (item.kind === 'folder' && codeSoFar.includes(item.name)) {
+        await addFolder(item, `${prefix}${item.name}/`);
       }
     }
-  };
-  for (const file of [found.file, ...parts]) await add(nameOf(file), file);
-  await visit(found.enclosingFolders.at(-1), '');
+  }
+
+  for (const file of [found.file, ...companions]) await addFile(nameOnDisk(file), file);
+  await addFolder(found.enclosingFolders.at(-1), '');
   return sources;
 }

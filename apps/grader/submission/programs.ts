@@ -1,4 +1,6 @@
-// Makes a submission of a program in any language, which needs a folder on disk to run in.
+// Makes a submission of a program in any language, which the user starts with `--exec`, and may
+// compile with `--build`. These commands need a folder on disk to run in, so an archive is first
+// unpacked into a scratch folder.
 
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -9,6 +11,7 @@ import {
 } from '../../../lib/grader/sandbox/start-over.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isCommandInstalled, readToolVersion } from './toolchains.ts';
+import type { LocatedFile } from '../intake/contents.ts';
 import { listSubmissionContents, submissionLimits } from '../intake/contents.ts';
 import type { IntakeFolder } from '../intake/items.ts';
 import {
@@ -31,29 +34,25 @@ export interface ProgramFlags {
 
 export type ProgramCommands = Omit<ExternalProgram, 'folder'>;
 
-/** Undefined without `--exec`. Throws UsageError if the commands cannot work for anybody. */
+/**
+ * Returns undefined without `--exec`. Throws UsageError if the commands can't work for anybody.
+ */
 export function parseProgramCommands(
   { exec, build }: ProgramFlags,
-  asked: GradingScope,
+  scope: GradingScope,
 ): ProgramCommands | undefined {
   if (exec === undefined) {
     if (build !== undefined) throw new UsageError('--build can only be used with --exec.');
     return undefined;
   }
-  if (asked.chapters.length === 0) {
+  if (scope.chapters.length === 0) {
     throw new UsageError('Say which chapter it is with --chapter N, or use --features.');
   }
-  for (const line of [exec, build ?? '']) {
-    // A path such as ./node is a file of the submission.
-    const [name] = /^[\w+-][\w.+-]*(?= |$)/.exec(line.trim()) ?? [];
-    if (name !== undefined && !isCommandInstalled(name)) {
-      throw new UsageError(
-        `There is no program ${name} on this computer, so '${line}' cannot run.`,
-      );
-    }
-  }
+  requireInstalled(exec);
+  if (build !== undefined) requireInstalled(build);
+
   const version = readToolVersion(build ?? exec);
-  const loop = loopFor(exec, version);
+  const loop = buildRestartLoop(exec, version);
   return {
     command: exec,
     ...(loop && { loop }),
@@ -62,87 +61,121 @@ export function parseProgramCommands(
   };
 }
 
-/** Undefined unless the command is known to start Go, or nothing but one file of Python. */
-function loopFor(exec: string, version = ''): string | undefined {
-  if (process.platform === 'win32') return undefined;
-  if (version.startsWith('Go ')) return buildShellRestartLoop(exec);
-  const [, python, file] =
-    /^('[^']*python[\d.]*'|[\w./@+-]*python[\d.]*(?: -u)?) ('[^']+\.py'|[\w./-]+\.py)$/.exec(
-      exec,
-    ) ?? [];
-  return python && file && version.startsWith('Python 3')
-    ? buildPythonRestartLoop(python, file)
-    : undefined;
+function requireInstalled(command: string): void {
+  // This matches a first word without a slash. A path such as ./node is a file of the submission.
+  const name = /^[\w+-][\w.+-]*(?= |$)/.exec(command.trim())?.[0];
+  if (name !== undefined && !isCommandInstalled(name)) {
+    throw new UsageError(
+      `There is no program ${name} on this computer, so '${command}' cannot run.`,
+    );
+  }
 }
 
-/** The program in the folder or the zip file at a path. */
+/** Matches `python3 -u raft.py` or `'/my bin/python' 'my raft.py'`, and captures both halves. */
+const pythonCommandPattern =
+  /^('[^']*python[\d.]*'|[\w./@+-]*python[\d.]*(?: -u)?) ('[^']+\.py'|[\w./-]+\.py)$/;
+
+/**
+ * Builds a command that restarts the program cheaply after a crash. We can do so only if `exec` is
+ * known to start Go, or a single file of Python without arguments.
+ */
+function buildRestartLoop(exec: string, version: string | undefined): string | undefined {
+  if (process.platform === 'win32' || version === undefined) return undefined;
+  if (version.startsWith('Go ')) return buildShellRestartLoop(exec);
+  if (!version.startsWith('Python 3')) return undefined;
+
+  const [, python, file] = pythonCommandPattern.exec(exec) ?? [];
+  return python && file ? buildPythonRestartLoop(python, file) : undefined;
+}
+
+/** Opens the program in the folder or the archive at a path. */
 export async function openProgramAtPath(
   path: string,
-  asked: GradingScope,
+  scope: GradingScope,
   commands: ProgramCommands,
   scratch: string,
 ): Promise<Submission> {
   const title = formatSubmissionPath(path);
   const item = existsSync(path) ? openIntakeItem(path) : undefined;
-  if (item?.kind === 'folder') return submissionOf(title, path, asked, commands);
+  if (item?.kind === 'folder') return buildSubmission(title, path, scope, commands);
   if (!item || !isSupportedArchive(item)) throw new UsageError(`There is no folder ${title}.`);
-  return openProgramInFolder(title, createVirtualFolder('', [item]), asked, commands, scratch);
+  return openProgramInFolder(title, createVirtualFolder('', [item]), scope, commands, scratch);
 }
 
-/** The program that a student has handed in. Unless it is a folder on disk, it is unpacked into `scratch`. */
+/**
+ * Opens the program that a student has handed in. A folder on disk is used where it is, unless it
+ * only wraps an archive or another folder. Anything else replaces the contents of `scratch`.
+ */
 export async function openProgramInFolder(
   title: string,
   folder: IntakeFolder,
-  asked: GradingScope,
+  scope: GradingScope,
   commands: ProgramCommands,
   scratch: string,
 ): Promise<Submission> {
   const items = folder.items().filter((item) => !isJunkFile(item));
-  const isPlain =
-    items.some((item) => item.kind === 'file' && !isSupportedArchive(item)) || items.length > 1;
-  if (folder.path !== undefined && isPlain) {
-    return submissionOf(title, folder.path, asked, commands);
+  const hasPlainFile = items.some((item) => item.kind === 'file' && !isSupportedArchive(item));
+  const isUsableInPlace = hasPlainFile || items.length > 1;
+  if (folder.path !== undefined && isUsableInPlace) {
+    return buildSubmission(title, folder.path, scope, commands);
   }
+
+  await unpackFiles(await listFilesToUnpack(folder), scratch);
+  return buildSubmission(title, scratch, scope, commands);
+}
+
+async function listFilesToUnpack(folder: IntakeFolder): Promise<LocatedFile[]> {
   const { files, problems } = await listSubmissionContents(folder);
   if (files.length === 0) {
     throw problems[0] === undefined
       ? new NoWorkError('It is empty.')
       : new SubmissionRefusedError(problems[0]);
   }
-  if (files.reduce((sum, { file }) => sum + file.bytes, 0) > submissionLimits.unpackedBytes) {
+
+  const totalBytes = files.reduce((sum, { file }) => sum + file.bytes, 0);
+  if (totalBytes > submissionLimits.unpackedBytes) {
     throw new SubmissionRefusedError(
       `It has more than ${submissionLimits.unpackedBytes / 1_000_000} MB.`,
     );
   }
-  // Blackboard's receipt is beside the student's zip file.
-  const wanted = files.filter(({ file }) => !/_attempt_[\d-]+\.txt$/.test(file.name));
-  let top = 0;
-  while (
-    wanted.every(({ path }) => path.length > top + 1 && path[top] === wanted[0]?.path[top]) &&
-    top < submissionLimits.folderDepth
-  ) {
-    top++;
-  }
+
+  // The course platform Blackboard puts a receipt beside the student's zip file.
+  return files.filter(({ file }) => !/_attempt_[\d-]+\.txt$/.test(file.name));
+}
+
+/** Writes the files without the folders that they all share, so that the commands find them. */
+async function unpackFiles(files: readonly LocatedFile[], scratch: string): Promise<void> {
+  const sharedDepth = countSharedFolders(files);
   rmSync(scratch, { recursive: true, force: true });
   mkdirSync(scratch, { recursive: true });
+
   // Of two uploads with one name, the later overwrites the earlier.
-  for (const { file, path } of wanted.toSorted((one, other) =>
-    byLatestUpload(other.file, one.file),
-  )) {
-    const target = join(scratch, ...path.slice(top));
+  const oldestFirst = files.toSorted((one, other) => byLatestUpload(other.file, one.file));
+  for (const { file, path } of oldestFirst) {
+    const target = join(scratch, ...path.slice(sharedDepth));
     const bytes = await file.read();
     try {
       mkdirSync(dirname(target), { recursive: true });
       writeFileSync(target, bytes, { mode: 0o755 });
     } catch (error) {
-      if (!/EEXIST|EISDIR|ENOTDIR|ENAMETOOLONG|null bytes/.test(String(error))) throw error;
+      const isBadName = /EEXIST|EISDIR|ENOTDIR|ENAMETOOLONG|null bytes/.test(String(error));
+      if (!isBadName) throw error;
       throw new SubmissionRefusedError(`${file.name} cannot be unpacked under that name.`);
     }
   }
-  return submissionOf(title, scratch, asked, commands);
 }
 
-function submissionOf(
+/** For `work.zip/raft/main.c` and `work.zip/raft/lib/log.c`, this is 2. */
+function countSharedFolders(files: readonly LocatedFile[]): number {
+  const isSharedFolder = (depth: number) =>
+    files.every(({ path }) => depth < path.length - 1 && path[depth] === files[0]?.path[depth]);
+
+  let depth = 0;
+  while (depth < submissionLimits.folderDepth && isSharedFolder(depth)) depth++;
+  return depth;
+}
+
+function buildSubmission(
   title: string,
   folder: string,
   { chapters }: GradingScope,

@@ -1,4 +1,5 @@
-// Finds the one file on disk that a grading is about, so that a debugger can open it.
+// A debugger has to open the student's program as a file on disk. But a grading may begin with a
+// folder, an archive, or a shell command. This file finds the one source file behind it, if any.
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, join, resolve, sep } from 'node:path';
@@ -8,40 +9,49 @@ import { formatSubmissionPath } from './submissions.ts';
 
 const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
-/** Only if the commands do nothing but start that file. Any other argument may change what the program does. */
-export function findFileStartedBy(
-  { exec = '', build }: ProgramFlags,
-  folder: string,
-): string | undefined {
-  const [, name] =
-    (build === undefined
-      ? /^(?:python3?|py|go run)(?: -u)? (\S+\.(?:py|go))$/.exec(exec)
-      : /^go build (?:-o \S+ )?(\S+\.go)\n\S+$/.exec(`${build}\n${exec}`)) ?? [];
+/**
+ * Finds the file that `--exec` and `--build` start in a folder, if they do nothing else. Any other
+ * argument may change what the program does.
+ */
+export function findFileStartedBy(flags: ProgramFlags, folder: string): string | undefined {
+  const name = parseStartedFileName(flags);
   if (name === undefined || isFile(folder)) return undefined;
-  return [resolve(folder, name)].find(isFile);
+
+  const path = resolve(folder, name);
+  return isFile(path) ? path : undefined;
 }
 
-/** Undefined if several programs were found at the path, or one in an archive. */
+function parseStartedFileName({ exec = '', build }: ProgramFlags): string | undefined {
+  if (build === undefined) {
+    // This matches `python3 -u raft.py` or `go run raft.go`.
+    return /^(?:python3?|py|go run)(?: -u)? (\S+\.(?:py|go))$/.exec(exec)?.[1];
+  }
+  // This matches `go build -o raft raft.go`, and then one word, such as `./raft`.
+  return /^go build (?:-o \S+ )?(\S+\.go)\n\S+$/.exec(`${build}\n${exec}`)?.[1];
+}
+
+/** Returns undefined if the submission at `path` has several programs, or is in an archive. */
 export function findDebuggableFile(
   path: string,
   { exercises }: Submission,
   flags: ProgramFlags,
 ): string | undefined {
   if (flags.exec !== undefined) return findFileStartedBy(flags, path);
-  const [name, ...others] = new Set(
-    [...exercises.values()].map(({ submitted }) =>
-      'command' in submitted ? submitted.file : submitted.files.get(submitted.place)?.name,
-    ),
+
+  // A submission only knows the names that messages show, as `formatSubmissionPath` made them.
+  const shownNames = [...exercises.values()].map(({ submitted }) =>
+    'command' in submitted ? submitted.file : submitted.files.get(submitted.place)?.name,
   );
-  // The ending of a file chooses its debugger.
-  if (name === undefined || others.length > 0 || /\.(py|go)\.txt$/i.test(name)) return undefined;
+  const [name] = shownNames;
+  if (name === undefined || new Set(shownNames).size > 1) return undefined;
+  // A file's extension chooses its debugger, so `raft.py.txt` won't do.
+  if (/\.(py|go)\.txt$/i.test(name)) return undefined;
   if (isFile(path)) return basename(path) === basename(name) ? path : undefined;
-  // Of a file outside the current folder, the name has only the last part.
-  const usual = [...exercises.keys()].map((chapter) => join(path, chapter.name, name));
-  return [name, ...usual, join(path, name)].find(
-    (file) =>
-      existsSync(file) &&
-      formatSubmissionPath(file) === name &&
-      resolve(file).startsWith(join(resolve(path), sep)),
+
+  // Outside the current folder, the shown name has no folders, so we try the likely ones.
+  const inChapterFolders = [...exercises.keys()].map((chapter) => join(path, chapter.name, name));
+  const isInsideSubmission = (file: string) => resolve(file).startsWith(join(resolve(path), sep));
+  return [name, ...inChapterFolders, join(path, name)].find(
+    (file) => existsSync(file) && formatSubmissionPath(file) === name && isInsideSubmission(file),
   );
 }

@@ -1,4 +1,15 @@
-// Makes a submission of what somebody has handed in: for each chapter that counts, the program to judge.
+// This folder turns what a student has handed in into programs that can run. Read it in this order:
+//
+// 1. submissions.ts builds a Submission from the files that ../intake/ finds.
+// 2. load.ts starts one of its programs as a Raft node.
+// 3. programs.ts, process-limits.ts, go-files.ts, and toolchains.ts prepare other languages.
+// 4. earlier-exercises.ts, suite-submission.ts, and reference-solution.ts build special cases.
+// 5. wrong-chapter.ts, outdated-toolchain.ts, and single-file.ts help to explain a failure.
+//
+// A Submission has a program for each "assignment" that is graded. An assignment is a chapter with
+// its exercise, or a stand-alone task: a stage of the capstone, or a set of `--features`. Such a
+// task takes a "full Raft", written from scratch, and its `standsIn` names a chapter whose imports
+// it may use.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
@@ -22,7 +33,7 @@ import {
 import type { SubmissionContents, LocatedFile } from '../intake/contents.ts';
 import { listSubmissionContents } from '../intake/contents.ts';
 import { collectExerciseWithImports } from '../intake/imports.ts';
-import type { IntakeFolder } from '../intake/items.ts';
+import type { IntakeFile, IntakeFolder } from '../intake/items.ts';
 import {
   createVirtualFolder,
   isSupportedArchive,
@@ -42,266 +53,364 @@ export interface FoundProgram {
   readonly submitted: SubmittedProgram | ExternalProgram;
   /** What the student and the instructor should know about how it was found. */
   readonly notes: readonly string[];
-  /** The one among them that only names backups. Those can't improve on full marks. */
+  /** The note about rival files, if they are all backups, which can't improve on full marks. */
   readonly backupNote?: string | undefined;
 }
 
 /** The work of one student. */
 export interface Submission {
-  /** For people. It is never a path outside the current folder. */
+  /** A name for messages. It is never a path outside the current folder. */
   readonly title: string;
-  /** The chapters that count. */
+  /** The assignments that are graded. */
   readonly chapters: readonly Assignment[];
-  /** For each of these chapters, its exercise, where there is one. */
+  /** The program for each of these assignments, where there is one. */
   readonly exercises: ReadonlyMap<Assignment, FoundProgram>;
   /** Why there is no exercise at all. */
   readonly problem?: string;
-  /** Call it after grading. It ends the processes of a Python or Go program, and removes its folder. */
+  /**
+   * Call it after grading. It ends the processes of a Python or Go program, and removes its
+   * folder.
+   */
   readonly close?: () => Promise<void>;
 }
 
 /** What is to be graded. */
 export interface GradingScope {
-  /** If there are none, the one that a path names, or else all. */
+  /** An empty list means the chapter that the path names, or else all chapters. */
   readonly chapters: readonly Assignment[];
-  /** The chapter in whose folder the imports of a file are resolved, if it is graded by features. */
+  /** For an exercise that is graded by features, the chapter where its imports resolve. */
   readonly importsAs?: Chapter | undefined;
-  /** Whether the chapters are the stages of the capstone: one program goes through them in order. */
+  /**
+   * Whether the chapters are the stages of the capstone: one program goes through them in order.
+   */
   readonly isCapstone?: boolean;
   /** Whether a Python or Go program that is found may run. */
   readonly allowsUnsandboxed?: boolean | undefined;
-  /** Sees which file was chosen among several, before anything runs. It may throw. */
+  /** Sees each file that is chosen in a folder, before anything runs. It may throw. */
   readonly checkChoice?: (choice: ChosenFile, files: readonly LocatedFile[]) => Promise<void>;
 }
 
-const orAll = (asked: readonly Assignment[]): readonly Assignment[] =>
-  asked.length > 0 ? asked : chapters;
+/** Turns a path inside the submission into a name for messages. */
+type PathFormatter = (path: LocatedFile['path']) => string;
 
-/** A submission that holds nothing, and why. */
+/** A message lists at most this many files or problems. */
+const maxListed = 3;
+
+const listGradedAssignments = (scope: GradingScope): readonly Assignment[] =>
+  scope.chapters.length > 0 ? scope.chapters : chapters;
+
+/** Whether the scope asks for a full Raft, and not for the exercise of a chapter. */
+const asksForFullRaft = ({ chapters: [first], importsAs }: GradingScope): boolean =>
+  first?.standsIn !== undefined && importsAs === undefined;
+
 export const emptySubmission = (
   title: string,
-  asked: GradingScope,
+  scope: GradingScope,
   problem: string,
 ): Submission => ({
   title,
-  chapters: orAll(asked.chapters),
+  chapters: listGradedAssignments(scope),
   exercises: new Map(),
   problem,
 });
 
 /**
- * The submission at a path: a file, a folder, or a zip file. Throws Refused if it has no exercise, and UsageError if the path is
- * wrong, or it is not clear of which chapter a file is.
+ * Opens a file, a folder, or an archive. Throws SubmissionRefusedError if it has no exercise, and
+ * UsageError if the path is wrong, or it is unclear to which chapter a file belongs.
  */
-export async function openSubmissionAtPath(path: string, asked: GradingScope): Promise<Submission> {
+export async function openSubmissionAtPath(path: string, scope: GradingScope): Promise<Submission> {
   const title = formatSubmissionPath(path);
   if (!existsSync(path)) {
-    // On a platform, a file that is missing from the folder of the submission is the student's mistake.
-    const Mistake =
-      languageOf(basename(path)) && existsSync(dirname(path)) ? SubmissionRefusedError : UsageError;
-    throw new Mistake(`There is no file or folder ${title}.`);
+    const message = `There is no file or folder ${title}.`;
+    // On a course platform, a source file that is missing from its folder is the student's mistake.
+    const isMissingSource = languageOf(basename(path)) !== undefined && existsSync(dirname(path));
+    throw isMissingSource ? new SubmissionRefusedError(message) : new UsageError(message);
   }
+
   const item = openIntakeItem(path);
-  const named = findChapterInPath(resolve(path).split(/[\\/]/));
   if (isSupportedArchive(item)) {
-    return openSubmissionInFolder(title, createVirtualFolder('', [item]), asked);
+    return openSubmissionInFolder(title, createVirtualFolder('', [item]), scope);
   }
-  if (item.kind === 'folder') {
-    const isOne =
-      asked.chapters.length === 0 &&
-      named &&
-      item.items().some(({ name }) => /^exercise\b/i.test(name));
-    const contents = await listSubmissionContents(item, foldersAround(path));
-    const shown = (inside: readonly string[]) => formatSubmissionPath(join(path, ...inside));
-    return buildSubmissionFromContents(
+  if (item.kind === 'folder') return openFolderOnDisk(title, path, item, scope);
+  if (item.kind === 'file' && languageOf(item.name)) {
+    return openSourceFile(title, path, item, scope);
+  }
+  throw new SubmissionRefusedError(
+    `${title} is neither TypeScript, nor JavaScript, nor a zip file. For a program in another language, grade its folder, and start it with --exec.`,
+  );
+}
+
+async function openFolderOnDisk(
+  title: string,
+  path: string,
+  folder: IntakeFolder,
+  scope: GradingScope,
+): Promise<Submission> {
+  // If no chapter was asked for, a folder such as `03-voting` is graded for that chapter alone.
+  const namedChapter = scope.chapters.length === 0 ? findChapterAtPath(path) : undefined;
+  const isChapterFolder = namedChapter !== undefined && folder.items().some(hasExerciseName);
+  const narrowedScope = isChapterFolder ? { ...scope, chapters: [namedChapter] } : scope;
+
+  const contents = await listSubmissionContents(folder, listProjectFoldersAround(path));
+  return buildSubmissionFromContents(title, contents, narrowedScope, createPathFormatter(path));
+}
+
+async function openSourceFile(
+  title: string,
+  path: string,
+  file: IntakeFile,
+  scope: GradingScope,
+): Promise<Submission> {
+  const folder = dirname(path);
+  const formatPath = createPathFormatter(folder);
+  const language = languageOf(file.name);
+  const isPythonOrGo = language === 'Python' || language === 'Go';
+
+  if (scope.isCapstone || (isPythonOrGo && asksForFullRaft(scope))) {
+    const found = { file, enclosingFolders: openIfFolder(folder), path: [file.name] };
+    return buildFullRaftSubmission(
       title,
-      contents,
-      isOne ? { ...asked, chapters: [named] } : asked,
-      shown,
+      { found },
+      { files: [], problems: [] },
+      scope,
+      formatPath,
     );
   }
-  const folder = dirname(path);
-  const shown = (inside: readonly string[]) => formatSubmissionPath(join(folder, ...inside));
-  const language = item.kind === 'file' ? languageOf(item.name) : undefined;
-  const isForeign = language === 'Python' || language === 'Go';
-  if (item.kind === 'file' && language && (asked.isCapstone || (isForeign && isWhole(asked)))) {
-    const found = { file: item, enclosingFolders: folderAt(folder), path: [item.name] };
-    return ownSubmission(title, { found }, { files: [], problems: [] }, asked, shown);
-  }
-  if (isForeign) {
+  if (isPythonOrGo) {
     throw new SubmissionRefusedError(
       `${title} is ${language}. If it is the capstone, add --chapter capstone. For a chapter, start it with --exec.`,
     );
   }
-  if (item.kind !== 'file' || !isScriptFileName(item.name)) {
-    throw new SubmissionRefusedError(
-      `${title} is neither TypeScript, nor JavaScript, nor a zip file. For a program in another language, grade its folder, and start it with --exec.`,
-    );
-  }
-  const [chapter, ...more]: readonly Assignment[] =
-    asked.chapters.length > 0 || !named ? asked.chapters : [named];
-  if (!chapter || more.length > 0) {
+
+  const namedChapter = findChapterAtPath(path);
+  const assignment: Assignment | undefined = scope.chapters[0] ?? namedChapter;
+  if (!assignment || scope.chapters.length > 1) {
     throw new UsageError(
       `${title} is one exercise; say of which chapter it is with --chapter N, or use --features. If it is the capstone, add --chapter capstone.`,
     );
   }
-  const around = [
-    ...(/^exercise\b/i.test(item.name) ? foldersAround(folder) : []),
-    ...folderAt(folder),
-  ];
-  const importsAs = chapter.standsIn ? (asked.importsAs ?? named ?? chapter.standsIn) : chapter;
-  const found = { file: item, enclosingFolders: around, path: [item.name] };
-  const exercise = await collectExerciseWithImports(importsAs, found, [], shown);
-  return { title, chapters: [chapter], exercises: new Map([[chapter, exercise]]) };
+
+  // A stand-alone task may grade any chapter's exercise, which has to import as it does in that
+  // chapter. The user or the path may say which chapter that is.
+  const statedChapter = scope.importsAs ?? namedChapter;
+  const importsAs = assignment.standsIn ? (statedChapter ?? assignment.standsIn) : assignment;
+
+  const projectFolders = hasExerciseName(file) ? listProjectFoldersAround(folder) : [];
+  const enclosingFolders = [...projectFolders, ...openIfFolder(folder)];
+  const found = { file, enclosingFolders, path: [file.name] };
+  const exercise = await collectExerciseWithImports(importsAs, found, [], formatPath);
+  return { title, chapters: [assignment], exercises: new Map([[assignment, exercise]]) };
 }
 
-const folderAt = (path: string): IntakeFolder[] =>
+const findChapterAtPath = (path: string) => findChapterInPath(resolve(path).split(/[\\/]/));
+
+const hasExerciseName = ({ name }: { name: string }) => /^exercise\b/i.test(name);
+
+function createPathFormatter(folder: string): PathFormatter {
+  return (path) => formatSubmissionPath(join(folder, ...path));
+}
+
+const openIfFolder = (path: string): IntakeFolder[] =>
   [openIntakeItem(path)].filter((item) => item.kind === 'folder');
 
-/** The rest of a student's project around `chapters/03-voting`, so that it imports at home what it does when it is handed in. */
-function foldersAround(path: string): IntakeFolder[] {
+/**
+ * For `project/chapters/03-voting`, this lists `project` and `chapters`. With them, an exercise can
+ * import the same files at home as when the whole project is handed in.
+ */
+function listProjectFoldersAround(path: string): IntakeFolder[] {
   const name = basename(resolve(path));
-  const above = dirname(resolve(path));
-  if (name === 'chapters') return folderAt(above);
+  const parent = dirname(resolve(path));
+  if (name === 'chapters') return openIfFolder(parent);
   if (findChapterInPath([name])?.name !== name) return [];
-  return [...(basename(above) === 'chapters' ? foldersAround(above) : []), ...folderAt(above)];
+
+  const outerFolders = basename(parent) === 'chapters' ? listProjectFoldersAround(parent) : [];
+  return [...outerFolders, ...openIfFolder(parent)];
 }
 
-/** The submission in a folder, which cannot import anything from outside. Throws Refused if it has no exercise. */
-export const openSubmissionInFolder = async (
+/**
+ * Opens a submission that can't import anything from outside its folder. Throws
+ * SubmissionRefusedError if it has no exercise.
+ */
+export async function openSubmissionInFolder(
   title: string,
   folder: IntakeFolder,
-  asked: GradingScope,
-): Promise<Submission> =>
-  buildSubmissionFromContents(title, await listSubmissionContents(folder), asked, (path) =>
-    path.join('/'),
-  );
+  scope: GradingScope,
+): Promise<Submission> {
+  const contents = await listSubmissionContents(folder);
+  return buildSubmissionFromContents(title, contents, scope, (path) => path.join('/'));
+}
 
 export async function buildSubmissionFromContents(
   title: string,
   contents: SubmissionContents,
-  asked: GradingScope,
-  shown: (path: LocatedFile['path']) => string,
+  scope: GradingScope,
+  formatPath: PathFormatter,
 ): Promise<Submission> {
-  const own = isWhole(asked) ? await ownProgramFor(contents, asked) : undefined;
-  if (own) await asked.checkChoice?.(own, contents.files);
-  if (own) return ownSubmission(title, own, contents, asked, shown);
-  const Nothing = contents.problems.length === 0 ? NoWorkError : SubmissionRefusedError;
-  if (asked.isCapstone) throw new Nothing(noCapstone(title, contents));
-  const wanted = orAll(asked.chapters);
+  const { files } = contents;
+  const fullRaft = asksForFullRaft(scope)
+    ? await chooseFullRaftOverExercise(files, scope)
+    : undefined;
+  if (fullRaft) {
+    await scope.checkChoice?.(fullRaft, files);
+    return buildFullRaftSubmission(title, fullRaft, contents, scope, formatPath);
+  }
+  if (scope.isCapstone) throw createRefusal(describeMissingCapstone(title, contents), contents);
+
+  const assignments = listGradedAssignments(scope);
+  const isOnlyChapter = assignments.length === 1;
   const exercises = new Map<Assignment, FoundProgram>();
-  for (const assignment of wanted) {
-    const chapter = (assignment.standsIn && asked.importsAs) ?? chapterOf(assignment);
-    const choice = await chooseExerciseFile(chapter, contents.files, wanted.length === 1);
+  for (const assignment of assignments) {
+    const chapter =
+      assignment.standsIn && scope.importsAs ? scope.importsAs : chapterOf(assignment);
+    const choice = await chooseExerciseFile(chapter, files, isOnlyChapter);
     if (!choice) continue;
-    await asked.checkChoice?.(choice, contents.files);
+    await scope.checkChoice?.(choice, files);
+
     const { submitted, notes } = await collectExerciseWithImports(
       chapter,
       choice.found,
-      contents.files,
-      shown,
+      files,
+      formatPath,
     );
-    const doubts = [
-      ...(choice.note === undefined ? [] : [choice.note]),
-      ...contents.problems.slice(0, 3),
-    ];
-    const backupNote = choice.hasOnlyBackups ? choice.note : undefined;
-    exercises.set(assignment, { submitted, notes: [...doubts, ...notes], backupNote });
+    exercises.set(assignment, {
+      submitted,
+      notes: [...listIntakeNotes(choice, contents), ...notes],
+      backupNote: choice.hasOnlyBackups ? choice.note : undefined,
+    });
   }
-  if (exercises.size === 0) throw new Nothing(noExercise(title, contents, wanted));
-  return { title, chapters: wanted, exercises };
+
+  if (exercises.size === 0) {
+    throw createRefusal(describeMissingExercise(title, contents, assignments), contents);
+  }
+  return { title, chapters: assignments, exercises };
 }
 
-/** Whether a whole Raft is asked for, and not the exercise of a chapter. */
-const isWhole = ({ chapters: [first], importsAs }: GradingScope): boolean =>
-  first?.standsIn !== undefined && importsAs === undefined;
+/** We only claim that there is no work if we could look into everything. */
+const createRefusal = (message: string, { problems }: SubmissionContents) =>
+  problems.length === 0 ? new NoWorkError(message) : new SubmissionRefusedError(message);
 
-/** By features, an exercise can be graded, too. Then only a program that is called raft comes before it. */
-async function ownProgramFor(
-  { files }: SubmissionContents,
-  { chapters: [first], isCapstone }: GradingScope,
-) {
-  const other =
-    isCapstone || !first ? undefined : await chooseExerciseFile(chapterOf(first), files, true);
-  if (!other) return chooseFullRaftFile(files);
-  const { text } = await readSubmittedFile(other.found.file, '');
+/** Lists the reasons to doubt that the right file was chosen. */
+function listIntakeNotes({ note }: ChosenFile, { problems }: SubmissionContents): string[] {
+  const firstProblems = problems.slice(0, maxListed);
+  return note === undefined ? firstProblems : [note, ...firstProblems];
+}
+
+/**
+ * `--features` can grade either a full Raft or an exercise, and a submission may have both. This
+ * returns undefined if the exercise should be graded, or if there is no full Raft.
+ */
+async function chooseFullRaftOverExercise(
+  files: readonly LocatedFile[],
+  { chapters: [assignment], isCapstone }: GradingScope,
+): Promise<ChosenFile | undefined> {
+  if (isCapstone || !assignment) return chooseFullRaftFile(files);
+
+  const isOnlyChapter = true;
+  const exercise = await chooseExerciseFile(chapterOf(assignment), files, isOnlyChapter);
+  if (!exercise) return chooseFullRaftFile(files);
+
+  const { text } = await readSubmittedFile(exercise.found.file, '');
   const isUnfinished = countTodos(text) > 0;
-  const isRival = isCalledExercise(other.found) && !isUnfinished;
-  const own = await chooseFullRaftFile(files, isRival ? [other.found] : []);
-  const isForeign = own && !isScriptFileName(own.found.file.name);
-  const isOnlyWork = isForeign && (isUnfinished || isBlankStarter(text));
-  return own && (isCalledRaft(own.found) || isOnlyWork) ? own : undefined;
+  const isRival = isCalledExercise(exercise.found) && !isUnfinished;
+  const fullRaft = await chooseFullRaftFile(files, isRival ? [exercise.found] : []);
+  if (!fullRaft) return undefined;
+  if (isCalledRaft(fullRaft.found)) return fullRaft;
+
+  // Under any other name, only Python or Go wins, and only if the exercise isn't done.
+  if (isScriptFileName(fullRaft.found.file.name)) return undefined;
+  return isUnfinished || isBlankStarter(text) ? fullRaft : undefined;
 }
 
-/** One program for all that is asked. Throws NotRunError if it must not run, or cannot. */
-async function ownSubmission(
+/**
+ * Uses one program for all assignments, and gives the notes only to the first, so that they appear
+ * once. Throws NotRunError if the program must not run, or can't.
+ */
+async function buildFullRaftSubmission(
   title: string,
-  { found, note }: ChosenFile,
-  { files, problems }: SubmissionContents,
+  choice: ChosenFile,
+  contents: SubmissionContents,
   { chapters: stages, allowsUnsandboxed }: GradingScope,
-  shown: (path: LocatedFile['path']) => string,
+  formatPath: PathFormatter,
 ): Promise<Submission> {
-  const doubts = [...(note === undefined ? [] : [note]), ...problems.slice(0, 3)];
+  const { found } = choice;
+  const intakeNotes = listIntakeNotes(choice, contents);
   const exercises = new Map<Assignment, FoundProgram>();
+
   if (isScriptFileName(found.file.name)) {
     for (const stage of stages) {
       const { submitted, notes } = await collectExerciseWithImports(
         chapterOf(stage),
         found,
-        files,
-        shown,
+        contents.files,
+        formatPath,
       );
-      exercises.set(stage, { submitted, notes: exercises.size > 0 ? [] : [...doubts, ...notes] });
+      const isFirst = exercises.size === 0;
+      exercises.set(stage, { submitted, notes: isFirst ? [...intakeNotes, ...notes] : [] });
     }
     return { title, chapters: stages, exercises };
   }
-  const name = sanitizeLine(shown(found.path));
+
+  const name = sanitizeLine(formatPath(found.path));
   if (!allowsUnsandboxed) {
     const advice = `${name} is ${languageOf(found.file.name)}, which has no sandbox, so it was not run. To run it with the rights of the user who grades, add --allow-unsandboxed.`;
-    throw new NotRunError([advice, ...doubts].join(' '));
+    throw new NotRunError([advice, ...intakeNotes].join(' '));
   }
+
   const { program, close } = await confineProgram(found, name);
   for (const stage of stages) {
-    exercises.set(stage, { submitted: program, notes: exercises.size > 0 ? [] : doubts });
+    const isFirst = exercises.size === 0;
+    exercises.set(stage, { submitted: program, notes: isFirst ? intakeNotes : [] });
   }
   return { title, chapters: stages, exercises, close };
 }
 
-function noCapstone(title: string, { files, problems }: SubmissionContents): string {
-  const blank = files.filter(isCalledRaft).filter(({ file }) => languageOf(file.name));
-  const names = (blank.length > 0 ? blank : files).map(({ path }) =>
-    sanitizeLine(path.join('/'), 60),
-  );
-  const found = [...names.slice(0, 3), ...(names.length > 3 ? ['…'] : [])].join(', ');
+const isRaftSource = (found: LocatedFile) =>
+  isCalledRaft(found) && languageOf(found.file.name) !== undefined;
+
+function describeMissingCapstone(title: string, { files, problems }: SubmissionContents): string {
+  const blankRafts = files.filter(isRaftSource);
   const instead =
-    blank.length > 0 ? `nothing is written in ${found}` : found ? `found ${found}` : 'it is empty';
-  const says = `${sanitizeLine(title)} holds no capstone; expected a raft.ts, raft.py, or raft.go that is begun, but ${instead}.`;
-  return [...problems.slice(0, 3).map((each) => sanitizeLine(each, 1000)), says].join(' ');
+    blankRafts.length > 0
+      ? `nothing is written in ${formatFirstPaths(blankRafts)}`
+      : describeFiles(files);
+  const message = `${sanitizeLine(title)} holds no capstone; expected a raft.ts, raft.py, or raft.go that is begun, but ${instead}.`;
+  return [...problems.slice(0, maxListed).map((each) => sanitizeLine(each, 1000)), message].join(
+    ' ',
+  );
 }
 
-/** What was expected, and the first few things that are there instead. */
-function noExercise(
+function describeMissingExercise(
   title: string,
   { files, problems }: SubmissionContents,
-  wanted: readonly Chapter[],
+  assignments: readonly Chapter[],
 ): string {
-  // A student chose these names: nothing in them may reach a terminal as it is.
   const [problem] = problems;
   if (problem !== undefined) return sanitizeLine(problem, 1000);
-  const [{ name } = { name: 'NN-topic' }] = wanted;
-  const alone = wanted.length === 1 ? 'exercise.ts, ' : '';
-  const first = files.slice(0, 3).map(({ path }) => sanitizeLine(path.join('/'), 60));
-  const found = [...first, ...(files.length > 3 ? ['…'] : [])].join(', ');
-  const advice = files.some((each) => isCalledRaft(each) && languageOf(each.file.name))
-    ? ' If it is the capstone, add --chapter capstone.'
-    : wanted.length > 1 && files.some(({ file }) => isScriptFileName(file.name))
-      ? ' If only one chapter counts, name it with --chapter.'
-      : '';
-  const instead = found === '' ? 'it is empty' : `found ${found}`;
-  return `${sanitizeLine(title)} holds no exercise; expected ${alone}${name}/exercise.ts or ${name}.ts, ${instead}.${advice}`;
+
+  const name = assignments[0]?.name ?? 'NN-topic';
+  const plainName = assignments.length === 1 ? 'exercise.ts, ' : '';
+  const message = `${sanitizeLine(title)} holds no exercise; expected ${plainName}${name}/exercise.ts or ${name}.ts, ${describeFiles(files)}.`;
+
+  if (files.some(isRaftSource)) return `${message} If it is the capstone, add --chapter capstone.`;
+  if (assignments.length > 1 && files.some(({ file }) => isScriptFileName(file.name))) {
+    return `${message} If only one chapter counts, name it with --chapter.`;
+  }
+  return message;
 }
 
-/** The same submission, but it may import the rules of its own chapter, as a bug.ts does. */
+function describeFiles(files: readonly LocatedFile[]): string {
+  const paths = formatFirstPaths(files);
+  return paths === '' ? 'it is empty' : `found ${paths}`;
+}
+
+function formatFirstPaths(files: readonly LocatedFile[]): string {
+  // A student chose these names, so they must not reach a terminal unsanitized.
+  const paths = files.slice(0, maxListed).map(({ path }) => sanitizeLine(path.join('/'), 60));
+  if (files.length > maxListed) paths.push('…');
+  return paths.join(', ');
+}
+
+/** Lets a submission import our solution of its own chapter, which a `bug.ts` does to break it. */
 export function allowReferenceRuleImports(submission: Submission): Submission {
   const exercises = [...submission.exercises].map(([chapter, { submitted, notes }]) => {
     const widened =
@@ -313,16 +422,19 @@ export function allowReferenceRuleImports(submission: Submission): Submission {
   return { ...submission, exercises: new Map(exercises) };
 }
 
-/** The text of a chapter's exercise. A program in another language has none. */
+/** Returns the text of a chapter's exercise. It is empty for a program in another language. */
 export function exerciseTextOf({ exercises }: Submission, chapter: Assignment): string {
   const submitted = exercises.get(chapter)?.submitted;
-  return submitted && 'files' in submitted
-    ? (submitted.files.get(submitted.place)?.text ?? '')
-    : '';
+  if (!submitted || !('files' in submitted)) return '';
+  return submitted.files.get(submitted.place)?.text ?? '';
 }
 
-/** A path as a student should read it: never one from another machine. */
+/**
+ * Formats a path for a student, who may read it on another machine. It is relative to the current
+ * folder, and of a path outside that folder, only the last name remains.
+ */
 export function formatSubmissionPath(path: string): string {
-  const seen = relative('', path) || path;
-  return seen.startsWith('..') || isAbsolute(seen) ? basename(resolve(path)) : seen;
+  const relativePath = relative('', path) || path;
+  const isOutside = relativePath.startsWith('..') || isAbsolute(relativePath);
+  return isOutside ? basename(resolve(path)) : relativePath;
 }

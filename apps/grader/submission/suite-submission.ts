@@ -1,4 +1,6 @@
-// Finds the one program that a suite tests. A grade can warn of a doubtful choice, but a suite can only pass or fail, so it refuses.
+// Finds the one program that a course's test suite runs against. A grade can warn that the choice
+// of a file was doubtful, but a suite can only pass or fail. So if a path holds several students,
+// or equally good files, we refuse, and list a command to test each of them.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
@@ -20,92 +22,121 @@ import {
 } from './submissions.ts';
 
 export interface TestedSubmission extends Submission {
-  /** The file that was chosen in a folder or an archive. */
+  /** The path of the file that was chosen in a folder or an archive. */
   readonly chosenPath?: string;
-  /** Says which other files could have been meant. */
+  /** A message that names the other files that could have been meant. */
   readonly rivalsNote?: string | undefined;
 }
 
 /**
- * The submission at a path, with the chosen file as its title. The path may lead into an archive, or to one student's files in a
- * download. Throws UsageError if several are there, with what `commandFor` says about each.
+ * Opens a submission, with the chosen file as its title. The path need not exist on disk; see
+ * `findItemAtPath`. If it is ambiguous, this throws a UsageError with `commandFor` each choice.
  */
 export async function openTestedSubmission(
   path: string,
-  asked: GradingScope,
+  scope: GradingScope,
   commandFor: (path: string) => string,
 ): Promise<TestedSubmission> {
-  const place = await placeAt(path);
-  // The paths of files begin with the name of an archive, but not with that of a folder.
-  const below = (inside: LocatedFile['path']) =>
-    inside.slice(place?.item.kind === 'folder' ? 0 : 1);
+  const target = await findItemAtPath(path);
+  // A file's path begins with the name of its archive, which `path` already ends with.
+  const relativeToTarget = (filePath: LocatedFile['path']) =>
+    target?.item.kind === 'folder' ? filePath : filePath.slice(1);
+
+  // `checkChoice` updates these while the submission is opened.
   let title = formatSubmissionPath(path);
   let chosenPath = path;
   let rivalsNote: string | undefined;
 
-  function refuse(what: string, paths: readonly LocatedFile['path'][]): never {
-    const commands = paths.map((each) => commandFor(join(path, ...below(each))));
-    const says = `${sanitizeLine(title)} holds ${what}, but a suite tests only one. To test each:`;
-    // Students chose these names.
-    throw new UsageError(
-      [says, ...commands].map((line) => line.replace(/\p{Cc}/gu, '?')).join('\n  '),
-    );
+  function refuse(contents: string, choices: readonly LocatedFile['path'][]): never {
+    const commands = choices.map((each) => commandFor(join(path, ...relativeToTarget(each))));
+    const heading = `${sanitizeLine(title)} holds ${contents}, but a suite tests only one. To test each:`;
+    // Students chose these names, so they may have control characters.
+    const lines = [heading, ...commands].map((line) => line.replace(/\p{Cc}/gu, '?'));
+    throw new UsageError(lines.join('\n  '));
   }
 
   async function checkChoice(
     { found, note, tied = [] }: ChosenFile,
     files: readonly LocatedFile[],
   ) {
-    const students = await findClassmatePaths(found, files, asked.chapters);
-    if (students.length > 0) refuse(`${students.length} submissions`, students);
-    const paths = [found, ...tied].map((each) => each.path);
-    if (tied.length > 0) refuse(`${paths.length} files that could be meant`, paths);
-    title = join(title, ...below(found.path));
-    chosenPath = join(path, ...below(found.path));
+    const studentPaths = await findClassmatePaths(found, files, scope.chapters);
+    if (studentPaths.length > 0) refuse(`${studentPaths.length} submissions`, studentPaths);
+
+    const tiedPaths = [found, ...tied].map((each) => each.path);
+    if (tied.length > 0) refuse(`${tiedPaths.length} files that could be meant`, tiedPaths);
+
+    title = join(title, ...relativeToTarget(found.path));
+    chosenPath = join(path, ...relativeToTarget(found.path));
     rivalsNote = note;
   }
 
-  const checked = { ...asked, checkChoice };
-  const submission = await (place && !existsSync(path)
-    ? submissionInside(title, place, checked)
-    : openSubmissionAtPath(path, checked));
+  const checkedScope = { ...scope, checkChoice };
+  const submission =
+    target && !existsSync(path)
+      ? await openVirtualSubmission(title, target, checkedScope)
+      : await openSubmissionAtPath(path, checkedScope);
   return { ...submission, title, chosenPath, rivalsNote };
 }
 
-interface Place {
+interface LocatedItem {
   readonly item: IntakeItem;
   /** The folders around it, the innermost last. */
-  readonly around: readonly IntakeFolder[];
+  readonly enclosingFolders: readonly IntakeFolder[];
 }
 
-async function placeAt(path: string): Promise<Place | undefined> {
-  if (existsSync(path)) return { item: openIntakeItem(path), around: [] };
-  const outer = dirname(path) === path ? undefined : await placeAt(dirname(path));
-  const folder = outer && (await openAsFolder(outer.item));
+/**
+ * Besides a path on disk, this follows a path into an archive (`class.zip/ann/exercise.ts`), or to
+ * the name of a student who has several files in a class's download.
+ */
+async function findItemAtPath(path: string): Promise<LocatedItem | undefined> {
+  if (existsSync(path)) return { item: openIntakeItem(path), enclosingFolders: [] };
+  const isRoot = dirname(path) === path;
+  if (isRoot) return undefined;
+
+  const parent = await findItemAtPath(dirname(path));
+  if (!parent) return undefined;
+  const folder = await openAsFolder(parent.item);
   if (!folder) return undefined;
-  const name = basename(path);
-  const item =
-    folder.items().find((each) => each.name === name) ??
-    (await listStudentUploads(folder)).find((each) => pathSegmentOfUpload(each) === name)?.folder;
-  return item && { item, around: [...outer.around, folder] };
+
+  const item = await findItemOrUpload(folder, basename(path));
+  return item && { item, enclosingFolders: [...parent.enclosingFolders, folder] };
+}
+
+async function findItemOrUpload(
+  folder: IntakeFolder,
+  name: string,
+): Promise<IntakeItem | undefined> {
+  const item = folder.items().find((each) => each.name === name);
+  if (item) return item;
+
+  const uploads = await listStudentUploads(folder);
+  return uploads.find((upload) => pathSegmentOfUpload(upload) === name)?.folder;
 }
 
 async function openAsFolder(item: IntakeItem): Promise<IntakeFolder | undefined> {
   if (item.kind === 'folder') return item;
-  return isSupportedArchive(item)
-    ? (await listSubmissionContents(createVirtualFolder('', [item]))).files[0]?.enclosingFolders[1]
-    : undefined;
+  if (!isSupportedArchive(item)) return undefined;
+
+  // Around any of these files, the outermost folder is our wrapper, and the next is the archive.
+  const { files } = await listSubmissionContents(createVirtualFolder('', [item]));
+  return files[0]?.enclosingFolders[1];
 }
 
-function submissionInside(title: string, { item, around }: Place, asked: GradingScope) {
-  if (item.kind === 'folder') return openSubmissionInFolder(title, item, asked);
+/** Opens an item that has no path of its own on disk. */
+function openVirtualSubmission(
+  title: string,
+  { item, enclosingFolders }: LocatedItem,
+  scope: GradingScope,
+) {
+  if (item.kind === 'folder') return openSubmissionInFolder(title, item, scope);
   if (item.kind === 'link' || isSupportedArchive(item)) {
-    return openSubmissionInFolder(title, createVirtualFolder('', [item]), asked);
+    return openSubmissionInFolder(title, createVirtualFolder('', [item]), scope);
   }
-  // A file that is named needs no choice, but may import those beside it.
-  const { checkChoice: _, ...unchecked } = asked;
-  const files = [{ file: item, enclosingFolders: around, path: [item.name] }];
-  return buildSubmissionFromContents(title, { files, problems: [] }, unchecked, (path) =>
+
+  // The user has named the file, so there is no choice to check. It may import the files beside it.
+  const { checkChoice: _, ...uncheckedScope } = scope;
+  const files = [{ file: item, enclosingFolders, path: [item.name] }];
+  return buildSubmissionFromContents(title, { files, problems: [] }, uncheckedScope, (path) =>
     path.join('/'),
   );
 }

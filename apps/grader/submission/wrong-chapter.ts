@@ -1,4 +1,6 @@
-// Recognizes an exercise that was handed in for the wrong chapter. It reads the source, because such a file often doesn't load.
+// Recognizes an exercise that was handed in for the wrong chapter. Such a file often doesn't load,
+// so we read its source. An exercise declares its Raft node and its rules under the same names as
+// our solution of its chapter does, and those names give the chapter away.
 
 import { gradedChapters } from '../../../chapters/chapters.ts';
 import { solutions } from '../../../chapters/teaching/exercises/solutions.ts';
@@ -8,25 +10,35 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { NamedSourceFile } from '../../../lib/exercise/imports.ts';
 import { parseModuleOutline } from '../../../lib/exercise/module-outline.ts';
 
-/** The chapter whose node and rules a text declares, unless it also has work on the graded chapter. */
+/** Finds the chapter whose node and rules a text declares, unless it also has work on `graded`. */
 export function findOtherChapter(graded: Assignment, text: string): Chapter | undefined {
-  // Any chapter's exercise may be graded by features.
+  // Only a stand-alone task, such as a set of features, has `standsIn`. It may grade any exercise.
   if (graded.standsIn) return undefined;
-  const declared = parseModuleOutline(text).declared.map(({ name }) => name);
-  const declaredAmong = ({ name: chapter }: Chapter, values: readonly unknown[]) =>
-    Object.entries(solutions[chapter] ?? {}).flatMap(([name, value]) =>
-      values.includes(value) && declared.includes(name) ? name : [],
-    );
-  const ofGraded = declaredAmong(graded, [graded.node, ...graded.node.rules]);
+
+  const declaredNames = parseModuleOutline(text).declared.map(({ name }) => name);
+  const listDeclared = (chapter: Chapter, values: readonly unknown[]) =>
+    listExportNames(chapter, values).filter((name) => declaredNames.includes(name));
+  const namesOfGraded = listDeclared(graded, [graded.node, ...graded.node.rules]);
+
   return gradedChapters.find((other) => {
-    const rules = declaredAmong(other, other.node.rules);
-    const hasNode = declaredAmong(other, [other.node]).length > 0;
-    // A refined rule keeps its name, so a name that both chapters have is no sign of work on the graded one.
-    return hasNode && rules.length > 0 && ofGraded.every((name) => rules.includes(name));
+    const ruleNames = listDeclared(other, other.node.rules);
+    const declaresNode = listDeclared(other, [other.node]).length > 0;
+    // A later chapter's version of a rule keeps its name, so a name that both chapters have is no
+    // sign of work on the graded chapter.
+    const hasWorkOnGraded = namesOfGraded.some((name) => !ruleNames.includes(name));
+    return declaresNode && ruleNames.length > 0 && !hasWorkOnGraded;
   });
 }
 
-const sayChapter = ({ name, title }: Chapter) => `chapter ${parseChapterNumber(name)} (${title})`;
+/** Lists the names under which our solution of a chapter exports any of these values. */
+function listExportNames(chapter: Chapter, values: readonly unknown[]): string[] {
+  return Object.entries(solutions[chapter.name] ?? {})
+    .filter(([, value]) => values.includes(value))
+    .map(([name]) => name);
+}
+
+const formatChapter = ({ name, title }: Chapter) =>
+  `chapter ${parseChapterNumber(name)} (${title})`;
 
 /** A sentence for the student and the instructor, if the file belongs to another chapter. */
 export function describeOtherChapter(
@@ -34,5 +46,5 @@ export function describeOtherChapter(
   { name, text }: NamedSourceFile,
 ): string | undefined {
   const other = findOtherChapter(graded, text);
-  return other && `${name} belongs to ${sayChapter(other)}, not to ${sayChapter(graded)}.`;
+  return other && `${name} belongs to ${formatChapter(other)}, not to ${formatChapter(graded)}.`;
 }
