@@ -1,4 +1,5 @@
-// Finds the chapter that a person means on a command line, without loading the others.
+// Finds the chapter that a user names on the command line, and loads it on demand, so that a
+// command doesn't wait for chapters that it doesn't need.
 
 import { parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -25,35 +26,45 @@ type ChapterName = keyof typeof loaders;
 
 export const chapterNames = Object.keys(loaders) as ChapterName[];
 
-/** The name of the chapter that is called `3`, `03`, `voting`, or `03-voting`. */
-export const findChapterName = (typed: string): ChapterName | undefined =>
-  chapterNames.find((name) =>
-    /^\d+$/.test(typed)
-      ? parseChapterNumber(name) === Number(typed)
-      : [name, name.slice(3)].includes(typed.toLowerCase()),
-  );
+/** Returns the full name of the chapter that is given as `3`, `03`, `voting`, or `03-voting`. */
+export function findChapterName(input: string): ChapterName | undefined {
+  if (isNumber(input)) {
+    return chapterNames.find((name) => parseChapterNumber(name) === Number(input));
+  }
 
-/** The same, but throws UsageError if there is none. */
-export function parseChapterName(typed: string): ChapterName {
-  const found = findChapterName(typed);
-  if (found) return found;
-  if (/^caps/i.test(typed)) {
+  const lowercase = input.toLowerCase();
+  return chapterNames.find((name) => name === lowercase || withoutNumber(name) === lowercase);
+}
+
+const isNumber = (input: string) => /^\d+$/.test(input);
+const withoutNumber = (name: ChapterName) => name.slice('03-'.length);
+
+/** Like `findChapterName`, but throws UsageError if there is no such chapter. */
+export function parseChapterName(input: string): ChapterName {
+  const name = findChapterName(input);
+  if (name) return name;
+
+  // The capstone, the final project, is in chapters/, but most commands don't take it as a chapter.
+  if (/^caps/i.test(input)) {
     throw new UsageError(
-      `There is no chapter '${typed}'. For the capstone, use watch capstone, grade capstone, or --chapter capstone with grade and test.`,
+      `There is no chapter '${input}'. For the capstone, use watch capstone, grade capstone, or --chapter capstone with grade and test.`,
     );
   }
-  const hint = /^\d+$/.test(typed)
+
+  const hint = isNumber(input)
     ? `Expected 1 to ${chapterNames.length}.`
-    : `Did you mean ${findNearestName(typed, chapterNames)}?`;
-  throw new UsageError(`There is no chapter '${typed}'. ${hint}`);
+    : `Did you mean ${findNearestName(input, chapterNames)}?`;
+  throw new UsageError(`There is no chapter '${input}'. ${hint}`);
 }
 
 export const loadChapterByName = async (name: ChapterName): Promise<Chapter> =>
   (await loaders[name]()).chapter;
 
-/** For a command that needs the chapter's exercise. Throws UsageError if it has none. */
+/** Returns the chapter, or throws UsageError if it has no exercise. */
 export function requireChapterExercise(chapter: Chapter): Chapter {
-  if (!chapter.rulesFrom) return chapter;
+  const addsRules = !chapter.rulesFrom;
+  if (addsRules) return chapter;
+
   const number = parseChapterNumber(chapter.name);
   throw new UsageError(`Chapter ${number} has no exercise, because it adds no rules.`);
 }

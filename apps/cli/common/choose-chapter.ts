@@ -1,4 +1,6 @@
-// The chapter, or a choice of features, as an argument of a command that needs all chapters anyway.
+// Parses the command-line arguments that say what to work on: a chapter, or a list of optional Raft
+// features. Importing this file loads all chapters. A command that needs just one chapter starts
+// faster with chapter-names.ts.
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { isFeatureName, withFeatures } from '../../../chapters/teaching/features.ts';
@@ -9,24 +11,28 @@ import { requireByName, UsageError } from '../../../lib/terminal/flags.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 import { parseChapterName, requireChapterExercise } from './chapter-names.ts';
 
-/** What every command says about its chapter. */
+/** The help text for a `<chapter>` argument. */
 export const chapterArgumentHelp = 'its number or name, such as 3 or voting';
 
-/** The chapter that is called `3`, `03`, `voting`, or `03-voting`. Throws UsageError if there is none. */
-export const parseChapterArgument = (typed: string): Chapter =>
-  requireByName(parseChapterName(typed), chapters, 'chapter');
+/** Accepts `3`, `03`, `voting`, or `03-voting`. Throws UsageError if there is no such chapter. */
+export const parseChapterArgument = (input: string): Chapter =>
+  requireByName(parseChapterName(input), chapters, 'chapter');
 
-/** The same, for a command that needs its exercise. */
-export const parseGradedChapter = (typed: string): Chapter =>
-  requireChapterExercise(parseChapterArgument(typed));
+/** Like `parseChapterArgument`, but also throws UsageError if the chapter has no exercise. */
+export const parseGradedChapter = (input: string): Chapter =>
+  requireChapterExercise(parseChapterArgument(input));
 
-/** Figure 2 with the features in a list such as `prevote,snapshots`. Throws UsageError if one is unknown. */
+/**
+ * Turns a list such as `prevote,snapshots` into what a node is graded against: Figure 2 of the Raft
+ * paper, plus those features. Throws UsageError if the list is empty or has an unknown name.
+ */
 export function parseFeatureList(text: string): Assignment {
   const names = text
     .toLowerCase()
     .split(/[\s,+]+/)
     .filter((name) => name !== '');
   if (names.length > 0 && names.every(isFeatureName)) return withFeatures(names);
+
   const unknown = names.find((name) => !isFeatureName(name)) ?? text;
   throw new UsageError(`There is no feature '${unknown}'. The features are ${list(featureNames)}.`);
 }

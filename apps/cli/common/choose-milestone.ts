@@ -1,4 +1,5 @@
-// A milestone of the capstone as an argument of a command.
+// Parses a milestone on the command line. The capstone is the final project, in which a student
+// writes a whole Raft, and its milestones are the stages in which it is graded.
 
 import { existsSync } from 'node:fs';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
@@ -7,28 +8,32 @@ import type { Assignment } from '../../../lib/chapter/assignment.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { list } from '../../../lib/trace/format-values.ts';
 
-const shortened = (name: string) =>
+/** Accepts `commit-safely`, `Commit safely`, or `capstone-commit-safely`. */
+export const findMilestoneByName = (input: string): Assignment | undefined =>
+  milestones.find(({ name }) => normalizeName(name) === normalizeName(input));
+
+const normalizeName = (name: string) =>
   name
     .toLowerCase()
     .replace(/[\s_]+/g, '-')
     .replace(/^capstone-/, '');
 
-/** The milestone that is called `commit-safely`, `Commit safely`, or `capstone-commit-safely`. */
-export const findMilestoneByName = (typed: string): Assignment | undefined =>
-  milestones.find(({ name }) => shortened(name) === shortened(typed));
+/** `expected` says what the argument could have been, such as `milestone or file`. */
+export const unknownMilestoneError = (input: string, expected = 'milestone'): UsageError =>
+  new UsageError(`There is no ${expected} '${input}'. The milestones are ${list(milestoneNames)}.`);
 
-/** `kind` says what else the word could have been. */
-export const unknownMilestoneError = (typed: string, kind = 'milestone'): UsageError =>
-  new UsageError(`There is no ${kind} '${typed}'. The milestones are ${list(milestoneNames)}.`);
-
-/** What follows `capstone` on a command line: a path, or a milestone by its name or number. */
-export function parsePathOrMilestone(word: string | undefined): {
+/** Parses the argument after `capstone`: a path, or a milestone's name or number (from 1). */
+export function parsePathOrMilestone(input: string | undefined): {
   path?: string;
   milestone?: Assignment;
 } {
-  if (word === undefined) return {};
-  if (existsSync(word) || /[./\\]/.test(word)) return { path: word };
-  const milestone = /^\d+$/.test(word) ? milestones[Number(word) - 1] : findMilestoneByName(word);
-  if (!milestone) throw unknownMilestoneError(word, 'milestone or file');
+  if (input === undefined) return {};
+
+  const hasDotOrSlash = /[./\\]/.test(input);
+  if (existsSync(input) || hasDotOrSlash) return { path: input };
+
+  const isNumber = /^\d+$/.test(input);
+  const milestone = isNumber ? milestones[Number(input) - 1] : findMilestoneByName(input);
+  if (!milestone) throw unknownMilestoneError(input, 'milestone or file');
   return { milestone };
 }

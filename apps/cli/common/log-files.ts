@@ -1,4 +1,5 @@
-// What `check-log` and `stress` share: how they open a log, and how they print its summary.
+// The input and output that `check-log` and `stress` share. It expands wildcards, opens a log that
+// may be gzipped or come through a pipe, and prints a summary of the findings in the terminal.
 
 import { createReadStream, existsSync, readdirSync, statSync } from 'node:fs';
 import { open, stat } from 'node:fs/promises';
@@ -12,125 +13,173 @@ import type { SummarySection } from '../../../lib/terminal/section.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { wrapBesideLabel, padToWidth, applyStyle } from '../../../lib/terminal/text.ts';
 
-/** The files that a name with `*` or `?` stands for. The shells of Windows leave that to the program. */
+/**
+ * Expands `*` and `?`, because the shells of Windows leave that to the program. Throws UsageError
+ * if nothing matches.
+ */
 export function expandFilePattern(pattern: string): string[] {
-  const files = expanded(pattern);
+  const files = listMatchingPaths(pattern);
   if (files.length === 0) throw new UsageError(`No file matches ${pattern}.`);
   return files;
 }
 
-function expanded(pattern: string): string[] {
-  if (!/[*?]/.test(pattern) || existsSync(pattern) || dirname(pattern) === pattern) {
-    return [pattern];
-  }
-  const source = basename(pattern)
-    .replace(/[\\^$.+()[\]{}|]/g, '\\$&')
-    .replaceAll('?', '.')
-    .replace(/\*+/g, '.*');
-  // As in a shell, a wildcard leaves out hidden files.
-  const start = /^[*?]/.test(basename(pattern)) ? '^(?!\\.)' : '^';
-  const wanted = new RegExp(`${start}${source}$`, process.platform === 'win32' ? 'is' : 's');
-  return expanded(dirname(pattern))
-    .filter((folder) => existsSync(folder) && statSync(folder).isDirectory())
-    .flatMap((folder) =>
-      readdirSync(folder)
-        .filter((name) => wanted.test(name))
-        .sort()
-        .map((name) => join(folder, name)),
-    );
+function listMatchingPaths(pattern: string): string[] {
+  const hasWildcard = /[*?]/.test(pattern);
+  const isRoot = dirname(pattern) === pattern;
+  if (!hasWildcard || isRoot) return [pattern];
+
+  // A file's real name may contain `*` or `?`.
+  if (existsSync(pattern)) return [pattern];
+
+  const namePattern = wildcardToRegExp(basename(pattern));
+  const folders = listMatchingPaths(dirname(pattern)).filter(
+    (path) => existsSync(path) && statSync(path).isDirectory(),
+  );
+  return folders.flatMap((folder) => {
+    const names = readdirSync(folder).filter((name) => namePattern.test(name));
+    return names.sort().map((name) => join(folder, name));
+  });
 }
 
-/** Opens a file, or the standard input for `-`. */
+/** For example, `etcd-?.log*` becomes `^etcd-.\.log.*$`. */
+function wildcardToRegExp(wildcard: string): RegExp {
+  const escaped = wildcard.replace(/[\\^$.+()[\]{}|]/g, '\\$&');
+  const source = escaped.replaceAll('?', '.').replace(/\*+/g, '.*');
+
+  // As in a shell, a leading wildcard doesn't match the dot of a hidden file.
+  const start = /^[*?]/.test(wildcard) ? '^(?!\\.)' : '^';
+  return new RegExp(`${start}${source}$`, process.platform === 'win32' ? 'is' : 's');
+}
+
+/** A gzip file is recognized by its first two bytes. */
+const gzipSignatureBytes = 2;
+const gunzipChunkBytes = 64 * 1024;
+
+/**
+ * Opens a file, or the standard input for `-`, so that its lines can be read more than once. `name`
+ * is what messages call it.
+ */
 export async function openLogSource(file: string, name: string): Promise<LineSource> {
-  if (file === '-' || file === '/dev/stdin') return pipeSource(name, process.stdin);
+  if (file === '-' || file === '/dev/stdin') return openPipe(name, process.stdin);
   if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+
   const stats = await stat(file);
   if (stats.isDirectory()) throw new UsageError(`${file} is a folder, not a log.`);
-  if (!stats.isFile()) return pipeSource(name, createReadStream(file));
+  if (!stats.isFile()) return openPipe(name, createReadStream(file));
+
   const handle = await open(file);
   try {
-    const start = await handle.read(new Uint8Array(2), 0, 2, 0);
-    return sourceFrom(name, start.buffer, () => createReadStream(file));
+    const { buffer } = await handle.read(
+      new Uint8Array(gzipSignatureBytes),
+      0,
+      gzipSignatureBytes,
+      0,
+    );
+    return createLineSource(name, buffer, () => createReadStream(file));
   } finally {
     await handle.close();
   }
 }
 
-/** A pipe can be read only once, so its bytes are kept. They are read only when needed, so that an endless line is refused. */
-async function pipeSource(name: string, pipe: AsyncIterable<Uint8Array>): Promise<LineSource> {
+/**
+ * A pipe can be read only once, so this keeps its chunks in memory. It reads them on demand, so
+ * that the reader can reject an endless line without waiting for the pipe to end.
+ */
+async function openPipe(name: string, pipe: AsyncIterable<Uint8Array>): Promise<LineSource> {
   const reader = pipe[Symbol.asyncIterator]();
-  const kept: Promise<IteratorResult<Uint8Array>>[] = [];
-  async function* chunks(): AsyncGenerator<Uint8Array> {
-    for (let at = 0; ; at++) {
-      const next = await (kept[at] ??= reader.next());
-      if (next.done) return;
-      yield next.value;
+  const cachedReads: Promise<IteratorResult<Uint8Array>>[] = [];
+
+  async function* readFromStart(): AsyncGenerator<Uint8Array> {
+    for (let position = 0; ; position++) {
+      const read = cachedReads[position] ?? reader.next();
+      cachedReads[position] = read;
+
+      const chunk = await read;
+      if (chunk.done) return;
+      yield chunk.value;
     }
   }
-  const start: number[] = [];
-  for await (const chunk of chunks()) if (start.push(...chunk.subarray(0, 2)) >= 2) break;
-  return sourceFrom(name, Uint8Array.from(start), () => Readable.from(chunks()));
+
+  // The first chunk may have a single byte.
+  const firstBytes: number[] = [];
+  for await (const chunk of readFromStart()) {
+    firstBytes.push(...chunk.subarray(0, gzipSignatureBytes));
+    if (firstBytes.length >= gzipSignatureBytes) break;
+  }
+  return createLineSource(name, Uint8Array.from(firstBytes), () => Readable.from(readFromStart()));
 }
 
-const chunkSize = 1 << 16;
-
-/** Reads bytes, gzipped or not. If they were cut off, what is there is read. */
-const sourceFrom = (name: string, start: Uint8Array, read: () => Readable): LineSource => ({
-  name,
-  async *lines() {
-    const bytes = read();
-    const options = { finishFlush: constants.Z_SYNC_FLUSH, chunkSize };
-    try {
-      yield* readLineBatches(isGzipped(start) ? bytes.pipe(createGunzip(options)) : bytes, name);
-    } catch (error) {
-      const isZlib =
-        error instanceof Error && 'code' in error && String(error.code).startsWith('Z_');
-      throw isZlib ? new UsageError(`${name} is a damaged gzip file: ${error.message}.`) : error;
-    } finally {
-      bytes.destroy();
-    }
-  },
-});
+function createLineSource(
+  name: string,
+  firstBytes: Uint8Array,
+  openStream: () => Readable,
+): LineSource {
+  return {
+    name,
+    async *lines() {
+      const stream = openStream();
+      // With Z_SYNC_FLUSH, a gzip file that was cut off yields what it has, instead of an error.
+      const options = { finishFlush: constants.Z_SYNC_FLUSH, chunkSize: gunzipChunkBytes };
+      try {
+        const unpacked = isGzipped(firstBytes) ? stream.pipe(createGunzip(options)) : stream;
+        yield* readLineBatches(unpacked, name);
+      } catch (error) {
+        const isZlibError =
+          error instanceof Error && 'code' in error && String(error.code).startsWith('Z_');
+        if (isZlibError) throw new UsageError(`${name} is a damaged gzip file: ${error.message}.`);
+        throw error;
+      } finally {
+        stream.destroy();
+      }
+    },
+  };
+}
 
 export interface PrintableSummary {
-  /** Without one, it continues another summary. */
+  /** A summary without a title continues the summary that was printed before it. */
   readonly title?: string;
   readonly summary: readonly SummarySection[];
 }
 
 const minLabelWidth = 10;
-
-/** A log or a program may have put something into a text that a terminal would obey. */
-const harmless = (text: string) => stripVTControlCharacters(text).replace(/[^\P{Cc}\n]/gu, ' ');
-
-/** A path or a command must stay on one line. */
-const isToCopy = (text: string) => /^(np[mx] |gzip |\S+$)/.test(text);
-
-/** The summary of logs for a terminal. */
-export function formatTerminalSummary({ title, summary }: PrintableSummary, width: number): string {
-  const sections = summary.map(({ heading, isBad, lines }) => {
-    const labelWidth = lines.reduce(
-      (most, [label]) => Math.max(most, label.length + 1),
-      minLabelWidth,
-    );
-    return [
-      applyStyle(isBad ? 'bad' : 'strong', heading),
-      ...lines.flatMap(([label, text]) => {
-        const start = `  ${padToWidth(harmless(label), labelWidth)}`;
-        return isToCopy(text)
-          ? start + harmless(text)
-          : wrapBesideLabel(start, harmless(text), width);
-      }),
-    ];
-  });
-  return [title === undefined ? [] : [applyStyle('strong', harmless(title))], ...sections]
-    .map((lines) => lines.map((line) => `${line}\n`).join(''))
-    .join('\n');
-}
+const defaultWidth = 100;
+const maxWidth = 120;
 
 export function printSummary(summary: PrintableSummary): void {
   const { columns, isTTY } = process.stdout;
-  const text = formatTerminalSummary(summary, Math.min(columns || 100, 120));
+  const text = formatTerminalSummary(summary, Math.min(columns || defaultWidth, maxWidth));
   const isColored = isTTY && process.env.NO_COLOR === undefined;
   process.stdout.write(isColored ? text : stripVTControlCharacters(text));
 }
+
+export function formatTerminalSummary({ title, summary }: PrintableSummary, width: number): string {
+  // Without a title, the empty first block puts a blank line after the previous summary.
+  const titleLines = title === undefined ? [] : [applyStyle('strong', sanitize(title))];
+  const blocks = [titleLines, ...summary.map((section) => formatSection(section, width))];
+  return blocks.map((lines) => lines.map((line) => `${line}\n`).join('')).join('\n');
+}
+
+/** Returns the heading, and below it two columns: the labels and their texts. */
+function formatSection({ heading, isBad, lines }: SummarySection, width: number): string[] {
+  const labelWidth = lines.reduce(
+    (widest, [label]) => Math.max(widest, label.length + 1),
+    minLabelWidth,
+  );
+
+  const body = lines.flatMap(([label, text]) => {
+    const prefix = `  ${padToWidth(sanitize(label), labelWidth)}`;
+    // A command or a path stays on one line, so that the user can copy it.
+    if (isCommandOrPath(text)) return [prefix + sanitize(text)];
+    return wrapBesideLabel(prefix, sanitize(text), width);
+  });
+  return [applyStyle(isBad ? 'bad' : 'strong', heading), ...body];
+}
+
+/** Matches a command that starts with `npm`, `npx`, or `gzip`, and any text without a space. */
+const isCommandOrPath = (text: string) => /^(np[mx] |gzip |\S+$)/.test(text);
+
+/**
+ * Text from a log or a program may contain codes that a terminal would obey. This removes escape
+ * sequences, and turns every other control character except the newline into a space.
+ */
+const sanitize = (text: string) => stripVTControlCharacters(text).replace(/[^\P{Cc}\n]/gu, ' ');

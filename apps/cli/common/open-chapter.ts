@@ -1,4 +1,6 @@
-// Opens a chapter with our node or the student's. `raft-notebook run` and each chapter's run.ts share these flags.
+// Opens a chapter in the stepper, the terminal program that shows a run step by step. The node is
+// the reference solution, or the student's exercise if a flag asks for that. `raft-notebook run`
+// and each chapter's run.ts share these flags.
 
 import type { Command } from 'commander';
 import type { LogsFlags } from '../../../chapters/06-partitions/teaching/logs-flag.ts';
@@ -13,7 +15,9 @@ import { loadChapterByName, chapterNames, requireChapterExercise } from './chapt
 import { requireProjectPath } from './project.ts';
 
 export interface ChapterFlags extends LogsFlags {
+  /** The student's file, or `true` for the chapter's exercise in the current project. */
   readonly exercise?: string | true;
+  /** Builds the exercise on the student's earlier exercises. It implies `exercise`. */
   readonly own?: true;
 }
 
@@ -22,34 +26,44 @@ export const withChapterFlags = (stepper: Command): Command =>
     .option('--exercise [file]', "let your own node take the chapter's steps")
     .option('--own', 'the same, and build it on your earlier exercises instead of our solutions');
 
-/** Throws UsageError if a flag needs the chapter's own rules, which `other` would replace. */
-export function refuseChallengeAndLogs(flags: LogsFlags, other: string): void {
-  const flag = (['challenge', 'logs'] as const).find((each) => flags[each] !== undefined);
-  if (flag) throw new UsageError(`--${flag} plays with the rules of a chapter, not with ${other}.`);
+/**
+ * Throws UsageError for `--challenge` and `--logs`, which need the chapter's reference rules.
+ * `replacement` names what the user has asked for instead, such as `--exercise`.
+ */
+export function refuseChallengeAndLogs(flags: LogsFlags, replacement: string): void {
+  const flag = (['challenge', 'logs'] as const).find((name) => flags[name] !== undefined);
+  if (flag) {
+    throw new UsageError(`--${flag} plays with the rules of a chapter, not with ${replacement}.`);
+  }
 }
 
-function bookAt({ name }: Chapter): Book {
-  const next = chapterNames.find(
-    (each) => parseChapterNumber(each) === parseChapterNumber(name) + 1,
-  );
+export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags): Promise<void> {
+  const { own, exercise: exerciseFlag, ...stepperFlags } = flags;
+  const exercise = exerciseFlag ?? own;
+  if (!exercise) return openWithLogs(chapter, stepperFlags, linkToNextChapter(chapter));
+
+  refuseChallengeAndLogs(stepperFlags, own ? '--own' : '--exercise');
+  requireChapterExercise(chapter);
+
+  const { loadOpeningFromFile } = await import('../../grader/student-runs.ts');
+  const file = exercise === true ? requireProjectPath(exerciseFile(chapter)) : exercise;
+  const opening = await loadOpeningFromFile(chapter, file, { own: own ?? false });
+  return openStepper(chapter, stepperFlags, opening, formatNodeFlags(flags));
+}
+
+/** Lets the user go on to the next chapter, if there is one, from within the stepper. */
+function linkToNextChapter(chapter: Chapter): Book {
+  const nextNumber = parseChapterNumber(chapter.name) + 1;
+  const next = chapterNames.find((name) => parseChapterNumber(name) === nextNumber);
   return {
     openNextChapter: next && (async () => openChapterWithFlags(await loadChapterByName(next), {})),
   };
 }
 
-export async function openChapterWithFlags(
-  chapter: Chapter,
-  { own, exercise = own, ...flags }: ChapterFlags,
-): Promise<void> {
-  if (!exercise) return openWithLogs(chapter, flags, bookAt(chapter));
-  refuseChallengeAndLogs(flags, own ? '--own' : '--exercise');
-  requireChapterExercise(chapter);
-  const { loadOpeningFromFile: openingFor } = await import('../../grader/student-runs.ts');
-  const file = exercise === true ? requireProjectPath(exerciseFile(chapter)) : exercise;
-  const nodeFlags = [
-    own && '--own',
-    exercise === true ? !own && '--exercise' : `--exercise ${quoteForShell(exercise)}`,
-  ];
-  const opening = await openingFor(chapter, file, { own: own ?? false });
-  return openStepper(chapter, flags, opening, nodeFlags.filter(Boolean).join(' '));
+/** Returns the flags that select the same student's node again, for commands that we print. */
+function formatNodeFlags({ own, exercise }: ChapterFlags): string {
+  if (typeof exercise !== 'string') return own ? '--own' : '--exercise';
+
+  const fileFlag = `--exercise ${quoteForShell(exercise)}`;
+  return own ? `--own ${fileFlag}` : fileFlag;
 }

@@ -1,10 +1,41 @@
-// Finds the folder with a student's own work: a checkout, or what `init` has made.
+// Finds the project, so that commands work from any of its subfolders. The project is the folder
+// with a student's exercises: a checkout of this repository, or a folder that `init` has made.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { dirname, join, relative } from 'node:path';
 import { packageRoot } from '../../../lib/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { isRunByNpmScript, formatCommand } from '../../../lib/terminal/format-command.ts';
+
+/**
+ * Resolves a default path in the project, or in the current folder if there is no project. The
+ * result is relative to the current folder.
+ */
+export const resolveInProject = (path: string): string =>
+  relative('', join(findProjectFolder() ?? '', path));
+
+/** Like `resolveInProject`, but throws UsageError if there is no project. */
+export function requireProjectPath(path: string): string {
+  if (findProjectFolder() !== undefined) return resolveInProject(path) || '.';
+
+  throw new UsageError(
+    `There are no exercises in this folder. Name a file, or make them with: ${formatCommand('init')} my-raft`,
+  );
+}
+
+/** Searches upward from the current folder for a folder with exercises. */
+function findProjectFolder(): string | undefined {
+  if (isRunByNpmScript()) return packageRoot;
+
+  for (let folder = process.cwd(); ; folder = dirname(folder)) {
+    // The installed package has exercises, too, but they are not the student's work.
+    const isInstalledPackage = folder.endsWith(join('node_modules', 'raft-notebook'));
+    if (hasExercises(folder) && !isInstalledPackage) return folder;
+
+    const isRoot = folder === dirname(folder);
+    if (isRoot) return undefined;
+  }
+}
 
 function hasExercises(folder: string): boolean {
   const chapters = join(folder, 'chapters');
@@ -13,27 +44,4 @@ function hasExercises(folder: string): boolean {
   } catch {
     return false;
   }
-}
-
-/** The nearest folder around the current one that has exercises. Those of an installed package are nobody's work. */
-function projectFolder(): string | undefined {
-  if (isRunByNpmScript()) return packageRoot;
-  for (let folder = process.cwd(); ; folder = dirname(folder)) {
-    if (hasExercises(folder) && !folder.endsWith(join('node_modules', 'raft-notebook'))) {
-      return folder;
-    }
-    if (folder === dirname(folder)) return undefined;
-  }
-}
-
-/** Where something goes if no path is given: into the project, or else into the current folder. */
-export const resolveInProject = (path: string): string =>
-  relative('', join(projectFolder() ?? '', path));
-
-/** A path in the project. Throws UsageError if there is no project. */
-export function requireProjectPath(path: string): string {
-  if (projectFolder() !== undefined) return resolveInProject(path) || '.';
-  throw new UsageError(
-    `There are no exercises in this folder. Name a file, or make them with: ${formatCommand('init')} my-raft`,
-  );
 }

@@ -1,33 +1,45 @@
-// Turns any error of a command that prints TAP into one failed test, because a reporter takes silence for a pass.
+// Some commands print TAP (the Test Anything Protocol), and a reporter that reads it takes empty
+// output for a pass. So if such a command fails before it has a result, we print one failed test.
 
 import { parseArgs } from 'node:util';
 
-/** Reads the flags leniently, because the command's own parser stops at the first mistake, which may come before `--format`. */
-export function printsTap(name: string, args: readonly string[]): boolean {
-  if (name === 'test') return true;
+/**
+ * Whether a command will print TAP to the standard output. It parses the flags leniently, because
+ * the command's parser stops at the first mistake, which may come before `--format`.
+ */
+export function printsTap(commandName: string, args: readonly string[]): boolean {
+  if (commandName === 'test') return true;
+
   const options = { format: { type: 'string' }, out: { type: 'string' } } as const;
   const { format, out, all } = parseArgs({ args: [...args], options, strict: false }).values;
-  const isToFile = typeof out === 'string' && !['/dev/stdout', '/dev/fd/1'].includes(out);
-  return format === 'tap' && !isToFile && !all;
+  const writesToFile = typeof out === 'string' && !['/dev/stdout', '/dev/fd/1'].includes(out);
+  return format === 'tap' && !writesToFile && !all;
 }
 
-/** `run` reports a mistake through `fail`. If the process ends before `run` does, as in a crash, that fails the test, too. */
+/**
+ * Calls `run`, which can print a failed test with `reportFailure`. If the process exits before
+ * `run` has finished, as in a crash, a failed test is printed, too.
+ */
 export async function withErrorsAsTap(
-  run: (fail: (why: string) => void) => Promise<void>,
+  run: (reportFailure: (reason: string) => void) => Promise<void>,
 ): Promise<void> {
   const { formatStartupFailure } = await import('../../../lib/grader/report/tap.ts');
-  const fail = (why: string) => {
+  const reportFailure = (reason: string) => {
     // On a terminal, no reporter is listening.
-    if (!process.stdout.isTTY) console.log(formatStartupFailure(why));
+    if (!process.stdout.isTTY) console.log(formatStartupFailure(reason));
   };
-  let why = 'The command ended before it had a result.';
-  const onCrash = (error: unknown) => (why = `raft-notebook itself has failed: ${String(error)}`);
+
+  let exitReason = 'The command ended before it had a result.';
+  const onCrash = (error: unknown) => {
+    exitReason = `raft-notebook itself has failed: ${String(error)}`;
+  };
   const onExit = () => {
-    fail(why);
-    // A suite may call `process.exit(0)` while it loads.
+    reportFailure(exitReason);
+    // A test suite may call `process.exit(0)` while it loads, which must not count as success.
     process.exitCode ||= 1;
   };
+
   process.on('uncaughtExceptionMonitor', onCrash).on('exit', onExit);
-  await run(fail);
+  await run(reportFailure);
   process.off('uncaughtExceptionMonitor', onCrash).off('exit', onExit);
 }
