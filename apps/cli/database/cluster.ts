@@ -1,4 +1,9 @@
-// `raft-notebook cluster`: runs a cluster on this computer, each node in a process of its own, until Ctrl-C.
+// `raft-notebook cluster` runs the database of chapter 13 on this computer until Ctrl-C, with one
+// process for each node. The user controls it with "orders", such as `crash B`. An order is typed
+// into the running command, or sent from another terminal with `raft-notebook cluster crash B`.
+//
+// Start here in this folder. node.ts is the command that each process runs, and replay.ts checks a
+// run afterward. custom-node.ts and student-raft.ts supply a user's Raft in place of ours.
 
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -26,13 +31,18 @@ import { Client } from '../../database/client.ts';
 import type { NodeFlags } from './node.ts';
 import { loadChosenNode, execOption, nodeOption } from './custom-node.ts';
 
-const names = ['A', 'B', 'C', 'D', 'E', 'F', 'G'];
+const nodeNames = ['A', 'B', 'C', 'D', 'E', 'F', 'G'];
 
-/** Where a running cluster takes orders, after the ports of all nodes. */
-const orderPort = (port: number) => port + names.length + 1;
+/** Orders are sent to the port after the client ports of all nodes: 8008 for the base 8000. */
+const orderPortOf = (basePort: number) => basePort + nodeNames.length + 1;
 
-/** If an order takes longer, the next line is read anyway. It may be the one that brings back a majority. */
-const patienceMs = 3000;
+const firstLeaderTimeoutMs = 15_000;
+
+/**
+ * If an order takes longer than this, we read the next line anyway, because that line may be the
+ * order that brings back a majority.
+ */
+const orderTimeoutMs = 3000;
 
 const help = `Type what should happen, or press Ctrl-C to end:
   set x 1     writes x; get x reads it; delete x
@@ -50,9 +60,20 @@ interface Flags extends NodeFlags {
   readonly own?: true;
 }
 
+interface RunningCluster {
+  readonly processes: ClusterProcesses;
+  readonly client: Client;
+  readonly canChangeMembers: boolean;
+}
+
 export const command = createSubcommand('cluster', 'Runs a database on this computer.')
   .argument('[order...]', 'what a cluster that is already running should do, such as: crash B')
-  .option('--nodes <number>', 'how many nodes it starts with', positiveIntegerUpTo(names.length), 3)
+  .option(
+    '--nodes <number>',
+    'how many nodes it starts with',
+    positiveIntegerUpTo(nodeNames.length),
+    3,
+  )
   .option(
     '--data <folder>',
     'the folder for everything that the nodes write',
@@ -60,7 +81,7 @@ export const command = createSubcommand('cluster', 'Runs a database on this comp
   )
   .option(
     '--port <number>',
-    `the base of its ports: A has this plus 1, B plus 2, and orders go to this plus ${orderPort(0)}`,
+    `the base of its ports: A has this plus 1, B plus 2, and orders go to this plus ${orderPortOf(0)}`,
     positiveIntegerUpTo(60_000),
     8000,
   )
@@ -73,104 +94,127 @@ export const command = createSubcommand('cluster', 'Runs a database on this comp
   .addOption(execOption())
   .option('--loses-unsynced', 'make a crash undo the last second of writes, like a power failure')
   .action((order: readonly string[], flags: Flags) =>
-    order.length > 0 ? tell(flags.port, order) : launch(flags),
+    order.length > 0 ? sendOrder(flags.port, order) : runCluster(flags),
   );
 
-/** Checks the node before anything is written. Otherwise, each process would report the same mistake. */
-async function prepare(flags: Flags) {
+async function runCluster(flags: Flags): Promise<void> {
+  const { cluster, members, canChangeMembers, nodeFile } = await prepareCluster(flags);
+  const nodeCommand = buildNodeCommand(flags, nodeFile);
+  const processes = new ClusterProcesses(cluster, nodeCommand, (line) => console.log(line));
+  const running = { processes, client: new Client(() => processes.urls()), canChangeMembers };
+
+  const shutDown = () => void processes.stop().then(() => process.exit());
+  process.on('SIGINT', shutDown).on('SIGTERM', shutDown).on('SIGHUP', shutDown);
+  process.stdout.once('error', shutDown);
+
+  for (const id of members) processes.start(id);
+  const leader = await processes.leader(firstLeaderTimeoutMs).catch(() => undefined);
+  if (processes.urls().length === 0) throw new UsageError('No node could start.');
+  startOrderServer(running, orderPortOf(flags.port));
+
+  for (const id of leader?.voters ?? members) console.log(`${id}  ${processes.urlOf(id)}`);
+  if (leader) {
+    const keyUrl = `${processes.urlOf(leader.id)}x`;
+    console.log(`\nTry: curl -X PUT ${keyUrl} -d 1\n     curl ${keyUrl}\n`);
+  } else {
+    console.log(`\n${describeClusterAvailability(await processes.statuses())}\n`);
+  }
+  process.stdout.write(canChangeMembers ? helpWithMembers : help);
+
+  await readTypedOrders(running);
+}
+
+/**
+ * Loads the node once before anything is written to the folder. Otherwise, each process would
+ * report the same mistake.
+ */
+async function prepareCluster(flags: Flags) {
   if (!flags.own) {
     const { canChangeMembers, stop } = await loadChosenNode(flags);
     stop();
-    return { ...(await open(flags)), canChangeMembers, node: flags.node };
+    return { ...(await openClusterFolder(flags)), canChangeMembers, nodeFile: flags.node };
   }
-  const save = await (await import('./student-raft.ts')).prepareStudentRaft(flags.data);
-  const opened = await open(flags);
-  const node = save();
-  const { canChangeMembers } = await loadChosenNode({ node });
-  return { ...opened, canChangeMembers, node };
+
+  // The student's rules are checked first, but saved only once we hold the folder's lock.
+  const { prepareStudentRaft } = await import('./student-raft.ts');
+  const saveRules = await prepareStudentRaft(flags.data);
+  const opened = await openClusterFolder(flags);
+  const nodeFile = saveRules();
+  const { canChangeMembers } = await loadChosenNode({ node: nodeFile });
+  return { ...opened, canChangeMembers, nodeFile };
 }
 
-async function launch(flags: Flags): Promise<void> {
-  const { port, data, exec, losesUnsynced } = flags;
-  const { cluster, members, canChangeMembers, node } = await prepare(flags);
-  const program = [
-    join(packageRoot, 'bin/raft-notebook.js'),
-    'node',
-    '--data',
-    data,
-    ...(node === undefined ? [] : ['--node', node]),
-    ...(exec === undefined ? [] : ['--exec', exec]),
-    ...(losesUnsynced ? ['--loses-unsynced'] : []),
-  ];
-  const processes = new ClusterProcesses(cluster, program, (text) => console.log(text));
-  const running = { processes, client: new Client(() => processes.urls()), canChangeMembers };
-  const end = () => void processes.stop().then(() => process.exit());
-  process.on('SIGINT', end).on('SIGTERM', end).on('SIGHUP', end);
-  process.stdout.once('error', end);
-  for (const id of members) processes.start(id);
-  const leader = await processes.leader(15_000).catch(() => undefined);
-  if (processes.urls().length === 0) throw new UsageError('No node could start.');
-  createServer((request, response) => {
-    serve(running, request, response).catch(() => response.writeHead(400).end());
-  })
-    .on('error', ({ message }) => console.log(`Orders can only be typed here: ${message}`))
-    .listen(orderPort(port), 'localhost');
-  for (const id of leader?.voters ?? members) console.log(`${id}  ${processes.urlOf(id)}`);
-  const outlook = async () => describeClusterAvailability(await processes.statuses());
-  const url = leader && `${processes.urlOf(leader.id)}x`;
-  console.log(
-    url ? `\nTry: curl -X PUT ${url} -d 1\n     curl ${url}\n` : `\n${await outlook()}\n`,
-  );
-  process.stdout.write(canChangeMembers ? helpWithMembers : help);
-  for await (const line of createInterface(process.stdin)) {
-    const outcome = obey(running, wordsOf(line));
-    const early = await Promise.race([outcome, setTimeout(patienceMs)]);
-    console.log(
-      early?.says ?? `Still waiting for "${line}". ${await outlook()} You can go on typing.`,
-    );
-    if (!early) void outcome.then(({ says }) => console.log(`${line}: ${says}`));
-  }
+/** Returns the script and arguments for `raft-notebook node`, except for the node's name. */
+function buildNodeCommand(
+  { data, exec, losesUnsynced }: Flags,
+  nodeFile: string | undefined,
+): string[] {
+  const args = [join(packageRoot, 'bin/raft-notebook.js'), 'node', '--data', data];
+  if (nodeFile !== undefined) args.push('--node', nodeFile);
+  if (exec !== undefined) args.push('--exec', exec);
+  if (losesUnsynced) args.push('--loses-unsynced');
+  return args;
 }
 
-/** The cluster in the folder, and the nodes to start. It locks the folder, and writes a new file only if the ports are free. */
-async function open(flags: Flags): Promise<{ cluster: ClusterFile; members: readonly string[] }> {
+/**
+ * Locks the data folder, and returns its cluster and the nodes to start. A new folder and its
+ * cluster.json are created only if the ports are free.
+ */
+async function openClusterFolder(
+  flags: Flags,
+): Promise<{ cluster: ClusterFile; members: readonly string[] }> {
   const { nodes, port, data } = flags;
   const file = join(data, 'cluster.json');
-  // The lock comes before the ports, because other ports are no help if this very cluster has them.
+
+  // The lock is checked before the ports. If this very cluster is using them, the advice to choose
+  // other ports would be wrong.
   const hasFolder = existsSync(data);
   if (hasFolder) await lockCluster(data);
   const isNew = !existsSync(file);
   const cluster = isNew ? createClusterConfig(nodes, port) : readClusterFile(file);
-  // The founders may all have been removed since. Only the logs say who votes now, so every node that has one starts.
+
+  // The file lists the first voters, who may all have been removed since. Only the logs say who
+  // votes now, so every node that has a folder starts, too.
   const members = Object.entries(cluster.nodes).filter(
     ([id]) => cluster.voters.includes(id) || existsSync(join(data, id)),
   );
-  for (const [id] of members.filter(([each]) => existsSync(join(data, each)))) {
-    // It may have been started on its own. Each node takes its lock itself.
-    const unlock = await lockNodeFolder(data, id);
-    unlock();
+  const memberIds = members.map(([id]) => id);
+  await assertNodesNotRunning(data, memberIds);
+
+  const advice = isNew ? 'choose another --port' : `change the ports in ${file}`;
+  for (const [, { clients, peers }] of members) {
+    await assertPortFree(clients, advice);
+    await assertPortFree(peers, advice);
   }
-  for (const address of members.flatMap(([, { clients, peers }]) => [clients, peers])) {
-    await expectFree(address, isNew ? 'choose another --port' : `change the ports in ${file}`);
-  }
-  await expectFree({ host: 'localhost', port: orderPort(port) }, 'choose another --port');
-  const isGiven = (flag: string) => command.getOptionValueSource(flag) === 'cli';
-  const isOther =
-    (isGiven('nodes') && nodes !== cluster.voters.length) ||
-    (isGiven('port') && port + 1 !== cluster.nodes.A?.clients.port);
-  if (isOther) {
-    console.log(
-      `The nodes and their ports stay as in ${file}. For a new cluster, choose another --data.`,
-    );
-  }
+  await assertPortFree({ host: 'localhost', port: orderPortOf(port) }, 'choose another --port');
+  warnOfIgnoredFlags(flags, cluster, file);
+
   if (!hasFolder) {
+    // Start over with the lock, because another cluster may have created the folder meanwhile.
     makeFolderDurably(data);
-    // Now it can be locked. Another cluster may have been faster.
-    return open(flags);
+    return openClusterFolder(flags);
   }
   if (isNew) writeClusterFile(file, cluster);
-  return { cluster, members: members.map(([id]) => id) };
+  return { cluster, members: memberIds };
 }
+
+/**
+ * Assigns addresses to all nodes that the cluster may ever have. With the base port 8000, A listens
+ * for clients on 8001 and for other nodes on 8101, B on 8002 and 8102, and so on.
+ */
+export const createClusterConfig = (voterCount: number, basePort: number): ClusterFile => ({
+  voters: nodeNames.slice(0, voterCount),
+  nodes: Object.fromEntries(
+    nodeNames.map((name, position) => [
+      name,
+      {
+        clients: { host: 'localhost', port: basePort + 1 + position },
+        peers: { host: 'localhost', port: basePort + 101 + position },
+      },
+    ]),
+  ),
+  secret: randomBytes(16).toString('hex'),
+});
 
 async function lockCluster(data: string): Promise<void> {
   if (await tryLock(data)) return;
@@ -179,8 +223,22 @@ async function lockCluster(data: string): Promise<void> {
   );
 }
 
-/** Throws UsageError if another program has the port. A node reports any other trouble with its address itself. */
-function expectFree({ host, port }: NetworkAddress, advice: string): Promise<void> {
+/**
+ * A node may have been started by hand. Taking its lock fails in that case. We release the lock at
+ * once, because each node's process takes it again.
+ */
+async function assertNodesNotRunning(data: string, ids: readonly string[]): Promise<void> {
+  for (const id of ids.filter((each) => existsSync(join(data, each)))) {
+    const unlock = await lockNodeFolder(data, id);
+    unlock();
+  }
+}
+
+/**
+ * Throws UsageError if another program has the port. Any other trouble with an address is left for
+ * the node to report.
+ */
+function assertPortFree({ host, port }: NetworkAddress, advice: string): Promise<void> {
   return new Promise((resolve, reject) => {
     const server = createServer().on('error', ({ code }: NodeJS.ErrnoException) => {
       if (code !== 'EADDRINUSE') return resolve();
@@ -194,105 +252,139 @@ function expectFree({ host, port }: NetworkAddress, advice: string): Promise<voi
   });
 }
 
-interface Running {
-  readonly processes: ClusterProcesses;
-  readonly client: Client;
-  readonly canChangeMembers: boolean;
+/** An existing cluster.json takes precedence over `--nodes` and `--port`. */
+function warnOfIgnoredFlags({ nodes, port }: Flags, cluster: ClusterFile, file: string): void {
+  const isGiven = (flag: string) => command.getOptionValueSource(flag) === 'cli';
+  const nodesDiffer = isGiven('nodes') && nodes !== cluster.voters.length;
+  const portDiffers = isGiven('port') && port + 1 !== cluster.nodes.A?.clients.port;
+  if (nodesDiffer || portDiffers) {
+    console.log(
+      `The nodes and their ports stay as in ${file}. For a new cluster, choose another --data.`,
+    );
+  }
 }
 
-/** Shows the nodes to a notebook on this computer, and takes orders from other terminals. */
-async function serve(running: Running, request: IncomingMessage, response: ServerResponse) {
+async function readTypedOrders(running: RunningCluster): Promise<void> {
+  for await (const line of createInterface(process.stdin)) {
+    const pendingResult = tryOrder(running, splitOrder(line));
+    const result = await Promise.race([pendingResult, setTimeout(orderTimeoutMs)]);
+    if (result) {
+      console.log(result.message);
+      continue;
+    }
+
+    const availability = describeClusterAvailability(await running.processes.statuses());
+    console.log(`Still waiting for "${line}". ${availability} You can go on typing.`);
+    void pendingResult.then(({ message }) => console.log(`${line}: ${message}`));
+  }
+}
+
+function startOrderServer(running: RunningCluster, port: number): void {
+  const server = createServer((request, response) => {
+    handleRequest(running, request, response).catch(() => response.writeHead(400).end());
+  });
+  server.on('error', ({ message }) => console.log(`Orders can only be typed here: ${message}`));
+  server.listen(port, 'localhost');
+}
+
+/**
+ * A GET returns the states of the nodes, for the notebook in a browser on this computer. Any other
+ * request is an order from `sendOrder`.
+ */
+async function handleRequest(
+  running: RunningCluster,
+  request: IncomingMessage,
+  response: ServerResponse,
+) {
   const { method, headers } = request;
-  const objection = findCrossOriginProblem(headers, running.processes.cluster);
-  if (objection) return response.writeHead(403, plainTextHeaders).end(objection);
+  const problem = findCrossOriginProblem(headers, running.processes.cluster);
+  if (problem) return response.writeHead(403, plainTextHeaders).end(problem);
+
   if (method === 'GET') {
     if (headers.origin) response.setHeader('Access-Control-Allow-Origin', headers.origin);
     const states = JSON.stringify(await running.processes.states());
     return response.writeHead(200, plainTextHeaders).end(states);
   }
-  // Only a browser says where a request comes from, and no page may give orders.
+
+  // A browser sends an Origin header, and a terminal doesn't. No web page may give orders.
   if (headers.origin !== undefined) {
     return response.writeHead(400, plainTextHeaders).end('Expected an order from a terminal.');
   }
+
   const body = await text(request);
-  const words = body.startsWith('[') ? (JSON.parse(body) as unknown[]).map(String) : wordsOf(body);
-  const { ok, says } = await obey(running, words);
-  return response.writeHead(ok ? 200 : 400, plainTextHeaders).end(says);
+  const args = body.startsWith('[')
+    ? (JSON.parse(body) as unknown[]).map(String)
+    : splitOrder(body);
+  const { ok, message } = await tryOrder(running, args);
+  return response.writeHead(ok ? 200 : 400, plainTextHeaders).end(message);
 }
 
-/** The value of `set` is the rest of the line, with the spaces in it. */
-const wordsOf = (line: string): readonly string[] =>
-  /^(set)\s+(\S+)\s+(.*)$/s.exec(line.trim())?.slice(1) ?? line.trim().split(/\s+/);
-
-/** Passes an order to a running cluster. */
-async function tell(port: number, order: readonly string[]): Promise<void> {
-  const address = `http://localhost:${orderPort(port)}`;
-  // A list keeps the spaces in a key or a value. A single argument is a whole line.
+/** Sends an order to a cluster that is running in another terminal, and prints its answer. */
+async function sendOrder(basePort: number, order: readonly string[]): Promise<void> {
+  const address = `http://localhost:${orderPortOf(basePort)}`;
+  // Several arguments are sent as JSON, which preserves the spaces in a key or a value. A single
+  // argument is treated like a typed line.
   const body = order.length > 1 ? JSON.stringify(order) : order.join('');
   const response = await fetch(address, { method: 'POST', body }).catch(() => {
-    throw new UsageError(
-      `No cluster takes orders at ${address}. Start one with ${formatCommand('cluster').replace(/ --$/, '')}.`,
-    );
+    // `npm run cluster --` needs no `--` if no arguments follow.
+    const startCommand = formatCommand('cluster').replace(/ --$/, '');
+    throw new UsageError(`No cluster takes orders at ${address}. Start one with ${startCommand}.`);
   });
-  const says = Buffer.from(await response.arrayBuffer()).toString();
-  if (!response.ok) throw new UsageError(says);
-  console.log(says);
+
+  const message = Buffer.from(await response.arrayBuffer()).toString();
+  if (!response.ok) throw new UsageError(message);
+  console.log(message);
 }
 
-/** The addresses of all nodes that it may ever have. Clients use one port of each, and the other nodes use another. */
-export const createClusterConfig = (nodes: number, port: number): ClusterFile => ({
-  voters: names.slice(0, nodes),
-  nodes: Object.fromEntries(
-    names.map((name, place) => [
-      name,
-      {
-        clients: { host: 'localhost', port: port + 1 + place },
-        peers: { host: 'localhost', port: port + 101 + place },
-      },
-    ]),
-  ),
-  secret: randomBytes(16).toString('hex'),
-});
+/** Splits a line at spaces, except in the value of `set`: `set x a  b` sets x to `a  b`. */
+function splitOrder(line: string): readonly string[] {
+  const trimmed = line.trim();
+  const setOrder = /^(set)\s+(\S+)\s+(.*)$/s.exec(trimmed);
+  return setOrder ? setOrder.slice(1) : trimmed.split(/\s+/);
+}
 
-/** Does what was typed, and says how it went. */
-async function obey(running: Running, words: readonly string[]) {
+async function tryOrder(running: RunningCluster, args: readonly string[]) {
   try {
-    return { ok: true, says: (await carryOut(running, words)) ?? 'OK' };
+    const answer = await performOrder(running, args);
+    return { ok: true, message: answer ?? 'OK' };
   } catch (error) {
-    return { ok: false, says: error instanceof Error ? error.message : String(error) };
+    return { ok: false, message: error instanceof Error ? error.message : String(error) };
   }
 }
 
-async function carryOut(
-  { processes, client, canChangeMembers }: Running,
-  [verb = '', id = '', ...others]: readonly string[],
+/** `target` is a key for `set`, `get`, and `delete`, and otherwise the name of a node. */
+async function performOrder(
+  { processes, client, canChangeMembers }: RunningCluster,
+  args: readonly string[],
 ): Promise<string | void> {
+  const [verb = '', target = '', ...rest] = args;
   if (!canChangeMembers && ['add', 'remove'].includes(verb)) throw new Error(fixedMembersMessage);
+
   switch (verb) {
     case 'set':
-      return client.set(id, others.join(' '));
+      return client.set(target, rest.join(' '));
     case 'get':
-      return (await client.get(id)) ?? `There is no ${id}.`;
+      return (await client.get(target)) ?? `There is no ${target}.`;
     case 'delete':
-      return client.delete(id);
+      return client.delete(target);
     case 'crash':
-      return processes.crash(id);
+      return processes.crash(target);
     case 'start':
-      return processes.start(id);
+      return processes.start(target);
     case 'pause':
-      return processes.pause(id);
+      return processes.pause(target);
     case 'resume':
-      return processes.resume(id);
+      return processes.resume(target);
     case 'fill':
-      return processes.fill(id);
+      return processes.fill(target);
     case 'cut':
-      return processes.cut(id, others.length > 0 ? others : undefined);
+      return processes.cut(target, rest.length > 0 ? rest : undefined);
     case 'heal':
       return processes.heal();
     case 'add':
-      return processes.add(id);
+      return processes.add(target);
     case 'remove':
-      return processes.remove(id);
+      return processes.remove(target);
     default:
       throw new Error((canChangeMembers ? helpWithMembers : help).trim());
   }

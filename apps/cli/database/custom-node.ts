@@ -1,4 +1,6 @@
-// Loads the node that `cluster`, `node`, and `replay` run: our rules, a file in TypeScript, or a program in any language.
+// Loads the Raft implementation that `cluster`, `node`, and `replay` run. By default, that is the
+// reference rules. A user can supply a custom node instead, as a TypeScript file (`--node`) or as a
+// program in any language (`--exec`).
 
 import { existsSync } from 'node:fs';
 import { Option } from 'commander';
@@ -10,7 +12,6 @@ import type { RaftNode } from '../../../lib/node/contract.ts';
 import { nodeIn } from '../../../lib/node/exports.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 
-/** How people give us a node of their own. */
 export interface CustomNodeFlags {
   readonly node?: string;
   readonly exec?: string;
@@ -24,36 +25,41 @@ export const execOption = (): Option =>
     'node',
   );
 
-interface Chosen {
+interface ChosenNode {
   readonly rules: RaftNode;
   readonly canChangeMembers: boolean;
-  /** Ends the program, if there is one. It also ends with this process. */
+  /** Ends the `--exec` program, if there is one. The program also ends with this process. */
   readonly stop: () => void;
 }
 
-/** The node that the flags ask for, in an adapter if it needs one. Throws UsageError if there is none, or it fails at once. */
-export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Promise<Chosen> {
+/**
+ * Throws UsageError if a custom node is missing or fails at once, or ProgramFailed if the failure
+ * is that of an `--exec` program.
+ */
+export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Promise<ChosenNode> {
   if (file !== undefined && !existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+
   const program = exec === undefined ? undefined : new ProgramNode(exec);
   const stop = () => program?.stop();
   try {
-    const own = file === undefined ? program : await nodeInFile(file);
-    if (!own) return { rules: limitedDatabase, canChangeMembers: true, stop };
-    const rules: RaftNode = probeForSessions(own) ? own : adaptToDatabase(own);
-    return {
-      rules,
-      canChangeMembers: supportsMembershipChanges(rules.init('A', ['B', 'C'])),
-      stop,
-    };
+    const customNode = file === undefined ? program : await loadNodeFile(file);
+    if (!customNode) return { rules: limitedDatabase, canChangeMembers: true, stop };
+
+    // A node without a key-value store and client sessions (chapter 9) needs an adapter, which
+    // keeps the store for it.
+    const rules: RaftNode = probeForSessions(customNode) ? customNode : adaptToDatabase(customNode);
+    const sampleState = rules.init('A', ['B', 'C']);
+    return { rules, canChangeMembers: supportsMembershipChanges(sampleState), stop };
   } catch (error) {
     stop();
     if (error instanceof ProgramFailed) throw error;
-    const why = error instanceof Error ? error.message : String(error);
-    throw new UsageError(`${file ?? exec}: ${why}`);
+
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new UsageError(`${file ?? exec}: ${reason}`);
   }
 }
 
-async function nodeInFile(file: string): Promise<RaftNode> {
+async function loadNodeFile(file: string): Promise<RaftNode> {
   const { loadTrusted } = await import('../../../lib/grader/sandbox/trusted.ts');
   return nodeIn(await loadTrusted(file), 'database');
 }

@@ -1,4 +1,6 @@
-// `raft-notebook node A`: runs a single node of a cluster, so that a cluster can span several computers.
+// `raft-notebook node A` runs a single node of the database. `raft-notebook cluster` starts one
+// such process for each node. A user can also start them by hand, to spread a cluster over several
+// computers.
 
 import { join } from 'node:path';
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
@@ -25,32 +27,42 @@ export const command = createSubcommand('node', 'Runs a single node of a cluster
   .addOption(nodeOption())
   .addOption(execOption())
   .option('--loses-unsynced', 'make a crash undo the last second of writes, like a power failure')
-  .action(async (name: string, flags: NodeFlags) => {
-    const cluster = readClusterFile(join(flags.data, 'cluster.json'));
-    const { rules, canChangeMembers } = await loadChosenNode(flags);
-    // It would take itself for a voter, and disturb the others with elections.
-    if (!canChangeMembers && !cluster.voters.includes(name)) {
-      throw new UsageError(`${name} is not a voter. ${fixedMembersMessage}`);
-    }
-    // A node that cannot write, for example because its disk is full, must not go on. This is a crash like any other.
-    const stop = (error: Error) => {
-      console.error(`${name} stops: ${error.message}`);
-      process.exit(error instanceof UsageError ? 2 : 1);
-    };
-    // It comes before the command's own listener, which would print a stack trace.
-    process.prependListener('uncaughtException', stop);
-    // If it was started by `cluster`, it ends with it.
-    process.on('disconnect', () => process.exit());
-    await startDatabaseNode(rules, name, {
-      cluster,
-      data: flags.data,
-      ...(!cluster.voters.includes(name) && {
-        start: foundedBy(cluster.voters, [name])[name] ?? {},
-      }),
-      changed: ({ role, currentTerm }) => {
-        if (role === 'leader') console.log(`${name} leads term ${currentTerm}.`);
-      },
-      warn: (text) => console.log(text),
-      ...(flags.losesUnsynced && { losesUnsynced: true }),
-    }).catch(stop);
-  });
+  .action(runNode);
+
+async function runNode(name: string, flags: NodeFlags): Promise<void> {
+  const cluster = readClusterFile(join(flags.data, 'cluster.json'));
+  const { rules, canChangeMembers } = await loadChosenNode(flags);
+
+  // A node that knows nothing of membership changes would assume that it is a voter, and disturb
+  // the others with elections.
+  const isFirstVoter = cluster.voters.includes(name);
+  if (!isFirstVoter && !canChangeMembers) {
+    throw new UsageError(`${name} is not a voter. ${fixedMembersMessage}`);
+  }
+
+  // A node that cannot write, for example because its disk is full, must not go on. To Raft, this
+  // is a crash like any other.
+  const exitWithError = (error: Error) => {
+    console.error(`${name} stops: ${error.message}`);
+    process.exit(error instanceof UsageError ? 2 : 1);
+  };
+  // This must run before the listener in bin/raft-notebook.js, which would print a stack trace.
+  process.prependListener('uncaughtException', exitWithError);
+  // If `cluster` has started this process, the two end together.
+  process.on('disconnect', () => process.exit());
+
+  // A node that joins later starts with a configuration that has only the first voters.
+  const joiningOptions = isFirstVoter
+    ? {}
+    : { start: foundedBy(cluster.voters, [name])[name] ?? {} };
+  await startDatabaseNode(rules, name, {
+    cluster,
+    data: flags.data,
+    ...joiningOptions,
+    changed: ({ role, currentTerm }) => {
+      if (role === 'leader') console.log(`${name} leads term ${currentTerm}.`);
+    },
+    warn: (text) => console.log(text),
+    ...(flags.losesUnsynced && { losesUnsynced: true }),
+  }).catch(exitWithError);
+}

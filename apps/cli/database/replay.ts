@@ -1,8 +1,11 @@
-// `raft-notebook replay`: replays a real cluster's run on the pure rules, checks every property, and opens the run in the stepper.
+// `raft-notebook replay` checks a run of the real database. Each node has recorded its events, and
+// since the rules are a pure function, the simulator can repeat those events, compare the results,
+// and check every property. The command then saves part of the run as a trace, and opens it in the
+// stepper, which shows a run step by step in the terminal.
 
 import { join } from 'node:path';
-import { chapter as persistence } from '../../../chapters/08-persistence/teaching/chapter.ts';
-import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
+import { chapter as persistenceChapter } from '../../../chapters/08-persistence/teaching/chapter.ts';
+import { chapter as databaseChapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { foundedBy } from '../../../chapters/11-membership/state.ts';
 import { isAdapted } from '../../database/adapter.ts';
 import { readClusterFile } from '../../database/cluster-file.ts';
@@ -16,7 +19,7 @@ import {
   linearizability,
   machineFollowsLog,
 } from '../../../lib/checks/properties/client.ts';
-import type { Fact } from '../../../lib/checks/property.ts';
+import type { Fact, Violation } from '../../../lib/checks/property.ts';
 import { describeViolation } from '../../../lib/checks/property.ts';
 import { Run } from '../../../lib/cluster/run.ts';
 import { dropFiredRulesIfDifferent } from '../../../lib/grader/render/trace.ts';
@@ -30,91 +33,13 @@ import { openTrace } from '../../../lib/stepper/open.ts';
 import { writeTrace } from '../../../lib/trace/files.ts';
 import type { Trace } from '../../../lib/trace/trace.ts';
 
-/** All steps are checked, but only this many can be opened at a time. */
-const maxShown = 1000;
+/** All steps are checked, but a trace has only this many. */
+const maxTraceSteps = 1000;
 
-/** These execute the commands themselves, to compare. */
-const ofUnlimitedStore = [linearizability, machineFollowsLog, answersMatchFirstExecution];
+/** These properties execute the commands on a store without limits, and compare the results. */
+const unlimitedStoreProperties = [linearizability, machineFollowsLog, answersMatchFirstExecution];
 
-/**
- * Replays what the nodes in a folder have written down. Returns what is wrong, why the records end early, how many steps there
- * were, and a trace that begins at a step or shortly before it. Without a step, it begins at the start, or before what is wrong.
- */
-export function replayRecords(data: string, from?: number, rules: RaftNode = limitedDatabase) {
-  const { voters, nodes: known } = readClusterFile(join(data, 'cluster.json'));
-  const records = readRecords(data, Object.keys(known));
-  const nodes = [...new Set([...voters, ...records.nodes])].sort();
-  const runsOwnNode = rules !== limitedDatabase;
-  // An upgrade may come between two lives of a node.
-  const rulesOf = new Map<NodeId, RaftNode>();
-  const onStart = (id: NodeId, start: StartRecord) =>
-    rulesOf.set(id, runsOwnNode ? rules : buildDatabaseAtRevision(start.rules));
-  // Like a real node, it is told only of the first voters.
-  const node: RaftNode = {
-    init: (id, _, saved) =>
-      rules.init(
-        id,
-        voters.filter((voter) => voter !== id),
-        saved,
-      ),
-    step: (state, event) => (rulesOf.get(state.id) ?? rules).step(state, event),
-  };
-  const added = nodes.filter((id) => !voters.includes(id));
-  const options = { nodes, start: foundedBy(voters, added), timing: recordedTiming };
-  // An own node may be from an earlier chapter, so it owes us only the guarantees.
-  // Without sessions, it may execute a retry twice.
-  const owed = isAdapted(rules.init('A', ['B', 'C'])) ? persistence : chapter;
-  const properties = runsOwnNode ? owed.properties : listFaultProperties(chapter);
-  const run = new Run(node, { ...options, properties });
-  // A trace can only begin when no message is in flight.
-  const begins = [0];
-  run.listen(() => {
-    if (run.cluster.inFlight.length === 0) begins.push(run.steps);
-  });
-  const ending = new ClusterReplay(run, node, records, runsOwnNode, onStart).play();
-  const isExcused =
-    ofUnlimitedStore.some(({ name }) => name === run.violation?.property) &&
-    nodes.some((id) => 'hasEnforced' in run.stateOf(id));
-  const gap = isExcused
-    ? 'the store has refused a write or dropped deleted keys, and the checks know only a store without limits'
-    : ending.gap;
-  const violation = isExcused ? undefined : run.violation;
-  const problem = ending.problem ?? (violation && describeViolation(violation));
-  const wanted = from ?? (problem === undefined ? 0 : run.steps - maxShown / 2);
-  const begin = begins.findLast((step) => step <= wanted) ?? 0;
-
-  const before = new Run(node, options);
-  const replay = new ClusterReplay(before, node, records, runsOwnNode, onStart);
-  replay.play(begin);
-  const start = Object.fromEntries(nodes.map((id) => [id, before.stateOf(id)]));
-  const about = {
-    chapter: chapter.name,
-    scenario: 'real-cluster',
-    title:
-      begin === 0 ? 'What the real cluster did' : `What the real cluster did after step ${begin}`,
-    about: 'The nodes were processes on real computers. They wrote down what happened to them.',
-    outcome: { says: problem ?? 'The rules do the same.', nodes: {} },
-  };
-  const down = nodes.filter((id) => !before.cluster.isUp(id));
-  // Another node may have rules with the names of ours.
-  const shownNode = runsOwnNode ? dropFiredRulesIfDifferent(node, chapter.node) : node;
-  const { trace } = recordRun(about, shownNode, { ...options, start }, (shown) => {
-    for (const id of down) shown.crash(id);
-    replay.continueIn(shown).play(maxShown);
-  });
-  const inTrace = ({ step, says }: Fact) => ({
-    step: step > begin ? step - begin + down.length : 0,
-    says,
-  });
-  const found = violation && {
-    ...violation,
-    earlier: inTrace(violation.earlier),
-    later: inTrace(violation.later),
-  };
-  const isShown = found && found.later.step > 0 && found.later.step <= trace.steps.length;
-  const header = { ...trace.header, ...(isShown && { violation: found }) };
-  return { problem, gap, steps: run.steps, trace: { ...trace, header } };
-}
+type ReplayContext = ReturnType<typeof prepareReplay>;
 
 interface Flags extends CustomNodeFlags {
   readonly data: string;
@@ -124,27 +49,158 @@ interface Flags extends CustomNodeFlags {
 
 export const command = createSubcommand('replay', "Replays a real cluster's run on the pure rules.")
   .option('--data <folder>', 'the folder of the cluster', resolveInProject('data'))
-  .option('--from <step>', `the step from which to open it; ${maxShown} steps fit`, Number)
+  .option('--from <step>', `the step from which to open it; ${maxTraceSteps} steps fit`, Number)
   .addOption(nodeOption())
   .addOption(execOption())
   .option('--print', 'only say whether the rules do the same')
-  .action(async ({ data, from, print, ...own }: Flags) => {
-    const { rules: node } = await loadChosenNode(own);
-    const { problem, gap, steps, trace } = replayRecords(data, from, node);
+  .action(async (flags: Flags) => {
+    const { rules } = await loadChosenNode(flags);
+    const { problem, gap, steps, trace } = replayRecords(flags.data, flags.from, rules);
     if (gap !== undefined && steps === 0) throw new UsageError(`Nothing can be replayed: ${gap}.`);
-    const which = gap === undefined ? 'all' : 'the first';
+
+    const extent = gap === undefined ? 'all' : 'the first';
     console.log(
-      problem ?? `The rules do the same in ${which} ${steps} steps, and every property holds.`,
+      problem ?? `The rules do the same in ${extent} ${steps} steps, and every property holds.`,
     );
     if (gap !== undefined) console.log(`The replay ends there, because ${gap}.`);
     if (problem !== undefined) process.exitCode = 1;
-    const file = join(data, 'run.trace.jsonl');
+
+    const file = join(flags.data, 'run.trace.jsonl');
     writeTrace(trace, file);
     console.log(`To see it in the notebook, open ${file} there.`);
-    // The stepper explains each step by our rules, which an own node does not have.
-    if (print || node !== limitedDatabase) return;
-    await openTrace(
-      { ...chapter, node: limitedDatabase },
-      JSON.parse(JSON.stringify(trace), unescapingReviver) as Trace,
-    );
+
+    // The stepper explains each step by the reference rules, which a custom node doesn't have.
+    if (flags.print || rules !== limitedDatabase) return;
+
+    // The reviver shows keys and values as the clients wrote them, without our escapes.
+    const readableTrace = JSON.parse(JSON.stringify(trace), unescapingReviver) as Trace;
+    await openTrace({ ...databaseChapter, node: limitedDatabase }, readableTrace);
   });
+
+/**
+ * Replays the records in a cluster's data folder. `rules` is the reference database, or a user's
+ * custom node. The result has these fields:
+ *
+ * - `problem` describes a violated property, or a difference between the rules and the records.
+ * - `gap` says why the replay had to end early, although nothing is known to be wrong.
+ * - `steps` is the number of steps that were checked.
+ * - `trace` begins at step `from` or shortly before it. By default, it begins at the start of the
+ *   run, or shortly before the problem if there is one.
+ */
+export function replayRecords(data: string, from?: number, rules: RaftNode = limitedDatabase) {
+  const context = prepareReplay(data, rules);
+  const { problem, gap, violation, steps, quietSteps } = checkWholeRun(context);
+
+  const defaultStart = problem === undefined ? 0 : steps - maxTraceSteps / 2;
+  const wantedStart = from ?? defaultStart;
+  const startStep = quietSteps.findLast((step) => step <= wantedStart) ?? 0;
+  const trace = recordTrace(context, startStep, problem, violation);
+  return { problem, gap, steps, trace };
+}
+
+/** Reads the records, and builds the node and the options for simulating them. */
+function prepareReplay(data: string, rules: RaftNode) {
+  const cluster = readClusterFile(join(data, 'cluster.json'));
+  const firstVoters = cluster.voters;
+  const records = readRecords(data, Object.keys(cluster.nodes));
+  const nodes = [...new Set([...firstVoters, ...records.nodes])].sort();
+  const isCustomNode = rules !== limitedDatabase;
+
+  // The package may be upgraded between two starts of a node, so the record of each start says
+  // which revision of the reference rules ran from then on.
+  const currentRules = new Map<NodeId, RaftNode>();
+  const onStart = (id: NodeId, start: StartRecord) =>
+    currentRules.set(id, isCustomNode ? rules : buildDatabaseAtRevision(start.rules));
+
+  const node: RaftNode = {
+    // Like a real node, it gets only the first voters as its peers.
+    init(id, _, saved) {
+      const peers = firstVoters.filter((voter) => voter !== id);
+      return rules.init(id, peers, saved);
+    },
+    step: (state, event) => (currentRules.get(state.id) ?? rules).step(state, event),
+  };
+
+  const addedNodes = nodes.filter((id) => !firstVoters.includes(id));
+  const runOptions = { nodes, start: foundedBy(firstVoters, addedNodes), timing: recordedTiming };
+  const createReplay = (run: Run) => new ClusterReplay(run, node, records, isCustomNode, onStart);
+  return { rules, isCustomNode, nodes, node, runOptions, createReplay };
+}
+
+/**
+ * Replays all records with the properties checked. `quietSteps` are the steps after which no
+ * message is in flight. A trace can begin only at such a step.
+ */
+function checkWholeRun(context: ReplayContext) {
+  const { node, nodes, runOptions, createReplay } = context;
+  const run = new Run(node, { ...runOptions, properties: chooseProperties(context) });
+  const quietSteps = [0];
+  run.listen(() => {
+    if (run.cluster.inFlight.length === 0) quietSteps.push(run.steps);
+  });
+  const endReason = createReplay(run).play();
+
+  // Once the real store has enforced a limit, it may differ from an unlimited store without a bug.
+  const isExcusedByLimit =
+    unlimitedStoreProperties.some(({ name }) => name === run.violation?.property) &&
+    nodes.some((id) => 'hasEnforced' in run.stateOf(id));
+  const gap = isExcusedByLimit
+    ? 'the store has refused a write or dropped deleted keys, and the checks know only a store without limits'
+    : endReason.gap;
+  const violation = isExcusedByLimit ? undefined : run.violation;
+  const problem = endReason.problem ?? (violation && describeViolation(violation));
+  return { problem, gap, violation, steps: run.steps, quietSteps };
+}
+
+function chooseProperties({ rules, isCustomNode }: ReplayContext) {
+  if (!isCustomNode) return listFaultProperties(databaseChapter);
+
+  // A custom node may be from an earlier chapter, so only the safety properties apply. If it needed
+  // the adapter, it has no sessions and may execute a retry twice, which chapter 8 still allows.
+  const lacksSessions = isAdapted(rules.init('A', ['B', 'C']));
+  return lacksSessions ? persistenceChapter.properties : databaseChapter.properties;
+}
+
+/** Replays the records a second time, and records the steps after `startStep` as a trace. */
+function recordTrace(
+  { node, nodes, runOptions, isCustomNode, createReplay }: ReplayContext,
+  startStep: number,
+  problem: string | undefined,
+  violation: Violation | undefined,
+): Trace {
+  const skippedRun = new Run(node, runOptions);
+  const replay = createReplay(skippedRun);
+  replay.play(startStep);
+  const start = Object.fromEntries(nodes.map((id) => [id, skippedRun.stateOf(id)]));
+  const downNodes = nodes.filter((id) => !skippedRun.cluster.isUp(id));
+
+  const about = {
+    chapter: databaseChapter.name,
+    scenario: 'real-cluster',
+    title:
+      startStep === 0
+        ? 'What the real cluster did'
+        : `What the real cluster did after step ${startStep}`,
+    about: 'The nodes were processes on real computers. They wrote down what happened to them.',
+    outcome: { says: problem ?? 'The rules do the same.', nodes: {} },
+  };
+  // A custom node may have different rules under the same names as the reference rules.
+  const tracedNode = isCustomNode ? dropFiredRulesIfDifferent(node, databaseChapter.node) : node;
+  const { trace } = recordRun(about, tracedNode, { ...runOptions, start }, (tracedRun) => {
+    for (const id of downNodes) tracedRun.crash(id);
+    replay.continueIn(tracedRun).play(maxTraceSteps);
+  });
+  if (!violation) return trace;
+
+  // The trace counts its steps anew, and begins with one crash for each node that was down. A fact
+  // from before the trace gets step 0.
+  const renumber = ({ step, says }: Fact) => ({
+    step: step > startStep ? step - startStep + downNodes.length : 0,
+    says,
+  });
+  const earlier = renumber(violation.earlier);
+  const later = renumber(violation.later);
+  const isInTrace = later.step > 0 && later.step <= trace.steps.length;
+  if (!isInTrace) return trace;
+  return { ...trace, header: { ...trace.header, violation: { ...violation, earlier, later } } };
+}

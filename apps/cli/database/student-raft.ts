@@ -1,4 +1,7 @@
-// Makes one file of a student's exercises for `cluster --own`, which then runs it as `--node` would.
+// `cluster --own` runs the database on a student's solved exercises. This file finds the latest
+// solved chapter, builds it on the student's earlier exercises, and bundles the result into one
+// file, which the cluster then runs as if it had been given with `--node`. The chapter must be
+// chapter 8 (persistence) or build on it, because a database has to survive a crash.
 
 import { existsSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -29,81 +32,114 @@ import { openSubmissionAtPath, exerciseTextOf } from '../../grader/submission/su
 import { Workers } from '../../grader/jobs/workers.ts';
 import { requireProjectPath } from '../common/project.ts';
 
+interface SolvedChapter {
+  readonly program: SubmittedProgram;
+  /** Lines that tell the student whose rules are running, and perhaps a warning. */
+  readonly notes: readonly string[];
+}
+
+interface UnsolvedChapter {
+  readonly whyUnsolved: string;
+}
+
 /**
- * Builds the latest solved chapter, and returns a function that saves it in the cluster's folder and gives its path. Throws UsageError
- * if none has a disk yet, or if the folder is from other rules.
+ * Bundles the student's Raft, but writes nothing to `dataFolder` yet. Returns a function that saves
+ * the bundle there and returns its path. Throws UsageError if no suitable chapter is solved, or if
+ * the folder has a cluster that ran with other rules.
  */
-export async function prepareStudentRaft(data: string): Promise<() => string> {
+export async function prepareStudentRaft(dataFolder: string): Promise<() => string> {
   const workers = new Workers();
-  const { submitted, says } = await latestSolved(workers).finally(() => workers.stop());
-  const rules = Buffer.from(await bundled(submitted));
-  const file = join(data, 'own-rules.js');
-  const flags = `--data ${quoteForShell(data)} --node ${quoteForShell(file)}`;
-  // Other rules may misread the disks, and no single program could replay the records.
-  if (existsSync(join(data, 'cluster.json')) && !rules.equals(readBytesOrEmpty(file))) {
+  const { program, notes } = await requireLatestSolved(workers).finally(() => workers.stop());
+  const bundle = Buffer.from(await bundleProgram(program));
+  const file = join(dataFolder, 'own-rules.js');
+  const flags = `--data ${quoteForShell(dataFolder)} --node ${quoteForShell(file)}`;
+
+  // Other rules may misread the nodes' disks, and no single program could replay the records.
+  const hasCluster = existsSync(join(dataFolder, 'cluster.json'));
+  if (hasCluster && !bundle.equals(readBytesOrEmpty(file))) {
     throw new UsageError(
       existsSync(file)
-        ? `The rules have changed since the cluster in ${data} first ran. To run the new ones, choose another --data, or delete that folder and its keys.\n` +
+        ? `The rules have changed since the cluster in ${dataFolder} first ran. To run the new ones, choose another --data, or delete that folder and its keys.\n` +
             `To go on with the old ones: ${formatCommand('cluster')} ${flags}`
-        : `The cluster in ${data} was started without --own. Choose another --data.`,
+        : `The cluster in ${dataFolder} was started without --own. Choose another --data.`,
     );
   }
+
   return () => {
-    replaceFileDurably(file, rules);
-    console.log(
-      [...says, `To check the run afterward: ${formatCommand('replay')} ${flags}\n`].join('\n'),
-    );
+    replaceFileDurably(file, bundle);
+    const replayAdvice = `To check the run afterward: ${formatCommand('replay')} ${flags}\n`;
+    console.log([...notes, replayAdvice].join('\n'));
     return file;
   };
 }
 
-async function latestSolved(workers: Workers) {
-  const later = gradedChapters.filter((each) =>
-    listPrerequisiteChapters(each, gradedChapters).includes(persistence),
+async function requireLatestSolved(workers: Workers): Promise<SolvedChapter> {
+  const laterChapters = gradedChapters.filter((chapter) =>
+    listPrerequisiteChapters(chapter, gradedChapters).includes(persistence),
   );
-  for (const chapter of later.toReversed()) {
-    const found = await raftOf(chapter, workers);
-    if (!('missing' in found)) return found;
+  for (const chapter of laterChapters.toReversed()) {
+    const result = await checkChapter(chapter, workers);
+    if ('program' in result) return result;
   }
-  const found = await raftOf(persistence, workers);
-  if (!('missing' in found)) return found;
+
+  const result = await checkChapter(persistence, workers);
+  if ('program' in result) return result;
+
   const number = parseChapterNumber(persistence.name);
   throw new UsageError(
-    `A database has to survive a crash, so --own needs chapter ${number} solved. ${found.missing}\nNext: ${formatCommand('watch')} ${number}`,
+    `A database has to survive a crash, so --own needs chapter ${number} solved. ${result.whyUnsolved}\nNext: ${formatCommand('watch')} ${number}`,
   );
 }
 
-type Found =
-  | { readonly submitted: SubmittedProgram; readonly says: readonly string[] }
-  | { readonly missing: string };
-
-async function raftOf(chapter: Chapter, workers: Workers): Promise<Found> {
+async function checkChapter(
+  chapter: Chapter,
+  workers: Workers,
+): Promise<SolvedChapter | UnsolvedChapter> {
   const path = requireProjectPath(exerciseFile(chapter));
-  if (!existsSync(path)) return { missing: `There is no file ${path}.` };
-  const alone = await openSubmissionAtPath(path, { chapters: [chapter] });
-  const todos = [...findTodoLines(exerciseTextOf(alone, chapter), chapter).keys()];
-  if (todos.length > 0) return { missing: `Still to write in ${path}: ${todos.join(', ')}.` };
-  const { submission, authorship: share } = await buildOnEarlierExercises(alone, chapter, path);
-  const submitted = submission.exercises.get(chapter)?.submitted;
-  if (!submitted || 'command' in submitted) return { missing: `${path} has no rules.` };
+  if (!existsSync(path)) return { whyUnsolved: `There is no file ${path}.` };
+
+  // As it is, an exercise builds on the reference solutions of the earlier chapters.
+  const onReference = await openSubmissionAtPath(path, { chapters: [chapter] });
+  const todos = [...findTodoLines(exerciseTextOf(onReference, chapter), chapter).keys()];
+  if (todos.length > 0) return { whyUnsolved: `Still to write in ${path}: ${todos.join(', ')}.` };
+
+  const { submission: onEarlierExercises, authorship } = await buildOnEarlierExercises(
+    onReference,
+    chapter,
+    path,
+  );
+  const program = onEarlierExercises.exercises.get(chapter)?.submitted;
+  // A submission with a `command` is an external program, which can't be bundled.
+  if (!program || 'command' in program) return { whyUnsolved: `${path} has no rules.` };
+
   const number = parseChapterNumber(chapter.name);
   console.log(`Checking chapter ${number}…`);
-  const says = [
+  const notes = [
     `This is your Raft as of chapter ${number}, the latest that you have solved.`,
-    ...describeAuthorship(share),
+    ...describeAuthorship(authorship),
   ];
-  const failure = await failureOf(submission, workers);
-  if (failure === undefined) return { submitted, says };
-  const unsolved = await failureOf(alone, workers);
-  if (unsolved !== undefined) return { missing: `A test fails: ${unsolved}` };
+  const failure = await findTestFailure(onEarlierExercises, workers);
+  if (failure === undefined) return { program, notes };
+
+  const failureOnReference = await findTestFailure(onReference, workers);
+  if (failureOnReference !== undefined) {
+    return { whyUnsolved: `A test fails: ${failureOnReference}` };
+  }
+
+  // The exercise passes on the reference solutions, so the chapter counts as solved. The cluster
+  // runs with a warning, unless it could not even start.
   const warning =
     `Chapter ${number} is solved, but with your earlier rules, a test fails: ${failure}\n` +
     `To see why: ${formatCommand('watch')} ${number} --own`;
-  if (await throwsAtOnce(submitted)) throw new UsageError(warning);
-  return { submitted, says: [...says, warning] };
+  if (await throwsAtStartup(program)) throw new UsageError(warning);
+  return { program, notes: [...notes, warning] };
 }
 
-async function failureOf(submission: Submission, workers: Workers): Promise<string | undefined> {
+/** Grades a submission, and describes its main failure. Returns undefined if all tests pass. */
+async function findTestFailure(
+  submission: Submission,
+  workers: Workers,
+): Promise<string | undefined> {
   const course = await loadCourse(undefined, submission.chapters);
   const grading = {
     course,
@@ -113,41 +149,48 @@ async function failureOf(submission: Submission, workers: Workers): Promise<stri
     skipTypes: true,
     skipsSandbox: true,
   };
-  const failing = (await gradeSubmission(submission, grading)).tests.filter(
-    (each) => !isPassed(each),
-  );
-  const test = findMainFailure(failing) ?? failing[0];
-  if (!test?.problem) return test?.verdict;
-  const {
-    says,
-    code: [place],
-  } = test.problem;
-  return place ? `${says} See ${place.file}:${place.markedLine ?? place.line}.` : says;
+  const { tests } = await gradeSubmission(submission, grading);
+
+  const failedTests = tests.filter((test) => !isPassed(test));
+  const test = findMainFailure(failedTests) ?? failedTests[0];
+  if (!test) return undefined;
+  if (!test.problem) return test.verdict;
+
+  const { says, code } = test.problem;
+  const location = code[0];
+  if (!location) return says;
+  return `${says} See ${location.file}:${location.markedLine ?? location.line}.`;
 }
 
-/** Every process of the database begins with this probe, so none could start. */
-const throwsAtOnce = (submitted: SubmittedProgram): Promise<boolean> =>
-  loadSubmittedNode(submitted)
-    .then(probeForSessions)
-    .then(
-      () => false,
-      () => true,
-    );
+/** Each process of the database begins with this probe, so if it throws, no node can start. */
+async function throwsAtStartup(program: SubmittedProgram): Promise<boolean> {
+  try {
+    probeForSessions(await loadSubmittedNode(program));
+    return false;
+  } catch {
+    return true;
+  }
+}
 
-async function bundled(submitted: SubmittedProgram): Promise<string> {
-  // The rules and the database must mean the same class by `Log`.
-  const fromPackage: Plugin = {
+async function bundleProgram(program: SubmittedProgram): Promise<string> {
+  // Only the student's files are bundled. Ours stay imports from the package, because the rules and
+  // the database must share the same `Log` class.
+  const keepPackageExternal: Plugin = {
     name: 'from-package',
     setup(builder) {
       builder.onResolve({ filter: /.*/, namespace: 'submission' }, ({ path, importer }) => {
-        const meant = resolveSubmissionImport(submitted, path, importer);
-        if ('own' in meant) return undefined;
-        const file = toForwardSlashes(relative(submitted.root, meant.ours));
-        return { path: `raft-notebook/${file}`, external: true };
+        const resolved = resolveSubmissionImport(program, path, importer);
+        const isStudentFile = 'own' in resolved;
+        if (isStudentFile) return undefined;
+
+        const packageFile = toForwardSlashes(relative(program.root, resolved.ours));
+        return { path: `raft-notebook/${packageFile}`, external: true };
       });
     },
   };
+
   const { outputFiles } = await build({
+    // `restrictImports` resolves this name to the student's main file.
     entryPoints: ['submission:'],
     bundle: true,
     write: false,
@@ -156,7 +199,7 @@ async function bundled(submitted: SubmittedProgram): Promise<string> {
     minifyWhitespace: true,
     logLevel: 'silent',
     tsconfigRaw: {},
-    plugins: [fromPackage, restrictImports(submitted)],
+    plugins: [keepPackageExternal, restrictImports(program)],
   });
   return outputFiles.map(({ text }) => text).join('');
 }
