@@ -1,34 +1,37 @@
-// What `raft-notebook init --course` writes: a folder for a course's seed, points, and tests.
+// The files that `raft-notebook init --course` writes for an instructor: the seed for grading, the
+// points for each test, and two examples of a course's own tests.
 
 import { randomInt } from 'node:crypto';
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { courseSettingsFile } from '../../grader/course/course.ts';
 import { resolveAssignmentPoints } from '../../grader/course/points.ts';
 
-const json = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
+const formatJson = (value: object) => `${JSON.stringify(value, null, 2)}\n`;
 
-/** `source` is where npm gets raft-notebook. */
+/** Returns the text of each file by its path. `source` is where npm gets raft-notebook. */
 export function buildCourseFiles(source: string): Record<string, string> {
+  // These are the default points, plus entries for the two example tests below.
   const points = [...resolveAssignmentPoints(milestones).chapters].map(([name, tests]) => [
     name,
     {
       ...Object.fromEntries(tests),
       ...(name === '03-voting' && { 'another-node-leads-after-a-crash': 5 }),
-      // With 0, the total is the one that students see, until the instructor decides otherwise.
+      // With 0 points, the capstone's total stays the same as students see in their own projects.
       ...(name === 'capstone-restart' && { 'a-command-survives-a-power-failure': 0 }),
     },
   ]);
+
   return {
-    [courseSettingsFile]: json({ seed: randomInt(1_000_000), hidden: [] }),
-    'points.json': json(Object.fromEntries(points) as object),
-    '03-voting/course.ts': example,
+    [courseSettingsFile]: formatJson({ seed: randomInt(1_000_000), hidden: [] }),
+    'points.json': formatJson(Object.fromEntries(points) as object),
+    '03-voting/course.ts': votingExample,
     'capstone-restart/course.ts': capstoneExample,
-    'package.json': json({
+    'package.json': formatJson({
       name: 'my-course',
       private: true,
       dependencies: { 'raft-notebook': source, tape: '^5', tsx: '^4' },
     }),
-    'tsconfig.json': json({
+    'tsconfig.json': formatJson({
       compilerOptions: {
         target: 'es2023',
         module: 'nodenext',
@@ -38,7 +41,8 @@ export function buildCourseFiles(source: string): Record<string, string> {
         allowImportingTsExtensions: true,
         skipLibCheck: true,
       },
-      // ts-node hooks only `require`, and would skip our suites because they are in node_modules.
+      // ts-node hooks only `require`, so it must emit CommonJS. By default, it skips all of
+      // node_modules, so `ignore` makes an exception for our test suites.
       'ts-node': {
         compilerOptions: { module: 'commonjs', moduleResolution: 'bundler', rootDir: '.' },
         ignore: ['node_modules/(?!(.*/)?raft-notebook/suites/)'],
@@ -74,7 +78,7 @@ When you grade again, also read the list of grades that changed.
 The whole guide is in \`node_modules/raft-notebook/docs/teaching.md\`.
 `;
 
-const example = `// This course's own tests for chapter 3. Try them on our solution: npx raft-notebook test 03-voting/course.ts
+const votingExample = `// This course's own tests for chapter 3. Try them on our solution: npx raft-notebook test 03-voting/course.ts
 
 import test from 'tape';
 import { underTest } from 'raft-notebook';

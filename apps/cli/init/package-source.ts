@@ -1,4 +1,7 @@
-// Where a project from `init` gets raft-notebook, and what npm and pnpm must be told to get it from there.
+// Decides where a project that `init` makes gets raft-notebook, and what npm and pnpm must be told
+// to install it from there. The "source" is the value in the project's `dependencies`: a version, a
+// URL, a git repository, or a path. A path on this computer would lead nowhere in a clone of the
+// project, so in that case we put a tarball into the project itself.
 
 import { spawnSync } from 'node:child_process';
 import {
@@ -17,36 +20,51 @@ import { packageRoot } from '../../../lib/root.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 
-/** A project's folder for its tarball. The grader skips hidden folders, so it never takes our exercises for the student's. */
+/**
+ * The project's folder for the tarball. The grader skips hidden folders, so it never mistakes the
+ * exercises in the tarball for the student's.
+ */
 export const vendorFolder = '.vendor';
 
 /**
- * What the project asks npm for: what it asks for already, or else `from`. A path on this computer would lead nowhere in a clone,
- * so for a path, this puts a tarball into the project.
+ * Returns the source for the project in `folder`. An existing project keeps the source that it has.
+ * Otherwise the source is `from`, or a tarball of it if `from` is a local path.
  */
 export function preparePackageSource(folder: string, from = packageRoot): string {
   if (existsSync(join(folder, 'package.json'))) return readDependencySpec(folder) ?? from;
-  const path = pathIn(from);
+
+  const path = parseLocalPath(from);
   if (path === undefined || !existsSync(path)) return from;
-  const isPacked = statSync(path).isFile();
-  const name = isPacked ? basename(path) : `raft-notebook-${versionIn(path)}.tgz`;
+  return vendorPackage(folder, path);
+}
+
+/**
+ * Puts a tarball into the project, and returns its source. `path` is a tarball, a checkout, or an
+ * installed copy of raft-notebook.
+ */
+function vendorPackage(folder: string, path: string): string {
+  const isTarball = statSync(path).isFile();
+  const name = isTarball ? basename(path) : `raft-notebook-${readPackageVersion(path)}.tgz`;
   const vendor = resolve(folder, vendorFolder);
   const tarball = join(vendor, name);
-  if (!existsSync(tarball)) {
-    mkdirSync(vendor, { recursive: true });
-    // Many people have Git ignore tarballs everywhere, and so does a checkout around the project.
-    writeFileSync(join(vendor, '.gitignore'), '!*.tgz\n');
-    if (isPacked) copyFileSync(path, tarball);
-    else if (existsSync(join(path, 'tools'))) packCheckout(path, vendor);
-    else packInstallation(path, tarball);
-  }
-  return `file:${vendorFolder}/${name}`;
+  const source = `file:${vendorFolder}/${name}`;
+  if (existsSync(tarball)) return source;
+
+  mkdirSync(vendor, { recursive: true });
+  // Many people have Git ignore tarballs everywhere, and so does a checkout around the project.
+  writeFileSync(join(vendor, '.gitignore'), '!*.tgz\n');
+
+  const isCheckout = !isTarball && existsSync(join(path, 'tools'));
+  if (isTarball) copyFileSync(path, tarball);
+  else if (isCheckout) packCheckout(path, vendor);
+  else packInstallation(path, tarball);
+  return source;
 }
 
 function packCheckout(checkout: string, destination: string): void {
   console.log('Building the package for your project. This can take a few minutes.');
-  const line = `npm pack --ignore-scripts=false --loglevel=error --pack-destination ${quoteForShell(destination)}`;
-  const { status } = spawnSync(line, {
+  const commandLine = `npm pack --ignore-scripts=false --loglevel=error --pack-destination ${quoteForShell(destination)}`;
+  const { status } = spawnSync(commandLine, {
     cwd: checkout,
     shell: true,
     stdio: ['ignore', 'ignore', 'inherit'],
@@ -56,70 +74,94 @@ function packCheckout(checkout: string, destination: string): void {
   }
 }
 
-function packInstallation(installed: string, tarball: string): void {
-  const file = `${tarball}.part`;
-  // pnpm makes equal files hard links to each other, and npm leaves out the links in a tarball.
+function packInstallation(installedFolder: string, tarball: string): void {
+  // Similar files compress better next to each other, and some teaching platforms limit the size of
+  // a course's folder.
+  const sortKey = (path: string) => `${extname(path)} ${basename(path)}`;
+  const files = readdirSync(installedFolder, { recursive: true, encoding: 'utf8' })
+    .filter((path) => !path.startsWith('node_modules'))
+    .filter((path) => statSync(join(installedFolder, path)).isFile())
+    .sort((a, b) => sortKey(a).localeCompare(sortKey(b), 'en'));
+
+  // pnpm makes identical files hard links to each other, and npm skips the links in a tarball. With
+  // a cache that never finds anything, tar stores each of these files in full.
   const linkCache = Object.assign(new Map<`${number}:${number}`, string>(), {
     get: () => undefined,
   });
-  // Similar files compress better next to each other, and some platforms limit the size of a course's folder.
-  const kindOf = (path: string) => `${extname(path)} ${basename(path)}`;
-  const files = readdirSync(installed, { recursive: true, encoding: 'utf8' })
-    .filter((path) => !path.startsWith('node_modules') && statSync(join(installed, path)).isFile())
-    .sort((one, other) => kindOf(one).localeCompare(kindOf(other), 'en'));
-  const format = { prefix: 'package', gzip: { level: 9 }, portable: true, mtime: new Date(1e12) };
-  create({ ...format, file, cwd: installed, sync: true, linkCache }, files);
-  renameSync(file, tarball);
+
+  // With a fixed date, the tarball doesn't depend on when the package was installed.
+  const mtime = new Date(1e12);
+  const format = { prefix: 'package', gzip: { level: 9 }, portable: true, mtime };
+  const partialFile = `${tarball}.part`;
+  create({ ...format, file: partialFile, cwd: installedFolder, sync: true, linkCache }, files);
+  renameSync(partialFile, tarball);
 }
 
-type Manifest = Partial<
-  Record<'dependencies' | 'devDependencies' | 'exports', Record<string, string>> &
-    Record<'name' | 'version', string>
->;
+/** The fields of a package.json that we read. */
+interface Manifest {
+  readonly name?: string;
+  readonly version?: string;
+  readonly dependencies?: Record<string, string>;
+  readonly devDependencies?: Record<string, string>;
+  readonly exports?: Record<string, string>;
+}
 
-function manifestIn(folder: string): Manifest {
+function readManifest(folder: string): Manifest {
   try {
-    return {
-      ...(JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8').trimStart()) as Manifest),
-    };
+    // `trimStart` removes a byte order mark, and the spread turns `null` into an empty object.
+    const text = readFileSync(join(folder, 'package.json'), 'utf8').trimStart();
+    return { ...(JSON.parse(text) as Manifest) };
   } catch {
-    // There is none, or npm will say what is wrong with it.
+    // Either there is no package.json, or npm will say what is wrong with it.
     return {};
   }
 }
 
-function versionIn(folder: string): string {
-  const { name, version } = manifestIn(folder);
+function readPackageVersion(folder: string): string {
+  const { name, version } = readManifest(folder);
   if (name === 'raft-notebook' && version !== undefined) return version;
   throw new UsageError(`${folder} is not a copy of raft-notebook.`);
 }
 
+/** Returns the source that the package.json in `folder` gives for a dependency. */
 export function readDependencySpec(folder: string, name = 'raft-notebook'): string | undefined {
-  const { dependencies, devDependencies } = manifestIn(folder);
+  const { dependencies, devDependencies } = readManifest(folder);
   return { ...devDependencies, ...dependencies }[name];
 }
 
-/** The version that we test with. It shares our esbuild, so a project doesn't install a second one. */
+/**
+ * Returns the version of tsx that we test with. It uses the same esbuild as we do, so a project
+ * doesn't install a second copy.
+ */
 export const readTsxVersion = (): string => readDependencySpec(packageRoot, 'tsx') ?? '^4';
 
-/** Whether the project has installed a release from before its run.ts files could work. */
+/** Whether the installed release lacks `raft-notebook/run`, which each run.ts imports. */
 export function lacksRunExport(folder: string): boolean {
-  const { version, exports } = manifestIn(join(folder, 'node_modules/raft-notebook'));
+  const { version, exports } = readManifest(join(folder, 'node_modules/raft-notebook'));
   return version !== undefined && exports?.['./run'] === undefined;
 }
 
-/** The path, if npm takes this source for one. */
-function pathIn(source: string): string | undefined {
+/** Returns the path, if npm treats this source as a local path. */
+function parseLocalPath(source: string): string | undefined {
   if (source.startsWith('file:')) return source.slice('file:'.length);
-  return /^(\.|~?[/\\]|[a-z]:[/\\]|[^:]+\.(tgz|tar|tar\.gz)$)/i.test(source) ? source : undefined;
+
+  // This matches `./x`, `../x`, `/x`, `~/x`, and `C:\x`.
+  const startsLikePath = /^(\.|~?[/\\]|[a-z]:[/\\])/i.test(source);
+  // This matches `x.tgz`, but not a URL, which has a colon.
+  const isTarballName = /^[^:]+\.(tgz|tar|tar\.gz)$/i.test(source);
+  return startsLikePath || isTarballName ? source : undefined;
 }
 
-/** The path outside of the project that it gets the package from, if it names one. */
+/** Returns the project's source, if it is a path that would not work in a clone. */
 export function findExternalPackagePath(folder: string): string | undefined {
-  const path = pathIn(readDependencySpec(folder) ?? '');
+  const path = parseLocalPath(readDependencySpec(folder) ?? '');
   if (path === undefined) return undefined;
-  const way = relative(folder, resolve(folder, path));
-  return /^(\.\.|~)([/\\]|$)/.test(way) || isAbsolute(way) || isAbsolute(path) ? path : undefined;
+  if (isAbsolute(path)) return path;
+
+  const relativePath = relative(folder, resolve(folder, path));
+  const startsAtParentOrHome = /^(\.\.|~)([/\\]|$)/.test(relativePath);
+  const isOnOtherDrive = isAbsolute(relativePath);
+  return startsAtParentOrHome || isOnOtherDrive ? path : undefined;
 }
 
 export const pnpmSettingsFiles = {
@@ -130,29 +172,38 @@ allowBuilds:
 `,
 };
 
-/** The project's `.npmrc`, if a plain `npm install` needs one for this source. */
+/** Returns the project's `.npmrc`, if a plain `npm install` needs one for this source. */
 export function buildNpmrcFiles(source: string): Record<string, string> {
-  const lines = settingFor(source);
-  return lines === undefined ? {} : { '.npmrc': `${lines}\n` };
+  const settings = findRequiredNpmSettings(source);
+  return settings === undefined ? {} : { '.npmrc': `${settings}\n` };
 }
 
-/** Those of these settings that the project's own `.npmrc` doesn't mention. */
+/** Lists the `name=value` lines that this source needs and the project's `.npmrc` doesn't set. */
 export function listMissingNpmSettings(folder: string, source: string): string[] {
   const file = join(folder, '.npmrc');
-  const own = statSync(file, { throwIfNoEntry: false })?.isFile() ? readFileSync(file, 'utf8') : '';
-  const nameOf = (line: string) => line.split('=')[0]?.trim();
-  const names = new Set(own.split('\n').map(nameOf));
-  const needed = settingFor(source)?.match(/^[^#\n].*/gm) ?? [];
-  return needed.filter((line) => !names.has(nameOf(line)));
+  const npmrc = statSync(file, { throwIfNoEntry: false })?.isFile()
+    ? readFileSync(file, 'utf8')
+    : '';
+  const settingNameOf = (line: string) => line.split('=')[0]?.trim();
+  const existingNames = new Set(npmrc.split('\n').map(settingNameOf));
+
+  const requiredLines = findRequiredNpmSettings(source)?.split('\n') ?? [];
+  return requiredLines.filter(
+    (line) => !line.startsWith('#') && !existingNames.has(settingNameOf(line)),
+  );
 }
 
-function settingFor(source: string): string | undefined {
-  if (pathIn(source) !== undefined) return undefined;
-  // npm takes an https URL for a repository if it knows the host, and otherwise for a tarball.
+function findRequiredNpmSettings(source: string): string | undefined {
+  if (parseLocalPath(source) !== undefined) return undefined;
+
+  // npm treats an https URL as a repository if it knows the host, and otherwise as a tarball, so we
+  // allow both.
   if (/^https?:/.test(source)) {
     return '# Since version 12, npm installs from a URL only if the project allows it.\nallow-remote=root\nallow-git=root';
   }
-  return !source.startsWith('npm:') && /[:/]/.test(source)
-    ? '# Since version 12, npm installs from git only if the project allows it.\nallow-git=root'
-    : undefined;
+
+  // `git+ssh://…` and `user/repo` are repositories. `^1.2` and `npm:alias` come from the registry.
+  const isRepository = !source.startsWith('npm:') && /[:/]/.test(source);
+  if (!isRepository) return undefined;
+  return '# Since version 12, npm installs from git only if the project allows it.\nallow-git=root';
 }
