@@ -1,11 +1,15 @@
-// `stress --tests`: runs the course's own tests in virtual time, counts their failures, and shows the run that tells most.
+// `stress --tests` runs the tests of MIT 6.5840 on a lab, which is a student's Go code for that
+// course. They run in virtual time, where a seed determines the whole run. This file runs each test
+// with many seeds, counts the failures, and repeats the most informative run in order to record it.
+// A "service" is a later lab that builds on Raft, such as kvraft.
 
 import { closeSync, existsSync, openSync, rmSync, writeSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
-import type { LabeledLine } from '../../../lib/terminal/section.ts';
+import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.ts';
 import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
+import type { StressJudge } from '../../stress/judge/judge.ts';
 import type { Lab } from '../../stress/lab/find.ts';
 import { exportLabPrints } from '../../stress/report/prints.ts';
 import { summarizeStressRun, computeStressVerdict } from '../../stress/report/summary.ts';
@@ -26,84 +30,194 @@ import { printSummary, openLogSource } from '../common/log-files.ts';
 import type { StressFlags } from './flags.ts';
 import { buildStressPlan } from './flags.ts';
 import {
-  stressExitCodes,
+  computeExitCode,
   formatStressLessonCommand,
   prepareLookCloserSection,
   prepareRecordingPath,
 } from './results.ts';
 
-/** A pass of all tests takes several seconds, so this is a minute or two. */
-const usualRunsOfTest = 20;
-/** In a later lab, one pass takes about a minute of one core. */
-const usualRunsOfService = 5;
+/** One pass over all tests of the Raft lab takes several seconds, so this is a minute or two. */
+const defaultRunsForRaft = 20;
+/** One pass over the tests of a service takes about a minute of one core. */
+const defaultRunsForService = 5;
 
-/** Throws UsageError or NoVirtualTimeError. */
+/** What the phases of the command share. */
+interface Session {
+  readonly lab: Lab;
+  readonly built: Awaited<ReturnType<typeof buildCourseTests>>;
+  readonly title: string;
+  readonly flags: StressFlags;
+  readonly signal: AbortSignal;
+  readonly progress: ProgressLine;
+}
+
+/** `names` is the JSON of the `--names` file. Throws UsageError or NoVirtualTimeError. */
 export async function runCourseTests(
   lab: Lab,
   flags: StressFlags,
   names: unknown,
   signal: AbortSignal,
 ): Promise<void> {
-  const usualRuns = lab.service ? usualRunsOfService : usualRunsOfTest;
-  const { runs = flags.seed === undefined ? usualRuns : 1 } = flags;
+  const runsPerTest = chooseRunsPerTest(lab, flags);
   const { seed } = buildStressPlan(flags, []);
-  const build = createGuardedFolder('raft-lab-');
+  const buildFolder = createGuardedFolder('raft-lab-');
   const progress = new ProgressLine();
-  const repeat = (job: CourseTestJob) => repeatCommand(lab, flags, job);
+
   try {
     progress.show('Building for virtual time. The first time takes about half a minute.');
-    const built = await buildCourseTests(lab, build.path, flags.tests ?? '');
-    // A mistake in --out must not cost a long search.
-    if (flags.out !== undefined) prepareRecordingPath(flags.out, true);
+    const built = await buildCourseTests(lab, buildFolder.path, flags.tests ?? '');
     const title = `${lab.service ?? lab.raft} (in virtual time)`;
-    const firsts: CourseTestJob[] = [];
-    for (const test of built.tests) {
-      const job = { program: built.program, title, names, test, seed };
-      firsts.push({ ...job, servers: lab.service ? 0 : await countTestServers(job, signal) });
-    }
-    const isSingle = runs * firsts.length === 1;
-    const tally = isSingle ? undefined : await count(firsts, runs, progress, signal);
-    const chosen = tally ? tally.chosen : firsts[0];
-    if (!chosen) throw new UsageError('The tests were interrupted before one of them had ended.');
-    progress.clear();
-    if (tally) {
-      printSummary({ title, summary: tally.sections(built, repeat) });
-      console.log(signal.aborted ? '\nThe other runs were interrupted.\n' : '');
-    }
-    const recording = prepareRecordingPath(flags.out, true);
-    const drawing = porcupinePagePath(recording);
-    // That of an earlier run would pass for this one's.
-    if (lab.service) rmSync(drawing, { force: true });
-    progress.show(`Recording ${chosen.test} with seed ${chosen.seed}, and your prints`);
-    // Ctrl-C must not cost a failure that has been found. A second one ends the command.
-    const { judge } = await runCourseTest(chosen, tally ? undefined : signal, recording);
-    progress.clear();
-    printSummary({
-      title: tally ? `One of these runs: ${chosen.test}, seed ${chosen.seed}` : title,
-      summary: summarizeStressRun(judge, formatStressLessonCommand),
-    });
-    const verdicts = [tally?.verdict, computeStressVerdict(judge), signal.aborted && 'undecided'];
-    const worst = (['broken', 'undecided'] as const).find((each) => verdicts.includes(each));
-    process.exitCode = stressExitCodes[worst ?? 'holds'];
-    const commands: LabeledLine[] = [
-      ...(lab.service && existsSync(drawing) ? [['Porcupine', drawing] as const] : []),
-      ...(await writePrints(recording)),
-      ['repeat', repeat(chosen)],
-    ];
-    const sharing = built.sharedVariables
-      ? [buildSharedVariablesSection(built.sharedVariables)]
-      : [];
-    printSummary({
-      summary: [...sharing, await prepareLookCloserSection(judge, recording, flags, commands)],
-    });
+    const session = { lab, built, title, flags, signal, progress };
+
+    // Make the --out folder now, so that a bad path fails before the long search.
+    if (flags.out !== undefined) prepareRecordingPath(flags.out, { isLab: true });
+
+    const jobs = await createJobs(session, names, seed);
+    const [firstJob] = jobs;
+    const isSingleRun = firstJob !== undefined && runsPerTest * jobs.length === 1;
+    if (isSingleRun) await reportSingleRun(session, firstJob);
+    else await reportManyRuns(session, await tallyRuns(session, jobs, runsPerTest));
   } finally {
     progress.clear();
-    build.remove();
+    buildFolder.remove();
   }
 }
 
-/** The diagram has only the prints of one moment and one group. */
-async function writePrints(recording: string): Promise<LabeledLine[]> {
+function chooseRunsPerTest(lab: Lab, flags: StressFlags): number {
+  if (flags.runs !== undefined) return flags.runs;
+  if (flags.seed !== undefined) return 1;
+  return lab.service ? defaultRunsForService : defaultRunsForRaft;
+}
+
+/** Returns one job for each test, with the first seed. */
+async function createJobs(
+  session: Session,
+  names: unknown,
+  seed: number,
+): Promise<CourseTestJob[]> {
+  const { lab, built, title, signal } = session;
+  const jobs: CourseTestJob[] = [];
+  for (const test of built.tests) {
+    const job = { program: built.program, title, names, test, seed };
+    // The tests of a service announce their servers as they run, so they need no count in advance.
+    const servers = lab.service ? 0 : await countTestServers(job, signal);
+    jobs.push({ ...job, servers });
+  }
+  return jobs;
+}
+
+/** Runs each job with consecutive seeds on a pool of threads, and counts the outcomes. */
+async function tallyRuns(
+  { progress, signal }: Session,
+  jobs: readonly CourseTestJob[],
+  runsPerTest: number,
+): Promise<CourseTestTally> {
+  // All tests run with one seed before the next, so that an interruption leaves results for each.
+  function* generateRuns(): Generator<CourseTestJob> {
+    for (let run = 0; run < runsPerTest; run++) {
+      for (const job of jobs) yield { ...job, seed: job.seed + run };
+    }
+  }
+
+  const totalRuns = formatGroupedCount(runsPerTest * jobs.length, 'run');
+  const tally = new CourseTestTally();
+  const pool = new StressThreadPool();
+  try {
+    progress.clear();
+    progress.show(`Starting ${totalRuns}. Ctrl-C reports what has ended.`);
+    for await (const [job, outcome] of pool.results(task, generateRuns(), signal)) {
+      tally.add(job, outcome);
+      progress.show(`Of ${totalRuns}, so far: ${tally.counts}`);
+    }
+  } finally {
+    await pool.stop();
+  }
+  return tally;
+}
+
+async function reportSingleRun(session: Session, job: CourseTestJob): Promise<void> {
+  const { title, signal, progress } = session;
+  progress.clear();
+
+  const run = await recordAndSummarize(session, job, { title, signal });
+  process.exitCode = computeExitCode([computeStressVerdict(run.judge)], {
+    isInterrupted: signal.aborted,
+  });
+  await printLookCloser(session, job, run);
+}
+
+async function reportManyRuns(session: Session, tally: CourseTestTally): Promise<void> {
+  const { built, title, signal, progress } = session;
+  const { chosen } = tally;
+  if (!chosen) throw new UsageError('The tests were interrupted before one of them had ended.');
+
+  progress.clear();
+  printSummary({
+    title,
+    summary: tally.sections(built, (job) => formatRepeatCommand(session, job)),
+  });
+  console.log(signal.aborted ? '\nThe other runs were interrupted.\n' : '');
+
+  // This run gets no abort signal, so that one Ctrl-C doesn't lose a failure that has been found. A
+  // second Ctrl-C ends the command.
+  const run = await recordAndSummarize(session, chosen, {
+    title: `One of these runs: ${chosen.test}, seed ${chosen.seed}`,
+  });
+  const verdicts = [tally.verdict, computeStressVerdict(run.judge)];
+  process.exitCode = computeExitCode(verdicts, { isInterrupted: signal.aborted });
+  await printLookCloser(session, chosen, run);
+}
+
+interface RecordedRun {
+  /** What was concluded from the run's messages. */
+  readonly judge: StressJudge;
+  readonly recording: string;
+}
+
+/** Runs one test, records it together with what the lab prints, and prints its summary. */
+async function recordAndSummarize(
+  { lab, flags, progress }: Session,
+  job: CourseTestJob,
+  { title, signal }: { readonly title: string; readonly signal?: AbortSignal },
+): Promise<RecordedRun> {
+  const recording = prepareRecordingPath(flags.out, { isLab: true });
+  // Porcupine, the course's linearizability checker, may write a page. A page that is left from an
+  // earlier run would be mistaken for this run's.
+  if (lab.service) rmSync(porcupinePagePath(recording), { force: true });
+
+  progress.show(`Recording ${job.test} with seed ${job.seed}, and your prints`);
+  const { judge } = await runCourseTest(job, signal, recording);
+  progress.clear();
+
+  printSummary({ title, summary: summarizeStressRun(judge, formatStressLessonCommand) });
+  return { judge, recording };
+}
+
+/** Prints the end of the report, with the files and commands for examining the recorded run. */
+async function printLookCloser(
+  session: Session,
+  job: CourseTestJob,
+  { judge, recording }: RecordedRun,
+): Promise<void> {
+  const { lab, built, flags } = session;
+  const lines: LabeledLine[] = [];
+  const porcupinePage = porcupinePagePath(recording);
+  if (lab.service && existsSync(porcupinePage)) lines.push(['Porcupine', porcupinePage]);
+  lines.push(['prints', await writePrints(recording)]);
+  lines.push(['repeat', formatRepeatCommand(session, job)]);
+
+  // If `go test` gives each server a process, they share variables only in virtual time.
+  const sections: SummarySection[] = [];
+  if (built.sharedVariables) sections.push(buildSharedVariablesSection(built.sharedVariables));
+  sections.push(await prepareLookCloserSection(judge, recording, flags, lines));
+  printSummary({ summary: sections });
+}
+
+/**
+ * Writes everything that the lab has printed to a text file, and returns its path. The diagram
+ * shows only the prints of one excerpt of the run, and of one group of servers.
+ */
+async function writePrints(recording: string): Promise<string> {
   const path = join(dirname(recording), 'prints.txt');
   const source = await openLogSource(recording, basename(recording));
   const file = openSync(path, 'w');
@@ -112,43 +226,16 @@ async function writePrints(recording: string): Promise<LabeledLine[]> {
   } finally {
     closeSync(file);
   }
-  return [['prints', path]];
+  return path;
 }
 
-async function count(
-  firsts: readonly CourseTestJob[],
-  runs: number,
-  progress: ProgressLine,
-  signal: AbortSignal,
-): Promise<CourseTestTally> {
-  // Seed by seed, so that an interruption leaves a figure for every test.
-  function* jobs(): Generator<CourseTestJob> {
-    for (let run = 0; run < runs; run++) {
-      for (const job of firsts) yield { ...job, seed: job.seed + run };
-    }
-  }
-  const tally = new CourseTestTally();
-  const pool = new StressThreadPool();
-  try {
-    progress.clear();
-    progress.show(
-      `Starting ${formatGroupedCount(runs * firsts.length, 'run')}. Ctrl-C reports what has ended.`,
-    );
-    for await (const [job, outcome] of pool.results(task, jobs(), signal)) {
-      tally.add(job, outcome);
-      progress.show(
-        `Of ${formatGroupedCount(runs * firsts.length, 'run')}, so far: ${tally.counts}`,
-      );
-    }
-  } finally {
-    await pool.stop();
-  }
-  return tally;
+/** Returns a command that repeats a run from any folder. */
+function formatRepeatCommand({ lab, flags }: Session, { test, seed }: CourseTestJob): string {
+  const exactTestPattern = `^${test}$`;
+  const args = [
+    quoteForShell(lab.service ?? lab.raft),
+    `--tests ${quoteForShell(exactTestPattern)} --seed ${seed}`,
+  ];
+  if (flags.names !== undefined) args.push(`--names ${quoteForShell(resolve(flags.names))}`);
+  return `${formatCommand('stress')} ${args.join(' ')}`;
 }
-
-/** It works from any folder. */
-const repeatCommand = (lab: Lab, { names }: StressFlags, { test, seed }: CourseTestJob) =>
-  [
-    `${formatCommand('stress')} ${quoteForShell(lab.service ?? lab.raft)} --tests ${quoteForShell(`^${test}$`)} --seed ${seed}`,
-    ...(names === undefined ? [] : [`--names ${quoteForShell(resolve(names))}`]),
-  ].join(' ');

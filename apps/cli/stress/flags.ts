@@ -1,4 +1,6 @@
-// The flags of `stress`: their defaults, and which of them make sense together.
+// The flags of `stress`: their defaults, and which combinations make sense. stress.ts has the help
+// text of each flag. A "lab" is a student's Go code for MIT 6.5840. It runs either our own scenario
+// of random faults or the course's tests, normally in virtual time (with a simulated clock).
 
 import { randomInt } from 'node:crypto';
 import { parseSeedFlag, UsageError } from '../../../lib/terminal/flags.ts';
@@ -23,53 +25,61 @@ export interface StressFlags {
 export const defaultStressNodes = 5;
 export const defaultStressSeconds = 30;
 
-/** About half a minute on two cores. It doesn't depend on the machine, so neither does the result. */
+/**
+ * This many runs take about half a minute on two cores. We fix the number rather than the time, so
+ * that the result doesn't depend on the machine.
+ */
 export const defaultStressRuns = 100;
 
-/** Throws UsageError. */
+/** Fills in the defaults for one run. Throws UsageError if `--seed` or `--faults` is invalid. */
 export const buildStressPlan = (
   flags: StressFlags,
-  usualFaults: readonly Fault[],
+  defaultFaults: readonly Fault[],
 ): VirtualRunPlan => ({
   seed: flags.seed === undefined ? randomInt(1, 1_000_000) : parseSeedFlag(flags.seed),
   seconds: flags.seconds ?? defaultStressSeconds,
   nodes: flags.nodes ?? defaultStressNodes,
-  faults: flags.faults === undefined ? usualFaults : parseFaultList(flags.faults),
+  faults: flags.faults === undefined ? defaultFaults : parseFaultList(flags.faults),
 });
 
-/** Throws UsageError if one of these flags is given. `why` follows its name. */
+/** Throws UsageError if a forbidden flag is given. `reason` follows the flag's name. */
 export function refuseStressFlags(
   flags: StressFlags,
-  names: readonly (keyof StressFlags)[],
-  why: string,
+  forbidden: readonly (keyof StressFlags)[],
+  reason: string,
 ): void {
-  const given = names.find((name) => name in flags);
-  if (given) {
-    throw new UsageError(`--${given.replace(/[A-Z]/g, (big) => `-${big.toLowerCase()}`)} ${why}`);
-  }
+  const given = forbidden.find((name) => name in flags);
+  if (!given) return;
+
+  // `firstNode` is typed as `--first-node`.
+  const kebabCase = given.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`);
+  throw new UsageError(`--${kebabCase} ${reason}`);
 }
 
-/** Throws UsageError, before anything is built. */
+/** Throws UsageError for invalid or conflicting flags. Call it before the slow build. */
 export function checkFlagsOfRun(flags: StressFlags): void {
+  // The plan is built only to validate --seed and --faults.
   buildStressPlan(flags, []);
-  const virtual = ['runs', 'tests'] as const;
+
+  const virtualTimeFlags = ['runs', 'tests'] as const;
   if (flags.exec?.trim()) {
     refuseStressFlags(
       flags,
-      virtual,
+      virtualTimeFlags,
       'needs virtual time, which is only for a lab. A program with --exec runs once, in real time.',
     );
   }
   if (flags.realTime) {
-    refuseStressFlags(flags, virtual, 'needs virtual time. Leave out --real-time.');
+    refuseStressFlags(flags, virtualTimeFlags, 'needs virtual time. Leave out --real-time.');
   }
   if (flags.firstNode === 0) {
     refuseStressFlags(
       flags,
-      virtual,
+      virtualTimeFlags,
       'needs virtual time, which names the nodes from n1. Leave out --first-node.',
     );
   }
+
   if (flags.tests !== undefined) {
     refuseStressFlags(
       flags,
@@ -79,11 +89,14 @@ export function checkFlagsOfRun(flags: StressFlags): void {
   }
 }
 
-/** A lab that builds on Raft has only the course's tests. Throws UsageError. */
-export function checkFlagsOfService(flags: StressFlags, raft: string): void {
+/**
+ * A service is a later lab that builds on Raft, such as kvraft. It runs only the course's tests, so
+ * this throws UsageError for the flags of our scenario.
+ */
+export function checkFlagsOfService(flags: StressFlags, raftFolder: string): void {
   refuseStressFlags(
     flags,
     ['nodes', 'seconds', 'faults', 'realTime', 'firstNode'],
-    `is for our own scenario, which tests only Raft. For that, name ${raft}.`,
+    `is for our own scenario, which tests only Raft. For that, name ${raftFolder}.`,
   );
 }

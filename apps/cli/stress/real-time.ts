@@ -1,4 +1,5 @@
-// `stress` in real time: one run, with a process for each node.
+// The real-time mode of `stress`: a single run with a real clock and one process for each node. It
+// runs a program for Maelstrom (`--exec`), or a lab, which is a student's Go code for MIT 6.5840.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -16,7 +17,7 @@ import type { StressFlags } from './flags.ts';
 import { buildStressPlan } from './flags.ts';
 import { prepareRecordingPath, reportStressRun } from './results.ts';
 
-/** Without a lab, it runs `--exec`. */
+/** Without a lab, it runs the `--exec` program. `names` is the JSON of the `--names` file. */
 export async function stressInRealTime(
   lab: Lab | undefined,
   flags: StressFlags,
@@ -24,42 +25,65 @@ export async function stressInRealTime(
   signal: AbortSignal,
 ): Promise<void> {
   const plan = buildStressPlan(flags, lab ? allFaults : defaultStressFaults);
-  const { exec = '', firstNode } = flags;
-  const build = lab && mkdtempSync(join(tmpdir(), 'raft-lab-'));
+  const buildFolder = lab && mkdtempSync(join(tmpdir(), 'raft-lab-'));
   const progress = new ProgressLine();
-  const sayProgress = progressSayer(plan.seconds);
+  const formatProgress = createProgressFormatter(plan.seconds);
+
   try {
-    const built = lab && build !== undefined ? await buildLab(lab, build) : undefined;
+    const programOptions =
+      lab && buildFolder !== undefined
+        ? await buildLabProgram(lab, buildFolder)
+        : execProgramOptions(flags.exec ?? '');
     if (signal.aborted) throw new UsageError('The build was interrupted.');
-    const recording = prepareRecordingPath(flags.out, lab !== undefined);
+
+    const recording = prepareRecordingPath(flags.out, { isLab: lab !== undefined });
     const judge = await runRealTimeStress({
-      command: built ? quoteForShell(built.program) : exec,
-      isContained: built !== undefined,
-      program: built ? `${lab?.raft} (${built.layout})` : exec,
-      ...(lab && { firstServer: 0 }),
+      ...programOptions,
       ...plan,
-      ...{ firstNode, names, recording, signal },
-      // Persistence is a later part of the lab.
+      firstNode: flags.firstNode,
+      names,
+      recording,
+      signal,
+      // A lab that turns out to have only elections gets the default faults, which exclude
+      // restarts, because persistence is a later part of the lab.
       ...(flags.faults === undefined && { electionFaults: defaultStressFaults }),
-      onProgress: (each, phase) => progress.show(sayProgress(each, phase)),
+      onProgress: (judgeSoFar, phase) => progress.show(formatProgress(judgeSoFar, phase)),
     }).finally(() => progress.clear());
     await reportStressRun(judge, recording, flags);
   } finally {
-    if (build !== undefined) rmSync(build, { recursive: true, force: true });
+    if (buildFolder !== undefined) rmSync(buildFolder, { recursive: true, force: true });
   }
 }
 
-function progressSayer(seconds: number) {
-  const startMs = new Map<StressPhase, number>();
+/** Compiles a lab. In the result, `command` starts a node, and `program` is the report's title. */
+async function buildLabProgram(lab: Lab, buildFolder: string) {
+  const built = await buildLab(lab, buildFolder);
+  return {
+    command: quoteForShell(built.program),
+    isContained: true,
+    program: `${lab.raft} (${built.layout})`,
+    // A lab numbers its servers from 0.
+    firstServer: 0,
+  };
+}
+
+const execProgramOptions = (command: string) => ({ command, isContained: false, program: command });
+
+/** Returns a function that formats the progress line. It times each phase from its first call. */
+function createProgressFormatter(faultSeconds: number) {
+  const phaseStartsMs = new Map<StressPhase, number>();
+
   return ({ elections, history, messages }: StressJudge, phase: StressPhase): string => {
-    const now = performance.now();
-    if (!startMs.has(phase)) startMs.set(phase, now);
-    const passed = Math.floor((now - (startMs.get(phase) ?? now)) / 1000);
-    const doing = {
-      starting: `Waiting for a first write, ${passed} s`,
-      faults: `Faults, ${Math.min(passed, seconds)} of ${seconds} s`,
-      recovering: `Waiting for the cluster to serve again, ${passed} s`,
+    const nowMs = performance.now();
+    const startMs = phaseStartsMs.get(phase) ?? nowMs;
+    phaseStartsMs.set(phase, startMs);
+    const elapsedSeconds = Math.floor((nowMs - startMs) / 1000);
+
+    const activity = {
+      starting: `Waiting for a first write, ${elapsedSeconds} s`,
+      faults: `Faults, ${Math.min(elapsedSeconds, faultSeconds)} of ${faultSeconds} s`,
+      recovering: `Waiting for the cluster to serve again, ${elapsedSeconds} s`,
     }[phase];
-    return `${doing}. Elections ${elections.terms.size}, messages ${messages}, answers ${history.answered}`;
+    return `${activity}. Elections ${elections.terms.size}, messages ${messages}, answers ${history.answered}`;
   };
 }

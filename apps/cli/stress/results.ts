@@ -1,4 +1,7 @@
-// Prints the result of a stress run, and how to look closer: its moment as a page, and in the notebook.
+// The output that the modes of `stress` share: where the recording of a run goes, the exit code,
+// and the report. A report ends with a section "Look closer", which names a page with a diagram of
+// the run and the commands that open its recording. The "judge" holds what was concluded from the
+// run's messages, and a "names file" tells it what a program calls the fields of Figure 2.
 
 import {
   existsSync,
@@ -20,6 +23,7 @@ import { draftNamesFile } from '../../stress/report/names-draft.ts';
 import { parseNameMapping } from '../../stress/judge/names.ts';
 import { renderExcerptPage } from '../../stress/report/page.ts';
 import type { LessonLinker } from '../../stress/report/lessons.ts';
+import type { StressVerdict } from '../../stress/report/summary.ts';
 import { summarizeStressRun, computeStressVerdict } from '../../stress/report/summary.ts';
 import { readLenientJson } from '../../../lib/terminal/json-file.ts';
 import { quoteForShell, formatCommand } from '../../../lib/terminal/format-command.ts';
@@ -29,23 +33,62 @@ import { printSummary, openLogSource } from '../common/log-files.ts';
 
 export const stressExitCodes = { holds: 0, broken: 1, undecided: 2 };
 
-/** For a terminal. */
-export const formatStressLessonCommand: LessonLinker = (topic) =>
-  formatLessonCommand(...findLessonHeading(topic));
-
-const lessonOf: LessonLinker = (topic) => buildLessonFileUrl(...findLessonHeading(topic));
+const lookCloserHeading = 'Look closer';
 
 interface Flags {
   readonly out?: string;
   readonly names?: string;
 }
 
-/** Makes the folder for the results. For a lab, it is a temporary one, because the current folder may be the student's. */
-export function prepareRecordingPath(out: string | undefined, isLab: boolean): string {
-  mkdirSync(out ?? (isLab ? tmpdir() : 'raft-stress'), { recursive: true });
+type Lines = SummarySection['lines'];
+
+/** A judged run, with what is needed to write files about it. */
+interface JudgedRun {
+  readonly judge: StressJudge;
+  /** The path of the recording, which may be a pipe. */
+  readonly recording: string;
+  readonly out: string | undefined;
+  /** The JSON of the `--names` file, or else the names that are stored in the recording. */
+  readonly names: unknown;
+}
+
+/** Returns the exit code for the worst verdict. An interrupted search is at best undecided. */
+export function computeExitCode(
+  verdicts: readonly (StressVerdict | undefined)[],
+  { isInterrupted }: { readonly isInterrupted: boolean },
+): number {
+  if (verdicts.includes('broken')) return stressExitCodes.broken;
+  if (verdicts.includes('undecided') || isInterrupted) return stressExitCodes.undecided;
+  return stressExitCodes.holds;
+}
+
+/** In a terminal, a report points to a lesson with a command. In a page, it uses a URL. */
+export const formatStressLessonCommand: LessonLinker = (topic) =>
+  formatLessonCommand(...findLessonHeading(topic));
+
+const buildLessonUrl: LessonLinker = (topic) => buildLessonFileUrl(...findLessonHeading(topic));
+
+/**
+ * Makes the folder for a run's results, and returns the path for the recording in it. Without
+ * `--out`, the results of a lab (a student's Go code for MIT 6.5840) go to a temporary folder,
+ * because the current folder may be the student's.
+ */
+export function prepareRecordingPath(
+  out: string | undefined,
+  { isLab }: { readonly isLab: boolean },
+): string {
+  const fileName = 'recording.jsonl.gz';
+  if (out !== undefined) {
+    mkdirSync(out, { recursive: true });
+    return join(out, fileName);
+  }
+
+  // The Swedish locale gives the local time in ISO order, so this is like `2025-03-14-09-26-53`.
   const time = new Date().toLocaleString('sv').replace(/[ :]/g, '-');
-  const start = isLab ? join(tmpdir(), `raft-stress-${time}-`) : join('raft-stress', `${time}-`);
-  return join(out ?? mkdtempSync(start), 'recording.jsonl.gz');
+  const parent = isLab ? tmpdir() : 'raft-stress';
+  const prefix = isLab ? `raft-stress-${time}-` : `${time}-`;
+  mkdirSync(parent, { recursive: true });
+  return join(mkdtempSync(join(parent, prefix)), fileName);
 }
 
 /** Prints the result of a single run, and sets the exit code. */
@@ -63,75 +106,104 @@ export async function reportStressRun(
   printSummary({ summary: [await prepareLookCloserSection(judge, recording, flags)] });
 }
 
-/** Writes the page, and says where everything is, with `more` commands. A page that cannot be written must not cost the verdict. */
+/**
+ * Writes the diagram page and perhaps a draft of a names file, and returns the section that points
+ * to them. A file that cannot be written is reported there, so that it doesn't cost the verdict.
+ */
 export async function prepareLookCloserSection(
   judge: StressJudge,
   recording: string,
   flags: Flags,
-  more: SummarySection['lines'] = [],
+  extraLines: Lines = [],
 ): Promise<SummarySection> {
-  const names = flags.names === undefined ? undefined : readLenientJson(flags.names);
-  const isRecorded =
-    JSON.stringify(names ?? judge.header.names) === JSON.stringify(judge.header.names);
-  const given = `${quoteForShell(recording)}${isRecorded ? '' : ` --names ${quoteForShell(flags.names ?? '')}`}`;
-  const heading = 'Look closer';
-  const commands = [
-    ...more,
-    ['notebook', `${formatCommand('notebook')} ${given}`],
-    ['recording', `${formatCommand('stress')} ${given}`],
-  ] as const;
-  const madeFolder = () => {
-    const folder = flags.out ?? dirname(realpathSync(recording));
-    mkdirSync(folder, { recursive: true });
-    return folder;
+  const givenNames = flags.names === undefined ? undefined : readLenientJson(flags.names);
+  const names = givenNames ?? judge.header.names;
+
+  // The commands need --names only if the recording doesn't already store the same names.
+  const areNamesRecorded = JSON.stringify(names) === JSON.stringify(judge.header.names);
+  const namesFlag = areNamesRecorded ? '' : ` --names ${quoteForShell(flags.names ?? '')}`;
+  const args = `${quoteForShell(recording)}${namesFlag}`;
+  const commands: Lines = [
+    ...extraLines,
+    ['notebook', `${formatCommand('notebook')} ${args}`],
+    ['recording', `${formatCommand('stress')} ${args}`],
+  ];
+
+  const run = { judge, recording, out: flags.out, names };
+  const pathOrError = await writeDiagramPage(run, commands).catch(describeWriteError);
+  const draftLines = offerNamesDraft(run);
+  return {
+    heading: lookCloserHeading,
+    lines: [['diagram', pathOrError], ...commands, ...draftLines],
   };
-  const draftLines = (): SummarySection['lines'] => {
-    const draft =
-      judge.finding || lacksOnlyEntries(judge)
-        ? undefined
-        : draftNamesFile(judge, parseNameMapping(names ?? judge.header.names));
-    if (draft === undefined || !statSync(recording).isFile()) return [];
-    try {
-      const file = writeDraft(madeFolder(), draft);
-      return [
-        [
-          'names',
-          `${file} is a draft. A line with a question mark is not used: check it against your code, and remove the mark or put in the right name. Then run:`,
-        ],
-        [
-          '',
-          `${formatCommand('stress')} ${quoteForShell(recording)} --names ${quoteForShell(file)}`,
-        ],
-      ];
-    } catch (error) {
-      return [['names', notWritten(error)]];
-    }
-  };
-  const write = async () => {
-    if (!statSync(recording).isFile()) throw new Error('a pipe can be read only once');
-    const source = await openLogSource(recording, basename(recording));
-    const moment = await readRecordingExcerpt(
-      source,
-      judge,
-      lessonOf,
-      parseNameMapping(names ?? judge.header.names),
-    );
-    const page = join(madeFolder(), 'moment.html');
-    assertReplaceable(page, 'page');
-    writeFileSync(page, renderExcerptPage(moment, [{ heading, lines: commands }]));
-    return page;
-  };
-  const diagram = await write().catch(notWritten);
-  return { heading, lines: [['diagram', diagram], ...commands, ...draftLines()] };
 }
 
-const notWritten = (error: unknown) =>
+/** Returns the path of the page. */
+async function writeDiagramPage(run: JudgedRun, commands: Lines): Promise<string> {
+  const { judge, recording, names } = run;
+  if (!statSync(recording).isFile()) throw new Error('a pipe can be read only once');
+
+  const source = await openLogSource(recording, basename(recording));
+  const excerpt = await readRecordingExcerpt(
+    source,
+    judge,
+    buildLessonUrl,
+    parseNameMapping(names),
+  );
+
+  const page = join(makeOutputFolder(run), 'moment.html');
+  assertReplaceable(page, 'page');
+  writeFileSync(
+    page,
+    renderExcerptPage(excerpt, [{ heading: lookCloserHeading, lines: commands }]),
+  );
+  return page;
+}
+
+/** Writes a draft of a names file if that could help, and returns the lines that explain it. */
+function offerNamesDraft(run: JudgedRun): Lines {
+  const { judge, recording, names } = run;
+  // The judge has understood enough to find a bug.
+  if (judge.finding) return [];
+  // The program has sent no log entries, so more names would enable no more checks.
+  if (lacksOnlyEntries(judge)) return [];
+
+  const draft = draftNamesFile(judge, parseNameMapping(names));
+  if (draft === undefined) return [];
+  // A recording from a pipe can't be judged again.
+  if (!statSync(recording).isFile()) return [];
+
+  try {
+    const file = writeDraft(makeOutputFolder(run), draft);
+    return [
+      [
+        'names',
+        `${file} is a draft. A line with a question mark is not used: check it against your code, and remove the mark or put in the right name. Then run:`,
+      ],
+      ['', `${formatCommand('stress')} ${quoteForShell(recording)} --names ${quoteForShell(file)}`],
+    ];
+  } catch (error) {
+    return [['names', describeWriteError(error)]];
+  }
+}
+
+function makeOutputFolder({ out, recording }: JudgedRun): string {
+  const folder = out ?? dirname(realpathSync(recording));
+  mkdirSync(folder, { recursive: true });
+  return folder;
+}
+
+const describeWriteError = (error: unknown) =>
   `not written: ${error instanceof Error ? error.message : String(error)}`;
 
-/** The user may have edited an earlier draft, so no file is replaced. */
+/**
+ * The user may have edited an earlier draft, so no file is replaced. This returns the first of
+ * `names-draft.json`, `names-draft-2.json`, and so on that is new or has the same text.
+ */
 function writeDraft(folder: string, text: string): string {
   for (let number = 1; ; number++) {
-    const file = join(folder, `names-draft${number === 1 ? '' : `-${number}`}.json`);
+    const suffix = number === 1 ? '' : `-${number}`;
+    const file = join(folder, `names-draft${suffix}.json`);
     if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' });
     if (statSync(file).isFile() && readFileSync(file, 'utf8') === text) return file;
   }

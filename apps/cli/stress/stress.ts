@@ -1,4 +1,10 @@
-// `raft-notebook stress`: runs a Raft that was not written for us under faults, and judges its messages. Or judges a recording again.
+// `raft-notebook stress` tests a Raft that was not written for this notebook. It acts as the
+// network, injects faults, and judges the messages. The input is a program for Maelstrom
+// (`--exec`), a "lab" (a student's Go code for MIT 6.5840), or the recording of an earlier run. A
+// lab normally runs in virtual time, with a simulated clock, so that a seed repeats a run exactly.
+//
+// This file chooses the mode. Read flags.ts next, then the modes (real-time.ts, virtual-time.ts,
+// and course-tests.ts), and then results.ts. The machinery is in apps/stress.
 
 import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -10,6 +16,7 @@ import { allFaults } from '../../stress/faults.ts';
 import { judgeRecording } from '../../stress/judge/groups.ts';
 import { parseNameMapping } from '../../stress/judge/names.ts';
 import { readRecordingHeader } from '../../stress/judge/recording.ts';
+import type { Lab } from '../../stress/lab/find.ts';
 import { findLab, describeChosenLab } from '../../stress/lab/find.ts';
 import { NoVirtualTimeError } from '../../stress/virtual/toolchain.ts';
 import { openLogSource } from '../common/log-files.ts';
@@ -27,13 +34,11 @@ import { reportStressRun } from './results.ts';
 import { runCourseTests } from './course-tests.ts';
 import { stressInVirtualTime } from './virtual-time.ts';
 
-/** A second signal ends the command at once. But `timeout` sends each twice, and `npx` passes on another copy. */
-const echoMs = 500;
-
-function firstNodeIn(name: string): number {
-  if (name === 'n0' || name === 'n1') return Number(name.slice(1));
-  throw new UsageError(`--first-node expects n0 or n1, found '${name}'.`);
-}
+/**
+ * A second signal ends the command at once. But `timeout` sends each signal twice, and `npx` passes
+ * on another copy, so signals within this time count as one.
+ */
+const duplicateSignalMs = 500;
 
 export const command = createSubcommand(
   'stress',
@@ -51,7 +56,7 @@ export const command = createSubcommand(
     `how many nodes (default: ${defaultStressNodes})`,
     positiveIntegerUpTo(9),
   )
-  .option('--first-node <name>', 'n0 to name the nodes from n0 (default: n1)', firstNodeIn)
+  .option('--first-node <name>', 'n0 to name the nodes from n0 (default: n1)', parseFirstNode)
   .option(
     '--seconds <number>',
     `how long the faults last in each run (default: ${defaultStressSeconds})`,
@@ -77,10 +82,18 @@ export const command = createSubcommand(
     '--out <folder>',
     'where the recording and the diagram go (default: a new folder in raft-stress/, or a temporary one for a lab)',
   )
-  .action(act);
+  .action(runStressCommand);
 
-async function act(path: string | undefined, flags: StressFlags): Promise<void> {
-  if ((path === undefined) === !flags.exec?.trim()) {
+function parseFirstNode(name: string): number {
+  if (name === 'n0' || name === 'n1') return Number(name.slice(1));
+  throw new UsageError(`--first-node expects n0 or n1, found '${name}'.`);
+}
+
+async function runStressCommand(path: string | undefined, flags: StressFlags): Promise<void> {
+  const hasPath = path !== undefined;
+  const hasExec = Boolean(flags.exec?.trim());
+  const hasExactlyOneInput = hasPath !== hasExec;
+  if (!hasExactlyOneInput) {
     throw new UsageError(
       `Give one of these: --exec 'ruby raft.rb', the folder of a 6.5840 lab, or a recording. See: ${formatPageCommand('stress')}`,
     );
@@ -88,11 +101,15 @@ async function act(path: string | undefined, flags: StressFlags): Promise<void> 
   if (path !== undefined && !existsSync(path)) {
     throw new UsageError(`There is no file or folder ${path}.`);
   }
+
+  // `names` is the raw JSON of the --names file. It is parsed here only to report mistakes early.
   const names = flags.names === undefined ? undefined : readLenientJson(flags.names);
   parseNameMapping(names, flags.names);
   if (flags.out !== undefined) assertReplaceable(join(flags.out, 'moment.html'), 'page');
+
   const isRecording = path !== undefined && !statSync(path).isDirectory();
-  await (isRecording ? judgeAgain(path, flags, names) : run(path, flags, names));
+  if (isRecording) await judgeAgain(path, flags, names);
+  else await startNewRun(path, flags, names);
 }
 
 async function judgeAgain(file: string, flags: StressFlags, names: unknown): Promise<void> {
@@ -101,6 +118,7 @@ async function judgeAgain(file: string, flags: StressFlags, names: unknown): Pro
     ['firstNode', 'nodes', 'seconds', 'seed', 'faults', 'runs', 'tests', 'realTime'],
     `is for a new run, but ${file} is a recording.`,
   );
+
   const source = await openLogSource(file, basename(file));
   const header = await readRecordingHeader(source);
   if (!header) {
@@ -108,53 +126,91 @@ async function judgeAgain(file: string, flags: StressFlags, names: unknown): Pro
       `${file} is no recording of a stress run. To run a program, use --exec. For a lab, name its folder.`,
     );
   }
-  const judge = await judgeRecording(
-    source,
-    header,
-    names === undefined ? undefined : parseNameMapping(names),
-  );
+
+  const nameMapping = names === undefined ? undefined : parseNameMapping(names);
+  const judge = await judgeRecording(source, header, nameMapping);
   await reportStressRun(judge, file, flags);
 }
 
-async function run(folder: string | undefined, flags: StressFlags, names: unknown): Promise<void> {
+/** Runs the lab in `folder`, or the `--exec` program if there is no folder. */
+async function startNewRun(
+  folder: string | undefined,
+  flags: StressFlags,
+  names: unknown,
+): Promise<void> {
   if (process.platform === 'win32') {
     throw new UsageError('stress needs Linux or macOS. On Windows, use WSL.');
   }
   checkFlagsOfRun(flags);
+
   const lab = folder === undefined ? undefined : findLab(folder);
-  if (lab?.service !== undefined) checkFlagsOfService(flags, lab.raft);
-  const runsTests = flags.tests !== undefined || lab?.service !== undefined;
-  // Prints can be any text, so only their recording shows that they are ours.
-  if (runsTests && flags.out !== undefined && !existsSync(join(flags.out, 'recording.jsonl.gz'))) {
-    assertReplaceable(join(flags.out, 'prints.txt'), 'result');
-  }
-  if (lab) console.log(`${describeChosenLab(lab)}\n`);
-  const interruption = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
-    const interrupt = () => {
-      interruption.abort();
-      setTimeout(() => process.off(name, interrupt), echoMs).unref();
-    };
-    process.on(name, interrupt);
-  }
-  const { signal } = interruption;
+  if (lab) checkAndAnnounceLab(lab, flags);
+
+  const signal = abortOnInterrupt();
   if (!lab || flags.realTime) return stressInRealTime(lab, flags, names, signal);
-  const instead = (why: string) => {
-    console.log(`${why} This is a single run in real time.\n`);
+  return stressLab(lab, flags, names, signal);
+}
+
+/**
+ * A service is a later lab that builds on Raft, such as kvraft. Our own scenario tests only Raft,
+ * so a service is always run with the course's tests.
+ */
+const usesCourseTests = (lab: Lab, flags: StressFlags) =>
+  flags.tests !== undefined || lab.service !== undefined;
+
+/** Checks the flags that depend on the lab, and tells the user which lab was found. */
+function checkAndAnnounceLab(lab: Lab, flags: StressFlags): void {
+  if (lab.service !== undefined) checkFlagsOfService(flags, lab.raft);
+
+  // The course's tests write what the lab prints to prints.txt. That can be any text, so only a
+  // recording beside the file shows that it is our earlier output and safe to replace.
+  if (usesCourseTests(lab, flags) && flags.out !== undefined) {
+    const hasRecording = existsSync(join(flags.out, 'recording.jsonl.gz'));
+    if (!hasRecording) assertReplaceable(join(flags.out, 'prints.txt'), 'result');
+  }
+
+  console.log(`${describeChosenLab(lab)}\n`);
+}
+
+/** Turns the first Ctrl-C or similar signal into an abort, so that a run can still report. */
+function abortOnInterrupt(): AbortSignal {
+  const controller = new AbortController();
+  for (const signalName of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+    const interrupt = () => {
+      controller.abort();
+      setTimeout(() => process.off(signalName, interrupt), duplicateSignalMs).unref();
+    };
+    process.on(signalName, interrupt);
+  }
+  return controller.signal;
+}
+
+/** Runs a lab in virtual time. If that is impossible, our scenario runs in real time instead. */
+async function stressLab(
+  lab: Lab,
+  flags: StressFlags,
+  names: unknown,
+  signal: AbortSignal,
+): Promise<void> {
+  const fallBackToRealTime = (reason: string) => {
+    console.log(`${reason} This is a single run in real time.\n`);
     return stressInRealTime(lab, flags, names, signal);
   };
-  if (flags.firstNode === 0) return instead('Virtual time names the nodes from n1.');
+  if (flags.firstNode === 0) return fallBackToRealTime('Virtual time names the nodes from n1.');
+
   try {
-    await (runsTests ? runCourseTests : stressInVirtualTime)(lab, flags, names, signal);
+    if (usesCourseTests(lab, flags)) await runCourseTests(lab, flags, names, signal);
+    else await stressInVirtualTime(lab, flags, names, signal);
   } catch (error) {
-    // Ctrl-C also ends Go, which then seems to have failed.
+    // Ctrl-C also ends the Go compiler, which then seems to have failed.
     if (signal.aborted && (error instanceof NoVirtualTimeError || error instanceof UsageError)) {
       throw new UsageError('The build was interrupted.');
     }
     if (!(error instanceof NoVirtualTimeError)) throw error;
-    if (runsTests) {
+
+    if (usesCourseTests(lab, flags)) {
       throw new UsageError(`${error.message} Without it, use go test for the course's tests.`);
     }
-    await instead(error.message);
+    await fallBackToRealTime(error.message);
   }
 }

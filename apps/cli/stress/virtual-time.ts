@@ -1,4 +1,7 @@
-// `stress` in virtual time: builds a lab, tries many seeds, and runs the one that it reports again, with the student's prints.
+// The default mode of `stress` for a lab, which is a student's Go code for MIT 6.5840. It builds
+// the lab for virtual time, where the clock is simulated and a "plan" (seed, duration, nodes, and
+// faults) determines the whole run. It tries many seeds, and simplifies the plan of a failure. Then
+// it repeats the run that it will report, this time recording it with the student's prints.
 
 import { resolve } from 'node:path';
 import { ProgressLine } from '../../../lib/terminal/progress-line.ts';
@@ -29,13 +32,14 @@ import { printSummary } from '../common/log-files.ts';
 import type { StressFlags } from './flags.ts';
 import { buildStressPlan, defaultStressRuns } from './flags.ts';
 import {
+  computeExitCode,
   stressExitCodes,
   formatStressLessonCommand,
   prepareLookCloserSection,
   prepareRecordingPath,
 } from './results.ts';
 
-/** What the steps of the command share. */
+/** What the phases of the command share. */
 interface Session {
   readonly lab: Lab;
   readonly scenario: BuiltScenario;
@@ -44,63 +48,72 @@ interface Session {
   readonly progress: ProgressLine;
 }
 
-/** Throws NoVirtualTimeError before it has printed anything. */
+/**
+ * `names` is the JSON of the `--names` file. If virtual time is unavailable, this throws
+ * NoVirtualTimeError before it has printed a report, so the caller can fall back to real time.
+ */
 export async function stressInVirtualTime(
   lab: Lab,
   flags: StressFlags,
   names: unknown,
   signal: AbortSignal,
 ): Promise<void> {
-  const build = createGuardedFolder('raft-lab-');
+  const buildFolder = createGuardedFolder('raft-lab-');
   const progress = new ProgressLine();
   try {
     progress.show('Building for virtual time. The first time takes about half a minute.');
-    const program = await buildLabScenario(lab, build.path);
+    const program = await buildLabScenario(lab, buildFolder.path);
     const scenario = { program, title: `${lab.raft} (in virtual time)`, names };
     const session = { lab, scenario, flags, signal, progress };
-    // A mistake in --out must not cost a long search.
-    if (flags.out !== undefined) prepareRecordingPath(flags.out, true);
-    const [tally, shown] = await findRun(session);
-    if (shown) await reportRun(session, tally, shown);
+
+    // Make the --out folder now, so that a bad path fails before the long search.
+    if (flags.out !== undefined) prepareRecordingPath(flags.out, { isLab: true });
+
+    const { tally, outcome } = await findRunToReport(session);
+    if (outcome) await reportRun(session, tally, outcome);
     else reportInterruption(session);
   } finally {
     progress.clear();
-    build.remove();
+    buildFolder.remove();
   }
 }
 
-/** There is no run to show if the user interrupts the search before one has ended. */
-async function findRun({
-  scenario,
-  flags,
-  signal,
-  progress,
-}: Session): Promise<[SeedSearchTally, ScenarioOutcome | undefined]> {
-  const { runs = flags.seed === undefined ? defaultStressRuns : 1 } = flags;
+/** `outcome` is undefined if the user interrupts the search before any run has ended. */
+async function findRunToReport(
+  session: Session,
+): Promise<{ tally: SeedSearchTally; outcome: ScenarioOutcome | undefined }> {
+  const { scenario, flags, signal, progress } = session;
+  const defaultRuns = flags.seed === undefined ? defaultStressRuns : 1;
+  const runs = flags.runs ?? defaultRuns;
   const pool = new StressThreadPool();
   const tryPlans = createPlanRunner(pool, scenario, signal);
   const showRuns = (done: number, ms: number) =>
     progress.show(
       `${done} of ${formatGroupedCount(runs, 'run')} done, ${formatCoarseDuration(ms)} of virtual time`,
     );
-  const showBest = ({ seed, ms }: ScenarioOutcome) =>
+  const showSimplestFailure = ({ seed, ms }: ScenarioOutcome) =>
     progress.show(`Seed ${seed} fails after ${formatMsAsSeconds(ms)}. Looking for a simpler run`);
+
   try {
     progress.clear();
     showRuns(0, 0);
     const tally = await searchLabSeeds(tryPlans, {
       plan: buildStressPlan(flags, allFaults),
       runs,
-      // Persistence is a later part of the lab.
+      // A lab that turns out to have only elections gets the default faults, which exclude
+      // restarts, because persistence is a later part of the lab.
       electionFaults: flags.faults === undefined ? defaultStressFaults : undefined,
-      onProgress: (each) => showRuns(each.runs, each.sums.ms),
+      onProgress: (tallySoFar) => showRuns(tallySoFar.runs, tallySoFar.sums.ms),
     });
-    const { failure, shown } = tally;
-    if (!failure) return [tally, shown];
-    if (runs === 1) return [tally, failure];
+
+    const { failure } = tally;
+    if (!failure) return { tally, outcome: tally.shown };
+    // A user who asks for a single run gets exactly that run.
+    if (runs === 1) return { tally, outcome: failure };
+
     progress.clear();
-    showBest(failure);
-    return [tally, await shrinkFailingPlan(tryPlans, failure, showBest)];
+    showSimplestFailure(failure);
+    return { tally, outcome: await shrinkFailingPlan(tryPlans, failure, showSimplestFailure) };
   } finally {
     progress.clear();
     await pool.stop();
@@ -114,50 +127,55 @@ function reportInterruption({ scenario }: Session): void {
   process.exitCode = stressExitCodes.undecided;
 }
 
+/** Repeats a run from the search in order to record it, and prints the report. */
 async function reportRun(
   session: Session,
   tally: SeedSearchTally,
-  first: ScenarioOutcome,
+  original: ScenarioOutcome,
 ): Promise<void> {
   const { scenario, flags, progress } = session;
-  const { plan } = first;
-  const recording = prepareRecordingPath(flags.out, true);
+  const { plan } = original;
+  const recording = prepareRecordingPath(flags.out, { isLab: true });
   progress.show(`Recording seed ${plan.seed}, with your prints`);
-  // Ctrl-C must not cost what has been found. A second one ends the command.
+  // This run gets no abort signal, so that one Ctrl-C doesn't lose what the search has found. A
+  // second Ctrl-C ends the command.
   const run = await runLabScenario({ scenario, plan }, undefined, recording);
   progress.clear();
-  const second = summarizeScenarioRun(plan, run);
+
+  // The two runs differ if the lab is not deterministic. A failure in either of them counts.
+  const repeated = summarizeScenarioRun(plan, run);
   printSummary({
     title: scenario.title,
     summary: [
-      ...buildNondeterminismSections(first, second),
+      ...buildNondeterminismSections(original, repeated),
       ...summarizeSeedSearch(tally, run.judge, formatStressLessonCommand),
     ],
   });
-  // What either of the two runs has shown stands.
-  const verdicts = [first.verdict, second.verdict, tally.isInterrupted && 'undecided'];
-  process.exitCode =
-    stressExitCodes[
-      (['broken', 'undecided'] as const).find((each) => verdicts.includes(each)) ?? 'holds'
-    ];
-  const isFound = tally.failure && (tally.runs > 1 || first !== tally.failure);
-  const commands: LabeledLine[] = [
-    ...(isFound ? [['found', describeHowFound(tally, first)] as const] : []),
-    ['repeat', repeatCommand(session, plan)],
-    ['as text', `gzip -dc ${quoteForShell(recording)} | less`],
-  ];
-  printSummary({
-    summary: [await prepareLookCloserSection(run.judge, recording, flags, commands)],
+  process.exitCode = computeExitCode([original.verdict, repeated.verdict], {
+    isInterrupted: tally.isInterrupted,
   });
+
+  // Explain how a failure was found, unless it is simply the first run, unchanged.
+  const lines: LabeledLine[] = [];
+  const wasSimplified = original !== tally.failure;
+  if (tally.failure && (tally.runs > 1 || wasSimplified)) {
+    lines.push(['found', describeHowFound(tally, original)]);
+  }
+  lines.push(['repeat', formatRepeatCommand(session, plan)]);
+  lines.push(['as text', `gzip -dc ${quoteForShell(recording)} | less`]);
+  printSummary({ summary: [await prepareLookCloserSection(run.judge, recording, flags, lines)] });
 }
 
-/** It works from any folder. It names the defaults and each fault, because a later version may have others. */
-const repeatCommand = (
-  { lab, flags: { names } }: Session,
-  { seed, seconds, nodes, faults }: VirtualRunPlan,
-) =>
-  [
-    `${formatCommand('stress')} ${quoteForShell(lab.raft)} --seed ${seed} --seconds ${seconds} --nodes ${nodes}`,
-    `--faults ${faults.join(',') || 'none'}`,
-    ...(names === undefined ? [] : [`--names ${quoteForShell(resolve(names))}`]),
-  ].join(' ');
+/**
+ * Returns a command that repeats a run from any folder. It spells out the defaults and each fault,
+ * because a later release may change them.
+ */
+function formatRepeatCommand({ lab, flags }: Session, plan: VirtualRunPlan): string {
+  const faults = plan.faults.length > 0 ? plan.faults.join(',') : 'none';
+  const args = [
+    quoteForShell(lab.raft),
+    `--seed ${plan.seed} --seconds ${plan.seconds} --nodes ${plan.nodes} --faults ${faults}`,
+  ];
+  if (flags.names !== undefined) args.push(`--names ${quoteForShell(resolve(flags.names))}`);
+  return `${formatCommand('stress')} ${args.join(' ')}`;
+}
