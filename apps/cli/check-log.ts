@@ -1,4 +1,7 @@
-// `raft-notebook check-log FILE…`: reads what a real cluster has recorded, and says who led when and whether Raft's properties hold.
+// `raft-notebook check-log FILE…` reads what a real etcd cluster has recorded, and reports who led
+// when and whether Raft's properties hold. There are two kinds of input: traces of etcd's Raft
+// library, which record its events, and the ordinary logs of etcd servers, which show much less.
+// The analysis itself is in apps/etcd-logs.
 
 import { existsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -22,16 +25,24 @@ import { buildLessonFileUrl, formatLessonCommand } from './common/lesson-links.t
 import type { PrintableSummary } from './common/log-files.ts';
 import { expandFilePattern, printSummary, openLogSource } from './common/log-files.ts';
 
-/** What logs show. */
 export interface LogCheckResult extends Required<PrintableSummary> {
-  /** What happened, step by step. Only traces show that. */
+  /**
+   * What happened, in the format of our own recorded runs. Ordinary logs show too little for it.
+   */
   readonly trace?: Trace | undefined;
-  readonly placeOf?: (line: number) => string;
+  /** Formats the location in the input files of a line that the report cites. */
+  readonly formatLocation?: (line: number) => string;
 }
 
-const chapter = '14-operations';
+interface Flags {
+  readonly steps?: true;
+  readonly page?: string;
+}
 
-/** The heading of that chapter's lesson that explains each topic. */
+/** The chapter whose lesson the reports link to. */
+const lessonChapter = '14-operations';
+
+/** The heading in that lesson that explains each topic. */
 export const logTopicHeadings: Readonly<Record<LogLessonTopic, string>> = {
   'slow disk': 'A slow disk',
   'lost disk': 'A node loses its disk',
@@ -40,83 +51,6 @@ export const logTopicHeadings: Readonly<Record<LogLessonTopic, string>> = {
   'reading logs': 'Read a real log',
 };
 
-const anchorOf = (topic: LogLessonTopic) =>
-  logTopicHeadings[topic].toLowerCase().replaceAll(' ', '-');
-
-const lessonLine: LessonLineBuilder = (topic) => [
-  'lesson',
-  formatLessonCommand(chapter, anchorOf(topic)),
-  { linkText: logTopicHeadings[topic], address: buildLessonFileUrl(chapter, anchorOf(topic)) },
-];
-
-/** The lesson names its logs by their path in a checkout. In a project, only the package has them. */
-const orInPackage = (pattern: string) =>
-  dirname(pattern) === `chapters/${chapter}/logs` && !existsSync(dirname(pattern))
-    ? join(packageRoot, pattern)
-    : pattern;
-
-/** Checks logs of one cluster: traces of etcd's library, or etcd's ordinary logs. */
-export async function checkLogs(
-  patterns: readonly string[],
-  wantsSteps = false,
-): Promise<LogCheckResult> {
-  const given = patterns.map(orInPackage).flatMap(expandFilePattern);
-  const files = [...new Map(given.map((file) => [resolve(file), file])).values()];
-  const isShort = new Set(files.map((file) => basename(file))).size === files.length;
-  const traces: LineSource[] = [];
-  const ordinary: LineSource[] = [];
-  const quiet: string[] = [];
-  for (const file of files) {
-    const name = file === '-' ? 'standard input' : isShort ? basename(file) : file;
-    const source = withFlatJson(await openLogSource(file, name));
-    const kind = await detectLogFileKind(source);
-    if (kind.is === 'other') {
-      throw new UsageError(
-        `${file === '-' ? name : file}: ${kind.says} See: npx raft-notebook notebook etcd-logs`,
-      );
-    }
-    if (kind.is === 'quiet') quiet.push(`${name}: ${kind.says}`);
-    else (kind.is === 'trace' ? traces : ordinary).push(source);
-  }
-  if (traces.length + ordinary.length === 0) throw new UsageError(quiet[0]);
-  if (traces[0] && ordinary[0]) {
-    throw new UsageError(
-      `${traces[0].name} is a trace of etcd's library, and ${ordinary[0].name} is an ordinary log. Check each kind by itself.`,
-    );
-  }
-  const result = await (traces[0] ? checkTraces(traces, wantsSteps) : checkOrdinary(ordinary));
-  if (quiet.length === 0) return result;
-  const unused: SummarySection = { heading: 'Not used', lines: quiet.map((says) => ['', says]) };
-  return { ...result, summary: [...result.summary, unused] };
-}
-
-const namesOf = (sources: readonly LineSource[]) => sources.map(({ name }) => name).join(', ');
-
-async function checkTraces(
-  sources: readonly LineSource[],
-  wantsSteps: boolean,
-): Promise<LogCheckResult> {
-  const { report, story } = await checkEtcdTraces(sources, wantsSteps);
-  const { events, nodes, timeline } = report;
-  const count = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
-  return {
-    title: `${namesOf(sources)}: ${events} events of ${count} (${nodes.join(' ')})`,
-    summary: summarizeEtcdTraces(report),
-    trace: story && buildTraceFromKeyEvents(story, report, namesOf(sources)),
-    placeOf: timeline.formatLocation,
-  };
-}
-
-const checkOrdinary = async (sources: readonly LineSource[]): Promise<LogCheckResult> => ({
-  title: `${namesOf(sources)}: ${sources.length === 1 ? 'an ordinary log' : 'ordinary logs'} of etcd`,
-  summary: summarizeServerLogs(await readServerLogs(sources), lessonLine),
-});
-
-interface Flags {
-  readonly steps?: true;
-  readonly page?: string;
-}
-
 export const command = createSubcommand(
   'check-log',
   "Checks etcd's logs or traces of its Raft library: who led when, and whether the properties of Raft hold. Exit code 1 if one is broken.",
@@ -124,32 +58,153 @@ export const command = createSubcommand(
   .argument('[files...]', 'the logs of one cluster, plain or gzipped; - or none reads a pipe')
   .option('--steps', 'step through what happened')
   .option('--page <file>', 'write a page with a diagram of what happened')
-  .action(async (given: readonly string[], { steps, page }: Flags) => {
-    if (given.length === 0 && process.stdin.isTTY) {
+  .action(async (args: readonly string[], flags: Flags) => {
+    if (args.length === 0 && process.stdin.isTTY) {
       throw new UsageError(
         'Name a log, or send one through a pipe. See: npx raft-notebook notebook etcd-logs',
       );
     }
-    const files = given.length > 0 ? given : ['-'];
-    if (steps && files.includes('-')) {
-      throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
-    }
-    if (page !== undefined && !existsSync(dirname(page))) {
-      throw new UsageError(`--page can't write ${page}: there is no folder ${dirname(page)}.`);
-    }
-    if (page !== undefined) assertReplaceable(page, 'page', files);
-    // To tell the story of a long log takes as long as to check it.
-    const result = await checkLogs(files, steps === true || page !== undefined);
-    const { title, summary, trace, placeOf } = result;
+    const files = args.length > 0 ? args : ['-'];
+    checkFlags(flags, files);
+
+    // Building a trace from a long log takes as long as checking it, so it is done only on demand.
+    const { steps, page } = flags;
+    const wantsSteps = steps === true || page !== undefined;
+    const result = await checkLogs(files, wantsSteps);
+    const { title, summary, trace, formatLocation } = result;
     if (steps && !trace) {
       throw new UsageError(
         "--steps needs a trace of etcd's library. Ordinary logs show too little for it.",
       );
     }
+
     if (page !== undefined) {
-      writeFileSync(page, renderLogReportPage(title, summary, trace, placeOf));
+      writeFileSync(page, renderLogReportPage(title, summary, trace, formatLocation));
     }
     if (summary.some(({ isBad }) => isBad)) process.exitCode = 1;
+
     if (trace && steps) return openTrace(logChapter, trace);
     printSummary(result);
   });
+
+function checkFlags({ steps, page }: Flags, files: readonly string[]): void {
+  if (steps && files.includes('-')) {
+    throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
+  }
+
+  if (page === undefined) return;
+  if (!existsSync(dirname(page))) {
+    throw new UsageError(`--page can't write ${page}: there is no folder ${dirname(page)}.`);
+  }
+  assertReplaceable(page, 'page', files);
+}
+
+/**
+ * Checks the logs of one cluster, which must all be of one kind. `-` is the standard input. With
+ * `wantsSteps`, the result includes a `trace` if the logs allow it.
+ */
+export async function checkLogs(
+  patterns: readonly string[],
+  wantsSteps = false,
+): Promise<LogCheckResult> {
+  const { traces, serverLogs, unusedNotes } = await openLogsByKind(listFiles(patterns));
+  if (traces.length + serverLogs.length === 0) throw new UsageError(unusedNotes[0]);
+  if (traces[0] && serverLogs[0]) {
+    throw new UsageError(
+      `${traces[0].name} is a trace of etcd's library, and ${serverLogs[0].name} is an ordinary log. Check each kind by itself.`,
+    );
+  }
+
+  const result =
+    traces.length > 0 ? await checkTraces(traces, wantsSteps) : await checkServerLogs(serverLogs);
+  if (unusedNotes.length === 0) return result;
+
+  const unused: SummarySection = {
+    heading: 'Not used',
+    lines: unusedNotes.map((note) => ['', note]),
+  };
+  return { ...result, summary: [...result.summary, unused] };
+}
+
+/** Expands wildcards, and lists each file once, even if it was named in several ways. */
+function listFiles(patterns: readonly string[]): string[] {
+  const files = patterns.map(resolveLessonLogs).flatMap(expandFilePattern);
+  const filesByAbsolutePath = new Map(files.map((file) => [resolve(file), file]));
+  return [...filesByAbsolutePath.values()];
+}
+
+/**
+ * The lesson names its sample logs by their paths in a checkout. A student's project doesn't have
+ * that folder, so there the logs are read from the installed package.
+ */
+function resolveLessonLogs(pattern: string): string {
+  const folder = dirname(pattern);
+  const isLessonFolder = folder === `chapters/${lessonChapter}/logs`;
+  return isLessonFolder && !existsSync(folder) ? join(packageRoot, pattern) : pattern;
+}
+
+async function openLogsByKind(files: readonly string[]) {
+  const hasUniqueBasenames = new Set(files.map((file) => basename(file))).size === files.length;
+  const traces: LineSource[] = [];
+  const serverLogs: LineSource[] = [];
+  const unusedNotes: string[] = [];
+
+  for (const file of files) {
+    const fullName = file === '-' ? 'standard input' : file;
+    const name = hasUniqueBasenames ? basename(fullName) : fullName;
+    const source = withFlatJson(await openLogSource(file, name));
+
+    const kind = await detectLogFileKind(source);
+    switch (kind.is) {
+      case 'trace':
+        traces.push(source);
+        break;
+      case 'ordinary':
+        serverLogs.push(source);
+        break;
+      case 'quiet':
+        // This is an ordinary log without any line about elections.
+        unusedNotes.push(`${name}: ${kind.says}`);
+        break;
+      case 'other':
+        throw new UsageError(`${fullName}: ${kind.says} See: npx raft-notebook notebook etcd-logs`);
+    }
+  }
+  return { traces, serverLogs, unusedNotes };
+}
+
+async function checkTraces(
+  sources: readonly LineSource[],
+  wantsSteps: boolean,
+): Promise<LogCheckResult> {
+  const { report, story: keyEvents } = await checkEtcdTraces(sources, wantsSteps);
+  const { events, nodes, timeline } = report;
+  const nodeCount = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
+  return {
+    title: `${joinNames(sources)}: ${events} events of ${nodeCount} (${nodes.join(' ')})`,
+    summary: summarizeEtcdTraces(report),
+    trace: keyEvents && buildTraceFromKeyEvents(keyEvents, report, joinNames(sources)),
+    formatLocation: timeline.formatLocation,
+  };
+}
+
+async function checkServerLogs(sources: readonly LineSource[]): Promise<LogCheckResult> {
+  const kind = sources.length === 1 ? 'an ordinary log' : 'ordinary logs';
+  return {
+    title: `${joinNames(sources)}: ${kind} of etcd`,
+    summary: summarizeServerLogs(await readServerLogs(sources), buildLessonLine),
+  };
+}
+
+const joinNames = (sources: readonly LineSource[]) => sources.map(({ name }) => name).join(', ');
+
+/** Returns a line of the summary: its label, its text in a terminal, and its link in a page. */
+const buildLessonLine: LessonLineBuilder = (topic) => {
+  const heading = logTopicHeadings[topic];
+  const anchor = heading.toLowerCase().replaceAll(' ', '-');
+  return [
+    'lesson',
+    formatLessonCommand(lessonChapter, anchor),
+    { linkText: heading, address: buildLessonFileUrl(lessonChapter, anchor) },
+  ];
+};

@@ -1,4 +1,6 @@
-// `raft-notebook hint 3 grant-vote`: helps with a gap of a chapter's exercise, a little more each time.
+// `raft-notebook hint 3 grant-vote` gives a hint for a gap, which is a rule that a chapter's
+// exercise leaves for the student to write. Each gap has three hints, and each says more than the
+// one before. Without a rule's name, the command lists the gaps that still have a `todo`.
 
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { Argument } from 'commander';
@@ -20,6 +22,7 @@ import { chapterArgumentHelp, parseGradedChapter } from './common/choose-chapter
 import { resolveInProject } from './common/project.ts';
 
 const levels = ['1', '2', '3'];
+const textWidth = 80;
 
 export const command = createSubcommand('hint', "Helps with the gaps of a chapter's exercise.")
   .argument('<chapter>', chapterArgumentHelp, parseGradedChapter)
@@ -34,82 +37,97 @@ export const command = createSubcommand('hint', "Helps with the gaps of a chapte
     );
   });
 
-function writtenIn(file: string): string {
-  if (!existsSync(file)) return '';
-  if (statSync(file).size > maxSourceBytes) {
-    throw new UsageError(`${file} is too long: ${sourceLimitText}.`);
-  }
-  return decodeSavedText(readFileSync(file));
-}
-
-/** The gaps that are left in the student's file, which may be from an earlier release, or else those of today's exercise. */
+/**
+ * Lists the gaps that are left in the student's file, which may be from an earlier release. Without
+ * such a file, it lists all gaps of the current exercise.
+ */
 export function formatGapList(chapter: Chapter, file = ''): string {
-  const written = writtenIn(file);
-  const all = listGaps(chapter, hasRuleList(written) ? written : undefined).map(({ rule }) => rule);
-  const todos = findTodoLines(written);
+  const source = readExercise(file);
+  const hasRules = hasRuleList(source);
+  const gapRules = listGaps(chapter, hasRules ? source : undefined).map(({ rule }) => rule);
+  const todos = findTodoLines(source);
   const number = parseChapterNumber(chapter.name);
-  if (hasRuleList(written) && todos.size === 0) {
+
+  if (hasRules && todos.size === 0) {
+    const names = gapRules.map(({ name }) => name);
     return [
       `Chapter ${number}, ${chapter.title}: no gaps are left in ${exerciseFile(chapter)}`,
       `To check it: ${formatCommand('watch')} ${number}`,
       '',
       ...wrapToColumns(
-        `If a test fails, there are general hints for ${all.map(({ name }) => name).join(', ')}.`,
-        80,
+        `If a test fails, there are general hints for ${names.join(', ')}.`,
+        textWidth,
       ),
-      `For a hint: ${formatCommand('hint')} ${number} ${all[0]?.name}`,
+      `For a hint: ${formatCommand('hint')} ${number} ${names[0]}`,
       '',
     ].join('\n');
   }
-  const left = all.filter(({ name }) => todos.has(name));
-  const rules = left.length > 0 ? left : all;
-  const width = Math.max(...rules.map(({ name }) => name.length)) + 2;
+
+  const unwrittenRules = gapRules.filter(({ name }) => todos.has(name));
+  const rules = unwrittenRules.length > 0 ? unwrittenRules : gapRules;
+  const nameWidth = Math.max(...rules.map(({ name }) => name.length)) + 2;
+  const ruleLines = rules.flatMap((rule) =>
+    wrapBesideLabel(`  ${rule.name.padEnd(nameWidth)}`, rulePurposeOf(chapter, rule), textWidth),
+  );
   return [
     `Chapter ${number}, ${chapter.title}: the gaps in ${exerciseFile(chapter)}`,
     '',
-    ...rules.flatMap((rule) =>
-      wrapBesideLabel(`  ${rule.name.padEnd(width)}`, rulePurposeOf(chapter, rule), 80),
-    ),
+    ...ruleLines,
     '',
     `For a hint: ${formatCommand('hint')} ${number} ${rules[0]?.name}`,
     '',
   ].join('\n');
 }
 
-/** The rule whose hints cover a function such as `majority`: its todo names the rule. Once it is written, the hints that call it do. */
-function ruleOfFunction(chapter: Chapter, name: string, written: string): string | undefined {
-  if (!/^\w+$/.test(name)) return undefined;
-  const declared = parseModuleOutline(written).declared.find((each) => each.name === name);
-  const [inTodo] = findTodoLines(declared?.statement.text ?? '').keys();
-  const call = RegExp(`(?<![.\\w])${name}\\(`);
-  return (
-    inTodo ?? listRulesWithHints(chapter).find(({ hint }) => call.test(hint.join(' ')))?.rule.name
-  );
+/** Formats one hint for a rule. Throws UsageError if the exercise has no such gap. */
+export function formatRuleHint(chapter: Chapter, name: string, level: string, file = ''): string {
+  // This includes rules that students are given, because an exercise from an earlier release may
+  // have them as gaps.
+  const gaps = listRulesWithHints(chapter).map((gap) => ({ name: gap.rule.name, ...gap }));
+
+  // The student may have named a helper function instead of a rule.
+  const suggestion = findRuleForFunction(chapter, name, readExercise(file));
+  if (suggestion !== undefined && !gaps.some((gap) => gap.name === name)) {
+    throw new UsageError(`There is no gap '${name}'. Did you mean ${suggestion}?`);
+  }
+
+  const { rule, hint: hints } = requireByName(name, gaps, 'gap');
+  const description = level === '1' ? rulePurposeOf(chapter, rule) : rule.says;
+  const hint = hints[Number(level) - 1];
+  const lines = [
+    ...wrapToColumns(`${rule.name}: ${description} (${rule.paper})`, textWidth),
+    '',
+    ...wrapToColumns(`General hint ${level} of ${hints.length}. ${hint}`, textWidth),
+  ];
+
+  const nextLevel = levels[levels.indexOf(level) + 1];
+  if (nextLevel !== undefined) {
+    const number = parseChapterNumber(chapter.name);
+    lines.push('', `The next one: ${formatCommand('hint')} ${number} ${rule.name} ${nextLevel}`);
+  }
+  return `${lines.join('\n')}\n`;
 }
 
-/** One hint for a rule. Throws UsageError if the exercise has no such gap. */
-export function formatRuleHint(chapter: Chapter, name: string, level: string, file = ''): string {
-  // An exercise from an earlier release also asks for the rules that now come finished.
-  const gaps = listRulesWithHints(chapter).map((gap) => ({ name: gap.rule.name, ...gap }));
-  const meant = ruleOfFunction(chapter, name, writtenIn(file));
-  if (meant !== undefined && !gaps.some((gap) => gap.name === name)) {
-    throw new UsageError(`There is no gap '${name}'. Did you mean ${meant}?`);
+/** Returns the name of the rule whose hints cover a helper function, such as `majority`. */
+function findRuleForFunction(chapter: Chapter, name: string, source: string): string | undefined {
+  if (!/^\w+$/.test(name)) return undefined;
+
+  // Until the function is written, the `todo` in its body names the rule.
+  const declaration = parseModuleOutline(source).declared.find((each) => each.name === name);
+  const [ruleInTodo] = findTodoLines(declaration?.statement.text ?? '').keys();
+  if (ruleInTodo !== undefined) return ruleInTodo;
+
+  // Otherwise, look for a hint that calls it: `majority(`, but not `me.majority(`.
+  const callPattern = RegExp(`(?<![.\\w])${name}\\(`);
+  const gap = listRulesWithHints(chapter).find(({ hint }) => callPattern.test(hint.join(' ')));
+  return gap?.rule.name;
+}
+
+/** Returns the student's source code, or an empty string if the file doesn't exist. */
+function readExercise(file: string): string {
+  if (!existsSync(file)) return '';
+  if (statSync(file).size > maxSourceBytes) {
+    throw new UsageError(`${file} is too long: ${sourceLimitText}.`);
   }
-  const { rule, hint } = requireByName(name, gaps, 'gap');
-  const next = levels[levels.indexOf(level) + 1];
-  return [
-    ...wrapToColumns(
-      `${rule.name}: ${level === '1' ? rulePurposeOf(chapter, rule) : rule.says} (${rule.paper})`,
-      80,
-    ),
-    '',
-    ...wrapToColumns(`General hint ${level} of ${hint.length}. ${hint[Number(level) - 1]}`, 80),
-    ...(next === undefined
-      ? []
-      : [
-          '',
-          `The next one: ${formatCommand('hint')} ${parseChapterNumber(chapter.name)} ${rule.name} ${next}`,
-        ]),
-    '',
-  ].join('\n');
+  return decodeSavedText(readFileSync(file));
 }

@@ -1,4 +1,6 @@
-// `raft-notebook notebook`: serves the notebook on this machine.
+// `raft-notebook notebook` serves the website with the lessons on this computer, using esbuild's
+// web server. Given the recording of a `stress` run, it also serves an excerpt of that run, which
+// the user can step through at recording.html.
 
 import {
   copyFileSync,
@@ -28,100 +30,11 @@ import { openLogSource } from './common/log-files.ts';
 
 const host = '127.0.0.1';
 
-/** A browser keeps its saved work by port, so the first one comes first. The database of chapter 13 needs 8001 to 8107. */
-const usualPorts = [8000, ...Array.from({ length: 20 }, (_, place) => 8200 + place)];
-
-const isFree = (port: number) =>
-  new Promise<boolean>((resolve) => {
-    const server = createServer().on('error', () => resolve(false));
-    server.listen(port, host, () => server.close(() => resolve(true)));
-  });
-
-async function firstFree(ports: readonly number[]): Promise<number> {
-  for (const port of ports) if (await isFree(port)) return port;
-  throw new UsageError(`Port ${ports[0]} is taken. Choose another with --port.`);
-}
-
-/** Adds `moment.json` to what is served without writing it, because the folder may be that of an installed package. */
-const fromMemory = (folder: string, contents: string): BuildOptions => ({
-  entryPoints: ['moment.json'],
-  outfile: join(folder, 'moment.json'),
-  write: false,
-  plugins: [
-    {
-      name: 'moment',
-      setup(build) {
-        build.onResolve({ filter: /./ }, ({ path }) => ({ path, namespace: 'memory' }));
-        build.onLoad({ filter: /./ }, () => ({ contents, loader: 'copy' }));
-      },
-    },
-  ],
-});
-
-/** Serves a built website on this machine. With port 0, the system chooses one. */
-export async function serveSiteFolder(folder: string, wanted = 0, moment?: RecordingExcerpt) {
-  const server = await context(moment ? fromMemory(folder, JSON.stringify(moment)) : {});
-  const { port } = await server.serve({ host, port: wanted, servedir: folder });
-  return { address: `http://localhost:${port}/`, stop: () => server.dispose() };
-}
-
-/** Unlike `cpSync`, it makes folders that can be deleted again, even if the package is read-only. */
-function copyFiles(from: string, to: string, names: RegExp): void {
-  for (const file of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
-    if (!names.test(basename(file))) continue;
-    mkdirSync(dirname(join(to, file)), { recursive: true });
-    copyFileSync(join(from, file), join(to, file));
-  }
-}
-
-/** A package comes with its website, apart from the pictures in traces/. In a checkout, the lessons may have changed. */
-async function siteFolder(): Promise<string> {
-  const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
-  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-  if (existsSync(join(packageRoot, 'apps/website/html/site.ts'))) {
-    console.log('Building the notebook takes a few seconds.');
-    await (await import('../website/html/site.ts')).buildSite(folder);
-  } else {
-    copyFiles(join(packageRoot, 'dist/site'), folder, /\./);
-    copyFiles(join(packageRoot, 'traces'), join(folder, 'traces'), /\.svg$/);
-  }
-  return folder;
-}
-
-/** The address of the page that is called `3`, `capstone`, `figure-2`, or `docs/figure-2.md`, and maybe has a `#heading`. */
-export function resolveNotebookPage(typed: string): string | undefined {
-  const [name = '', heading] = typed.split('#');
-  const lesson = name === 'capstone' ? name : findChapterName(name);
-  const [, doc] = /^(?:docs\/)?([a-z\d-]+)(?:\.md)?$/.exec(name) ?? [];
-  const anchor = heading ? `#${heading}` : '';
-  if (lesson) return `chapters/${lesson}/index.html${anchor}`;
-  return doc && existsSync(join(packageRoot, 'docs', `${doc}.md`))
-    ? `docs/${doc}.html${anchor}`
-    : undefined;
-}
-
-/** A recording may have any name. But `capstone` is also a folder, and `docs/api.md` a file of a checkout. */
-const mayBeRecording = (path: string): boolean =>
-  !path.endsWith('.md') && statSync(path, { throwIfNoEntry: false })?.isDirectory() === false;
-
-async function momentOf(file: string, namesFile: string | undefined): Promise<RecordingExcerpt> {
-  if (!existsSync(file)) {
-    throw new UsageError(
-      `There is no file ${file}. Expected a recording, or a page such as 3, capstone, or figure-2.`,
-    );
-  }
-  const names =
-    namesFile === undefined ? undefined : parseNameMapping(readLenientJson(namesFile), namesFile);
-  const source = await openLogSource(file, basename(file));
-  const header = await readRecordingHeader(source);
-  if (!header) throw new UsageError(`${file} is no recording of a stress run.`);
-  return readRecordingExcerpt(
-    source,
-    await judgeRecording(source, header, names),
-    buildLessonSitePath,
-    names,
-  );
-}
+/**
+ * A browser stores the reader's work separately for each port, so we always try 8000 first. The
+ * fallbacks start at 8200, because the database of chapter 13 needs 8001 to 8107.
+ */
+const defaultPorts = [8000, ...Array.from({ length: 20 }, (_, offset) => 8200 + offset)];
 
 interface Flags {
   readonly port?: number;
@@ -145,20 +58,151 @@ export const command = createSubcommand(
     'where it listens (default: 8000, or else the first free one from 8200)',
     positiveIntegerUpTo(65_535),
   )
-  .action(async (what: string | undefined, { port, names }: Flags) => {
-    const page = what === undefined || mayBeRecording(what) ? undefined : resolveNotebookPage(what);
-    const recording = page === undefined ? what : undefined;
-    if (recording === undefined && names !== undefined) {
+  .action(async (target: string | undefined, flags: Flags) => {
+    const { page, recording } = parseTarget(target);
+    if (recording === undefined && flags.names !== undefined) {
       throw new UsageError('--names is for a recording.');
     }
-    const moment = recording === undefined ? undefined : await momentOf(recording, names);
-    const free = await firstFree(port === undefined ? usualPorts : [port]);
-    // esbuild's server would outlive a process that takes a while to delete its folder.
+    const excerpt = recording === undefined ? undefined : await readExcerpt(recording, flags.names);
+    const port = await findFreePort(flags.port === undefined ? defaultPorts : [flags.port]);
+
+    // Stop esbuild first, or its server would live on while we delete the temporary folder.
     const quit = () => void stop().finally(() => process.exit());
     process.once('SIGINT', quit).once('SIGTERM', quit);
-    const { address } = await serveSiteFolder(await siteFolder(), free, moment);
-    const where = moment
-      ? `recording is at ${address}recording.html`
-      : `notebook is at ${address}${page ?? ''}`;
-    console.log(`The ${where} until you press Ctrl-C.`);
+
+    const { address } = await serveSiteFolder(await prepareSiteFolder(), port, excerpt);
+    if (excerpt) {
+      console.log(`The recording is at ${address}recording.html until you press Ctrl-C.`);
+    } else {
+      console.log(`The notebook is at ${address}${page ?? ''} until you press Ctrl-C.`);
+    }
   });
+
+/** Decides whether the argument names a page of the website or a recording. */
+function parseTarget(target: string | undefined): { page?: string; recording?: string } {
+  if (target === undefined) return {};
+  if (mayBeRecording(target)) return { recording: target };
+
+  // If it is no page either, reading it as a recording reports the mistake.
+  const page = resolveNotebookPage(target);
+  return page === undefined ? { recording: target } : { page };
+}
+
+/**
+ * A recording may have any name, so an existing file counts as one. But in a checkout, the page
+ * `docs/api.md` is also a file, and in a project, `capstone` is also a folder.
+ */
+function mayBeRecording(path: string): boolean {
+  if (path.endsWith('.md')) return false;
+
+  const stats = statSync(path, { throwIfNoEntry: false });
+  return stats !== undefined && !stats.isDirectory();
+}
+
+/**
+ * Returns the path in the website of a page that is given as `3`, `capstone`, `figure-2`, or
+ * `docs/figure-2.md`, optionally followed by `#heading`.
+ */
+export function resolveNotebookPage(input: string): string | undefined {
+  const [name = '', heading] = input.split('#');
+  const anchor = heading ? `#${heading}` : '';
+
+  const lesson = name === 'capstone' ? name : findChapterName(name);
+  if (lesson) return `chapters/${lesson}/index.html${anchor}`;
+
+  const docName = /^(?:docs\/)?([a-z\d-]+)(?:\.md)?$/.exec(name)?.[1];
+  if (!docName || !existsSync(join(packageRoot, 'docs', `${docName}.md`))) return undefined;
+  return `docs/${docName}.html${anchor}`;
+}
+
+/** Judges a recording, and returns the part of it that is worth showing. */
+async function readExcerpt(file: string, namesFile: string | undefined): Promise<RecordingExcerpt> {
+  if (!existsSync(file)) {
+    throw new UsageError(
+      `There is no file ${file}. Expected a recording, or a page such as 3, capstone, or figure-2.`,
+    );
+  }
+
+  const names =
+    namesFile === undefined ? undefined : parseNameMapping(readLenientJson(namesFile), namesFile);
+  const source = await openLogSource(file, basename(file));
+  const header = await readRecordingHeader(source);
+  if (!header) throw new UsageError(`${file} is no recording of a stress run.`);
+
+  const judge = await judgeRecording(source, header, names);
+  return readRecordingExcerpt(source, judge, buildLessonSitePath, names);
+}
+
+async function findFreePort(ports: readonly number[]): Promise<number> {
+  for (const port of ports) {
+    if (await isPortFree(port)) return port;
+  }
+  throw new UsageError(`Port ${ports[0]} is taken. Choose another with --port.`);
+}
+
+const isPortFree = (port: number) =>
+  new Promise<boolean>((resolve) => {
+    const server = createServer().on('error', () => resolve(false));
+    server.listen(port, host, () => server.close(() => resolve(true)));
+  });
+
+/** Puts the website into a temporary folder, which is deleted when the process exits. */
+async function prepareSiteFolder(): Promise<string> {
+  const folder = mkdtempSync(join(tmpdir(), 'raft-notebook-'));
+  process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
+
+  const isCheckout = existsSync(join(packageRoot, 'apps/website/html/site.ts'));
+  if (isCheckout) {
+    // The lessons may have been edited, so the website is built anew.
+    console.log('Building the notebook takes a few seconds.');
+    const { buildSite } = await import('../website/html/site.ts');
+    await buildSite(folder);
+  } else {
+    // An installed package has the built website, except for the pictures in traces/.
+    copyFiles(join(packageRoot, 'dist/site'), folder, /\./);
+    copyFiles(join(packageRoot, 'traces'), join(folder, 'traces'), /\.svg$/);
+  }
+  return folder;
+}
+
+/**
+ * Copies the files whose names match; the pattern must not match a folder. Unlike `cpSync`, this
+ * makes folders that can be deleted again, even if the package is read-only.
+ */
+function copyFiles(from: string, to: string, namePattern: RegExp): void {
+  for (const file of readdirSync(from, { recursive: true, encoding: 'utf8' })) {
+    if (!namePattern.test(basename(file))) continue;
+    mkdirSync(dirname(join(to, file)), { recursive: true });
+    copyFileSync(join(from, file), join(to, file));
+  }
+}
+
+/** Serves a built website on this computer. With port 0, the system chooses a free port. */
+export async function serveSiteFolder(
+  folder: string,
+  requestedPort = 0,
+  excerpt?: RecordingExcerpt,
+) {
+  const server = await context(excerpt ? buildExcerptOptions(folder, JSON.stringify(excerpt)) : {});
+  const { port } = await server.serve({ host, port: requestedPort, servedir: folder });
+  return { address: `http://localhost:${port}/`, stop: () => server.dispose() };
+}
+
+/**
+ * Makes esbuild serve an excerpt as `moment.json` from memory. The file is not written, because the
+ * folder may belong to an installed package.
+ */
+const buildExcerptOptions = (folder: string, contents: string): BuildOptions => ({
+  entryPoints: ['moment.json'],
+  outfile: join(folder, 'moment.json'),
+  write: false,
+  plugins: [
+    {
+      name: 'moment',
+      setup(build) {
+        build.onResolve({ filter: /./ }, ({ path }) => ({ path, namespace: 'memory' }));
+        build.onLoad({ filter: /./ }, () => ({ contents, loader: 'copy' }));
+      },
+    },
+  ],
+});

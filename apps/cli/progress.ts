@@ -1,8 +1,10 @@
-// `raft-notebook progress`: shows how much of each chapter's exercise is done, and what to do next.
+// `raft-notebook progress` grades each chapter's exercise, prints a table of the results, and says
+// what to do next. The columns count the rules that the student has written, the attacks survived
+// (scripted runs that each expose a mistake in one rule), and the tests passed.
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { gradedChapters as chapters } from '../../chapters/chapters.ts';
+import { gradedChapters } from '../../chapters/chapters.ts';
 import { nextChapterCheckFor } from '../../chapters/teaching/exercises/next-chapter.ts';
 import { countWrittenRules, countTodos } from '../../lib/exercise/gaps.ts';
 import { formatTypeNotes } from '../../lib/grader/report/type-notes.ts';
@@ -33,6 +35,13 @@ import { tryInNextChapter } from '../grader/next-chapter.ts';
 import { openSubmissionAtPath, exerciseTextOf } from '../grader/submission/submissions.ts';
 import { Workers } from '../grader/jobs/workers.ts';
 
+/** The header row in `showProgress` is aligned with these widths. */
+const columnWidths = { number: 2, written: 9, attacks: 9, tests: 11 };
+const maxMessageLength = 400;
+
+type Course = Awaited<ReturnType<typeof loadCourse>>;
+type ExerciseProgress = Awaited<ReturnType<typeof gradeExercise>>;
+
 export const command = createSubcommand(
   'progress',
   'Shows how many rules of each exercise are written, how many attacks it survives, how many tests pass, and what to do next.',
@@ -44,79 +53,122 @@ export const command = createSubcommand(
     await showProgress(folder, workers).finally(() => workers.stop());
   });
 
+/** `folder` is a project, or the `chapters` folder in it. */
 async function showProgress(folder: string, workers: Workers): Promise<void> {
-  const inner = existsSync(join(folder, 'chapters')) ? join(folder, 'chapters') : folder;
-  const fileOf = ({ name }: { readonly name: string }) => join(inner, name, 'exercise.ts');
-  const present = chapters.filter((chapter) => existsSync(fileOf(chapter)));
-  if (present.length === 0) {
+  const chaptersFolder = existsSync(join(folder, 'chapters')) ? join(folder, 'chapters') : folder;
+  const exercisePath = (chapterName: string) => join(chaptersFolder, chapterName, 'exercise.ts');
+  const chapters = gradedChapters.filter(({ name }) => existsSync(exercisePath(name)));
+  if (chapters.length === 0) {
     throw new UsageError(
-      `There is no exercise in ${folder}. Expected files such as ${fileOf({ name: '03-voting' })}.`,
+      `There is no exercise in ${folder}. Expected files such as ${exercisePath('03-voting')}.`,
     );
   }
-  const width = Math.max(...present.map(({ title }) => title.length));
-  process.stdout.write(`${'chapter'.padEnd(width + 3)}   written   attacks  tests pass\n`);
-  const course = await loadCourse(undefined, present);
-  let unsolved: Chapter | undefined;
-  for (const chapter of present) {
-    const submission = await openSubmissionAtPath(fileOf(chapter), { chapters: [chapter] });
-    const text = exerciseTextOf(submission, chapter);
-    const { written, all } = countWrittenRules(chapter, text);
-    const options = {
-      course,
-      workers,
-      seed: 1,
-      skipTypes: written === 0 && countTodos(text) > 0,
-      runs: { folder: resolveInProject('graded/runs') },
-      skipsSandbox: true,
-    };
-    const checked = await gradeWithDiagnostics({}, (told) =>
-      gradeSubmission(submission, { ...options, ...told }),
-    );
-    const { tests } = checked.report;
-    const attacks = collectAttackResults(checked.report);
-    const passed = tests.filter(isPassed).length;
-    const tested = { ...checked, text, attacks };
-    const ahead =
-      pickNextCheckingStage(collectExerciseFacts(tested, 'nextChapter')) &&
-      nextChapterCheckFor(chapter);
-    const nextChapterFailure = ahead && (await tryInNextChapter(ahead, submission, { workers }));
-    const known = { ...tested, nextChapterFailure };
-    const { kind, problem = findExerciseBlockingError(known)?.problem } = computeExerciseStatus(
-      collectExerciseFacts(known),
-    );
-    const isSolved = kind === 'solved';
-    if (!isSolved) unsolved ??= chapter;
-    // A node can work without our names for its rules, as with a handwritten `step`. Then there is nothing to count.
-    const hasOwnDesign = written < all && countTodos(text) === 0 && passed > 0;
-    const cells = [
-      `${parseChapterNumber(chapter.name)}`.padStart(2),
-      chapter.title.padEnd(width),
-      (hasOwnDesign ? '' : `${written} of ${all}`).padStart(9),
-      (attacks.length > 0 ? `${countSurvived(attacks)} of ${attacks.length}` : '').padStart(9),
-      `${passed} of ${tests.length}`.padStart(11),
-      isSolved ? '✓ solved' : '',
-    ];
-    process.stdout.write(`${cells.join(' ').trimEnd()}\n`);
-    if (problem) process.stdout.write(`   ✗ ${sanitizeLine(problem.says, 400)}\n`);
-    else {
-      for (const note of formatTypeNotes(triageTypeErrors(checked.typeErrors).notes, 1)) {
-        process.stdout.write(`   Note: ${sanitizeLine(note, 400)}\n`);
-      }
-    }
+
+  const titleWidth = Math.max(...chapters.map(({ title }) => title.length));
+  const chapterHeading = 'chapter'.padEnd(columnWidths.number + 1 + titleWidth);
+  process.stdout.write(`${chapterHeading}   written   attacks  tests pass\n`);
+
+  const course = await loadCourse(undefined, chapters);
+  let firstUnsolved: Chapter | undefined;
+  for (const chapter of chapters) {
+    const progress = await gradeExercise(chapter, exercisePath(chapter.name), course, workers);
+    if (!progress.isSolved) firstUnsolved ??= chapter;
+    process.stdout.write(`${formatRow(chapter, progress, titleWidth)}\n`);
+    printProblemOrNotes(progress);
   }
-  const own = await checkCapstoneProgress(join(inner, '..', capstoneName), workers);
-  if (own !== '') process.stdout.write(`\n${own}`);
-  process.stdout.write(
-    `\n${unsolved ? nextStep(unsolved, fileOf(unsolved)) : 'All chapters are solved.'}\n`,
-  );
+
+  const capstoneFolder = join(chaptersFolder, '..', capstoneName);
+  const capstoneProgress = await checkCapstoneProgress(capstoneFolder, workers);
+  if (capstoneProgress !== '') process.stdout.write(`\n${capstoneProgress}`);
+
+  const advice = firstUnsolved
+    ? describeNextStep(firstUnsolved, exercisePath(firstUnsolved.name))
+    : 'All chapters are solved.';
+  process.stdout.write(`\n${advice}\n`);
 }
 
-function nextStep(chapter: Chapter, file: string): string {
-  const argument =
-    file === resolveInProject(exerciseFile(chapter)) ? '' : ` ${quoteForShell(file)}`;
+async function gradeExercise(chapter: Chapter, file: string, course: Course, workers: Workers) {
+  const submission = await openSubmissionAtPath(file, { chapters: [chapter] });
+  const text = exerciseTextOf(submission, chapter);
+  const ruleCounts = countWrittenRules(chapter, text);
+  const hasTodos = countTodos(text) > 0;
+
+  const isUnstarted = ruleCounts.written === 0 && hasTodos;
+  const options = {
+    course,
+    workers,
+    seed: 1,
+    skipTypes: isUnstarted,
+    runs: { folder: resolveInProject('graded/runs') },
+    skipsSandbox: true,
+  };
+  const graded = await gradeWithDiagnostics({}, (listener) =>
+    gradeSubmission(submission, { ...options, ...listener }),
+  );
+  const { report, typeErrors } = graded;
+  const attacks = collectAttackResults(report);
+  const findings = { ...graded, text, attacks };
+
+  // Some exercises count as solved only if they also work inside the next chapter's node. That last
+  // stage is due only if the exercise is complete and has shown no fault so far.
+  const dueStage = pickNextCheckingStage(collectExerciseFacts(findings, 'nextChapter'));
+  const nextChapterCheck = dueStage === undefined ? undefined : nextChapterCheckFor(chapter);
+  const nextChapterFailure =
+    nextChapterCheck && (await tryInNextChapter(nextChapterCheck, submission, { workers }));
+
+  const allFindings = { ...findings, nextChapterFailure };
+  const status = computeExerciseStatus(collectExerciseFacts(allFindings));
+  return {
+    isSolved: status.kind === 'solved',
+    problem: status.problem ?? findExerciseBlockingError(allFindings)?.problem,
+    ruleCounts,
+    hasTodos,
+    attacks,
+    tests: report.tests,
+    typeErrors,
+  };
+}
+
+function formatRow(chapter: Chapter, progress: ExerciseProgress, titleWidth: number): string {
+  const { ruleCounts, hasTodos, attacks, tests, isSolved } = progress;
+  const passedCount = tests.filter(isPassed).length;
+
+  // A node can work without our names for its rules, for example with a handwritten `step`. Then
+  // there are no rules to count.
+  const hasCustomDesign = ruleCounts.written < ruleCounts.all && !hasTodos && passedCount > 0;
+  const writtenCell = hasCustomDesign ? '' : `${ruleCounts.written} of ${ruleCounts.all}`;
+  const attacksCell = attacks.length > 0 ? `${countSurvived(attacks)} of ${attacks.length}` : '';
+
+  const cells = [
+    `${parseChapterNumber(chapter.name)}`.padStart(columnWidths.number),
+    chapter.title.padEnd(titleWidth),
+    writtenCell.padStart(columnWidths.written),
+    attacksCell.padStart(columnWidths.attacks),
+    `${passedCount} of ${tests.length}`.padStart(columnWidths.tests),
+    isSolved ? '✓ solved' : '',
+  ];
+  return cells.join(' ').trimEnd();
+}
+
+function printProblemOrNotes({ problem, typeErrors }: ExerciseProgress): void {
+  if (problem) {
+    process.stdout.write(`   ✗ ${sanitizeLine(problem.says, maxMessageLength)}\n`);
+    return;
+  }
+
+  const maxNotes = 1;
+  for (const note of formatTypeNotes(triageTypeErrors(typeErrors).notes, maxNotes)) {
+    process.stdout.write(`   Note: ${sanitizeLine(note, maxMessageLength)}\n`);
+  }
+}
+
+function describeNextStep(chapter: Chapter, file: string): string {
+  const number = parseChapterNumber(chapter.name);
+  const isDefaultFile = file === resolveInProject(exerciseFile(chapter));
+  const fileArgument = isDefaultFile ? '' : ` ${quoteForShell(file)}`;
   return (
-    `Next: ${formatCommand('watch')} ${parseChapterNumber(chapter.name)}${argument}\n` +
+    `Next: ${formatCommand('watch')} ${number}${fileArgument}\n` +
     `      and edit ${file}\n` +
-    `The lesson: ${formatPageCommand(parseChapterNumber(chapter.name))}`
+    `The lesson: ${formatPageCommand(number)}`
   );
 }

@@ -1,4 +1,6 @@
-// What a chapter's run.ts calls. A project imports it as `raft-notebook/run`.
+// Each chapter has a run.ts, which opens that chapter in the terminal as `raft-notebook run` does.
+// This is the function that those files call. A student's project imports it as
+// `raft-notebook/run`.
 
 import { buildChapterCommand } from '../../lib/stepper/open.ts';
 import { runAsMain } from '../../lib/terminal/flags.ts';
@@ -7,9 +9,12 @@ import type { ChapterFlags } from './common/open-chapter.ts';
 import { openChapterWithFlags, withChapterFlags } from './common/open-chapter.ts';
 
 /** Opens a chapter, such as `03-voting`, with the flags on this process's command line. */
-export const runChapter = (name: string): Promise<void> =>
-  runAsMain(
-    withChapterFlags(buildChapterCommand(name)).action(async (flags: ChapterFlags) =>
-      openChapterWithFlags(await loadChapterByName(parseChapterName(name)), flags),
-    ),
+export function runChapter(name: string): Promise<void> {
+  const command = withChapterFlags(buildChapterCommand(name)).action(
+    async (flags: ChapterFlags) => {
+      const chapter = await loadChapterByName(parseChapterName(name));
+      return openChapterWithFlags(chapter, flags);
+    },
   );
+  return runAsMain(command);
+}

@@ -1,9 +1,11 @@
-// `raft-notebook run 3`: opens a chapter in the stepper, one of its challenges, or a recorded run.
+// `raft-notebook run 3` opens the stepper, which shows a run step by step in the terminal. Its
+// argument is a chapter or a trace, which is a recorded run. A trace is given by its path, or by
+// its name if it comes with the package.
 
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Chapter } from '../../lib/chapter/scenario.ts';
 import { packageRoot } from '../../lib/root.ts';
-import type { StepperFlags } from '../../lib/stepper/open.ts';
 import { openStepper, withStepperFlags } from '../../lib/stepper/open.ts';
 import { createSubcommand, UsageError } from '../../lib/terminal/flags.ts';
 import { loadChapterByName, parseChapterName } from './common/chapter-names.ts';
@@ -14,7 +16,13 @@ import {
   withChapterFlags,
 } from './common/open-chapter.ts';
 
-const stepper = withStepperFlags(
+/**
+ * The folders in traces/ whose runs can be opened by name: myths (misconceptions about Raft), runs
+ * that show the harm of breaking a check, and runs of etcd.
+ */
+const namedTraceFolders = ['myths', 'harm', 'etcd'];
+
+const stepperCommand = withStepperFlags(
   createSubcommand(
     'run',
     'Steps through the scenarios of a chapter, or through a recorded run, or plays a challenge. Press ? to see the keys.',
@@ -24,36 +32,50 @@ const stepper = withStepperFlags(
   ),
 );
 
-export const command = withChapterFlags(stepper).action(
-  async (what: string, flags: ChapterFlags) => {
-    const trace = traceAt(what);
-    if (trace === undefined) {
-      return openChapterWithFlags(await loadChapterByName(parseChapterName(what)), flags);
+export const command = withChapterFlags(stepperCommand).action(
+  async (target: string, flags: ChapterFlags) => {
+    const traceFile = findTraceFile(target);
+    if (traceFile === undefined) {
+      const chapter = await loadChapterByName(parseChapterName(target));
+      return openChapterWithFlags(chapter, flags);
     }
-    const asked = (['own', 'exercise'] as const).find((flag) => flags[flag]);
-    if (asked) throw new UsageError(`--${asked} needs a chapter, not a recorded run.`);
+
+    const chapterOnlyFlag = (['own', 'exercise'] as const).find((flag) => flags[flag]);
+    if (chapterOnlyFlag) {
+      throw new UsageError(`--${chapterOnlyFlag} needs a chapter, not a recorded run.`);
+    }
     refuseChallengeAndLogs(flags, 'a recorded run');
-    return openFile(trace, flags);
+
+    const chapter = await loadChapterOfTrace(traceFile);
+    return openStepper(chapter, { ...flags, trace: traceFile });
   },
 );
 
-/** The file that is meant, if it is not a chapter. */
-function traceAt(what: string): string | undefined {
-  if (statSync(what, { throwIfNoEntry: false })?.isFile()) return what;
-  if (/\.jsonl?(\.gz)?$/i.test(what)) throw new UsageError(`There is no file ${what}.`);
-  const name = `${what}.trace.jsonl`;
-  const folders = ['myths', 'harm', 'etcd'].map((folder) => join(packageRoot, 'traces', folder));
-  const folder = folders.find((each) => existsSync(each) && readdirSync(each).includes(name));
-  return folder && join(folder, name);
+/** Returns undefined if the argument names no trace, and so should be a chapter. */
+function findTraceFile(target: string): string | undefined {
+  if (statSync(target, { throwIfNoEntry: false })?.isFile()) return target;
+
+  const hasTraceExtension = /\.jsonl?(\.gz)?$/i.test(target);
+  if (hasTraceExtension) throw new UsageError(`There is no file ${target}.`);
+
+  const fileName = `${target}.trace.jsonl`;
+  for (const name of namedTraceFolders) {
+    const folder = join(packageRoot, 'traces', name);
+    if (existsSync(folder) && readdirSync(folder).includes(fileName)) return join(folder, fileName);
+  }
+  return undefined;
 }
 
-async function openFile(file: string, flags: StepperFlags): Promise<void> {
+/** Loads the chapter whose rules explain the steps of a trace. */
+async function loadChapterOfTrace(file: string): Promise<Chapter> {
   const { readTrace } = await import('../../lib/trace/files.ts');
   const { header } = readTrace(file);
-  const { chapterOf, variantMyths } =
-    header.myth === undefined ? {} : await import('../../myths/myths.ts');
-  const myth = variantMyths?.find(({ name }) => name === header.myth);
-  const chapter =
-    myth && chapterOf ? chapterOf(myth) : await loadChapterByName(parseChapterName(header.chapter));
-  return openStepper(chapter, { ...flags, trace: file });
+
+  // Some myths run a variant of a chapter's rules.
+  if (header.myth !== undefined) {
+    const { chapterOf, variantMyths } = await import('../../myths/myths.ts');
+    const myth = variantMyths.find(({ name }) => name === header.myth);
+    if (myth) return chapterOf(myth);
+  }
+  return loadChapterByName(parseChapterName(header.chapter));
 }
