@@ -1,5 +1,6 @@
-// The client of the first page. It has one write at a time, and waits until that write is done,
-// so a reader who has stopped the cluster sees the write wait, and later sees it complete.
+// The client of the simulation on the website's front page. It sends one write at a time, and waits
+// until that write is done. So a reader who has stopped the cluster sees the write wait, and later
+// sees it complete.
 
 import type { Step } from '../../../../lib/cluster/step.ts';
 import type { NodeId, NodeState } from '../../../../lib/node/contract.ts';
@@ -9,31 +10,31 @@ import type { Exchange } from '../../../../lib/presentation/moment/clients.ts';
 const pauseMs = 100;
 
 export class PatientClient {
-  /** The latest write sets x to this. Sending it twice is harmless, as no later write has begun. */
+  /** The latest write sets x to this value. Resending is harmless, as no later write has begun. */
   private value = 0;
   private isWaiting = false;
   /** The leader that got the latest write, and its term at that time. */
-  private asked: { readonly node: NodeId; readonly term: number } | undefined;
+  private lastAsked: { readonly node: NodeId; readonly term: number } | undefined;
   /** The client sends nothing before this time. */
   readyAtMs = 0;
 
   /** A waiting write is sent again only to a leader of a newer term. */
-  worthAsking(leaders: readonly NodeState[]): readonly NodeState[] {
-    const { isWaiting, asked } = this;
-    if (!isWaiting || !asked) return leaders;
-    return leaders.filter(({ currentTerm = 0 }) => currentTerm > asked.term);
+  selectLeadersToAsk(leaders: readonly NodeState[]): readonly NodeState[] {
+    const { isWaiting, lastAsked } = this;
+    if (!isWaiting || !lastAsked) return leaders;
+    return leaders.filter(({ currentTerm = 0 }) => currentTerm > lastAsked.term);
   }
 
   /** Notes that this leader is being asked, and returns the command to send to it. */
   ask({ id, currentTerm = 0 }: NodeState): string {
     if (!this.isWaiting) this.value++;
     this.isWaiting = true;
-    this.asked = { node: id, term: currentTerm };
+    this.lastAsked = { node: id, term: currentTerm };
     return `x=${this.value}`;
   }
 
   /** Notes the answer to the waiting write, if this step has it. */
-  see({ effects = [], time }: Step): void {
+  noteAnswer({ effects = [], time }: Step): void {
     const isAnswered = effects.some(
       (effect) =>
         effect.type === 'answer' && effect.applied && effect.command === `x=${this.value}`,
@@ -44,14 +45,14 @@ export class PatientClient {
     this.readyAtMs = time + pauseMs;
   }
 
-  /** The write to draw. Without a leader, the next write waits at the last one that was asked. */
-  exchanges(hasLeader: boolean): Exchange[] {
-    if (!this.asked) return [];
+  /** Lists the write to draw, if any. Without a leader, the next write waits at the last leader. */
+  listExchanges(hasLeader: boolean): Exchange[] {
+    if (!this.lastAsked) return [];
 
     const isNextWaiting = !this.isWaiting && !hasLeader;
     const value = isNextWaiting ? this.value + 1 : this.value;
     const status = this.isWaiting || isNextWaiting ? 'waiting' : 'done';
-    const { node } = this.asked;
+    const { node } = this.lastAsked;
     // The picture only orders and identifies writes by their steps, so the value can stand in.
     const steps = { askedAt: value, changedAt: value };
     return [{ client: undefined, command: `x=${value}`, node, status, ...steps }];

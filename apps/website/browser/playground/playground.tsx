@@ -1,4 +1,12 @@
-// The playground: a cluster of any size that runs the rules of any chapter, with or without some of them.
+// The playground: a running cluster that a reader can disturb, rewind, and share. The reader picks
+// the number of nodes and a chapter whose rules they follow, and can switch off rules or single
+// conditions of them ("parts").
+//
+// Read this folder in this order:
+// 1. simulation.ts runs the cluster, and patient-client.ts is its client on the front page.
+// 2. simulation-view.tsx animates a simulation, also on the front page and in the exercise editor.
+// 3. rewind.tsx has the controls for going back in time.
+// 4. address.ts turns a run into a link, and back.
 
 import { useMemo, useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
@@ -11,19 +19,22 @@ import type { PlaygroundOptions } from './address.ts';
 import { formatPlaygroundAddress, openPlaygroundLink, buildSimulationSetup } from './address.ts';
 import { RewindControls } from './rewind.tsx';
 
-const usual: PlaygroundOptions = { chapter: persistence, size: 5, without: [] };
+const defaultOptions: PlaygroundOptions = { chapter: persistence, size: 5, without: [] };
 
 export function Playground() {
-  const [{ shared, warning }, setOpened] = useState(() =>
+  const [{ shared, warning }, setOpenedLink] = useState(() =>
     openPlaygroundLink(location.hash.slice(1)),
   );
-  const [options, setOptions] = useState(shared?.options ?? usual);
+  const [options, setOptions] = useState(shared?.options ?? defaultOptions);
   const { chapter, size, without } = options;
   const setup = useMemo(() => buildSimulationSetup(options), [options]);
-  const choose = (changed: Partial<PlaygroundOptions>) => {
-    setOpened({});
+
+  const changeOptions = (changed: Partial<PlaygroundOptions>) => {
+    // Other options start a new run, so the link's run and warning don't apply to them.
+    setOpenedLink({});
     setOptions({ ...options, ...changed });
   };
+
   return (
     <div class="playground">
       {warning && (
@@ -36,7 +47,10 @@ export function Playground() {
           aria-label="Rules"
           value={chapter.name}
           onChange={({ currentTarget }) =>
-            choose({ chapter: chapters[currentTarget.selectedIndex] ?? chapter, without: [] })
+            changeOptions({
+              chapter: chapters[currentTarget.selectedIndex] ?? chapter,
+              without: [],
+            })
           }
         >
           {chapters.map((each) => (
@@ -48,7 +62,7 @@ export function Playground() {
         <select
           aria-label="Nodes"
           value={size}
-          onChange={({ currentTarget }) => choose({ size: Number(currentTarget.value) })}
+          onChange={({ currentTarget }) => changeOptions({ size: Number(currentTarget.value) })}
         >
           {freshClusterSizes.map((each) => (
             <option key={each} value={each}>
@@ -59,7 +73,7 @@ export function Playground() {
         <PartPicker
           node={chapter.node}
           without={without}
-          toggle={(part) => choose({ without: togglePart(without, part) })}
+          toggle={(part) => changeOptions({ without: togglePart(without, part) })}
         />
       </div>
       <SimulationView

@@ -1,4 +1,5 @@
-// The playground's controls for time: a step back, a step forward, a slider over all steps so far, and a link to this moment.
+// The playground's controls for time: a step back, a step forward, a slider over all steps so far,
+// and a menu for sharing the current step. Going to a step pauses the simulation.
 
 import { worldOf } from '../../../../lib/cluster/world.ts';
 import { list } from '../../../../lib/trace/format-values.ts';
@@ -7,60 +8,83 @@ import { listSingleCuts } from '../run/link-moves.ts';
 import type { SimulationPlayer } from './simulation-view.tsx';
 import { StepSlider } from '../panels/slider.tsx';
 
-export function RewindControls({
-  simulation,
-  isRunning,
-  show,
-  hash,
-}: SimulationPlayer & { readonly hash: () => string }) {
-  const { steps, lastStep, latestStepText: latest, isFull, run } = simulation;
-  const go = (step: number) => show(simulation.at(Math.max(0, step)));
-  // A disabled button would lose the keyboard's focus, so these stay on and do nothing.
-  const sign = (label: string, text: string, by: number, isOff: boolean) => (
+interface Props extends SimulationPlayer {
+  /** Returns the part after `#` of a link to the current step. */
+  readonly hash: () => string;
+}
+
+interface StepButton {
+  readonly label: string;
+  readonly symbol: string;
+  readonly targetStep: number;
+  readonly isDisabled: boolean;
+}
+
+export function RewindControls({ simulation, isRunning, show, hash }: Props) {
+  const { steps, lastStep, latestStepText, isFull, run } = simulation;
+  const goToStep = (step: number) => show(simulation.at(Math.max(0, step)));
+  const pause = () => show(simulation);
+
+  // A button with `disabled` would lose the keyboard's focus, so we only set `aria-disabled`.
+  const renderStepButton = ({ label, symbol, targetStep, isDisabled }: StepButton) => (
     <button
       type="button"
       aria-label={label}
       title={label}
-      aria-disabled={isOff}
-      onClick={() => go(steps + by)}
+      aria-disabled={isDisabled}
+      onClick={() => goToStep(targetStep)}
     >
-      {text}
+      {symbol}
     </button>
   );
-  const cuts = listSingleCuts(worldOf(run.cluster)).map(({ from, to }) => `${from} to ${to}`);
+
+  const isStoppedByViolation = steps === lastStep && simulation.violation !== undefined;
+  const cutLinks = listSingleCuts(worldOf(run.cluster)).map(({ from, to }) => `${from} to ${to}`);
+
   return (
     <div class="rewind">
       <div class="controls">
-        {sign('One step back', '◀', -1, steps === 0)}
-        {sign('One step forward', '▶', 1, isFull || (steps === lastStep && !!simulation.violation))}
+        {renderStepButton({
+          label: 'One step back',
+          symbol: '◀',
+          targetStep: steps - 1,
+          isDisabled: steps === 0,
+        })}
+        {renderStepButton({
+          label: 'One step forward',
+          symbol: '▶',
+          targetStep: steps + 1,
+          isDisabled: isFull || isStoppedByViolation,
+        })}
         <StepSlider
           step={steps}
           first={0}
           last={lastStep}
+          // An event is a crash (of the kind 'fault') or a won election.
           marks={simulation.events.map(({ step, kind, title }) => ({
             step,
             label: `${title}, step ${step}`,
             sign: kind === 'fault' ? '✕' : '♛',
             isAlarming: kind === 'fault',
           }))}
-          go={go}
-          // Or the end of the slider would move away under the pointer.
-          onGrab={() => show(simulation)}
+          go={goToStep}
+          // Without a pause, the end of the slider would move away under the pointer.
+          onGrab={pause}
         />
         <ShareMenu
           title="The playground"
           name={`playground.step-${steps}`}
           scene={simulation.scene}
           hash={hash}
-          pause={() => show(simulation)}
+          pause={pause}
           canEmbed={false}
         />
       </div>
       <p class="quiet" aria-live={isRunning ? 'off' : 'polite'}>
         Step {steps}
-        {steps < lastStep && ` of ${lastStep}`}. {!isRunning && latest}{' '}
+        {steps < lastStep && ` of ${lastStep}`}. {!isRunning && latestStepText}{' '}
         {isFull && <b>The playground can't keep a bigger run. Rewind it, or start over. </b>}
-        {cuts.length > 0 && <span class="wrong">Cut: {list(cuts)}.</span>}
+        {cutLinks.length > 0 && <span class="wrong">Cut: {list(cutLinks)}.</span>}
       </p>
     </div>
   );

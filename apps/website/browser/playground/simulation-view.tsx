@@ -1,4 +1,7 @@
-// Shows a cluster in continuous time. A reader can step in at any moment, and pause it to act on messages.
+// Animates a `Simulation`, which is a cluster that runs by itself. A reader can make a move, such
+// as crashing a node, at any time, and can pause the cluster to act on single messages.
+//
+// A simulation is mutable, so this component has to ask for a redraw after each change to it.
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
@@ -11,56 +14,64 @@ import { ClusterView } from '../stage/cluster-view.tsx';
 import { buildBeginnerScene, describeForBeginner } from '../stage/beginner-scene.ts';
 import { onEachFrame, prefersReducedMotion } from '../platform/motion.ts';
 
-/** What further controls can see and do. */
+/** What the caller's additional controls can see and do. */
 export interface SimulationPlayer {
   readonly simulation: Simulation;
   readonly isRunning: boolean;
-  /** Pauses, and shows this run. */
+  /** Pauses, and shows the given simulation in place of the current one. */
   readonly show: (simulation: Simulation) => void;
 }
 
 interface Props extends SimulationSetup {
-  /** A run to begin with, paused. */
+  /** A run from a link. The view begins with it, paused. */
   readonly shared?: Simulation | undefined;
   readonly controls?: (player: SimulationPlayer) => ComponentChildren;
-  /** For a first visit: it has been running for a while, its words are plain, and a click crashes a node. */
+  /** For the front page: a leader is there already, words are plain, and a click crashes a node. */
   readonly isSimple?: boolean;
 }
 
-/** A second of the reader is this many virtual milliseconds. */
+/** At normal speed, one real second is this many milliseconds on the simulation's clock. */
 const virtualMsPerSecond = 42;
+
+/** The front page skips this much time, so that its cluster is already at work. */
 const warmUpMs = 590;
 
 export function SimulationView({ shared, controls, isSimple = false, ...setup }: Props) {
-  const start = () => {
-    const made = new Simulation({ ...setup, isSimple });
-    if (isSimple) made.advance(warmUpMs);
-    made.notice = '';
-    return made;
+  const startSimulation = () => {
+    const fresh = new Simulation({ ...setup, isSimple });
+    if (isSimple) fresh.advance(warmUpMs);
+    fresh.notice = '';
+    return fresh;
   };
-  // Other rules start a new run, at the same speed.
-  const shown = useMemo(
-    () => ({ simulation: shared ?? start() }),
+
+  // This holder works like a ref that is reset when the rules or the size change. The other state,
+  // such as the speed, carries over to the new run.
+  const holder = useMemo(
+    () => ({ simulation: shared ?? startSimulation() }),
     [setup.node, setup.size, shared],
   );
-  const { simulation } = shown;
+  const { simulation } = holder;
   const [isPlaying, setPlaying] = useState(() => !shared && !prefersReducedMotion());
   const [isInMenu, setInMenu] = useState(false);
   const [speed, setSpeed] = useState(1);
   const [, setFrame] = useState(0);
+
   const redraw = () => setFrame((frame) => frame + 1);
-  const { violation, moves } = simulation;
-  const isRunning = isPlaying && !violation && !simulation.isFull;
-  const setSimulation = (to: Simulation) => {
-    shown.simulation = to;
+  const setSimulation = (next: Simulation) => {
+    holder.simulation = next;
     redraw();
   };
-  const show = (to: Simulation) => {
+  const show = (next: Simulation) => {
     setPlaying(false);
-    setSimulation(to);
+    setSimulation(next);
   };
 
-  // It ends at once at a pause. An ordinary effect would let time pass for one more frame.
+  const { violation, moves } = simulation;
+  const canContinue = !violation && !simulation.isFull;
+  const isRunning = isPlaying && canContinue;
+
+  // A layout effect stops the clock as soon as the reader pauses. An ordinary effect would let time
+  // pass for one more frame.
   useLayoutEffect(() => {
     if (!isRunning || isInMenu) return undefined;
     return onEachFrame((seconds) => {
@@ -71,11 +82,17 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
 
   const { world } = simulation.scene.moment;
   const scene = isSimple ? buildBeginnerScene(simulation.scene) : simulation.scene;
-  const told = useMemo<{ caption?: Caption }>(() => ({}), [simulation]);
-  told.caption = nextCaption(told.caption, world, simulation.notice);
+
+  // Each caption depends on the previous one, which we keep until the simulation is replaced.
+  const narration = useMemo<{ caption?: Caption }>(() => ({}), [simulation]);
+  narration.caption = nextCaption(narration.caption, world, simulation.notice);
+
+  const findCrashOrRestart = (nodeId: string) =>
+    moves.find(({ on, act }) => on === nodeId && ['crash', 'restart'].includes(act.type));
   const invitation = isSimple
     ? 'Click a server to crash or restart it. Drag one away to cut it off.'
     : 'Click a node. Pause to click a message.';
+
   return (
     <article
       class="live simulation"
@@ -88,11 +105,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
           simulation.make(name);
           redraw();
         }}
-        quickMove={
-          isSimple
-            ? (id) => moves.find(({ on, act }) => on === id && /^(crash|restart)$/.test(act.type))
-            : undefined
-        }
+        quickMove={isSimple ? findCrashOrRestart : undefined}
         onMenu={setInMenu}
       />
       <footer>
@@ -104,13 +117,13 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
             </span>
           ) : (
             <>
-              <b>{isSimple ? describeForBeginner(world) : told.caption.says}</b>{' '}
+              <b>{isSimple ? describeForBeginner(world) : narration.caption.says}</b>{' '}
               <span class="quiet">{invitation}</span>
             </>
           )}
         </p>
         <div class="controls">
-          {!violation && !simulation.isFull && (
+          {canContinue && (
             <button
               type="button"
               class={isSimple ? '' : 'main'}
@@ -121,7 +134,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
           )}
           {!isSimple && <SpeedSelect speed={speed} setSpeed={setSpeed} />}
           {!isSimple && (
-            <button type="button" onClick={() => setSimulation(start())}>
+            <button type="button" onClick={() => setSimulation(startSimulation())}>
               Start over
             </button>
           )}
