@@ -1,4 +1,6 @@
-// Shows what the log of a real cluster tells: a file that a reader drops on a run. It is read here and sent nowhere.
+// Lets a reader step through the log of a real etcd cluster, which they have dropped on a figure.
+// The log's key events become a trace (a recorded run), so that the components for simulated runs
+// can show them. The file is read in the browser, and sent nowhere.
 
 import { useState } from 'preact/hooks';
 import { checkEtcdTraces } from '../../../etcd-logs/merge.ts';
@@ -20,21 +22,27 @@ export interface ClusterLog {
   readonly summary: readonly SummarySection[];
 }
 
-/** Reads a log, gzipped or not; undefined if the file is no such log. */
+/** Reads a log, gzipped or not. Returns undefined if the file is not a log of etcd's Raft. */
 export async function readClusterLog(file: File): Promise<ClusterLog | undefined> {
-  const { report, story } = await checkEtcdTraces([await openFileAsSource(file)], true);
-  if (!story || report.events === 0) return undefined;
+  const source = await openFileAsSource(file);
+  const wantsKeyEvents = true;
+  const { report, story: keyEvents } = await checkEtcdTraces([source], wantsKeyEvents);
+  if (!keyEvents || report.events === 0) return undefined;
+
   return {
-    played: playedOf(buildTraceFromKeyEvents(story, report, file.name)),
+    played: toPlayedRun(buildTraceFromKeyEvents(keyEvents, report, file.name)),
     summary: summarizeEtcdTraces(report),
   };
 }
 
-/** The trace as the parts of a live run show it. */
-function playedOf(trace: Trace): PlayedRun {
-  const moments = listTraceMoments(trace);
+/** The panels expect a simulated run, so the fields that only a simulation fills stay empty. */
+function toPlayedRun(trace: Trace): PlayedRun {
   return {
-    ...{ trace, moments, points: [], violations: new Map(), choices: new Map() },
+    trace,
+    moments: listTraceMoments(trace),
+    points: [],
+    violations: new Map(),
+    choices: new Map(),
     node: logChapter.node,
     setting: { features: {} },
   };
@@ -50,23 +58,28 @@ export function ClusterLogView({
   const { played, summary } = log;
   const { header, steps } = played.trace;
   const [step, setStep] = useState(0);
-  const go = (to: number) => setStep(Math.max(0, Math.min(steps.length, to)));
-  const scene = buildSceneAtStep(played.setting, played.moments, [], step);
+  const goToStep = (target: number) => setStep(Math.max(0, Math.min(steps.length, target)));
+
+  const scene = buildSceneAtStep(played.setting, played.moments, played.points, step);
   const { moment } = scene;
+  // In a trace that was made from a log, the time of a step is its line in the file.
+  const lineNumber = moment.world.time;
+
   return (
     <article
       class="live figure detailed"
       aria-label={header.title}
       onKeyDown={({ key, target }) => {
+        // A slider handles the arrow keys itself.
         if (target instanceof HTMLInputElement) return;
-        if (key === 'ArrowRight') go(step + 1);
-        if (key === 'ArrowLeft') go(step - 1);
+        if (key === 'ArrowRight') goToStep(step + 1);
+        if (key === 'ArrowLeft') goToStep(step - 1);
       }}
     >
       <header>
         <strong>{header.title}</strong>
         <span class="quiet">
-          step {step} of {steps.length} · line {moment.world.time}
+          step {step} of {steps.length} · line {lineNumber}
         </span>
       </header>
       <ClusterView scene={scene} />
@@ -77,14 +90,14 @@ export function ClusterLogView({
             record={steps[step - 1]}
             outcome={step === steps.length ? header.outcome.says : undefined}
             violations={[]}
-            go={go}
+            go={goToStep}
           />
         </div>
         <div class="controls">
-          <button type="button" onClick={() => go(step - 1)}>
+          <button type="button" onClick={() => goToStep(step - 1)}>
             Back
           </button>
-          <button type="button" onClick={() => go(step + 1)}>
+          <button type="button" onClick={() => goToStep(step + 1)}>
             Forward
           </button>
           <button type="button" class="more" onClick={close}>
@@ -93,7 +106,7 @@ export function ClusterLogView({
         </div>
       </footer>
       <div class="details">
-        <Timeline played={played} step={step} go={go} />
+        <Timeline played={played} step={step} go={goToStep} />
         <NodeFieldsTable played={played} moment={moment} />
       </div>
       {summary.map(({ heading, lines }) => (

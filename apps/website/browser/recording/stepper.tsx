@@ -1,4 +1,8 @@
-// Steps through the moment of a stress run: the stage, with each node's standard error beside it, and the diagram below.
+// Lets a reader step through an excerpt, which is the part of a recorded stress run that leads to a
+// bug. Each step is one row of the excerpt, such as a message being sent. The page shows the
+// cluster, each node's standard error beside it, and a diagram of the messages below.
+//
+// The "proof" of the bug is a few messages. Each has an `exhibit`: a number, and what it shows.
 
 import { useMemo, useState } from 'preact/hooks';
 import type { RecordingExcerpt } from '../../../stress/report/excerpt.ts';
@@ -33,55 +37,61 @@ const style = `${excerptCss}
 }`;
 
 interface Props {
+  /** The excerpt to step through. */
   readonly moment: RecordingExcerpt;
   readonly close?: (() => void) | undefined;
 }
 
-export function ExcerptStepper({ moment, close }: Props) {
-  const { rows, nodes } = moment;
-  const isProof = ({ kind, message }: ExcerptRow) =>
-    message?.exhibit !== undefined && kind === 'send';
-  const [step, setStep] = useState(rows.some(isProof) ? rows.findIndex(isProof) : rows.length - 1);
-  // These escape whatever a program has written.
-  const [verdict, rest] = useMemo(
-    () => [
-      { __html: renderExcerptVerdict(moment) },
-      {
+export function ExcerptStepper({ moment: excerpt, close }: Props) {
+  const { rows, nodes } = excerpt;
+  const lastStep = rows.length - 1;
+  const hasProof = rows.some(isProofRow);
+  const [step, setStep] = useState(hasProof ? rows.findIndex(isProofRow) : lastStep);
+  const goToStep = (target: number) => setStep(Math.max(0, Math.min(lastStep, target)));
+
+  // This HTML is safe to insert, because the renderers escape whatever a program has written.
+  const { verdictHtml, detailsHtml } = useMemo(
+    () => ({
+      verdictHtml: { __html: renderExcerptVerdict(excerpt) },
+      detailsHtml: {
         __html:
-          renderExcerptLogs(moment) +
-          renderExcerptDiagram(moment) +
-          renderRemainingSections(moment),
+          renderExcerptLogs(excerpt) +
+          renderExcerptDiagram(excerpt) +
+          renderRemainingSections(excerpt),
       },
-    ],
-    [moment],
+    }),
+    [excerpt],
   );
-  const go = (to: number) => setStep(Math.max(0, Math.min(rows.length - 1, to)));
+
   const row = rows[step];
-  const past = rows.slice(0, step + 1);
   if (!row) return null;
   const { kind, message, says } = row;
-  const next = rows.findIndex((each, place) => place > step && isProof(each));
+  const rowsSoFar = rows.slice(0, step + 1);
+  const proofMarks = listProofMarks(rows);
+  const nextInProof = proofMarks.find((mark) => mark.step > step);
+
   return (
     <div class="moment">
       <style>{style}</style>
-      <div dangerouslySetInnerHTML={verdict} />
+      <div dangerouslySetInnerHTML={verdictHtml} />
       <article
         class="live"
         aria-label="The moment, step by step"
         onKeyDown={({ key, target }) => {
+          // The slider handles the arrow keys itself.
           if (target instanceof HTMLInputElement) return;
-          if (key === 'ArrowRight') go(step + 1);
-          if (key === 'ArrowLeft') go(step - 1);
+          if (key === 'ArrowRight') goToStep(step + 1);
+          if (key === 'ArrowLeft') goToStep(step - 1);
         }}
       >
         <header>
           <span>{describeActiveFaults(row.faults)}</span>
           <span class="quiet">
-            step {step} of {rows.length - 1} · {formatMsAsSeconds(row.ms)}
+            step {step} of {lastStep} · {formatMsAsSeconds(row.ms)}
           </span>
         </header>
         <ClusterView
-          scene={buildExcerptScene(moment, past)}
+          scene={buildExcerptScene(excerpt, rowsSoFar)}
           describe={(node) => `${node}, ${describeLastSeen(row, node)}`}
         />
         <footer>
@@ -98,32 +108,24 @@ export function ExcerptStepper({ moment, close }: Props) {
             {kind === 'send' && message?.code && <samp>{message.code}</samp>}
           </div>
           <div class="controls">
-            <button type="button" onClick={() => go(step - 1)}>
+            <button type="button" onClick={() => goToStep(step - 1)}>
               Back
             </button>
-            <button type="button" class="main" onClick={() => go(step + 1)}>
+            <button type="button" class="main" onClick={() => goToStep(step + 1)}>
               Forward
             </button>
-            {rows.some(isProof) && (
-              <button type="button" aria-disabled={next < 0} onClick={() => next >= 0 && go(next)}>
+            {hasProof && (
+              <button
+                type="button"
+                aria-disabled={!nextInProof}
+                onClick={() => {
+                  if (nextInProof) goToStep(nextInProof.step);
+                }}
+              >
                 Next in the proof
               </button>
             )}
-            <StepSlider
-              {...{ step, go }}
-              first={0}
-              last={rows.length - 1}
-              marks={rows.flatMap((each, at) => {
-                const exhibit = isProof(each) && each.message?.exhibit;
-                if (!exhibit) return [];
-                return {
-                  step: at,
-                  sign: String(exhibit.number),
-                  label: `${exhibit.number}: ${exhibit.shows}`,
-                  isAlarming: true,
-                };
-              })}
-            />
+            <StepSlider step={step} go={goToStep} first={0} last={lastStep} marks={proofMarks} />
             {close && (
               <button type="button" onClick={close}>
                 Close the recording
@@ -138,35 +140,59 @@ export function ExcerptStepper({ moment, close }: Props) {
                 <b>{node} stderr</b>{' '}
                 <span class="quiet">
                   ·{' '}
-                  {[formatLabServerName(moment, node), describeLastSeen(row, node)]
+                  {[formatLabServerName(excerpt, node), describeLastSeen(row, node)]
                     .filter(Boolean)
                     .join(' · ')}
                 </span>
               </p>
-              <Written node={node} past={past} />
+              <StderrLog node={node} rowsSoFar={rowsSoFar} />
             </section>
           ))}
         </div>
       </article>
-      <div dangerouslySetInnerHTML={rest} />
+      <div dangerouslySetInnerHTML={detailsHtml} />
     </div>
   );
 }
 
-/** What a node has written so far. The lines of the last row stand out. */
-function Written({ node, past }: { readonly node: string; readonly past: readonly ExcerptRow[] }) {
-  const lines = past.flatMap((row) =>
+/** True for the row in which a message of the proof is sent. */
+function isProofRow({ kind, message }: ExcerptRow): boolean {
+  return message?.exhibit !== undefined && kind === 'send';
+}
+
+/** Lists a mark on the slider for each message of the proof. */
+function listProofMarks(rows: readonly ExcerptRow[]) {
+  const marks = [];
+  for (const [step, row] of rows.entries()) {
+    const exhibit = row.message?.exhibit;
+    if (!exhibit || !isProofRow(row)) continue;
+
+    const { number, shows } = exhibit;
+    marks.push({ step, sign: String(number), label: `${number}: ${shows}`, isAlarming: true });
+  }
+  return marks;
+}
+
+/** Shows a node's standard error so far. The lines of the current row stand out. */
+function StderrLog({
+  node,
+  rowsSoFar,
+}: {
+  readonly node: string;
+  readonly rowsSoFar: readonly ExcerptRow[];
+}) {
+  const lines = rowsSoFar.flatMap((row) =>
     row.stderr
       .filter((output) => output.node === node)
       .flatMap(listStderrLines)
-      .map((line) => ({ ...line, isNew: row === past.at(-1) })),
+      .map((line) => ({ ...line, isNew: row === rowsSoFar.at(-1) })),
   );
   return (
     <div role="log" aria-live="off" aria-label={`Standard error of ${node}`} tabIndex={0}>
       <div>
         {lines.length === 0 && <samp>Nothing so far.</samp>}
-        {lines.map(({ time, text, isNew }, place) => (
-          <samp key={place} class={isNew ? 'new' : ''}>
+        {lines.map(({ time, text, isNew }, position) => (
+          <samp key={position} class={isNew ? 'new' : ''}>
             <span class="quiet">{time}</span> {text}
           </samp>
         ))}
