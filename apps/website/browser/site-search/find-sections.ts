@@ -1,6 +1,10 @@
-// Finds the sections of the website that answer a question: the more of its words stand in one passage, the better.
+// Finds the sections of the website that answer a query. A section consists of passages, such as
+// paragraphs, and it ranks higher the more of the query's words appear together in one passage.
+// MiniSearch looks up and scores each word on its own, and this file combines those scores.
+//
+// A text's "keywords" are the stems of its meaningful words, in order (see search-words.ts).
 
-import type { SearchOptions } from 'minisearch';
+import type { SearchOptions, SearchResult } from 'minisearch';
 import MiniSearch from 'minisearch';
 import {
   stopWords,
@@ -14,59 +18,119 @@ import {
 
 /** A section of a page, as the website lists it in `search.json`. */
 export interface SearchSection {
-  /** Its page, with the anchor of the section. */
+  /** The path of its page, with the anchor of the section. The top of a page has no anchor. */
   readonly address: string;
+  /** The title of its page. */
   readonly page: string;
-  /** Empty for the top of most pages. */
+  /** The section's heading. It is empty for the top of most pages. */
   readonly title: string;
-  /** Each line is a passage: a paragraph, an item of a list, a row of a table, or the title of a fold. */
+  /** Each line is a passage: a paragraph, a list item, a table row, or a `<summary>`. */
   readonly text: string;
 }
 
 export interface SectionSearchResult extends SearchSection {
-  /** The passage that fits the question best. Undefined if the reader should begin at the heading. */
+  /** The passage that fits the query best, or undefined if reading should begin at the heading. */
   readonly passage: string | undefined;
-  /** Where that passage has the most words of the question, or else the start of the section. */
+  /** A preview, from the best sentence of that passage, or else from the start of the section. */
   readonly excerpt: string;
 }
 
-const mostResults = 8;
+const maxResults = 8;
 /** Nobody types more, and a pasted page would keep the browser busy. */
-const longestQuery = 200;
+const maxQueryLength = 200;
 const excerptLength = 90;
-/** A word in a title says more about a section than one in its text. */
+
+/** A word in a title says more about a section than a word in its text. */
 const titleWeight = 1.5;
-/** How many times more a section counts on top if its title has just the words of the question. */
+/** A section whose title has exactly the query's keywords counts 1 + this many times. */
 const sameTitleBonus = 2;
-/** How much a word counts that is not in the passage itself, but elsewhere in its section. */
+/** The weight of a word that is not in the passage itself, but elsewhere in its section. */
 const nearbyWeight = 0.5;
-/** With the usual `b` of 0.7, a passage of three words would beat one that explains them. */
+/** Two words that are adjacent both in the query and in a passage count as half a word more. */
+const adjacentPairWeight = 0.5;
+/** This exponent makes a passage with all of the words beat one that repeats a few of them. */
+const wordCountExponent = 2.5;
+/** With the default `b` of 0.7, a passage of three words would beat one that explains them. */
 const bm25 = { k: 1.2, b: 0.5, d: 0.5 };
-/** In a lesson, a rule's name and citation are a passage. An excerpt skips the citation, and goes on with what the rule says. */
+
+/**
+ * In a lesson, a rule's name and citation form a passage, such as "<name> · §5.2". This matches
+ * the citation and the line break, so that an excerpt can go on with what the rule says.
+ */
 const ruleCitation = / · .*(§|Fig\. ).*\n/g;
-/** No sentence begins after "Fig.", or with a citation in parentheses. */
+/** The space between two sentences, but not after "Fig." or before a citation such as "(§5.2)". */
 const sentenceBreak = /(?<=[.?!])(?<!\bFig\.) (?!\([^)]*(?:§|Fig\. ))/;
 
-const passagesOf = ({ text }: SearchSection) => text.split('\n').filter(Boolean);
-
-const isAnswer = ({ address }: SearchSection) => address.startsWith('docs/questions');
-
-/** The answers were written for questions, and lessons explain. Manuals and challenges use the same words for other matters. */
-function weightOf(section: SearchSection): number {
-  if (isAnswer(section)) return 1.2;
-  return /^chapters\/|glossary|figure-2|myths/.test(section.address) ? 1 : 0.5;
-}
-
-/** Where a word of the question was found. */
+/** An occurrence of one of the query's words in a section. */
 interface Match {
-  readonly name: string;
+  readonly queryWord: string;
+  /** The terms of the index that the word has matched. */
   readonly terms: readonly string[];
   readonly score: number;
-  /** The number of the passage in its section. Undefined for the section's title and page. */
+  /** The passage's position in its section. It is undefined for a match in a title. */
   readonly line: number | undefined;
 }
 
-function indexOf(documents: readonly Readonly<Record<string, string>>[], fields: string[]) {
+/** A section, with the keywords that ranking needs. */
+interface PreparedSection {
+  readonly section: SearchSection;
+  readonly titleKeywords: readonly string[];
+  /**
+   * For each passage, the keywords of the title and the passage, as in " vot | candid ask ". Each
+   * has a space on both sides, so that adjacent keywords can be found as a substring.
+   */
+  readonly keywordLines: readonly string[];
+}
+
+interface RankedSection {
+  readonly section: SearchSection;
+  readonly matches: readonly Match[];
+  readonly rank: number;
+  /** The position of the best passage, or undefined if reading should begin at the heading. */
+  readonly line: number | undefined;
+}
+
+/** Indexes the sections, and returns a function that lists the best results for a query. */
+export function createSectionSearch(
+  sections: readonly SearchSection[],
+): (query: string) => SectionSearchResult[] {
+  const indexes = buildIndexes(sections);
+  const preparedSections = sections.map(prepareSection);
+
+  return (input) => {
+    const query = input.slice(0, maxQueryLength);
+    const matchesBySection = findMatches(indexes, query);
+    const queryKeywords = extractKeywords(query);
+
+    const ranked: RankedSection[] = [];
+    for (const [position, prepared] of preparedSections.entries()) {
+      const matches = matchesBySection.get(position);
+      if (matches) ranked.push(rankSection(prepared, matches, queryKeywords));
+    }
+
+    ranked.sort((first, second) => second.rank - first.rank);
+    return ranked.slice(0, maxResults).map(buildResult);
+  };
+}
+
+const passagesOf = ({ text }: SearchSection) => text.split('\n').filter(Boolean);
+
+/** The top of a page goes by the title of the page, unless it has a title of its own. */
+const titlesOf = ({ title, page }: SearchSection) => (title ? { title, page } : { title: page });
+
+/** True for a section of the page with questions and answers. */
+const isAnswer = ({ address }: SearchSection) => address.startsWith('docs/questions');
+
+/** Builds an index of titles and one of passages. The id "7" is section 7, and "7 2" its line 2. */
+function buildIndexes(sections: readonly SearchSection[]): MiniSearch[] {
+  const titles = sections.map((section, position) => ({ id: `${position}`, ...titlesOf(section) }));
+  const passages = sections.flatMap((section, position) =>
+    passagesOf(section).map((text, line) => ({ id: `${position} ${line}`, text })),
+  );
+  return [buildIndex(titles, ['title', 'page']), buildIndex(passages, ['text'])];
+}
+
+function buildIndex(documents: readonly object[], fields: string[]): MiniSearch {
   const index = new MiniSearch({
     fields,
     tokenize: tokenizeForSearch,
@@ -76,132 +140,172 @@ function indexOf(documents: readonly Readonly<Record<string, string>>[], fields:
   return index;
 }
 
-export function createSectionSearch(
-  sections: readonly SearchSection[],
-): (query: string) => SectionSearchResult[] {
-  const passages = sections.map(passagesOf);
-  // The top of a page has the title of the page.
-  const headings = sections.map(({ title, page }, id) => ({
-    id: `${id}`,
-    ...(title ? { title, page } : { title: page }),
-  }));
-  const lines = passages.flatMap((all, id) =>
-    all.map((text, line) => ({ id: `${id} ${line}`, text })),
+function prepareSection(section: SearchSection): PreparedSection {
+  const titleKeywords = extractKeywords(titlesOf(section).title);
+  const keywordLines = passagesOf(section).map(
+    (text) => ` ${titleKeywords.join(' ')} | ${extractKeywords(text).join(' ')} `,
   );
-  const indexes = [indexOf(headings, ['title', 'page']), indexOf(lines, ['text'])];
-  const titles = headings.map(({ title }) => extractKeywords(title));
-  const gists = passages.map((all, id) =>
-    all.map((text) => ` ${titles[id]?.join(' ')} | ${extractKeywords(text).join(' ')} `),
-  );
-  const lookUp = (terms: readonly string[], options: SearchOptions = {}) =>
-    indexes.flatMap((index) =>
-      index.search(terms.join(' '), {
-        tokenize: (text) => text.split(' '),
-        processTerm: (term) => term,
-        boost: { title: titleWeight },
-        bm25,
-        combineWith: 'AND',
-        ...options,
-      }),
-    );
-  /** Words that only begin alike or are similar would hide better results, so they count if there is nothing else. */
-  const matchesOf = (name: string) => {
-    const parts = splitIdentifier(name);
-    const whole = parts.join('');
-    let found = lookUp([stemWord(whole)]);
-    if (found.length === 0) found = lookUp(parts.map(stemWord));
-    if (found.length === 0) found = lookUp([`=${whole}`], { prefix: true });
-    return found.length > 0 ? found : lookUp([`=${whole}`], { fuzzy: 0.2 });
-  };
+  return { section, titleKeywords, keywordLines };
+}
 
-  return (typed) => {
-    const query = typed.slice(0, longestQuery);
-    const all = [...new Set(splitIntoWords(query))];
-    const telling = all.filter((name) => !stopWords.has(name.toLowerCase()));
-    const hits = new Map<number | undefined, Match[]>();
-    for (const name of telling.length > 0 ? telling : all) {
-      for (const { id, terms, score } of matchesOf(name)) {
-        const [section, line] = String(id).split(' ').map(Number);
-        hits.set(section, [...(hits.get(section) ?? []), { name, terms, score, line }]);
-      }
+/** Looks up each word of the query, and groups the matches by the position of their section. */
+function findMatches(indexes: readonly MiniSearch[], query: string) {
+  const allWords = [...new Set(splitIntoWords(query))];
+  const meaningfulWords = allWords.filter((word) => !stopWords.has(word.toLowerCase()));
+  const queryWords = meaningfulWords.length > 0 ? meaningfulWords : allWords;
+
+  const matchesBySection = new Map<number | undefined, Match[]>();
+  for (const queryWord of queryWords) {
+    for (const { id, terms, score } of lookUpWord(indexes, queryWord)) {
+      const [position, line] = String(id).split(' ').map(Number);
+      const earlierMatches = matchesBySection.get(position) ?? [];
+      matchesBySection.set(position, [...earlierMatches, { queryWord, terms, score, line }]);
     }
-    const gist = extractKeywords(query);
-    const pairs = gist.slice(1).map((word, place) => ` ${gist[place]} ${word} `);
-    return sections
-      .flatMap((section, id) => {
-        const matches = hits.get(id);
-        if (!matches) return [];
-        const ranks = (gists[id] ?? []).map((words, line) =>
-          rankOf(line, matches, pairs.filter((pair) => words.includes(pair)).length),
-        );
-        const best = Math.max(...ranks);
-        const fit = 1 + sameTitleBonus * likeness(gist, titles[id] ?? []);
-        const line = isReadFromStart(section, matches) ? undefined : ranks.indexOf(best);
-        return { section, id, line, matches, rank: best * fit * weightOf(section) };
-      })
-      .sort((one, other) => other.rank - one.rank)
-      .slice(0, mostResults)
-      .map(({ section, id, line, matches }) => {
-        const passage = line === undefined ? undefined : passages[id]?.[line];
-        const terms = matches.flatMap((match) => match.terms);
-        const text = textToShow(section, line, terms);
-        const excerpt = text.length > excerptLength ? `${text.slice(0, excerptLength)}…` : text;
-        return { ...section, passage, excerpt };
-      });
-  };
-}
-
-/** True for an answer, for the top of a page, and for a section whose heading has every word that was found. */
-function isReadFromStart(section: SearchSection, matches: readonly Match[]): boolean {
-  const inHeading = matches.filter(({ line }) => line === undefined).map(({ name }) => name);
-  const isTop = !section.address.includes('#');
-  return isAnswer(section) || isTop || matches.every(({ name }) => inHeading.includes(name));
-}
-
-/** How well one passage of a section fits. `neighbors` counts the pairs of words that stand together in it, as in the question. */
-function rankOf(line: number, matches: readonly Match[], neighbors: number): number {
-  let score = 0;
-  // Such a pair counts as half a word more.
-  let words = neighbors / 2;
-  for (const name of new Set(matches.map((match) => match.name))) {
-    const all = matches.filter((match) => match.name === name);
-    const own = all.filter((match) => (match.line ?? line) === line);
-    words += own.length > 0 ? 1 : nearbyWeight;
-    score +=
-      own.reduce((sum, match) => sum + match.score, 0) ||
-      nearbyWeight * Math.max(...all.map((match) => match.score));
   }
-  return score * words ** 2.5;
+  return matchesBySection;
 }
 
-/** How much two lists of words have in common, from 0 to 1. */
-function likeness(some: readonly string[], others: readonly string[]): number {
-  const shared = new Set(some.filter((word) => others.includes(word))).size;
-  return shared && shared ** 2 / (new Set(some).size * new Set(others).size);
+/** Loose matches would hide better results, so each kind counts only if no stricter kind exists. */
+function lookUpWord(indexes: readonly MiniSearch[], word: string): SearchResult[] {
+  const parts = splitIdentifier(word);
+  const joined = parts.join('');
+
+  const withSameStem = lookUpTerms(indexes, [stemWord(joined)]);
+  if (withSameStem.length > 0) return withSameStem;
+
+  const withAllParts = lookUpTerms(indexes, parts.map(stemWord));
+  if (withAllParts.length > 0) return withAllParts;
+
+  // The index also has each word as it was written, marked with `=`.
+  const unstemmed = [`=${joined}`];
+  const withSamePrefix = lookUpTerms(indexes, unstemmed, { prefix: true });
+  if (withSamePrefix.length > 0) return withSamePrefix;
+
+  return lookUpTerms(indexes, unstemmed, { fuzzy: 0.2 });
 }
 
-/** What the excerpt is cut from. A line of references, which dots separate, says less than the start of its section. */
-function textToShow(
-  section: SearchSection,
-  line: number | undefined,
+/** Finds the titles and passages that have all of the terms, which are not stemmed again. */
+function lookUpTerms(
+  indexes: readonly MiniSearch[],
   terms: readonly string[],
-): string {
-  const textFrom = (first: number) =>
-    passagesOf(section).slice(first).join('\n').replace(ruleCitation, ': ');
-  if (line === undefined) return textFrom(0);
-  const [passage = ''] = textFrom(line).split('\n');
-  return passage.includes(' · ') ? textFrom(0) : fromBestSentence(passage, section.title, terms);
+  options: SearchOptions = {},
+): SearchResult[] {
+  return indexes.flatMap((index) =>
+    index.search(terms.join(' '), {
+      tokenize: (text) => text.split(' '),
+      processTerm: (term) => term,
+      boost: { title: titleWeight },
+      bm25,
+      combineWith: 'AND',
+      ...options,
+    }),
+  );
 }
 
-/** The text from the sentence with the most of those terms that the title does not show. */
-function fromBestSentence(text: string, title: string, terms: readonly string[]): string {
-  const among = (some: readonly string[], words: string) => {
-    const there = tokenizeForSearch(words).flatMap(listIndexTerms);
-    return some.filter((term) => there.includes(term));
-  };
-  const shown = among(terms, title);
-  const wanted = terms.filter((term) => !shown.includes(term));
-  const sentences = text.split(sentenceBreak);
-  const counts = sentences.map((each) => among(wanted, each.slice(0, excerptLength)).length);
-  return sentences.slice(counts.indexOf(Math.max(...counts))).join(' ');
+/** A section ranks as its best passage does, adjusted for its title and its kind of page. */
+function rankSection(
+  { section, titleKeywords, keywordLines }: PreparedSection,
+  matches: readonly Match[],
+  queryKeywords: readonly string[],
+): RankedSection {
+  // The keywords a, b, and c give the pairs " a b " and " b c ".
+  const queryPairs = queryKeywords
+    .slice(1)
+    .map((word, previous) => ` ${queryKeywords[previous]} ${word} `);
+  const passageRanks = keywordLines.map((keywordLine, line) => {
+    const adjacentPairCount = queryPairs.filter((pair) => keywordLine.includes(pair)).length;
+    return rankPassage(line, matches, adjacentPairCount);
+  });
+  const bestRank = Math.max(...passageRanks);
+
+  const titleFactor = 1 + sameTitleBonus * computeOverlap(queryKeywords, titleKeywords);
+  const rank = bestRank * titleFactor * pageWeightOf(section);
+  const line = isReadFromStart(section, matches) ? undefined : passageRanks.indexOf(bestRank);
+  return { section, matches, rank, line };
+}
+
+/** `matches` are those of the whole section. A match in a title counts for each of its passages. */
+function rankPassage(line: number, matches: readonly Match[], adjacentPairCount: number): number {
+  let score = 0;
+  let wordCount = adjacentPairCount * adjacentPairWeight;
+
+  for (const queryWord of new Set(matches.map((match) => match.queryWord))) {
+    const inSection = matches.filter((match) => match.queryWord === queryWord);
+    const inPassage = inSection.filter((match) => match.line === undefined || match.line === line);
+
+    if (inPassage.length > 0) {
+      wordCount += 1;
+      score += inPassage.reduce((sum, match) => sum + match.score, 0);
+    } else {
+      wordCount += nearbyWeight;
+      score += nearbyWeight * Math.max(...inSection.map((match) => match.score));
+    }
+  }
+  return score * wordCount ** wordCountExponent;
+}
+
+/** Multiplies the shared fractions of both lists: [a, b] and [a, b, c] give 2/2 × 2/3. */
+function computeOverlap(first: readonly string[], second: readonly string[]): number {
+  const sharedCount = new Set(first.filter((word) => second.includes(word))).size;
+  if (sharedCount === 0) return 0;
+  return sharedCount ** 2 / (new Set(first).size * new Set(second).size);
+}
+
+/**
+ * The answers were written for readers' questions, and the lessons explain Raft. The manual and the
+ * challenges use the same words for other matters.
+ */
+function pageWeightOf(section: SearchSection): number {
+  if (isAnswer(section)) return 1.2;
+  return /^chapters\/|glossary|figure-2|myths/.test(section.address) ? 1 : 0.5;
+}
+
+/** True if the result should lead to the section's heading, not to one of its passages. */
+function isReadFromStart(section: SearchSection, matches: readonly Match[]): boolean {
+  const isTopOfPage = !section.address.includes('#');
+  if (isAnswer(section) || isTopOfPage) return true;
+
+  const wordsInTitles = matches
+    .filter(({ line }) => line === undefined)
+    .map(({ queryWord }) => queryWord);
+  return matches.every(({ queryWord }) => wordsInTitles.includes(queryWord));
+}
+
+function buildResult(ranked: RankedSection): SectionSearchResult {
+  const { section, line } = ranked;
+  const passage = line === undefined ? undefined : passagesOf(section)[line];
+  const text = chooseExcerptText(ranked);
+  const excerpt = text.length > excerptLength ? `${text.slice(0, excerptLength)}…` : text;
+  return { ...section, passage, excerpt };
+}
+
+function chooseExcerptText({ section, line, matches }: RankedSection): string {
+  const textFromLine = (firstLine: number) =>
+    passagesOf(section).slice(firstLine).join('\n').replace(ruleCitation, ': ');
+  if (line === undefined) return textFromLine(0);
+
+  // A list of references, which dots separate, says less than the start of its section.
+  const [passage = ''] = textFromLine(line).split('\n');
+  if (passage.includes(' · ')) return textFromLine(0);
+
+  // The result shows the title anyway, so the excerpt should show the other terms.
+  const terms = matches.flatMap((match) => match.terms);
+  const termsInTitle = selectTermsIn(section.title, terms);
+  const otherTerms = terms.filter((term) => !termsInTitle.includes(term));
+  return skipToBestSentence(passage, otherTerms);
+}
+
+/** The best sentence is the first one with the most terms in the part that an excerpt can show. */
+function skipToBestSentence(passage: string, terms: readonly string[]): string {
+  const sentences = passage.split(sentenceBreak);
+  const termCounts = sentences.map(
+    (sentence) => selectTermsIn(sentence.slice(0, excerptLength), terms).length,
+  );
+  const best = termCounts.indexOf(Math.max(...termCounts));
+  return sentences.slice(best).join(' ');
+}
+
+function selectTermsIn(text: string, terms: readonly string[]): string[] {
+  const termsOfText = tokenizeForSearch(text).flatMap(listIndexTerms);
+  return terms.filter((term) => termsOfText.includes(term));
 }

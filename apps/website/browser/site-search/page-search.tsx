@@ -1,4 +1,10 @@
-// The search box of every page, and its results.
+// The search box of every page, and its results. The search runs in the browser, on the list of
+// sections in `search.json`, which is fetched when the box first gets the focus.
+//
+// Read this folder in this order:
+// 1. search-words.ts reduces a text to the terms that the search compares.
+// 2. find-sections.ts ranks the sections of the website for a query.
+// 3. passage.ts links to the best paragraph of a section, and scrolls there.
 
 import { useState } from 'preact/hooks';
 import type { SectionSearchResult, SearchSection } from './find-sections.ts';
@@ -14,34 +20,38 @@ export function PageSearch() {
   const [search, setSearch] = useState<ReturnType<typeof createSectionSearch>>();
   const [query, setQuery] = useState('');
   const [hasFailed, setFailed] = useState(false);
-  const load = async () => {
+
+  const loadSearch = async () => {
+    // A page that was opened from a file, without a server, may not fetch anything.
     if (search || isFromDisk()) return;
     const response = await fetch(siteUrl('search.json'));
     const loaded = createSectionSearch((await response.json()) as SearchSection[]);
     setSearch(() => loaded);
   };
   const results = search?.(query) ?? [];
-  const leaveFor = (found: SectionSearchResult) => {
+
+  const onChoose = (result: SectionSearchResult) => {
     setQuery('');
     // The browser reports no change of address if the reader chooses the same result again.
-    if (new URL(linkTo(found), location.href).href === location.href) setTimeout(showPassage);
+    const isCurrentAddress = new URL(linkTo(result), location.href).href === location.href;
+    if (isCurrentAddress) setTimeout(showPassage);
   };
+
   const onKeyDown = ({ key }: KeyboardEvent) => {
     const [first] = results;
     if (key === 'Escape') setQuery('');
-    if (key !== 'Enter' || !first) return;
-    leaveFor(first);
-    location.assign(linkTo(first));
+    if (key === 'Enter' && first) {
+      onChoose(first);
+      location.assign(linkTo(first));
+    }
   };
-  const without = isFromDisk() ? (
-    <NeedsServer what="The search" />
-  ) : search ? (
-    'Nothing found'
-  ) : hasFailed ? (
-    'The search could not be loaded.'
-  ) : (
-    'Loading…'
-  );
+
+  const explainNoResults = () => {
+    if (isFromDisk()) return <NeedsServer what="The search" />;
+    if (search) return 'Nothing found';
+    return hasFailed ? 'The search could not be loaded.' : 'Loading…';
+  };
+
   return (
     <search>
       <input
@@ -49,21 +59,21 @@ export function PageSearch() {
         placeholder="Search"
         aria-label="Search the notebook"
         value={query}
-        onFocus={() => void load().catch(() => setFailed(true))}
+        onFocus={() => void loadSearch().catch(() => setFailed(true))}
         onInput={({ currentTarget }) => setQuery(currentTarget.value)}
         onKeyDown={onKeyDown}
       />
       {query !== '' && (
         <ul aria-live="polite">
-          {results.map((found) => (
-            <li key={found.address}>
-              <a href={linkTo(found)} onClick={() => leaveFor(found)}>
-                {found.title ? `${found.page} · ${found.title}` : found.page}
-                <small>{found.excerpt}</small>
+          {results.map((result) => (
+            <li key={result.address}>
+              <a href={linkTo(result)} onClick={() => onChoose(result)}>
+                {result.title ? `${result.page} · ${result.title}` : result.page}
+                <small>{result.excerpt}</small>
               </a>
             </li>
           ))}
-          {results.length === 0 && <li>{without}</li>}
+          {results.length === 0 && <li>{explainNoResults()}</li>}
         </ul>
       )}
     </search>

@@ -1,38 +1,54 @@
-// Links to a passage of a page by its first words, and shows it, even if it is in a fold.
+// Lets a search result link to a passage, such as a paragraph or a table row, which has no anchor
+// of its own. The link names the section's anchor and the passage's first letters, for example
+// `#voting&passage=Acandidateneeds`. This file makes such links, and scrolls to their targets.
 
 import { scrollToAndAnchor } from '../platform/scroll-anchor.ts';
 
 /** The website changes quotes and spaces, so only letters and digits identify a passage. */
-const keyOf = (text: string): string => text.replace(/[^a-z\d]/gi, '').slice(0, 40);
+const passageKeyOf = (text: string): string => text.replace(/[^a-z\d]/gi, '').slice(0, 40);
 
-/** `address` is that of a section, with its anchor. */
-export const formatPassageAddress = (address: string, passage: string | undefined): string =>
-  passage === undefined ? address : `${address}&passage=${keyOf(passage)}`;
+/** `sectionAddress` must end with the section's anchor if there is a passage. */
+export const formatPassageAddress = (sectionAddress: string, passage: string | undefined): string =>
+  passage === undefined ? sectionAddress : `${sectionAddress}&passage=${passageKeyOf(passage)}`;
 
-/** Opens the folds around what the page's address names, and scrolls there. */
+/**
+ * Reveals the passage or heading that the page's address names. `isArriving` is true if the reader
+ * has just navigated to this page, as opposed to reloading it or moving within it.
+ */
 export function showPassage(isArriving: boolean): void {
   const fields = new URLSearchParams(location.hash.slice(1));
   const [anchor = ''] = fields.keys();
   const heading = document.getElementById(anchor);
-  const key = fields.get('passage');
   if (!heading) return;
-  const passage = [...document.querySelectorAll('main :is(p, li, tr, summary)')].find(
-    (each) =>
-      key &&
-      heading.compareDocumentPosition(each) & Node.DOCUMENT_POSITION_FOLLOWING &&
-      keyOf(each.textContent).startsWith(key),
-  );
-  // If the page has changed since the link was made, the section has to do.
-  const place = passage ?? heading;
-  for (
-    let fold = place.closest('details');
-    fold;
-    fold = fold.parentElement?.closest('details') ?? null
-  ) {
-    fold.open = true;
-  }
+
+  const key = fields.get('passage');
+  const passage = key ? findPassageAfter(heading, key) : undefined;
+  // If the page has changed since the link was made, we settle for the section.
+  const target = passage ?? heading;
+  openDetailsAround(target);
+
   document.querySelector('.found-passage')?.classList.remove('found-passage');
   passage?.classList.add('found-passage');
-  // Later, a plain anchor is left to the browser, which knows where the reader was before Back or Reload.
-  if (key !== null || isArriving) scrollToAndAnchor(place);
+
+  // Except on arrival, we leave a plain anchor to the browser, which knows where the reader was
+  // before Back or Reload.
+  if (key !== null || isArriving) scrollToAndAnchor(target);
+}
+
+function findPassageAfter(heading: Element, key: string): Element | undefined {
+  const isAfterHeading = (element: Element) =>
+    (heading.compareDocumentPosition(element) & Node.DOCUMENT_POSITION_FOLLOWING) !== 0;
+
+  const passages = [...document.querySelectorAll('main :is(p, li, tr, summary)')];
+  return passages.find(
+    (passage) => isAfterHeading(passage) && passageKeyOf(passage.textContent).startsWith(key),
+  );
+}
+
+function openDetailsAround(element: Element): void {
+  let details = element.closest('details');
+  while (details) {
+    details.open = true;
+    details = details.parentElement?.closest('details') ?? null;
+  }
 }

@@ -1,6 +1,8 @@
-// Turns a text into the words that the search compares: without fillers and endings, and with one word for all its synonyms.
+// Turns a text into the terms that the website's search compares. A reader rarely uses the same
+// words as the page, so both the query and the pages are reduced to stems: a stem is a word without
+// its ending, and synonyms share one stem. "Servers died" thus finds "a node crashes".
 
-/** Words that make a question of its topic. "Raft" is on every page. */
+/** Words that say nothing about the topic of a question. That includes "Raft", on this website. */
 export const stopWords = new Set(
   `a about actually algorithm also am an and any are as at be because been being between but by can cannot cant could deal deals did difference
   do does doesnt dont explain for from get gets handle handles happen happens has have how i if in into is isnt it its just me mean means might mine must my
@@ -10,7 +12,7 @@ export const stopWords = new Set(
   ),
 );
 
-/** Each line has words that mean the same in this field, or forms of a word that no ending explains. */
+/** Each line has words that mean the same here, or irregular forms of a word. */
 const synonyms = [
   'node server replica peer instance host',
   'leader master primary',
@@ -63,7 +65,7 @@ const synonyms = [
   'five 5',
 ];
 
-/** The same for what takes several words, or depends on its neighbors. */
+/** Replacements for synonyms that take several words, or that depend on the word before them. */
 const phrases: readonly (readonly [RegExp, string])[] = [
   [/\b(2pc|atomic commit)\b/gi, 'two-phase commit'],
   [/\bfsm\b/gi, 'state machine'],
@@ -77,52 +79,68 @@ const phrases: readonly (readonly [RegExp, string])[] = [
   [/\bnon-?leaders?\b/gi, 'follower'],
 ];
 
-/** A word without its ending, so that "crashes" finds "crash", and "expiration" finds "expire". */
-const withoutEnding = (word: string): string =>
+/**
+ * Makes "crashes" find "crash", and "expiration" find "expire". The result need not be a word. Each
+ * lookbehind demands a minimum length of the rest, so that short words such as "red" stay intact.
+ */
+const stripEnding = (word: string): string =>
   word
+    // "retries" and "retried" become "retry".
     .replace(/(?<=..)i(es|ed)$/, 'y')
+    // "votes" becomes "vote", but "loss" and "status" stay.
     .replace(/(?<=..[^su])s$/, '')
+    // "election" becomes "elect", and "voting" and "vote" become "vot".
     .replace(
       /(?<=.{4})(ability|able|ation|ated?|ating|ion(ed|ing)?|ence|ency|ent|ly)$|(?<=.{3})(ing|ed|e)$/,
       '',
     )
+    // "synchroniz" becomes "synchron".
     .replace(/(?<=.{4})iz$/, '')
+    // "committ", which is left of "committed", becomes "commit".
     .replace(/(?<=..)(.)\1$/, '$1');
 
-const sameAs = new Map(
+/** Maps the stem of each synonym to the stem of the first word on its line. */
+const canonicalStems = new Map(
   synonyms.flatMap((line) => {
-    const stems = line.split(' ').map(withoutEnding);
+    const stems = line.split(' ').map(stripEnding);
     return stems.map((stem) => [stem, stems[0] ?? stem] as const);
   }),
 );
 
-/** What all forms of a word and of its synonyms have in common. */
+/** Returns the stem that all forms of a lowercase word and of its synonyms have in common. */
 export function stemWord(word: string): string {
-  const stem = withoutEnding(word);
-  return sameAs.get(stem) ?? stem;
+  const stem = stripEnding(word);
+  return canonicalStems.get(stem) ?? stem;
 }
 
-/** The index keeps the whole word, too, so that one that is half typed or mistyped is found. */
+/**
+ * Besides the stem, the index keeps the exact word, marked with `=`. That term is what a half-typed
+ * or mistyped word can match.
+ */
 export const listIndexTerms = (word: string): string[] => [stemWord(word), `=${word}`];
 
-/** The words of a text as they are written. A name such as `commitIndex` or `no-op` is one. */
-export const splitIntoWords = (text: string): string[] =>
-  phrases
-    .reduce((sofar, [phrase, usual]) => sofar.replace(phrase, usual), text)
-    .replace(/['’]s\b|['’]/g, '')
-    .match(/[\p{L}\d]+(-[\p{L}\d]+)*/gu) ?? [];
+/** Splits a text into words, and keeps their case. `commitIndex` and `no-op` are one word each. */
+export function splitIntoWords(text: string): string[] {
+  let normalized = text;
+  for (const [phrase, replacement] of phrases) normalized = normalized.replace(phrase, replacement);
 
+  // "leader's" becomes "leader", and "can't" becomes "cant".
+  const withoutApostrophes = normalized.replace(/['’]s\b|['’]/g, '');
+  return withoutApostrophes.match(/[\p{L}\d]+(-[\p{L}\d]+)*/gu) ?? [];
+}
+
+/** Splits `commitIndex` into "commit" and "index", and `no-op` into "no" and "op". */
 export const splitIdentifier = (name: string): string[] =>
   name.split(/-|(?<=[a-z])(?=[A-Z])/).map((part) => part.toLowerCase());
 
-/** A name is found as a whole, and by its parts. */
+/** Lists lowercase tokens. `commitIndex` gives three: "commitindex", "commit", and "index". */
 export const tokenizeForSearch = (text: string): string[] =>
-  splitIntoWords(text).flatMap((name) => {
-    const parts = splitIdentifier(name);
+  splitIntoWords(text).flatMap((word) => {
+    const parts = splitIdentifier(word);
     return parts.length > 1 ? [parts.join(''), ...parts] : parts;
   });
 
-/** The stems of the words that are no fillers, in their order. */
+/** Lists the stems of a text in their order, without the stop words. */
 export const extractKeywords = (text: string): string[] =>
   splitIntoWords(text)
     .flatMap(splitIdentifier)
