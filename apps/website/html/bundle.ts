@@ -1,4 +1,6 @@
-// Bundles the styles and the programs of the website.
+// Bundles the website's styles and scripts with esbuild. The entry points are in ../browser/.
+// The largest is the "notebook", which makes the figures, challenges, and playground interactive.
+// The "workshop" is the editor for the exercises.
 
 import { copyFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,13 +9,18 @@ import { build } from 'esbuild';
 import { packageRoot } from '../../../lib/root.ts';
 import { listFilesRecursively } from '../markdown/files.ts';
 
-/** Leaves out of each chapter.ts what only some pages need. browser/runs.ts loads the runs and the challenges on demand. */
-const withoutRuns: Plugin = {
+/** The files with which a chapter imports its scripted runs, challenges, and exercise material. */
+const chapterExtrasPattern =
+  /^(\.\.\/scenarios\/(index|challenges)|\.\/(attacks|attacks\/index|for-tests|hints|tasks))\.ts$/;
+
+/**
+ * Replaces those imports of each chapter with empty stubs, because only some pages need them.
+ * ../browser/run/load-scenarios.ts loads the runs and the challenges on demand.
+ */
+const stubChapterExtras: Plugin = {
   name: 'without-runs',
   setup(builder) {
-    const filter =
-      /^(\.\.\/scenarios\/(index|challenges)|\.\/(attacks|attacks\/index|for-tests|hints|tasks))\.ts$/;
-    builder.onResolve({ filter }, ({ importer }) =>
+    builder.onResolve({ filter: chapterExtrasPattern }, ({ importer }) =>
       /\b(chapter|index)\.ts$/.test(importer)
         ? { path: 'nothing', namespace: 'left-out' }
         : undefined,
@@ -25,56 +32,63 @@ const withoutRuns: Plugin = {
   },
 };
 
-/** As in docs/install.md. esbuild can't lower `light-dark()`, which needs this Chrome and this Safari. */
+/**
+ * docs/install.md lists the same versions. The styles use `light-dark()`, which esbuild can't
+ * translate for an older Chrome or Safari.
+ */
 const oldestBrowsers = ['chrome123', 'edge123', 'firefox128', 'safari17.5', 'ios17.5'];
 
-const built = (files: readonly string[], outdir: string, options: BuildOptions = {}) =>
-  build({
-    entryPoints: files.map((file) => join(packageRoot, 'apps/website/browser', file)),
+const asModules = { splitting: true, format: 'esm' } as const;
+
+/** Call this after the pages are in `folder`, because it lists all files there for offline use. */
+export async function bundleSiteAssets(folder: string): Promise<void> {
+  const workshopFolder = join(folder, 'workshop');
+  const plugins = [stubChapterExtras];
+  await Promise.all([
+    bundle(['../html/site.css'], folder),
+    bundle(['notebook.tsx'], join(folder, 'notebook'), { ...asModules, plugins }),
+    // A worker, and a page that cannot load modules, get the notebook in one piece.
+    bundle(['notebook.tsx'], folder, { plugins }),
+    bundle(['frame.tsx', 'front.tsx', 'tour.tsx', 'recording.tsx', 'notebook.css'], folder),
+    bundle(
+      ['workshop/start.tsx', 'workshop/types.ts', 'workshop/grading-worker.ts'],
+      workshopFolder,
+      asModules,
+    ),
+    bundle(['instants/instants.tsx', 'instants/instants.css'], folder),
+    bundleWithWorker('downtime', folder),
+    bundleWithWorker('logs', folder, { plugins }),
+  ]);
+
+  // The workshop runs a student's code in QuickJS, and looks for that engine under this name.
+  const quickJs = require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
+  copyFileSync(quickJs, join(workshopFolder, 'emscripten-module.wasm'));
+
+  // This script comes last, because it contains the list of all files for reading offline.
+  const files = listFilesRecursively(folder).filter((file) =>
+    statSync(join(folder, file)).isFile(),
+  );
+  await bundle(['offline.ts'], folder, { define: { FILES: JSON.stringify(files) } });
+}
+
+/** Bundles ../browser/<name>/ as one script, with its worker's code in the constant `WORKER`. */
+async function bundleWithWorker(
+  name: string,
+  folder: string,
+  options: BuildOptions = {},
+): Promise<void> {
+  const { outputFiles } = await bundle([`${name}/worker.ts`], folder, { write: false });
+  const define = { WORKER: JSON.stringify(outputFiles?.[0]?.text) };
+  await bundle([`${name}/${name}.tsx`, `${name}/${name}.css`], folder, { ...options, define });
+}
+
+function bundle(entryFiles: readonly string[], outdir: string, options: BuildOptions = {}) {
+  return build({
+    entryPoints: entryFiles.map((file) => join(packageRoot, 'apps/website/browser', file)),
     outdir,
     bundle: true,
     minify: true,
     target: ['es2023', ...oldestBrowsers],
     ...options,
   });
-
-const inModules = { splitting: true, format: 'esm' } as const;
-
-export async function bundleSiteAssets(folder: string): Promise<void> {
-  const workshop = join(folder, 'workshop');
-  const plugins = [withoutRuns];
-  await Promise.all([
-    built(['../html/site.css'], folder),
-    built(['notebook.tsx'], join(folder, 'notebook'), { ...inModules, plugins }),
-    // A worker, and a page that cannot load modules, get the notebook in one piece.
-    built(['notebook.tsx'], folder, { plugins }),
-    built(['frame.tsx', 'front.tsx', 'tour.tsx', 'recording.tsx', 'notebook.css'], folder),
-    built(
-      ['workshop/start.tsx', 'workshop/types.ts', 'workshop/grading-worker.ts'],
-      workshop,
-      inModules,
-    ),
-    built(['instants/instants.tsx', 'instants/instants.css'], folder),
-    bundleWithWorker('downtime', folder),
-    bundleWithWorker('logs', folder, { plugins }),
-  ]);
-  // The engine of the sandbox. The bundled code looks for it under this name.
-  const engine = require.resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
-  copyFileSync(engine, join(workshop, 'emscripten-module.wasm'));
-  // Last, because it lists all files for readers without a network.
-  const files = listFilesRecursively(folder).filter((file) =>
-    statSync(join(folder, file)).isFile(),
-  );
-  await built(['offline.ts'], folder, { define: { FILES: JSON.stringify(files) } });
-}
-
-/** The paper's experiment and the grid of logs each have a script of their own, with its worker inside. */
-async function bundleWithWorker(
-  name: string,
-  folder: string,
-  options: BuildOptions = {},
-): Promise<void> {
-  const { outputFiles } = await built([`${name}/worker.ts`], folder, { write: false });
-  const define = { WORKER: JSON.stringify(outputFiles?.[0]?.text) };
-  await built([`${name}/${name}.tsx`, `${name}/${name}.css`], folder, { ...options, define });
 }

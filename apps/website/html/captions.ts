@@ -1,26 +1,39 @@
-// Shows the captions of a lesson's stills only on paper. On the screen, the live figures have their own.
+// In a lesson's Markdown, a still picture and its caption stand between `<!-- picture: … -->` and
+// `<!-- /picture -->`. On the screen, an interactive figure with its own caption replaces the
+// picture. So the website removes the Markdown's caption, and adds one that shows only in print.
 
 import type { MarkdownToken } from './markdown.ts';
 
-/** The caption at the end of a `picture` region, folded or not. */
+/** Matches the caption before the closing marker: a `<details>` block, or a line `**Bold…`. */
 export const pictureCaptionPattern =
   /^(<details>\n.*\n\n.*\n\n<\/details>|\*\*.*)\n\n(?=<!-- \/picture -->$)/gm;
 
-/** Repeats the alt text of each still below it, unless the Markdown of the page folds its caption, which then answers a question. */
+/**
+ * Repeats each picture's alt text below it, by changing `tokens`. `originalMarkdown` is the page
+ * with its captions still in it.
+ */
 export function addPrintedCaptions(
   tokens: readonly MarkdownToken[],
-  page: string,
-  parse: (line: string) => MarkdownToken[],
+  originalMarkdown: string,
+  parseInline: (line: string) => MarkdownToken[],
 ): void {
-  let end = 0;
-  tokens.forEach(({ type, content }, index) => {
-    if (type !== 'html_block' || !content.startsWith('<!-- picture:')) return;
-    const start = page.indexOf(content, end);
-    end = page.indexOf('<!-- /picture -->', start);
-    const still = tokens[index + 2]?.children ?? [];
-    const image = still.find((each) => each.type === 'image');
-    if (image && !page.slice(start, end).includes('<details>')) {
-      still.push(...parse(`<span class="print-only still-caption">${image.content}</span>`));
+  // The tokens are in the order of the text, so each search goes on after the previous picture.
+  let regionEnd = 0;
+  for (const [position, { type, content }] of tokens.entries()) {
+    if (type !== 'html_block' || !content.startsWith('<!-- picture:')) continue;
+    const regionStart = originalMarkdown.indexOf(content, regionEnd);
+    regionEnd = originalMarkdown.indexOf('<!-- /picture -->', regionStart);
+
+    // A caption in `<details>` answers a question, which printing it would give away.
+    if (originalMarkdown.slice(regionStart, regionEnd).includes('<details>')) continue;
+
+    // After the marker come `paragraph_open`, and then the paragraph's content.
+    const paragraph = tokens[position + 2]?.children ?? [];
+    const image = paragraph.find((token) => token.type === 'image');
+    if (image) {
+      paragraph.push(
+        ...parseInline(`<span class="print-only still-caption">${image.content}</span>`),
+      );
     }
-  });
+  }
 }

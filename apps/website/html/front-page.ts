@@ -1,4 +1,5 @@
-// The first page of the website, for learners: what Raft is for, the tour, and the chapters.
+// The front page of the website, for learners. It says what Raft is for, links to the tour, and has
+// a card for each chapter. Its script puts a running cluster into `#simulation`.
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
@@ -9,8 +10,10 @@ import { challengesPagePath, playgroundPagePath, tourPagePath } from './site-fra
 
 const challengeCount = chapters.flatMap(({ challenges = [] }) => challenges).length;
 
-/** The picture in traces/ that stands for each chapter. A whole one would be too small to read, so a card shows a part. */
-const covers = new Map<string, readonly [picture: string, leftPx: number, widthPx: number]>([
+/** The picture on a chapter's card. A whole one would be too small, so the card shows a strip. */
+type Cover = readonly [pictureInTraces: string, stripLeftPx: number, stripWidthPx: number];
+
+const covers = new Map<string, Cover>([
   ['01-roles', ['first-to-time-out.step-1', 78, 420]],
   ['02-terms', ['newer-term-wins.step-14', 38, 500]],
   ['03-voting', ['one-vote-a-term.step-4', 73, 430]],
@@ -27,39 +30,67 @@ const covers = new Map<string, readonly [picture: string, leftPx: number, widthP
   ['14-operations', ['slow-leader.step-10', -48, 490]],
 ]);
 
-const fileOf = (chapter: string, picture: string) => `traces/${chapter}/${picture}.svg`;
+const pictureFileOf = (chapter: string, picture: string) => `traces/${chapter}/${picture}.svg`;
 
 export const chapterCoverFiles = [...covers].map(([chapter, [picture]]) =>
-  fileOf(chapter, picture),
+  pictureFileOf(chapter, picture),
 );
 
-/** The words of the card say what it shows, so the picture has none for a screen reader. */
-function coverOf(chapter: string): string {
+/** The card's text says what the chapter is about, so the picture has an empty alt text. */
+function renderCover(chapter: string): string {
   const cover = covers.get(chapter);
   if (!cover) return '';
-  const [picture, leftPx, widthPx] = cover;
-  const file = fileOf(chapter, picture);
-  const [, wholePx] = /viewBox="0 0 (\S+)/.exec(readPackageFile(file)) ?? [];
-  const share = (px: number) => `${((100 * px) / widthPx).toFixed(1)}%`;
-  const style = `left: ${share(-leftPx)}; width: ${share(Number(wholePx))}`;
+  const [picture, stripLeftPx, stripWidthPx] = cover;
+  const file = pictureFileOf(chapter, picture);
+  const [, pictureWidthPx] = /viewBox="0 0 (\S+)/.exec(readPackageFile(file)) ?? [];
+
+  // The strip fills the card. For a strip of 400px at 100px in a picture of 800px, the picture is
+  // 200% as wide as the card, and begins at -25%.
+  const percentOfStrip = (px: number) => `${((100 * px) / stripWidthPx).toFixed(1)}%`;
+  const style = `left: ${percentOfStrip(-stripLeftPx)}; width: ${percentOfStrip(Number(pictureWidthPx))}`;
   return `<span class="cover"><img src="${file}" alt="" loading="lazy" style="${style}"></span>`;
 }
 
-const card = (address: string, title: string, says: string, cover = '') =>
-  `<li><a href="${address}">${cover}<b>${escapeMarkup(title)}</b> <small>${escapeMarkup(says)}</small></a></li>`;
+const renderCard = (address: string, title: string, description: string, coverHtml = '') =>
+  `<li><a href="${address}">${coverHtml}<b>${escapeMarkup(title)}</b> <small>${escapeMarkup(description)}</small></a></li>`;
 
-const cards = (...all: readonly string[]) => `<ul class="cards">\n${all.join('\n')}\n</ul>`;
+const renderCardList = (cards: readonly string[]) =>
+  `<ul class="cards">\n${cards.join('\n')}\n</ul>`;
 
-// A chapter's title is a word that it teaches, so the first sentence of its summary stands in for it.
-const lessons = chapters.map(({ name, adds }) => {
-  const [first, ...rest] = adds.split('. ');
-  return card(
+// A chapter's title is a term that a newcomer doesn't know yet, so the card's title is the first
+// sentence of the chapter's summary.
+const chapterCards = chapters.map(({ name, adds: summary }) => {
+  const [firstSentence, ...otherSentences] = summary.split('. ');
+  return renderCard(
     `chapters/${name}/index.html`,
-    `${parseChapterNumber(name)} ${first}`,
-    rest.join('. '),
-    coverOf(name),
+    `${parseChapterNumber(name)} ${firstSentence}`,
+    otherSentences.join('. '),
+    renderCover(name),
   );
 });
+
+const moreCards = [
+  renderCard(
+    challengesPagePath,
+    'Challenges',
+    'You are the network, and your goal is to make Raft fail.',
+  ),
+  renderCard(
+    playgroundPagePath,
+    'Playground',
+    'Crash servers, break the network, switch off rules, and rewind.',
+  ),
+  renderCard(
+    'chapters/capstone/index.html',
+    'Final project',
+    'Write Raft from a blank file, in TypeScript, Python, or Go.',
+  ),
+  renderCard(
+    'traces/myths/index.html',
+    'Myths about Raft',
+    'Things that many people believe, and what goes wrong if you do.',
+  ),
+];
 
 const content = `<section class="hero">
 <div>
@@ -74,30 +105,9 @@ These five servers run it right now. Try to stop them.</p>
 </section>
 <h2 id="the-chapters">The chapters</h2>
 <p>Start with rules that are too simple, see them fail, and fix them, one idea at a time. You can write the rules yourself, right in the browser.</p>
-${cards(...lessons)}
+${renderCardList(chapterCards)}
 <h2>More ways to learn</h2>
-${cards(
-  card(
-    challengesPagePath,
-    'Challenges',
-    'You are the network, and your goal is to make Raft fail.',
-  ),
-  card(
-    playgroundPagePath,
-    'Playground',
-    'Crash servers, break the network, switch off rules, and rewind.',
-  ),
-  card(
-    'chapters/capstone/index.html',
-    'Final project',
-    'Write Raft from a blank file, in TypeScript, Python, or Go.',
-  ),
-  card(
-    'traces/myths/index.html',
-    'Myths about Raft',
-    'Things that many people believe, and what goes wrong if you do.',
-  ),
-)}
+${renderCardList(moreCards)}
 <p>To check your own Raft, or to teach a course, see <a href="about.html">the tools and their manual</a>.</p>
 `;
 

@@ -6,10 +6,9 @@ import MarkdownIt from 'markdown-it';
 
 export type MarkdownToken = MarkdownIt.Token;
 
-/** Code in a language that has colors becomes HTML; anything else gives an empty text. */
+/** Returns a block of code as HTML, or '' to leave the block to markdown-it, without colors. */
 type Highlight = (text: string, language: string) => string;
 
-/** A parser for the pages of this project. */
 export function createMarkdownParser(highlight: Highlight = () => ''): MarkdownIt.MarkdownIt {
   const markdown = new MarkdownIt({ html: true, highlight });
   markdown.core.ruler.push('github-anchors', ({ tokens }) => addAnchors(tokens));
@@ -25,55 +24,56 @@ function addAnchors(tokens: MarkdownToken[]): void {
   });
 }
 
-/** The words of a line without its markup. */
+/** Returns the text of a paragraph's or heading's inline tokens, without markup. */
 export const extractPlainText = (tokens: readonly MarkdownToken[]): string =>
   tokens
     .filter(({ type }) => type === 'text' || type === 'code_inline' || type === 'softbreak')
     .map(({ type, content }) => (type === 'softbreak' ? ' ' : content))
     .join('');
 
-/** The text of the first heading, for a page's title. */
+/** A page's title is the text of its first heading. */
 export function extractPageTitle(tokens: readonly MarkdownToken[]): string {
-  const at = tokens.findIndex(({ type }) => type === 'heading_open');
-  return extractPlainText(tokens[at + 1]?.children ?? []);
+  const headingStart = tokens.findIndex(({ type }) => type === 'heading_open');
+  return extractPlainText(tokens[headingStart + 1]?.children ?? []);
 }
 
-/** The parts of a page that begin with a heading of the second level, without code. */
+/** Lists the parts of a page that begin with an `h2`. Their text has no code blocks. */
 export function extractPageSections(tokens: readonly MarkdownToken[]) {
   const sections: { readonly id: string; readonly title: string; text: string }[] = [];
-  tokens.forEach((token, index) => {
-    const text = extractPlainText(token.children ?? []);
+  for (const [index, token] of tokens.entries()) {
     if (token.type === 'heading_open' && token.tag === 'h2') {
       const title = extractPlainText(tokens[index + 1]?.children ?? []);
       sections.push({ id: String(token.attrGet('id')), title, text: '' });
     }
+
     const section = sections.at(-1);
-    if (section && text !== '' && text !== section.title) section.text += `${text} `;
-  });
+    const text = extractPlainText(token.children ?? []);
+    if (!section || text === '') continue;
+    // The heading's own text is the token after `heading_open`, so it comes by here, too.
+    if (text !== section.title) section.text += `${text} `;
+  }
   return sections;
 }
 
-/** Changes every address in the page. */
+/** Replaces each `href` and `src` in the tokens, including those in raw HTML. */
 export function rewriteAddresses(
   tokens: readonly MarkdownToken[],
-  change: (address: string) => string,
+  rewrite: (address: string) => string,
 ): void {
-  for (const token of flat(tokens)) {
-    if (!token.attrs && !isHtml(token)) continue;
-    for (const name of ['href', 'src']) {
-      const address = token.attrGet(name);
-      if (address !== null) token.attrSet(name, change(decodeURI(String(address))));
+  for (const token of flattenTokens(tokens)) {
+    for (const attribute of ['href', 'src']) {
+      const address = token.attrGet(attribute);
+      if (address !== null) token.attrSet(attribute, rewrite(decodeURI(String(address))));
     }
-    if (isHtml(token)) {
+
+    if (token.type === 'html_inline' || token.type === 'html_block') {
       token.content = token.content.replace(
         /\b(href|src)="([^"]+)"/g,
-        (_: string, name: string, address: string) => `${name}="${change(address)}"`,
+        (_: string, attribute: string, address: string) => `${attribute}="${rewrite(address)}"`,
       );
     }
   }
 }
 
-const isHtml = ({ type }: MarkdownToken) => type === 'html_inline' || type === 'html_block';
-
-const flat = (tokens: readonly MarkdownToken[]): MarkdownToken[] =>
-  tokens.flatMap((token) => [token, ...flat(token.children ?? [])]);
+const flattenTokens = (tokens: readonly MarkdownToken[]): MarkdownToken[] =>
+  tokens.flatMap((token) => [token, ...flattenTokens(token.children ?? [])]);

@@ -1,4 +1,6 @@
-// Fits the pictures of runs to a phone: draws them again with the logs below the cluster, and limits how far they shrink.
+// Makes the pictures of runs readable on a phone, in two ways. The pictures of a walkthrough (a
+// page that narrates a recorded run, or "trace") are drawn again, with the logs below the cluster.
+// And a picture gets a minimum width, below which it scrolls sideways instead of shrinking.
 
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -11,59 +13,90 @@ import { chapterOf, variantMyths } from '../../../myths/myths.ts';
 import { pathBetween } from '../markdown/links.ts';
 import { buildWalkthroughOptions } from '../markdown/run-page.ts';
 
-const phonePx = 360;
+const phoneWidthPx = 360;
 
-/** The HTML of a page, in which a phone gets its own pictures, and those pictures by their paths. Only a walkthrough has any. */
+/**
+ * Returns the page's HTML with an alternative for phones in each picture, and the SVG of those
+ * alternatives by their paths. `page` is the path of the Markdown file.
+ */
 export function withPhonePictures(page: string, html: string) {
   const pictures = new Map<string, string>();
-  const file = join(packageRoot, page.replace(/\.md$/, '.trace.jsonl'));
-  if (!existsSync(file)) return { content: html, pictures };
-  const trace = readTrace(file);
-  const { header } = trace;
-  const myth = variantMyths.find(({ name }) => name === header.myth);
-  const chapter = myth ? chapterOf(myth) : chapters.find(({ name }) => name === header.chapter);
-  if (!chapter) throw new Error(`${page} names no chapter`);
-  // A run that names its violation may come from a node that no chapter has, so it can't be replayed.
-  const drawing = header.violation
-    ? { node: resolveChapterNode(chapter, header), name: header.scenario }
-    : buildWalkthroughOptions(chapter, trace, chapters);
-  const drawn = renderWalkthroughPictures(trace, drawing, phonePx);
-  const content = html.replace(/<img src="([^"]+)"[^>]*>/g, (image, name: string) => {
-    const svg = drawn.get(name);
-    if (svg === undefined) return image;
-    const picture = posix.join('phone', posix.dirname(page), name);
-    pictures.set(picture, svg);
-    const source = `<source media="screen and (max-width: 45rem)" srcset="${pathBetween(page, picture)}">`;
-    return `<picture>${source}${image}</picture>`;
+  const traceFile = join(packageRoot, page.replace(/\.md$/, '.trace.jsonl'));
+  const isWalkthrough = existsSync(traceFile);
+  if (!isWalkthrough) return { content: html, pictures };
+
+  const svgByName = drawForPhone(page, traceFile);
+  const content = html.replace(/<img src="([^"]+)"[^>]*>/g, (imageTag, name: string) => {
+    const svg = svgByName.get(name);
+    if (svg === undefined) return imageTag;
+
+    const path = posix.join('phone', posix.dirname(page), name);
+    pictures.set(path, svg);
+    const sourceTag = `<source media="screen and (max-width: 45rem)" srcset="${pathBetween(page, path)}">`;
+    return `<picture>${sourceTag}${imageTag}</picture>`;
   });
   return { content, pictures };
 }
 
+function drawForPhone(page: string, traceFile: string) {
+  const trace = readTrace(traceFile);
+  const { header } = trace;
+  // A run belongs to a chapter, or to a myth (a misconception) that varies a chapter's rules.
+  const myth = variantMyths.find(({ name }) => name === header.myth);
+  const chapter = myth ? chapterOf(myth) : chapters.find(({ name }) => name === header.chapter);
+  if (!chapter) throw new Error(`${page} names no chapter`);
+
+  // The full options require a replay. A run that names its violation can't be replayed, because it
+  // may come from a node that no chapter has.
+  const options = header.violation
+    ? { node: resolveChapterNode(chapter, header), name: header.scenario }
+    : buildWalkthroughOptions(chapter, trace, chapters);
+  return renderWalkthroughPictures(trace, options, phoneWidthPx);
+}
+
+/**
+ * Matches the opening tag of a paragraph that begins with an SVG picture, perhaps inside a link. It
+ * captures the tag's `tabindex`, and the picture's address: the one for phones, if there is one.
+ */
 const pictureParagraph =
   /<p( tabindex="0")?>(?=(?:<a [^>]*>)?(?:<picture><source [^>]*srcset|<img src)="([^"]+\.svg)")/g;
-/** Below this, the smallest labels can't be read. */
-const leastScale = 0.85;
-/** Half of the role below a node's name. */
-const halfRolePx = 28;
+/** Below this scale, the smallest labels can't be read. */
+const minScale = 0.85;
+/** Half the width of the role that stands below a node's name. */
+const halfRoleWidthPx = 28;
 
-/** Tells the stylesheet how narrow each picture of a run may get before it scrolls. `drawn` are those for phones, by their paths. */
+/**
+ * Tells the stylesheet, in `--least`, how narrow each picture of a run may get before it scrolls.
+ * `phonePictures` is the result of `withPhonePictures`.
+ */
 export function withMinPictureWidths(
   page: string,
   html: string,
-  drawn: ReadonlyMap<string, string>,
+  phonePictures: ReadonlyMap<string, string>,
 ): string {
-  return html.replace(pictureParagraph, (tag, focus: string | undefined, address: string) => {
-    // Live figures take the place of a lesson's other pictures.
-    if (!page.startsWith('traces/') && !address.includes('.logs-')) return tag;
+  return html.replace(pictureParagraph, (tag, tabIndex: string | undefined, address: string) => {
+    // In a lesson, interactive figures replace the pictures, except for those of logs alone.
+    const staysPicture = page.startsWith('traces/') || address.includes('.logs-');
+    if (!staysPicture) return tag;
+
     const file = posix.join(posix.dirname(page), address);
-    return `<p${focus ?? ''} class="still" style="--least:${leastWidthOf(drawn.get(file) ?? readPackageFile(file))}">`;
+    const svg = phonePictures.get(file) ?? readPackageFile(file);
+    return `<p${tabIndex ?? ''} class="still" style="--least:${computeMinWidth(svg)}">`;
   });
 }
 
-/** As a length in CSS. A diagram shrinks just until its last node is in view. */
-function leastWidthOf(svg: string): string {
+/** Returns a CSS length. */
+function computeMinWidth(svg: string): string {
   const widthPx = Number(/ width="([\d.]+)"/.exec(svg)?.[1]);
-  const nodes = Array.from(svg.matchAll(/class="middle name" x="([\d.]+)"/g), ([, x]) => Number(x));
-  if (nodes.length === 0) return `${Math.round(leastScale * widthPx)}px`;
-  return `min(${widthPx}px,${Math.floor((100 * widthPx) / (Math.max(...nodes) + halfRolePx))}vw)`;
+  // A message diagram has a column for each node, with the node's name centered above it.
+  const columnsPx = Array.from(svg.matchAll(/class="middle name" x="([\d.]+)"/g), ([, x]) =>
+    Number(x),
+  );
+  if (columnsPx.length === 0) return `${Math.round(minScale * widthPx)}px`;
+
+  // A diagram shrinks just until its last node is in view. If that node ends at 400px of 600px,
+  // the diagram must be 150% as wide as the screen.
+  const lastNodeEndPx = Math.max(...columnsPx) + halfRoleWidthPx;
+  const percentOfScreen = Math.floor((100 * widthPx) / lastNodeEndPx);
+  return `min(${widthPx}px,${percentOfScreen}vw)`;
 }

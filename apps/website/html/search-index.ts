@@ -1,10 +1,12 @@
-// Cuts a page into the sections and passages that the search finds.
+// Cuts a Markdown page into entries for the website's search. There is an entry for the top of the
+// page, and one for the section below each heading. Each line of an entry's text is a "passage": a
+// paragraph, a list item, a table row, or a `<summary>`. Code blocks are left out.
 
 import type { SearchSection } from '../browser/site-search/find-sections.ts';
 import type { MarkdownToken } from './markdown.ts';
 import { extractPlainText, extractPageTitle } from './markdown.ts';
 
-/** What the paper, the dissertation, and textbooks call the subjects of chapters that have other titles. */
+/** What the paper, the dissertation, and textbooks call the subjects of our chapters. */
 const topicsOfChapters: Readonly<Record<string, string>> = {
   '01-roles': 'Consensus, server states',
   '03-voting': 'Leader election',
@@ -19,59 +21,81 @@ const topicsOfChapters: Readonly<Record<string, string>> = {
   '14-operations': 'Operations, disaster recovery, disk failure, quorum loss',
 };
 
-/** The top of the page, and what follows each heading, without code. */
+/** `address` is the page's path on the website. */
 export function buildPageSearchEntries(
   tokens: readonly MarkdownToken[],
   address: string,
 ): SearchSection[] {
+  const entries = splitIntoSections(tokens, address);
+
+  // The top of a lesson has no text of its own, so it borrows that of the first section.
+  const [top, firstSection] = entries;
+  if (top?.text === '') top.text = firstSection?.text ?? '';
+
+  const searchedEntries = isOnlyTopSearched(address) ? entries.slice(0, 1) : entries;
+  return searchedEntries.filter(({ text }) => text !== '');
+}
+
+function isOnlyTopSearched(address: string): boolean {
+  // A page about a myth states it at the top, and then narrates a run in the same words as any run.
+  if (/^traces\/myths\/(?!index)/.test(address)) return true;
+  // The tables on this page name hundreds of rules and checks, and would crowd out the pages that
+  // explain them.
+  return address === 'docs/zoo.html';
+}
+
+function splitIntoSections(tokens: readonly MarkdownToken[], address: string) {
   const page = extractPageTitle(tokens);
-  const topics = topicsOfChapters[/^chapters\/(.+?)(\/index)?\.html/.exec(address)?.[1] ?? ''];
-  const entries = [{ address, page, title: topics ?? '', text: '' }];
-  const summaries = tokens.map(summaryIn);
-  // A title that several folds share, such as that of each answer, says nothing about a section.
-  const ownSummaries = summaries.map((each) =>
-    summaries.indexOf(each) === summaries.lastIndexOf(each) ? each : '',
-  );
-  tokens.forEach((token, index) => {
-    const { children } = token;
-    const text = extractPlainText(children ?? []);
-    const before = tokens[index - 1];
-    const entry = entries.at(-1);
-    if (before?.type === 'heading_open') {
-      if (before.tag !== 'h1') {
-        entries.push({
-          address: `${address}#${before.attrGet('id')}`,
-          page,
-          title: text,
-          text: '',
-        });
-      }
-    } else if (entry) {
-      const isCell = before?.type === 'td_open' || before?.type === 'th_open';
-      const more = isCell || hasOwnWords(children ?? []) ? text : ownSummaries[index];
-      // A row of a table is one passage.
-      if (more) entry.text += isCell ? `${more} ` : `${more}\n`;
-      if (token.type === 'tr_close') entry.text += '\n';
+  const uniqueSummaries = listUniqueSummaries(tokens);
+  let entry = { address, page, title: findChapterTopics(address) ?? '', text: '' };
+  const entries = [entry];
+
+  // In markdown-it's tokens, the text of a heading or a cell comes right after its opening token.
+  for (const [position, token] of tokens.entries()) {
+    const previous = tokens[position - 1];
+    const inlineTokens = token.children ?? [];
+    const text = extractPlainText(inlineTokens);
+
+    if (previous?.type === 'heading_open') {
+      if (previous.tag === 'h1') continue;
+      entry = { address: `${address}#${previous.attrGet('id')}`, page, title: text, text: '' };
+      entries.push(entry);
+    } else if (previous?.type === 'td_open' || previous?.type === 'th_open') {
+      // The cells of a row form one passage.
+      if (text) entry.text += `${text} `;
+    } else if (token.type === 'tr_close') {
+      entry.text += '\n';
+    } else {
+      const passage = hasWordsOutsideLinks(inlineTokens) ? text : uniqueSummaries[position];
+      if (passage) entry.text += `${passage}\n`;
     }
-  });
-  // The top of a lesson has no text of its own.
-  const [top, next] = entries;
-  if (top?.text === '') top.text = next?.text ?? '';
-  // A myth's page first says what it is about, and then tells a run, in the same words as any other run.
-  const isMyth = /^traces\/myths\/(?!index)/.test(address);
-  // The zoo's tables name hundreds of rules and checks, and would crowd out the pages that explain them.
-  const isOnlyTopFound = isMyth || address === 'docs/zoo.html';
-  return entries.slice(0, isOnlyTopFound ? 1 : undefined).filter(({ text }) => text !== '');
+  }
+  return entries;
 }
 
-/** A line of nothing but links answers no question. */
-function hasOwnWords(line: readonly MarkdownToken[]): boolean {
-  const unlinked = line.filter(
-    (_, index) => line.slice(0, index).findLast(({ tag }) => tag === 'a')?.type !== 'link_open',
+/** For example, `chapters/03-voting/index.html` has the topics of `03-voting`. */
+function findChapterTopics(address: string): string | undefined {
+  const key = /^chapters\/(.+?)(\/index)?\.html/.exec(address)?.[1];
+  return key === undefined ? undefined : topicsOfChapters[key];
+}
+
+/** A paragraph of nothing but links answers no question. */
+function hasWordsOutsideLinks(inlineTokens: readonly MarkdownToken[]): boolean {
+  const isInsideLink = (position: number) =>
+    inlineTokens.slice(0, position).findLast(({ tag }) => tag === 'a')?.type === 'link_open';
+  const outsideLinks = inlineTokens.filter((_, position) => !isInsideLink(position));
+  return /\p{L}/u.test(extractPlainText(outsideLinks));
+}
+
+/**
+ * For each token, returns the text of its `<summary>`, if it has one. A summary that the page
+ * repeats, such as the one above each answer, says nothing about a section, and is left out.
+ */
+function listUniqueSummaries(tokens: readonly MarkdownToken[]): (string | undefined)[] {
+  const summaries = tokens.map(({ type, content }) =>
+    type === 'html_block' ? /<summary>([^<]*)/.exec(content)?.[1] : undefined,
   );
-  return /\p{L}/u.test(extractPlainText(unlinked));
+  return summaries.map((summary) =>
+    summaries.indexOf(summary) === summaries.lastIndexOf(summary) ? summary : undefined,
+  );
 }
-
-/** The title of folded text. */
-const summaryIn = ({ type, content }: MarkdownToken): string =>
-  (type === 'html_block' && /<summary>([^<]*)/.exec(content)?.[1]) || '';

@@ -1,18 +1,19 @@
-// The frame of every page of the website: the way to every chapter, to the sections of the page, and the search.
+// Wraps a page's content in the frame that all pages of the website share: the `<head>`, a top bar
+// with the search box, and a sidebar with links to the chapters and to the page's own sections.
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { mythsFile, overviewPage, pathBetween, safetyPage } from '../markdown/links.ts';
 import { capstoneLesson, parseChapterNumber, lessonFile } from '../../../lib/chapter/files.ts';
 import { escapeMarkup } from '../../../lib/presentation/diagram/markup.ts';
 
-/** A heading that a page can be entered at. */
+/** A heading that the sidebar links to. */
 export interface PageHeading {
   readonly id: string;
   readonly title: string;
 }
 
 export interface SitePage {
-  /** Its place in the project. */
+  /** The path of its source in the project, or its path on the website if it has no source. */
   readonly file: string;
   readonly title: string;
   readonly sections: readonly PageHeading[];
@@ -20,11 +21,11 @@ export interface SitePage {
   readonly content: string;
   /** The chapter whose exercise the page shows. */
   readonly exercise?: string | undefined;
-  /** What a link to it shows in a chat. */
+  /** The text of a link preview, such as a chat shows. */
   readonly description?: string | undefined;
-  /** Without one, a column beside the list of chapters. */
+  /** The class of `<body>`. The default is a column beside the sidebar. */
   readonly layout?: 'front' | 'tour' | 'wide' | 'full' | undefined;
-  /** The program that it needs besides that of the frame. */
+  /** The script that the page needs besides `frame.js`. */
   readonly script?: 'notebook.js' | 'front.js' | 'tour.js' | 'recording.js' | undefined;
 }
 
@@ -35,70 +36,87 @@ export const tourPagePath = 'tour.html';
 
 const tagline = 'Learn Raft by watching it run, breaking it, and writing it yourself.';
 
-/** It runs in the head, so that an embed never shows the page around its figure. Its links open in a new tab. */
-const embedding =
+/** What the parts of a frame need to know. */
+interface Frame {
+  readonly page: SitePage;
+  /** The relative path from the page to the website's root, such as `../../`. */
+  readonly root: string;
+  /** Returns the relative link from the page to the page for a file of the project. */
+  readonly hrefOf: (file: string) => string;
+  /** True for a lesson that links to its exercise. */
+  readonly hasExercise: boolean;
+  readonly repositoryUrl: string | undefined;
+}
+
+/** A lesson is in the same folder as its exercise. */
+const exerciseHref = 'href="exercise.ts.html"';
+const exerciseLink = `<a class="to-exercise" ${exerciseHref}>Open the exercise</a>`;
+
+/** Returns the whole HTML document. `addressOf` maps a project file to its path on the website. */
+export function renderInSiteFrame(
+  page: SitePage,
+  addressOf: (file: string) => string,
+  repositoryUrl?: string,
+): string {
+  const { file, content, exercise, layout, script } = page;
+  // The path to an imaginary file at the root, such as `../../x`, without that file's name.
+  const root = pathBetween(addressOf(file), 'x').slice(0, -1);
+  const hrefOf = (target: string) => `${root}${addressOf(target)}`;
+  const isLesson = chapters.some(({ name }) => file === lessonFile(name));
+  const hasExercise = isLesson && content.includes(exerciseHref);
+  const frame = { page, root, hrefOf, hasExercise, repositoryUrl };
+
+  let mainHtml = hasExercise ? withExerciseLink(content) : content;
+  if (repositoryUrl) mainHtml = withCloneInstructions(mainHtml, repositoryUrl);
+
+  const renderTab = (target: string, label: string, isCurrent: boolean) =>
+    `<a href="${hrefOf(target)}"${isCurrent ? ' aria-current="true"' : ''}>${label}</a>`;
+
+  return `<!doctype html>
+<html lang="en">
+${renderHead(frame)}
+<body class="${layout ?? 'column'}">
+<a class="skip" href="#content">Skip to the content</a>
+<header class="top">
+<a class="home" href="${root}index.html"><img src="${root}icon.svg" alt="" width="24" height="24"><span>The Raft notebook</span></a>
+<button type="button" popovertarget="chapters">Lessons</button>
+${renderTab(challengesPagePath, 'Challenges', file.startsWith('challenges/'))}
+${renderTab(playgroundPagePath, 'Playground', file === playgroundPagePath)}
+<div id="search" data-root="${root}" data-chapter="${exercise ?? ''}"></div>
+</header>
+<nav id="chapters" popover aria-label="Chapters">
+<ol>
+${renderSidebarItems(frame)}
+</ol>
+<div id="offline"></div>
+</nav>
+<main id="content">
+${mainHtml}</main>
+${script === 'notebook.js' ? renderNotebookLoader(root) : ''}</body>
+</html>
+`;
+}
+
+/**
+ * With `?embed` in its address, a page shows only a figure, and its links open in a new tab. This
+ * script runs in the head, so that the rest of the page never flashes up.
+ */
+const embedScript =
   "<script>if(new URLSearchParams(location.search).has('embed')){document.documentElement.classList.add('embedded');" +
   "document.head.append(Object.assign(document.createElement('base'),{target:'_blank'}))}</script>\n";
 
-/** Modules let a page load only what it shows. But a browser refuses them to a file on disk, and to a sandboxed frame. */
-const notebookFrom = (root: string) =>
-  "<script>document.head.append(Object.assign(document.createElement('script'),/^http/.test(origin)?" +
-  `{type:'module',src:'${root}notebook/notebook.js'}:{src:'${root}notebook.js'}))</script>\n`;
+function renderHead({ page, root, repositoryUrl }: Frame): string {
+  const { title, description = tagline, script, exercise } = page;
+  // A link preview needs the absolute address of its picture, if we can tell that address.
+  const previewRoot = findGitHubPagesUrl(repositoryUrl) ?? root;
 
-/** Where GitHub Pages has the website of a repository. A preview needs the whole address of its picture. */
-const websiteOf = (repository = '') =>
-  /^https:\/\/github\.com\/([\w-]+)\/([\w.-]+)$/
-    .exec(repository)
-    ?.slice(1)
-    .join('.github.io/')
-    .replace(/.*/, 'https://$&/');
+  // The notebook has a loader of its own, at the end of the body.
+  const hasNotebook = script === 'notebook.js';
+  const scripts = script && !hasNotebook ? [script, 'frame.js'] : ['frame.js'];
+  const scriptTags = scripts.map((name) => `<script defer src="${root}${name}"></script>`);
+  if (exercise) scriptTags.push(`<script type="module" src="${root}workshop/start.js"></script>`);
 
-/** The whole page. `addressOf` says where the website has a file, and `repository` is the address of the code. */
-export function renderInSiteFrame(
-  { file, title, sections, content, exercise, description = tagline, layout, script }: SitePage,
-  addressOf: (file: string) => string,
-  repository?: string,
-): string {
-  const here = addressOf(file);
-  const root = pathBetween(here, 'x').slice(0, -1);
-  const hasExercise =
-    chapters.some(({ name }) => file === lessonFile(name)) && content.includes(exerciseHref);
-  const body = hasExercise ? withExerciseLink(content) : content;
-  const link = (target: string, label: string, chapter?: string) => {
-    const isCurrent = target === file;
-    const current = isCurrent ? ' aria-current="page"' : '';
-    const below = isCurrent && sections.length > 1 ? contentsOf(sections) : '';
-    const way = isCurrent && hasExercise ? exerciseLink : '';
-    return `<li><a href="${root}${addressOf(target)}"${current}${chapter ? ` data-chapter="${chapter}"` : ''}>${escapeMarkup(label)}</a>${way}${below}</li>`;
-  };
-  const links = [
-    link(tourPagePath, 'Raft in ten minutes'),
-    link(overviewPage.file, overviewPage.title),
-    ...chapters.flatMap(({ name, title }) => [
-      link(lessonFile(name), `${parseChapterNumber(name)} ${title}`, name),
-      ...(name === safetyPage.after ? [link(safetyPage.file, safetyPage.title)] : []),
-      ...(name === '08-persistence' ? [link(capstoneLesson, 'Capstone', 'capstone')] : []),
-    ]),
-    link(challengesPagePath, 'Challenges'),
-    link(playgroundPagePath, 'Playground'),
-    link('docs/questions.md', 'Questions and answers'),
-    link(mythsFile, 'Myths about Raft'),
-    link('docs/figure-2.md', 'Figure 2'),
-    link('docs/glossary.md', 'Glossary'),
-    link('about.md', 'Tools and manual'),
-    link('docs/grading.md', 'Grading'),
-    link('CONTRIBUTING.md', 'Contributing'),
-    ...(repository ? [`<li><a href="${repository}">Get the code</a></li>`] : []),
-  ];
-  const workshop = exercise
-    ? `\n<script type="module" src="${root}workshop/start.js"></script>`
-    : '';
-  const tab = (target: string, label: string, isHere: boolean) =>
-    `<a href="${root}${addressOf(target)}"${isHere ? ' aria-current="true"' : ''}>${label}</a>`;
-  const isNotebook = script === 'notebook.js';
-  return `<!doctype html>
-<html lang="en">
-<head>
+  return `<head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <title>${escapeMarkup(title)}</title>
@@ -106,58 +124,114 @@ export function renderInSiteFrame(
 <meta property="og:title" content="${escapeMarkup(title)}">
 <meta property="og:description" content="${escapeMarkup(description)}">
 <meta property="og:site_name" content="The Raft notebook">
-<meta property="og:image" content="${websiteOf(repository) ?? root}preview.png">
+<meta property="og:image" content="${previewRoot}preview.png">
 <meta name="twitter:card" content="summary_large_image">
-${isNotebook ? embedding : ''}<link rel="icon" href="${root}icon.svg">
+${hasNotebook ? embedScript : ''}<link rel="icon" href="${root}icon.svg">
 <link rel="stylesheet" href="${root}site.css">
 <link rel="stylesheet" href="${root}notebook.css">
-${[...(script && !isNotebook ? [script] : []), 'frame.js'].map((each) => `<script defer src="${root}${each}"></script>`).join('\n')}${workshop}
-</head>
-<body class="${layout ?? 'column'}">
-<a class="skip" href="#content">Skip to the content</a>
-<header class="top">
-<a class="home" href="${root}index.html"><img src="${root}icon.svg" alt="" width="24" height="24"><span>The Raft notebook</span></a>
-<button type="button" popovertarget="chapters">Lessons</button>
-${tab(challengesPagePath, 'Challenges', file.startsWith('challenges/'))}
-${tab(playgroundPagePath, 'Playground', file === playgroundPagePath)}
-<div id="search" data-root="${root}" data-chapter="${exercise ?? ''}"></div>
-</header>
-<nav id="chapters" popover aria-label="Chapters">
-<ol>
-${links.join('\n')}
-</ol>
-<div id="offline"></div>
-</nav>
-<main id="content">
-${repository ? withCode(body, repository) : body}</main>
-${isNotebook ? notebookFrom(root) : ''}</body>
-</html>
-`;
+${scriptTags.join('\n')}
+</head>`;
 }
 
-/** A lesson is in the folder of its exercise. */
-const exerciseHref = 'href="exercise.ts.html"';
-const exerciseLink = `<a class="to-exercise" ${exerciseHref}>Open the exercise</a>`;
+/** For example, `https://github.com/ann/raft` has its website at `https://ann.github.io/raft/`. */
+function findGitHubPagesUrl(repositoryUrl = ''): string | undefined {
+  const match = /^https:\/\/github\.com\/([\w-]+)\/([\w.-]+)$/.exec(repositoryUrl);
+  if (!match) return undefined;
+  const [, owner, name] = match;
+  return `https://${owner}.github.io/${name}/`;
+}
 
-/** A lesson's text comes to its exercise only far down, so the page also offers it below the title. */
+/**
+ * The notebook is the script behind the interactive figures. As modules, it loads only what the
+ * page shows. But a browser refuses modules to a file on disk and to a sandboxed frame, whose
+ * origins don't begin with "http". Those get the notebook in one piece.
+ */
+const renderNotebookLoader = (root: string) =>
+  "<script>document.head.append(Object.assign(document.createElement('script'),/^http/.test(origin)?" +
+  `{type:'module',src:'${root}notebook/notebook.js'}:{src:'${root}notebook.js'}))</script>\n`;
+
+interface SidebarLink {
+  readonly file: string;
+  readonly title: string;
+  /** The name of the chapter, if the link leads to a lesson. */
+  readonly chapter?: string;
+}
+
+function renderSidebarItems(frame: Frame): string {
+  const items = listSidebarLinks().map((link) => renderSidebarItem(link, frame));
+  if (frame.repositoryUrl) items.push(`<li><a href="${frame.repositoryUrl}">Get the code</a></li>`);
+  return items.join('\n');
+}
+
+function listSidebarLinks(): SidebarLink[] {
+  const lessons: SidebarLink[] = [];
+  for (const { name, title } of chapters) {
+    lessons.push({
+      file: lessonFile(name),
+      title: `${parseChapterNumber(name)} ${title}`,
+      chapter: name,
+    });
+    if (name === safetyPage.after) lessons.push({ file: safetyPage.file, title: safetyPage.title });
+    if (name === '08-persistence') {
+      lessons.push({ file: capstoneLesson, title: 'Capstone', chapter: 'capstone' });
+    }
+  }
+
+  return [
+    { file: tourPagePath, title: 'Raft in ten minutes' },
+    overviewPage,
+    ...lessons,
+    { file: challengesPagePath, title: 'Challenges' },
+    { file: playgroundPagePath, title: 'Playground' },
+    { file: 'docs/questions.md', title: 'Questions and answers' },
+    { file: mythsFile, title: 'Myths about Raft' },
+    { file: 'docs/figure-2.md', title: 'Figure 2' },
+    { file: 'docs/glossary.md', title: 'Glossary' },
+    { file: 'about.md', title: 'Tools and manual' },
+    { file: 'docs/grading.md', title: 'Grading' },
+    { file: 'CONTRIBUTING.md', title: 'Contributing' },
+  ];
+}
+
+/** The item of the current page also links to that page's exercise and sections. */
+function renderSidebarItem(link: SidebarLink, { page, hrefOf, hasExercise }: Frame): string {
+  const isCurrent = link.file === page.file;
+  const currentAttribute = isCurrent ? ' aria-current="page"' : '';
+  const chapterAttribute = link.chapter ? ` data-chapter="${link.chapter}"` : '';
+
+  let html = `<a href="${hrefOf(link.file)}"${currentAttribute}${chapterAttribute}>${escapeMarkup(link.title)}</a>`;
+  if (isCurrent && hasExercise) html += exerciseLink;
+  if (isCurrent && page.sections.length > 1) html += renderSectionList(page.sections);
+  return `<li>${html}</li>`;
+}
+
+function renderSectionList(sections: readonly PageHeading[]): string {
+  const items = sections.map(
+    ({ id, title }) => `<li><a href="#${id}">${escapeMarkup(title)}</a></li>`,
+  );
+  return `<ul>${items.join('')}</ul>`;
+}
+
+/** A lesson mentions its exercise only far down, so the page also offers it below the title. */
 const withExerciseLink = (content: string): string =>
   content.replace(
     '</h1>',
     `</h1>\n<p class="has-exercise screen-only">${exerciseLink} <span>After the lesson, write its rules in your browser.</span></p>`,
   );
 
-const contentsOf = (sections: readonly PageHeading[]) =>
-  `<ul>${sections.map(({ id, title }) => `<li><a href="#${id}">${escapeMarkup(title)}</a></li>`).join('')}</ul>`;
+/**
+ * If the page has an `npm` or `npx` command, adds a note on how to get the code. The note goes into
+ * the section with the first command, after that section's first paragraph.
+ */
+function withCloneInstructions(content: string, repositoryUrl: string): string {
+  const commandOffset = content.search(/>np[mx] /);
+  if (commandOffset === -1) return content;
 
-/** The content of a page. If it has commands, the section with the first one says how to get the code, after its first paragraph. */
-function withCode(content: string, repository: string): string {
-  const command = content.search(/>np[mx] /);
-  if (command === -1) return content;
-  const heading = content.lastIndexOf('</h', command);
-  const start = content.indexOf('</p>', heading) + '</p>'.length;
+  const headingEnd = content.lastIndexOf('</h', commandOffset);
+  const paragraphEnd = content.indexOf('</p>', headingEnd) + '</p>'.length;
   const note =
     '<p><small>The commands on this page need <a href="https://nodejs.org">Node.js</a> 22.12 or newer and ' +
-    `<a href="${repository}">the code</a>. Get it with <code>git clone ${repository}</code>, ` +
+    `<a href="${repositoryUrl}">the code</a>. Get it with <code>git clone ${repositoryUrl}</code>, ` +
     'and run <code>npm ci</code> in its folder.</small></p>';
-  return `${content.slice(0, start)}\n${note}${content.slice(start)}`;
+  return `${content.slice(0, paragraphEnd)}\n${note}${content.slice(paragraphEnd)}`;
 }

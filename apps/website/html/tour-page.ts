@@ -1,4 +1,6 @@
-// The page of the tour: a place for each stop, of which one is shown at a time, and the ways to go on.
+// The page of the tour, a ten-minute introduction to Raft. The tour is a series of "stops", each
+// with an interactive figure (see chapters/tour/), followed by a summary. The page has a section
+// for each of them. Its script fills in the figures, and shows one section at a time.
 
 import { chapters } from '../../../chapters/chapters.ts';
 import { challengePage } from '../../../lib/chapter/files.ts';
@@ -8,24 +10,24 @@ import { noscriptNotice } from './play-pages.ts';
 import type { SitePage } from './site-frame.ts';
 import { challengesPagePath, playgroundPagePath, tourPagePath } from './site-frame.ts';
 
-const sectionOf = ({ name, title }: Stop, place: number) =>
-  `<section class="stop" id="${name}"${place > 0 ? ' hidden' : ''}>
+const renderStop = ({ name, title }: Stop, position: number) =>
+  `<section class="stop" id="${name}"${position > 0 ? ' hidden' : ''}>
 <h2 tabindex="-1">${title}</h2>
 <div class="figure">${noscriptNotice}</div>
 </section>`;
 
-const links = [
+const stopLinks = [
   ...stops.map(
-    ({ name, title }, place) =>
-      `<a href="#${name}" title="${title}" aria-label="${place + 1}: ${title}">${place + 1}</a>`,
+    ({ name, title }, position) =>
+      `<a href="#${name}" title="${title}" aria-label="${position + 1}: ${title}">${position + 1}</a>`,
   ),
   '<a href="#dare" title="The end" aria-label="The end">★</a>',
 ];
 
-const head = `<header><h1>Raft in ten minutes</h1>
-<nav class="stops" aria-label="Stops">${links.join('')}</nav></header>`;
+const headerHtml = `<header><h1>Raft in ten minutes</h1>
+<nav class="stops" aria-label="Stops">${stopLinks.join('')}</nav></header>`;
 
-const ending = `<section class="ending" id="dare" hidden>
+const summaryHtml = `<section class="ending" id="dare" hidden>
 <h2 tabindex="-1">That is the heart of Raft</h2>
 <ul>
 <li>One <b>leader</b> decides the order of the writes in the <b>log</b>.</li>
@@ -53,7 +55,7 @@ export const tourSitePage: SitePage = {
   title: 'Raft in ten minutes',
   description:
     'Play your way to Raft: crash servers, break the network, and find the rules that keep the data safe.',
-  content: `${head}\n${stops.map(sectionOf).join('\n')}\n${ending}\n`,
+  content: `${headerHtml}\n${stops.map(renderStop).join('\n')}\n${summaryHtml}\n`,
   sections: [],
   layout: 'tour',
   script: 'tour.js',

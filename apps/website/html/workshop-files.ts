@@ -1,5 +1,7 @@
-// Collects what the workshop needs for an exercise: the lesson's words for each rule, every file that the exercise imports, and
-// the library of the language.
+// Collects, at build time, what the workshop needs. The workshop is the editor in which a student
+// solves an exercise in the browser, by writing the rules that it leaves out (its "gaps"). A
+// browser can't read the project's files, so it gets them as JSON: the lesson's text about each
+// rule, the source files that the exercise imports, and TypeScript's own declarations.
 
 import { posix } from 'node:path';
 import ts from 'typescript';
@@ -15,87 +17,118 @@ import type { Chapter } from '../../../lib/chapter/scenario.ts';
 import type { ExerciseData, RuleLesson } from '../browser/workshop/exercise-data.ts';
 import { createMarkdownParser } from './markdown.ts';
 
-/** What runs inside the sandbox next to an exercise. */
-const host = 'lib/grader/sandbox/guest-runtime.ts';
+/** The code that runs inside the sandbox next to an exercise, and calls it. */
+const guestRuntimeFile = 'lib/grader/sandbox/guest-runtime.ts';
 
-/** The content of a chapter's `exercise.json`. */
+/** Builds the content of a chapter's `exercise.json`. */
 export function buildExerciseData(chapter: Chapter): ExerciseData {
-  const filling = buildReferenceRuleSource(chapter);
-  const lesson = readPackageFile(lessonFile(chapter.name));
-  const inherited = collectInheritedCode(chapter);
-  // Work that was saved with an earlier release also has gaps in the rules that now come finished.
-  const lessons = listRulesWithHints(chapter).map(({ rule: { name } }): [string, RuleLesson] => [
-    name,
-    {
-      ...wordsFor(name, lesson),
-      // The lesson teaches the decisions, also in the paragraphs about the rules next to them.
-      ...(chapter.tasks && { html: '' }),
-      note: findRuleNote(chapter, name),
-      inherited: inherited[name],
-    },
-  ]);
+  const referenceSource = buildReferenceRuleSource(chapter);
+  const lessonMarkdown = readPackageFile(lessonFile(chapter.name));
+  const inheritedCodeByRule = collectInheritedCode(chapter);
+
+  // This list is wider than today's gaps, because work that was saved with an earlier release may
+  // have gaps in rules that come finished in this one.
+  const lessons: Record<string, RuleLesson> = {};
+  for (const { rule } of listRulesWithHints(chapter)) {
+    const { anchor, html } = extractLessonText(rule.name, lessonMarkdown);
+    lessons[rule.name] = {
+      anchor,
+      // A chapter with tasks leaves decisions to the student. The lesson would give them away, even
+      // in its paragraphs about neighboring rules.
+      html: chapter.tasks ? '' : html,
+      note: findRuleNote(chapter, rule.name),
+      inherited: inheritedCodeByRule[rule.name],
+    };
+  }
+
   return {
-    files: importedBy(filling),
-    filling,
-    lessons: Object.fromEntries(lessons),
+    files: readImportedFiles(referenceSource),
+    filling: referenceSource,
+    lessons,
     needs: listExerciseApiEntries(chapter).map(({ signature, says }) => ({ signature, says })),
   };
 }
 
-/** The same for the capstone, where nothing of ours stands in. */
+/** The capstone is a whole Raft from a starter file, so no rules of ours fill its gaps. */
 export function buildCapstoneData(): ExerciseData {
-  const filling = { file: capstoneStarter, text: readPackageFile(capstoneStarter) };
-  return { files: importedBy(filling), filling, lessons: {}, needs: [] };
+  const starter = { file: capstoneStarter, text: readPackageFile(capstoneStarter) };
+  return { files: readImportedFiles(starter), filling: starter, lessons: {}, needs: [] };
 }
 
+// Links become plain text. The workshop links to the lesson, where the reader can follow them.
 const markdown = createMarkdownParser();
-// One link leads to the lesson, which has all the others.
-markdown.renderer.rules.link_open = markdown.renderer.rules.link_close = () => '';
+markdown.renderer.rules.link_open = () => '';
+markdown.renderer.rules.link_close = () => '';
 
-/** What a marker generates, folded answers, the tags around a folded rule, and code. */
-const notProse =
-  /^<!-- (\w+)\b[^\n]*-->$.*?^<!-- \/\1 -->$|^<details>(?:(?!<details>).)*?<\/details>|^<\/?(?:details|summary)>[^\n]*|^```.*?^```/gms;
+const notProse = new RegExp(
+  [
+    // A generated region, from `<!-- picture: … -->` to `<!-- /picture -->`, for example.
+    /^<!-- (\w+)\b[^\n]*-->$.*?^<!-- \/\1 -->$/,
+    // A complete `<details>` block, which holds the answer to a question.
+    /^<details>(?:(?!<details>).)*?<\/details>/,
+    // A leftover line of the `<details>` around a rule's source.
+    /^<\/?(?:details|summary)>[^\n]*/,
+    // A code block.
+    /^```.*?^```/,
+  ]
+    .map(({ source }) => source)
+    .join('|'),
+  'gms',
+);
 
-/** The paragraphs before the fold that has a rule in its lesson. Folds that follow each other without a word share them. */
-function wordsFor(rule: string, lesson: string): Pick<RuleLesson, 'anchor' | 'html'> {
-  const at = lesson.search(new RegExp(`^<!-- rules: (.*, )?${rule}[ ,]`, 'm'));
-  if (at < 0) throw new Error(`the lesson has no marker for the rule ${rule}`);
-  const before = lesson.slice(0, at);
-  const heading = markdown.parse(before, {}).findLast(({ type }) => type === 'heading_open');
-  const words = before
-    .split(/^<!-- rules: .*?^<!-- \/rules -->$|^#+ [^\n]*/ms)
+/** Matches a region with the source of some rules, or a heading. */
+const rulesOrHeading = /^<!-- rules: .*?^<!-- \/rules -->$|^#+ [^\n]*/ms;
+
+/**
+ * A lesson explains some rules, and then shows their source after a marker such as
+ * `<!-- rules: first, second -->`. This returns the prose before the rule's marker, back to the
+ * previous rules or heading. Markers with no prose between them share the prose before them.
+ */
+function extractLessonText(rule: string, lesson: string): Pick<RuleLesson, 'anchor' | 'html'> {
+  const markerOffset = lesson.search(new RegExp(`^<!-- rules: (.*, )?${rule}[ ,]`, 'm'));
+  if (markerOffset < 0) throw new Error(`the lesson has no marker for the rule ${rule}`);
+
+  const beforeMarker = lesson.slice(0, markerOffset);
+  const heading = markdown.parse(beforeMarker, {}).findLast(({ type }) => type === 'heading_open');
+  const prose = beforeMarker
+    .split(rulesOrHeading)
     .map((part) => part.replace(notProse, '').trim())
     .findLast((part) => part !== '');
   return {
     anchor: String(heading?.attrGet('id')),
-    html: markdown.render(words ?? ''),
+    html: markdown.render(prose ?? ''),
   };
 }
 
-/** An exercise, what it or our rules for its gaps import, and what steps it in the sandbox. */
-function importedBy({ file, text }: SourceText): TextsByPath {
-  const found = new Set([file, host]);
-  for (const each of found) {
-    for (const { fileName } of ts.preProcessFile(
-      readPackageFile(each) + (each === file ? text : ''),
-    ).importedFiles) {
-      if (fileName.startsWith('.')) found.add(posix.join(posix.dirname(each), fileName));
+/**
+ * Reads the exercise at `reference.file`, the sandbox's runtime, and all project files that these
+ * import. The imports of `reference.text`, our code for the gaps, count as the exercise's.
+ */
+function readImportedFiles(reference: SourceText): TextsByPath {
+  // A loop over a Set also visits the elements that are added during the loop.
+  const files = new Set([reference.file, guestRuntimeFile]);
+  for (const file of files) {
+    const addedText = file === reference.file ? reference.text : '';
+    const { importedFiles } = ts.preProcessFile(readPackageFile(file) + addedText);
+    for (const { fileName } of importedFiles) {
+      if (fileName.startsWith('.')) files.add(posix.join(posix.dirname(file), fileName));
     }
   }
-  return Object.fromEntries([...found].map((each) => [each, readPackageFile(each)]));
+  return Object.fromEntries([...files].map((file) => [file, readPackageFile(file)]));
 }
 
-/** The declarations of the language itself and of what the sandbox adds, without those of a browser or of Node. */
+/** Reads the declarations of the language and the sandbox, but not those of a browser or Node. */
 export function readTypeScriptLibFiles(): TextsByPath {
-  const found = new Set(['lib.es2023.d.ts']);
   const texts: Record<string, string> = {
     'globals.d.ts': readPackageFile('lib/grader/sandbox/submission-globals.d.ts'),
   };
-  for (const file of found) {
+
+  const libFiles = new Set(['lib.es2023.d.ts']);
+  for (const file of libFiles) {
     const text = readPackageFile(`node_modules/typescript/lib/${file}`);
     texts[file] = text;
     for (const { fileName } of ts.preProcessFile(text).libReferenceDirectives) {
-      found.add(`lib.${fileName}.d.ts`);
+      libFiles.add(`lib.${fileName}.d.ts`);
     }
   }
   return texts;
