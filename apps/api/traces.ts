@@ -53,6 +53,7 @@ function findSimilarChapter(node: RaftNode): Chapter | undefined {
     ...ruleNode.rules,
   ];
   const nodeTraits = new Set(listTraits(node));
+  // This counts the traits that only the node has, plus those that only the chapter has.
   const countDifferences = (chapter: Chapter) => {
     const chapterTraits = listTraits(chapter.node);
     const sharedCount = chapterTraits.filter((trait) => nodeTraits.has(trait)).length;

@@ -1,7 +1,10 @@
-// Lets a student repeat one step of a TypeScript node in Node's debugger: `node debug.cjs raft.ts
-// 7.json`. The JSON file has the step's input (see debug/write-steps.ts). The script restarts
-// itself under `node inspect`, and stops in the student's code. Every debug.cjs that a grading has
-// written stores the path of this file, so it can't move.
+// Lets a student repeat one step of a TypeScript node in Node's debugger:
+//
+//   node debug.cjs raft.ts 7.json
+//
+// The JSON file has the step's input (see debug/write-steps.ts). The script restarts itself under
+// `node inspect`, and stops in the student's code. Every debug.cjs that a grading has written
+// stores the path of this file, so it can't move.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';

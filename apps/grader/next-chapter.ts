@@ -1,7 +1,6 @@
 // Some mistakes in an exercise show only once the next chapter builds on it. So `watch` and
 // `progress` also grade our solution to the next chapter on top of the student's exercise. A
-// failure there must be reported without giving away that solution, which is the student's next
-// exercise.
+// failure there must not give that solution away, because it answers the student's next exercise.
 
 import type { NextChapterCheck } from '../../chapters/teaching/exercises/next-chapter.ts';
 import {
@@ -55,9 +54,10 @@ export function buildNextChapterSubmission(
   const reference = buildSubmittedFromText(next, check.text);
   const submitted = {
     ...reference,
-    // Excerpts are failure apart by file name, and the student's may be a bare exercise.ts.
+    // Code excerpts are told apart by file name, and the student's file may be a bare exercise.ts.
     files: new Map([[reference.place, { name: next.name, text: check.text }]]),
     allowed: [...reference.allowed, chapterRulesFile(next.name)],
+    // `carried` lists the student's exercises that replace our earlier chapters.
     carried: [exercise],
   };
   return isCarriedWhole(check, exercise, linkSubmittedSource(submitted)) ? submitted : undefined;

@@ -38,6 +38,7 @@ export function resolveAssignmentPoints(
 ): PointsManifest {
   const points = new Map(written.chapters);
   for (const assignment of assignments) {
+    // Only an assignment that is no chapter has a chapter that stands in for it.
     const isStandAlone = assignment.standsIn !== undefined;
     let listed = points.get(assignment.name);
     if (!listed && isStandAlone) listed = computeDefaultPoints(assignment);

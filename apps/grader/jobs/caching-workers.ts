@@ -81,6 +81,7 @@ export class CachingWorkers extends Workers {
 const wantsInterimResults = ({ onAttacks, onSmokeTest }: JobObserver): boolean =>
   onAttacks !== undefined || onSmokeTest !== undefined;
 
+/** A result with a `command` refers to a run on disk, so it counts even if its test has passed. */
 const hasFailure = (result: JobResult): boolean =>
   'results' in result &&
   result.results.some(({ status, command }) => status !== 'passed' || command !== undefined);

@@ -1,8 +1,8 @@
 // Carries out a job that judges a submission for one chapter: loads the node, takes it through the
 // phases of judge-node.ts, and turns a failure to load into test results. A submission is a script
 // (it has `files`) or an external program (it has a `command`). An exercise has gaps, the rules
-// that the student must write. If only some are written, it is judged again with our rules in the
-// others.
+// that the student must write. If a run reaches an empty gap while other gaps are filled, the
+// exercise is judged again with our rules in the empty gaps.
 
 import { assignmentNamed } from '../../../chapters/teaching/assignments.ts';
 import { chooseLossToShow } from '../../../lib/exercise/attack-progress.ts';
@@ -97,7 +97,8 @@ function withWrongChapterNote(
   const says = file && describeOtherChapter(assignment, file);
   if (says === undefined) return results;
 
-  // If a test passes, or a failure was diagnosed (`isMain`), the results are still worth reading.
+  // The results are still worth reading if a test passes, or if there is a main failure, whose run
+  // shows what the node lacks.
   if (results.some(({ status, isMain }) => status === 'passed' || isMain)) {
     return withReviewNote(results, says);
   }

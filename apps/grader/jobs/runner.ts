@@ -41,8 +41,8 @@ export interface NodeRunner {
   /** Returns a node whose errors say where they were thrown. */
   traced(): Promise<RaftNode | undefined>;
   /**
-   * Returns what the node prints in the failing step. Without a diagnosis, returns a sample of what
-   * it printed in the latest `use` outside the sandbox.
+   * Returns what the node prints in the failing step. If there is no diagnosis, or that step prints
+   * nothing, a script's runner returns a sample from the latest `use` outside the sandbox.
    */
   printed(diagnosis?: Diagnosis): Promise<readonly string[]>;
   /** Returns a tool that captures what a script prints, or undefined if it never prints. */

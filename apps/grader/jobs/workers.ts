@@ -123,12 +123,13 @@ export class Workers {
     await Promise.all([...this.all].map((worker) => worker.terminate()));
   }
 
-  /** Starts as many of the waiting jobs as can run now. */
+  /** Starts as many of the waiting jobs as can run now. A cancelled job is dropped at its turn. */
   private startWaitingJobs(): void {
     while (this.waiting[0]?.signal?.aborted) this.waiting.shift()?.resolve(cancelled);
     const [request] = this.waiting;
     if (!request) return;
 
+    // A job that is marked `isAlone` waits for all running jobs, and all later jobs wait for it.
     const mustWait = [...this.running].some(({ job }) => job.isAlone || request.job.isAlone);
     if (mustWait) return;
 
