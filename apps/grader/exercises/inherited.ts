@@ -47,7 +47,8 @@ function buildInheritedCode(
 ): InheritedRuleCode {
   const lines = listInheritedLines(chapter, rule, source);
 
-  // A rule with an entry in `tasks` comes finished, except for the parts that the entry names.
+  // A rule with an entry in `chapter.tasks` comes written, except for the parts that the entry
+  // names. Without an entry, the student writes the action.
   const exerciseTask = chapter.tasks?.[rule.name];
   const studentWritesAction = !exerciseTask || exerciseTask.writes?.some(isActionName);
   if (studentWritesAction) return { lines, task: describeActionToWrite(chapter, rule, source) };
@@ -80,7 +81,7 @@ function describeActionToWrite(chapter: Chapter, rule: RuleInfo, { actions }: Ru
   if (inheritedActions.length === 0) return 'Your `then` replaces the earlier one.';
 
   const instruction = '`also` runs after that, so write only what is new';
-  // A task leaves it to the student to work out what is new.
+  // An entry in `chapter.tasks` leaves it to the student to work out what is new.
   if (chapter.tasks?.[rule.name]) return `${instruction}, if anything.`;
 
   const whatIsNew = exercisePlans[chapter.name]?.adds?.[rule.name];

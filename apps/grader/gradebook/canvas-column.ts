@@ -1,6 +1,6 @@
-// Chooses the title of the points column in the file for Canvas's gradebook, such as `Raft
-// notebook: 03-voting`. Canvas finds an assignment by that title, so two assignments must not share
-// a title, and regrading an assignment must not change it.
+// Chooses the title of the points column in the file for Canvas's gradebook, such as
+// `Raft notebook: 03-voting`. Canvas finds an assignment by that title, so two assignments must not
+// share a title, and regrading an assignment must not change it.
 
 import { milestones } from '../../../chapters/capstone/teaching/milestones.ts';
 import { gradedChapters } from '../../../chapters/chapters.ts';

@@ -86,7 +86,8 @@ export async function hashContent(submissions: readonly StudentUpload[]): Promis
       for (const child of item.items()) {
         if (!isJunkFile(child)) await addItem(child, depth + 1);
       }
-      // This drops the header of an empty folder. After any other folder, the list is empty.
+      // If only folders were below this one, its header is still last in the list, and is dropped.
+      // Otherwise the header has been hashed, and the list is empty.
       pendingHeaders.pop();
       return;
     }

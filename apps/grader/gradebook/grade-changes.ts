@@ -8,7 +8,7 @@ import type { StoredRow } from './results-folder.ts';
 
 /**
  * The kinds of change, in the order of the output. `removed` means that the row is gone, `lost`
- * that it has no grade, and `new` that it has a grade for the first time.
+ * that it had a grade and has none, and `new` that it had none and has one.
  */
 const kinds = ['removed', 'lost', 'fell', 'rose', 'new', 'same'] as const;
 
@@ -85,6 +85,7 @@ function findChange(
   const isNewWork = !old || hasWorkChanged(old, row);
   const workNote = isNewWork ? `. Now graded: ${row.originals?.join(', ')}` : '';
 
+  // A grade is shown as `12 / 20` only if both rows have a maximum, and the two differ.
   const hasMaximumChanged = Boolean(
     old?.maxPoints && row.maxPoints && old.maxPoints !== row.maxPoints,
   );

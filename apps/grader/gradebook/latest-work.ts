@@ -80,6 +80,7 @@ export async function findLatestWork(
     reviewNotes.push(...warnings);
     if (!counting) continue;
 
+    // In a single download, work that the student is known to have replaced does not count again.
     const { contentHash, originals } = await hashHandIn(counting);
     if (onlyDownload && history?.replaced.some((work) => work.contentHash === contentHash)) {
       superseded.push(describeReplacedWork(originals, history.current));
@@ -218,6 +219,7 @@ async function chooseHandIn(
  * on-time attempt as two submissions. The attempt that was uploaded last counts.
  */
 function dropOutdatedAttempts(attempts: readonly StudentUpload[]) {
+  // An attempt is outdated if any other has a higher ID.
   const outdated = attempts.filter((attempt) => hasHigherAttachmentId(attempts, [attempt]));
   const newest = attempts.filter((attempt) => !outdated.includes(attempt));
   if (outdated.length === 0) return { newest, warnings: [] };
@@ -239,7 +241,10 @@ function hasHigherAttachmentId(
   );
 }
 
-/** Returns NaN if the submission has no ID, which makes every comparison false. */
+/**
+ * A submission with several files has several IDs. Returns NaN if it has none, which makes every
+ * comparison false.
+ */
 function highestAttachmentId({ student, folder }: StudentUpload): number {
   if (student?.attachment === undefined) return NaN;
   const files = folder.items().filter((item) => item.kind === 'file');

@@ -86,7 +86,8 @@ async function findReasonForNoGrade(
   }
   if (error !== undefined) return error;
 
-  // An unreadable main file always prevents a grade. Other files do so only if the score is zero.
+  // A file has a `problem` if it cannot be used. In the main file, that always prevents a grade.
+  // In any other file, it does so only if the score is zero.
   const hasZeroPoints = computeScore(tests).points === 0;
   for (const program of listSourcePrograms(submission)) {
     for (const [modulePath, { problem }] of program.files) {

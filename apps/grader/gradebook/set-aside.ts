@@ -113,6 +113,7 @@ async function gradeVersions(
 ): Promise<SetAsideResult[]> {
   const computeKey = ({ code }: SubmissionVersion) =>
     hash('sha256', JSON.stringify([row.gradingHash, row.toolVersion, part.name, code]));
+  // `isGraded` marks the version that counts.
   const seenKeys = new Set([
     ...versions.filter(({ isGraded }) => isGraded).map(computeKey),
     ...listed.map(({ key }) => key),
