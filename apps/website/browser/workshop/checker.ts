@@ -79,6 +79,7 @@ export class ExerciseChecker {
 
   /** The first phase. The caller can underline the compiler's errors before it calls `judge`. */
   async compile(text: string): Promise<CompiledExercise> {
+    // A grading worker can prepare for a finished exercise while the compiler is busy.
     if (findTodoLines(text).size === 0) this.pool.prepare(this.progress.pending[0].name);
 
     await this.compilerReady;
@@ -242,6 +243,7 @@ function shouldAnnounceCheck(
 
 /** The job takes as long as all the tests, so a second worker starts it before they have ended. */
 function startEarlyIfFaultless(job: NextChapterJob, partial: GradingState): void {
+  // Pretend that the tests have ended. The stage is picked only for complete, faultless code.
   const stageIfTestsPass = pickNextCheckingStage({
     ...buildGradingFacts(partial),
     remaining: ['nextChapter'],

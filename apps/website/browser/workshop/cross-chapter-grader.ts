@@ -110,6 +110,7 @@ export class CrossChapterGrader {
     if (!problemWithAll) return passing;
 
     const fault = await findFaultyExercise(carried, problemWithAll, findProblemWith);
+    // A failure is shown only if it can be traced to an earlier exercise.
     if (!fault.exercise) return passing;
 
     const problem = blameExercise(fault.exercise, fault.problem, source);
@@ -152,7 +153,7 @@ export class CrossChapterGrader {
       earlier,
       path: exerciseFile(chapter),
     });
-    // It is not held against an exercise that it doesn't load together with another chapter.
+    // A combination that doesn't load is not counted as the student's failure.
     if (!(await canLoad(bundle.program))) return undefined;
 
     const request = { ...bundle, chapter: chapter.name, text, earlier, seed: 1 };

@@ -86,7 +86,7 @@ async function listEntries(reader: ZipReader<unknown>, zipName: string): Promise
 
 /** Returns the file of each exercise, by the exercise's name. */
 async function readExercises(entries: readonly Entry[], zipName: string) {
-  // These folders of a project hold no solution, unless all of the code is in them.
+  // These folders of a project hold no solution, unless their parent has no other code.
   const isInSideFolder = createSideFolderMatcher(
     entries.map(({ filename }) => lowercasePathSegments(filename)),
     /^(dist|suites|test|starters)$/,

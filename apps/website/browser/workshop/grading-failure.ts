@@ -60,6 +60,7 @@ export function describeFailure(
   }
 
   if (!test.problem) {
+    // The test has no short explanation, so its verdict serves as the `problem`.
     const problem = { says: test.verdict, facts: test.details ? [test.details] : [], code: [] };
     return { problem, fullText: undefined, harmPage, run };
   }

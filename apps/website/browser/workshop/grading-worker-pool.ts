@@ -5,7 +5,7 @@ import { LruCache } from '../../../../lib/lru-cache.ts';
 import { WorkerClient } from './worker-client.ts';
 import type { GradingRequest, GradingWorkerRequest, GradingResponse } from './grading-worker.ts';
 
-/** One check takes up to three answers for a chapter, or for each milestone of the capstone. */
+/** Grading one text takes up to three answers for a chapter, or for each capstone milestone. */
 const maxAnswers = 40;
 
 export class GradingWorkerPool {

@@ -25,6 +25,7 @@ export function Hints({ verdict }: { readonly verdict: WorkshopVerdict }) {
   const problemKey = JSON.stringify(problem.hints ?? [problem.rules, problem.answer?.[0]]);
   const count = revealed.problemKey === problemKey ? revealed.count : 0;
   const hint = count > 0 ? hints[count - 1] : undefined;
+  // After the last hint, the count wraps around to 0, which hides the hints.
   const nextCount = (count + 1) % (hints.length + 1);
   return (
     <div class="hints">

@@ -79,6 +79,7 @@ function buildDecorations({ lines, lastLine, values }: EditorMarks, doc: Text): 
     Decoration.line({ class: 'suspect' }).range(lineAt(line).from),
   );
   if (values) all.push(placeBelow(lastLine, new ValuesWidget(values), doc));
+
   const needsSorting = true;
   return Decoration.set(all, needsSorting);
 }

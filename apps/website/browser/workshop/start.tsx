@@ -15,7 +15,7 @@ import { capstoneStarter, exerciseFile } from '../../../../lib/chapter/files.ts'
 import { Workshop } from './workshop.tsx';
 
 const listing = document.querySelector('main pre');
-// The search box names the chapter of its page.
+// The search box names the page's exercise: a chapter, or `capstone`.
 const name = document.querySelector<HTMLElement>('#search')?.dataset.chapter;
 const chapter = chapters.find((each) => each.name === name);
 // The capstone is no chapter, and is graded against one milestone after another.
