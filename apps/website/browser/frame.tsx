@@ -36,11 +36,12 @@ function startSearchAndScrolling(): void {
   const column = document.querySelector('.column main');
   if (column) installScrollAnchoring(column);
 
-  // A search result links to a passage of the page. After a reload or Back, the browser restores
-  // the scroll position by itself.
+  // `showPassage` scrolls to the passage that a search result names, and on arrival also to a plain
+  // anchor. After a reload or Back, the browser restores the scroll position by itself.
   const [arrival] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
   const hasJustArrived = column !== null && !isEmbedded() && arrival?.type === 'navigate';
   showPassage(hasJustArrived);
+  // On a later change of the address, the browser scrolls to a plain anchor by itself.
   addEventListener('hashchange', () => showPassage(false));
 }
 

@@ -1,6 +1,7 @@
 // The main script of the website's lessons: it turns each still picture of a run into a "figure",
 // which the reader can step through and change. Loaded in a worker, it searches for violations.
-// The other scripts in this folder are the entry points of other pages. Read on in this order:
+// Beside it, frame.tsx runs on every page, front.tsx, tour.tsx, and recording.tsx start their own
+// pages, and offline.ts is a service worker. Read on in this order:
 //
 // - run/live-run.ts is the model: a scripted run plus the reader's moves.
 // - stage/cluster-view.tsx draws the cluster, and figure/live.tsx builds a figure around it.

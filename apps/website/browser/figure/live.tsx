@@ -79,6 +79,7 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
   );
   const { moment } = scene;
 
+  // At full size, a lecturer's remote control moves by turning points, or with Shift by steps.
   useClicker(isFullSize, (direction, isSingleStep) => {
     if (!isSingleStep) return direction > 0 ? player.next() : player.previous();
     pause();

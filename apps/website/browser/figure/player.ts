@@ -25,7 +25,7 @@ import {
 /** Play shows a step for this long, plus the time to read its caption. */
 const playStepMs = 1000;
 const readingMsPerLetter = 35;
-/** Next shows each step on the way for this long, unless the total would exceed the maximum. */
+/** Next shows each step on the way for this long, or for less to stay within the maximum total. */
 const fastForwardStepMs = 450;
 const maxFastForwardMs = 3500;
 

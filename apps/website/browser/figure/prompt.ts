@@ -120,6 +120,7 @@ function findExperimentPrompt(
   if (remaining.length > 0) {
     const move = listMovesAt(position).find(({ name }) => name === remaining[0]);
     if (!move) return undefined;
+    // Counted from the end, this is the move before the remaining moves, if there is one.
     const previousMove = moves.at(-remaining.length - 1);
     const click = describeClick(move, { isRepeated: previousMove === move.name });
     return hint(`Click ${click} ${asks}`);

@@ -109,7 +109,7 @@ export async function startFigures(address: string): Promise<void> {
     );
 
     // Let the browser paint each figure as soon as it is ready, unless the address leads to
-    // something further down, which the later figures would push around.
+    // something further down in the page.
     if (location.hash === '') {
       await new Promise((resolve) => setTimeout(resolve));
     } else if (figure === linked && linkedRun !== null && !isEmbedded()) {

@@ -1,7 +1,7 @@
 // Wraps what the website keeps in a browser: values in `localStorage`, and an offline copy of all
 // its files, which the service worker in ../offline.ts stores. In a frame on another site, or if
-// the reader blocks cookies, even reading the storage throws, so these functions report failure
-// instead.
+// the reader blocks cookies, even reading the storage throws, so the functions for values report
+// failure instead.
 
 import { siteUrl } from './site-url.ts';
 

@@ -30,6 +30,7 @@ export function listMovesAt({ live, step }: RunPosition): Move[] {
   const powers = buildAllPowers(node.rules, requests.length + 1);
   const diskPowers = live.own ? {} : detectDiskPowers(node);
 
+  // A node with a destroyed disk can restart only with an empty one, which `act.disk` asks for.
   const restartsFromDestroyedDisk = ({ on, act }: Move) =>
     act.type === 'restart' && !act.disk && moment.diskFaults[on ?? '']?.type === 'destroyed';
   return listPossibleMoves(moment.world, { ...powers, ...diskPowers }).filter(

@@ -1,6 +1,6 @@
 // Chooses the size of the cluster's picture. The picture is laid out for some width, and then
-// scaled by a zoom factor. To make it lower, we zoom out and lay it out wider. The size stays the
-// same from one scene (the input of a picture) to the next, unless a scene needs more height.
+// scaled by a zoom factor. To reduce its height, we zoom out and lay it out wider. The size stays
+// the same from one scene (the input of a picture) to the next, unless a scene needs more height.
 
 import type { RefObject } from 'preact';
 import { useMemo } from 'preact/hooks';

@@ -26,7 +26,7 @@ function findDisaster(moment: Moment): Contradiction | undefined {
     };
   }
 
-  // A contradiction that marks no log entry is about leaders.
+  // A contradiction that marks only nodes, and no log entry, is taken to be about two leaders.
   const { contradiction } = moment;
   const isOfLeaders = contradiction?.marks.every(({ index }) => index === undefined);
   return contradiction && isOfLeaders
