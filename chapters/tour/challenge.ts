@@ -1,5 +1,9 @@
-// The last stop of the tour: the reader makes a bug lose a write, with the moves of the earlier stops. No move loses for good.
+// The last stop of the tour, the website's introduction to Raft. Its three servers have a bug: a
+// leader says “done” without waiting for copies. The reader has to make them lose a write, with the
+// moves of the earlier stops, and no move makes that impossible. Each move drives a `Play`, the
+// simulated cluster, and returns the sentence that the reader then sees.
 
+import type { World } from '../../lib/cluster/world.ts';
 import { islandsOf } from '../../lib/cluster/world.ts';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
@@ -10,34 +14,41 @@ import { commandsOf, holdersOf, lostWriteIn } from './play.ts';
 import { needingCopies } from './rules.ts';
 import type { TourChoice, Stop } from './stop.ts';
 
-const aloneIn = ({ world }: Play) => islandsOf(world).find(({ length }) => length === 1)?.[0];
+/** At most one server is cut off at a time. It is an island: a group that reaches nobody else. */
+const findCutOffNode = ({ world }: Play) =>
+  islandsOf(world).find(({ length }) => length === 1)?.[0];
 
-/** A move's own words, unless it has won. */
-function told(play: Play, says: string): string {
+/** Returns the congratulation if a write has been lost, and otherwise the move's description. */
+function announceWinOr(play: Play, description: string): string {
   const lost = lostWriteIn(play.moment);
-  if (!lost) return says;
+  if (!lost) return description;
   return `You did it! ${lost.client} heard “done,” and now ${lost.command} is gone. That is why Raft waits for a majority.`;
 }
 
-/** A leader overwrites nothing until it has a write of its own for that place, which a reader can't guess. */
-function sayMissingWrite({ world, leaders: [newest] }: Play): string | undefined {
-  if (!newest) return undefined;
-  const place = commandsOf(world, newest).length;
-  const longer = three.find((id) => commandsOf(world, id).length > place);
-  return (
-    longer &&
-    `${newest} needs a new write to put in the place of ${longer}’s ${commandsOf(world, longer)[place]}.`
-  );
+/**
+ * A leader overwrites an entry only once it has a write of its own for that position, which a
+ * reader can't guess. Returns a tip about that if some log is longer than the newest leader's.
+ */
+function describeMissingWrite({ world, leaders: [newestLeader] }: Play): string | undefined {
+  if (!newestLeader) return undefined;
+
+  const position = commandsOf(world, newestLeader).length;
+  const nodeWithLongerLog = three.find((id) => commandsOf(world, id).length > position);
+  if (!nodeWithLongerLog) return undefined;
+
+  const command = commandsOf(world, nodeWithLongerLog)[position];
+  return `${newestLeader} needs a new write to put in the place of ${nodeWithLongerLog}’s ${command}.`;
 }
 
-function writes(play: Play, node: NodeId): string {
+function playWrite(play: Play, node: NodeId): string {
   const client = play.writes % 2 === 0 ? 'Ann' : 'Ben';
   const command = `x=${play.writes + 1}`;
   play.say(`${client} sends ${command} to ${node}.`);
   write(play, client, node, command);
+
   const holders = holdersOf(play.world, command);
   if (holders.length === 0) return `${node} is not a leader, so it turned ${client} away.`;
-  return told(
+  return announceWinOr(
     play,
     holders.length === 1
       ? `${client} heard “done,” but only ${node} has ${command}.`
@@ -45,78 +56,108 @@ function writes(play: Play, node: NodeId): string {
   );
 }
 
-function cuts(play: Play, node: NodeId): string {
+function playCutOff(play: Play, node: NodeId): string {
   play.cutOff(node);
   return play.leaders.includes(node)
     ? `${node} is cut off, and still believes that it leads. The others get no heartbeats.`
     : `${node} is cut off, and gets no heartbeats.`;
 }
 
-function timesOut(play: Play, node: NodeId): string {
+function playTimeout(play: Play, node: NodeId): string {
   play.say(`${node} times out, and asks for votes.`);
   elect(play, node);
+
   if (play.leaders.includes(node)) {
-    return told(
-      play,
-      `${node} won the election, and leads term ${play.world.states[node]?.currentTerm}. ${sayMissingWrite(play) ?? ''}`.trim(),
-    );
+    const term = play.world.states[node]?.currentTerm;
+    const tip = describeMissingWrite(play) ?? '';
+    return announceWinOr(play, `${node} won the election, and leads term ${term}. ${tip}`.trim());
   }
-  return aloneIn(play) === node
+  return findCutOffNode(play) === node
     ? `${node} has only its own vote, and needs two.`
     : `${node} got no second vote. Try it again in a higher term, or try a server whose log is not behind.`;
 }
 
-function heals(play: Play): string {
-  const before = play.leaders;
+function playHeal(play: Play): string {
+  const leadersBefore = play.leaders;
   play.act({ type: 'heal' });
   play.say('The network heals.');
   play.settle();
-  const deposed = before.filter((id) => !play.leaders.includes(id));
-  const news = deposed.map((id) => ` ${id} heard of a higher term, and gave up its crown.`);
-  const rest =
+
+  const deposed = leadersBefore.filter((id) => !play.leaders.includes(id));
+  const notices = deposed.map((id) => ` ${id} heard of a higher term, and gave up its crown.`);
+  const status =
     play.leaders.length > 0
-      ? (sayMissingWrite(play) ?? 'No write is lost yet.')
+      ? (describeMissingWrite(play) ?? 'No write is lost yet.')
       : 'Now nobody leads.';
-  return told(play, `The network is whole.${news.join('')} ${rest}`);
+  return announceWinOr(play, `The network is whole.${notices.join('')} ${status}`);
 }
 
-function choices(play: Play): TourChoice[] {
-  const isWhole = aloneIn(play) === undefined;
+/** Every choice is always listed. `isOff` disables the ones that are not possible now. */
+function listChoices(play: Play): TourChoice[] {
+  const isConnected = findCutOffNode(play) === undefined;
   const { leaderless } = play;
   return [
-    ...writeTo(three, writes),
-    ...cutOff(three, cuts).map((each) => ({ ...each, isOff: !isWhole })),
-    ...timeOut(three, timesOut).map((each) => ({
-      ...each,
-      isOff: !leaderless.includes(each.what),
+    ...writeTo(three, playWrite),
+    ...cutOff(three, playCutOff).map((choice) => ({ ...choice, isOff: !isConnected })),
+    // A server can time out only if it gets no heartbeats. `what` is the server's name.
+    ...timeOut(three, playTimeout).map((choice) => ({
+      ...choice,
+      isOff: !leaderless.includes(choice.what),
     })),
-    { verb: '', what: 'Heal the network', isOff: isWhole, play: heals },
+    { verb: '', what: 'Heal the network', isOff: isConnected, play: playHeal },
   ];
 }
 
-/** Leaves a write on a lone leader, and has a newer leader overwrite it. */
-function solution(play: Play): string {
-  const { world, leaders } = play;
-  const alone = aloneIn(play);
-  const [newest] = leaders;
-  const lastOf = (id: NodeId) => commandsOf(world, id).at(-1) ?? '';
-  const stranded = three.find((id) => id !== newest && holdersOf(world, lastOf(id)).length === 1);
-  const logAt = (id: NodeId) => logOf(world.states[id] ?? {});
-  const best = (some: readonly NodeId[]) =>
-    some.toSorted(
-      (a, b) => logAt(b).lastTerm - logAt(a).lastTerm || logAt(b).lastIndex - logAt(a).lastIndex,
-    )[0];
-  if (alone === undefined) {
-    if (!newest) return `Time out ${best(three)}`;
-    return stranded ? `Write to ${newest}` : `Cut off ${newest}`;
-  }
-  const hasOwn = holdersOf(world, lastOf(alone)).length === 1;
-  if (!hasOwn) return leaders.includes(alone) ? `Write to ${alone}` : 'Heal the network';
-  const rival = leaders.find((id) => id !== alone);
-  if (!rival) return `Time out ${best(three.filter((id) => id !== alone))}`;
-  const hasWritten = logAt(rival).lastTerm === world.states[rival]?.currentTerm;
-  return hasWritten ? 'Heal the network' : `Write to ${rival}`;
+/**
+ * Returns the label of the next move toward a win, from any state. The plan is to cut off a leader,
+ * strand a write on it, give another write to a newer leader, and heal the network.
+ */
+function suggestMove(play: Play): string {
+  const cutOffNode = findCutOffNode(play);
+  if (cutOffNode === undefined) return suggestMoveWhileConnected(play);
+  return suggestMoveWhileCutOff(play, cutOffNode);
 }
+
+function suggestMoveWhileConnected({ world, leaders: [newestLeader] }: Play): string {
+  if (!newestLeader) return `Time out ${findMostUpToDate(world, three)}`;
+
+  const canOverwrite = three.some((id) => id !== newestLeader && hasStrandedWrite(world, id));
+  return canOverwrite ? `Write to ${newestLeader}` : `Cut off ${newestLeader}`;
+}
+
+function suggestMoveWhileCutOff({ world, leaders }: Play, cutOffNode: NodeId): string {
+  if (!hasStrandedWrite(world, cutOffNode)) {
+    // Only a leader takes a write. If another server was cut off, we have to start over.
+    return leaders.includes(cutOffNode) ? `Write to ${cutOffNode}` : 'Heal the network';
+  }
+
+  const rival = leaders.find((id) => id !== cutOffNode);
+  if (!rival) {
+    const others = three.filter((id) => id !== cutOffNode);
+    return `Time out ${findMostUpToDate(world, others)}`;
+  }
+
+  const hasWriteInItsTerm = logIn(world, rival).lastTerm === world.states[rival]?.currentTerm;
+  return hasWriteInItsTerm ? 'Heal the network' : `Write to ${rival}`;
+}
+
+/** Whether the last write in a node's log is on no other server. */
+function hasStrandedWrite(world: World, node: NodeId): boolean {
+  const lastCommand = commandsOf(world, node).at(-1);
+  return lastCommand !== undefined && holdersOf(world, lastCommand).length === 1;
+}
+
+/** Finds the node whose log none of the others would refuse in an election (§5.4.1). */
+function findMostUpToDate(world: World, nodes: readonly NodeId[]): NodeId | undefined {
+  const bestFirst = nodes.toSorted((a, b) => {
+    const logA = logIn(world, a);
+    const logB = logIn(world, b);
+    return logB.lastTerm - logA.lastTerm || logB.lastIndex - logA.lastIndex;
+  });
+  return bestFirst[0];
+}
+
+const logIn = (world: World, node: NodeId) => logOf(world.states[node] ?? {});
 
 export const challenge: Stop = {
   name: 'challenge',
@@ -137,9 +178,9 @@ export const challenge: Stop = {
       task: {
         goal: 'Make a write vanish after it was “done.”',
         hint: 'Give a write to a leader that can’t pass it on. Then let a newer leader overwrite it with another.',
-        choices,
+        choices: listChoices,
         isMet: (play) => lostWriteIn(play.moment) !== undefined,
-        solution,
+        solution: suggestMove,
       },
     },
   ],

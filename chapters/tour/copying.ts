@@ -1,4 +1,6 @@
-// The obvious way to keep copies, which does not work: any node takes a write, and passes it on to the others.
+// The node for the tour's first stop. It keeps copies in the obvious way: any node takes a write,
+// and passes it on to the others. That does not work, because two simultaneous writes can end up in
+// different orders. It borrows Raft's message and log format, with a fixed term of 1.
 
 import type { NodeState } from '../../lib/node/contract.ts';
 import { Log } from '../../lib/node/log.ts';

@@ -1,4 +1,7 @@
-// The first stops of the tour: why there is a leader, how it is replaced, and why that takes a majority.
+// The first three stops of the tour, the website's introduction to Raft: why there is a leader, how
+// it is replaced, and why that takes a majority. A stop is a small puzzle (see stop.ts). Each
+// choice runs a script on a `Play`, the simulated cluster, and returns the sentence that the reader
+// then sees.
 
 import { roles } from '../01-roles/roles.ts';
 import { voting } from '../03-voting/voting.ts';
@@ -59,7 +62,10 @@ export const why: Stop = {
   ],
 };
 
-/** The first server that misses the heartbeats takes over. Says which, if any does. */
+/**
+ * Lets the first server that misses the heartbeats take over, and returns that server. If every
+ * server gets heartbeats, this plays a round of them, and returns undefined.
+ */
 function takeOver(play: Play) {
   const [first] = play.leaderless;
   if (first) play.timeOut(first);
@@ -68,6 +74,7 @@ function takeOver(play: Play) {
   return first;
 }
 
+/** A cluster of chapter 1's nodes, which take the lead without an election. */
 const ledBy = (leader: string) => ({
   node: roles,
   nodes: three,
@@ -88,9 +95,9 @@ export const election: Stop = {
           crash(three, (play, node) => {
             play.crash(node);
             play.say(`${node} crashes. Watch the timers.`);
-            const next = takeOver(play);
-            return next
-              ? `The heartbeats stopped, and ${next}’s timer ran out first. ${next} **timed out**, and took over.`
+            const successor = takeOver(play);
+            return successor
+              ? `The heartbeats stopped, and ${successor}’s timer ran out first. ${successor} **timed out**, and took over.`
               : `${node} is gone, but A’s heartbeats keep coming. Nobody has a reason to take over.`;
           }),
         isMet: ({ leaders }) => !leaders.includes('A'),
@@ -106,15 +113,16 @@ export const election: Stop = {
           ...crash(three, (play, node) => {
             play.crash(node);
             play.say(`${node} crashes.`);
-            const next = takeOver(play);
-            return next
-              ? `${next} took over, but B is gone, so that is still one leader. What if B only seemed to be gone?`
+            const successor = takeOver(play);
+            return successor
+              ? `${successor} took over, but B is gone, so that is still one leader. What if B only seemed to be gone?`
               : 'B’s heartbeats still reach the server that is left, so it doesn’t time out.';
           }),
           ...cutOff(three, (play, node) => {
             play.cutOff(node);
             play.say(`${node} still runs, but no message gets in or out.`);
-            return `To ${takeOver(play)}, a broken network looks just like a crashed leader. Two leaders would mix up the logs again.`;
+            const successor = takeOver(play);
+            return `To ${successor}, a broken network looks just like a crashed leader. Two leaders would mix up the logs again.`;
           }),
         ],
         isMet: ({ leaders }) => leaders.length > 1,
@@ -130,6 +138,7 @@ export const majority: Stop = {
   setup: {
     node: voting,
     nodes: five,
+    // A and C have the fastest clocks, so each is the first on its side to time out.
     clockRates: { A: 1, B: 0.72, C: 0.95, D: 0.7, E: 0.68 },
     before: (play) => play.cutOff('A', 'B'),
   },
@@ -148,7 +157,8 @@ export const majority: Stop = {
             play.say('A and C vote for themselves, and ask the others.');
             play.settle();
             if (play.leaders.length > 1) {
-              return `Each side has enough servers for ${votes === 1 ? 'one vote' : 'two votes'}, so both got a leader.`;
+              const votesNeeded = votes === 1 ? 'one vote' : 'two votes';
+              return `Each side has enough servers for ${votesNeeded}, so both got a leader.`;
             }
             return play.leaders.length === 0
               ? `Neither side has ${votes} servers, so nobody leads, and nobody can write.`

@@ -1,4 +1,8 @@
-// Plays a real run for the tour, and films it: each frame is a stretch of time in which messages travel and timers run down.
+// Runs a simulated cluster for the tour (the website's introduction to Raft), and records it as
+// frames for an animation. A frame is a stretch of simulated time in which messages travel and
+// timers run down. The story must not depend on how long the reader thinks, so an election timer
+// runs out only when a script calls `timeOut`. A `World` is a copy of the cluster's state, and a
+// `Moment` adds what a picture needs, such as the clients' requests (its `exchanges`).
 
 import type { ClockRates } from '../../lib/cluster/random.ts';
 import { heartbeatInterval } from '../../lib/cluster/random.ts';
@@ -15,35 +19,43 @@ import type { Message, NodeId, RaftNode } from '../../lib/node/contract.ts';
 import { logOf } from '../../lib/node/log.ts';
 
 export interface Setup {
+  /** The program that every server runs. */
   readonly node: RaftNode;
   readonly nodes: readonly NodeId[];
-  /** How many times as long as usual a message takes. */
+  /** The factor by which a message's latency is multiplied. The default is 1. */
   readonly slowness?: (message: Message) => number;
-  /** They decide who times out first. */
+  /** The speeds of the nodes' clocks, which decide who times out first. */
   readonly clockRates?: ClockRates;
-  /** What has happened before the reader comes. */
+  /** A script for what has happened before the reader arrives. */
   readonly before?: (play: Play) => void;
 }
 
 export interface Frame {
   readonly moment: Moment;
-  /** The virtual time at its end. It begins at that of the moment. */
+  /** The simulated time at which the frame ends. It begins at the moment's time. */
   readonly untilMs: number;
-  /** The nodes whose election timers stand still meanwhile. */
+  /** The nodes whose election timers stand still during the frame. */
   readonly paused: readonly NodeId[];
-  /** How long the reader sees it. */
+  /** How long the reader sees the frame, in real time. */
   readonly seconds: number;
+  /** The caption. */
   readonly says: string;
 }
 
 const latencyMs = 14;
-/** They give each node an election timeout of its own, from 200 to 294 ms, however long the reader has waited. */
-const usualClockRates = { A: 0.8, B: 1, C: 0.72, D: 0.9, E: 0.68 };
-/** A timer that waits for the reader's choice stops while this much is left. */
-const reserveMs = 40;
-/** Virtual milliseconds in a second of the reader. */
-const speeds = { news: 15, resting: 22, routine: 40, waiting: 130 };
-const secondsPerLetter = 0.035;
+/**
+ * These rates give each node a fixed election timeout of its own, however long the reader has
+ * waited: from 200 / 1 = 200 ms to 200 / 0.68 = 294 ms.
+ */
+const defaultClockRates = { A: 0.8, B: 1, C: 0.72, D: 0.9, E: 0.68 };
+/** An election timer that waits for the reader's choice pauses before less than this is left. */
+const timerReserveMs = 40;
+/**
+ * The speed of the animation: while noteworthy messages travel, while the reader thinks, while only
+ * routine messages such as heartbeats travel, and while no message does.
+ */
+const simulatedMsPerSecond = { noteworthy: 15, resting: 22, routine: 40, waiting: 130 };
+const readingSecondsPerLetter = 0.035;
 
 export class Play {
   /** The rules that the nodes follow from now on. */
@@ -51,19 +63,25 @@ export class Play {
   private frames: Frame[] = [];
   private readonly run: Run;
   private readonly slowness: (message: Message) => number;
-  private readonly sentMs = new Map<number, number>();
-  /** Nodes before chapter 9 don't know who asks, so each write is a command of its own. */
-  private readonly clients = new Map<string, string>();
-  private latest: Moment;
-  private says = '';
+  /** When each message was sent, by its id. */
+  private readonly sentAtMs = new Map<number, number>();
+  /**
+   * Nodes before chapter 9 don't know who sent a command, so we remember that here. Each write must
+   * therefore be a different command.
+   */
+  private readonly clientByCommand = new Map<string, string>();
+  private latestMoment: Moment;
+  private caption = '';
   private isResting = false;
-  /** The node that is about to time out. */
-  private awaited: NodeId | undefined;
+  /** During `timeOut`, the node whose election timer is allowed to run out. */
+  private nodeToTimeOut: NodeId | undefined;
 
-  constructor({ node, nodes, slowness = () => 1, clockRates = usualClockRates, before }: Setup) {
+  constructor({ node, nodes, slowness = () => 1, clockRates = defaultClockRates, before }: Setup) {
     this.node = node;
     this.slowness = slowness;
+
     const latency = (message: Message) => latencyMs * slowness(message);
+    // `step` looks up `this.node` each time, so that a script can swap the rules during the run.
     this.run = new Run(
       { init: (id, peers) => node.init(id, peers), step: (me, event) => this.node.step(me, event) },
       {
@@ -72,29 +90,32 @@ export class Play {
         timing: () => ({ latency, election: () => 200, heartbeat: () => 40, contact: () => 200 }),
       },
     );
-    this.latest = firstMoment(worldOf(this.run.cluster));
+
+    this.latestMoment = firstMoment(worldOf(this.run.cluster));
     this.run.listen((step) => {
-      for (const { id } of step.sent ?? []) this.sentMs.set(id, step.time);
-      this.latest = nextMoment(this.latest, step, worldOf(this.run.cluster));
+      for (const { id } of step.sent ?? []) this.sentAtMs.set(id, step.time);
+      this.latestMoment = nextMoment(this.latestMoment, step, worldOf(this.run.cluster));
     });
+
+    // The reader does not watch the preparation, so its frames are discarded.
     before?.(this);
     this.takeFrames();
   }
 
   get moment(): Moment {
-    const exchanges = this.latest.exchanges.map((each) => ({
+    const exchanges = this.latestMoment.exchanges.map((each) => ({
       ...each,
-      client: this.clients.get(each.command),
+      client: this.clientByCommand.get(each.command),
     }));
-    return { ...this.latest, world: this.world, exchanges };
+    return { ...this.latestMoment, world: this.world, exchanges };
   }
 
   get world(): World {
     const { time, due } = worldOf(this.run.cluster);
-    return { ...this.latest.world, time, due };
+    return { ...this.latestMoment.world, time, due };
   }
 
-  /** The newest first. */
+  /** The running nodes that believe they lead, with the highest term first. */
   get leaders(): NodeId[] {
     return leadersIn(this.world)
       .sort((a, b) => (b.currentTerm ?? 0) - (a.currentTerm ?? 0))
@@ -107,34 +128,36 @@ export class Play {
     return runningIn(world)
       .map(({ id }) => id)
       .filter((id) => !leaders.some((leader) => reachOf(world, leader).has(id)))
-      .sort((a, b) => this.dueMs(a) - this.dueMs(b));
+      .sort((a, b) => this.electionDueMs(a) - this.electionDueMs(b));
   }
 
   /** How many writes clients have sent. */
   get writes(): number {
-    return this.clients.size;
+    return this.clientByCommand.size;
   }
 
   statusOf(command: string): Exchange['status'] | undefined {
-    return this.latest.exchanges.find((each) => each.command === command)?.status;
+    return this.latestMoment.exchanges.find((each) => each.command === command)?.status;
   }
 
-  /** How far a message has come at a time, from 0 to 1. */
+  /** Returns how far a message has traveled at a given time, from 0 to 1. */
   wayOf(id: number, message: Message, timeMs: number): number {
-    return Math.min(1, (timeMs - (this.sentMs.get(id) ?? 0)) / latencyMs / this.slowness(message));
+    const elapsedMs = timeMs - (this.sentAtMs.get(id) ?? 0);
+    return Math.min(1, elapsedMs / latencyMs / this.slowness(message));
   }
 
-  /** What was filmed since the last call. */
+  /** Removes and returns the frames that were recorded since the last call. Clears the caption. */
   takeFrames(): Frame[] {
     const { frames } = this;
-    [this.frames, this.says] = [[], ''];
+    this.frames = [];
+    this.caption = '';
     return frames;
   }
 
-  /** A new caption. Time stands still until most of it is read. */
-  say(says: string): void {
-    this.says = says;
-    this.film(this.run.cluster.now, says.length * secondsPerLetter);
+  /** Shows a new caption. Simulated time stands still until the reader has read most of it. */
+  say(caption: string): void {
+    this.caption = caption;
+    this.recordFrame(this.run.cluster.now, caption.length * readingSecondsPerLetter);
   }
 
   act(act: Act): void {
@@ -142,11 +165,11 @@ export class Play {
   }
 
   write(client: string, node: NodeId, command: string): void {
-    this.clients.set(command, client);
+    this.clientByCommand.set(command, client);
     this.run.request(node, command);
   }
 
-  /** Its messages that are still on their way are lost, too. */
+  /** Crashes a node. The messages that it has in flight are lost, too. */
   crash(node: NodeId): void {
     this.run.crash(node);
     for (const { message } of [...this.run.cluster.inFlight]) {
@@ -155,24 +178,27 @@ export class Play {
   }
 
   /** Cuts these nodes off from the others. */
-  cutOff(...some: NodeId[]): void {
+  cutOff(...group: NodeId[]): void {
     this.run.partition(
-      some,
-      this.world.nodes.filter((id) => !some.includes(id)),
+      group,
+      this.world.nodes.filter((id) => !group.includes(id)),
     );
   }
 
-  /** Waits until the election timer of a node runs out. Leaders that can't reach it go on with their heartbeats. */
+  /**
+   * Waits until a node's election timer runs out. Any leaders go on with their heartbeats
+   * meanwhile, so call this for a node that they can't reach.
+   */
   timeOut(node: NodeId): void {
-    const dueMs = this.dueMs(node);
-    this.awaited = node;
+    const dueMs = this.electionDueMs(node);
+    this.nodeToTimeOut = node;
     while (this.leaders.length > 0 && this.run.cluster.now + heartbeatInterval < dueMs) this.beat();
     this.passTime(dueMs);
     this.run.timeout(node);
-    this.awaited = undefined;
+    this.nodeToTimeOut = undefined;
   }
 
-  /** Messages arrive in the order of their times, until none is left or `isEnough` holds. */
+  /** Delivers messages in the order of their arrival, until none is left or `isEnough` holds. */
   deliver(isEnough = () => false): void {
     const { cluster } = this.run;
     while (!isEnough()) {
@@ -184,70 +210,102 @@ export class Play {
     }
   }
 
-  /** A round of heartbeats and their replies. The oldest leader speaks first. */
+  /** Plays a round of heartbeats and their replies. The leader with the lowest term goes first. */
   beat(): void {
     for (const leader of this.leaders.toReversed()) {
+      // An earlier leader's messages in this round may have deposed this leader.
       if (!this.leaders.includes(leader)) continue;
+
       this.passTime(this.run.cluster.timerDue(leader, 'heartbeat') ?? 0);
       this.run.timeout(leader, 'heartbeat');
       this.deliver();
     }
   }
 
-  /** Goes on until heartbeats change nothing more, so that no waiting can change what comes next. */
+  /**
+   * Runs until heartbeats change nothing more, so that the reader's waiting can't change what comes
+   * next.
+   */
   settle(): void {
     this.deliver();
     for (;;) {
-      const states = JSON.stringify(this.world.states);
-      const filmed = this.frames.length;
+      const statesBefore = JSON.stringify(this.world.states);
+      const frameCount = this.frames.length;
       this.beat();
-      if (JSON.stringify(this.world.states) !== states) continue;
-      this.frames.length = filmed;
-      return;
+
+      if (JSON.stringify(this.world.states) === statesBefore) {
+        // This round changed nothing, so the reader need not watch it.
+        this.frames.length = frameCount;
+        return;
+      }
     }
   }
 
-  /** A little time passes while the reader thinks. No election timer runs out unless the reader says so. */
+  /** Lets a little time pass while the reader thinks. No election timer runs out. */
   rest(): void {
     this.isResting = true;
-    const { now } = this.run.cluster;
-    const [first] = this.leaderless;
     if (this.leaders.length > 0) this.beat();
-    // Without heartbeats, the clock slows down ever more before the first timer.
-    else this.passTime(now + Math.max(0.01, (first ? this.dueMs(first) - now : 0) / 16), 1);
+    else this.approachFirstTimeout();
     this.isResting = false;
   }
 
-  private dueMs(node: NodeId): number {
+  /**
+   * Spends one second of the animation on a sixteenth of the time until the first election timeout,
+   * so the clock slows down ever more. The minimum keeps the stretch of time from being empty.
+   */
+  private approachFirstTimeout(): void {
+    const { now } = this.run.cluster;
+    const [first] = this.leaderless;
+    const remainingMs = first ? this.electionDueMs(first) - now : 0;
+    this.passTime(now + Math.max(0.01, remainingMs / 16), { seconds: 1 });
+  }
+
+  private electionDueMs(node: NodeId): number {
     return this.run.cluster.timerDue(node, 'election') ?? Infinity;
   }
 
-  private passTime(untilMs: number, seconds?: number): void {
+  /** Advances the clock, and records that as a frame. `seconds` overrides the frame's duration. */
+  private passTime(untilMs: number, { seconds }: { seconds?: number } = {}): void {
     const { cluster } = this.run;
     if (untilMs <= cluster.now) return;
-    const hasNews = cluster.inFlight.some(({ message }) => !isRoutine(message));
-    const pace = hasNews ? 'news' : cluster.inFlight.length > 0 ? 'routine' : 'waiting';
+
     const passingMs = untilMs - cluster.now;
-    const paused = this.findPaused(untilMs);
-    this.film(untilMs, seconds ?? passingMs / speeds[this.isResting ? 'resting' : pace], paused);
+    const paused = this.findTimersToPause(untilMs);
+    const defaultSeconds = passingMs / simulatedMsPerSecond[this.choosePace()];
+    this.recordFrame(untilMs, seconds ?? defaultSeconds, paused);
+
     cluster.setElectionTimers(postponeTimers(this.world, paused, passingMs));
     cluster.advanceTo(untilMs);
   }
 
-  /** Timers that must not run out stand still instead of sitting at zero. They pause together, so they keep their order. */
-  private findPaused(untilMs: number): NodeId[] {
-    const { leaderless, awaited } = this;
-    if (awaited === leaderless[0]) return [];
-    const others = leaderless.filter((node) => node !== awaited);
-    return others.some((node) => this.dueMs(node) < untilMs + reserveMs) ? others : [];
+  private choosePace(): keyof typeof simulatedMsPerSecond {
+    if (this.isResting) return 'resting';
+
+    const { inFlight } = this.run.cluster;
+    if (inFlight.length === 0) return 'waiting';
+    return inFlight.every(({ message }) => isRoutine(message)) ? 'routine' : 'noteworthy';
   }
 
-  private film(untilMs: number, seconds: number, paused: readonly NodeId[] = []): void {
-    this.frames.push({ moment: this.moment, untilMs, paused, seconds, says: this.says });
+  /**
+   * Election timers that must not run out stand still, instead of sitting at zero. They all pause
+   * as soon as one of them gets close, so that they keep their order.
+   */
+  private findTimersToPause(untilMs: number): NodeId[] {
+    const { leaderless, nodeToTimeOut } = this;
+    // If the script waits for the timer that is due first anyway, no other can run out before it.
+    if (nodeToTimeOut === leaderless[0]) return [];
+
+    const others = leaderless.filter((node) => node !== nodeToTimeOut);
+    const isAnyClose = others.some((node) => this.electionDueMs(node) < untilMs + timerReserveMs);
+    return isAnyClose ? others : [];
+  }
+
+  private recordFrame(untilMs: number, seconds: number, paused: readonly NodeId[] = []): void {
+    this.frames.push({ moment: this.moment, untilMs, paused, seconds, says: this.caption });
   }
 }
 
-/** All timers, with the election timers of these nodes due later. */
+/** Returns the due times of all timers, with these nodes' election timers postponed. */
 export const postponeTimers = (
   { due }: World,
   nodes: readonly NodeId[],
@@ -267,11 +325,13 @@ export const commandsOf = ({ states }: World, node: NodeId): string[] =>
     .entriesFrom(1, Infinity)
     .map(({ command }) => command);
 
-/** The running nodes that have a write. */
+/** Lists the running nodes that have a command in their logs. */
 export const holdersOf = (world: World, command: string): NodeId[] =>
-  runningIn(world).flatMap(({ id }) => (commandsOf(world, id).includes(command) ? id : []));
+  runningIn(world)
+    .map(({ id }) => id)
+    .filter((id) => commandsOf(world, id).includes(command));
 
-/** A write of which its client was told that it is done, and which no running node has. */
+/** Finds a write that no running node has, although its client was told that it is done. */
 export const lostWriteIn = ({ exchanges, world }: Moment): Exchange | undefined =>
   exchanges.find(
     ({ status, command }) => status === 'done' && holdersOf(world, command).length === 0,

@@ -1,4 +1,7 @@
-// The rules that a reader of the tour can try: Raft's own, and the same with one decision made differently.
+// The nodes that a reader of the tour can try: real Raft, and variants that make one decision
+// differently. A node is a list of named rules with named conditions. `refine` overrides a rule's
+// condition by its name, and `replacing` swaps the result into a node. So a condition below keeps
+// its name even where its new code means something else.
 
 import type { ReplicationState } from '../04-replication/state.ts';
 import * as chapter3 from '../03-voting/voting.ts';
@@ -10,9 +13,13 @@ import { rulesFor } from '../../lib/rules/rule.ts';
 
 const { refine } = rulesFor<Partitions>();
 
-/** As in Figure 2, a leader begins without a no-op, which would be one more thing to explain. */
+/**
+ * Chapter 6's Raft. As in Figure 2, a new leader appends no no-op entry, which would be one more
+ * thing to explain.
+ */
 export const raft = replacing(chapter6.partitions, chapter4.becomeLeader);
 
+/** A candidate wins with this many votes, whether or not they are a majority. */
 export const needingVotes = (votes: number) =>
   replacing(
     chapter3.voting,
@@ -21,25 +28,34 @@ export const needingVotes = (votes: number) =>
     }),
   );
 
+/** A leader commits an entry once this many servers have it, including the leader itself. */
 export function needingCopies(copies: number) {
-  const indexOf = (me: ReplicationState) => {
-    const stored = [me.log.lastIndex, ...me.peers.map((peer) => me.matchIndex[peer] ?? 0)];
-    return me.role === 'leader' ? (stored.sort((a, b) => b - a)[copies - 1] ?? 0) : 0;
-  };
+  // With three copies, logs that match the leader's up to 5, 4, 2, 2, and 0 give index 2.
+  function highestIndexWithEnoughCopies(me: ReplicationState): number {
+    const storedUpTo = [me.log.lastIndex, ...me.peers.map((peer) => me.matchIndex[peer] ?? 0)];
+    if (me.role !== 'leader') return 0;
+
+    const highestFirst = storedUpTo.sort((a, b) => b - a);
+    return highestFirst[copies - 1] ?? 0;
+  }
+
   return replacing(
     raft,
     refine(chapter6.advanceCommitIndex, {
       when: {
-        'a majority has stored an uncommitted entry from the current term': (me) =>
-          indexOf(me) > me.commitIndex && me.log.termAt(indexOf(me)) === me.currentTerm,
+        'a majority has stored an uncommitted entry from the current term': (me) => {
+          const index = highestIndexWithEnoughCopies(me);
+          return index > me.commitIndex && me.log.termAt(index) === me.currentTerm;
+        },
       },
       then(me) {
-        me.commitIndex = indexOf(me);
+        me.commitIndex = highestIndexWithEnoughCopies(me);
       },
     }),
   );
 }
 
+/** The opposite of Raft: a node adopts an older term instead of a newer one. */
 export const obeyingOlderTerms = replacing(
   raft.without('refuse-stale-leader'),
   refine(chapter6.adoptNewerTerm, {
@@ -47,17 +63,22 @@ export const obeyingOlderTerms = replacing(
   }),
 );
 
-const upToDate = "the candidate's log is at least as up to date";
+const upToDateCondition = "the candidate's log is at least as up to date";
 
-export const votingForAnyLog = raft.without('grant-vote', upToDate);
+/** A voter does not compare the candidate's log with its own. */
+export const votingForAnyLog = raft.without('grant-vote', upToDateCondition);
 
-/** `accepts` gets a number below zero for a candidate whose log is behind the voter's, and above zero for one that is ahead. */
-export const votingIf = (accepts: (lead: number) => boolean) =>
+/**
+ * A voter asks `accepts` about the candidate's log. The comparison is negative if that log is
+ * behind the voter's, zero if it is equally up to date, and positive if it is ahead. The last terms
+ * decide, and the lengths break a tie (§5.4.1).
+ */
+export const votingIf = (accepts: (comparison: number) => boolean) =>
   replacing(
     raft,
     refine(chapter4.grantVote, {
       when: {
-        [upToDate]: ({ log }, { lastLogTerm, lastLogIndex }) =>
+        [upToDateCondition]: ({ log }, { lastLogTerm, lastLogIndex }) =>
           accepts(lastLogTerm - log.lastTerm || lastLogIndex - log.lastIndex),
       },
     }),

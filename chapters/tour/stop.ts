@@ -1,4 +1,7 @@
-// What a stop of the tour is made of, and a reader's way through one: choose, see what comes of it, and try again or go on.
+// A stop is one small puzzle of the tour, the website's introduction to Raft. It has a few steps,
+// each with a text and perhaps a task, which the reader solves by clicking choices. This file
+// defines those types, and `Visit`, a reader's progress through one stop: choose, see the result,
+// and try again or go on. The choices act on a `Play`, which is the simulated cluster.
 
 import type { Act } from '../../lib/cluster/step.ts';
 import type { World } from '../../lib/cluster/world.ts';
@@ -9,15 +12,15 @@ import type { Setup } from './play.ts';
 import { Play } from './play.ts';
 
 export interface TourChoice {
-  /** Choices with the same verb stand in one row. */
+  /** The first part of the label, such as `Crash`. Choices with the same verb share a row. */
   readonly verb: string;
-  /** The words on its button. */
+  /** The rest of the label, such as `A`, which is the text on the choice's button. */
   readonly what: string;
-  /** A choice about a node can also be made in the picture. */
+  /** Lets the reader make the same choice on this node in the picture. */
   readonly move?: { readonly on: NodeId; readonly act: Act };
-  /** It keeps its place in the row, but can't be chosen now. */
+  /** A disabled choice keeps its position in the row, but can't be chosen now. */
   readonly isOff?: boolean;
-  /** Makes it happen, and says what has come of it. */
+  /** Carries out the choice, and returns a sentence about the result. */
   readonly play: (play: Play) => string;
 }
 
@@ -25,35 +28,38 @@ export interface TourTask {
   readonly goal: string;
   readonly choices: (play: Play) => readonly TourChoice[];
   readonly isMet: (play: Play) => boolean;
-  /** The label of the choice that leads to the goal from here. */
+  /** Returns the label of the choice that leads toward the goal from the current state. */
   readonly solution: (play: Play) => string;
-  /** A task with a hint takes several moves, and none of them fails it. */
+  /**
+   * A task with a hint takes several choices, and none of them fails it. A task without a hint is
+   * won or failed by a single choice.
+   */
   readonly hint?: string;
 }
 
-/** What the picture shows. It leaves out what the tour has not named yet. */
+/** What the picture shows. It leaves out whatever the tour has not introduced yet. */
 export type Shown = RunFeatures & {
   readonly terms?: boolean;
-  /** Whether a count is called a majority, or too small. */
+  /** Whether the picture labels a count of votes or copies as a majority, or as too small. */
   readonly verdicts?: boolean;
 };
 
 export interface Step {
-  /** A word is **bold** where it gets its meaning. */
+  /** The step's text. A word is **bold** where it is defined. */
   readonly says: string;
   readonly task?: TourTask;
-  /** The writes that clients are about to send, by their names. */
+  /** The write that each client is about to send: `{ Ann: 'x=1' }`. */
   readonly planned?: Readonly<Record<string, string>>;
-  /** Starts from here, and not from where the step before has ended. */
+  /** Starts a new cluster. By default, a step continues where the previous step ended. */
   readonly setup?: Setup;
   /** Two majorities to draw below the logs. */
   readonly twoMajorities?: (world: World) => TwoMajorities;
-  /** From this step on. */
+  /** Changes what the picture shows, from this step on. */
   readonly shows?: Shown;
 }
 
 export interface Stop {
-  /** Its anchor in the page. */
+  /** The stop's anchor in the page. */
   readonly name: string;
   readonly title: string;
   readonly setup: Setup;
@@ -65,17 +71,18 @@ export const labelOf = ({ verb, what }: TourChoice): string => `${verb} ${what}`
 export class Visit {
   readonly stop: Stop;
   play: Play;
+  /** The position of the current step in `stop.steps`. */
   place = 0;
-  /** What has come of the latest choice in this step. */
+  /** The sentence about the latest choice's result. Undefined before this step's first choice. */
   outcome: string | undefined;
-  /** The world before the latest choice. */
+  /** The state of the cluster before the latest choice, or at the start of the current task. */
   since: World;
-  /** For each step, the labels that were chosen. */
-  private readonly made: string[][];
+  /** For each step, the labels that the reader has chosen, so that `tryAgain` can replay them. */
+  private chosenLabels: string[][];
 
   constructor(stop: Stop) {
     this.stop = stop;
-    this.made = stop.steps.map(() => []);
+    this.chosenLabels = stop.steps.map(() => []);
     this.play = new Play(stop.setup);
     this.since = this.play.world;
   }
@@ -93,11 +100,14 @@ export class Visit {
     if (!task) return 'reading';
     if (this.outcome === undefined) return 'choosing';
     if (task.isMet(this.play)) return 'won';
-    return task.hint ? 'choosing' : 'failed';
+
+    const takesSeveralChoices = Boolean(task.hint);
+    return takesSeveralChoices ? 'choosing' : 'failed';
   }
 
   get choices(): readonly TourChoice[] {
-    return (this.state === 'choosing' && this.step.task?.choices(this.play)) || [];
+    if (this.state !== 'choosing') return [];
+    return this.step.task?.choices(this.play) ?? [];
   }
 
   get shown(): Shown {
@@ -109,7 +119,7 @@ export class Visit {
     const choice = this.choices.find((each) => labelOf(each) === label && !each.isOff);
     if (!choice) throw new Error(`${label} is no choice at the stop ${this.stop.name}`);
     this.since = this.play.world;
-    this.made[this.place]?.push(label);
+    this.chosenLabels[this.place]?.push(label);
     this.outcome = choice.play(this.play);
   }
 
@@ -128,14 +138,24 @@ export class Visit {
     if (task) this.since = this.play.world;
   }
 
-  /** Goes back to the start of this step, by playing those before it once more. */
+  /**
+   * Goes back to the start of this step. A cluster can't be rewound, so this replays the earlier
+   * steps on a new cluster.
+   */
   tryAgain(): void {
-    const earlier = this.made.map((labels) => labels.splice(0)).slice(0, this.place);
-    [this.play, this.place, this.outcome] = [new Play(this.stop.setup), 0, undefined];
-    for (const labels of earlier) {
+    const earlierSteps = this.chosenLabels.slice(0, this.place);
+
+    this.chosenLabels = this.stop.steps.map(() => []);
+    this.play = new Play(this.stop.setup);
+    this.place = 0;
+    this.outcome = undefined;
+
+    for (const labels of earlierSteps) {
       for (const label of labels) this.choose(label);
       this.goOn();
     }
+
+    // Discard the frames of the replay, so that the reader does not watch it.
     this.play.takeFrames();
     this.since = this.play.world;
   }

@@ -1,4 +1,7 @@
-// The later stops of the tour: when a write is safe, and the three ways in which it could still get lost.
+// The later stops of the tour, the website's introduction to Raft: when a write is safe, and the
+// three ways in which it could still get lost. A stop is a small puzzle (see stop.ts). Each choice
+// runs a script on a `Play`, the simulated cluster, and returns the sentence that the reader then
+// sees.
 
 import type { World } from '../../lib/cluster/world.ts';
 import { fieldOf } from '../../lib/presentation/moment/step-summary.ts';
@@ -12,19 +15,38 @@ import { holdersOf, lostWriteIn } from './play.ts';
 import { obeyingOlderTerms, needingCopies, raft, votingForAnyLog, votingIf } from './rules.ts';
 import type { TourChoice, Shown, Stop } from './stop.ts';
 
-const shows: Shown = { clients: true, logs: true, timers: true, majorities: true, lastIndex: 2 };
+/** What the picture shows at all of these stops. `lastIndex` makes room for two log entries. */
+const basicPicture: Shown = {
+  clients: true,
+  logs: true,
+  timers: true,
+  majorities: true,
+  lastIndex: 2,
+};
 
 const isLost = (play: Play) => lostWriteIn(play.moment) !== undefined;
 const isDone = (play: Play, command: string) => play.statusOf(command) === 'done';
 
-/** Ann's write reaches the servers one after the other, and each reply is back before the next has it. */
-const slowness = (message: Message) =>
-  message.from === 'A' && carriesOnly(message, 'x=1') ? 1.3 * five.indexOf(message.to) - 0.3 : 1;
+/**
+ * Returns the factor for a message's latency. Ann's write takes 1, 2.3, 3.6, and 4.9 times the
+ * normal latency to reach B, C, D, and E. A reply takes 1, so each reply is back before the next
+ * server has the write.
+ */
+function slowness(message: Message): number {
+  const isAnnsWrite = message.from === 'A' && carriesOnly(message, 'x=1');
+  return isAnnsWrite ? 1.3 * five.indexOf(message.to) - 0.3 : 1;
+}
 
 const ledByA: Setup = { node: raft, nodes: five, slowness, before: (play) => elect(play, 'A') };
 
-/** Ann writes, and these servers die as soon as she has heard “done.” */
-function writeAndCrash(play: Play, copies: number, victims: readonly string[]): void {
+/**
+ * Ann writes to A, which says “done” once `copies` servers have the write. Right then, the victims
+ * crash.
+ */
+function writeAndCrash(
+  play: Play,
+  { copies, victims }: { copies: number; victims: readonly string[] },
+): void {
   play.node = needingCopies(copies);
   play.write('Ann', 'A', 'x=1');
   play.say('A adds Ann’s write to its log, and sends out copies.');
@@ -35,22 +57,22 @@ function writeAndCrash(play: Play, copies: number, victims: readonly string[]): 
   play.deliver();
 }
 
-const crashing = (...victims: string[]): TourChoice => ({
+const crashChoice = (...victims: string[]): TourChoice => ({
   verb: 'After “done,” crash',
   what: list(victims),
   play(play) {
-    writeAndCrash(play, 2, victims);
+    writeAndCrash(play, { copies: 2, victims });
     return isLost(play)
       ? 'Ann heard “done” when her write was only on A and B. Then both died, and no copy is left.'
       : `Ann’s write lives on, on ${list(holdersOf(play.world, 'x=1'))}. Who had it when she heard “done”?`;
   },
 });
 
-const waitingFor = (what: string, copies: number): TourChoice => ({
+const waitChoice = (what: string, copies: number): TourChoice => ({
   verb: 'Wait for',
   what,
   play(play) {
-    writeAndCrash(play, copies, ['A', 'B']);
+    writeAndCrash(play, { copies, victims: ['A', 'B'] });
     play.say('C times out, and asks for votes.');
     elect(play, 'C');
     play.say('C is elected, and Ben writes.');
@@ -69,10 +91,10 @@ export const commit: Stop = {
     {
       says: 'A is in a hurry: it tells Ann “done” as soon as one other server has a copy. B is the quickest to get one.',
       planned: { Ann: 'x=1' },
-      shows,
+      shows: basicPicture,
       task: {
         goal: 'Make her write vanish.',
-        choices: () => [crashing('B', 'C'), crashing('A', 'C'), crashing('A', 'B')],
+        choices: () => [crashChoice('B', 'C'), crashChoice('A', 'C'), crashChoice('A', 'B')],
         isMet: isLost,
         solution: () => 'After “done,” crash A and B',
       },
@@ -84,9 +106,9 @@ export const commit: Stop = {
       task: {
         goal: 'Keep Ann’s write, and get Ben’s done.',
         choices: () => [
-          waitingFor('all five', 5),
-          waitingFor('all but one', 4),
-          waitingFor('a majority', 3),
+          waitChoice('all five', 5),
+          waitChoice('all but one', 4),
+          waitChoice('a majority', 3),
         ],
         isMet: (play) => !isLost(play) && isDone(play, 'x=2'),
         solution: () => 'Wait for a majority',
@@ -99,7 +121,8 @@ export const commit: Stop = {
   ],
 };
 
-const split: Setup = {
+/** A leads, but reaches only B, so Ann's write can't be committed. */
+const leaderInMinority: Setup = {
   node: raft,
   nodes: five,
   before(play) {
@@ -109,7 +132,7 @@ const split: Setup = {
   },
 };
 
-function benWrites(play: Play, node: string): string {
+function sendBensWrite(play: Play, node: string): string {
   play.say(`Ben sends x=2 to ${node}.`);
   write(play, 'Ben', node, 'x=2');
   if (isDone(play, 'x=2')) {
@@ -123,16 +146,16 @@ function benWrites(play: Play, node: string): string {
 export const cutOffLeader: Stop = {
   name: 'cut-off',
   title: 'A leader is cut off',
-  setup: split,
+  setup: leaderInMinority,
   steps: [
     {
       says: 'The network broke, and Ann’s write is stuck on A and B. From now on, a timer runs out only when you say so.',
       planned: { Ben: 'x=2' },
-      shows: { ...shows, verdicts: true },
+      shows: { ...basicPicture, verdicts: true },
       task: {
         goal: 'Ben wants his write committed. What has to happen first?',
         choices: () => [
-          ...writeTo(['A', 'C'], benWrites),
+          ...writeTo(['A', 'C'], sendBensWrite),
           ...timeOut(['C'], (play, node) => {
             play.say('C gets no heartbeats. It times out, and asks for votes.');
             elect(play, node);
@@ -148,7 +171,7 @@ export const cutOffLeader: Stop = {
       planned: { Ben: 'x=2' },
       task: {
         goal: 'Get Ben’s write committed.',
-        choices: () => writeTo(five, benWrites),
+        choices: () => writeTo(five, sendBensWrite),
         isMet: (play) => isDone(play, 'x=2'),
         solution: () => 'Write to C',
       },
@@ -156,7 +179,7 @@ export const cutOffLeader: Stop = {
   ],
 };
 
-const healWith = (what: string, node: RaftNode): TourChoice => ({
+const healChoice = (what: string, node: RaftNode): TourChoice => ({
   verb: 'Heal the network, and obey',
   what,
   play(play) {
@@ -174,9 +197,9 @@ export const heal: Stop = {
   name: 'heal',
   title: 'Two crowns meet',
   setup: {
-    ...split,
+    ...leaderInMinority,
     before(play) {
-      split.before?.(play);
+      leaderInMinority.before?.(play);
       elect(play, 'C');
       write(play, 'Ben', 'C', 'x=2');
     },
@@ -184,12 +207,12 @@ export const heal: Stop = {
   steps: [
     {
       says: 'The network is about to heal. Only one leader can stay, and its log will overwrite the other’s.',
-      shows: { ...shows, verdicts: true, conflicts: true },
+      shows: { ...basicPicture, verdicts: true, conflicts: true },
       task: {
         goal: 'Don’t lose a write that is done.',
         choices: () => [
-          healWith('A, elected first', obeyingOlderTerms),
-          healWith('C, elected last', raft),
+          healChoice('A, elected first', obeyingOlderTerms),
+          healChoice('C, elected last', raft),
         ],
         isMet: (play) => !isLost(play),
         solution: () => 'Heal the network, and obey C, elected last',
@@ -205,7 +228,8 @@ export const heal: Stop = {
   ],
 };
 
-const behind: Setup = {
+/** A has committed Ann's write without D and E, and has crashed. Voters don't compare logs yet. */
+const twoServersBehind: Setup = {
   node: votingForAnyLog,
   nodes: five,
   before(play) {
@@ -217,7 +241,7 @@ const behind: Setup = {
   },
 };
 
-/** They time out one after the other, until one wins. Then Ben writes. */
+/** The candidates time out one after the other, until one wins. Then Ben writes to the winner. */
 function campaign(play: Play, ...candidates: string[]): void {
   for (const node of candidates) {
     play.say(`${node} times out, and asks for votes.`);
@@ -230,7 +254,8 @@ function campaign(play: Play, ...candidates: string[]): void {
   }
 }
 
-const refusing = (what: string, node: RaftNode): TourChoice => ({
+/** A choice of which logs a voter refuses. `node` is the program that votes that way. */
+const refusalChoice = (what: string, node: RaftNode): TourChoice => ({
   verb: 'Refuse a log that is',
   what,
   play(play) {
@@ -245,14 +270,18 @@ const refusing = (what: string, node: RaftNode): TourChoice => ({
   },
 });
 
-/** Those who had Ann's write when A committed it, and those whose votes B has counted. */
-function storersAndVoters({ states }: World): TwoMajorities {
-  const storers = five.slice(0, 3);
+/**
+ * Describes a diagram of two overlapping majorities: the servers that had Ann's write when A
+ * committed it, and those whose votes B has counted.
+ */
+function compareMajorities({ states }: World): TwoMajorities {
+  const storers = ['A', 'B', 'C'];
   const votes = fieldOf(states.B, 'votesGranted');
   const voters = five.filter((node) => Array.isArray(votes) && votes.includes(node));
   const shared = storers.filter((node) => voters.includes(node));
   return {
-    ...{ nodes: five, shared },
+    nodes: five,
+    shared,
     question: 'Could B have won without the write?',
     majorities: [
       { label: 'stored Ann’s write', voters: five, chosen: storers },
@@ -265,12 +294,12 @@ function storersAndVoters({ states }: World): TwoMajorities {
 export const restriction: Stop = {
   name: 'restriction',
   title: 'Who may lead?',
-  setup: behind,
+  setup: twoServersBehind,
   steps: [
     {
       says: 'Ann’s write was committed on A, B, and C. Then A died. Our rules still have a hole, and Ben is about to write.',
       planned: { Ben: 'x=2' },
-      shows: { ...shows, verdicts: true, terms: true, conflicts: true },
+      shows: { ...basicPicture, verdicts: true, terms: true, conflicts: true },
       task: {
         goal: 'Pick a new leader that loses Ann’s write.',
         choices: () =>
@@ -287,18 +316,20 @@ export const restriction: Stop = {
     {
       says: 'Rewind. This time, each voter compares the candidate’s log with its own. D will ask first, and then B.',
       planned: { Ben: 'x=2' },
-      setup: behind,
+      setup: twoServersBehind,
       task: {
         goal: 'Keep Ann’s write, and still get a leader.',
+        // `votingIf` takes the logs to accept. A positive comparison means that the candidate's log
+        // is ahead of the voter's.
         choices: () => [
-          refusing(
+          refusalChoice(
             'different',
-            votingIf((lead) => lead === 0),
+            votingIf((comparison) => comparison === 0),
           ),
-          refusing('behind', raft),
-          refusing(
+          refusalChoice('behind', raft),
+          refusalChoice(
             'ahead',
-            votingIf((lead) => lead <= 0),
+            votingIf((comparison) => comparison <= 0),
           ),
         ],
         isMet: (play) => !isLost(play) && play.leaders.length > 0,
@@ -311,7 +342,7 @@ export const restriction: Stop = {
     {
       says: 'A committed write is on a majority, and a winner needs a majority. The two always share a server, and it refuses anybody who lacks the write.',
       shows: { majorities: false },
-      twoMajorities: storersAndVoters,
+      twoMajorities: compareMajorities,
     },
   ],
 };
