@@ -1,5 +1,10 @@
-// What a command line may call the features and the milestones. A command's help lists them without loading any chapter.
+// The names that the command line accepts for Raft's features, and for the milestones (the stages
+// of the capstone project). They are in a file of their own, so that a command's help can list them
+// without loading any chapter.
 
+/**
+ * Keep these in the order of the chapters: `withFeatures` takes its node from the last one chosen.
+ */
 export const featureNames = [
   'figure-2',
   'check-quorum',
@@ -11,7 +16,7 @@ export const featureNames = [
 
 export type FeatureName = (typeof featureNames)[number];
 
-/** In the order of capstone/teaching/milestones.ts. */
+/** These are in the same order as in capstone/teaching/milestones.ts. */
 export const milestoneNames: readonly string[] = [
   'elect',
   'replicate',

@@ -1,4 +1,7 @@
-// The Raft of the paper and its optional features, for grading a node that follows no chapter.
+// Builds the assignment for a node that follows no chapter: the Raft of the paper's Figure 2, plus
+// a choice of optional features. An assignment is what a submission is graded against. It has a
+// reference node, and a rubric, which is merged from `Feature`s: sets of checks that must hold at
+// every step, and of goals that the cluster must reach.
 
 import type { Assignment } from '../../lib/chapter/assignment.ts';
 import type { Feature } from '../../lib/chapter/rubric.ts';
@@ -33,16 +36,17 @@ import type { FeatureName } from './feature-names.ts';
 import { featureNames } from './feature-names.ts';
 import { withoutPreVote } from './without-pre-vote.ts';
 
-// Programs may import it from here, because the package exports this file.
+// Programs may import this function from here, because the package exports this file.
 export { withoutPreVote };
 
-interface Choice {
+interface FeatureDefinition {
+  /** What this feature adds to the rubric. */
   readonly features: readonly Feature[];
-  /** The first chapter whose rules have it, and all of Figure 2. */
+  /** The first chapter whose rules have both this feature and all of Figure 2. */
   readonly chapter: Chapter;
 }
 
-const choices = {
+const definitions = {
   'figure-2': {
     features: [
       ...upToRepair.features,
@@ -60,37 +64,52 @@ const choices = {
   },
   snapshots: { features: [snapshots, { goals: [logCompaction] }], chapter: chapter10 },
   membership: { features: [{ goals: [removeAndAdd] }, membership], chapter: chapter11 },
-} satisfies Record<FeatureName, Choice>;
+} satisfies Record<FeatureName, FeatureDefinition>;
 
-export const isFeatureName = (name: string): name is FeatureName => Object.hasOwn(choices, name);
+export const isFeatureName = (name: string): name is FeatureName =>
+  Object.hasOwn(definitions, name);
 
-/** Figure 2 with these features. Its name lists them: `figure-2+prevote`. */
+/** Builds Figure 2 with these features. The assignment's name lists them: `figure-2+prevote`. */
 export function withFeatures(wanted: readonly FeatureName[]): Assignment {
   const names = featureNames.filter((name) => name === 'figure-2' || wanted.includes(name));
-  const { chapter } = choices[names.at(-1) ?? 'figure-2'];
-  const features = names.flatMap((name): readonly Feature[] => choices[name].features);
-  const has = (...needed: FeatureName[]) => needed.every((name) => names.includes(name));
-  const rules = has('check-quorum') ? chapter.node : chapter.node.without('step-down');
-  const node = has('prevote') ? rules : withoutPreVote(rules);
+  const isPlainFigure2 = names.length === 1;
+  const features = names.flatMap((name): readonly Feature[] => definitions[name].features);
+
+  // The names are in the order of the chapters, so the last name's chapter has every chosen
+  // feature. It also has CheckQuorum and PreVote, which are removed unless they were chosen.
+  const { chapter } = definitions[names.at(-1) ?? 'figure-2'];
+  let { node } = chapter;
+  if (!names.includes('check-quorum')) node = node.without('step-down');
+  if (!names.includes('prevote')) node = withoutPreVote(node);
+
   return {
     ...chapter,
     name: names.join('+'),
     title: 'Raft',
     node,
+    // A node earns the points for safety only if it reaches the goals under `idea`.
     ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
     hints: {},
-    ...(names.length === 1 && { quotedRules: plainRules.restart }),
-    ...(has('membership') && {
+    // Explanations then quote the rules of the capstone's last milestone, which is named `restart`.
+    ...(isPlainFigure2 && { quotedRules: plainRules.restart }),
+    ...(names.includes('membership') && {
       untested: 'Leadership transfers were not tested; only --chapter 11 tests them.',
     }),
+    // This chapter is used wherever a real one is needed, such as to show a run.
     standsIn: chapter,
-    // A node that passes Figure 2 must pass every milestone on the way there.
-    includes: names.length === 1 ? milestonesWithoutDisk : [],
-    // The recorded runs of a chapter mean something only to a node that sends its messages.
-    scenariosFrom: [
-      ...(has('prevote') ? [chapter8] : [chapter6]),
-      ...(has('prevote', 'sessions') ? [chapter9] : []),
-      ...(has('prevote', 'sessions', 'snapshots') ? [chapter10] : []),
-    ],
+    // A node that passes Figure 2 must also pass the capstone's milestones that lead up to it.
+    includes: isPlainFigure2 ? milestonesWithoutDisk : [],
+    scenariosFrom: listReplayableChapters(names),
   };
+}
+
+/**
+ * Lists the chapters whose scripted runs the grader can replay. Such a run means something only to
+ * a node that sends the chapter's messages, and each chapter builds on the features before it.
+ */
+function listReplayableChapters(names: readonly FeatureName[]): Chapter[] {
+  if (!names.includes('prevote')) return [chapter6];
+  if (!names.includes('sessions')) return [chapter8];
+  if (!names.includes('snapshots')) return [chapter8, chapter9];
+  return [chapter8, chapter9, chapter10];
 }

@@ -1,13 +1,15 @@
-// Loads the experiments and switches of a chapter when a page shows one of its runs.
+// Loads what a reader can try in a chapter's interactive figures: invitations, which suggest small
+// experiments, and switches, which turn a rule off. The imports are lazy, so that a page loads only
+// the file of the chapter whose run it shows.
 
 import type { Invitations, Switches } from '../../lib/chapter/invitation.ts';
 
-interface Invited {
+interface FigureExtras {
   readonly invitations: Invitations;
   readonly switches: Switches;
 }
 
-const files: Record<string, () => Promise<Partial<Invited>>> = {
+const loaders: Record<string, () => Promise<Partial<FigureExtras>>> = {
   '01-roles': () => import('../01-roles/teaching/invitations.ts'),
   '02-terms': () => import('../02-terms/teaching/invitations.ts'),
   '03-voting': () => import('../03-voting/teaching/invitations.ts'),
@@ -24,7 +26,7 @@ const files: Record<string, () => Promise<Partial<Invited>>> = {
   '14-operations': () => import('../14-operations/teaching/invitations.ts'),
 };
 
-export async function invitationsIn(chapter: string): Promise<Invited> {
-  const { invitations = {}, switches = {} } = (await files[chapter]?.()) ?? {};
-  return { invitations, switches };
+export async function invitationsIn(chapter: string): Promise<FigureExtras> {
+  const extras = await loaders[chapter]?.();
+  return { invitations: extras?.invitations ?? {}, switches: extras?.switches ?? {} };
 }

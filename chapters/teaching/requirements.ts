@@ -1,5 +1,14 @@
-// The requirements that explain a failing run, each with the rule that is responsible for it. If a step violates several, the first
-// is named. The guarantees of Figure 3 that span nodes are not here: the step that violates one is rarely the one at fault.
+// The table with which the grader explains a failed run. A requirement pairs a property (a demand
+// of the paper that is checked after every step) with the rule that is responsible for it. The
+// order matters: if a step violates several requirements, the first is named. The guarantees of
+// Figure 3 that span nodes are not here, because the step that violates one is rarely at fault.
+//
+// The options are defined with `Requirement`. In short:
+// - `needs`: the requirement applies only if the assignment grades this property.
+// - `explains`: a violation may also explain any safety failure (`unsafety`) or any failure at all
+//   (`anything`), or else nothing but an exception (`only throws`).
+// - `isEarlier`: a violation cites two steps, and the earlier one is to blame.
+// - `isShared`: the blame may lie with the sender of the reply that the node is handling.
 
 import * as apply from '../../lib/checks/properties/state-machine.ts';
 import * as client from '../../lib/checks/properties/client.ts';
@@ -28,26 +37,39 @@ import type { Breach, Requirement } from '../../lib/checks/requirements/requirem
 import type { Property } from '../../lib/checks/property.ts';
 import * as responsible from './responsible-rules.ts';
 
+/** `rule` is a rule's name, or a function that picks the candidates from the violating step. */
 const requirement = (
   property: Property,
   rule: string | Requirement['rules'],
-  more?: Partial<Requirement>,
+  options?: Partial<Requirement>,
 ): Requirement => ({
   property,
   rules: typeof rule === 'string' ? () => [rule] : rule,
-  ...more,
+  ...options,
 });
 
-/** A requirement that is also a check of some rubrics, and applies only there. */
-const graded: typeof requirement = (property, rule, more) =>
-  requirement(property, rule, { needs: property, ...more });
+/** A requirement that applies only to the assignments that grade its property. */
+const graded: typeof requirement = (property, rule, options) =>
+  requirement(property, rule, { needs: property, ...options });
 
-const unwritten = (field: disks.PersistentField, needs: Property, rules: Requirement['rules']) =>
+/**
+ * Two requirements that trace a violation of `needs` back to its origin: a change of the field that
+ * was not written to disk, or a write of the wrong value.
+ */
+const diskRequirements = (
+  field: disks.PersistentField,
+  needs: Property,
+  rules: Requirement['rules'],
+) =>
   [disks.changeIsWritten, disks.writeMatchesMemory].map((traceBack) =>
     requirement(traceBack(field, needs), rules, { needs, isEarlier: true }),
   );
 
-const hidesProgress = ({ state }: Breach) => !state.matchIndex;
+/**
+ * If a leader keeps its followers' progress under another name, we can't tell whether it has
+ * miscounted or a follower has misreported.
+ */
+const lacksMatchIndex = ({ state }: Breach) => !state.matchIndex;
 
 export const requirements: readonly Requirement[] = [
   // Terms and elections
@@ -153,9 +175,11 @@ export const requirements: readonly Requirement[] = [
   requirement(leaders.missingEntriesAreSent, 'send-heartbeats', { isEarlier: true }),
 
   // Committing and applying
-  graded(leader.commitNeedsMajority, responsible.ofEarlyCommit, { isShared: hidesProgress }),
+  graded(leader.commitNeedsMajority, responsible.ofEarlyCommit, { isShared: lacksMatchIndex }),
   graded(leader.commitNeedsOwnTerm, 'advance-commit-index'),
-  graded(membership.commitNeedsJointQuorum, responsible.ofEarlyCommit, { isShared: hidesProgress }),
+  graded(membership.commitNeedsJointQuorum, responsible.ofEarlyCommit, {
+    isShared: lacksMatchIndex,
+  }),
   graded(follower.followersNeverCommitAhead, responsible.ofCommit),
   graded(heartbeat.onlyMatchingEntriesCommit, responsible.ofCommit),
   graded(follower.commitIsInLog, responsible.ofCommit),
@@ -169,18 +193,18 @@ export const requirements: readonly Requirement[] = [
   graded(apply.clientsAreSentToLeaders, 'append-command'),
   requirement(leaders.majoritiesCommit, 'advance-commit-index', {
     isEarlier: true,
-    isShared: hidesProgress,
+    isShared: lacksMatchIndex,
   }),
   requirement(followers.commitsAreLearned, 'learn-commit-index'),
   requirement(followers.commitsAreApplied, 'apply-committed'),
   requirement(leaders.commandsAreAnswered, 'apply-committed', { isEarlier: true }),
 
   // The disk
-  ...unwritten('currentTerm', persistence.persistedBeforePromised, responsible.ofTerm),
-  ...unwritten('votedFor', persistence.persistedBeforePromised, responsible.ofVote),
-  ...unwritten('log', persistence.persistedBeforePromised, responsible.ofLog),
-  ...unwritten('log', persistence.committedIsOnDisk, responsible.ofLog),
-  ...unwritten('currentTerm', persistence.termIsWrittenFirst, responsible.ofTerm),
+  ...diskRequirements('currentTerm', persistence.persistedBeforePromised, responsible.ofTerm),
+  ...diskRequirements('votedFor', persistence.persistedBeforePromised, responsible.ofVote),
+  ...diskRequirements('log', persistence.persistedBeforePromised, responsible.ofLog),
+  ...diskRequirements('log', persistence.committedIsOnDisk, responsible.ofLog),
+  ...diskRequirements('currentTerm', persistence.termIsWrittenFirst, responsible.ofTerm),
   graded(persistence.voteStaysOnDisk, responsible.ofTerm),
   graded(persistence.entriesStayOnDisk, responsible.ofLog),
   graded(persistence.logOnDiskIsInOrder, responsible.ofLog),

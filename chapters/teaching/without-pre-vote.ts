@@ -1,13 +1,19 @@
-// Takes PreVote out of our node, for a choice of features that lacks it. This file imports no
-// rubric, so that `grade --solution` can load it into the sandbox, where a large script is slow.
+// Removes PreVote from a reference node, for grading a choice of features that lacks it. This file
+// imports none of the grading code, so that `grade --solution` can load it into the sandbox, where
+// a large script is slow.
 
 import type { NodeEvent, NodeState } from '../../lib/node/contract.ts';
 import type { RuleNode } from '../../lib/rules/node.ts';
 
-/** The rules of a later chapter, but a node starts its election when it would have asked for pre-votes. */
+/**
+ * Returns the same rules, except that a node starts its election right away when it would have
+ * asked for pre-votes.
+ */
 export function withoutPreVote(node: RuleNode): RuleNode {
-  const wouldAsk = (me: Pick<NodeState, 'id' | 'peers' | 'role'>, event: NodeEvent) =>
+  // This asks the original node, whose conditions for a pre-vote differ between chapters.
+  const wouldStartPreVote = (me: Pick<NodeState, 'id' | 'peers' | 'role'>, event: NodeEvent) =>
     node.explain(me, event).some(({ rule, fired }) => fired && rule.name === 'start-pre-vote');
+
   return node
     .without('start-pre-vote')
     .without('grant-pre-vote')
@@ -19,10 +25,11 @@ export function withoutPreVote(node: RuleNode): RuleNode {
       conditions: [
         {
           name: 'is not the leader, and may become it',
-          holds: wouldAsk,
+          holds: wouldStartPreVote,
         },
       ],
       then(me, event, act) {
+        // The removed start-pre-vote rule is where a node forgets its leader, so do that here.
         Object.assign(me, { leaderId: null, hearsLeader: false });
         rule.then(me, event, act);
       },

@@ -1,4 +1,6 @@
-// What a student is told once an exercise is solved, in `watch` and in the workshop: the attacks that the node has survived, and what to try next.
+// What a student is told once an exercise is solved: a heading for the attacks (scripted tests)
+// that the node has survived, and suggestions for what to try next. The `watch` command and the
+// website's editor share this text.
 
 import { challengePage, parseChapterNumber } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -8,24 +10,31 @@ import { gradedChapters } from '../../chapters.ts';
 
 export const survivedHeading = 'In our runs, your node now survives:';
 
+/** A suggestion for what to try next. */
 export interface Offer {
   readonly says: string;
-  /** Where the website has it. */
+  /** The page that the website links to. */
   readonly page: string;
+  /** The command that the terminal suggests. */
   readonly command: readonly [subcommand: string, args: string];
 }
 
-/** `isInProject` is false for a node that `cluster --own` would not find. The manual says how to run that one. */
+/**
+ * Suggests the chapter's first challenge, and more once the student's node has a disk.
+ * `isInProject` is false for a node that `cluster --own` would not find. In that case, the offer
+ * opens the page of the manual that explains how to run the node.
+ */
 export function offersAfter(chapter: Chapter, isInProject: boolean): Offer[] {
   const challenges = (chapter.challenges ?? []).slice(0, 1).map(({ name, title }): Offer => ({
     says: `Play the challenge “${title}”`,
     page: challengePage(name),
     command: ['run', `${parseChapterNumber(chapter.name)} --challenge`],
   }));
-  const hasDisk = [chapter, ...listPrerequisiteChapters(chapter, gradedChapters)].includes(
-    persistence,
-  );
+
+  const chaptersSoFar = [chapter, ...listPrerequisiteChapters(chapter, gradedChapters)];
+  const hasDisk = chaptersSoFar.includes(persistence);
   if (!hasDisk) return challenges;
+
   return [
     ...challenges,
     {

@@ -1,17 +1,25 @@
-// What a lesson and its exercise say about a rule, beyond its sentence. The rules that come finished are in a chapter's finished.ts,
-// what a student decides in its teaching/tasks.ts, and what the network tries against that in its teaching/attacks.ts.
+// Extra text about a chapter's rules, for its lesson and its generated exercise. Each rule has a
+// one-sentence description, and this file holds what does not fit there.
+//
+// The rest of an exercise is defined in the chapter's folder: finished.ts has the rules that come
+// finished, teaching/tasks.ts what a student has to work out, and teaching/attacks.ts the tests.
 
 export interface ExercisePlan {
   /**
-   * By rule, what its sentence does not say: edge cases, and what else the grader requires. A note stands beside its rule in the
-   * lesson, and in the exercise unless the rule comes finished or has a task.
+   * By rule name, what the rule's description leaves out: edge cases, and what else the grader
+   * requires. A note appears beside its rule in the lesson. It also appears in the exercise, unless
+   * the rule comes finished or is listed in tasks.ts.
    */
   readonly notes?: Readonly<Record<string, string>>;
-  /** By rule, what its `also` has to do. Its sentence also tells what the inherited action does. */
+  /**
+   * By rule name, what the student's `also` (an action that extends the one inherited from an
+   * earlier chapter) has to do. The rule's description can't serve, because it covers both actions.
+   */
   readonly adds?: Readonly<Record<string, string>>;
   /**
-   * By rule, the lines that the exercise gives, because leaving them out does no harm that an attack could show. Each is a condition's
-   * name or a statement's code, with a one-line comment on when it matters.
+   * By rule name, the lines that the exercise supplies, because omitting them does no harm that a
+   * test could show. Each key is a condition's name or a statement's code. Its value is a one-line
+   * comment on when the line matters.
    */
   readonly readyMade?: Readonly<Record<string, Readonly<Record<string, string>>>>;
 }

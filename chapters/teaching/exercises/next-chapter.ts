@@ -1,4 +1,7 @@
-// Decides which exercises are tried inside our next chapter before they are called solved, and what a student is told of a failure there.
+// An exercise can pass its own tests with a mistake that shows only once the next chapter builds on
+// it. So before some exercises count as solved, our solution of the next chapter is graded on top
+// of the student's rules. This file decides when that is done, and what the student may be told of
+// a failure without giving the next exercise away.
 
 import { parseChapterNumber, chapterRulesFile } from '../../../lib/chapter/files.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -16,12 +19,18 @@ import { gradedChapters } from '../../chapters.ts';
 export interface NextChapterCheck {
   readonly chapter: Chapter;
   readonly next: Chapter;
-  /** Stands in for the next exercise. It only imports our node, so a diagnosis has none of our code to show. */
+  /**
+   * The source text that stands in for the next exercise. It only imports the reference node, so
+   * the explanation of a failure has no reference code to show.
+   */
   readonly text: string;
 }
 
-/** The name of the next chapter's node. Other chapters are left out, because a correct answer to them can fail in a later one. */
-const nextNodes: Readonly<Record<string, string>> = {
+/**
+ * For each chapter that is checked, the name under which the next chapter exports its node. The
+ * other chapters are left out, because a correct answer to them can fail in a later chapter.
+ */
+const nextNodeExports: Readonly<Record<string, string>> = {
   '04-replication': 'conflictBackoff',
   '06-partitions': 'preVote',
 };
@@ -29,64 +38,88 @@ const nextNodes: Readonly<Record<string, string>> = {
 const pathToSolution = ({ name }: Chapter) => `../../${chapterRulesFile(name)}`;
 
 export function nextChapterCheckFor(chapter: Chapter): NextChapterCheck | undefined {
-  const node = nextNodes[chapter.name];
+  const node = nextNodeExports[chapter.name];
   const next = gradedChapters[gradedChapters.indexOf(chapter) + 1];
   if (node === undefined || !next) return undefined;
+
   const text = `import { ${node} } from '${pathToSolution(next)}';\nexport default ${node};\n`;
   return { chapter, next, text };
 }
 
 /**
- * Whether all that the student has decided still runs in the next chapter. An added rule, another order, or a changed action that ours
- * replaces would be lost there, and then a failure proves nothing.
+ * Whether everything that the student has decided still runs in the next chapter. An added rule, a
+ * different order, or a changed action that the next chapter replaces would be lost there, and then
+ * a failure proves nothing. `source` is the check's `text`, linked with the student's `exercise`.
  */
 export function isCarriedWhole(
   { chapter, next }: NextChapterCheck,
   exercise: EarlierExerciseSource,
   source: StudentSource,
 ): boolean {
-  const [own] = source.earlier;
-  const ours = own?.findImportedModule(pathToSolution(chapter));
-  const later = source.findImportedModule(pathToSolution(next));
-  if (!own || !ours || !later) return false;
-  const listed = itemsOf(findRuleList(own.text)).map((each) => resolveRule(each, own));
-  const choice = { below: [chapter], candidates: [exercise], carried: [exercise] };
-  return (
-    listed.length === chapter.node.rules.length &&
-    chapter.node.rules.every(({ name }, at) => {
-      const rule = listed[at];
-      return rule?.name === name && losesOnlyOurCode(rule, ours, later);
-    }) &&
-    measureAuthorship(next, source, choice).standIns.length === 0
-  );
+  const [studentModule] = source.earlier;
+  const solution = studentModule?.findImportedModule(pathToSolution(chapter));
+  const nextSolution = source.findImportedModule(pathToSolution(next));
+  if (!studentModule || !solution || !nextSolution) return false;
+
+  const listItems = itemsOf(findRuleList(studentModule.text));
+  const studentRules = listItems.map((item) => resolveRule(item, studentModule));
+  if (studentRules.length !== chapter.node.rules.length) return false;
+
+  for (const [position, { name }] of chapter.node.rules.entries()) {
+    const rule = studentRules[position];
+    if (rule?.name !== name) return false;
+    if (!losesOnlyReferenceCode(rule, solution, nextSolution)) return false;
+  }
+
+  // A stand-in is reference code that the next chapter would use in place of the student's. The
+  // selection says that this exercise is the only earlier one, and that the node is built on it.
+  const selection = { below: [chapter], candidates: [exercise], carried: [exercise] };
+  return measureAuthorship(next, source, selection).standIns.length === 0;
 }
 
-function losesOnlyOurCode(rule: RuleSource, ours: SourceModule, later: SourceModule): boolean {
-  const codeOf = ({ lines }: Excerpt) => lines.join('\n').replace(/\/\/.*|[\s;,'"]/g, '');
-  const supplied = [findRuleInModule(rule.name, ours) ?? []].flat().flatMap(actionsOf).map(codeOf);
-  const replaced = findReplacedActions(rule, findRuleInModule(rule.name, later));
-  return replaced.every((action) => supplied.includes(codeOf(action)));
+/** Whether each action of a student's rule that the next chapter replaces is the same as ours. */
+function losesOnlyReferenceCode(
+  rule: RuleSource,
+  solution: SourceModule,
+  nextSolution: SourceModule,
+): boolean {
+  const referenceRule = findRuleInModule(rule.name, solution);
+  const referenceActions = referenceRule ? actionsOf(referenceRule).map(normalizeCode) : [];
+  const replacedActions = findReplacedActions(rule, findRuleInModule(rule.name, nextSolution));
+  return replacedActions.every((action) => referenceActions.includes(normalizeCode(action)));
 }
 
-/** The rules that the next exercise asks for. Their code and their conditions must not show in a run. */
+/** Drops line comments and what a formatter may change: `a = 'b'; // c` becomes `a=b`. */
+function normalizeCode({ lines }: Excerpt): string {
+  return lines.join('\n').replace(/\/\/.*|[\s;,'"]/g, '');
+}
+
+/**
+ * Lists the rules that the next exercise asks for. A run must not show their code or conditions.
+ */
 export const hiddenRulesOf = ({ next }: NextChapterCheck): string[] =>
   listGaps(next).map(({ rule }) => rule.name);
 
-/** What may be told of a failure. Undefined unless it leads to the student's code in `file`, because they could do nothing about it. */
+/**
+ * Reduces a failure to what the student may be told. Returns undefined unless the failure points to
+ * their code in `file`, because they could do nothing about it.
+ */
 export function describeNextChapterFailure(
   check: NextChapterCheck,
   file: string,
   { says, facts, rules = [], code, printed }: Problem,
 ): Problem | undefined {
-  const own = code.filter((each) => each.file === file);
-  if (own.length === 0) return undefined;
-  const told = rules.filter((name) => !hiddenRulesOf(check).includes(name));
+  const studentCode = code.filter((each) => each.file === file);
+  if (studentCode.length === 0) return undefined;
+
+  const visibleRules = rules.filter((name) => !hiddenRulesOf(check).includes(name));
+  const involvesHiddenRule = visibleRules.length < rules.length;
   return {
     says: `Not solved yet: your rules fail inside our chapter ${parseChapterNumber(check.next.name)}. ${says}`,
-    // What a rule of the next exercise reads and changes would give it away.
-    facts: told.length === rules.length ? facts : [],
-    rules: told,
-    code: own,
+    // The facts tell what a rule reads and changes, which would give a hidden rule away.
+    facts: involvesHiddenRule ? [] : facts,
+    rules: visibleRules,
+    code: studentCode,
     background: ["This costs no points: this chapter's own tests all pass."],
     ...(printed && { printed }),
   };

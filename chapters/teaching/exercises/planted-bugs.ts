@@ -1,9 +1,10 @@
-// The mistake in each chapter's bug.ts. Don't read on if you want to find them yourself.
+// Each chapter has a bug.ts, a copy of a few rules with one mistake for the student to find. This
+// file lists those mistakes, so don't read on if you want to find them yourself.
 
 export interface PlantedBug {
-  /** The exported rules that the file shows. */
+  /** The exported names of the rules that bug.ts shows. */
   readonly rules: readonly string[];
-  /** A piece of their code, and what the file has instead. */
+  /** A piece of those rules' source text. In bug.ts, `wrong` replaces it. */
   readonly right: string;
   readonly wrong: string;
 }

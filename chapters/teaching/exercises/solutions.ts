@@ -1,4 +1,5 @@
-// What the topic file of each chapter exports, so that its exercise can be made from it.
+// The reference solution of each chapter's exercise: everything that the chapter's file of rules
+// exports, by the chapter's name. The exercises are generated from these modules.
 
 import * as chapter1 from '../../01-roles/roles.ts';
 import * as chapter2 from '../../02-terms/terms.ts';
