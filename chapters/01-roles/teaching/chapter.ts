@@ -1,4 +1,5 @@
-// Chapter 1 as the tools see it.
+// Gathers what the commands, the website, and the grader need to know about chapter 1: its node,
+// its scripted runs (scenarios), its puzzles (challenges), and how its exercise is graded.
 
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

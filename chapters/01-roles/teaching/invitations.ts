@@ -1,4 +1,7 @@
-// The experiments and switches that the figures of chapter 1 invite a reader to try.
+// What a reader can try in the interactive figures of chapter 1, by the name of the figure's run.
+// An invitation suggests moves, such as `expire C` (C's timer runs out), and asks what will happen.
+// A switch replays the run without a rule or a condition. The sentence of an `outcome` appears once
+// the nodes have the listed fields.
 
 import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 
@@ -19,7 +22,7 @@ export const invitations: Invitations = {
       says: 'B follows C. Whichever node times out first takes over.',
       nodes: { B: { role: 'follower' }, C: { role: 'leader' } },
     },
-    when: ({ lastStep: happened }) => happened?.node === 'B',
+    when: ({ lastStep }) => lastStep?.node === 'B',
   },
   'two-leaders': {
     moves: ['expire C'],

@@ -1,4 +1,8 @@
-// How chapter 1 is graded. It guarantees nothing yet, so a node earns the points for safety by replacing a leader that crashes.
+// How chapter 1 is graded. Checks must hold at every step, and goals must be reached by a deadline.
+// A `departure` is a check whose violation contradicts the paper, and fails a small test. Each
+// check comes with a sentence about the harm. A node earns the points for safety only if it reaches
+// the goals under `idea`. This chapter guarantees nothing yet, so it earns them by replacing a
+// leader that crashes.
 
 import { roleTimerIsRunning } from '../../../lib/checks/properties/election.ts';
 import { needlessElections } from '../../../lib/checks/harms.ts';
@@ -28,7 +32,8 @@ const roles: Feature = {
       'Others may start an election before they hear of a new leader.',
     ),
   ],
-  // Each applies from the chapter on that has its rule or its check.
+  // These explain failed runs in later chapters, too. Each applies from the first chapter that has
+  // its rule or its check.
   requirements,
   goals: [recovery],
   shortRuns: [roundsOfThree, roundsOfFive, extremeTiming],

@@ -1,4 +1,7 @@
-// The experiments and switches that the figures of chapter 2 invite a reader to try.
+// What a reader can try in the interactive figures of chapter 2, by the name of the figure's run.
+// An invitation suggests moves, such as `expire C` (C's timer runs out), and asks what will happen.
+// A switch replays the run without a rule or a condition. The sentence of an `outcome` appears once
+// the nodes have the listed fields.
 
 import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 

@@ -1,4 +1,7 @@
-// How chapter 2 is graded.
+// How chapter 2 is graded. Checks must hold at every step, and goals must be reached by a deadline.
+// Violating an `unsafe` check costs the points for safety, and a `departure` from the paper fails a
+// small test. Each check comes with a sentence about the harm. A node earns the points for safety
+// only if it reaches the goals under `idea`.
 
 import {
   electionsStartTerms,
@@ -21,7 +24,7 @@ import {
   scatteredTerms,
 } from '../../../lib/trials/liveness/elections.ts';
 import { lateHeartbeats } from '../../../lib/trials/safety/late-rejections.ts';
-import { rubric as before } from '../../01-roles/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../01-roles/teaching/rubric.ts';
 
 const terms: Feature = {
   messages: { AppendEntries: ['term'], AppendEntriesReply: ['term', 'success'] },
@@ -37,9 +40,10 @@ const terms: Feature = {
   shortRuns: [lateHeartbeats],
 };
 
-export const rubric = rubricOf([...before.features, terms], {
+export const rubric = rubricOf([...previousRubric.features, terms], {
   idea: [oldLeader],
   goals: [leaderCrashes],
-  // From chapter 3 on, the next election removes a leader that is not told.
+  // Later chapters don't inherit this check. From chapter 3 on, the next election removes an old
+  // leader even if nobody tells it the newer term.
   checks: [departure(staleLeadersAreToldTheTerm, lingeringLeader)],
 });

@@ -1,4 +1,5 @@
-// Chapter 3 as the tools see it.
+// Gathers what the commands, the website, and the grader need to know about chapter 3: its node,
+// its scripted runs (scenarios), its puzzles (challenges), and how its exercise is graded.
 
 import { electionSafety, oneVotePerTerm } from '../../../lib/checks/properties/election.ts';
 import { gradedBy } from '../../../lib/chapter/rubric.ts';

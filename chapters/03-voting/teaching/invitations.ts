@@ -1,4 +1,6 @@
-// The switches that the figures of chapter 3 invite a reader to try.
+// What a reader can try in the interactive figures of chapter 3, by the name of the figure's run. A
+// switch replays the run without a rule or a condition. The sentence of an `outcome` appears once
+// the nodes have the listed fields.
 
 import type { Switches } from '../../../lib/chapter/invitation.ts';
 

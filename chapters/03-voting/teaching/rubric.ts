@@ -1,4 +1,7 @@
-// How chapter 3 is graded.
+// How chapter 3 is graded. Checks must hold at every step, and goals must be reached by a deadline.
+// Violating a `guarantee` or an `unsafe` check costs the points for safety, and a `departure` from
+// the paper fails a small test. Each check comes with a sentence about the harm. A node earns the
+// points for safety only if it reaches the goals under `idea`.
 
 import {
   candidatesDoNotGiveUpEarly,
@@ -24,7 +27,7 @@ import { evenSplit, majorityElects } from '../../../lib/trials/liveness/election
 import { twoDigitTerms } from '../../../lib/trials/safety/two-digit-terms.ts';
 import { rivalCandidates } from '../../../lib/trials/safety/rival-candidates.ts';
 import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
-import { rubric as before } from '../../02-terms/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../02-terms/teaching/rubric.ts';
 
 const forgottenVote = 'A node loses track of its vote.';
 
@@ -49,4 +52,4 @@ const voting: Feature = {
   shortRuns: [rivalCandidates],
 };
 
-export const rubric = rubricOf([...before.features, voting], { idea: [majorityElects] });
+export const rubric = rubricOf([...previousRubric.features, voting], { idea: [majorityElects] });

@@ -1,4 +1,6 @@
-// What a student decides in the exercise of chapter 3.
+// The rules in chapter 3's exercise that a student has to work out from their purpose alone. `when`
+// gives the student one neutrally named condition to write, in place of the listed conditions of
+// the reference rule. `writes` lists the actions and functions that the student writes.
 
 import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
