@@ -100,8 +100,8 @@ export class ApplyChecker {
     const { node, takenAt, isStrict } = report;
     this.isShown = true;
 
-    // `takenAt` is the snapshot's real last index: 0 without a snapshot, and null for unknown
-    // bytes.
+    // `takenAt` is the snapshot's real last index. It is 0 without a snapshot, and null if the
+    // saved bytes are not a snapshot that any service has taken.
     if (takenAt !== 0) this.snapshots++;
     if (takenAt === null) {
       return {
@@ -135,6 +135,8 @@ export class ApplyChecker {
       };
     }
 
+    // A snapshot that holds less than it claims loses commands. One that holds more is rejected
+    // only by a strict tester.
     if (takenAt < index || (takenAt > index && service.isStrict)) {
       return {
         rule: stressChecks.snapshotIsIntact,
@@ -172,6 +174,7 @@ export class ApplyChecker {
   private compare(applied: Applied): Proof | undefined {
     const { node, index, command } = applied.report;
     const first = this.firstApplies.get(index % maxRemembered);
+    // The slot may hold another index: an older one is replaced, and a newer one is kept.
     if (!first || first.report.index < index) this.firstApplies.set(index % maxRemembered, applied);
     if (first?.report.index !== index || first.report.command === command) return undefined;
 

@@ -155,6 +155,7 @@ export class CommitChecker {
     // A leader can be deposed before it sends what it has committed, and only show that when it
     // leads again.
     const lastShown = this.logs.lastShownEntry(term);
+    // If the entry's term is unknown, 0 lets every earlier term qualify.
     const entryTerm = (lastShown && this.logs.termAt(lastShown, index)) ?? 0;
     const earlierLedTerm = earlier.find(
       (each) => each >= entryTerm && this.elections.leaders.get(each)?.from === node,

@@ -5,7 +5,7 @@
 import type { StressCheck, Proof } from './checks.ts';
 import type { CrashKind, EndEvent, RecordingHeader } from './recording.ts';
 
-/** A crash check needs no message to be understood, and cites nothing in the paper. */
+/** A crash check needs no message to be understood, and has no paper citation or lesson. */
 const defineCrashCheck = (name: string, wrong: string): StressCheck => ({
   name,
   wrong,

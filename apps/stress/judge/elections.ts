@@ -141,8 +141,8 @@ export class ElectionChecker {
         promiser: node,
       };
     }
-    raiseTerm(this.reachedTerms, term, reply);
 
+    raiseTerm(this.reachedTerms, term, reply);
     raiseTerm(this.promisedTerms, term, reply);
     return isVote ? this.judgeVote({ request, reply }, term) : undefined;
   }

@@ -35,6 +35,7 @@ const namesFileRank = -1;
 
 /** Matches `term_id` and `ElectionTerm`, but not `terminal`. */
 const hasWordTerm = /(^term|[_-]term|Term)(?![a-z])/;
+/** Matches names for some other term than an entry's own, such as `prevTerm`. */
 const isOtherTerm = /prev|last|next|commit|appl|client|snap|vote/i;
 
 /** Remembers the results of a function, because guessing a name is slow. */
@@ -87,6 +88,7 @@ export class FieldFinder {
     );
     this.hasValueTests = [...names.fields.keys()].some((name) => name.includes('='));
     this.zeroTests = [...names.fields.keys()].flatMap((name) => {
+      // `reply.rejected=false` gives the key `rejected` and the value `false`.
       const [, key, value] = /([^.]+)=(false|0)$/.exec(name) ?? [];
       return key && value ? [[key, value] as const] : [];
     });

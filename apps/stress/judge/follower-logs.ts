@@ -1,7 +1,8 @@
-// We can't see a node's log, but messages bound it. It has at most the entries that have reached
-// it, and at least those that it has acknowledged. This file tracks both bounds, and checks the
-// node's replies, votes, and candidacies against them. A check returns a *proof*, the messages that
-// show the bug. A request is *open* while no reply has been paired with it (see reply-matcher.ts).
+// We can't see a node's log, but messages bound it. It has at most the entries that it began with,
+// created as a leader, or received. It has at least those that it has acknowledged, unless a later
+// leader has replaced them. This file tracks both bounds, and checks the node's replies, votes, and
+// candidacies against them. A check returns a *proof*, the messages that show the bug. A request is
+// *open* until its reply is paired with it, or reply-matcher.ts gives up on that.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import type { ReceivedRequest, ReplyMatcher } from './reply-matcher.ts';
@@ -186,7 +187,7 @@ export class FollowerLogChecker {
       reply.parsed.success === undefined ||
       mayHideEntries(request.parsed)
     ) {
-      // Without a readable request and answer, we must assume that the node stored it all.
+      // We can't tell what the node did with this request, so it may have stored all of it.
       log.accepted.add(request);
       return undefined;
     }
@@ -236,7 +237,7 @@ export class FollowerLogChecker {
         ],
       };
       if (last) return proof;
-      // A heartbeat can do harm only by raising the commit index.
+      // A heartbeat is suspicious if it may have raised the commit index over the wrong entries.
       if ((request.parsed.leaderCommit ?? 0) > log.accepted.commitIndex) log.suspicion = proof;
     }
 

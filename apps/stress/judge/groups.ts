@@ -51,6 +51,7 @@ export class GroupJudges {
 
   private chooseGroup(all: readonly StressJudge[]): StressJudge | undefined {
     const violators = all.filter(({ finding }) => finding && !isCrashCheck(finding.rule));
+    // Negating the line makes the earliest finding score highest.
     const firstViolator = findHighest(violators, ({ finding }) => -(finding?.line ?? 0));
     if (firstViolator) return firstViolator;
 

@@ -131,6 +131,7 @@ export class ClientHistory {
         ? key.history.withdraw(call.operation, budget)
         : key.history.answer({ ...call.operation, answered: line, ...outcome }, budget),
     );
+    // A proof is built only on failure, and its search gets a larger budget.
     if (isLinearizable === false) return buildProof(key, call, { steps: 10 * budgetSteps });
     if (isLinearizable === undefined) {
       key.isUndecided = true;
@@ -158,6 +159,7 @@ export class ClientHistory {
   }
 }
 
+/** Returns undefined if the search runs out of budget. */
 function unlessUndecided<Result>(search: () => Result): Result | undefined {
   try {
     return search();

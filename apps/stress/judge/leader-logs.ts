@@ -83,6 +83,7 @@ export class LeaderLogChecker {
     const request = leader === undefined ? undefined : this.elections.requestOf(leader, term);
     const claimed = request?.parsed.last;
 
+    // Both its RequestVote and the older entries that it has sent give a lower bound.
     let index = -Infinity;
     if (claimed && claimed.term < term) index = this.numbering.estimateLogEnd(claimed).low;
     for (const { high } of this.spans.get(term)?.values() ?? []) {

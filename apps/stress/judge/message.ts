@@ -184,7 +184,10 @@ export const looksLikePayload = (value: unknown): boolean =>
     ? value.length >= minDataLength
     : typeof value === 'object' && !isBlank(value);
 
-/** The name of an unknown field that might hold entries or a snapshot. */
+/**
+ * The name of an unknown field that might hold entries or a snapshot. A nonzero field called `key`
+ * counts, because it may be part of a client's command.
+ */
 function findPayloadField({ known, others }: MessageFields): string | undefined {
   // Next to the entries, an embedded Maelstrom message only says which client is waiting for them.
   const isClientEnvelope = (value: unknown) =>
@@ -349,6 +352,7 @@ function parseReply(fields: MessageFields, to: RaftRequestKind | undefined): Par
     kind: 'Reply',
     to,
     term: asInteger(known.term),
+    // Without a field for the vote, `success` stands in, unless an unknown boolean might be it.
     voteGranted: asBoolean(known.voteGranted) ?? (flags.length === 0 ? success : undefined),
     success,
     matchIndex: asInteger(known.matchIndex),

@@ -18,7 +18,7 @@ export class LogNumbering {
    * earlier run left behind.
    */
   lastInitialIndex = 0;
-  /** True if AppendEntries includes the previous entry among its entries. */
+  /** True once a dummy has shown that the entries of AppendEntries include the previous one. */
   repeatsPrevious = false;
   /** True once commits.ts has seen that leaderCommit is an index, and not that index plus 1. */
   isCommitAnIndex = false;
@@ -52,7 +52,8 @@ export class LogNumbering {
       this.emptyLogIndex = Math.min(this.emptyLogIndex ?? Infinity, prev.index);
     }
 
-    // Only a dummy has a term below 1, and a dummy is not sent unless it is the previous entry.
+    // An entry with a term below 1 is a dummy at index 0. It can follow prevLogIndex -1, but with
+    // any higher prevLogIndex, it must be the previous entry, sent again.
     const firstRange = termRanges?.[0];
     const carriesDummy = firstRange !== undefined && firstRange.term <= 0;
     if (prev.index >= 0 && carriesDummy) this.repeatsPrevious = true;

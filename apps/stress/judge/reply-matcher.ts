@@ -192,7 +192,8 @@ export class ReplyMatcher {
     const isForItsTerm = isVote(to) ? voteGranted === true : success === true && matchIndex > 0;
     if (isForItsTerm) return current;
 
-    // Any other reply may only tell the sender of an older request about this term.
+    // Any other reply, whether or not it refuses, may only tell the sender of an older request
+    // about this term.
     const mayAnswerOlder =
       hasForgotten || open.some(({ request }) => (request.parsed.term ?? term) < term);
     if (!mayAnswerOlder) return current;

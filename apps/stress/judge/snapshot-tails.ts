@@ -96,6 +96,7 @@ export class SnapshotTailChecker {
     if (mayPredateSnapshot) return undefined;
 
     const { request, report, termAfterInstall } = installed;
+    // If the snapshot's last term is unknown, -Infinity rules out a conflict below.
     const { index, lastTerm = -Infinity } = request.parsed;
 
     // Reports count entries from 1. If the messages don't, we may have matched the wrong snapshot.
