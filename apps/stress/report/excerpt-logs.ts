@@ -269,6 +269,8 @@ export class KnownLogTracker {
       const hasCommand = cell.kind === 'entry' && cell.command !== undefined;
       return isKept && !hasCommand ? old : cell;
     });
+
+    // A shorter claim does not lower the known end of a log whose earlier claims all stand.
     const isKeptLast =
       keptUpTo === Infinity && (known?.last?.index ?? 0) > (claim.last?.index ?? 0);
 

@@ -1,7 +1,7 @@
 // An excerpt is the short part of a recorded stress run that is shown to the user. This file turns
 // its chosen lines (see excerpt-choice.ts) into rows, one for each event. The messages and faults
 // in between are just counted, in rows that we call folds. What the nodes wrote to standard error
-// is attached to the nearest row.
+// goes with the previous row if it came right after that row, and otherwise with the next row.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { isApplyReport } from '../judge/applies.ts';

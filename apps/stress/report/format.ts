@@ -17,7 +17,8 @@ export const truncateToChars = (text: string, maxChars: number): string =>
 
 /**
  * Says which lines of a student's Go code produced a message, such as `sent at raft.go:80 in send,
- * from raft.go:52 in ticker`. Returns undefined if the run did not record such lines.
+ * from raft.go:52 in ticker`. Returns undefined if the run did not record such lines: for any other
+ * program, and during a search through many seeds.
  */
 export function describeLabLines(code: readonly LabLine[] = []): string | undefined {
   const [first] = code;

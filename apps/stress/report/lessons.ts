@@ -16,7 +16,8 @@ export type StressLessonTopic =
 
 /**
  * Returns what leads the user to a topic's lesson. The caller supplies it, because that depends on
- * where the report is shown.
+ * where the report is shown. After a restart, the lesson on persistence may matter more than the
+ * rule's.
  */
 export type LessonLinker = (topic: StressLessonTopic) => string;
 

@@ -141,6 +141,7 @@ function renderStderr(output: StderrExcerpt): string {
   const name = `<b>${escapeMarkup(node)}</b>`;
   const html = listStderrLines(output)
     .map(({ time, text }) => {
+      // `escapeMarkup` collapses whitespace, so escaping word by word keeps the spaces.
       const escaped = text.split(' ').map(escapeMarkup).join(' ');
       return `<samp>${name} <span class="quiet">${time}</span> ${escaped}</samp>`;
     })

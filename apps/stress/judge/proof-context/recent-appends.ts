@@ -1,13 +1,11 @@
 // The judge can't see a node's log, so to show which term an entry had, it cites an AppendEntries
-// that carried the entry. This file remembers the latest such requests that request node has sent,
+// that carried the entry. This file remembers the latest such requests that each node has sent,
 // or has received and not refused.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { ParsedAppendEntries, RecordedMessage } from '../message.ts';
 
-/**
- * This many are kept for request node, which is enough because a snapshot follows its entries soon.
- */
+/** Each node keeps at least this many, enough because a snapshot soon follows its entries. */
 const maxRequests = 2000;
 
 /**
@@ -30,7 +28,7 @@ export class RecentAppends {
     this.requests.set(node, requests);
     requests.push(request);
 
-    // Trimming in batches avoids moving the whole array for request request.
+    // Trimming in batches avoids moving the whole array for each request.
     if (requests.length > 2 * maxRequests) requests.splice(0, maxRequests);
   }
 

@@ -24,7 +24,10 @@ interface Boundary extends IndexAndTerm {
   readonly carrier: RecordedMessage<ParsedAppendEntries>;
   /** Shows how the node got the snapshot. */
   readonly origin: readonly EvidenceItem[];
-  /** The node's latest restart from this snapshot. Copy the boundary to ignore later restarts. */
+  /**
+   * The node's latest restart from this snapshot. It changes in place, so a misquote or a reply
+   * keeps a copy of the boundary, which later restarts don't affect.
+   */
   restart?: EvidenceItem;
 }
 

@@ -1,6 +1,7 @@
 // Finds a leader that is slow to locate the point where a follower's log matches its own. Such a
 // search begins with a refused AppendEntries, and ends with an accepted one. Going back one entry
-// at a time is correct, but can take hundreds of round trips, where §5.3 needs one for each term.
+// at a time is correct, but can take hundreds of round trips. The optimization in §5.3 needs just
+// one for each conflicting term.
 
 import type { EvidenceItem } from '../checks.ts';
 import type { ParsedAppendEntries, RecordedMessage } from '../message.ts';

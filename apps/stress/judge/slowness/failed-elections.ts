@@ -278,7 +278,8 @@ export class FailedElectionDetector {
 
     if (late) return because('late', [late, 'this is delayed']);
 
-    // `replies.size + 1` includes the candidate, which votes for itself.
+    // Losses are to blame if the candidate had enough votes or heard from too few nodes, and the
+    // lost messages would have completed a majority of replies. The `+ 1` is the candidate itself.
     const votesGranted = [...votes.values()].filter((each) => each === candidate).length;
     const hasEnoughVotes = votesGranted >= this.majority;
     const heardTooFew = replies.size + 1 < this.majority;

@@ -1,6 +1,6 @@
 // Explains why a Raft is slow or stuck, from its recorded messages alone. Start here: this class
-// passes each event to the detectors of this folder. Most of them give advice (advice.ts), which
-// does not change the verdict. The first two can also return a proof, which fails the run.
+// passes each event to the detectors of this folder. The first two below can return a proof, which
+// fails the run. All but the first give advice (advice.ts), which does not change the verdict.
 //
 // - stuck-leaders.ts: a leader repeats one refused request.
 // - livelock.ts: a leader cycles through several requests, which the output calls a circle.
