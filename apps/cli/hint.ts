@@ -63,6 +63,7 @@ export function formatGapList(chapter: Chapter, file = ''): string {
     ].join('\n');
   }
 
+  // Without the student's file, there is no `todo` to go by, so all gaps are listed.
   const unwrittenRules = gapRules.filter(({ name }) => todos.has(name));
   const rules = unwrittenRules.length > 0 ? unwrittenRules : gapRules;
   const nameWidth = Math.max(...rules.map(({ name }) => name.length)) + 2;

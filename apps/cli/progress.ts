@@ -156,8 +156,8 @@ function printProblemOrNotes({ problem, typeErrors }: ExerciseProgress): void {
     return;
   }
 
-  const maxNotes = 1;
-  for (const note of formatTypeNotes(triageTypeErrors(typeErrors).notes, maxNotes)) {
+  const maxErrorsShown = 1;
+  for (const note of formatTypeNotes(triageTypeErrors(typeErrors).notes, maxErrorsShown)) {
     process.stdout.write(`   Note: ${sanitizeLine(note, maxMessageLength)}\n`);
   }
 }

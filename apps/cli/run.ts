@@ -18,7 +18,7 @@ import {
 
 /**
  * The folders in traces/ whose runs can be opened by name: myths (misconceptions about Raft), runs
- * that show the harm of breaking a check, and runs of etcd.
+ * that show the harm of violating a property, and runs of etcd.
  */
 const namedTraceFolders = ['myths', 'harm', 'etcd'];
 

@@ -13,6 +13,7 @@ export function printsTap(commandName: string, args: readonly string[]): boolean
   const options = { format: { type: 'string' }, out: { type: 'string' } } as const;
   const { format, out, all } = parseArgs({ args: [...args], options, strict: false }).values;
   const writesToFile = typeof out === 'string' && !['/dev/stdout', '/dev/fd/1'].includes(out);
+  // With `--all`, the command grades a whole class.
   return format === 'tap' && !writesToFile && !all;
 }
 

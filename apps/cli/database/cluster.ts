@@ -312,6 +312,7 @@ async function handleRequest(
   }
 
   const body = await text(request);
+  // The body is a JSON list of words, or a line as it would be typed.
   const args = body.startsWith('[')
     ? (JSON.parse(body) as unknown[]).map(String)
     : splitOrder(body);

@@ -59,6 +59,7 @@ export async function runCourseTests(
   signal: AbortSignal,
 ): Promise<void> {
   const runsPerTest = chooseRunsPerTest(lab, flags);
+  // The tests choose their own faults, so only the seed of the plan is needed.
   const { seed } = buildStressPlan(flags, []);
   const buildFolder = createGuardedFolder('raft-lab-');
   const progress = new ProgressLine();
@@ -206,7 +207,8 @@ async function printLookCloser(
   lines.push(['prints', await writePrints(recording)]);
   lines.push(['repeat', formatRepeatCommand(session, job)]);
 
-  // If `go test` gives each server a process, they share variables only in virtual time.
+  // Some editions of the course give each server its own process. In virtual time, the servers run
+  // in one process and so share the lab's package variables, which the report points out.
   const sections: SummarySection[] = [];
   if (built.sharedVariables) sections.push(buildSharedVariablesSection(built.sharedVariables));
   sections.push(await prepareLookCloserSection(judge, recording, flags, lines));

@@ -60,6 +60,7 @@ async function buildLabProgram(lab: Lab, buildFolder: string) {
   const built = await buildLab(lab, buildFolder);
   return {
     command: quoteForShell(built.program),
+    // Each node runs in its own folder.
     isContained: true,
     program: `${lab.raft} (${built.layout})`,
     // A lab numbers its servers from 0.

@@ -165,7 +165,7 @@ function offerNamesDraft(run: JudgedRun): Lines {
   const { judge, recording, names } = run;
   // The judge has understood enough to find a bug.
   if (judge.finding) return [];
-  // The program has sent no log entries, so more names would enable no more checks.
+  // The lab has sent no log entries, and its votes are understood, so names would add no checks.
   if (lacksOnlyEntries(judge)) return [];
 
   const draft = draftNamesFile(judge, parseNameMapping(names));
