@@ -107,7 +107,7 @@ async function findRunToReport(
     });
 
     const { failure } = tally;
-    // Without a failure, the report shows the run that the search has picked for that case.
+    // Without a failure, the report shows the first undecided run, or else the last run.
     if (!failure) return { tally, outcome: tally.shown };
     // A user who asks for a single run gets exactly that run.
     if (runs === 1) return { tally, outcome: failure };
