@@ -59,6 +59,7 @@ function isLogFull(me: Readonly<CompactionState>): boolean {
   const entries = lastApplied - log.lastIncludedIndex;
   if (entries <= 0) return false;
 
+  // A fullness of 1 means that the log has reached its limit on entries, or its limit on bytes.
   const fullness = Math.max(entries / compactAfter, appliedBytes / compactAboveBytes);
   if (fullness < 1) return false;
 

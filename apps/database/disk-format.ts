@@ -27,7 +27,10 @@ export interface DiskOwner {
   readonly cluster: string;
 }
 
-/** The first line. Later versions must keep its checksum and `version`, so they are recognized. */
+/**
+ * The first line. Later formats must keep its checksum and its `version` field, so that this
+ * release can tell that a file is too new for it.
+ */
 interface Header extends DiskOwner {
   readonly version: number;
   /** The number of the line that follows. */
@@ -96,6 +99,7 @@ export function toSingleWrite(saved: Saved): Write {
  * DiskDamaged if anything else is wrong.
  */
 export function parseDiskFile(file: Buffer, path: string): DiskContents {
+  // Drop the zeros that were allocated ahead.
   const bytes = file.subarray(0, file.findLastIndex((byte) => byte !== 0) + 1);
   let disk: Disk = { synced: {}, latest: {} };
   let header: Header | undefined;

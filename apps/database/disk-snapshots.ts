@@ -9,9 +9,9 @@ import type { Session } from './session-table.ts';
 import { SessionTable } from './session-table.ts';
 
 interface SnapshotChanges extends Omit<Snapshot, 'machine' | 'sessions'> {
-  /** The keys that were written since the previous snapshot. */
+  /** The keys whose values have changed since the previous snapshot. */
   readonly values: readonly (readonly [key: string, value: string])[];
-  /** The clients that were active since then, oldest first. An unchanged session is left out. */
+  /** The clients active since then, oldest first, each with its session if it changed. */
   readonly clients: readonly (readonly [client: string, session?: Session])[];
   /**
    * The total number of clients. Those not listed are the most recent of the previous snapshot.
@@ -58,7 +58,7 @@ export function fromStoredWrite(stored: StoredWrite, before: Snapshot | null | u
   let table = SessionTable.of(before?.sessions ?? {});
   for (const [client, changedSession] of clients) {
     // An unchanged session is put back, too, which makes its client the most recent.
-    const session = changedSession ?? table.get(client);
+    const session = changedSession === undefined ? table.get(client) : changedSession;
     if (session) table = table.with(client, session);
   }
   const sessions = table.latest(clientCount).asRecord();

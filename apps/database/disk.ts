@@ -27,10 +27,13 @@ import {
   writeAllBytes,
 } from './files.ts';
 
-/** A file is compacted once it exceeds both this size and twice its size after the last time. */
+/** A file is compacted once it exceeds this size, and has doubled since its last compaction. */
 const compactAboveBytes = 8_000_000;
 
-/** Compaction writes slices of this size between writes, so the node keeps sending heartbeats. */
+/**
+ * Compaction proceeds in slices of this size, at least one after each write, so that the node keeps
+ * sending heartbeats meanwhile.
+ */
 const sliceBytes = 128_000;
 
 /**
@@ -39,7 +42,7 @@ const sliceBytes = 128_000;
  */
 const growByBytes = 1_000_000;
 
-/** With `losesUnsynced`, writes stay in memory for this long, where a crash loses them. */
+/** With `losesUnsynced`, writes stay in memory for up to this long, where a crash loses them. */
 const unsyncedMs = 1000;
 
 interface Options {
@@ -74,7 +77,7 @@ export class DiskFile {
   private bytesAfterCompaction = 0;
   /** The compaction in progress. Each `next()` writes one slice. */
   private compacting: Generator<void, void> | undefined;
-  /** What all writes add up to. */
+  /** What all writes add up to, in its field `synced`. */
   private state: Disk;
 
   /**
@@ -125,6 +128,7 @@ export class DiskFile {
       return;
     }
 
+    // The order matters: a line may be reported as safe only after the sync.
     this.append(line);
     fs.fdatasyncSync(this.file);
     this.onSafe?.(this.lastLineNumber);

@@ -25,7 +25,10 @@ import { tryLock } from './lock.ts';
 import { describeNodeReplacement } from './lost-entries.ts';
 import { readFirstReceiver } from './read-records.ts';
 
-/** Identifies the cluster by a hash of its secret, since addresses and members can change. */
+/**
+ * Identifies the cluster by its secret, since addresses and members can change. The disk gets only
+ * a hash, which does not give the secret away.
+ */
 export const computeDiskOwner = (node: NodeId, { secret }: ClusterFile): DiskOwner => ({
   node,
   cluster: createHash('sha256').update(secret).digest('hex').slice(0, 16),
@@ -86,7 +89,7 @@ export function openNodeFolder(
   }
 }
 
-/** Reads the disk, and throws unless it is this node's and reaches the line in the receipt. */
+/** Reads the disk. Throws if it has another owner, or ends before the line in the receipt. */
 function readVerifiedDisk(data: string, owner: DiskOwner): DiskContents {
   const { node } = owner;
   const { disk, receipt } = pathsOf(data, node);

@@ -126,6 +126,7 @@ export class Host {
       }
 
       const effects = this.stepNode(event);
+      // An effect that follows a write of this batch has to wait until that write is safe.
       for (const effect of effects) {
         if (effect.type === 'persist') writes.push(effect.fields);
         else if (effect.type === 'restartTimer') this.restartTimer(effect.timer);

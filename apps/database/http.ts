@@ -216,8 +216,8 @@ export class HttpApi {
     const name = this.idleNames.pop() ?? this.createAnonymousClient();
     name.sequence += 1;
 
-    // Reads use ReadIndex. A lease would not be safe here, because a process that was paused does
-    // not notice that time has passed.
+    // For a read, the leader confirms its leadership with a round of heartbeats (ReadIndex). A
+    // lease would not be safe here, because a paused process does not notice that time has passed.
     const request = { command, ...name, ...(isRead(command) && ({ read: 'index' } as const)) };
     const answer = await this.submitCommand(request);
     this.idleNames.push(name);

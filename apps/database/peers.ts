@@ -15,7 +15,10 @@ import { describeVersionMismatch, parsePeerVersion } from './versions.ts';
 /** A longer line is rejected, and a message is lost if more than this waits for a slow receiver. */
 const maxBytes = 64_000_000;
 
-/** The time that a handshake may take, and the size of its lines, not counting the secret. */
+/**
+ * A caller must send its `Hello`, which has the secret, within this time. The size limits both the
+ * `Hello`, not counting the secret, and the reply to it.
+ */
 const handshakeLimit = { ms: 2000, bytes: 1000 };
 
 /**

@@ -105,7 +105,8 @@ function couldHaveProduced(session: Session, command: string, state: State): boo
   const isConditional = expectedBy(command) !== undefined;
   if (isConditional && session.result === 'no') return true;
 
-  // The write has succeeded, so its result must match, and its key must be in the store.
+  // The write has succeeded, so its result must match, and its key must be in the store, if the
+  // node has one. A plain write's result is found by executing it on an empty store.
   const result = isConditional ? 'yes' : execute({}, command).result;
   const isStored = !state.machine || Object.hasOwn(state.machine, keyOf(command) ?? '');
   return hashResultIfLong(session.result) === hashResultIfLong(result) && isStored;

@@ -26,7 +26,7 @@ import { SessionTable } from './session-table.ts';
 /** Beyond this many clients, the least recently active one is forgotten (thesis §6.3). */
 export const maxSessions = 50_000;
 
-/** Replaces `maxSessions` before `useLimitsCommand`. Until then, the store has no size limit. */
+/** The limit on clients until `useLimitsCommand` is applied. Until then, bytes are unlimited. */
 export const legacyMaxSessions = 1000;
 
 /** The store is limited because a follower blocks while it writes a snapshot as one string. */
@@ -116,7 +116,8 @@ export class LimitedStore {
     }
 
     const session = this.sessions.get(client);
-    // The session has expired, and a new one could not tell whether this command was executed.
+    // A name that the cluster gives out has a session from its registration until it expires. A
+    // new session could not tell whether this command was executed before.
     if (!session && isRegisteredClientName(client)) {
       return { ...clientFieldsOf(entry), result: this.refuse(noSessionResult) };
     }
