@@ -101,9 +101,13 @@ function listReadings(file: string): Reading[] {
       studentFileName,
     });
   }
+
+  // If the first reading has an anonymous ID, we consider no other reading.
   if (readings[0]?.id.startsWith('anon')) return readings.slice(0, 1);
 
-  // Canvas begins with a name, writes it in lowercase, and turns `_1_` in it into `1`.
+  // Canvas begins with a name, writes it in lowercase, and turns `_1_` in it into `1`. So a key is
+  // not just digits, and a name has neither `LATE` nor a number between underscores. If that rules
+  // out every reading, we keep the first.
   const possible = readings.filter(
     ({ key, name }) => !/^\d+$/.test(key) && !/_\d+_|(^|_)LATE(_|$)/.test(name),
   );

@@ -160,7 +160,8 @@ function isImported(found: LocatedFile, importers: readonly CandidateFile[]): bo
 
 /**
  * Whether a later upload to Canvas replaces a file. Files that were handed in together also have
- * different IDs, so the later file must be in the same language, and have as good a name.
+ * different IDs, so the later file must be in the same language. And a file that is called `raft`
+ * is replaced only by another such file.
  */
 function isReplaced(old: LocatedFile, programs: readonly CandidateFile[]): boolean {
   return programs.some(({ found }) => {

@@ -86,6 +86,7 @@ function areVersionsOfOneFile(one: Outline, other: Outline): boolean {
 /** Whether a program needs something that only another file declares. */
 export function dependsOnGoFile(programText: string, otherText: string): boolean {
   const declaredInProgram = parseDeclaredNames(programText);
+  // Every program needs `main`, although no code calls it.
   const usedNames = new Set(['main']);
   parser.parse(programText).iterate({
     enter({ name, from, to }) {

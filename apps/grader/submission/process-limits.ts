@@ -1,7 +1,7 @@
 // Prepares a student's Python or Go program to run "confined": in a temporary folder, under limits
-// on time, memory, and file size, and with no process or file left afterward. That stops accidents.
-// It is not a sandbox, because the program has the rights of the user who grades it. Windows gets
-// the folder, but not these limits.
+// on CPU time, memory, and file size, and with a cleanup afterward. That stops accidents. It is not
+// a sandbox, because the program has the rights of the user who grades it. On Windows, the build
+// has a timeout, but the limits don't apply, and the cleanup only removes the folder.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -75,7 +75,7 @@ export class NotRunError extends SubmissionRefusedError {}
 
 export interface ConfinedProgram {
   readonly program: ExternalProgram;
-  /** Ends its processes, and removes its folder. */
+  /** Removes its folder. On Linux, it first kills any of its processes that are left. */
   readonly close: () => Promise<void>;
 }
 
@@ -95,6 +95,7 @@ interface Setup {
 /** `name` is for messages. Throws NotRunError if this computer lacks the program's language. */
 export async function confineProgram(found: LocatedFile, name: string): Promise<ConfinedProgram> {
   const isGo = languageOf(found.file.name) === 'Go';
+  // Python has no folders to report, so `goCache` and `goRoot` stay empty for it.
   const [tool, goCache = '', goRoot = ''] = isGo ? findGoToolchain() : [findPythonCommand()];
   if (tool === undefined) {
     const missingTool = isGo ? 'go' : pythonCommandNames()[0];
@@ -164,6 +165,7 @@ function buildWindowsCommands({ isGo, tool, mainFile, goBuilds }: Setup) {
   };
 }
 
+/** As on Unix, we leave out the grader's other variables, because they may hold secrets. */
 function buildWindowsEnv({ isGo, goEnv, home }: Setup) {
   const env = { PATH: process.env.PATH ?? '', USERPROFILE: home, TEMP: home, TMP: home };
   return isGo ? { ...env, ...goEnv } : env;
@@ -250,7 +252,7 @@ async function findGoCompanions(found: LocatedFile): Promise<IntakeFile[]> {
     .filter(({ name }) => languageOf(name) === 'Go' && hasPlainName(name));
 
   // Canvas's attachment IDs tell which upload is later. If a file carries no ID, its name may have
-  // one. Otherwise, it was uploaded together with the program.
+  // one. Otherwise, we assume that it was uploaded together with the program.
   const attachmentByName = parseSingleStudentAttachments(goFiles.map(({ name }) => name));
   const read = async (file: IntakeFile) => ({
     ...(await readSubmittedFile(file, nameOnDisk(file))),

@@ -8,8 +8,8 @@
 //
 // A Submission has a program for each "assignment" that is graded. An assignment is a chapter with
 // its exercise, or a stand-alone task: a stage of the capstone, or a set of `--features`. Such a
-// task takes a "full Raft", written from scratch, and its `standsIn` names a chapter whose imports
-// it may use.
+// task normally takes a "full Raft", written from scratch, though `--features` also accepts an
+// exercise. Only such a task has `standsIn`, which names a chapter whose imports it may use.
 
 import { existsSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path';
