@@ -75,7 +75,7 @@ export const createGradeCommand = (
     .option('--skip-types', 'do not type-check')
     .action(async (first: string | undefined, more: string[], flags: RawGradeFlags) => {
       if (!sharedWorkers) {
-        // The thread starts up while this one loads the grader.
+        // A worker thread starts up while the main thread loads the grader.
         const { startThreadEarly } = await import('../../grader/jobs/workers.ts');
         startThreadEarly();
       }

@@ -178,6 +178,7 @@ async function gradeOneSubmission(
   const program = isForTerminal(flags) ? findDebuggableFile(path, submission, flags) : undefined;
   // A path may name somebody else's code, so the debugger asks before it leaves the sandbox.
   const asksFirst = choice.path !== undefined && !flags.allowUnsandboxed;
+  // The capstone's stages run in turn. Like a single exercise, they leave other threads idle.
   const gradesOneAtATime = asked.isCapstone === true || submission.exercises.size === 1;
   const report = await gradeAndCloseSubmission(submission, asked, {
     course,

@@ -91,7 +91,7 @@ export async function createCapstoneWatchTarget(
     const passedCount = countPassedStages(stages, checked.report);
     const isRecord = bestCount !== undefined && passedCount > bestCount;
     // If the stage to work on is not the one right after the passed stages, a stage in between has
-    // a failing test, and nothing is announced.
+    // a failing test, and nothing is announced. If all stages are passed, both are undefined.
     const next = nextOf(stages, checked.report.tests);
     const newlyPassed =
       isRecord && next === stages[passedCount] ? stages[passedCount - 1] : undefined;

@@ -110,6 +110,7 @@ function layOutHeading(
 /** The list ends with the full verdict, but only once that can no longer spoil a hint. */
 function layOutTestList(answer: WatchAnswer, view: WatchViewState, columns: number): string[] {
   const { tests = '', fullVerdict = '', hints = [], commands = [] } = answer;
+  // An answer with fewer hints is revealed by its last hint, or at once if it has none.
   const isRevealed = view.hint >= Math.min(revealingHint, hints.length);
   const ending = isRevealed ? fullVerdict : commands.join('\n');
 
