@@ -1,4 +1,8 @@
-// How chapter 4 is graded.
+// How chapter 4 is graded. A feature lists checks (properties that must hold at every step), goals
+// (to be reached by a deadline), and runs that test them. Later chapters inherit the features, but
+// not the second argument of `rubricOf`, in which `idea` names the goals that measure this
+// chapter's new idea. The wrapper of a check says how serious a violation is: from most to least,
+// `guarantee`, `unsafe`, `departure`, or `difference` (see lib/checks/stakes.ts).
 
 import {
   answersFollowCommit,
@@ -76,7 +80,7 @@ import {
 import { divergentTail } from '../../../lib/trials/safety/divergent-tail.ts';
 import { smallCommits, smallResends, smallVotes } from '../../../lib/trials/safety/small-cases.ts';
 import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
-import { rubric as before } from '../../03-voting/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../03-voting/teaching/rubric.ts';
 import { advanceCommitIndex, applyCommitted } from '../committing.ts';
 
 const wrongState = 'A state machine can end up with the wrong values.';
@@ -139,13 +143,16 @@ const replication: Feature = {
   shortRuns: [divergentTail, lateRejections, excessiveBackoff, farBehind],
 };
 
-/** For each chapter whose exercise asks for the rule. */
+/**
+ * Checks that a node applies all committed entries in one step. This check is not inherited: a
+ * chapter lists it if its exercise asks for the rule apply-committed.
+ */
 export const appliesAtOnce = difference(
   finishesAtOnce(applyCommitted),
   'A node leaves committed entries for later events to apply, so it falls far behind after many writes.',
 );
 
-export const rubric = rubricOf([...before.features, replication], {
+export const rubric = rubricOf([...previousRubric.features, replication], {
   idea: [replicates],
   checks: [
     appliesAtOnce,
@@ -155,7 +162,7 @@ export const rubric = rubricOf([...before.features, replication], {
     ),
   ],
   goals: [successorCommits],
-  // From chapter 5 on, these runs go on to the repair.
+  // From chapter 5 on, `smallRepairs` takes over, whose runs go on from the vote to the repair.
   smallCases: [smallVotes],
   // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
   tolerates: commitNeedsOwnTerm,

@@ -1,4 +1,7 @@
-// The attacks on how a voter compares a candidate's log with its own.
+// The attacks on how a voter compares a candidate's log with its own. An attack is a script in
+// which the network tries to make one rule of a student's exercise misbehave. It calls `beaten` if
+// the rule falls for that, and `failsJob` if the rule fails at its ordinary job. Both throw, which
+// ends the script (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -12,32 +15,35 @@ import { beaten, failsJob } from '../../../../lib/chapter/attack.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 
-const comparingCode =
+const upToDateCodeHint =
   '`isUpToDate` returns `candidate.lastLogTerm > log.lastTerm || (candidate.lastLogTerm === log.lastTerm && candidate.lastLogIndex >= log.lastIndex)`.';
 
-/** A candidate times out, and its request reaches one voter. Returns whether that one says yes. */
+/** Lets a candidate time out and ask a single voter. Returns whether the voter says yes. */
 function askForVote(run: Run, candidate: NodeId, voter: NodeId): boolean {
   run.timeout(candidate);
   return repliesYes(deliverNewest(run, 'RequestVote', candidate, voter));
 }
 
-/** Delivers the vote. Returns whether the candidate leads. */
+/** Delivers the voter's reply, and returns whether the candidate then leads. */
 function deliverVote(run: Run, candidate: NodeId, voter: NodeId): boolean {
   deliverNewest(run, 'RequestVoteReply', voter, candidate);
   return leads(run, candidate);
 }
 
-/** The ordinary job of grant-vote. */
-function expectVote(run: Run, candidate: NodeId, voter: NodeId, logs: string): void {
+/**
+ * Checks the ordinary job of grant-vote: the voter says yes, and its reply is then delivered.
+ * `logsDescription` tells the student how the two logs compare.
+ */
+function expectVote(run: Run, candidate: NodeId, voter: NodeId, logsDescription: string): void {
   if (!askForVote(run, candidate, voter)) {
     failsJob({
-      network: `${candidate} is the first to ask ${voter} for its vote in a new term. ${logs}`,
+      network: `${candidate} is the first to ask ${voter} for its vote in a new term. ${logsDescription}`,
       node: `Your ${voter} does not vote for it.`,
       risk: `The rule is too strict: ${candidate} lacks no committed entry, and needs this vote if the third node is down.`,
       hints: [
         "Is the voter's log really ahead of the candidate's? Which part of `isUpToDate` says so?",
         "A voter refuses only if its own log is more up to date than the candidate's, so a tie is enough. A later last term wins, whatever the lengths. With equal last terms, the longer log wins (§5.4.1).",
-        comparingCode,
+        upToDateCodeHint,
       ],
     });
   }
@@ -89,7 +95,7 @@ export const olderLog: Attack = {
     expectVote(run, 'B', 'C', 'Both logs are empty.');
     run.request('B', 'x=3');
     run.settle('B', 'C');
-    // A learns of term 2, but not of its entry.
+    // A learns of term 2, but does not get that term's entry, x=3.
     run.deliver('RequestVote', 'B', 'A');
     if (askForVote(run, 'A', 'C')) {
       beaten({
@@ -112,6 +118,6 @@ export const olderLog: Attack = {
   hints: [
     'Look at the last entry of each log. Which of the two logs could hold a committed entry that the other lacks?',
     'The log whose last entry has the later term is more up to date. Only if those terms are equal does the longer log win (§5.4.1). A leader that is cut off can append many entries, and commit none of them.',
-    comparingCode,
+    upToDateCodeHint,
   ],
 };

@@ -1,4 +1,7 @@
-// The attacks on how a leader counts acknowledgments.
+// The attacks on how a leader counts acknowledgments. An attack is a script in which the network
+// tries to make one rule of a student's exercise misbehave. It calls `beaten` if the rule falls for
+// that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script
+// (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -14,10 +17,11 @@ import type { NodeId } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { loseWrite } from './lost-write.ts';
 
+/** How far A, the leader in these attacks, believes that a follower's log matches its own. */
 const matchIndexOf = (run: Run, follower: NodeId): number =>
   run.stateOf('A').matchIndex?.[follower] ?? 0;
 
-/** The ordinary job of count-acknowledgment. B acknowledges all of A's log. */
+/** Checks the ordinary job of count-acknowledgment: B acknowledges A's log, and A notes that. */
 function expectCounted(run: Run): void {
   exchangeNewest(run, 'AppendEntries', 'A', 'B');
   const { lastIndex } = logOf(run.stateOf('A'));
@@ -81,7 +85,8 @@ export const reorderedReplies: Attack = {
     run.request('A', 'x=2');
     expectCounted(run);
     run.deliver('AppendEntriesReply', 'B', 'A');
-    // Not `isOnlySlower`, which promises full points: the rubric holds a leader to Figure 2, where matchIndex only grows.
+    // This mistake only wastes messages. But marking it `isOnlySlower` would promise full points,
+    // and the rubric holds a leader to Figure 2, where matchIndex only grows.
     if (matchIndexOf(run, 'B') < 2) {
       beaten({
         network: 'B acknowledges x=1 and then x=2, but the network swaps the two replies.',

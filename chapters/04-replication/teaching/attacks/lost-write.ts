@@ -1,11 +1,16 @@
-// The harm in which many attacks on a log end.
+// Many attacks (scripted tests of one rule of a student's exercise) end in the same harm: a
+// committed write is lost. These functions continue such a run until that happens. Each returns a
+// sentence that tells the student about the loss, or false if the write survives.
 
 import { campaign, deliverNewest, leads } from '../../../../lib/chapter/attack-moves.ts';
 import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 
-/** Elects a candidate, and tells the harm if its log lacks the last write that `oldLeader` has committed. */
+/**
+ * Lets `candidate` run for election, and describes the loss if it wins without the last write that
+ * `oldLeader` has committed.
+ */
 export function loseWrite(
   run: Run,
   oldLeader: NodeId,
@@ -14,20 +19,24 @@ export function loseWrite(
 ): string | false {
   const { commitIndex = 0 } = run.stateOf(oldLeader);
   const write = logOf(run.stateOf(oldLeader)).entryAt(commitIndex)?.command;
+
   campaign(run, candidate, ...voters);
-  // A faulty rule may have stored the write at another index.
+  if (!leads(run, candidate) || write === undefined) return false;
+
+  // Search the whole log, because a faulty rule may have stored the write at another index.
   const entries = logOf(run.stateOf(candidate)).entriesFrom(1);
-  const isLost =
-    leads(run, candidate) &&
-    write !== undefined &&
-    entries.every(({ command }) => command !== write);
+  if (entries.some(({ command }) => command === write)) return false;
+
   // No client waits for an entry that the logs had from the start.
   const hasClient = run.acts.some((act) => act.type === 'request' && act.command === write);
-  const done = hasClient ? 'confirmed to a client' : 'committed';
-  return isLost && `Then ${candidate} is elected without ${write}, which ${oldLeader} has ${done}.`;
+  const promise = hasClient ? 'confirmed to a client' : 'committed';
+  return `Then ${candidate} is elected without ${write}, which ${oldLeader} has ${promise}.`;
 }
 
-/** B has acknowledged a write that it has not stored. A counts that, and C elects B. */
+/**
+ * Continues a run in which B has acknowledged a write without storing it. The leader A counts that
+ * acknowledgment, and then C elects B.
+ */
 export function loseUnstoredWrite(run: Run): string | false {
   deliverNewest(run, 'AppendEntriesReply', 'B', 'A');
   return loseWrite(run, 'A', 'B', 'C');

@@ -1,4 +1,7 @@
-// The attacks on how a follower checks and stores entries.
+// The attacks on how a follower checks and stores entries. An attack is a script in which the
+// network tries to make one rule of a student's exercise misbehave. It calls `beaten` if the rule
+// falls for that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the
+// script (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -16,7 +19,7 @@ import type { NodeId } from '../../../../lib/node/contract.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { loseUnstoredWrite, loseWrite } from './lost-write.ts';
 
-/** The ordinary job of check-consistency. */
+/** Checks the ordinary job of check-consistency: the follower accepts entries that fit its log. */
 function expectAccepted(run: Run, leader: NodeId, follower: NodeId, network: string): void {
   if (!repliesYes(deliverNewest(run, 'AppendEntries', leader, follower))) {
     failsJob({
@@ -27,17 +30,20 @@ function expectAccepted(run: Run, leader: NodeId, follower: NodeId, network: str
   }
 }
 
-/** The leader counts A's acknowledgment, and tells A what is committed. */
+/**
+ * Shows the harm of A's keeping its old x=1: the leader counts A's acknowledgment, and tells A that
+ * index 1 is committed. Returns false unless the two nodes then apply different commands there.
+ */
 function applyOldEntry(run: Run, leader: NodeId): string | false {
   deliverNewest(run, 'AppendEntriesReply', 'A', leader);
   run.timeout(leader, 'heartbeat');
   deliverNewest(run, 'AppendEntries', leader, 'A');
-  const hasApplied = (id: NodeId, command: string) =>
+  const hasAppliedFirst = (id: NodeId, command: string) =>
     (run.stateOf(id).lastApplied ?? 0) > 0 &&
     logOf(run.stateOf(id)).entryAt(1)?.command === command;
   return (
-    hasApplied('A', 'x=1') &&
-    hasApplied(leader, 'x=2') &&
+    hasAppliedFirst('A', 'x=1') &&
+    hasAppliedFirst(leader, 'x=2') &&
     `Then A applies x=1 where ${leader} has applied x=2.`
   );
 }
@@ -101,7 +107,7 @@ export const oldLeadersEntry: Attack = {
   ],
 };
 
-/** The ordinary job of append-entries. A's newest message brings B up to date. */
+/** Checks the ordinary job of append-entries: A's newest message brings B up to date. */
 function expectStored(run: Run, network: string): void {
   deliverNewest(run, 'AppendEntries', 'A', 'B');
   if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A')) {
@@ -125,7 +131,10 @@ const overlapHints: Hint = [
   'The condition must hold if `lastIndexOf(append) > me.log.lastIndex`. In `then`, set `me.log = me.log.upTo(append.prevLogIndex).append(append.entries)`.',
 ];
 
-/** A commits x=3 with C and tells B, whose acknowledgment is still in flight. So A's next message begins with a committed entry. */
+/**
+ * Checks that B stores a message that begins with a committed entry. A commits x=3 with C and tells
+ * B, but B's acknowledgment is still in flight, so A's next message has x=3 again.
+ */
 function resendCommitted(run: Run): void {
   exchangeNewest(run, 'AppendEntries', 'A', 'C');
   run.timeout('A', 'heartbeat');
@@ -175,9 +184,11 @@ export const repeatedEntries: Attack = {
           run.timeout('A', 'heartbeat');
           deliverNewest(run, 'AppendEntries', 'A', 'B');
           const follower = run.stateOf('B');
-          const differs =
+          const hasAppliedWrongWrite =
             follower.lastApplied === 2 && logOf(follower).entryAt(2)?.command === 'x=1';
-          return differs && 'Then both apply two entries, and x is 2 on A, but 1 on B.';
+          return (
+            hasAppliedWrongWrite && 'Then both apply two entries, and x is 2 on A, but 1 on B.'
+          );
         },
       });
     }
@@ -204,11 +215,13 @@ export const overtakenEntries: Attack = {
     run.request('A', 'x=2');
     expectStored(run, 'A sends B its first two entries in one message.');
     run.deliver('AppendEntriesReply', 'B', 'A');
-    for (const late of ['message with only x=1', 'heartbeat']) {
+
+    // Two older messages are still in flight to B, and they arrive newest first.
+    for (const lateMessage of ['message with only x=1', 'heartbeat']) {
       deliverNewest(run, 'AppendEntries', 'A', 'B');
       if (formatLogCommands(run, 'B') !== '[x=1, x=2]') {
         beaten({
-          network: `B has acknowledged x=1 and x=2 when an older ${late} arrives.`,
+          network: `B has acknowledged x=1 and x=2 when an older ${lateMessage} arrives.`,
           node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
           risk: 'A still believes that their logs are the same.',
           harm: () => loseWrite(run, 'A', 'B', 'C'),
