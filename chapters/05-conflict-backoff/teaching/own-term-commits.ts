@@ -1,4 +1,7 @@
-// The variants that play this chapter's repairs. They commit as real Raft does, so that only Figure 8 shows the chapter's bug.
+// The node of chapter 5 still has a bug that chapter 6 fixes: its leader commits an entry of an
+// older term by counting copies. The scripted runs that show how a log is repaired use these
+// variants of the node instead. They commit as real Raft does, so that the bug shows only in the
+// run of Figure 8.
 
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';
@@ -17,6 +20,7 @@ export const advanceCommitIndex = refine(chapter4.advanceCommitIndex, {
   },
 });
 
+/** The variants by name. After a rejection, `oneByOne` goes back by a single entry. */
 export const ownTermCommits = {
   'own-term-commits': replacing(conflictBackoff, advanceCommitIndex),
   'one-by-one-with-own-term-commits': replacing(oneByOne, advanceCommitIndex),

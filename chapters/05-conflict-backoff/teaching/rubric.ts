@@ -1,4 +1,7 @@
-// How chapter 5 is graded.
+// How chapter 5 is graded. A feature lists checks (properties that must hold at every step), goals
+// (to be reached by a deadline), and runs that test them. Later chapters inherit the features, but
+// not the second argument of `rubricOf`, in which `idea` names the goals that measure this
+// chapter's new idea.
 
 import { commitNeedsOwnTerm } from '../../../lib/checks/properties/leader.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
@@ -18,7 +21,7 @@ import {
 } from '../../../lib/trials/safety/stale-votes-and-replies.ts';
 import { ifNodesRestart } from '../../../lib/trials/trial.ts';
 import { smallRepairs } from '../../../lib/trials/safety/small-cases.ts';
-import { rubric as before } from '../../04-replication/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../04-replication/teaching/rubric.ts';
 
 const repair: Feature = {
   abilities: { repairs: true },
@@ -35,7 +38,7 @@ const repair: Feature = {
   ],
 };
 
-export const rubric = rubricOf([...before.features, repair], {
+export const rubric = rubricOf([...previousRubric.features, repair], {
   idea: [repairsLogs],
   // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
   tolerates: commitNeedsOwnTerm,

@@ -1,4 +1,7 @@
-// The attacks in which a message from before a repair arrives after it.
+// The attacks in which a message from before the repair of a follower's log arrives after the
+// repair. An attack is a script in which the network tries to make one rule of a student's exercise
+// misbehave. It calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its
+// ordinary job. Both throw, which ends the script (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -20,6 +23,7 @@ import { nextIndexOf, repair, withLogs } from './repair.ts';
 export const lateEntries: Attack = {
   name: 'an AppendEntries that arrives late',
   rule: 'truncate-conflict',
+  // Each digit is the term of one entry in that node's log.
   ...withLogs({ A: '11', B: '122', C: '1' }),
   targets: ['B'],
   play(run) {
@@ -34,11 +38,11 @@ export const lateEntries: Attack = {
     );
     run.request('A', 'z=3');
     expectSameLog(run, 'B has the same log as A, which sends it one more entry.');
-    for (const late of ['the message with x=2', "A's first heartbeat"]) {
+    for (const lateMessage of ['the message with x=2', "A's first heartbeat"]) {
       deliverNewest(run, 'AppendEntries', 'A', 'B');
       if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A')) {
         beaten({
-          network: `B has acknowledged [x=1, x=2, z=3] when a late copy of ${late} arrives.`,
+          network: `B has acknowledged [x=1, x=2, z=3] when a late copy of ${lateMessage} arrives.`,
           node: `Your B ends up with ${formatLogCommands(run, 'B')}.`,
           risk: 'A still counts on all three entries.',
           harm: () => loseWrite(run, 'A', 'B', 'C'),
@@ -58,7 +62,10 @@ export const lateEntries: Attack = {
   ],
 };
 
-/** The ordinary job of truncate-conflict. A's newest message leaves B with A's log, and with no more committed than A. */
+/**
+ * Checks the ordinary job of truncate-conflict: after A's newest message, B has A's log, and has
+ * committed no more than A. Then delivers the oldest of B's replies.
+ */
 function expectSameLog(run: Run, network: string): void {
   deliverNewest(run, 'AppendEntries', 'A', 'B');
   if (formatLogCommands(run, 'B') !== formatLogCommands(run, 'A')) {
@@ -92,15 +99,22 @@ export const lateRejection: Attack = {
   shows: { nextIndex: true },
   play(run) {
     run.prologue(() => campaign(run, 'A', 'C'));
-    // One copy would hardly hurt a leader that goes back by one index, so every rejection arrives again.
+
+    // One late copy would hardly hurt a leader that goes back by one index, so every rejection
+    // arrives again.
     const copies = repair(run, 'B', { keepsCopies: true }).length;
     for (let copy = 0; copy < copies; copy++) run.deliver('AppendEntriesReply', 'B', 'A');
+
+    // B has acknowledged all 4 entries, so a leader that ignores the copies stays at index 5.
     if (nextIndexOf(run, 'B') > 4) return;
+
     const story = {
       network: `A repairs B's log, and B acknowledges all 4 entries. Then the network delivers B's ${copies === 1 ? 'rejection' : 'rejections'} again.`,
       node: `Your A goes back to index ${nextIndexOf(run, 'B')}.`,
       step: run.steps,
     };
+
+    // A has gone back. That is merely wasteful if the next write still reaches B.
     run.request('A', 'y=5');
     for (let beats = 0; beats < 2; beats++) {
       run.timeout('A', 'heartbeat');

@@ -1,4 +1,9 @@
-// The attacks in which a long log takes too many round trips to repair. A poor hint or a poor jump is only slower.
+// The attacks in which a long log takes too many round trips to repair. A follower's rejection
+// carries a conflict hint (conflictTerm and conflictIndex), by which the leader jumps back. A poor
+// hint or a poor jump only makes the repair slower. An attack is a script in which the network
+// tries to make one rule of a student's exercise misbehave. It calls `beaten` if the rule falls for
+// that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script
+// (see lib/chapter/attack.ts).
 
 import { campaign } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -8,14 +13,17 @@ import type { Run } from '../../../../lib/cluster/run.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import { repair, withLogs } from './repair.ts';
 
-/** Each follower shares this many entries with A, unless its log is shorter. */
-const maxMatching = 4;
-const leader = '111133333';
+// In these logs, each digit is the term of one entry. The first log is that of the leader, A.
+const leaderLog = '111133333';
 const short = '1111';
 const endsMidTerm = '11';
 const otherTerm = '111122222';
 const sameTerm = '111111111';
 
+/** Each follower that needs a repair shares this many entries with A, unless its log is shorter. */
+const maxMatching = 4;
+
+/** How to describe each log to the student, after the follower's name. */
 const situations = {
   [short]: "has only the first 4 of A's 9 entries",
   [endsMidTerm]: "has only the first 2 of A's 4 entries from term 1",
@@ -23,7 +31,10 @@ const situations = {
   [sameTerm]: 'has 9 entries from term 1. A has entries of that term, too, but only 4',
 };
 
-/** One rejection must be enough, and A must send nothing that the follower has. `target` runs the student's rule. */
+/**
+ * Lets A repair a follower that starts with `log`. One rejection must be enough, and A must not go
+ * back to entries that the follower has. `target` is the node that runs the student's rule.
+ */
 function expectQuickRepair(
   run: Run,
   follower: NodeId,
@@ -32,9 +43,13 @@ function expectQuickRepair(
 ): void {
   const matching = Math.min(maxMatching, log.length);
   const rejections = repair(run, follower);
-  const [first] = rejections;
-  if (!first || first.nextIndex === matching + 1) return;
-  const { step, hint, nextIndex } = first;
+  const [firstRejection] = rejections;
+  if (!firstRejection) return;
+
+  // The best jump goes straight to the first entry that the follower needs.
+  const { step, hint, nextIndex } = firstRejection;
+  if (nextIndex === matching + 1) return;
+
   const resent =
     nextIndex === matching ? `entry ${matching}` : `entries ${nextIndex} to ${matching}`;
   beaten({
@@ -55,7 +70,7 @@ function expectQuickRepair(
 export const hintOfShortLog: Attack = {
   name: 'a follower that has missed many writes',
   rule: 'check-consistency',
-  ...withLogs({ A: leader, B: short, C: endsMidTerm }),
+  ...withLogs({ A: leaderLog, B: short, C: endsMidTerm }),
   targets: ['B', 'C'],
   shows: { nextIndex: true },
   play(run) {
@@ -73,7 +88,7 @@ export const hintOfShortLog: Attack = {
 export const hintOfConflict: Attack = {
   name: 'an old leader with many uncommitted entries',
   rule: 'check-consistency',
-  ...withLogs({ A: leader, B: otherTerm, C: sameTerm, D: short, E: short }),
+  ...withLogs({ A: leaderLog, B: otherTerm, C: sameTerm, D: short, E: short }),
   targets: ['B', 'C'],
   shows: { nextIndex: true },
   play(run) {
@@ -97,7 +112,7 @@ export const goingBackHints: Hint = [
 export const longWayBack: Attack = {
   name: 'a long log that takes many round trips',
   rule: 'jump-back',
-  ...withLogs({ A: leader, B: short, C: otherTerm }),
+  ...withLogs({ A: leaderLog, B: short, C: otherTerm }),
   targets: ['A'],
   shows: { nextIndex: true },
   play(run) {
@@ -116,7 +131,7 @@ export const longWayBack: Attack = {
 export const sharedTerm: Attack = {
   name: 'logs that part in the middle of a term',
   rule: 'jump-back',
-  ...withLogs({ A: leader, B: sameTerm, C: leader }),
+  ...withLogs({ A: leaderLog, B: sameTerm, C: leaderLog }),
   targets: ['A'],
   shows: { nextIndex: true },
   play(run) {
