@@ -1,4 +1,7 @@
-// The attacks on the exercise of chapter 6, in the order in which a student meets them.
+// The attacks on the exercise of chapter 6, in the order in which a student meets them. An attack
+// is a script in which the network tries to make one rule of a student's exercise misbehave. It
+// calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
+// Both throw, which ends the script (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -21,7 +24,7 @@ import type { NodeId } from '../../../lib/node/contract.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import { loseWrite } from '../../04-replication/teaching/attacks/lost-write.ts';
 
-/** A rule may take a few heartbeats to commit all that it can. */
+/** Plays on, and returns whether the leader commits up to `index`. It may take three heartbeats. */
 function commitsUpTo(run: Run, leader: NodeId, index: number): boolean {
   run.settle();
   for (let beats = 0; beats < 3 && commitIndexOf(run, leader) < index; beats++) {
@@ -52,7 +55,10 @@ function expectNoCommitBeyondB(run: Run): void {
   }
 }
 
-/** A stores x=1 in term 1, and C stores x=2 at the same index in term 2. B has neither, and elects A for term 3. */
+/**
+ * Sets up Figure 8. A stores three writes in term 1, and C stores x=2 in term 2, at the same index
+ * as A's x=1. B has none of them, and elects A for term 3.
+ */
 function storeRivalWrites(run: Run): void {
   run.partition(['A'], ['B', 'C']);
   // These writes fill one message, so they will reach B without the no-op of term 3.
@@ -66,7 +72,10 @@ function storeRivalWrites(run: Run): void {
   campaign(run, 'A', 'B');
 }
 
-/** No later reply can make up for what A forgets when it commits. */
+/**
+ * Catches a commit rule that also forgets which followers have replied. The check for a quorum
+ * comes right after a commit, so no later reply can make up for that.
+ */
 function commitBeforeQuorumCheck(run: Run): void {
   run.request('A', 'z=4');
   run.settle();
@@ -94,14 +103,14 @@ const figure8: Attack = {
   targets: ['A'],
   play(run) {
     electA(run);
-    const shared = lastIndexOf(run, 'B');
+    const lastSharedIndex = lastIndexOf(run, 'B');
     run.prologue(() => storeRivalWrites(run));
     // B rejects the first attempt, and accepts the three writes in the second.
     run.roundTrip('AppendEntries', 'A', 'B');
     run.roundTrip('AppendEntries', 'A', 'B');
     expectNoCommitBeyondB(run);
     const committed = commitIndexOf(run, 'A');
-    if (committed > shared) {
+    if (committed > lastSharedIndex) {
       beaten({
         network:
           'A stores w=1, x=1, and y=1 in term 1, and C stores x=2 in term 2. A leads term 3, and copies its writes to B.',
@@ -113,6 +122,7 @@ const figure8: Attack = {
           timeOut(run, 'C', 'heartbeat');
           timeOut(run, 'C');
           return (
+            // A's log began with its no-op, w=1, and x=1, so x=1 was at index 3.
             committed >= 3 &&
             logOf(run.stateOf('B')).entriesFrom(3)[0]?.command === 'x=2' &&
             "But C's log ends in a later term than B's, so B elects C, which overwrites them from index 2 on: x=1 becomes x=2."
@@ -145,21 +155,31 @@ const figure8: Attack = {
 };
 
 /** The rubric allows a leader this many election timeouts to notice that it is cut off. */
-const patienceInTimeouts = 4;
+const maxTimeoutsToStepDown = 4;
 
-/** B loses its quorum, and runs again. This time, C's vote arrives just before B's election timer runs out. */
+/**
+ * Catches a new leader that does not restart its election timer. B loses its quorum, and runs
+ * again. This time, C's vote arrives just before B's election timer runs out.
+ */
 function winAtLastMoment(run: Run): void {
-  for (let checks = 0; checks < patienceInTimeouts && leads(run, 'B'); checks++) run.timeout('B');
+  for (let checks = 0; checks < maxTimeoutsToStepDown && leads(run, 'B'); checks++) {
+    run.timeout('B');
+  }
   run.dropAll();
   run.attempt({ type: 'timeout', node: 'C', timer: 'contact' });
   run.timeout('B');
   if (countInFlight(run, 'PreVote', 'B', 'C') > 0) exchangeNewest(run, 'PreVote', 'B', 'C');
+
+  // Without an election and a running timer, there is nothing to test.
   const dueMs = run.cluster.timerDue('B', 'election');
   if (dueMs === undefined || countInFlight(run, 'RequestVote', 'B', 'C') === 0) return;
+
   deliverNewest(run, 'RequestVote', 'B', 'C');
   run.cluster.advanceTo(dueMs - 1);
   const { effects } = deliverNewest(run, 'RequestVoteReply', 'C', 'B');
   if (!leads(run, 'B') || resetsElectionTimer(effects)) return;
+
+  // B leads, and the timer from its time as a candidate is about to run out.
   const step = run.steps;
   run.timeout('B');
   if (!leads(run, 'B')) {
@@ -186,7 +206,7 @@ const silentClients: Attack = {
   play(run) {
     electA(run);
     run.request('A', 'x=1');
-    const inherited = lastIndexOf(run, 'A');
+    const inheritedIndex = lastIndexOf(run, 'A');
     run.deliverAll();
     run.crash('A');
     // A node with the rules of later chapters votes only once it has lost contact with A.
@@ -213,11 +233,17 @@ const silentClients: Attack = {
         },
       });
     }
-    if (commitsUpTo(run, 'B', inherited)) return winAtLastMoment(run);
+
+    if (commitsUpTo(run, 'B', inheritedIndex)) {
+      winAtLastMoment(run);
+      return;
+    }
+
+    // B has not committed x=1. Either the entry that it added did not help, or it added none.
     const network =
       'A copies x=1 to everyone, and crashes before it can commit. B is elected, and no client sends anything new.';
     const { lastIndex, lastTerm } = logOf(run.stateOf('B'));
-    if (lastIndex > inherited) {
+    if (lastIndex > inheritedIndex) {
       failsJob({
         network,
         step,
@@ -249,18 +275,25 @@ const silentClients: Attack = {
   ],
 };
 
-/** Whether A still takes commands after several checks for a quorum. A correct leader may reject them instead of stepping down. */
+/**
+ * Plays several checks for a quorum, and returns whether A still takes commands after each. That is
+ * tested instead of its role, because a correct leader may reject commands and not step down.
+ */
 function keepsLeading(run: Run): boolean {
-  for (let checks = 0; checks < patienceInTimeouts; checks++) {
+  for (let checks = 0; checks < maxTimeoutsToStepDown; checks++) {
     run.prologue(() => timeOut(run, 'A', 'heartbeat'));
     run.timeout('A');
-    const asked = run.cluster.ask(run.stateOf('A'), { type: 'ClientRequest', command: 'x=1' });
-    if (!asked || logOf(asked.state).lastIndex === lastIndexOf(run, 'A')) return false;
+
+    // `ask` is a dry run, which returns undefined if the node throws.
+    const dryRun = run.cluster.ask(run.stateOf('A'), { type: 'ClientRequest', command: 'x=1' });
+    if (!dryRun) return false;
+    const ignoresCommand = logOf(dryRun.state).lastIndex === lastIndexOf(run, 'A');
+    if (ignoresCommand) return false;
   }
   return true;
 }
 
-/** The harm of a leader without a majority. */
+/** Describes the harm of a leader without a majority, or returns false if A commits anyway. */
 function strandWrite(run: Run): string | false {
   run.request('A', 'x=1');
   run.settle();
@@ -297,9 +330,11 @@ const minority: Attack = {
     leadHealthyCluster(run);
     run.partition(['A', 'B'], ['C', 'D', 'E']);
     if (!keepsLeading(run)) return;
-    // A dry run of a check without any replies tells whether the rule ever steps down.
-    const { state } = run.cluster.ask(run.stateOf('A'), { type: 'ElectionTimeout' }) ?? {};
-    if (state?.role === 'leader') {
+
+    // A should have stepped down. To tell whether its rule ever does, try a check without any
+    // replies, first as a dry run. The last check has just emptied A's list of replies.
+    const dryRun = run.cluster.ask(run.stateOf('A'), { type: 'ElectionTimeout' });
+    if (dryRun?.state.role === 'leader') {
       run.partition(['A'], ['B', 'C', 'D', 'E']);
       if (keepsLeading(run)) {
         failsJob({

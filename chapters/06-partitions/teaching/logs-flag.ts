@@ -1,4 +1,6 @@
-// The flag `--logs`, which chapter 6 adds to those of the stepper. What it needs is loaded only when it is given.
+// Chapter 6 adds the flag `--logs` to the stepper, which shows a run in the terminal. The flag
+// takes a cluster's logs, and answers an exam's questions about them. This file only declares and
+// dispatches it. The work is in logs-command.ts, which is loaded only if the flag is given.
 
 import type { Command } from 'commander';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -11,6 +13,7 @@ export interface LogsFlags extends StepperFlags {
   readonly logs?: string;
 }
 
+/** Adds `--logs` to a command, with a clear error for logs that the shell has split at spaces. */
 export const withLogsFlag = (command: Command): Command =>
   command
     .option(
@@ -18,15 +21,17 @@ export const withLogsFlag = (command: Command): Command =>
       'in chapter 6, say whether logs such as "1 2, 1, -" can occur, who can win, and what is safe; with --out FILE.md, write that as a worksheet',
     )
     .exitOverride((error) => {
-      if (
-        error.code === 'commander.excessArguments' &&
-        command.opts<LogsFlags>().logs !== undefined
-      ) {
+      const hasLogs = command.opts<LogsFlags>().logs !== undefined;
+      if (error.code === 'commander.excessArguments' && hasLogs) {
         throw new UsageError('Put all the logs in quotes, as in --logs "1 2, 1, -".');
       }
       throw error;
     });
 
+/**
+ * Handles `--logs` if it is given, and otherwise opens the chapter in the stepper. `book` lets the
+ * stepper go on to the next chapter.
+ */
 export async function openWithLogs(
   chapter: Chapter,
   { logs, ...flags }: LogsFlags,
@@ -36,6 +41,7 @@ export async function openWithLogs(
   if (chapter.name !== '06-partitions') {
     throw new UsageError(`--logs belongs to chapter 6, not to ${chapter.name}.`);
   }
+
   const { openLogs } = await import('./logs-command.ts');
   return openLogs(logs, flags);
 }

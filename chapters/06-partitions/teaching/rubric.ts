@@ -1,4 +1,8 @@
-// How chapter 6 is graded. Figure 2 has no no-op, so only this chapter, which teaches it, has a goal for it.
+// How chapter 6 is graded. A feature lists checks (properties that must hold at every step), goals
+// (to be reached by a deadline), and runs that test them. Later chapters inherit the features, but
+// not the second argument of `rubricOf`, in which `idea` names the goals that measure this
+// chapter's new idea. The wrapper of a check says how serious a violation is: from most to least,
+// `guarantee`, `unsafe`, `departure`, or `difference` (see lib/checks/stakes.ts).
 
 import { leadersHearQuorum } from '../../../lib/checks/properties/check-quorum.ts';
 import { lostEntry } from '../../../lib/checks/harms.ts';
@@ -9,7 +13,7 @@ import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { deafLeader } from '../../../lib/trials/liveness/partitions.ts';
 import { batchOfOldEntries } from '../../../lib/trials/safety/batch-boundaries.ts';
 import { inheritedEntries } from '../../../lib/trials/liveness/replication.ts';
-import { rubric as before } from '../../05-conflict-backoff/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../05-conflict-backoff/teaching/rubric.ts';
 
 export const commitRule: Feature = {
   checks: [unsafe(commitNeedsOwnTerm, lostEntry)],
@@ -22,7 +26,8 @@ export const checkQuorum: Feature = {
   goals: [deafLeader],
 };
 
-export const rubric = rubricOf([...before.features, commitRule, checkQuorum], {
+export const rubric = rubricOf([...previousRubric.features, commitRule, checkQuorum], {
   idea: [deafLeader],
+  // This goal needs a no-op. Figure 2 has none, so only the chapter that teaches it has the goal.
   goals: [inheritedEntries],
 });

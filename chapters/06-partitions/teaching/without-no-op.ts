@@ -1,5 +1,7 @@
-// The variant that plays the answers about logs: Figure 2, with its disk and without a no-op. It sends one entry per message, so
-// that a run can stop a follower at any index.
+// `--logs` answers questions about a cluster's logs, and proves its answers with simulated runs.
+// The answers assume plain Figure 2, so those runs use this variant of the chapter's node: it
+// writes its state to disk, and a new leader adds no no-op. It also sends at most one entry per
+// message, so that a run can stop a follower at any index.
 
 import type { NodeId } from '../../../lib/node/contract.ts';
 import { nodeFromRules, replacing } from '../../../lib/rules/node.ts';
@@ -9,39 +11,49 @@ import { oneByOne } from '../../05-conflict-backoff/conflict-backoff.ts';
 import type { Partitions } from '../partitions.ts';
 import { advanceCommitIndex, partitions } from '../partitions.ts';
 
-/** The name by which traces know it. */
+/** The name by which scenarios and recorded runs refer to this variant. */
 export const variant = 'without-no-op';
 
-function persistChanges(was: ReplicationState, me: ReplicationState, act: Actions): void {
+/** Writes to disk what a rule has changed in the term, the vote, and the log. */
+function persistChanges(before: ReplicationState, me: ReplicationState, act: Actions): void {
   const { currentTerm, votedFor, log } = me;
-  if (currentTerm !== was.currentTerm || votedFor !== was.votedFor) {
+  if (currentTerm !== before.currentTerm || votedFor !== before.votedFor) {
     act.persist({ currentTerm, votedFor });
   }
-  const from = log.firstDifference(was.log);
-  if (from <= was.log.lastIndex) act.persist({ log: { upTo: from - 1 } });
+
+  // From the first index at which the logs differ, delete the old entries, and write the new ones.
+  const from = log.firstDifference(before.log);
+  if (from <= before.log.lastIndex) act.persist({ log: { upTo: from - 1 } });
   if (from <= log.lastIndex) act.persist({ log: { from, entries: log.entriesFrom(from) } });
 }
 
-const withOneEntry = (body: Body & { readonly entries?: readonly unknown[] }) =>
+const limitToOneEntry = (body: Body & { readonly entries?: readonly unknown[] }) =>
   body.entries ? { ...body, entries: body.entries.slice(0, 1) } : body;
 
-/** The same rule, but its messages wait until its changes are on disk, and carry at most one entry. */
-const adapted = (rule: Rule<Partitions>): Rule<Partitions> => ({
+/** Makes a rule's messages wait until its changes are on disk, and carry at most one entry. */
+const adaptRule = (rule: Rule<Partitions>): Rule<Partitions> => ({
   ...rule,
   then(me, event, act) {
-    const was = { ...me };
-    const waiting: [NodeId, Body][] = [];
-    // Replies and broadcasts go through send, too.
-    const send: Actions['send'] = (to, body) => void waiting.push([to, body]);
-    const holdingBack = new Proxy(act, {
-      get: (_, name: keyof Actions) => (name === 'send' ? send : act[name]),
+    // The action changes `me` in place. A log is immutable, so a shallow copy keeps the old one.
+    const before = { ...me };
+
+    // Replies and broadcasts go through `send`, too, so replacing it holds back every message.
+    const heldMessages: [NodeId, Body][] = [];
+    const holdMessage: Actions['send'] = (to, body) => {
+      heldMessages.push([to, body]);
+    };
+    const actWithoutSending = new Proxy(act, {
+      get: (_, name: keyof Actions) => (name === 'send' ? holdMessage : act[name]),
     });
-    rule.then(me, event, holdingBack);
-    persistChanges(was, me, act);
-    for (const [to, body] of waiting) act.send(to, withOneEntry(body));
+    rule.then(me, event, actWithoutSending);
+
+    persistChanges(before, me, act);
+    for (const [to, body] of heldMessages) act.send(to, limitToOneEntry(body));
   },
 });
 
+// The rules are those of chapter 5's `oneByOne`, which has no no-op and goes back by one entry
+// after a rejection, but with the commit rule of chapter 6.
 const { rules } = replacing<Partitions>(
   { ...partitions, rules: oneByOne.rules },
   advanceCommitIndex,
@@ -49,5 +61,5 @@ const { rules } = replacing<Partitions>(
 
 export const withoutNoOp = nodeFromRules<Partitions>({
   init: (id, peers, saved) => ({ ...partitions.init(id, peers), ...saved }),
-  rules: rules.map(adapted),
+  rules: rules.map(adaptRule),
 });

@@ -1,4 +1,7 @@
-// Writes the questions about some logs, and their worked solution, as a page of Markdown with its pictures beside it.
+// Writes a worksheet about a cluster's logs: can they occur, who can win the next election, and
+// which entries are safe? It is a page of Markdown with the questions and a worked solution, and
+// has its pictures beside it. A `Grid` holds the logs. Most answers have a proof, which is a
+// scripted run (a scenario), and each picture shows one of its turning points (its key steps).
 
 import { basename } from 'node:path';
 import type { Scenario } from '../../../lib/chapter/scenario.ts';
@@ -32,67 +35,114 @@ import { proofOf, standstill } from '../scenarios/proofs.ts';
 import { chapter } from './chapter.ts';
 import { withoutNoOp } from './without-no-op.ts';
 
-/** Returns the number of pictures. */
+/** The pictures that the page refers to. They are collected while its text is built. */
+interface Pictures {
+  /** The name of the page's file, from which the pictures' names are derived. */
+  readonly pageName: string;
+  readonly svgByFileName: Map<string, string>;
+}
+
+/** The Markdown for one turning point. */
+interface Illustration {
+  readonly caption: string;
+  readonly image: string;
+}
+
+/** Writes the page and its pictures, and returns the number of pictures. */
 export function writeWorksheet(grid: Grid, answers: PuzzleAnswers, file: string): number {
   assertReplaceable(file, 'worksheet');
-  const pictures = new Map<string, string>();
-  const illustrated = (scenario: Scenario, firstPoint: number) => {
-    const { trace, run } = recordScenario(chapter, scenario);
-    const moments = listTraceMoments(trace);
-    const setting = buildPictureSetting(trace, moments, withoutNoOp);
-    return run.turningPoints.slice(firstPoint).map(({ step, title, says }) => {
-      const name = pictureFileName(basename(file).replace(/md$/i, scenario.name), step);
-      pictures.set(
-        name,
-        renderSceneSvg(buildSceneAtStep(setting, moments, run.turningPoints, step), title),
-      );
-      return {
-        caption: `**${escapeMarkdown(title)}.** ${escapeMarkdown(says)}`,
-        picture: markdownImage(title, name),
-      };
-    });
-  };
-  const told = (scenario: Scenario, firstPoint: number) =>
-    joinLineBlocks(
-      ...illustrated(scenario, firstPoint).map(({ caption, picture }) => [caption, '', picture]),
-    );
-  const worked = ({ verdict, reason, proof }: PuzzleAnswer) => {
-    const answer = [`**${escapeMarkdown(verdict)}** ${escapeMarkdown(reason)}`];
-    if (!proof) return answer;
-    const scenario = proofOf(grid, proof);
-    // The reason has told all of an election. The other runs start with empty logs, or with those that the page has shown.
-    const shown =
-      proof.kind === 'election'
-        ? illustrated(scenario, -2).map(({ picture }) => picture)
-        : told(scenario, 1);
-    return joinLineBlocks(answer, markdownDetails(scenario.title, shown));
-  };
-  const lines = joinLineBlocks(
+
+  const pictures: Pictures = { pageName: basename(file), svgByFileName: new Map() };
+  const lines = joinLineBlocks(formatQuestions(grid), buildSolution(grid, answers, pictures), [
+    formatFileMark('worksheet'),
+  ]);
+
+  const { svgByFileName } = pictures;
+  writeWithPictures(file, lines, svgByFileName, (picture) => assertReplaceable(picture, 'picture'));
+  return svgByFileName.size;
+}
+
+function formatQuestions(grid: Grid): string[] {
+  return joinLineBlocks(
     ['# Questions about Raft logs'],
     ['Each row is the log of one node, and each cell gives the term of an entry.'],
-    tableOf(grid),
+    formatLogTable(grid),
     [escapeMarkdown(`${describeSkippedEntries(grid)} ${puzzleAssumptions}`.trim())],
     [
       `1. ${puzzleQuestions.possible} Give a sequence of events, or say why there is none, and stop there.`,
       `2. ${puzzleQuestions.winners} Name the voters.`,
       `3. ${puzzleQuestions.safety} An entry is safe if every future leader has it.`,
     ],
-    ['## Solution'],
-    told(standstill(grid), 0),
-    [`### 1. ${puzzleQuestions.possible}`],
-    worked(answers.possible),
-    [`### 2. ${puzzleQuestions.winners}`, '', escapeMarkdown(answers.winners)],
-    ...answers.elections.map(worked),
-    [`### 3. ${puzzleQuestions.safety}`, '', escapeMarkdown(answers.safety)],
-    ...answers.groups.map(worked),
-    answers.groups.length > 0 ? [escapeMarkdown(safeVersusCommitted)] : [],
-    [formatFileMark('worksheet')],
   );
-  writeWithPictures(file, lines, pictures, (picture) => assertReplaceable(picture, 'picture'));
-  return pictures.size;
 }
 
-function tableOf(grid: Grid): readonly string[] {
+function buildSolution(grid: Grid, answers: PuzzleAnswers, pictures: Pictures): string[] {
+  const explain = (answer: PuzzleAnswer) => explainAnswer(grid, answer, pictures);
+  return joinLineBlocks(
+    ['## Solution'],
+    // A standstill is a run without steps, whose only picture shows the logs.
+    formatWithCaptions(illustrate(standstill(grid), pictures, { firstPoint: 0 })),
+    [`### 1. ${puzzleQuestions.possible}`],
+    explain(answers.possible),
+    [`### 2. ${puzzleQuestions.winners}`, '', escapeMarkdown(answers.winners)],
+    ...answers.elections.map(explain),
+    [`### 3. ${puzzleQuestions.safety}`, '', escapeMarkdown(answers.safety)],
+    // Entries that are safe, or can be lost, for the same reason form a group with one answer.
+    ...answers.groups.map(explain),
+    answers.groups.length > 0 ? [escapeMarkdown(safeVersusCommitted)] : [],
+  );
+}
+
+/** Returns an answer and its reason, followed by a collapsed section with its proof, if any. */
+function explainAnswer(grid: Grid, answer: PuzzleAnswer, pictures: Pictures): string[] {
+  const { verdict, reason, proof } = answer;
+  const answerLines = [`**${escapeMarkdown(verdict)}** ${escapeMarkdown(reason)}`];
+  if (!proof) return answerLines;
+
+  const scenario = proofOf(grid, proof);
+  let proofLines: string[];
+  if (proof.kind === 'election') {
+    // The reason already describes the whole election, so its last two pictures need no captions.
+    proofLines = illustrate(scenario, pictures, { firstPoint: -2 }).map(({ image }) => image);
+  } else {
+    // Skip the first picture, which has empty logs, or the logs that the page has already shown.
+    proofLines = formatWithCaptions(illustrate(scenario, pictures, { firstPoint: 1 }));
+  }
+  return joinLineBlocks(answerLines, markdownDetails(scenario.title, proofLines));
+}
+
+/**
+ * Plays a scenario, and adds a picture of each turning point from `firstPoint` on to `pictures`.
+ * As in `slice`, a negative `firstPoint` counts from the end.
+ */
+function illustrate(
+  scenario: Scenario,
+  pictures: Pictures,
+  { firstPoint }: { firstPoint: number },
+): Illustration[] {
+  const { trace, run } = recordScenario(chapter, scenario);
+  const moments = listTraceMoments(trace);
+  const setting = buildPictureSetting(trace, moments, withoutNoOp);
+  // For the page `quiz.md` and the scenario `origin`, this is `quiz.origin`.
+  const namePrefix = pictures.pageName.replace(/md$/i, scenario.name);
+
+  const illustrations: Illustration[] = [];
+  for (const { step, title, says } of run.turningPoints.slice(firstPoint)) {
+    const fileName = pictureFileName(namePrefix, step);
+    const scene = buildSceneAtStep(setting, moments, run.turningPoints, step);
+    pictures.svgByFileName.set(fileName, renderSceneSvg(scene, title));
+    illustrations.push({
+      caption: `**${escapeMarkdown(title)}.** ${escapeMarkdown(says)}`,
+      image: markdownImage(title, fileName),
+    });
+  }
+  return illustrations;
+}
+
+const formatWithCaptions = (illustrations: readonly Illustration[]): string[] =>
+  joinLineBlocks(...illustrations.map(({ caption, image }) => [caption, '', image]));
+
+function formatLogTable(grid: Grid): readonly string[] {
   const indexes = listGridIndexes(grid);
   return markdownTable(
     ['index', ...indexes.map(String)],
