@@ -1,4 +1,7 @@
-// The attacks on the exercise of chapter 7, in the order in which a student meets them.
+// The attacks on the exercise of chapter 7, in the order in which a student meets them. An attack
+// is a script in which the network tries to make one rule of a student's exercise misbehave. It
+// calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
+// Both throw, which ends the script (see lib/chapter/attack.ts).
 
 import {
   campaign,
@@ -24,13 +27,13 @@ function timeOutC(run: Run): void {
   run.timeout('C');
 }
 
-/** The harm of a needless election. */
+/** Describes the harm of C's needless election, or returns false if A stays the leader. */
 function deposeA(run: Run): string | false {
   run.deliver('RequestVote', 'C', 'A');
   return !leads(run, 'A') && "C's new term forces the healthy leader A to step down.";
 }
 
-/** B has answered A's request, but with a message to C, too. */
+/** Catches a B that has sent its answer to A's request to C, too. */
 function deliverStrayReply(run: Run): void {
   run.timeout('C');
   run.deliver('PreVoteReply', 'B', 'C');
@@ -48,7 +51,7 @@ function deliverStrayReply(run: Run): void {
   }
 }
 
-/** The ordinary job of grant-pre-vote. B's yes lets A start the first election. */
+/** Checks the ordinary job of grant-pre-vote: B's yes lets A start the first election. */
 function electFirstLeader(run: Run): void {
   const network = 'In a new cluster, A asks B for a pre-vote.';
   run.timeout('A');
@@ -117,6 +120,7 @@ const returningNode: Attack = {
             run.deliver('PreVoteReply', voter, 'C');
             return deposeA(run);
           },
+          // The attack's general hints fit a follower. A leader's yes is a different mistake.
           ...(voter === 'A' && {
             hints: [
               'A is the leader itself. What makes B refuse, and why does that not hold for A?',
@@ -175,7 +179,7 @@ const outdatedLog: Attack = {
   ],
 };
 
-/** The ordinary job of count-pre-vote. Once A is really gone, B's yes lets C start an election. */
+/** Checks the ordinary job of count-pre-vote: once A has crashed, B's yes starts C's election. */
 function replaceA(run: Run): void {
   run.settle('A', 'B');
   run.dropAll();
@@ -198,6 +202,7 @@ function replaceA(run: Run): void {
   }
 }
 
+/** Ends the attack if C has become a candidate. The two sentences tell the student how. */
 function expectNoElection(run: Run, network: string, node: string): void {
   if (isCandidate(run, 'C')) {
     beaten({

@@ -1,4 +1,5 @@
-// Chapter 7 as the tools see it.
+// Collects what the commands, the grader, and the website need to know about chapter 7: its
+// reference node, its scripted runs (scenarios), its exercise, and how that exercise is graded.
 
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -22,7 +23,7 @@ export const chapter: Chapter = {
   keywords: 'PreVote, pre-candidate',
   node: preVote,
   variants: {
-    // A reader may have deleted that rule already, to see what happens.
+    // A reader may already have deleted the rule step-down, to see what happens.
     'without-check-quorum': hasPart(preVote, { rule: 'step-down' })
       ? preVote.without('step-down')
       : preVote,

@@ -1,4 +1,7 @@
-// The experiments and switches that the figures of chapter 7 invite a reader to try.
+// What the figures (the interactive runs in the lesson) of chapter 7 invite a reader to try, by the
+// name of the run. An invitation asks for a few moves, such as crashing a node, and a switch
+// replays the run without a rule or a part of one. Each `outcome` has a sentence to show, and the
+// values of the nodes' fields that make it true.
 
 import type { Invitations, Switches } from '../../../lib/chapter/invitation.ts';
 

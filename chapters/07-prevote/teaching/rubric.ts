@@ -1,4 +1,8 @@
-// How chapter 7 is graded.
+// How chapter 7 is graded. A feature lists checks (properties that must hold at every step), goals
+// (to be reached by a deadline), and runs that test them. Later chapters inherit the features, but
+// not the second argument of `rubricOf`, in which `idea` names the goals that measure this
+// chapter's new idea. The wrapper of a check says how serious a violation is: from most to least,
+// `guarantee`, `unsafe`, `departure`, or `difference` (see lib/checks/stakes.ts).
 
 import { needlessElections } from '../../../lib/checks/harms.ts';
 import {
@@ -13,7 +17,7 @@ import { departure, difference } from '../../../lib/checks/stakes.ts';
 import type { Feature } from '../../../lib/chapter/rubric.ts';
 import { rubricOf } from '../../../lib/chapter/rubric.ts';
 import { rejoinWithoutDisruption } from '../../../lib/trials/liveness/partitions.ts';
-import { rubric as before } from '../../06-partitions/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../06-partitions/teaching/rubric.ts';
 
 export const preVote: Feature = {
   abilities: { preVote: true },
@@ -30,7 +34,7 @@ export const preVote: Feature = {
   goals: [rejoinWithoutDisruption],
 };
 
-export const rubric = rubricOf([...before.features, preVote], {
+export const rubric = rubricOf([...previousRubric.features, preVote], {
   idea: [rejoinWithoutDisruption],
   checks: [
     difference(

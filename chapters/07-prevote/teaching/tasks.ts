@@ -1,4 +1,6 @@
-// What a student decides in the exercise of chapter 7.
+// The parts of each rule that a student has to work out in the exercise of chapter 7. `writes`
+// lists the actions and functions to write. `when` maps each condition to write to the conditions
+// of the reference rule that it replaces.
 
 import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
