@@ -1,4 +1,7 @@
-// The attacks on the exercise of chapter 8, in the order in which a student meets them.
+// The attacks on the exercise of chapter 8, in the order in which a student meets them. An attack
+// is a script in which the network tries to make one rule of a student's exercise misbehave. It
+// calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
+// Both throw, which ends the script (see lib/chapter/attack.ts).
 
 import {
   electA,
@@ -23,7 +26,10 @@ const stores = (run: Run, id: NodeId, command: string) =>
     .entriesFrom(1)
     .some((entry) => entry.command === command);
 
-/** The harm of a forgotten copy: its node votes for C, which has never seen the committed x=1. */
+/**
+ * Shows the harm of a forgotten copy of the committed x=1: `voter`, which has lost it, elects C,
+ * which has never seen it. Returns false if the run takes another course.
+ */
 function electC(run: Run, voter: NodeId, cutOff: NodeId): string | false {
   run.partition([voter, 'C'], [cutOff]);
   timeOut(run, 'C');
@@ -47,11 +53,13 @@ const forgottenVote: Attack = {
         run.roundTrip('PreVote', candidate, 'B');
       }
     });
+
     // A dry run finds the reply among B's effects, so that the crash can come right after it.
     const { message } = run.cluster.find({ type: 'RequestVote', from: 'A', to: 'B' });
-    const { effects = [] } = run.cluster.ask(run.stateOf('B'), message) ?? {};
-    const reply = effects.findIndex(({ type }) => type === 'send');
-    if (reply >= 0) run.crashAfter(reply + 1);
+    const effects = run.cluster.ask(run.stateOf('B'), message)?.effects ?? [];
+    const replyPosition = effects.findIndex(({ type }) => type === 'send');
+    if (replyPosition >= 0) run.crashAfter(replyPosition + 1);
+
     if (!repliesYes(run.deliver('RequestVote', 'A', 'B'))) {
       failsJob({
         network: 'A is the first to ask B for its vote in term 1.',
@@ -110,6 +118,7 @@ const forgottenTerm: Attack = {
     run.settle();
     run.request('B', 'x=2');
     run.settle();
+
     reboot(run, 'C');
     const { currentTerm = 0 } = run.stateOf('C');
     if (currentTerm < 2) {
@@ -144,7 +153,10 @@ const forgottenTerm: Attack = {
   ],
 };
 
-/** In an empty log, a write that is one index too low would throw before the crash could show its harm. */
+/**
+ * The nodes start with one entry. In an empty log, a write that is one index too low would throw
+ * before the crash could show its harm.
+ */
 const withOneEntry = { currentTerm: 1, log: Log.empty.append([{ term: 1, command: 'v=1' }]) };
 
 const forgottenEntries: Attack = {
@@ -170,14 +182,17 @@ const forgottenEntries: Attack = {
         risk: 'So A cannot rely on that copy.',
       });
     }
+
     reboot(run, 'B');
     if (formatLogCommands(run, 'B') !== acknowledged) {
+      // A node that wrote the wrong entries needs other hints than a node that wrote none.
+      const hasWrittenSomeEntries = logOf(run.stateOf('B')).lastTerm > withOneEntry.currentTerm;
       beaten({
         network: `B acknowledges ${acknowledged}, so A commits those entries. Then B crashes.`,
         node: `Your B restarts with the log ${formatLogCommands(run, 'B')}.`,
         risk: 'That is not the copy that A has counted.',
         harm: () => electC(run, 'B', 'A'),
-        ...(logOf(run.stateOf('B')).lastTerm > withOneEntry.currentTerm && {
+        ...(hasWrittenSomeEntries && {
           hints: [
             'B did write to its disk. Which entries did it write, and at which index?',
             'All entries of a message must be on disk before the reply (Fig. 2). The first belongs right after prevLogIndex.',
@@ -227,6 +242,7 @@ const returningEntries: Attack = {
         risk: `C counts on it to have ${expected}.`,
       });
     }
+
     reboot(run, 'B');
     if (formatLogCommands(run, 'B') !== expected) {
       beaten({
@@ -251,7 +267,11 @@ const returningEntries: Attack = {
   ],
 };
 
-/** A leads again, and then hears nobody. A client asks it twice in each of four election timeouts. */
+/**
+ * Catches a leader that restarts its election timer for each command, and so never checks for a
+ * quorum. A leads again, and then hears from no other node. A client sends it two writes in each of
+ * four election timeouts.
+ */
 function keepDeafLeaderBusy(run: Run): void {
   run.prologue(() => {
     run.heal();
@@ -301,6 +321,7 @@ const forgottenOwnCopy: Attack = {
       });
     }
     const committed = formatLogCommands(run, 'A');
+
     reboot(run, 'A');
     if (formatLogCommands(run, 'A') !== committed) {
       beaten({
@@ -308,6 +329,7 @@ const forgottenOwnCopy: Attack = {
         node: `Your A restarts with the log ${formatLogCommands(run, 'A')}.`,
         risk: 'Now only B has the log that was committed.',
         harm: () => electC(run, 'A', 'B'),
+        // Writing x=1 at the wrong index calls for other hints than not writing it.
         ...(stores(run, 'A', 'x=1') && {
           hints: [
             'A did write x=1 to its disk. At which index, and where was it in memory?',

@@ -1,4 +1,5 @@
-// Chapter 8 as the tools see it.
+// Collects what the commands, the grader, and the website need to know about chapter 8: its
+// reference node, its scripted runs (scenarios), its exercise, and how that exercise is graded.
 
 import { gradedBy } from '../../../lib/chapter/rubric.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

@@ -1,4 +1,5 @@
-// Help with the exercise of chapter 8: for each rule three hints, from a question to nearly the answer.
+// The hints for the exercise of chapter 8, by the name of the rule. Each rule has three hints,
+// which go from a question to nearly the answer.
 
 import type { HintsByRule } from '../../../lib/chapter/scenario.ts';
 

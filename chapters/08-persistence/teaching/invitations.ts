@@ -1,4 +1,7 @@
-// The switches that the figures of chapter 8 invite a reader to try.
+// The switches in the figures (the interactive runs in the lesson) of chapter 8, by the name of the
+// run. A switch replays the run without a rule, or with the rule as an earlier chapter had it
+// (`asBefore`). Its `outcome` has a sentence to show, and the values of the nodes' fields that make
+// it true.
 
 import type { Switches } from '../../../lib/chapter/invitation.ts';
 

@@ -1,4 +1,8 @@
-// How chapter 8 is graded.
+// How chapter 8 is graded. A feature lists checks (properties that must hold at every step), goals
+// (to be reached by a deadline), and runs that test them. Later chapters inherit the features, but
+// not the second argument of `rubricOf`, in which `idea` names the goals that measure this
+// chapter's new idea. The wrapper of a check says how serious a violation is: from most to least,
+// `guarantee`, `unsafe`, `departure`, or `difference` (see lib/checks/stakes.ts).
 
 import {
   differentCommands,
@@ -29,9 +33,9 @@ import { followerRestarts, powerFailure } from '../../../lib/trials/liveness/res
 import { steadyLeader } from '../../../lib/trials/liveness/steady-leader.ts';
 import { stormsWithRestarts } from '../../../lib/trials/liveness/survive-storms.ts';
 import { interruptedVotes } from '../../../lib/trials/safety/interrupted-votes.ts';
-import { rubric as before } from '../../07-prevote/teaching/rubric.ts';
+import { rubric as previousRubric } from '../../07-prevote/teaching/rubric.ts';
 
-/** Also for Paxos. */
+/** The checks of persistence that the rubric of Paxos (chapter 12) uses, too. */
 export const promisesOnDisk = [
   unsafe(persistedBeforePromised, 'After a crash, a node can break a promise.'),
   unsafe(startsFromDisk, 'After a crash, a node can break a promise.'),
@@ -54,7 +58,7 @@ export const persistence: Feature = {
   furtherRuns: [{ goal: steadyLeader, script: followerRestarts }, { script: interruptedVotes }],
 };
 
-export const rubric = rubricOf([...before.features, persistence], {
+export const rubric = rubricOf([...previousRubric.features, persistence], {
   idea: [powerFailure],
   checks: [
     difference(

@@ -1,4 +1,6 @@
-// What a student decides in the exercise of chapter 8.
+// The parts of each rule that a student has to work out in the exercise of chapter 8. `writes`
+// lists the actions and functions to write. A `then` replaces the action of an earlier chapter's
+// rule, and an `also` adds to that action.
 
 import type { ExerciseTask } from '../../../lib/chapter/task.ts';
 
