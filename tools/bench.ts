@@ -1,4 +1,7 @@
-// `npm run bench`: measures the simulated cluster, the search, the grader, the database of chapter 13, and the notebook.
+// `npm run bench` measures how fast the project is on this machine. This file has the command and
+// the in-memory benchmarks of the simulator; the other benchmarks are in tools/bench/. Some are
+// named after what they measure: the notebook is the website, the stepper shows a simulated run in
+// the terminal, and `stress` tests a student's real server processes.
 
 import { existsSync } from 'node:fs';
 import { cpus } from 'node:os';
@@ -17,9 +20,9 @@ import {
   positiveIntegerUpTo,
 } from '../lib/terminal/flags.ts';
 import { benchCluster } from './bench/cluster.ts';
-import { commitsPerSecond } from './bench/commits.ts';
-import type { PartName } from './bench/commands.ts';
-import { benchCapstones, benchCommands, partNames } from './bench/commands.ts';
+import { measureCommitsPerSecond } from './bench/commits.ts';
+import type { CommandBenchmarkName } from './bench/commands.ts';
+import { benchCapstones, benchCommands, commandBenchmarkNames } from './bench/commands.ts';
 import { benchLogs } from './bench/logs.ts';
 import { benchNotebook } from './bench/notebook.ts';
 import { benchStepper } from './bench/stepper.ts';
@@ -30,31 +33,33 @@ import { benchWatch } from './bench/watch.ts';
 import { parseChapterArgument } from '../apps/cli/common/choose-chapter.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E'];
-const usualRounds = 7;
+const defaultRounds = 7;
 
-/** Prints the median of several rounds, and how far they are apart. */
-async function report(what: string, rounds: number, measure: (round: number) => number) {
-  const all = Array.from({ length: rounds }, (_, round) => measure(round)).sort((a, b) => a - b);
-  const [lowest, median, highest] = [0, rounds >> 1, rounds - 1].map((place) =>
-    Math.round(all[place] ?? NaN).toLocaleString('en'),
-  );
-  console.log(`  ${what.padEnd(24)} ${median} (${lowest} to ${highest})`);
-  // Lets Node notice that nobody reads this any more.
+/** Prints the median of several rounds, followed by the lowest and the highest result. */
+async function printMedian(label: string, rounds: number, measure: (round: number) => number) {
+  const results = Array.from({ length: rounds }, (_, round) => measure(round));
+  results.sort((a, b) => a - b);
+
+  const formatAt = (position: number) => Math.round(results[position] ?? NaN).toLocaleString('en');
+  const median = formatAt(Math.floor(rounds / 2));
+  console.log(`  ${label.padEnd(24)} ${median} (${formatAt(0)} to ${formatAt(rounds - 1)})`);
+
+  // Measuring blocks the event loop. This lets Node notice that stdout was closed, as by `| head`.
   await setImmediate();
 }
 
-/** Simulated steps per second: five nodes, mild faults, clients, and all properties checked. */
-function stepsPerSecond(chapter: Chapter, seed: number, simulatedMs: number): number {
-  const begun = performance.now();
+/** Simulates five nodes with mild faults and client requests, and checks every invariant. */
+function measureStepsPerSecond(chapter: Chapter, seed: number, simulatedMs: number): number {
+  const startMs = performance.now();
   const run = new Run(chapter.node, { nodes, seed, properties: listChapterProperties(chapter) });
   run.runFor(simulatedMs, { drop: 0.02, duplicate: 0.02, requestEveryMs: 100 });
-  return (run.steps * 1000) / (performance.now() - begun);
+  return (run.steps * 1000) / (performance.now() - startMs);
 }
 
-/** States per second of an exhaustive search, which stops at this many. */
-function statesPerSecond({ node, properties }: Chapter, limit: number): number {
+/** Runs an exhaustive search on three nodes until it has visited `limit` states. */
+function measureStatesPerSecond({ node, properties }: Chapter, limit: number): number {
   const bounds = { terms: 3, log: 2, requests: Infinity, restarts: 0, depth: Infinity };
-  const begun = performance.now();
+  const startMs = performance.now();
   const { states } = runExhaustiveSearch({
     node,
     nodes: nodes.slice(0, 3),
@@ -62,41 +67,43 @@ function statesPerSecond({ node, properties }: Chapter, limit: number): number {
     bounds,
     limit,
   });
-  return (states * 1000) / (performance.now() - begun);
+  return (states * 1000) / (performance.now() - startMs);
 }
 
-/** `share` is how much of the usual work is done. */
-async function benchSimulation(rounds: number, share: number): Promise<void> {
+/** `workFraction` scales the length of each round: 1 is the full benchmark. */
+async function benchSimulation(rounds: number, workFraction = 1): Promise<void> {
   console.log(`Node ${process.version}, ${cpus()[0]?.model}, one core, median of ${rounds} rounds`);
 
   console.log('\nSimulated steps per second, by chapter:');
   for (const chapter of chapters) {
-    await report(chapter.name, rounds, (round) => stepsPerSecond(chapter, round, share * 200_000));
+    await printMedian(chapter.name, rounds, (round) =>
+      measureStepsPerSecond(chapter, round, workFraction * 200_000),
+    );
   }
 
   console.log('\nStates searched per second in chapter 4:');
-  const states = share * 200_000;
-  await report(`of ${states.toLocaleString('en')}`, rounds, () =>
-    statesPerSecond(parseChapterArgument('replication'), states),
+  const states = workFraction * 200_000;
+  await printMedian(`of ${states.toLocaleString('en')}`, rounds, () =>
+    measureStatesPerSecond(parseChapterArgument('replication'), states),
   );
 
   console.log(
     '\nCommits per second of three nodes in memory, by the number of requests at a time:',
   );
-  for (const [name, requests, commits] of [
-    ['prevote', 1, 20_000],
-    ['membership', 64, 100],
-    ['database', 1, 10_000],
-    ['database', 64, 50_000],
-  ] as const) {
+  for (const { name, requests, commits } of [
+    { name: 'prevote', requests: 1, commits: 20_000 },
+    { name: 'membership', requests: 64, commits: 100 },
+    { name: 'database', requests: 1, commits: 10_000 },
+    { name: 'database', requests: 64, commits: 50_000 },
+  ]) {
     const { node } = parseChapterArgument(name);
-    await report(`${name}, ${requests}`, rounds, () =>
-      commitsPerSecond(node, requests, share * commits),
+    await printMedian(`${name}, ${requests}`, rounds, () =>
+      measureCommitsPerSecond(node, requests, workFraction * commits),
     );
   }
 }
 
-function checkoutAt(path: string): string {
+function resolveCheckout(path: string): string {
   if (existsSync(join(path, 'dist/apps/cli/main.js'))) return resolve(path);
   throw new UsageError(`${path} is not a checkout in which npm ci has run.`);
 }
@@ -104,8 +111,10 @@ function checkoutAt(path: string): string {
 interface Flags extends Partial<
   Record<'notebook' | 'cluster' | 'stress' | 'watch' | 'logs' | 'stepper' | 'quick', true>
 > {
-  readonly grading?: true | readonly PartName[];
+  /** The benchmarks to run, or true if the flag names none, which means all of them. */
+  readonly grading?: true | readonly CommandBenchmarkName[];
   readonly virtualTime?: true;
+  /** The path of a checkout to compare with, or true if the flag names none. */
   readonly waits?: true | string;
   readonly rounds?: number;
   readonly capstones?: number;
@@ -119,7 +128,7 @@ export const bench = createCommand(
   .option('--cluster', 'measure only a real cluster, and etcd if it is installed')
   .addOption(
     new Option('--grading [parts...]', 'measure only grading and the start of a chapter').choices(
-      partNames,
+      commandBenchmarkNames,
     ),
   )
   .option(
@@ -142,34 +151,51 @@ export const bench = createCommand(
     positiveIntegerUpTo(99),
   )
   .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
-  .action(async (flags: Flags) => {
-    const { grading, rounds, quick, waits } = flags;
-    if (waits) return benchWaits(waits === true ? undefined : checkoutAt(waits), rounds);
-    if (flags.capstones) return benchCapstones(flags.capstones);
-    if (flags.stepper) return benchStepper(quick && 1);
-    if (flags.logs) return benchLogs(quick && 10);
-    if (flags.stress) return benchStress();
-    if (flags.virtualTime) return benchVirtualTime();
-    if (flags.watch) return benchWatch({ isShort: quick === true });
-    if (grading) {
-      return benchCommands(grading === true ? partNames : grading, rounds ?? (quick && 1));
-    }
-    if (flags.notebook) return benchNotebook();
-    if (flags.cluster) return benchCluster();
-    if (quick) {
-      await benchSimulation(1, 0.01);
-      return benchCommands(['start', '3'], 1);
-    }
-    await benchSimulation(rounds ?? usualRounds, 1);
-    benchLogs();
-    benchStepper();
-    await benchCommands(partNames, rounds);
-    await benchWaits(undefined, rounds);
-    await benchWatch();
-    await benchStress();
-    await benchVirtualTime();
-    await benchCluster();
-    await benchNotebook();
-  });
+  .action(runBenchmarks);
+
+async function runBenchmarks(flags: Flags): Promise<void> {
+  const { grading, rounds, quick, waits } = flags;
+
+  if (waits) {
+    const otherCheckout = waits === true ? undefined : resolveCheckout(waits);
+    return benchWaits(otherCheckout, rounds);
+  }
+  if (flags.capstones) return benchCapstones(flags.capstones);
+  if (flags.stepper) return benchStepper(quick ? { chapterCount: 1 } : {});
+  if (flags.logs) return benchLogs(quick ? { gridCount: 10 } : {});
+  if (flags.stress) return benchStress();
+  if (flags.virtualTime) return benchVirtualTime();
+  if (flags.watch) return benchWatch({ isShort: quick === true });
+  if (grading) {
+    const names = grading === true ? commandBenchmarkNames : grading;
+    const quickRounds = quick ? 1 : undefined;
+    return benchCommands(names, rounds ?? quickRounds);
+  }
+  if (flags.notebook) return benchNotebook();
+  if (flags.cluster) return benchCluster();
+
+  return quick ? benchQuickSample() : benchEverything(rounds);
+}
+
+async function benchQuickSample(): Promise<void> {
+  const rounds = 1;
+  const workFraction = 0.01;
+  await benchSimulation(rounds, workFraction);
+  await benchCommands(['start', '3'], rounds);
+}
+
+/** Without `rounds`, each benchmark uses its own default. */
+async function benchEverything(rounds: number | undefined): Promise<void> {
+  await benchSimulation(rounds ?? defaultRounds);
+  benchLogs();
+  benchStepper();
+  await benchCommands(commandBenchmarkNames, rounds);
+  await benchWaits(undefined, rounds);
+  await benchWatch();
+  await benchStress();
+  await benchVirtualTime();
+  await benchCluster();
+  await benchNotebook();
+}
 
 if (require.main === module) void runAsMain(bench);

@@ -1,12 +1,17 @@
-// Adds to dist/ what only a package needs: the declarations of its types, and the website.
+// Adds to dist/ what only the packaged project needs: the type declarations and the website.
+// bin/prepare.js runs this file during an install or `npm pack`, after it has compiled the sources.
 
 const { execFileSync } = require('node:child_process');
 const { isAbsolute, join, relative } = require('node:path');
 
 const root = join(__dirname, '..');
 
-/** TypeScript 7 is several times as fast, but npm doesn't have one for every computer. */
-function fastestCompiler() {
+/**
+ * Returns the program and first arguments that run `tsc`. The native TypeScript 7 is several times
+ * as fast, but npm has no build of it for some platforms, so the JavaScript compiler is the
+ * fallback.
+ */
+function findCompilerCommand() {
   const { platform, arch } = process;
   try {
     const manifest = require.resolve(`@typescript/typescript-${platform}-${arch}/package.json`);
@@ -16,15 +21,16 @@ function fastestCompiler() {
   }
 }
 
-const [compiler, ...script] = fastestCompiler();
-execFileSync(compiler, [...script, '-p', join(__dirname, 'tsconfig.types.json')], {
+const [compiler, ...compilerArgs] = findCompilerCommand();
+execFileSync(compiler, [...compilerArgs, '-p', join(__dirname, 'tsconfig.types.json')], {
   stdio: 'inherit',
 });
 
-// A checkout builds the website when it is opened, so installing its own dependencies need not wait for that.
-const { npm_command: command = '', INIT_CWD: typedIn = root } = process.env;
-// On Windows, the way to another drive is an absolute path.
-const way = relative(root, typedIn);
-const isOwnInstall =
-  ['ci', 'install'].includes(command) && !way.startsWith('..') && !isAbsolute(way);
-if (!isOwnInstall) void require('../dist/apps/website/html/site.js').buildSiteOfPackage();
+// A checkout builds the website when it is opened, so installing the checkout's dependencies need
+// not wait for it. npm sets INIT_CWD to the folder in which the user ran npm.
+const { npm_command: npmCommand = '', INIT_CWD: invokedIn = root } = process.env;
+const relativePath = relative(root, invokedIn);
+// On Windows, the relative path to another drive is an absolute path.
+const isInsideCheckout = !relativePath.startsWith('..') && !isAbsolute(relativePath);
+const isInstallingCheckout = ['ci', 'install'].includes(npmCommand) && isInsideCheckout;
+if (!isInstallingCheckout) void require('../dist/apps/website/html/site.js').buildSiteOfPackage();

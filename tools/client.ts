@@ -1,3 +1,4 @@
-// The client of a real cluster, under the path that scripts import.
+// Keeps a public import path working: scripts import the database's client from
+// `raft-notebook/tools/client.ts` (see docs/api.md). Don't move this file.
 
 export { Client } from '../apps/database/client.ts';

@@ -1,4 +1,6 @@
-// `npm run generate`: writes the generated files again, all of them or only some kinds.
+// `npm run generate` rewrites the committed files that are derived from others, such as the
+// exercises, the traces, and parts of the manual. Each kind of file has a generator that returns
+// texts by path, and this command writes the texts that differ from what is on disk.
 
 import { mkdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -11,23 +13,26 @@ import { packageRoot } from '../lib/root.ts';
 import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
 import { readProjectFileIfExists } from '../apps/website/markdown/files.ts';
 
-/** In this order, because each kind is made from those before it. Each is loaded only after those are written. */
+/**
+ * The generators run in this order, because a kind may be made from the files of earlier kinds. For
+ * the same reason, each generator is imported only after those files are written.
+ */
 export const kinds = {
-  types: async () => (await import('./types.ts')).typeFiles(),
-  exercises: async () => (await import('./exercises.ts')).exerciseFiles(),
+  types: async () => (await import('./types.ts')).generateTypeFiles(),
+  exercises: async () => (await import('./exercises.ts')).generateExerciseFiles(),
   myths: async () =>
     (await import('../apps/website/markdown/myth-traces.ts')).generateMythTraceFiles(),
-  harm: async () => (await import('./harm.ts')).harmFiles(),
+  harm: async () => (await import('./harm.ts')).generateHarmFiles(),
   points: async () => (await import('../apps/grader/course/points.ts')).generatePointsFiles(),
-  zoo: async () => (await import('./zoo-results.ts')).zooPageFiles(),
-  suites: async () => (await import('./suites.ts')).suiteFiles(),
+  zoo: async () => (await import('./zoo-results.ts')).generateZooPage(),
+  suites: async () => (await import('./suites.ts')).generateSuiteFiles(),
   'what-breaks': async () =>
     (await import('../apps/website/markdown/known-findings.ts')).generateWhatBreaksData(),
   programs: async () =>
     (await import('../apps/website/markdown/one-file.ts')).generateSingleFileRafts(),
   pages: async () =>
     (await import('../apps/website/markdown/walkthroughs.ts')).generateWalkthroughFiles(),
-  samples: async () => (await import('./samples.ts')).sampleFiles(),
+  samples: async () => (await import('./samples.ts')).generateSampleFiles(),
 } satisfies Record<string, () => Promise<GeneratedFiles>>;
 
 export const generate = createCommand('npm run generate --', 'Writes the generated files again.')
@@ -36,42 +41,55 @@ export const generate = createCommand('npm run generate --', 'Writes the generat
       Object.keys(kinds),
     ),
   )
-  .action(async (asked: readonly string[]) => {
-    await expectTrueStories();
-    for (const [kind, make] of Object.entries(kinds)) {
-      if (asked.length > 0 && !asked.includes(kind)) continue;
-      const files = await make();
+  .action(async (requestedKinds: readonly string[]) => {
+    await assertScenariosSurviveEdits();
+    for (const [kind, generateKind] of Object.entries(kinds)) {
+      if (requestedKinds.length > 0 && !requestedKinds.includes(kind)) continue;
+
+      const files = await generateKind();
       const changed = [...files].filter(([file, text]) => text !== readProjectFileIfExists(file));
-      await writeAll(changed);
+      await writeOrDeleteFiles(changed);
       console.log(`${kind}: ${changed.length} of ${files.size} files changed`);
     }
   });
 
-/** An edit that breaks a story must not get into the exercises, which are written long before the pages would fail. */
-async function expectTrueStories(): Promise<void> {
-  const edited = listEditedRuleFiles();
-  if (edited.length === 0) return;
+/**
+ * If somebody has edited the chapters' rules, throws unless each scenario (a scripted run in a
+ * lesson) still goes as its lesson says. Generating the pages would fail too, but by then the
+ * broken rules would have been copied into the exercises.
+ */
+async function assertScenariosSurviveEdits(): Promise<void> {
+  const editedFiles = listEditedRuleFiles();
+  if (editedFiles.length === 0) return;
+
   const { chapters } = await import('../chapters/chapters.ts');
-  const { assertStoryStillHolds: expectTrueStory } =
-    await import('../lib/stepper/edits/edited-chapter.ts');
+  const { assertStoryStillHolds } = await import('../lib/stepper/edits/edited-chapter.ts');
   const { guardChapter } = await import('../lib/stepper/edits/guarded-node.ts');
-  for (const chapter of chapters.map((each) => guardChapter(each, edited))) {
-    for (const scenario of chapter.scenarios) expectTrueStory(chapter, scenario, edited);
+
+  for (const chapter of chapters.map((original) => guardChapter(original, editedFiles))) {
+    for (const scenario of chapter.scenarios) assertStoryStillHolds(chapter, scenario, editedFiles);
   }
 }
 
-/** Writes and deletes all of these files. Ctrl-C has to wait, so that it leaves nothing half done. */
-async function writeAll(files: readonly (readonly [string, string | undefined])[]): Promise<void> {
-  const end = () => process.exit(130);
-  process.on('SIGINT', end);
+/** A file whose text is undefined is deleted. Ctrl-C takes effect only after the last file. */
+async function writeOrDeleteFiles(
+  files: readonly (readonly [string, string | undefined])[],
+): Promise<void> {
+  // A listener stops SIGINT from killing the process at once, and it can't run during the
+  // synchronous loop. 130 is the conventional exit code after SIGINT.
+  const exitAsInterrupted = () => process.exit(130);
+  process.on('SIGINT', exitAsInterrupted);
+
   for (const [file, text] of files) {
     const path = join(packageRoot, file);
     mkdirSync(dirname(path), { recursive: true });
     if (text === undefined) rmSync(path);
     else writeAtomically(path, text);
   }
+
+  // Give a pending SIGINT its turn before the listener is removed.
   await setImmediate();
-  process.off('SIGINT', end);
+  process.off('SIGINT', exitAsInterrupted);
 }
 
 if (require.main === module) void runAsMain(generate);

@@ -1,5 +1,7 @@
-// Records the run in traces/etcd, which needs Go and etcd's source. Generating its page needs neither.
-// Build the adapter as starters/etcd/README.md says, and then: npx tsx tools/record-etcd.ts
+// Records the run in traces/etcd, which shows why etcd's heartbeats cap the commit index. The nodes
+// run etcd's real Raft library behind our adapter, which can plant a bug that removes the cap.
+// Recording needs Go and etcd's source, but generating the page from the trace needs neither. Build
+// the adapter as starters/etcd/README.md says, and then run: npx tsx tools/record-etcd.ts
 
 import { join } from 'node:path';
 import { etcdTraceFile } from '../apps/website/markdown/etcd-page.ts';
@@ -12,7 +14,10 @@ import { writeAtomically } from '../lib/trace/files.ts';
 import { formatTrace } from '../lib/trace/format.ts';
 import type { Trace } from '../lib/trace/trace.ts';
 
-/** The steps to which the grader shortened its failing run, with captions. */
+/**
+ * The steps to which the grader shortened the bug's failing run. `turningPoint` and `mainPoint`
+ * attach a title and a caption to the latest step.
+ */
 function script(run: Run): void {
   run.timeout('A');
   run.roundTrip('RequestVote', 'A', 'B');
@@ -21,6 +26,7 @@ function script(run: Run): void {
     'Only A has x=1',
     'A leads term 1. Its log has the no-op that a new etcd leader appends, and a client’s x=1 at index 2. No follower has either entry, so neither is committed.',
   );
+
   run.timeout('B');
   run.roundTrip('RequestVote', 'B', 'C');
   run.roundTrip('AppendEntries', 'B', 'C');
@@ -31,11 +37,13 @@ function script(run: Run): void {
     'B commits x=2 at the same index',
     'A stalls, and messages to and from it are delayed. B wins term 2 with C’s vote, and commits x=2 at index 2, because B and C are a quorum. So far, nothing is wrong: A’s x=1 is stale, and B would overwrite it.',
   );
+
   run.timeout('B', 'heartbeat');
   run.turningPoint(
     'The heartbeat to A says too much',
     'A has acknowledged none of B’s entries, so B’s matchIndex for A is 0, and etcd puts a commit index of 0 into that heartbeat. Our bug raises it to B’s own commit index, 2.',
   );
+
   run.deliver('Heartbeat', 'B', 'A');
   run.mainPoint(
     'A applies x=1, where B applied x=2',
@@ -43,13 +51,16 @@ function script(run: Run): void {
   );
 }
 
-/** `command` starts the adapter. The header has a violation if the run breaks State Machine Safety. */
+/**
+ * `command` starts the adapter. If the run breaks State Machine Safety, the trace's header has that
+ * violation.
+ */
 export function recordHeartbeat(command: string): Trace {
   const node = new ProcessNode({ command, folder: join(packageRoot, 'starters/etcd') });
   try {
     const { trace, run } = recordRun(
       {
-        // The grader judges Figure 2 by this chapter.
+        // The grader uses this chapter for a Raft that implements the paper's Figure 2.
         chapter: '08-persistence',
         scenario: 'uncapped-heartbeat',
         title: 'Why etcd’s heartbeat caps the commit index',
@@ -60,6 +71,7 @@ export function recordHeartbeat(command: string): Trace {
       { nodes: ['A', 'B', 'C'], properties: [stateMachineSafety] },
       script,
     );
+
     const { violation } = run;
     return { ...trace, header: { ...trace.header, ...(violation && { violation }) } };
   } finally {

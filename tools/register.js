@@ -1,28 +1,35 @@
-// `node --require ./tools/register.js` lets Node load TypeScript files. They run as fast as those in dist/, which they don't under tsx.
+// `node --require ./tools/register.js` lets Node load TypeScript files. The tests and generators
+// use it instead of tsx, because it compiles files as for dist/, and that code runs faster.
+// Compiled files are cached by a hash of their source and of the compiler.
 
 const { createHash } = require('node:crypto');
 const { existsSync, readFileSync } = require('node:fs');
 const { basename, join } = require('node:path');
-const { write } = require('./compile.js');
+const { writeAtomically } = require('./compile.js');
 const { transform } = require('./transform.js');
 
-const compiler =
+const compilerIdentity =
   require('esbuild/package.json').version + readFileSync(join(__dirname, 'transform.js'));
 
 process.setSourceMapsEnabled(true);
 
-function load(module, path) {
+function loadTypeScript(module, path) {
   const text = readFileSync(path, 'utf8');
-  // With a relative name in the source map, a copy of the checkout can use the same cache.
+  // The source map gets no absolute path, so that a copy of the checkout can use the same cache.
   const name = basename(path);
-  const hash = createHash('sha256').update(`${compiler}\0${name}\0${text}`).digest('hex');
-  const cached = join('node_modules/.cache/raft-notebook', `${hash}.js`);
-  const file = join(__dirname, '..', cached);
-  if (!existsSync(file)) {
-    write(cached, transform(text, name, { sourcemap: 'inline', sourcesContent: false }));
+  const hash = createHash('sha256').update(`${compilerIdentity}\0${name}\0${text}`).digest('hex');
+
+  const cacheFile = join('node_modules/.cache/raft-notebook', `${hash}.js`);
+  const absoluteCacheFile = join(__dirname, '..', cacheFile);
+  if (!existsSync(absoluteCacheFile)) {
+    writeAtomically(
+      cacheFile,
+      transform(text, name, { sourcemap: 'inline', sourcesContent: false }),
+    );
   }
-  module._compile(readFileSync(file, 'utf8'), path);
+
+  module._compile(readFileSync(absoluteCacheFile, 'utf8'), path);
 }
 
-require.extensions['.ts'] = load;
-require.extensions['.tsx'] = load;
+require.extensions['.ts'] = loadTypeScript;
+require.extensions['.tsx'] = loadTypeScript;

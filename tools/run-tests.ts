@@ -1,4 +1,5 @@
-// Runs test files in a process of `npm test`, which names them one by one, and gets their results as messages.
+// A worker process of `npm test`. It asks its parent (test-processes.ts) for one test file at a
+// time, runs the file's tape tests, and sends back what happens as messages.
 
 import { once } from 'node:events';
 import { resolve, sep } from 'node:path';
@@ -8,13 +9,19 @@ import { packageRoot } from '../lib/root.ts';
 import type { TestJob } from './test-files.ts';
 import { formatShard } from './test-files.ts';
 
-/** What this process tells `npm test`. With `next`, it asks for a file. */
+/**
+ * A message to the parent:
+ * - `next` asks for a file, and has the counts of the file that has just ended.
+ * - `test` has the name of a test that begins.
+ * - `comment` has the text of a `t.comment`.
+ * - `failure` describes a failed assertion.
+ */
 export type TestEvent =
   | { readonly type: 'next'; readonly passed: number; readonly skipped: number }
   | { readonly type: 'test' | 'comment' | 'failure'; readonly text: string };
 
 /** A row of tape's object stream. A comment is a plain string there. */
-interface Row {
+interface TapeRow {
   readonly type: 'test' | 'assert' | 'end';
   readonly name: string;
   readonly ok?: boolean;
@@ -23,42 +30,54 @@ interface Row {
   readonly expected?: unknown;
   readonly actual?: unknown;
   readonly error?: unknown;
+  /** The source location of the assertion. */
   readonly at?: string;
 }
 
-const tell = (event: TestEvent) => process.send?.(event);
+const sendToParent = (event: TestEvent) => process.send?.(event);
 
-function sayFailure({ name, operator, expected, actual, error, at }: Row): string {
+function describeFailure({ name, operator, expected, actual, error, at }: TapeRow): string {
   if (operator === 'fail') return name;
   if (operator === 'error') return inspect(error ?? actual);
-  const say = (value: unknown) => inspect(value, { depth: 6, maxStringLength: 4000 });
-  const values =
-    operator === 'ok' ? [] : [`expected: ${say(expected)}`, `actual:   ${say(actual)}`];
-  // The default name of a failed match repeats its whole input.
-  return [
-    name.replace(/ Input: [^]*/, ''),
-    ...values,
-    ...(at ? [`at ${at.replaceAll(packageRoot + sep, '')}`] : []),
-  ].join('\n');
+
+  const formatValue = (value: unknown) => inspect(value, { depth: 6, maxStringLength: 4000 });
+  const isComparison = operator !== 'ok';
+
+  // The default name of a failed `t.match` repeats its whole input.
+  const lines = [name.replace(/ Input: [^]*/, '')];
+  if (isComparison) {
+    lines.push(`expected: ${formatValue(expected)}`, `actual:   ${formatValue(actual)}`);
+  }
+  if (at) lines.push(`at ${at.replaceAll(packageRoot + sep, '')}`);
+  return lines.join('\n');
 }
 
+/** The counts of the current file. */
 let counts = { passed: 0, skipped: 0 };
 
-test.createStream({ objectMode: true }).on('data', (row: Row | string) => {
-  if (typeof row === 'string') tell({ type: 'comment', text: row });
+test.createStream({ objectMode: true }).on('data', (row: TapeRow | string) => {
+  if (typeof row === 'string') sendToParent({ type: 'comment', text: row });
   else if (row.skip) counts.skipped++;
-  else if (row.type === 'test') tell({ type: 'test', text: row.name });
+  else if (row.type === 'test') sendToParent({ type: 'test', text: row.name });
   else if (row.ok) counts.passed++;
-  else if (row.type === 'assert') tell({ type: 'failure', text: sayFailure(row) });
+  else if (row.type === 'assert') sendToParent({ type: 'failure', text: describeFailure(row) });
 });
 
-/** Adds the tests of the next file, so that they run after this one. */
+/**
+ * Loads the next file. This function runs as a tape test, so an error while loading fails that
+ * test. It queues itself again behind the file's tests, and so asks for another file when they are
+ * done.
+ */
 async function addNextFile(): Promise<void> {
-  const named = once(process, 'message');
-  tell({ type: 'next', ...counts });
+  const reply = once(process, 'message');
+  sendToParent({ type: 'next', ...counts });
   counts = { passed: 0, skipped: 0 };
-  const [{ file, part = { number: 1, count: 1 } }] = (await named) as [TestJob];
+
+  const [{ file, part = { number: 1, count: 1 } }] = (await reply) as [TestJob];
+  // An empty path means that no files are left. With no more tests queued, tape finishes.
   if (file === '') return;
+
+  // A slow file is split into parts, and test/tiers.ts picks its cases by this variable.
   process.env.TESTS_PART = formatShard(part);
   try {
     const path = require.resolve(resolve(packageRoot, file));

@@ -1,5 +1,7 @@
-// Rewrites the sample output in the README and in docs/grading.md, by running the commands that they show.
-// An excerpt is chosen by its position or by TAP's syntax, never by our words, so that it survives a rewording.
+// Keeps the sample output in README.md and docs/grading.md true, by running the commands that those
+// pages show. The sample student, Ada, hands in a faulty solution of chapter 3 as ada.ts. Excerpts
+// are chosen by position or by the syntax of TAP (the test output format), never by our wording, so
+// that they survive a rewording.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,7 +17,10 @@ import { stripStyles } from '../lib/terminal/text.ts';
 import { parseTrace } from '../lib/trace/format.ts';
 import { forgetful } from '../test/grading-guide.ts';
 
-export async function sampleFiles(): Promise<GeneratedFiles> {
+/** The exit code of `grade` and `test` for a submission that fails. */
+const failureExitCode = 1;
+
+export async function generateSampleFiles(): Promise<GeneratedFiles> {
   const folder = mkdtempSync(join(tmpdir(), 'raft-samples-'));
   try {
     return new Map([
@@ -28,56 +33,83 @@ export async function sampleFiles(): Promise<GeneratedFiles> {
 }
 
 async function rewriteReadme(page: string, folder: string): Promise<string> {
-  const [step = '', suite = ''] = page.match(/(?<=^\$ ).*/gm) ?? [];
-  // The submission must not be written into the checkout.
+  // The README shows two commands, each on a line that starts with "$ ".
+  const [stepCommand = '', testCommand = ''] = page.match(/(?<=^\$ ).*/gm) ?? [];
+
+  // The command runs in the checkout, but the submission must not be written there.
   writeFileSync(join(folder, 'ada.ts'), forgetful);
-  const tap = run(suite.replace('ada.ts', `"${join(folder, 'ada.ts')}"`), packageRoot, 1);
+  const tap = runInShell(
+    testCommand.replace('ada.ts', `"${join(folder, 'ada.ts')}"`),
+    packageRoot,
+    failureExitCode,
+  );
   return fillSamples(page, [
-    [`$ ${step}`, await drawStep(step)],
-    [`$ ${suite}`, excerpt(tap, /^not ok .*/m, startOfVerdict)],
+    [`$ ${stepCommand}`, await drawStep(stepCommand)],
+    [`$ ${testCommand}`, buildExcerpt(tap, /^not ok .*/m, startOfVerdict)],
   ]);
 }
 
 function rewriteGuide(page: string, folder: string): string {
-  const [grade = '', story = '', suite = ''] = page.match(/(?<=^npx raft-notebook ).*/gm) ?? [];
-  const type = (args: string, exitCode = 0) =>
-    run(
+  // The guide shows three commands: grade, export the failing run as Markdown, and test.
+  const [gradeCommand = '', exportCommand = '', testCommand = ''] =
+    page.match(/(?<=^npx raft-notebook ).*/gm) ?? [];
+  const runCli = (args: string, expectedExitCode = 0) =>
+    runInShell(
       `"${process.execPath}" "${join(packageRoot, 'bin/raft-notebook.js')}" ${args}`,
       folder,
-      exitCode,
+      expectedExitCode,
     );
+
+  // The second paragraph that `grade` prints lists the tests, and the rest is the verdict.
+  // The export must come second, because it reads a trace that `grade` has written.
   writeFileSync(join(folder, 'ada.ts'), forgetful);
-  const [, list = '', ...verdict] = type(grade, 1).split('\n\n');
-  const written = type(story);
-  const tap = excerpt(
-    type(suite, 1),
-    /^.*\n.*/,
-    /^not ok [^]*?stack: .*/m,
+  const [, testList = '', ...verdict] = runCli(gradeCommand, failureExitCode).split('\n\n');
+  const exportOutput = runCli(exportCommand);
+  const tap = buildExcerpt(
+    runCli(testCommand, failureExitCode),
+    firstTwoLines,
+    firstFailureUpToStack,
     startOfVerdict,
-    /(?<=^ +\.\.\.\n#.*\n)ok .* # SKIP .*/m,
+    skippedTestAfterFailure,
     closingComments,
-    /^# pass[^]*/m,
+    totals,
   );
+
+  // The last sample is the final paragraph of the output after Ada has fixed her mistake.
   writeFileSync(join(folder, 'ada.ts'), readPackageFile('chapters/03-voting/voting.ts'));
-  const fixed = type(grade).split('\n\n').slice(-1);
+  const fixedSummary = runCli(gradeCommand).split('\n\n').slice(-1);
   return fillSamples(page, [
-    ['…', list, '…'],
+    ['…', testList, '…'],
     [verdict.join('\n\n')],
-    [written],
+    [exportOutput],
     [tap],
-    ['…', ...fixed],
+    ['…', ...fixedSummary],
   ]);
 }
 
-/** The first four lines of the first failure in TAP. */
+const firstTwoLines = /^.*\n.*/;
+
+/** From the first "not ok" to the line "stack: …" in its details. */
+const firstFailureUpToStack = /^not ok [^]*?stack: .*/m;
+
+/** An "ok … # SKIP …" that follows the end of a failure's details ("  ...") and one comment. */
+const skippedTestAfterFailure = /(?<=^ +\.\.\.\n#.*\n)ok .* # SKIP .*/m;
+
+/** From "# pass" to the end. */
+const totals = /^# pass[^]*/m;
+
+/** The first four lines of the grader's explanation, which follows "stack:" in a failure. */
 const startOfVerdict = /(?<=stack: .*\n).*(\n {6}.*){0,3}/;
 
-/** The last four comments above TAP's plan. */
+/** The last four comments above TAP's plan, which is a line such as "1..12". */
 const closingComments = /^(#.*\n){3}#.*(?=\n+1\.\.)/m;
 
-/** What this command shows in a terminal, without the heading and the keys. */
+/**
+ * Returns the screen that a command such as `npx tsx chapters/06-partitions/run.ts --scenario
+ * healed --step 9` shows in a terminal, without the heading at the top and the keys at the bottom.
+ */
 async function drawStep(command: string): Promise<string> {
-  const [, name = '', scenario, step] = find(
+  const [, name = '', scenario, step] = matchOrThrow(
     /(\d[\w-]+)\/run\.ts --scenario (\S+) --step (\d+)/,
     command,
   );
@@ -86,16 +118,18 @@ async function drawStep(command: string): Promise<string> {
     await loadChapterByName(parseChapterName(name)),
     parseTrace(readPackageFile(file), file),
   );
+
   const view = createStepperView(0, findStopOfStep(loaded.stops, Number(step)));
-  const { lines } = drawStepperScreen(loaded, view, 1, { columns: 80, rows: 24 });
+  const runCount = 1;
+  const { lines } = drawStepperScreen(loaded, view, runCount, { columns: 80, rows: 24 });
   return lines
     .slice(2, -2)
     .map((line) => stripStyles(line).trimEnd())
     .join('\n');
 }
 
-function run(command: string, cwd: string, exitCode: number): string {
-  // After an npm script, our command would work in the checkout.
+function runInShell(command: string, cwd: string, expectedExitCode: number): string {
+  // If the command saw the variable of an npm script, it would work in the checkout, not in `cwd`.
   const env = { ...process.env, npm_package_name: '', FORCE_COLOR: '0' };
   const { status, stdout, stderr } = spawnSync(command, {
     cwd,
@@ -103,33 +137,41 @@ function run(command: string, cwd: string, exitCode: number): string {
     shell: true,
     encoding: 'utf8',
   });
-  if (status !== exitCode) {
-    throw new Error(`${command} ended with ${status}, not ${exitCode}:\n${stdout}${stderr}`);
+  if (status !== expectedExitCode) {
+    throw new Error(
+      `${command} ended with ${status}, not ${expectedExitCode}:\n${stdout}${stderr}`,
+    );
   }
   return stdout.trimEnd();
 }
 
-function find(pattern: RegExp, text: string): RegExpExecArray {
-  const found = pattern.exec(text);
-  if (!found) throw new Error(`A sample needs ${pattern}, which is not in:\n${text}`);
-  return found;
+function matchOrThrow(pattern: RegExp, text: string): RegExpExecArray {
+  const match = pattern.exec(text);
+  if (!match) throw new Error(`A sample needs ${pattern}, which is not in:\n${text}`);
+  return match;
 }
 
-/** The lines that each pattern matches first, with `…` in place of all others. */
-function excerpt(output: string, ...patterns: RegExp[]): string {
+/**
+ * Keeps the first match of each pattern, and puts `…` in place of all other lines. The patterns
+ * must match whole lines, and be in the order of their matches.
+ */
+function buildExcerpt(output: string, ...patterns: RegExp[]): string {
   const parts: string[] = [];
-  let next = 0;
+  let nextOffset = 0;
   for (const pattern of patterns) {
-    const { 0: lines, index } = find(pattern, output);
-    if (index > next) parts.push('…');
+    const match = matchOrThrow(pattern, output);
+    const [lines] = match;
+    if (match.index > nextOffset) parts.push('…');
     parts.push(lines);
-    next = index + lines.length + 1;
+    nextOffset = match.index + lines.length + 1;
   }
-  if (next < output.length) parts.push('…');
+  if (nextOffset < output.length) parts.push('…');
   return parts.join('\n');
 }
 
-/** Replaces the page's blocks of `text` and `console`, in order. */
+/**
+ * Replaces the contents of the page's `text` and `console` code blocks with the samples, in order.
+ */
 function fillSamples(page: string, samples: readonly (readonly string[])[]): string {
   const blocks = /(?<=^```(?:text|console)\n)[^]*?(?=^```)/gm;
   if (page.match(blocks)?.length !== samples.length) {
@@ -137,6 +179,7 @@ function fillSamples(page: string, samples: readonly (readonly string[])[]): str
       `tools/samples.ts expects ${samples.length} samples in "${page.split('\n')[0]}".`,
     );
   }
+
   const texts = samples.map((lines) =>
     lines
       .join('\n')

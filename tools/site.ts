@@ -1,4 +1,4 @@
-// `npm run site`: builds the pages as a plain website in site/, which also opens without a server.
+// `npm run site` builds the pages as a static website in site/, which also opens without a server.
 
 import { renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,13 +10,17 @@ export const site = createCommand(
   'npm run site --',
   'Builds the pages as a website in the folder site/.',
 ).action(async () => {
-  const finished = join(packageRoot, 'site');
-  const unfinished = join(packageRoot, 'site.part');
-  // GitHub sets both where it builds the website.
-  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: name } = process.env;
-  await buildSite(unfinished, { repository: server && name && `${server}/${name}` });
-  rmSync(finished, { recursive: true, force: true });
-  renameSync(unfinished, finished);
+  const siteFolder = join(packageRoot, 'site');
+  const temporaryFolder = join(packageRoot, 'site.part');
+
+  // GitHub Actions sets both variables. Elsewhere, the URL of the repository is unknown.
+  const { GITHUB_SERVER_URL: server, GITHUB_REPOSITORY: repositoryName } = process.env;
+  const repository = server && repositoryName && `${server}/${repositoryName}`;
+  await buildSite(temporaryFolder, { repository });
+
+  // The old website is replaced only after the build has succeeded.
+  rmSync(siteFolder, { recursive: true, force: true });
+  renameSync(temporaryFolder, siteFolder);
 });
 
 if (require.main === module) void runAsMain(site);

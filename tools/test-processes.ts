@@ -1,5 +1,8 @@
-// Runs test files in a process for each core, and kills a test that hangs together with the processes that it has started.
+// Runs test files in worker processes (run-tests.ts), one for each core. A worker asks for a job,
+// which is a file or a part of a file, whenever it is idle. A worker that crashes or hangs fails
+// its job and is replaced. A hanging worker is killed with all the processes that it has started.
 
+import type { ChildProcess } from 'node:child_process';
 import { fork, spawnSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { killProcessTree } from '../lib/grader/sandbox/command.ts';
@@ -10,66 +13,123 @@ import type { TestJob } from './test-files.ts';
 import type { FileResult } from './test-report.ts';
 
 export interface RunOptions {
-  /** How long one test may take. The limit is kept out here, because a test that waits in `spawnSync` can't run a timer. */
+  /**
+   * How long one test may take. The parent enforces the limit, because a worker that is blocked in
+   * `spawnSync` can't run a timer.
+   */
   readonly testLimitSeconds: number;
   /** Ends the run. The files that are running fail, and the others get no result. */
   readonly stopped?: AbortSignal;
   readonly onResult: (result: FileResult, job: TestJob) => void;
 }
 
-/** Runs test files, and hands over the result of each when it ends. */
+/** Runs the jobs, and calls `onResult` for each job when it ends. */
 export async function runFiles(jobs: readonly TestJob[], options: RunOptions): Promise<void> {
   const waiting = [...jobs];
-  const runAll = async () => {
+  const keepWorkerRunning = async () => {
     // If a file ends its process, another process runs the files that are left.
-    while (waiting.length > 0 && !options.stopped?.aborted) await runProcess(waiting, options);
+    while (waiting.length > 0 && !options.stopped?.aborted) await runWorker(waiting, options);
   };
-  await Promise.all(Array.from({ length: Math.min(jobs.length, availableParallelism()) }, runAll));
+  await Promise.all(
+    Array.from({ length: Math.min(jobs.length, availableParallelism()) }, keepWorkerRunning),
+  );
 }
 
-/** Tells a process to end. */
-const noJob: TestJob = { file: '' };
+/** The empty path tells a worker to exit. */
+const stopJob: TestJob = { file: '' };
 
 const emptyResult = ({ file }: TestJob): FileResult => ({
-  ...{ file, passed: 0, skipped: 0, seconds: 0 },
-  ...{ failures: [], comments: [], output: '' },
+  file,
+  passed: 0,
+  skipped: 0,
+  seconds: 0,
+  failures: [],
+  comments: [],
+  output: '',
 });
 
 export const v8Flags = [
-  // Judging makes much short-lived garbage.
+  // Grading makes much short-lived garbage, so it helps to enlarge the young generation.
   '--max-semi-space-size=64',
   ...lateOptimizationFlags,
 ];
 
-/** Runs the waiting files in one process, which asks for the next one when it has time. */
-const runProcess = (waiting: TestJob[], options: RunOptions): Promise<void> =>
+function forkWorker(): ChildProcess {
+  return fork(`${packageRoot}/tools/run-tests.ts`, {
+    cwd: packageRoot,
+    execArgv: [...v8Flags, '--require', `${packageRoot}/tools/register.js`],
+    env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+    // The worker leads a process group, in which we can find descendants whose parent has ended.
+    detached: process.platform !== 'win32',
+  });
+}
+
+/** Starts a worker, and gives it jobs from the shared queue `waiting`. Resolves when it ends. */
+const runWorker = (waiting: TestJob[], options: RunOptions): Promise<void> =>
   new Promise((resolve) => {
     const { testLimitSeconds, stopped, onResult } = options;
-    const child = fork(`${packageRoot}/tools/run-tests.ts`, {
-      cwd: packageRoot,
-      execArgv: [...v8Flags, '--require', `${packageRoot}/tools/register.js`],
-      env: { ...process.env, NODE_TAPE_NO_ONLY_TEST: 'true' },
-      stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
-      // In a process group of its own, we can still find a process whose parent has ended.
-      detached: process.platform !== 'win32',
-    });
-    let job = waiting.shift() ?? noJob;
-    let result = emptyResult(job);
-    let running = 'the test runner starts';
-    let startMs: number | undefined;
-    let hasRunAll = false;
-    let whyKilled: string | undefined;
-    // After a failed assertion, tape exits with 1. That is no second failure.
-    let expectedCode = 0;
+    const child = forkWorker();
 
-    function kill(why: string): void {
+    // The first job is taken at once, so that a worker that fails to start has a job to fail.
+    let job = waiting.shift() ?? stopJob;
+    let result = emptyResult(job);
+    // Undefined until the worker has asked for its first job.
+    let jobStartMs: number | undefined;
+    // A failure is reported under this name. Outside of tests, the name describes the phase.
+    let currentTest = 'the test runner starts';
+    let hasFinishedLastJob = false;
+    let killReason: string | undefined;
+    let expectedExitCode = 0;
+
+    function kill(reason: string): void {
       const commands = child.pid === undefined ? [] : killWithDescendants(child.pid);
       const list = commands.length > 0 ? ['These processes were still running:', ...commands] : [];
-      whyKilled ??= [why, ...list].join('\n');
+      killReason ??= [reason, ...list].join('\n');
       // A process that has left the group may hold the pipes open, and `close` waits for them.
       for (const stream of [child.stdout, child.stderr]) stream?.destroy();
     }
-    const limit = setTimeout(
+
+    function sendJob(): void {
+      jobStartMs = performance.now();
+      child.send(job);
+    }
+
+    function answerJobRequest(request: Extract<TestEvent, { type: 'next' }>): void {
+      if (jobStartMs === undefined) {
+        sendJob();
+        return;
+      }
+
+      // Each later request means that the current job is done, and has its counts.
+      result = { ...result, ...request, seconds: (performance.now() - jobStartMs) / 1000 };
+      hasFinishedLastJob = waiting.length === 0;
+      if (hasFinishedLastJob) {
+        // The last result is held back until the worker ends, because work that a test has left
+        // behind can still fail.
+        currentTest = 'nothing fails after the last test';
+        child.send(stopJob);
+        return;
+      }
+
+      onResult(result, job);
+      job = waiting.shift() ?? stopJob;
+      result = emptyResult(job);
+      sendJob();
+    }
+
+    /** Returns undefined if the worker ended normally. */
+    function describeAbnormalEnd(code: number | null, signal: string | null): string | undefined {
+      if (killReason !== undefined) return killReason;
+
+      const cause = signal ?? `exit code ${code}`;
+      const ended = `Its process ended (${cause})`;
+      if (!hasFinishedLastJob) return `${ended} before all tests had run.`;
+      if (code === 0 || code === expectedExitCode) return undefined;
+      return `${ended}. The cause may also be in a file that the process ran earlier.`;
+    }
+
+    const testTimer = setTimeout(
       () => kill(`It did not end within ${testLimitSeconds} s.`),
       testLimitSeconds * 1000,
     );
@@ -77,67 +137,68 @@ const runProcess = (waiting: TestJob[], options: RunOptions): Promise<void> =>
     stopped?.addEventListener('abort', stop);
 
     for (const stream of [child.stdout, child.stderr]) {
-      stream?.setEncoding('utf8').on('data', (text: string) => (result.output += text));
+      stream?.setEncoding('utf8').on('data', (text: string) => {
+        result.output += text;
+      });
     }
+
     child.on('message', (event: TestEvent) => {
-      if (whyKilled !== undefined) return;
-      if (event.type === 'next') {
-        if (startMs !== undefined) {
-          result = { ...result, ...event, seconds: (performance.now() - startMs) / 1000 };
-          // The last result waits for the process to end, because work that a test has left behind can still fail.
-          hasRunAll = waiting.length === 0;
-          if (hasRunAll) {
-            running = 'nothing fails after the last test';
-            return void child.send(noJob);
-          }
-          onResult(result, job);
-          job = waiting.shift() ?? noJob;
-          result = emptyResult(job);
-        }
-        startMs = performance.now();
-        child.send(job);
-      } else if (event.type === 'test') {
-        running = event.text;
-        limit.refresh();
-      } else if (event.type === 'comment') result.comments.push(event.text);
-      else {
-        result.failures.push({ test: running, text: event.text });
-        expectedCode = 1;
+      if (killReason !== undefined) return;
+
+      switch (event.type) {
+        case 'next':
+          answerJobRequest(event);
+          break;
+        case 'test':
+          currentTest = event.text;
+          testTimer.refresh();
+          break;
+        case 'comment':
+          result.comments.push(event.text);
+          break;
+        case 'failure':
+          result.failures.push({ test: currentTest, text: event.text });
+          // After a failed assertion, tape exits with 1. That is not a second failure.
+          expectedExitCode = 1;
+          break;
       }
     });
+
     child.on('close', (code, signal) => {
-      clearTimeout(limit);
+      clearTimeout(testTimer);
       stopped?.removeEventListener('abort', stop);
-      const ended = `Its process ended (${signal ?? `exit code ${code}`})`;
-      const text = hasRunAll
-        ? `${ended}. The cause may also be in a file that the process ran earlier.`
-        : `${ended} before all tests had run.`;
-      if (whyKilled !== undefined || !hasRunAll || (code !== 0 && code !== expectedCode)) {
-        result.failures.push({ test: running, text: whyKilled ?? text });
-      }
+
+      const problem = describeAbnormalEnd(code, signal);
+      if (problem !== undefined) result.failures.push({ test: currentTest, text: problem });
       onResult(result, job);
       resolve();
     });
   });
 
-/** Kills the leader of a process group and all that it has started. Returns their command lines, if the system has `ps`. */
+/**
+ * Kills the leader of a process group and all its descendants. Returns the command lines of the
+ * descendants, or an empty list on a system without `ps`.
+ */
 function killWithDescendants(leader: number): string[] {
   const columns = ['pid', 'ppid', 'pgid', 'args'].flatMap((name) => ['-o', `${name}=`]);
   const listing = spawnSync('ps', ['-A', '-ww', ...columns], { encoding: 'utf8' }).stdout ?? '';
   const processes = listing.split('\n').map((line) => {
-    const [pid, parent, group, ...words] = line.trim().split(/\s+/);
-    return { pid: Number(pid), parent: Number(parent), group: Number(group), words };
+    const [pid, parent, group, ...args] = line.trim().split(/\s+/);
+    return { pid: Number(pid), parent: Number(parent), group: Number(group), args };
   });
-  // The loop also visits the processes that it adds.
+
+  // Iterating over a Set also visits what the loop adds, so this finds indirect descendants, too.
   const pids = new Set([leader]);
-  for (const known of pids) {
+  for (const knownPid of pids) {
     for (const { pid, parent, group } of processes) {
-      if (parent === known || group === known) pids.add(pid);
+      if (parent === knownPid || group === knownPid) pids.add(pid);
     }
   }
-  // Each of them is in the leader's group, or in one that another of them leads.
+
+  // This kills a process group. Each descendant is in the leader's group, or in a group that
+  // another descendant leads.
   for (const pid of pids) killProcessTree(pid);
   return processes
     .filter(({ pid }) => pid !== leader && pids.has(pid))
-    .map(({ words }) => `  ${words.join(' ').slice(0, 200)}`);
+    .map(({ args }) => `  ${args.join(' ').slice(0, 200)}`);
 }

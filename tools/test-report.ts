@@ -1,4 +1,6 @@
-// Words the results of `npm test`: a line for each chapter and each other area, and then the failures.
+// Formats the results of `npm test`: a summary line for each area, and the details of failures. An
+// area is a folder of tests, such as those of one chapter. "The book" means the numbered chapters
+// and the myths, whose results students read.
 
 import { applyStyle } from '../lib/terminal/text.ts';
 
@@ -7,27 +9,31 @@ export interface FileResult {
   passed: number;
   skipped: number;
   readonly failures: { readonly test: string; readonly text: string }[];
-  /** What its tests have said with `t.comment`. */
+  /** The texts that the file's tests passed to `t.comment`. */
   readonly comments: string[];
-  /** What its process has printed meanwhile. */
+  /** What the worker process printed while it ran the file. */
   output: string;
   seconds: number;
 }
 
-/** The folder whose line counts a test file, or `test/` itself. */
+/**
+ * Returns the folder in whose line a test file is counted. Numbered chapters and the folders of
+ * apps and lib are areas of their own, such as `test/chapters/03-voting/` and `test/lib/node/`.
+ * Other files belong to their top folder, such as `test/bugs/`, or else to `test/`.
+ */
 export const areaOf = (file: string): string =>
   /^test\/(chapters\/\d[^/]*|(apps|lib)\/[^/]+|[^/]+)\//.exec(file)?.[0] ?? 'test/';
 
 export const isOfBook = (path: string): boolean => /^test\/(chapters\/\d|myths\/)/.test(path);
 
-export const totalOf = (results: readonly FileResult[]) => ({
+export const sumResults = (results: readonly FileResult[]) => ({
   passed: results.reduce((sum, { passed }) => sum + passed, 0),
   failed: results.reduce((sum, { failures }) => sum + failures.length, 0),
   skipped: results.reduce((sum, { skipped }) => sum + skipped, 0),
 });
 
-/** Areas whose folder alone would tell a newcomer little. */
-const aboutAreas: Readonly<Record<string, string>> = {
+/** Labels for the areas whose folder name would tell a newcomer little. */
+const areaLabels: Readonly<Record<string, string>> = {
   'test/': 'the manual and the package',
   'test/bugs/': 'bugs (known mistakes)',
   'test/chapters/': 'chapters (exercises, challenges, and the tour)',
@@ -35,32 +41,38 @@ const aboutAreas: Readonly<Record<string, string>> = {
   'test/plain/': 'plain (correct nodes without our rules)',
 };
 
-/** The tests of the book write their own line, as a comment. */
-export function sayArea(area: string, results: readonly FileResult[]): string {
-  const { passed, failed, skipped } = totalOf(results);
-  const [own] = isOfBook(area) ? results.flatMap(({ comments }) => comments) : [];
-  const parts = [
-    own ?? `${aboutAreas[area] ?? area.slice('test/'.length, -1)}: ${passed} passed`,
-    ...(failed > 0 ? [`${failed} failed`] : []),
-    ...(skipped > 0 ? [`${skipped} skipped`] : []),
-  ];
-  return `${failed > 0 ? applyStyle('bad', '✗') : applyStyle('good', '✓')} ${parts.join(', ')}`;
+/** Returns a line such as "✗ lib/node: 12 passed, 2 failed, 1 skipped". */
+export function formatAreaSummary(area: string, results: readonly FileResult[]): string {
+  const { passed, failed, skipped } = sumResults(results);
+  const label = areaLabels[area] ?? area.slice('test/'.length, -1);
+
+  // The tests of the book write their own summary, as their first comment.
+  const [bookSummary] = isOfBook(area) ? results.flatMap(({ comments }) => comments) : [];
+  const parts = [bookSummary ?? `${label}: ${passed} passed`];
+  if (failed > 0) parts.push(`${failed} failed`);
+  if (skipped > 0) parts.push(`${skipped} skipped`);
+
+  const mark = failed > 0 ? applyStyle('bad', '✗') : applyStyle('good', '✓');
+  return `${mark} ${parts.join(', ')}`;
 }
 
-const indented = (text: string): string => text.trimEnd().replace(/^/gm, '    ');
+const indent = (text: string): string => text.trimEnd().replace(/^/gm, '    ');
 
-/** At most `limit` failures of a file, and the command that runs it again. */
-export function sayFailures(
+/** Lists at most `limit` failures of a file, the file's output, and how to run it again. */
+export function formatFailures(
   { file, failures, comments, output }: FileResult,
-  again: string,
+  rerunCommand: string,
   limit: number,
 ): string {
   const shown = failures.slice(0, limit);
-  const more = failures.length - shown.length;
-  return [
-    ...shown.map(({ test, text }) => `${applyStyle('bad', '✗')} ${test}\n${indented(text)}`),
-    ...(isOfBook(file) ? [] : comments.map(indented)),
-    ...(output.trim() === '' ? [] : [`  It printed:\n${indented(output)}`]),
-    `  Run it again${more > 0 ? `, and see ${more} more` : ''}: ${again}`,
-  ].join('\n');
+  const lines = shown.map(({ test, text }) => `${applyStyle('bad', '✗')} ${test}\n${indent(text)}`);
+
+  // In the book, a comment is the summary of the area, which has its own line.
+  if (!isOfBook(file)) lines.push(...comments.map(indent));
+  if (output.trim() !== '') lines.push(`  It printed:\n${indent(output)}`);
+
+  const hiddenCount = failures.length - shown.length;
+  const seeMore = hiddenCount > 0 ? `, and see ${hiddenCount} more` : '';
+  lines.push(`  Run it again${seeMore}: ${rerunCommand}`);
+  return lines.join('\n');
 }

@@ -1,4 +1,7 @@
-// `npm test`: runs the test files in several processes at once, and counts the tests that passed.
+// `npm test` runs the test files in several processes at once. It prints a line for each area (a
+// folder of tests, such as a chapter's), then the failures, and then the total. Tests come in three
+// tiers: `test` (quick), `long`, and `nightly`. test-files.ts turns the files into jobs,
+// test-processes.ts runs them, and test-report.ts formats the results.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -7,11 +10,11 @@ import { stripVTControlCharacters } from 'node:util';
 import { createCommand, runAsMain, UsageError } from '../lib/terminal/flags.ts';
 import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
 import { ProgressLine } from '../lib/terminal/progress-line.ts';
-import type { Shard, TestJob } from './test-files.ts';
+import type { Shard, TestJob, Tier } from './test-files.ts';
 import { formatShard, inShard, jobsFor, parseShard, tiers } from './test-files.ts';
 import { runFiles } from './test-processes.ts';
 import type { FileResult } from './test-report.ts';
-import { areaOf, sayArea, sayFailures, totalOf } from './test-report.ts';
+import { areaOf, formatAreaSummary, formatFailures, sumResults } from './test-report.ts';
 
 interface Flags {
   readonly long?: true;
@@ -22,11 +25,7 @@ interface Flags {
 }
 
 /** Several times as long as the slowest test takes on a busy machine. */
-const testLimitSecondsOf = { nightly: 3600, long: 900, test: 300 };
-
-/** A small number means a chapter. */
-const isMeant = (file: string, path: string): boolean =>
-  file.includes(/^\d\d?$/.test(path) ? `test/chapters/${path.padStart(2, '0')}-` : path);
+const testLimitSecondsByTier = { nightly: 3600, long: 900, test: 300 };
 
 export const test = createCommand(
   'npm test --',
@@ -41,75 +40,136 @@ export const test = createCommand(
   .option('--except <paths...>', 'leave out test files whose path contains one of these')
   .option('--shard <part>', 'run only one part of the tests, such as 2/4', parseShard)
   .option('--times', 'print the wall time of each file')
-  .action(async (paths: readonly string[], { long, nightly, except = [], shard, times }: Flags) => {
-    // Threads and processes run the compiled files.
-    require('../bin/refresh.js');
-    const tier = nightly ? 'nightly' : long ? 'long' : 'test';
-    const files = tiers
-      .slice(tiers.indexOf(tier))
-      .flatMap((each) => listProjectFilesIn('test').filter((file) => file.endsWith(`.${each}.ts`)))
-      .filter((file) => paths.length === 0 || paths.some((path) => isMeant(file, path)))
-      .filter((file) => !except.some((path) => isMeant(file, path)));
-    if (files.length === 0) throw new UsageError(`There is no test file like ${paths.join(' ')}.`);
-    const jobs = inShard(jobsFor(files, tier), shard ?? { number: 1, count: 1 });
-    if (jobs.length === 0) throw new UsageError('There are too few test files for that shard.');
-    const shared = mkdtempSync(join(tmpdir(), 'raft-tests-'));
-    process.once('exit', () => rmSync(shared, { recursive: true, force: true }));
-    // test/tiers.ts reads these.
-    Object.assign(process.env, { TESTS_SHARE: shared, TESTS_TIER: tier });
-    const results = await runAndShow(jobs, testLimitSecondsOf[tier], times);
-    const failing = results.filter(({ failures }) => failures.length > 0);
-    // One wrong rule fails many tests. But a slower tier is costly to repeat, so its log has everything.
-    const limit = tier === 'test' && files.length > 1 ? 1 : Infinity;
-    const again = `npm test --${tier === 'test' ? '' : ` --${tier}`}`;
-    for (const each of failing) print(`\n${sayFailures(each, `${again} ${each.file}`, limit)}`);
-    // So that a run that was stopped between two files can't pass.
-    const notRun = jobs.length - results.length;
-    if (notRun > 0) print(`\n${notRun} test files did not run, and count as failed.`);
-    const { passed, failed } = totalOf(results);
-    print(`\n${passed} passed, ${failed + notRun} failed`);
-    process.exitCode = failed + notRun === 0 ? 0 : 1;
-  });
+  .action(runTests);
 
-const print = (text: string) =>
-  console.log(
-    process.stdout.isTTY && process.stdout.hasColors() ? text : stripVTControlCharacters(text),
-  );
+async function runTests(paths: readonly string[], flags: Flags): Promise<void> {
+  // The threads and processes that tests start run the files in dist/, so those must be current.
+  require('../bin/refresh.js');
 
-/** Prints the line of each area as soon as it and those before it are done. Returns the results in the order of the jobs. */
-async function runAndShow(
+  const tier = chooseTier(flags);
+  const files = listTestFiles(tier, paths, flags.except ?? []);
+  if (files.length === 0) throw new UsageError(`There is no test file like ${paths.join(' ')}.`);
+  const jobs = inShard(jobsFor(files, tier), flags.shard ?? { number: 1, count: 1 });
+  if (jobs.length === 0) throw new UsageError('There are too few test files for that shard.');
+
+  prepareEnvironment(tier);
+  const results = await runAndShowProgress(jobs, testLimitSecondsByTier[tier], flags);
+  printFailures(results, tier, files.length);
+
+  // Jobs without a result count as failed, so that a run that was stopped between files can't pass.
+  const notRun = jobs.length - results.length;
+  if (notRun > 0) print(`\n${notRun} test files did not run, and count as failed.`);
+  const { passed, failed } = sumResults(results);
+  print(`\n${passed} passed, ${failed + notRun} failed`);
+  process.exitCode = failed + notRun === 0 ? 0 : 1;
+}
+
+function chooseTier({ nightly, long }: Flags): Tier {
+  if (nightly) return 'nightly';
+  return long ? 'long' : 'test';
+}
+
+/** Lists the files of `tier` and of the quicker tiers. An empty `included` selects all of them. */
+function listTestFiles(
+  tier: Tier,
+  included: readonly string[],
+  excluded: readonly string[],
+): string[] {
+  return tiers
+    .slice(tiers.indexOf(tier))
+    .flatMap((each) => listProjectFilesIn('test').filter((file) => file.endsWith(`.${each}.ts`)))
+    .filter((file) => included.length === 0 || included.some((path) => matchesPath(file, path)))
+    .filter((file) => !excluded.some((path) => matchesPath(file, path)));
+}
+
+/** `path` is any part of a file's path, or the number of a chapter: 7 means `test/chapters/07-`. */
+function matchesPath(file: string, path: string): boolean {
+  const isChapterNumber = /^\d\d?$/.test(path);
+  return file.includes(isChapterNumber ? `test/chapters/${path.padStart(2, '0')}-` : path);
+}
+
+/** Sets the variables that test/tiers.ts reads: the tier, and a folder for shared fixtures. */
+function prepareEnvironment(tier: Tier): void {
+  const sharedFolder = mkdtempSync(join(tmpdir(), 'raft-tests-'));
+  process.once('exit', () => rmSync(sharedFolder, { recursive: true, force: true }));
+  Object.assign(process.env, { TESTS_SHARE: sharedFolder, TESTS_TIER: tier });
+}
+
+/**
+ * Prints the line of each area as soon as that area and all areas before it are done. Returns the
+ * results in the order of the jobs.
+ */
+async function runAndShowProgress(
   jobs: readonly TestJob[],
   testLimitSeconds: number,
-  times = false,
+  { times }: Flags,
 ): Promise<FileResult[]> {
-  const done = new Map<TestJob, FileResult>();
-  const resultsOf = (some: readonly TestJob[]) => some.flatMap((job) => done.get(job) ?? []);
-  // In the order of their last files, so that no line holds up the next for long.
-  const areas = new Set([...new Set(jobs.map(({ file }) => areaOf(file)).reverse())].reverse());
+  const resultByJob = new Map<TestJob, FileResult>();
+  const listResults = (someJobs: readonly TestJob[]) =>
+    someJobs.map((job) => resultByJob.get(job)).filter((result) => result !== undefined);
+  const unprintedAreas = new Set(listAreasByLastJob(jobs));
   const progress = new ProgressLine();
-  const onResult = (result: FileResult, job: TestJob) => {
-    const { file, seconds, failures } = result;
-    done.set(job, result);
-    progress.clear();
-    // A run that is timed takes long, and may be stopped before its end.
-    const failed = failures.map(({ test, text }) => `\n    ✗ ${test}: ${text}`).join('');
-    const part = job.part ? `, part ${formatShard(job.part)}` : '';
-    // No CPU time, because a browser and warm processes work for many files, and no system tells for which.
-    if (times) print(`  ${seconds.toFixed(1)} s: ${file}${part}${failed}`);
-    for (const area of areas) {
-      const own = jobs.filter((each) => areaOf(each.file) === area);
-      if (!own.every((each) => done.has(each))) break;
-      print(sayArea(area, resultsOf(own)));
-      areas.delete(area);
+
+  const printFinishedAreas = () => {
+    for (const area of unprintedAreas) {
+      const areaJobs = jobs.filter((job) => areaOf(job.file) === area);
+      if (!areaJobs.every((job) => resultByJob.has(job))) break;
+      print(formatAreaSummary(area, listResults(areaJobs)));
+      unprintedAreas.delete(area);
     }
-    if (process.stderr.isTTY) progress.show(`  ${done.size} of ${jobs.length} test files`);
   };
+
+  const onResult = (result: FileResult, job: TestJob) => {
+    resultByJob.set(job, result);
+    progress.clear();
+    if (times) printWallTime(result, job);
+    printFinishedAreas();
+    if (process.stderr.isTTY) progress.show(`  ${resultByJob.size} of ${jobs.length} test files`);
+  };
+
   // After Ctrl-C, or when CI's time is up, the run still ends with its failures and its total.
   const stopping = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => stopping.abort());
+
   await runFiles(jobs, { testLimitSeconds, stopped: stopping.signal, onResult });
   progress.clear();
-  return resultsOf(jobs);
+  return listResults(jobs);
+}
+
+/** Orders the areas by when their last job starts, so that no line holds up the next for long. */
+function listAreasByLastJob(jobs: readonly TestJob[]): string[] {
+  // A Set keeps the first occurrence, which in the reversed list is the last job.
+  const lastToFirst = new Set(jobs.map(({ file }) => areaOf(file)).reverse());
+  return [...lastToFirst].reverse();
+}
+
+/**
+ * CPU time is left out, because a browser and other long-lived processes work for many files, and
+ * their time can't be attributed. Failures are printed at once, because a timed run takes long and
+ * may be stopped before its end.
+ */
+function printWallTime({ file, seconds, failures }: FileResult, job: TestJob): void {
+  const failureLines = failures.map(({ test, text }) => `\n    ✗ ${test}: ${text}`).join('');
+  const part = job.part ? `, part ${formatShard(job.part)}` : '';
+  print(`  ${seconds.toFixed(1)} s: ${file}${part}${failureLines}`);
+}
+
+function printFailures(results: readonly FileResult[], tier: Tier, fileCount: number): void {
+  // One wrong rule fails many tests, so a quick run of several files shows one failure of each.
+  // A slower tier is costly to repeat, so its log has everything.
+  const limitPerFile = tier === 'test' && fileCount > 1 ? 1 : Infinity;
+  const command = tier === 'test' ? 'npm test --' : `npm test -- --${tier}`;
+
+  for (const result of results) {
+    if (result.failures.length === 0) continue;
+    const rerunCommand = `${command} ${result.file}`;
+    print(`\n${formatFailures(result, rerunCommand, limitPerFile)}`);
+  }
+}
+
+function print(text: string): void {
+  const hasColors = process.stdout.isTTY && process.stdout.hasColors();
+  console.log(hasColors ? text : stripVTControlCharacters(text));
 }
 
 if (require.main === module) void runAsMain(test);

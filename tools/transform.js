@@ -1,14 +1,16 @@
-// Turns one TypeScript file into CommonJS, for dist/ and for the tests.
+// Compiles one TypeScript file to CommonJS, for dist/ (compile.js) and for the tests (register.js).
 
 /**
- * esbuild exports each name through a getter, which is then called at every use of an import, and makes judging much slower.
- * Plain values mean the same here, because no files import each other in a circle, and none exports a `let`. The brackets hide
- * the assignment from Node's search for the names that an ES module may import.
+ * Code that replaces a module's export getters with plain values. esbuild's getters are called at
+ * every use of an import, which makes grading much slower. Plain values mean the same here, because
+ * no files import each other in a circle, and none exports a `let`. The brackets in
+ * `module["exports"]` hide the assignment from Node's search for the names that an ES module may
+ * import.
  */
-const withPlainExports =
+const plainExportsFooter =
   'if (module.exports.__esModule) module["exports"] = Object.defineProperty({ ...module.exports }, "__esModule", { value: true });';
 
-/** The JavaScript of a file. Throws esbuild's error if it has a syntax error. */
+/** Returns the JavaScript. Throws esbuild's error if the text has a syntax error. */
 const transform = (text, sourcefile, options) =>
   require('esbuild').transformSync(text, {
     loader: sourcefile.endsWith('.tsx') ? 'tsx' : 'ts',
@@ -19,7 +21,7 @@ const transform = (text, sourcefile, options) =>
     target: 'node20',
     supported: { 'dynamic-import': false },
     banner: '"use strict";',
-    footer: withPlainExports,
+    footer: plainExportsFooter,
     sourcefile,
     ...options,
   }).code;

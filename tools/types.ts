@@ -1,4 +1,6 @@
-// Generates TypeScript types from the JSON Schemas of a trace and of the protocol for nodes, and validators of traces.
+// Two JSON Schemas in traces/ define our formats: a trace (a recorded run), and the protocol for
+// nodes that run as separate programs. This file generates TypeScript types from both schemas, and
+// precompiled validators for traces.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,18 +11,19 @@ import { format } from 'oxfmt';
 import type { GeneratedFiles } from '../apps/website/markdown/files.ts';
 import { packageRoot } from '../lib/root.ts';
 
-/** In traces/. */
 const schemaFiles = ['trace.schema.json', 'protocol.schema.json'];
-export const typesFile = 'lib/trace/trace.gen.ts';
-export const validatorsFile = 'lib/trace/validate.gen.cjs';
+const typesFile = 'lib/trace/trace.gen.ts';
+const validatorsFile = 'lib/trace/validate.gen.cjs';
 
 const banner =
   '// Generated from traces/*.schema.json by `npm run generate -- types`. Do not edit.';
 
-/** The text of the generated types. The two schemas share many of them. */
-export async function traceTypes(): Promise<string> {
-  const lines = schemaFiles.map(($ref) => ({ $ref }));
-  const text = await compile({ oneOf: lines }, 'StoredLine', {
+/**
+ * The schemas share many types, so they are compiled as one union, which declares each type once.
+ */
+async function generateTypesSource(): Promise<string> {
+  const schemaRefs = schemaFiles.map(($ref) => ({ $ref }));
+  const text = await compile({ oneOf: schemaRefs }, 'StoredLine', {
     cwd: join(packageRoot, 'traces/'),
     additionalProperties: false,
     ignoreMinAndMaxItems: true,
@@ -30,7 +33,7 @@ export async function traceTypes(): Promise<string> {
   return (await format(typesFile, text, { singleQuote: true, printWidth: 100 })).code;
 }
 
-/** Knows the schema of a trace and that of the protocol. */
+/** Returns a validator that has both schemas loaded. */
 export function schemas(): Ajv2020 {
   const ajv = new Ajv2020({
     discriminator: true,
@@ -38,8 +41,10 @@ export function schemas(): Ajv2020 {
     allowUnionTypes: true,
     code: { source: true, lines: true },
   });
-  // What the generator of types reads, and no validator.
+
+  // The keyword `tsType` is meant for the generator of types. Ajv would reject it as unknown.
   ajv.addVocabulary(['tsType']);
+
   for (const file of schemaFiles) {
     const schema: unknown = JSON.parse(readFileSync(join(packageRoot, 'traces', file), 'utf8'));
     if (typeof schema !== 'object' || schema === null) throw new Error(`${file} is no schema`);
@@ -49,16 +54,17 @@ export function schemas(): Ajv2020 {
 }
 
 /**
- * The text of the generated validators. Compiling the schema takes a tenth of a second; a command that reads a
- * trace need not wait for that.
+ * Compiling the schema takes a tenth of a second. Doing it here saves that time in each command
+ * that reads a trace.
  */
-export function traceValidators(): string {
+function generateValidatorsSource(): string {
   const ajv = schemas();
   const definition = (name: string) => ({
     $id: name,
     $ref: `trace.schema.json#/$defs/${name}`,
   });
   ajv.addSchema([definition('TraceHeader'), definition('TraceStep')]);
+
   const code = standaloneCode(ajv, {
     validateHeader: 'TraceHeader',
     validateStep: 'TraceStep',
@@ -66,9 +72,8 @@ export function traceValidators(): string {
   return `${banner}\n${code}`;
 }
 
-/** Both generated files. */
-export const typeFiles = async (): Promise<GeneratedFiles> =>
+export const generateTypeFiles = async (): Promise<GeneratedFiles> =>
   new Map([
-    [typesFile, await traceTypes()],
-    [validatorsFile, traceValidators()],
+    [typesFile, await generateTypesSource()],
+    [validatorsFile, generateValidatorsSource()],
   ]);

@@ -1,9 +1,10 @@
-// Grades entries in a process of `npm run zoo`, which names them one by one.
+// A worker process of `npm run zoo`. For each message from zoo.ts, it grades one faulty or correct
+// node, and sends back the result.
 
-import type { NumberedJob } from './zoo.ts';
+import type { JobRequest } from './zoo.ts';
 import { jobs } from './zoo.ts';
 
-process.on('message', ({ job, place }: NumberedJob) => {
-  // If nobody listens anymore, for example after `| head`, there is nothing to report.
-  process.send?.(jobs[job](place), undefined, undefined, () => undefined);
+process.on('message', ({ job, position }: JobRequest) => {
+  // The callback swallows the error that occurs if the parent has exited, such as after `| head`.
+  process.send?.(jobs[job](position), undefined, undefined, () => undefined);
 });

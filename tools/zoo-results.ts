@@ -1,4 +1,7 @@
-// The stored results of the zoo, which the tests compare with today's grades, and the page that shows them.
+// The zoo tests the grader with nodes that have known mistakes, and with correct variants of our
+// nodes. This file defines its stored results, which the tests compare with fresh grades, and
+// renders them as docs/zoo.md. A verdict is the grader's explanation of a failure: it may blame one
+// of the node's rules, and mark the step in which the node went wrong.
 
 import { readPackageFile } from '../lib/root.ts';
 
@@ -16,19 +19,23 @@ export type Blame = { readonly rule: string; readonly isRight: boolean } | null;
 
 export interface MistakeResult extends Result {
   readonly failedTests: readonly string[];
-  /** The worst one, if there is any. */
+  /** The name of the most serious property that the node violates, if any. */
   readonly brokenCheck: string | null;
   readonly blamed: Blame;
-  /** As if the node were a plain program, whose rules nobody can see. */
+  /** The blame if the grader can't see the rules, as with a program in another language. */
   readonly blamedIfHidden: Blame;
-  /** Whether the correct node acts differently in a step that the verdict marks. Null if it marks none. */
+  /** Whether the correct node acts differently in a marked step. Null if no step is marked. */
   readonly isRightStep: boolean | null;
   readonly isRightStepIfHidden: boolean | null;
-  /** The runs that expose it, as in `rivals 0`. Null if its grade takes all runs. */
+  /**
+   * The runs that expose the mistake, each named by its script and seed, as in `rivals 0`. Null if
+   * those runs alone would give another grade than all runs do.
+   */
   readonly witnesses: readonly string[] | null;
 }
 
 export interface VariantResult extends Result {
+  /** How many remarks the grader made that cost no points. */
   readonly notes: number;
 }
 
@@ -40,38 +47,49 @@ export interface ZooResults {
 export const storedResults = () => JSON.parse(readPackageFile(resultsFile)) as ZooResults;
 
 /** One entry per line, so that a diff shows whose grade has changed. */
-export function resultsText({ mistakes, variants }: ZooResults): string {
-  const lines = (all: readonly Result[]) => all.map((each) => JSON.stringify(each)).join(',\n');
-  return `{"mistakes": [\n${lines(mistakes)}\n], "variants": [\n${lines(variants)}\n]}\n`;
+export function formatResultsFile({ mistakes, variants }: ZooResults): string {
+  const formatLines = (results: readonly Result[]) =>
+    results.map((each) => JSON.stringify(each)).join(',\n');
+  return `{"mistakes": [\n${formatLines(mistakes)}\n], "variants": [\n${formatLines(variants)}\n]}\n`;
 }
 
-const row = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`;
+const formatRow = (cells: readonly (string | number)[]) => `| ${cells.join(' | ')} |`;
 
-const sayBlame = (blame: Blame) =>
-  blame ? (blame.isRight ? blame.rule : `~~${blame.rule}~~`) : 'none';
+/** A rule that is wrongly blamed is struck through. */
+function formatBlame(blame: Blame): string {
+  if (!blame) return 'none';
+  return blame.isRight ? blame.rule : `~~${blame.rule}~~`;
+}
 
-const sayMark = (isRight: boolean | null) =>
-  isRight === null ? 'none' : isRight ? 'right' : 'wrong';
+function formatMarkedStep(isRight: boolean | null): string {
+  if (isRight === null) return 'none';
+  return isRight ? 'right' : 'wrong';
+}
 
+/** Formats a result as a row of a Markdown table. */
 export function rowOf(result: MistakeResult | VariantResult): string {
   const score = [result.chapter, result.name, `${result.points} of ${result.maxPoints}`];
-  if ('notes' in result) return row([...score, result.notes]);
-  return row([
+  // Only the result of a variant has `notes`.
+  if ('notes' in result) return formatRow([...score, result.notes]);
+  return formatRow([
     ...score,
     result.failedTests.join(', '),
     result.brokenCheck ?? '',
-    sayBlame(result.blamed),
-    sayBlame(result.blamedIfHidden),
-    sayMark(result.isRightStep),
-    sayMark(result.isRightStepIfHidden),
+    formatBlame(result.blamed),
+    formatBlame(result.blamedIfHidden),
+    formatMarkedStep(result.isRightStep),
+    formatMarkedStep(result.isRightStepIfHidden),
   ]);
 }
 
-const table = (head: readonly string[], results: readonly (MistakeResult | VariantResult)[]) =>
+const formatTable = (
+  headings: readonly string[],
+  results: readonly (MistakeResult | VariantResult)[],
+) =>
   [
     `<details><summary>All ${results.length}</summary>\n`,
-    row(head),
-    row(head.map(() => '---')),
+    formatRow(headings),
+    formatRow(headings.map(() => '---')),
     ...results.map(rowOf),
     '\n</details>',
   ].join('\n');
@@ -79,33 +97,40 @@ const table = (head: readonly string[], results: readonly (MistakeResult | Varia
 export function summarizeZoo({ mistakes, variants }: ZooResults): string {
   const count = (isCounted: (result: MistakeResult) => unknown) =>
     mistakes.filter(isCounted).length;
-  const sayMarks = (field: 'isRightStep' | 'isRightStepIfHidden') => {
-    const [right, wrong, none] = [true, false, null].map((is) =>
-      count((each) => each[field] === is),
-    );
-    return `right for ${right} mistakes, wrong for ${wrong}, and missing for ${none}`;
+  const describeMarkedSteps = (field: 'isRightStep' | 'isRightStepIfHidden') => {
+    const right = count((result) => result[field] === true);
+    const wrong = count((result) => result[field] === false);
+    const unmarked = count((result) => result[field] === null);
+    return `right for ${right} mistakes, wrong for ${wrong}, and missing for ${unmarked}`;
   };
-  const accepted = variants.filter(({ points, maxPoints }) => points === maxPoints);
+
+  const penalized = count(({ points, maxPoints }) => points < maxPoints);
+  const accepted = variants.filter(({ points, maxPoints }) => points === maxPoints).length;
+  const rightlyBlamed = count(({ blamed }) => blamed?.isRight);
+  const rightIfHidden = count(({ blamedIfHidden }) => blamedIfHidden?.isRight);
+  const wrongIfHidden = count(({ blamedIfHidden }) => blamedIfHidden?.isRight === false);
+  const unblamedIfHidden = count(({ blamedIfHidden }) => !blamedIfHidden);
+
   return [
-    `- ${count(({ points, maxPoints }) => points < maxPoints)} of ${mistakes.length} mistakes cost points.`,
-    `- ${accepted.length} of ${variants.length} correct variants get full marks.`,
-    `- For ${count(({ blamed }) => blamed?.isRight)} of the mistakes, the verdict blames the faulty rule.`,
+    `- ${penalized} of ${mistakes.length} mistakes cost points.`,
+    `- ${accepted} of ${variants.length} correct variants get full marks.`,
+    `- For ${rightlyBlamed} of the mistakes, the verdict blames the faulty rule.`,
     '- If a node hides its rules, as a program in another language does, the grader has to infer the rule from its behavior. ' +
-      `Then it finds the faulty rule for ${count(({ blamedIfHidden }) => blamedIfHidden?.isRight)} mistakes, ` +
-      `another rule for ${count(({ blamedIfHidden }) => blamedIfHidden?.isRight === false)}, ` +
-      `and none for ${count(({ blamedIfHidden }) => !blamedIfHidden)}.`,
-    `- The marked step is ${sayMarks('isRightStep')}. With the rules hidden, it is ${sayMarks('isRightStepIfHidden')}.`,
+      `Then it finds the faulty rule for ${rightIfHidden} mistakes, ` +
+      `another rule for ${wrongIfHidden}, ` +
+      `and none for ${unblamedIfHidden}.`,
+    `- The marked step is ${describeMarkedSteps('isRightStep')}. With the rules hidden, it is ${describeMarkedSteps('isRightStepIfHidden')}.`,
   ].join('\n');
 }
 
-export function zooPageFiles(results = storedResults()): Map<string, string> {
+export function generateZooPage(results = storedResults()): Map<string, string> {
   const parts = [
     '# The results of the zoo',
     'The zoo is our collection of faulty and correct nodes. `npm run zoo` grades each of them with seed 1 and the default points.',
     summarizeZoo(results),
     '## Mistakes',
     'A rule that is wrongly blamed is struck through. A marked step is right if the correct node acts differently there, given the same state and event. If a verdict marks two steps, one is enough.',
-    table(
+    formatTable(
       [
         'chapter',
         'mistake',
@@ -120,7 +145,7 @@ export function zooPageFiles(results = storedResults()): Map<string, string> {
       results.mistakes,
     ),
     '## Correct variants',
-    table(['chapter', 'variant', 'points', 'notes'], results.variants),
+    formatTable(['chapter', 'variant', 'points', 'notes'], results.variants),
   ];
   return new Map([['docs/zoo.md', `${parts.join('\n\n')}\n`]]);
 }

@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { stripVTControlCharacters } from 'node:util';
-import { sayArea, sayFailures } from '../../tools/test-report.ts';
+import { formatAreaSummary, formatFailures } from '../../tools/test-report.ts';
 import { longTest } from '../tiers.ts';
 import { runFiles } from '../../tools/test-processes.ts';
 import { emptyFolder } from '../apps/database/folders.ts';
@@ -44,7 +44,7 @@ longTest(
       [true, true, true, true, false],
     );
     const said = results.map((each) =>
-      stripVTControlCharacters(sayFailures(each, 'npm test -- it', 1)),
+      stripVTControlCharacters(formatFailures(each, 'npm test -- it', 1)),
     );
     t.match(said[1], /it does not load/);
     t.match(said[2], /^✗ hangs/);
@@ -53,7 +53,7 @@ longTest(
       /^✗ adds\n +the sum\n +expected: 3\n +actual: +2\n.*\n  Run it again, and see 1 more: npm test -- it$/,
     );
     t.equal(
-      stripVTControlCharacters(sayArea('test/lib/x/', results.slice(3))),
+      stripVTControlCharacters(formatAreaSummary('test/lib/x/', results.slice(3))),
       '✗ lib/x: 2 passed, 2 failed, 1 skipped',
     );
   },

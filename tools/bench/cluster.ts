@@ -1,4 +1,6 @@
-// Measures a real cluster of chapter 13, beside one of etcd if that is installed.
+// Benchmarks the key-value database of chapter 13 as three real processes on localhost. It measures
+// writes per second, next to those of etcd if it is installed, and how long a node takes to catch
+// up with a store that is full.
 
 import type { ChildProcess } from 'node:child_process';
 import { spawn, spawnSync } from 'node:child_process';
@@ -13,68 +15,73 @@ import { maxStoreBytes } from '../../apps/database/store.ts';
 import { createClusterConfig } from '../../apps/cli/database/cluster.ts';
 
 const nodes = ['A', 'B', 'C'];
-const loadMs = 5000;
+const loadDurationMs = 5000;
 
-interface Target {
-  /** The name of a key, and its value, as a request. */
+/** The leader of a running cluster, and how to write to it. */
+interface WriteTarget {
+  /** Builds the HTTP request that sets a key to a value. */
   readonly put: (key: string, value: string) => { method: string; path: string; body: string };
   readonly port: number;
 }
 
-interface Measured {
+interface Throughput {
   readonly writesPerSecond: number;
   readonly p99Ms: number;
 }
 
-/** Lets clients write. Each sends its next request as soon as the last one is answered. */
-async function load({ put, port }: Target, clients: number): Promise<Measured> {
+/** Runs concurrent clients. Each sends its next write as soon as its last write is answered. */
+async function measureWrites({ put, port }: WriteTarget, clients: number): Promise<Throughput> {
   const agent = new Agent({ keepAlive: true, maxSockets: clients });
-  const latencies: number[] = [];
-  const send = (number: number): Promise<void> => {
-    const { method, path, body } = put(`key${number % 64}`, String(number));
+  const latenciesMs: number[] = [];
+
+  const send = (writeNumber: number): Promise<void> => {
+    const { method, path, body } = put(`key${writeNumber % 64}`, String(writeNumber));
     return new Promise((resolve, reject) => {
-      const sent = request({
+      const httpRequest = request({
         port,
         method,
         path,
         agent,
         headers: { 'Content-Length': body.length },
       });
-      sent.on('error', reject).on('response', (response) => {
+      httpRequest.on('error', reject).on('response', (response) => {
         if (response.statusCode !== 200) {
           reject(new Error(`A write got status ${response.statusCode}. Was there an election?`));
         }
         response.resume().on('end', resolve);
       });
-      sent.end(body);
+      httpRequest.end(body);
     });
   };
-  const begun = performance.now();
-  let next = 0;
-  const client = async () => {
-    while (performance.now() < begun + loadMs) {
-      const asked = performance.now();
-      await send(next++);
-      latencies.push(performance.now() - asked);
+
+  const startMs = performance.now();
+  let writeCount = 0;
+  const runClient = async () => {
+    while (performance.now() < startMs + loadDurationMs) {
+      const sentAtMs = performance.now();
+      await send(writeCount++);
+      latenciesMs.push(performance.now() - sentAtMs);
     }
   };
-  await Promise.all(Array.from({ length: clients }, client));
-  const seconds = (performance.now() - begun) / 1000;
+  await Promise.all(Array.from({ length: clients }, runClient));
+  const seconds = (performance.now() - startMs) / 1000;
   agent.destroy();
-  latencies.sort((one, other) => one - other);
-  const p99Ms = latencies[Math.floor(latencies.length * 0.99)] ?? NaN;
-  return { writesPerSecond: latencies.length / seconds, p99Ms };
+
+  latenciesMs.sort((one, other) => one - other);
+  const p99Ms = latenciesMs[Math.floor(latenciesMs.length * 0.99)] ?? NaN;
+  return { writesPerSecond: latenciesMs.length / seconds, p99Ms };
 }
 
-/** Runs our cluster, and gives the test the port of the leader. */
-async function withOurs<T>(
-  use: (target: Target, processes: ClusterProcesses) => Promise<T>,
+/** Starts three nodes of our database, calls `use` with their leader, and cleans up. */
+async function withDatabaseCluster<T>(
+  use: (target: WriteTarget, processes: ClusterProcesses) => Promise<T>,
 ): Promise<T> {
-  const data = mkdtempSync(join(tmpdir(), 'bench-'));
+  const dataFolder = mkdtempSync(join(tmpdir(), 'bench-'));
   const cluster = createClusterConfig(3, 16_000);
-  writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-  const program = [join(__dirname, '../../bin/raft-notebook.js'), 'node', '--data', data];
+  writeFileSync(join(dataFolder, 'cluster.json'), JSON.stringify(cluster));
+  const program = [join(__dirname, '../../bin/raft-notebook.js'), 'node', '--data', dataFolder];
   const processes = new ClusterProcesses(cluster, program, () => undefined);
+
   try {
     for (const id of nodes) processes.start(id);
     const { id } = await processes.leader(60_000);
@@ -88,36 +95,38 @@ async function withOurs<T>(
     );
   } finally {
     await processes.stop();
-    rmSync(data, { recursive: true });
+    rmSync(dataFolder, { recursive: true });
   }
 }
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 
-/** Runs three processes of etcd, and gives the test the port of the leader. */
-async function withEtcd<T>(use: (target: Target) => Promise<T>): Promise<T> {
-  const data = mkdtempSync(join(tmpdir(), 'bench-'));
-  const clients = 17_000;
-  const peers = 17_100;
-  const peerOf = (place: number) => `http://localhost:${peers + place}`;
-  const all = nodes.map((id, place) => `${id}=${peerOf(place)}`).join();
-  const running: ChildProcess[] = nodes.map((id, place) => {
-    const client = `http://localhost:${clients + place}`;
+/** Starts three nodes of etcd, calls `use` with their leader, and cleans up. */
+async function withEtcdCluster<T>(use: (target: WriteTarget) => Promise<T>): Promise<T> {
+  const dataFolder = mkdtempSync(join(tmpdir(), 'bench-'));
+  const firstClientPort = 17_000;
+  const firstPeerPort = 17_100;
+  const peerUrlAt = (position: number) => `http://localhost:${firstPeerPort + position}`;
+  const initialCluster = nodes.map((id, position) => `${id}=${peerUrlAt(position)}`).join();
+
+  const children: ChildProcess[] = nodes.map((id, position) => {
+    const clientUrl = `http://localhost:${firstClientPort + position}`;
     const flags = {
       name: id,
-      'data-dir': join(data, id),
-      'listen-client-urls': client,
-      'advertise-client-urls': client,
-      'listen-peer-urls': peerOf(place),
-      'initial-advertise-peer-urls': peerOf(place),
-      'initial-cluster': all,
+      'data-dir': join(dataFolder, id),
+      'listen-client-urls': clientUrl,
+      'advertise-client-urls': clientUrl,
+      'listen-peer-urls': peerUrlAt(position),
+      'initial-advertise-peer-urls': peerUrlAt(position),
+      'initial-cluster': initialCluster,
       'log-level': 'error',
     };
     const args = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
     return spawn('etcd', args, { stdio: 'ignore' });
   });
+
   try {
-    const port = await leaderOfEtcd(clients);
+    const port = await waitForEtcdLeaderPort(firstClientPort);
     const put = (key: string, value: string) => ({
       method: 'POST',
       path: '/v3/kv/put',
@@ -125,13 +134,14 @@ async function withEtcd<T>(use: (target: Target) => Promise<T>): Promise<T> {
     });
     return await use({ port, put });
   } finally {
-    for (const child of running) child.kill('SIGKILL');
+    for (const child of children) child.kill('SIGKILL');
     await setTimeout(200);
-    rmSync(data, { recursive: true });
+    rmSync(dataFolder, { recursive: true });
   }
 }
 
-async function leaderOfEtcd(firstPort: number): Promise<number> {
+/** Polls the nodes until a node reports its own member ID as the leader's. */
+async function waitForEtcdLeaderPort(firstPort: number): Promise<number> {
   for (;;) {
     for (let port = firstPort; port < firstPort + nodes.length; port++) {
       const url = `http://localhost:${port}/v3/maintenance/status`;
@@ -145,82 +155,95 @@ async function leaderOfEtcd(firstPort: number): Promise<number> {
   }
 }
 
-interface Status {
+interface NodeStatus {
   readonly currentTerm: number;
   readonly commitIndex: number;
   readonly pid: number;
   readonly receivedBytes: number;
 }
 
-const statusOf = async (processes: ClusterProcesses, id: string) =>
-  (await (await fetch(processes.urlOf(id))).json()) as Status;
+const fetchStatus = async (processes: ClusterProcesses, id: string) =>
+  (await (await fetch(processes.urlOf(id))).json()) as NodeStatus;
 
-/** The most memory that a process has had. Only Linux tells it. */
-function peakMegabytesOf(pid: number): number {
+/** Returns the peak resident memory (VmHWM) of a process, or NaN on a system without /proc. */
+function readPeakMegabytes(pid: number): number {
   const path = `/proc/${pid}/status`;
   const [, kibibytes] =
     /VmHWM:\s*(\d+)/.exec(existsSync(path) ? readFileSync(path, 'utf8') : '') ?? [];
   return Math.round((Number(kibibytes) * 1024) / 1e6);
 }
 
-/** Fills the store to its limit. Then a node restarts, and a new one joins. Prints what each needs until it has everything. */
+/**
+ * Fills the store to its size limit, restarts a follower, and adds a new node. Prints the time,
+ * memory, and traffic that each of the two nodes needs to reach the leader's commit index.
+ */
 const benchFullStore = (valueBytes: number): Promise<void> =>
-  withOurs(async ({ port }, processes) => {
-    let next = 0;
-    // These clients ask again, so only a full store ends their work.
-    const fill = async (client: Client) => {
-      for (;;) await client.set(`key${next++}`, 'v'.repeat(valueBytes));
+  withDatabaseCluster(async ({ port }, processes) => {
+    let writeCount = 0;
+    // `Client` retries after other errors, so this loop ends when the full store refuses a write.
+    const writeUntilFull = async (client: Client) => {
+      for (;;) await client.set(`key${writeCount++}`, 'v'.repeat(valueBytes));
     };
     const urls = () => [`http://localhost:${port}/`, ...processes.urls()];
-    await Promise.allSettled(Array.from({ length: 16 }, () => fill(new Client(urls))));
+    await Promise.allSettled(Array.from({ length: 16 }, () => writeUntilFull(new Client(urls))));
+
     const leader = (await processes.leader()).id;
-    const { commitIndex, currentTerm } = await statusOf(processes, leader);
+    const { commitIndex, currentTerm } = await fetchStatus(processes, leader);
     console.log(
-      `\nA store of ${maxStoreBytes / 1e6} MB is full after about ${next} values of ${valueBytes} bytes, in term ${currentTerm}:`,
+      `\nA store of ${maxStoreBytes / 1e6} MB is full after about ${writeCount} values of ${valueBytes} bytes, in term ${currentTerm}:`,
     );
-    const measure = async (what: string, id: string, begin: () => unknown) => {
-      const begun = performance.now();
-      await begin();
-      while (performance.now() < begun + 120_000) {
-        const status = await statusOf(processes, id).catch(() => undefined);
+
+    const measureCatchUp = async (label: string, id: string, startNode: () => unknown) => {
+      const startMs = performance.now();
+      await startNode();
+      while (performance.now() < startMs + 120_000) {
+        const status = await fetchStatus(processes, id).catch(() => undefined);
         if (status && status.commitIndex >= commitIndex) {
-          const seconds = ((performance.now() - begun) / 1000).toFixed(1);
+          const seconds = ((performance.now() - startMs) / 1000).toFixed(1);
           const received = (status.receivedBytes / 1e6).toFixed(1);
           return console.log(
-            `  ${what.padEnd(24)} ${seconds} s, ${peakMegabytesOf(status.pid)} MB of memory, ${received} MB received, term ${status.currentTerm}`,
+            `  ${label.padEnd(24)} ${seconds} s, ${readPeakMegabytes(status.pid)} MB of memory, ${received} MB received, term ${status.currentTerm}`,
           );
         }
         await setTimeout(100);
       }
       throw new Error(`${id} has not caught up after two minutes.`);
     };
+
     const follower = leader === 'A' ? 'B' : 'A';
     await processes.crash(follower);
-    await measure('a follower restarts', follower, () => processes.start(follower));
-    // The leader stops waiting for an answer after a while, but the change goes on.
-    await measure('a new node catches up', 'D', () => processes.add('D').catch(() => undefined));
+    await measureCatchUp('a follower restarts', follower, () => processes.start(follower));
+
+    // Adding a node may time out while the membership change goes on, so the error is ignored.
+    await measureCatchUp('a new node catches up', 'D', () =>
+      processes.add('D').catch(() => undefined),
+    );
   });
 
-/** Prints how many writes per second a real cluster handles, and how many etcd does, if it is installed. */
+/** Prints the writes per second of our database, and of etcd if it is installed. */
 async function benchThroughput(): Promise<void> {
   console.log(
     '\nWrites per second through HTTP, three processes, and the slowest 1% take longer than:',
   );
-  const measure = async (target: Target) => {
-    const run = (clients: number) => load(target, clients);
-    // Node.js compiles what runs often, so a database that has just started is only half as fast.
+  const measure = async (target: WriteTarget) => {
+    const run = (clients: number) => measureWrites(target, clients);
+
+    // A warm-up run. Until Node.js has optimized the hot code, the database is half as fast.
     await run(64);
     return [await run(1), await run(64)] as const;
   };
-  const say = (what: string, all: readonly Measured[]) => {
-    const each = all.map(
+
+  const printRow = (label: string, results: readonly Throughput[]) => {
+    const cells = results.map(
       ({ writesPerSecond, p99Ms }) => `${Math.round(writesPerSecond)} (${p99Ms.toFixed(1)} ms)`,
     );
-    console.log(`  ${what.padEnd(24)} 1 client: ${each[0]}, 64 clients: ${each[1]}`);
+    console.log(`  ${label.padEnd(24)} 1 client: ${cells[0]}, 64 clients: ${cells[1]}`);
   };
-  say('chapter 13', await withOurs(measure));
+
+  printRow('chapter 13', await withDatabaseCluster(measure));
+
   const [version] = /\d+\.\d+\.\d+/.exec(String(spawnSync('etcd', ['--version']).stdout)) ?? [];
-  if (version) say(`etcd ${version}`, await withEtcd(measure));
+  if (version) printRow(`etcd ${version}`, await withEtcdCluster(measure));
   else console.log('  Skipping the comparison with etcd, because it is not on the PATH.');
 }
 

@@ -1,4 +1,6 @@
-// Measures how fast questions about logs are answered, and how many are not decided.
+// Benchmarks the solver of log puzzles. A puzzle is a grid like Figure 7 of the Raft paper, with
+// the term of each entry in each node's log. The solver says whether Raft can produce those logs,
+// and which entries are safe. It may also answer "undecided", so those puzzles are counted.
 
 import type { Random } from '../../lib/cluster/random.ts';
 import { randomFrom } from '../../lib/cluster/random.ts';
@@ -7,23 +9,29 @@ import { analyzeLogPuzzle } from '../../lib/log-puzzles/analyze.ts';
 import type { Logs, Terms } from '../../lib/log-puzzles/logs.ts';
 import { median } from './support.ts';
 
-/** Logs in which each term continues one earlier log. Arbitrary numbers would nearly always be refuted at a glance. */
+/**
+ * Draws a random grid. In each term, an earlier log grows by one to three entries, up to a length
+ * of `entries`. Arbitrary terms would nearly always be refuted at a glance.
+ */
 export function sampleLogs(random: Random, nodes: number, entries: number, terms: number): Logs {
   const logs: Terms[] = [[]];
-  const pick = () => random.pick(random.chance(0.5) ? logs : logs.slice(-4));
+  // Half of the picks are among the four newest logs, which favors longer histories.
+  const pickLog = () => random.pick(random.chance(0.5) ? logs : logs.slice(-4));
+
   for (let term = 1; term <= terms; term++) {
-    let log = pick();
-    for (let left = random.between(1, 3); left > 0 && log.length < entries; left--) {
+    let log = pickLog();
+    for (let remaining = random.between(1, 3); remaining > 0 && log.length < entries; remaining--) {
       log = [...log, term];
       logs.push(log);
     }
   }
-  return Array.from({ length: nodes }, pick);
+  return Array.from({ length: nodes }, pickLog);
 }
 
 export const isUndecided = ({ possible, entries }: LogAnalysis): boolean =>
   possible.answer === 'undecided' || entries.some(({ safety }) => safety.answer === 'undecided');
 
+/** The logs of Figure 7, with the leader first. Each digit is the term of an entry. */
 export const figure7: Logs = [
   '1114455666',
   '111445566',
@@ -34,30 +42,31 @@ export const figure7: Logs = [
   '11122233333',
 ].map((log) => log.split('').map(Number));
 
-function report(what: string, grids: readonly Logs[]): void {
+function measureGrids(label: string, grids: readonly Logs[]): void {
   let undecided = 0;
-  const ms = grids.map((logs) => {
-    const begun = performance.now();
+  const durationsMs = grids.map((logs) => {
+    const startMs = performance.now();
     if (isUndecided(analyzeLogPuzzle(logs))) undecided++;
-    return performance.now() - begun;
+    return performance.now() - startMs;
   });
   console.log(
-    `  ${what.padEnd(32)} median ${median(ms).toFixed(1)} ms, slowest ${Math.max(...ms).toFixed(0)} ms, ${undecided} of ${grids.length} not decided`,
+    `  ${label.padEnd(32)} median ${median(durationsMs).toFixed(1)} ms, slowest ${Math.max(...durationsMs).toFixed(0)} ms, ${undecided} of ${grids.length} not decided`,
   );
 }
 
-export function benchLogs(grids = 1000): void {
+export function benchLogs({ gridCount = 1000 } = {}): void {
   console.log('\nAnswering all questions about a grid of logs:');
-  report('Figure 7', [figure7]);
-  for (const [nodes, entries, terms] of [
-    [5, 6, 6],
-    [5, 12, 20],
-    [7, 12, 20],
-  ] as const) {
+  measureGrids('Figure 7', [figure7]);
+
+  for (const { nodes, entries, terms } of [
+    { nodes: 5, entries: 6, terms: 6 },
+    { nodes: 5, entries: 12, terms: 20 },
+    { nodes: 7, entries: 12, terms: 20 },
+  ]) {
     const random = randomFrom(1);
-    report(
+    measureGrids(
       `${nodes} nodes, ${entries} entries, ${terms} terms`,
-      Array.from({ length: grids }, () => sampleLogs(random, nodes, entries, terms)),
+      Array.from({ length: gridCount }, () => sampleLogs(random, nodes, entries, terms)),
     );
   }
 }

@@ -1,4 +1,6 @@
-// Measures the notebook in a real browser.
+// Benchmarks the notebook, which is the project's website, in a real browser: how long it takes to
+// build, how much JavaScript a lesson loads, how soon pages come alive, how smooth the animation
+// is, and how fast the workshop (the editor for exercises) grades an edit.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,8 +15,8 @@ import { inScratchFolder, median } from './support.ts';
 
 const rounds = 9;
 
-/** Counts the frames of two seconds. */
-const framesPerSecond = (page: Page): Promise<number> =>
+/** Counts animation frames for two seconds, and halves the count. */
+const measureFramesPerSecond = (page: Page): Promise<number> =>
   page.evaluate(`new Promise((resolve) => {
     let [count, start] = [0, performance.now()];
     requestAnimationFrame(function tick(now) {
@@ -23,25 +25,28 @@ const framesPerSecond = (page: Page): Promise<number> =>
     });
   })`);
 
-async function medianOf(measure: () => Promise<number>): Promise<number> {
-  const all: number[] = [];
-  for (let round = 0; round < rounds; round++) all.push(await measure());
-  return median(all);
+async function measureMedian(measure: () => Promise<number>): Promise<number> {
+  const results: number[] = [];
+  for (let round = 0; round < rounds; round++) results.push(await measure());
+  return median(results);
 }
 
-const say = (what: string, found: number, unit: string) =>
-  console.log(`  ${what.padEnd(48)} ${found.toFixed(found < 10 ? 1 : 0)} ${unit}`);
+const printRow = (label: string, value: number, unit: string) =>
+  console.log(`  ${label.padEnd(48)} ${value.toFixed(value < 10 ? 1 : 0)} ${unit}`);
 
-export const benchNotebook = (): Promise<void> => inScratchFolder(benchIn);
+export const benchNotebook = (): Promise<void> => inScratchFolder(buildAndMeasureSite);
 
-async function benchIn(folder: string): Promise<void> {
-  const begun = performance.now();
+async function buildAndMeasureSite(folder: string): Promise<void> {
+  const startMs = performance.now();
   await buildSite(folder);
-  const built = (performance.now() - begun) / 1000;
+  const buildSeconds = (performance.now() - startMs) / 1000;
+
   const server = await serveSiteFolder(folder);
   const browser = await startBrowser();
   console.log(`\nThe notebook in Chromium ${browser.version()}, median of ${rounds} rounds:`);
-  say('building the website', built, 's');
+  printRow('building the website', buildSeconds, 's');
+
+  // Download size: add up the scripts that a lesson loads until its first figure is live.
   for (const lesson of ['01-roles', '11-membership']) {
     const page = await browser.newPage();
     let bytes = 0;
@@ -52,47 +57,59 @@ async function benchIn(folder: string): Promise<void> {
     await page.goto(`${server.address}chapters/${lesson}/index.html`, { waitUntil: 'networkidle' });
     await page.locator('.live').first().waitFor();
     await page.close();
-    say(`JavaScript of ${lesson}, compressed`, bytes / 1000, 'kB');
+    printRow(`JavaScript of ${lesson}, compressed`, bytes / 1000, 'kB');
   }
 
-  const untilSeen = (address: string, isThere: string) =>
-    medianOf(async () => {
+  // Load time: `condition` is JavaScript that is polled in the page. Each round has a new browser
+  // context, and so an empty cache. In a page, `performance.now()` counts from the navigation.
+  const measureMsUntil = (pagePath: string, condition: string) =>
+    measureMedian(async () => {
       const context = await browser.newContext();
       const page = await context.newPage();
-      await page.goto(server.address + address, { waitUntil: 'commit' });
-      const found = await page.waitForFunction<number>(`(${isThere}) && performance.now()`);
-      const time = await found.jsonValue();
+      await page.goto(server.address + pagePath, { waitUntil: 'commit' });
+      const handle = await page.waitForFunction<number>(`(${condition}) && performance.now()`);
+      const elapsedMs = await handle.jsonValue();
       await context.close();
-      return time;
+      return elapsedMs;
     });
-  const picture =
+  const clusterHtml =
     "document.querySelector('.cluster .node') && document.querySelector('.cluster').innerHTML";
-  const moves = `${picture} && (window.first ??= ${picture}) !== (${picture})`;
-  say("the first page's cluster moves, empty cache", await untilSeen('', moves), 'ms');
-  const firstButton = "document.querySelector('#why button')";
-  say(
-    'the tour can be clicked, empty cache',
-    await untilSeen('tour.html', firstButton),
-
+  // The first poll that finds the picture stores it in `window.first`, to compare with later.
+  const clusterHasMoved = `${clusterHtml} && (window.first ??= ${clusterHtml}) !== (${clusterHtml})`;
+  printRow(
+    "the first page's cluster moves, empty cache",
+    await measureMsUntil('', clusterHasMoved),
     'ms',
   );
-  const opened = await untilSeen('chapters/11-membership/index.html', picture);
-  say('first live run of a lesson, empty cache', opened, 'ms');
 
+  const firstButton = "document.querySelector('#why button')";
+  printRow(
+    'the tour can be clicked, empty cache',
+    await measureMsUntil('tour.html', firstButton),
+    'ms',
+  );
+
+  const lessonMs = await measureMsUntil('chapters/11-membership/index.html', clusterHtml);
+  printRow('first live run of a lesson, empty cache', lessonMs, 'ms');
+
+  // Animation: the playground runs a simulated cluster continuously.
   const page = await browser.newPage();
   await page.goto(`${server.address}playground.html`);
   await page.getByLabel('Nodes', { exact: true }).selectOption('7');
-  const frames = await medianOf(() => framesPerSecond(page));
-  say('seven nodes in the playground', frames, 'frames per second');
+  const frames = await measureMedian(() => measureFramesPerSecond(page));
+  printRow('seven nodes in the playground', frames, 'frames per second');
 
+  // Grading: open the workshop with the solution as its saved text, and wait for the verdict.
   const { text } = buildReferenceRuleSource(voting);
   const solution = JSON.stringify(['exercise:03-voting', text]);
   await page.evaluate(`localStorage.setItem(...${solution})`);
   await page.goto(`${server.address}chapters/03-voting/exercise.ts.html`);
   const verdict = page.getByRole('complementary', { name: 'Verdict' });
   await verdict.getByText('Solved').waitFor({ timeout: 120_000 });
-  const judged = await medianOf(async () => {
-    const time = page.evaluate<number>(`new Promise((resolve) => {
+
+  // Typing a space starts a new grading. The verdict panel is marked as busy while that runs.
+  const verdictMs = await measureMedian(async () => {
+    const elapsedMs = page.evaluate<number>(`new Promise((resolve) => {
       const verdict = document.querySelector('.workshop aside');
       let start;
       const watch = new MutationObserver(() => {
@@ -106,9 +123,10 @@ async function benchIn(folder: string): Promise<void> {
     })`);
     await page.locator('.cm-content').press('Control+End');
     await page.keyboard.type(' ');
-    return time;
+    return elapsedMs;
   });
-  say("verdict on chapter 3's exercise after a pause", judged, 'ms');
+  printRow("verdict on chapter 3's exercise after a pause", verdictMs, 'ms');
+
   await browser.close();
   await server.stop();
 }

@@ -1,65 +1,80 @@
-// Runs a command, and measures its time and its memory. Only Linux tells the CPU time and the memory of other processes.
+// Runs a Node.js command, and measures its wall time, CPU time, and memory, including those of the
+// processes that it starts. CPU time and memory come from /proc, so they need Linux.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readdirSync, readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 
-/** Often enough to see the type checker, which lives for about 200 ms. */
+/** Memory is sampled often enough to catch the type checker, which lives for about 200 ms. */
 const sampleEveryMs = 50;
 
 /** The unit of times in /proc. */
 const ticksPerSecond = 100;
 
-export interface Cost {
+export interface ProcessCost {
   readonly seconds: number;
-  /** NaN if the system doesn't tell. */
+  /** NaN on systems other than Linux. */
   readonly cpuSeconds: number;
-  /** The most that the process and its children held at the same time, or 0 if the system doesn't tell. */
+  /** The peak of the memory that the process and its descendants held together; 0 without /proc. */
   readonly megabytes: number;
 }
 
-/** Runs Node.js with these arguments. Throws unless it exits with this code. */
-export async function costOf(args: readonly string[], cwd: string, code: number): Promise<Cost> {
-  const begun = performance.now();
-  const cpuBefore = cpuSecondsOfChildren();
+/** Runs Node.js with `args`. Throws if it exits with an unexpected code. */
+export async function measureProcess(
+  args: readonly string[],
+  cwd: string,
+  expectedExitCode: number,
+): Promise<ProcessCost> {
+  const startMs = performance.now();
+  const cpuBefore = readCpuSecondsOfEndedChildren();
   const child = spawn(process.execPath, args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
-  let kibibytes = 0;
+
+  let peakKibibytes = 0;
   const sampling = setInterval(() => {
-    kibibytes = Math.max(kibibytes, kibibytesOf(String(child.pid)));
+    peakKibibytes = Math.max(peakKibibytes, readTreeKibibytes(String(child.pid)));
   }, sampleEveryMs);
-  const [out, errors] = await Promise.all([
+  const [stdout, stderr] = await Promise.all([
     text(child.stdout),
     text(child.stderr),
     once(child, 'close'),
   ]).finally(() => clearInterval(sampling));
-  if (child.exitCode !== code) {
-    throw new Error(`${args.join(' ')} exits with ${child.exitCode}: ${out}${errors}`);
+
+  if (child.exitCode !== expectedExitCode) {
+    throw new Error(`${args.join(' ')} exits with ${child.exitCode}: ${stdout}${stderr}`);
   }
   return {
-    seconds: (performance.now() - begun) / 1000,
-    cpuSeconds: cpuSecondsOfChildren() - cpuBefore,
-    megabytes: (kibibytes * 1024) / 1e6,
+    seconds: (performance.now() - startMs) / 1000,
+    cpuSeconds: readCpuSecondsOfEndedChildren() - cpuBefore,
+    megabytes: (peakKibibytes * 1024) / 1e6,
   };
 }
 
-/** Of the children that have ended: the fields cutime and cstime of proc(5). */
-function cpuSecondsOfChildren(): number {
+/** Returns the sum of cutime and cstime, which are fields 16 and 17 of `stat` in proc(5). */
+function readCpuSecondsOfEndedChildren(): number {
   if (process.platform !== 'linux') return NaN;
   const stat = readFileSync('/proc/self/stat', 'utf8');
-  const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(14);
-  return (Number(user) + Number(system)) / ticksPerSecond;
+
+  // The file reads "123 (node) S …", and the name may contain spaces. The slice starts in field 2,
+  // at the last parenthesis, so field 16 is at position 14.
+  const [userTicks, systemTicks] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(14);
+  return (Number(userTicks) + Number(systemTicks)) / ticksPerSecond;
 }
 
-/** The resident memory of a process and all its descendants. */
-function kibibytesOf(pid: string): number {
+/** Returns the resident memory (VmRSS) of a process and all its descendants. */
+function readTreeKibibytes(pid: string): number {
   try {
-    const [, own = 0] = /VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
+    const [, residentKibibytes = 0] =
+      /VmRSS:\s*(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'utf8')) ?? [];
+    // Linux lists the children of each thread separately.
     return readdirSync(`/proc/${pid}/task`)
-      .flatMap((id) => readFileSync(`/proc/${pid}/task/${id}/children`, 'utf8').match(/\d+/g) ?? [])
-      .reduce((sum, each) => sum + kibibytesOf(each), Number(own));
+      .flatMap(
+        (threadId) =>
+          readFileSync(`/proc/${pid}/task/${threadId}/children`, 'utf8').match(/\d+/g) ?? [],
+      )
+      .reduce((sum, childPid) => sum + readTreeKibibytes(childPid), Number(residentKibibytes));
   } catch {
-    // It has just ended, or there is no /proc.
+    // The process has just ended, or there is no /proc.
     return 0;
   }
 }

@@ -1,4 +1,6 @@
-// Compares the CPU time of grading a node that crashes at each vote with that of a correct one, in Python and in Go.
+// A student's typo can make a node's process crash at every vote, and grading such a node should
+// not cost much more than grading a correct node. This benchmark compares the CPU time of both, in
+// Python and in Go. It grades Elect, the first stage of the capstone project.
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
@@ -8,16 +10,27 @@ import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { withEdits } from '../../test/bugs/edited.ts';
 import { inScratchFolder, median } from './support.ts';
 
-/** What students import, and Python is slow to load. */
-const imports = 'import logging\nfrom dataclasses import dataclass\nfrom typing import Optional\n';
+/** Students commonly import these modules, which slow down each start of a Python node. */
+const pythonImports =
+  'import logging\nfrom dataclasses import dataclass\nfrom typing import Optional\n';
 
+/** For each language, `edit` has a piece of the correct source and the typo that replaces it. */
 const typos = [
-  { tool: 'python3', ending: 'py', head: imports, edit: ['supporters.append(', 'supporters.add('] },
-  { tool: 'go', ending: 'go', head: '', edit: ['m.Votes[e.From] =', 'm.Votes[*m.Lead] ='] },
+  {
+    tool: 'python3',
+    extension: 'py',
+    preamble: pythonImports,
+    edit: ['supporters.append(', 'supporters.add('],
+  },
+  { tool: 'go', extension: 'go', preamble: '', edit: ['m.Votes[e.From] =', 'm.Votes[*m.Lead] ='] },
 ] as const;
 
-/** The nodes end as orphans, whose time counts only for a process that adopts them (PR_SET_CHILD_SUBREAPER). Node.js can't do that. */
-const timer = `
+/**
+ * Takes an expected exit code and a command, runs the command, and prints the CPU seconds of all
+ * its processes. The nodes end as orphans, whose time counts only for a process that adopts them.
+ * Node.js can't do that, but Python can: option 36 of `prctl` is PR_SET_CHILD_SUBREAPER.
+ */
+const cpuTimerScript = `
 import contextlib, ctypes, os, subprocess, sys
 ctypes.CDLL(None).prctl(36, 1, 0, 0, 0)
 assert subprocess.call(sys.argv[2:], stdout=subprocess.DEVNULL) == int(sys.argv[1])
@@ -25,50 +38,65 @@ with contextlib.suppress(ChildProcessError):
     while True: os.wait()
 print(os.times().children_user + os.times().children_system)`;
 
-const grade = [
+const gradeCommand = [
   process.execPath,
   join(packageRoot, 'bin/raft-notebook.js'),
   ...'grade capstone elect --seed 1'.split(' '),
 ];
 
-const cpuSecondsFor = (ending: string, text: string, exitCode: number) =>
+const measureGradingCpuSeconds = (extension: string, source: string, expectedExitCode: number) =>
   inScratchFolder((cwd) => {
     mkdirSync(join(cwd, 'capstone'));
-    writeFileSync(join(cwd, `capstone/raft.${ending}`), text);
-    // With npm's variables, the command would take this checkout for the project.
+    writeFileSync(join(cwd, `capstone/raft.${extension}`), source);
+
+    // With npm's variables, the command would treat this checkout as the student's project.
     const variables = Object.entries(process.env).filter(
       ([name]) => !/^(npm_|INIT_CWD)/.test(name),
     );
     const options = { cwd, env: Object.fromEntries(variables) };
     return Promise.resolve(
-      Number(execFileSync('python3', ['-c', timer, String(exitCode), ...grade], options)),
+      Number(
+        execFileSync(
+          'python3',
+          ['-c', cpuTimerScript, String(expectedExitCode), ...gradeCommand],
+          options,
+        ),
+      ),
     );
   });
 
 export async function benchTypos(rounds: number): Promise<void> {
   console.log('\nThe CPU time of grading Elect, without and with a typo:');
+  // Compile changed sources now, so that no measurement pays for it.
   execFileSync(process.execPath, [join(packageRoot, 'bin/refresh.js')]);
-  for (const { tool, ending, head, edit } of typos) {
+
+  for (const { tool, extension, preamble, edit } of typos) {
     if (
       process.platform !== 'linux' ||
       !isCommandInstalled('python3') ||
       !isCommandInstalled(tool)
     ) {
-      console.log(`  raft.${ending}: not measured; that takes Linux, Python, and its language`);
+      console.log(`  raft.${extension}: not measured; that takes Linux, Python, and its language`);
       continue;
     }
-    const text = head + readPackageFile(`test/cases/capstone/correct.${ending}`);
+
+    const source = preamble + readPackageFile(`test/cases/capstone/correct.${extension}`);
     // The first grading isn't counted, because it may compile Go's standard packages.
-    await cpuSecondsFor(ending, text, 0);
-    const correct: number[] = [];
-    const faulty: number[] = [];
-    while (correct.length < rounds) {
-      correct.push(await cpuSecondsFor(ending, text, 0));
-      faulty.push(await cpuSecondsFor(ending, withEdits(text, [[...edit]]), 1));
+    await measureGradingCpuSeconds(extension, source, 0);
+
+    // Grading exits with 0 for the correct node, and with 1 for the faulty node.
+    const correctSeconds: number[] = [];
+    const faultySeconds: number[] = [];
+    while (correctSeconds.length < rounds) {
+      correctSeconds.push(await measureGradingCpuSeconds(extension, source, 0));
+      faultySeconds.push(
+        await measureGradingCpuSeconds(extension, withEdits(source, [[...edit]]), 1),
+      );
     }
-    const [usual, withTypo] = [median(correct), median(faulty)];
+
+    const [withoutTypo, withTypo] = [median(correctSeconds), median(faultySeconds)];
     console.log(
-      `  raft.${ending}: ${usual.toFixed(1)} s and ${withTypo.toFixed(1)} s, a ratio of ${(withTypo / usual).toFixed(2)}`,
+      `  raft.${extension}: ${withoutTypo.toFixed(1)} s and ${withTypo.toFixed(1)} s, a ratio of ${(withTypo / withoutTypo).toFixed(2)}`,
     );
   }
 }

@@ -1,4 +1,7 @@
-// Measures the three waits that students notice most, in turns with another checkout, so that a noisy machine affects both alike.
+// Measures the three waits that students notice most: grading the capstone (a whole Raft), grading
+// a chapter in a new process, and grading in the workshop (the editor in the browser). To compare
+// two versions, it alternates between this checkout and another, so that a noisy machine affects
+// both alike.
 
 import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
@@ -13,45 +16,69 @@ import {
 import { packageRoot } from '../../lib/root.ts';
 import { nodeAfter } from '../../test/chapters/capstone/partial.ts';
 import { startBrowser } from '../browser.ts';
-import { costOf } from './process.ts';
+import { measureProcess } from './process.ts';
 import { inScratchFolder, median } from './support.ts';
 
 interface Checkout {
+  /** The path of the checkout's `raft-notebook` script. */
   readonly bin: string;
-  /** Where its notebook is served. */
+  /** The URL at which the checkout's website is served. */
   readonly address: string;
 }
 
-export async function benchWaits(other: string | undefined, rounds = 3): Promise<void> {
+export async function benchWaits(otherFolder: string | undefined, rounds = 3): Promise<void> {
   const browser = await startBrowser();
-  const serving = new AbortController();
+  const servers = new AbortController();
   try {
     const checkouts: Checkout[] = [];
-    for (const folder of other === undefined ? [packageRoot] : [packageRoot, other]) {
-      checkouts.push(await serveNotebook(folder, serving.signal));
+    for (const folder of otherFolder === undefined ? [packageRoot] : [packageRoot, otherFolder]) {
+      checkouts.push(await serveNotebook(folder, servers.signal));
     }
+
     const waits: Record<string, (checkout: Checkout) => Promise<number>> = {
-      'grade capstone': (each) => secondsToGrade(each, nodeAfter(5), 'capstone raft.ts'),
-      'a cold grading of chapter 3': (each) =>
-        secondsToGrade(each, readMergedSolution(parseChapterArgument('3')), 'raft.ts --chapter 3'),
-      'the workshop of chapter 4, until "solved"': (each) => secondsUntilSolved(each, browser),
+      'grade capstone': (checkout) =>
+        measureSecondsToGrade(checkout, nodeAfter(5), 'capstone raft.ts'),
+      'a cold grading of chapter 3': (checkout) =>
+        measureSecondsToGrade(
+          checkout,
+          readMergedSolution(parseChapterArgument('3')),
+          'raft.ts --chapter 3',
+        ),
+      'the workshop of chapter 4, until "solved"': (checkout) =>
+        measureSecondsUntilSolved(checkout, browser),
     };
+
     console.log(`\nWhat a student with a correct answer waits for, median of ${rounds} rounds:`);
-    for (const [what, measure] of Object.entries(waits)) {
-      const seconds = checkouts.map((): number[] => []);
-      for (let round = 0; round < rounds; round++) {
-        for (const [at, each] of checkouts.entries()) seconds[at]?.push(await measure(each));
-      }
-      const [own = NaN, theirs] = seconds.map(median);
-      const ratio = theirs && `, or ${(own / theirs).toFixed(2)} times ${theirs.toFixed(1)} s`;
-      console.log(`  ${what.padEnd(44)} ${own.toFixed(1)} s${ratio ?? ''}`);
+    for (const [label, measure] of Object.entries(waits)) {
+      // Without another checkout, `otherSeconds` is undefined, and no comparison is printed.
+      const [thisSeconds = NaN, otherSeconds] = await measureInTurns(checkouts, rounds, measure);
+      const comparison =
+        otherSeconds &&
+        `, or ${(thisSeconds / otherSeconds).toFixed(2)} times ${otherSeconds.toFixed(1)} s`;
+      console.log(`  ${label.padEnd(44)} ${thisSeconds.toFixed(1)} s${comparison ?? ''}`);
     }
   } finally {
-    serving.abort();
+    servers.abort();
     await browser.close();
   }
 }
 
+/** Measures every checkout once in each round, and returns the median seconds of each checkout. */
+async function measureInTurns(
+  checkouts: readonly Checkout[],
+  rounds: number,
+  measure: (checkout: Checkout) => Promise<number>,
+): Promise<number[]> {
+  const secondsByCheckout = checkouts.map((): number[] => []);
+  for (let round = 0; round < rounds; round++) {
+    for (const [position, checkout] of checkouts.entries()) {
+      secondsByCheckout[position]?.push(await measure(checkout));
+    }
+  }
+  return secondsByCheckout.map(median);
+}
+
+/** Starts a checkout's web server, and waits for its URL. The server runs until `stop` aborts. */
 async function serveNotebook(folder: string, stop: AbortSignal): Promise<Checkout> {
   const bin = join(folder, 'bin/raft-notebook.js');
   const server = spawn(process.execPath, [bin, 'notebook'], {
@@ -65,23 +92,34 @@ async function serveNotebook(folder: string, stop: AbortSignal): Promise<Checkou
   throw new Error(`The notebook in ${folder} did not start.`);
 }
 
-const secondsToGrade = ({ bin }: Checkout, text: string, line: string): Promise<number> =>
+const measureSecondsToGrade = (
+  { bin }: Checkout,
+  source: string,
+  gradeArgs: string,
+): Promise<number> =>
   inScratchFolder(async (folder) => {
-    writeFileSync(join(folder, 'raft.ts'), text);
-    return (await costOf([bin, 'grade', ...line.split(' '), '--seed', '1'], folder, 0)).seconds;
+    writeFileSync(join(folder, 'raft.ts'), source);
+    return (await measureProcess([bin, 'grade', ...gradeArgs.split(' '), '--seed', '1'], folder, 0))
+      .seconds;
   });
 
-async function secondsUntilSolved({ address }: Checkout, browser: Browser): Promise<number> {
+async function measureSecondsUntilSolved({ address }: Checkout, browser: Browser): Promise<number> {
   const chapter = parseChapterArgument('4');
   // Without a GPU, the animation would take more CPU time than the grading.
   const page = await browser.newPage({ reducedMotion: 'reduce' });
-  const work = JSON.stringify([`exercise:${chapter.name}`, buildReferenceRuleSource(chapter).text]);
-  await page.addInitScript(`localStorage.setItem(...${work})`);
-  const begunMs = performance.now();
+
+  // The workshop opens with the text that is saved in localStorage, so put the solution there.
+  const storageEntry = JSON.stringify([
+    `exercise:${chapter.name}`,
+    buildReferenceRuleSource(chapter).text,
+  ]);
+  await page.addInitScript(`localStorage.setItem(...${storageEntry})`);
+
+  const startMs = performance.now();
   await page.goto(`${address}chapters/${chapter.name}/exercise.ts.html`);
   const isSolved = "document.querySelector('.workshop aside')?.textContent.includes('Solved')";
   await page.waitForFunction(isSolved, undefined, { polling: 100, timeout: 300_000 });
-  const seconds = (performance.now() - begunMs) / 1000;
+  const seconds = (performance.now() - startMs) / 1000;
   await page.close();
   return seconds;
 }

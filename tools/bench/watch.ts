@@ -1,4 +1,6 @@
-// Measures how long a student waits after a save, through the real `watch` command.
+// Measures how long a student waits for feedback after saving a file, through the real `watch`
+// command. It covers an exercise that loses an attack (a scripted run that tests one rule), a
+// chapter's bug.ts (a node with a planted bug), and a correct exercise.
 
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,34 +16,40 @@ import { inScratchFolder, median } from './support.ts';
 
 const bin = join(packageRoot, 'bin/raft-notebook.js');
 
-/** With npm's variables, the command would take itself for a script of this checkout, and watch the files here. */
+/** With npm's variables, the command would watch this checkout instead of the scratch project. */
 const env = Object.fromEntries(
   Object.entries(process.env).filter(([name]) => !/^npm_|^INIT_CWD$/.test(name)),
 );
 
-/** What `watch` prints. A failure that the shortest runs do not show comes only with the points. */
-const sign = {
+/**
+ * What `watch` prints during a check. `end` is the end of the check. A failure that the shortest
+ * runs do not show is printed only with the final points.
+ */
+const outputPatterns = {
   attack: /^✗ Attack \d/m,
   failure: /^✗ /m,
   nothingWrong: /Nothing wrong so far/,
   end: /Graded with --seed/,
 };
 
-/** The short form only shows that it works. */
+/** With `isShort`, it measures one save in one chapter, just to show that measuring works. */
 export async function benchWatch({ isShort = false } = {}): Promise<void> {
   const saves = isShort ? 1 : 3;
-  const withBugs = isShort ? [3] : [3, 4, 5, 6, 7, 8, 9, 10, 11];
-  const correct = isShort ? 3 : 11;
-  const row = (what: string, seconds: number) =>
-    console.log(`  ${what.padEnd(24)} ${seconds.toFixed(2)} s`);
+  const bugChapters = isShort ? [3] : [3, 4, 5, 6, 7, 8, 9, 10, 11];
+  const correctChapter = isShort ? 3 : 11;
+  const printRow = (label: string, seconds: number) =>
+    console.log(`  ${label.padEnd(24)} ${seconds.toFixed(2)} s`);
+
   await inScratchFolder(async (folder) => {
     const project = join(folder, 'project');
     // The project is never installed, so it needs no tarball.
     execFileSync(process.execPath, [bin, 'init', project, '--from', '0.0.0'], { env });
+
     console.log(`\nFrom a save to a lost attack, warm, median of ${saves} saves:`);
-    for (const number of isShort ? [3] : [...withBugs, 12, 13]) {
+    for (const number of isShort ? [3] : [...bugChapters, 12, 13]) {
       const chapter = parseChapterArgument(String(number));
       const file = exerciseFile(chapter);
+      // A test fixture fills the gaps as a student would who has learned from no attack yet.
       const student = await studentOf(chapter);
       writeFileSync(
         join(project, file),
@@ -50,38 +58,62 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
           student(() => false),
         ),
       );
-      row(
+      printRow(
         chapter.name,
-        await secondsAfterSave(project, [String(number)], file, sign.attack, saves),
+        await measureSecondsAfterSave(
+          project,
+          [String(number)],
+          file,
+          outputPatterns.attack,
+          saves,
+        ),
       );
     }
+
     console.log(`\nFrom a save to the verdict on bug.ts, warm, median of ${saves} saves:`);
-    const all: number[] = [];
-    for (const number of withBugs) {
+    const bugSeconds: number[] = [];
+    for (const number of bugChapters) {
       const chapter = parseChapterArgument(String(number));
       const args = [String(number), '--bug'];
-      const seconds = await secondsAfterSave(project, args, bugFile(chapter), sign.failure, saves);
-      row(chapter.name, seconds);
-      all.push(seconds);
+      const seconds = await measureSecondsAfterSave(
+        project,
+        args,
+        bugFile(chapter),
+        outputPatterns.failure,
+        saves,
+      );
+      printRow(chapter.name, seconds);
+      bugSeconds.push(seconds);
     }
-    row('median', median(all));
+    printRow('median', median(bugSeconds));
+
     console.log('\nFrom a save to "nothing wrong so far" for a correct exercise:');
-    const chapter = parseChapterArgument(String(correct));
+    const chapter = parseChapterArgument(String(correctChapter));
     const file = exerciseFile(chapter);
     writeFileSync(join(project, file), readMergedSolution(chapter));
-    row(
+    printRow(
       chapter.name,
-      await secondsAfterSave(project, [String(correct)], file, sign.nothingWrong, saves),
+      await measureSecondsAfterSave(
+        project,
+        [String(correctChapter)],
+        file,
+        outputPatterns.nothingWrong,
+        saves,
+      ),
     );
   });
 }
 
-/** The first check warms it up. Each save comes when the check before it has ended, as after reading a verdict. */
-async function secondsAfterSave(
+/**
+ * Starts `watch`, saves `file` several times, and returns the median time until the output matches
+ * `feedback`. The check at startup serves as a warm-up. Each save waits for the previous check to
+ * end, as a student who reads the verdict would.
+ */
+async function measureSecondsAfterSave(
   project: string,
   args: readonly string[],
   file: string,
-  awaited: RegExp,
+  feedback: RegExp,
   saves: number,
 ): Promise<number> {
   const child = spawn(process.execPath, [bin, 'watch', ...args], {
@@ -91,26 +123,32 @@ async function secondsAfterSave(
   });
   const ended = new AbortController();
   child.on('close', () => ended.abort());
-  let said = '';
-  child.stdout.setEncoding('utf8').on('data', (chunk: string) => (said += chunk));
-  const until = async (words: RegExp) => {
-    while (!words.test(said)) {
-      if (sign.end.test(said)) throw new Error(`watch never said ${words.source}:\n${said}`);
+
+  let output = '';
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+    output += chunk;
+  });
+  const waitForOutput = async (pattern: RegExp) => {
+    while (!pattern.test(output)) {
+      if (outputPatterns.end.test(output)) {
+        throw new Error(`watch never said ${pattern.source}:\n${output}`);
+      }
       await once(child.stdout, 'data', { signal: ended.signal });
     }
   };
+
   try {
     const path = join(project, file);
-    const times: number[] = [];
+    const durations: number[] = [];
     for (let save = 0; save < saves; save++) {
-      await until(sign.end);
-      said = '';
-      const begun = performance.now();
+      await waitForOutput(outputPatterns.end);
+      output = '';
+      const startMs = performance.now();
       writeFileSync(path, `${readFileSync(path, 'utf8')}// Save ${save}.\n`);
-      await until(awaited);
-      times.push((performance.now() - begun) / 1000);
+      await waitForOutput(feedback);
+      durations.push((performance.now() - startMs) / 1000);
     }
-    return median(times);
+    return median(durations);
   } finally {
     child.kill();
     if (!ended.signal.aborted) await once(child, 'close');
