@@ -84,7 +84,7 @@ export class StressClients {
     };
   }
 
-  /** Runs until the run is over. */
+  /** Runs until the stress run is over. Then the recorder's `sleep` throws, ending the loops. */
   async run(nodes: readonly NodeId[]): Promise<void> {
     const clients = nodes.flatMap((node) => [
       { node, writes: false },

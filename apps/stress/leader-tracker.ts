@@ -1,7 +1,6 @@
 // To aim its faults, a stress run must know who leads, and how long the program's election timeout
 // is. We can't see the nodes' state, so this file infers both from their messages. The public
-// fields
-// that say "when" are times on the recorder's clock.
+// fields that say "when" are times on the recorder's clock.
 
 import { leaderTermOf } from './judge/message.ts';
 import type { NodeId } from '../../lib/node/contract.ts';

@@ -118,7 +118,10 @@ export class StressNemesis {
     await this.waitTimeouts(0.5);
   }
 
-  /** An AppendEntries arrives right after the follower has acknowledged later entries. */
+  /**
+   * An AppendEntries arrives right after the follower has acknowledged later entries. A follower
+   * that truncates its log without a conflict then loses those entries (Figure 2).
+   */
   private async overtakeEntries(): Promise<void> {
     const { network } = this.context;
     // The result is 0 unless the message is an AppendEntries that carries entries.
@@ -184,8 +187,8 @@ export class StressNemesis {
   }
 
   /**
-   * The next leader inherits entries that a majority stores, and that nobody has committed (Figure
-   * 8).
+   * The next leader inherits entries that a majority stores, and that nobody has committed
+   * (Figure 8).
    */
   private async orphanEntries(): Promise<void> {
     const { network, clients } = this.context;

@@ -1,6 +1,6 @@
 // Runs one node of the program under test as a process, and exchanges lines of text with it.
-// Neither
-// the process nor anything that it starts may outlive the stress run, even if we are killed.
+// Neither the process nor anything that it starts may outlive the stress run, even if we are
+// killed.
 
 import type {
   ChildProcess,

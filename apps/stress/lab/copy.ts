@@ -1,7 +1,7 @@
 // Copies a lab (a student's code for MIT 6.5840) into a Go module of ours, named `lab`, and
-// rewrites
-// its imports so that our adapter takes the place of the course's network, labrpc. The adapter goes
-// into adapter/, and each of the student's packages into a folder such as student/0/raft.
+// rewrites its imports so that our adapter takes the place of the course's network, labrpc. The
+// adapter goes into adapter/, and each of the student's packages into a folder such as
+// student/0/raft.
 
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -18,8 +18,8 @@ export interface LabImports {
   readonly labrpc: string;
   readonly sync: string;
   /**
-   * Every file imports this package. Go initializes an imported package first, so it can take over
-   * standard output before the student's code prints.
+   * Each of the student's files gets an import of this package. Go initializes an imported package
+   * first, so it can take over standard output before the student's code prints.
    */
   readonly first: string;
   /** True if the program is built for virtual time. */
@@ -170,7 +170,10 @@ class PackageCopier {
   }
 }
 
-/** Lets the adapter load and store the two fields that the persister has had in every year. */
+/**
+ * The persister is the course's stand-in for a disk. This method lets the adapter load and store
+ * the two fields that it has had in every year.
+ */
 const persisterAccess = `
 func (ps *Persister) AdapterAccess(use func(state, snapshot *[]byte)) {
 	ps.mu.Lock()
@@ -178,6 +181,7 @@ func (ps *Persister) AdapterAccess(use func(state, snapshot *[]byte)) {
 	use(&ps.raftstate, &ps.snapshot)
 }`;
 
+/** Passes a file's imports through `newImport`, and adds what the adapter needs in that file. */
 const adaptGoFile = (
   file: GoFile,
   imports: LabImports,

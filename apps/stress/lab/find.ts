@@ -1,7 +1,6 @@
 // Finds the Raft for MIT 6.5840 in a student's folder. If there are several copies, it prefers the
 // most complete one. The folder may also hold a service: a later lab, such as kvraft, that builds
-// on
-// Raft. Then the Raft is the one that the service imports.
+// on Raft. Then the Raft is the one that the service imports.
 
 import { existsSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';

@@ -59,7 +59,7 @@ function refuseMissingModules(output: string, into: string): void {
     .split('\n')
     .filter((line) => failedDownload.test(line))
     .join('\n');
-  // The compiler's errors come under a line such as `# lab/raft`, and may quote anything.
+  // The compiler's errors come under a line like `# lab/student/0/raft`, and may quote anything.
   if (failures === '' || /^# /m.test(output)) return;
 
   // Go names a module as in ` module example.com/x: ` or ` example.com/x@v1.2.0`.

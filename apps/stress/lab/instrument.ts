@@ -1,8 +1,7 @@
 // A proof of a bug is more useful if it names the student's line. This file inserts "marks" into a
 // copy of a Go file: calls of our package adapter/lines, which notes where a handler returned,
-// where
-// a slice was cut, and where the log or the vote was assigned. No line moves, and the code does the
-// same as before. test/apps/stress/marks.test.ts has examples.
+// where a slice was cut, and where the log or the vote was assigned. No line moves, and the code
+// does the same as before. test/apps/stress/marks.test.ts has examples.
 
 const linesPackage = 'adapter_lines';
 const exitVariable = 'adapter_exit';

@@ -45,7 +45,10 @@ function hasFailedInOurCode({ frames }: Goroutine): boolean {
   return innermost === undefined || isAdapterFrame(innermost);
 }
 
-/** A stack can overflow in any call, also in one of ours. The recursion is to blame. */
+/**
+ * A stack can overflow in any call, also in one of ours. If the lab has many of the innermost
+ * frames, its recursion is to blame.
+ */
 function isRecursion({ message }: Traceback, crashed: Goroutine): boolean {
   if (message !== stackOverflowMessage) return false;
   const innermostFrames = crashed.frames.slice(0, 40);
@@ -92,6 +95,7 @@ export function diagnoseWatchdogAlarm(
   { cause, sinceMs }: WatchdogAlarm,
   traceback: Traceback | undefined,
 ): EndEvent {
+  // Without a traceback, the time is unknown. Infinity makes the clock count as having moved.
   const { ms = Infinity, goroutines = [], isComplete = false } = traceback ?? {};
   const megabytes = maxResidentBytes / 1e6;
 

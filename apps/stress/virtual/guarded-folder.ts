@@ -1,7 +1,6 @@
 // A run's temporary folder and processes must disappear even if we get SIGKILL, which no handler
-// can
-// catch. So a separate shell, the guard, waits for its input to end, which happens however we exit,
-// and then cleans up.
+// can catch. So a separate shell, the guard, waits for its input to end, which happens however we
+// exit, and then cleans up.
 
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';

@@ -1,10 +1,9 @@
 // Go's runtime makes choices by chance and by the real clock, so no run repeats. This file lists
-// the
-// edits to Go's own source that let a seed make those choices. Go reads the edited copies through
-// its -overlay flag, so the installed files stay as they are.
+// the edits to Go's own source that let a seed make those choices. Go reads the edited copies
+// through its -overlay flag, so the installed files stay as they are.
 //
-// One goroutine runs at a time, until it blocks; that is a "turn". A goroutine's "life" says which
-// server it belongs to, and since which restart. Package sim is adapter/virtual/sim.
+// One goroutine runs at a time, until it blocks or yields; that is a "turn". A goroutine's "life"
+// says which server it belongs to, and since which restart. Package sim is adapter/virtual/sim.
 
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -77,8 +76,8 @@ const edits: readonly Edit[] = [
   // The goroutine that returns memory to the system stays asleep, because it would set timers.
   ['runtime/mgcscavenge.go', startOf('\\(s \\*scavengerState\\) wake'), '$& if true { return };'],
 
-  // Most of a lab's CPU time goes into gob, with which it sends and saves. sim/load.go needs to
-  // know how much.
+  // Most of a lab's CPU time goes into gob, with which it sends and saves.
+  // adapter/virtual/course/load.go needs to know how much.
   [
     'encoding/gob/encoder.go',
     /^const maxLength = \d+/m,
@@ -91,8 +90,7 @@ const edits: readonly Edit[] = [
   ],
   ['encoding/gob/encoder.go', /^\tenc\.sent\[ut\.base\] = info\.id$/m, '$&; SimTypes++'],
   // Each call has two new decoders, and each would work out again how to read the description of a
-  // type.
-  // They can share that, once it no longer refers to the decoder that has worked it out.
+  // type. They can share the result, once it does not refer to the decoder that has worked it out.
   ['encoding/gob/decode.go', /\tdec\.(?=decodeStruct\(\*enginePtr, )/, '\tstate.dec.'],
   [
     'encoding/gob/decode.go',
@@ -110,7 +108,7 @@ const edits: readonly Edit[] = [
   // Package sim writes its last events before os.Exit.
   ['runtime/proc.go', startOf('os_beforeExit'), '$& if SimExit != nil { SimExit(exitCode) };'],
 
-  // It writes them before a crash, too.
+  // The last events are written before a crash, too.
   ['runtime/panic.go', startOf('startpanic_m'), '$& simCrashing();'],
   // The stacks of a crash tell the time, each goroutine's server, and who has the lock that it
   // waits for.

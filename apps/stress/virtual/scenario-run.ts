@@ -1,8 +1,6 @@
 // Runs a lab (a student's Raft in Go) once in our scenario: a script of clients and faults in
-// virtual
-// time. `task` lets the thread pool do that, and reduces the run to what a search for a failing
-// seed
-// needs. The judge's `finding` is its proof that Raft was violated.
+// virtual time. `task` lets the thread pool do that, and reduces the run to what a search for a
+// failing seed needs. The judge's `finding` is its proof that Raft was violated.
 
 import type { Fault } from '../faults.ts';
 import { recordingFormat, recordingVersion } from '../judge/recording.ts';

@@ -1,6 +1,5 @@
 // Runs a lab (a student's Raft in Go) with one seed after another until a run fails, and adds up
-// what
-// the runs have shown. A run's verdict is `broken` if it fails, `holds` if it is clean, and
+// what the runs have shown. A run's verdict is `broken` if it fails, `holds` if it is clean, and
 // `undecided` if the judge can't tell.
 
 import type { Fault } from '../faults.ts';

@@ -1,7 +1,6 @@
 // A service is a later lab of MIT 6.5840 that builds on Raft, such as kvraft. To run its tests in
 // virtual time, we must tell the course's files from the student's, and edit the course's where
-// they
-// rely on a real clock. Porcupine is the linearizability checker that those tests use.
+// they rely on a real clock. Porcupine is the linearizability checker that those tests use.
 
 import { basename } from 'node:path';
 import type { Lab } from '../lab/find.ts';
@@ -29,6 +28,7 @@ export function findServiceTesterFiles(
   const folders = [
     ...new Set([service, ...listImportedPackages([...readGoFiles(service), ...tests], lab)]),
   ];
+  // Outside of the course's packages, a file that imports `testing` is taken for the course's.
   const isCourseFile = (file: GoFile) =>
     isHarnessFile(file) || listGoImports(file).includes('testing');
   return {

@@ -1,7 +1,6 @@
 // The 2026 tests of MIT 6.5840 start a process for each server, but in virtual time, all servers
-// run
-// in one process, and share their package variables. That can make a correct lab fail, so this file
-// finds those variables in the student's Go code, and writes a warning about them.
+// run in one process, and share their package variables. That can make a correct lab fail, so this
+// file finds those variables in the student's Go code, and writes a warning about them.
 
 import { basename } from 'node:path';
 import type { SummarySection } from '../../../lib/terminal/section.ts';
@@ -15,7 +14,10 @@ const shownVariables = 6;
 /** Packages of the course whose files may be missing from the `course` list below. */
 const otherCoursePackages = /^(labgob|tester1|sockrpc|demux|kvtest1|models1)$/;
 
-/** The package variables of the student's own files in these programs. */
+/**
+ * Lists the package variables of the student's own files in the packages that these server programs
+ * import. `course` has the files that the course supplies.
+ */
 export function findSharedVariables(
   programs: readonly GoFile[],
   module: GoModule,

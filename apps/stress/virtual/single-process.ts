@@ -1,8 +1,7 @@
 // The 2026 tester of MIT 6.5840 starts a process for each server, and talks to it through sockets.
 // Virtual time works within one process only. So these edits to copies of the course's Go files
-// swap
-// in our stand-ins for sockets and os/exec, and report to our judge through the package `course`.
-// course-hooks.ts applies them. No line moves, so stack traces stay true.
+// swap in our stand-ins for sockets and os/exec, and report to our judge through the package
+// `course`. course-hooks.ts applies them. No line moves, so stack traces stay true.
 
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../../../lib/terminal/flags.ts';

@@ -1,8 +1,7 @@
 // When a lab (a student's Go code) hangs or crashes, Go prints hundreds of stacks. This file
-// chooses
-// the goroutines that explain what happened, groups those that wait at the same line, and keeps
-// only
-// the student's frames. Function names that begin with `lab/adapter/` belong to our own Go code.
+// chooses the goroutines that explain what happened, groups those that wait at the same line, and
+// keeps only the student's frames. Function names that begin with `lab/adapter/` belong to our own
+// Go code.
 
 import type { GoFrame, GoroutineStack } from '../judge/recording.ts';
 import { formatGroupedCount } from '../report/format.ts';
@@ -33,7 +32,9 @@ export const isStudentFrame = (frame: GoFrame) =>
 const trimFrames = (frames: readonly GoFrame[]): GoFrame[] =>
   frames
     .filter(isStudentFrame)
+    // Drop a frame that repeats the line of the frame before it.
     .filter((each, at, all) => each.file !== all[at - 1]?.file || each.line !== all[at - 1]?.line)
+    // Drop the compiler's wrappers, unless one is the innermost frame.
     .filter(({ name }, at) => at === 0 || !wrapper.test(name))
     .slice(0, maxFrames)
     .map((frame) => ({ ...frame, name: frame.name.replace(/^[^.]*\./, '').replace(wrapper, '') }));

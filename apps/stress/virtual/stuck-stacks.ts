@@ -58,6 +58,7 @@ export function listStuckTestStacks(
 
   const hasSeveralRaftGroups = new Set(goroutines.flatMap(({ group }) => group ?? [])).size > 1;
   const sorted = [...waitSites.values()].sort((a, b) => rankOf(a) - rankOf(b));
+  // The stacks are in the order of `sorted`. A last one without frames counts the omitted sites.
   const stacks = buildGroupedStacks(sorted, isComplete).map((stack, at) =>
     stack.frames.length === 0 ? stack : labelWaiters(stack, sorted[at] ?? [], hasSeveralRaftGroups),
   );
@@ -71,6 +72,7 @@ export function listStuckTestStacks(
 const isHandler = ({ frames }: Goroutine) =>
   frames.some(({ name }) => name === 'reflect.Value.Call');
 
+/** Clients come first, then blocked goroutines, then the handlers of calls, and then the rest. */
 function rankOf(waitSite: readonly Goroutine[]): number {
   if (waitSite.some(({ node }) => node === testerNode)) return 0;
   if (waitSite.some(isBlocked)) return 1;

@@ -1,6 +1,5 @@
 // In virtual time, a Go program has a simulated clock, and a seed decides its whole run. That takes
-// a
-// patch to Go's runtime (patch.ts), which may not fit the Go that the student has installed. This
+// a patch to Go's runtime (patch.ts), which may not fit the Go that the student has installed. This
 // file applies the patch, checks with a small program that a seed repeats, and returns build flags.
 
 import { execFile } from 'node:child_process';

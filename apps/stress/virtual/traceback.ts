@@ -69,6 +69,7 @@ export function parseGoTraceback(output: string): Traceback | undefined {
 }
 
 function parseGoroutine(text: string): Goroutine | undefined {
+  // Captures `7` and `chan send` from `goroutine 7 [chan send, 2 minutes]:`.
   const header = /^goroutine (\d+) .*?\[([^,\]]+).*\]:$/m.exec(text);
   if (!header) return undefined;
   // With `&` for its spaces, the label is a query string.

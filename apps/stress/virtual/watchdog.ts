@@ -1,7 +1,7 @@
-// Virtual time advances only when goroutines block, so an endless loop in a student's program would
-// stop the clock forever. The watchdog notices when a program computes while its clock hardly
-// moves,
-// or needs too much memory. It ignores the wall clock, so a busy machine causes no false alarm.
+// Virtual time advances only when a goroutine blocks or yields, so an endless loop in a student's
+// program can stop the clock forever. The watchdog notices when a program computes while its clock
+// hardly moves, or needs too much memory. It ignores the wall clock, so a busy machine causes no
+// false alarm.
 
 import type { ProcessUsage } from './usage.ts';
 
