@@ -3,8 +3,8 @@
 // next to the lab. The program's messages end up in a recording, in which the judge
 // (apps/stress/judge) looks for violations of Raft's rules.
 //
-// In real time, each server is a process. These packages must build with Go 1.19. Read them in this
-// order:
+// In real time, each server is a process. These packages must also build with an old version
+// of Go (see go.mod). Read them in this order:
 //   - node is the entry point of a server.
 //   - service is the key-value store on top of Raft.
 //   - labrpc, rpc, and wire turn Raft's calls into JSON messages.

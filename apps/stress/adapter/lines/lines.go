@@ -27,7 +27,7 @@ var (
 	locationsByStack = map[stack][]Location{}
 )
 
-// Place is a line of the student's code.
+// Location is a line of the student's code.
 type Location struct {
 	Name string `json:"name"`
 	File string `json:"file"`

@@ -64,6 +64,7 @@ func Send(end any, name string, args any) *Call {
 	lastID++
 	c := &Call{link: link, method: name[strings.LastIndex(name, ".")+1:], id: lastID}
 	if c.from.isWatched() {
+		// In a sim.Object, the name "" stands for all fields of the value that follows it.
 		body := sim.Object{"type", c.method, "msg_id", c.id, "", args}
 		fields := []any{"from", c.from.Node, "to", c.to, "body", body}
 		c.requestLine = c.from.Record("send", append(fields, lines.OfRequest(args)...)...)

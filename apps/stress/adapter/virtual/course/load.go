@@ -57,7 +57,7 @@ func raftWait() time.Duration {
 	return min(backlog(), longestRaftWait)
 }
 
-// asClerk runs the handler of a service once the machine has caught up.
+// runServiceHandler runs the handler of a service once the imagined machine has caught up.
 func runServiceHandler(handler func()) {
 	load.calls++
 	load.clerksCalling++

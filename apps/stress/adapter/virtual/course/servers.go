@@ -28,7 +28,7 @@ type server struct {
 
 type persister interface{ ReadSnapshot() []byte }
 
-// A link is a connection from a server to the peer with the name in to.
+// A link is a connection from a server to a peer, which is given by its name, such as "n2".
 type link struct {
 	from *server
 	to   string
@@ -52,7 +52,7 @@ func (g *group) isWatched() bool { return isWatching && !g.isAbandoned }
 
 func (s *server) isWatched() bool { return s != nil && s.group.isWatched() && !s.Dead }
 
-// serverNow returns the server of the calling goroutine, or nil.
+// currentServer returns the server of the calling goroutine, or nil.
 func currentServer() *server { return owners[sim.Current()] }
 
 // Watch takes a pointer to a variable that holds Raft's Make, or the constructor of a service. It

@@ -74,8 +74,8 @@ func Called(method string, reply any, ok *bool) {
 	lateCalls[fmt.Sprintf("%s → %s: %s", caller, method, answer)]++
 }
 
-// describeStatus lists the fields of a reply that say whether the call has worked, such as "Err =
-// ErrWrongLeader".
+// describeStatus lists the fields of a reply that say whether the call has worked, such as
+// "Err = ErrWrongLeader".
 func describeStatus(reply any) string {
 	var parts []string
 	if value := reflect.Indirect(reflect.ValueOf(reply)); value.Kind() == reflect.Struct {

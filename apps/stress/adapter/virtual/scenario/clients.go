@@ -24,7 +24,8 @@ const (
 	// the search short.
 	operationsPerKey = 40
 	unknownsPerKey   = 4
-	// How many recent keys can still be read. It is half of maxKeys in apps/stress/judge/history.ts.
+	// How many recent keys can still be read. It is half of maxTrackedKeys in
+	// apps/stress/judge/history.ts.
 	rememberedKeys = 32
 	// A client gives up after this many election timeouts.
 	clientTimeouts = 2

@@ -42,7 +42,7 @@ func (r *run) causeFaults(length time.Duration) {
 		r.waitTimeouts(oneOf(r, 0, 0.3))
 	}
 
-	// A killed server never comes back, so this is the last fault, and a majority must remain.
+	// This leader is never restarted, so this is the last fault, and a majority must remain.
 	mayKill := r.faults["kill"] && len(r.servers) >= 3
 	if mayKill && r.findSilentServer(r.tracker.electionTimeout()) == nil {
 		r.kill(r.leader())

@@ -68,6 +68,7 @@ type network struct {
 
 func (p *packet) from() *server { return p.sender.server }
 
+// matches is false for a nil filter, and for a server's call to itself.
 func (f filter) matches(p *packet) bool { return f != nil && p.line != 0 && f(p) }
 
 // call makes an RPC for the student's code, and blocks until it has a reply or is known to be lost.
@@ -120,6 +121,7 @@ func (r *run) recordSend(p *packet) {
 		name, idField = p.method+"Reply", "in_reply_to"
 	}
 	p.parsed = parseMessage(p.method, p.value)
+	// In a sim.Object, the name "" stands for all fields of the value that follows it.
 	body := sim.Object{"type", name, idField, p.id, "", p.value}
 	p.line = recordMessage(p.from().name, p.to.name, body, p.code...)
 }

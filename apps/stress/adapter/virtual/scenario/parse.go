@@ -1,8 +1,8 @@
 //go:build faketime && go1.22
 
 // Guesses what a student's message means in Raft's terms, from the names of its method and its
-// fields. The guess only aims the faults, so a wrong guess is harmless: the judge, which checks the
-// recording, reads the messages itself.
+// fields. The guess aims the faults, and tells recovery.go whether the cluster makes progress. The
+// judge, which checks the recording against Raft's rules, reads the messages itself.
 
 package scenario
 

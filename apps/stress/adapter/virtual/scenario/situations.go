@@ -109,8 +109,8 @@ func (r *run) churnLeaders() {
 	}
 }
 
-// The next leader inherits entries that a majority stores, and that nobody has committed (Figure
-// 8).
+// The next leader inherits entries that a majority stores, and that nobody has committed
+// (Figure 8).
 func (r *run) orphanEntries() {
 	leader := r.leader()
 	r.network.loses = func(p *packet) bool { return p.to == leader }
@@ -123,7 +123,8 @@ func (r *run) orphanEntries() {
 	r.waitTimeouts(0.9)
 }
 
-// An AppendEntries arrives right after the follower has acknowledged later entries.
+// An AppendEntries arrives right after the follower has acknowledged later entries. A follower that
+// truncates its log without a conflict then loses those entries (Figure 2).
 func (r *run) overtakeEntries() {
 	endOf := func(p *packet) int64 { return p.parsed.prevIndex + p.parsed.entries }
 	r.ask(r.leader(), "write")

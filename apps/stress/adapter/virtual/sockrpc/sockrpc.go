@@ -35,8 +35,8 @@ var (
 
 var (
 	listening = map[string]*RPCSrv{}
-	// Each channel is closed when its process is killed. The tester belongs to no life, so its
-	// channel is nil.
+	// Each channel is closed when its process is killed. A socket that is opened outside of any life
+	// has a nil channel.
 	killed = map[*sim.Life]chan struct{}{}
 	// The service by which the tester takes messages for its network, and annotations.
 	tester reflect.Value
