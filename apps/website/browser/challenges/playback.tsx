@@ -46,7 +46,7 @@ export function usePlayback(
       setStep(step + 1);
       if (step + 1 === pauseAtStep) setWantsPlay(false);
     };
-    // Where playback starts or resumes, the reader has already had time for the caption.
+    // The first step has no move to read about, and at `pauseAtStep` playback has already waited.
     const needsReadingTime = moveEnds.includes(step) && step !== firstStep && step !== pauseAtStep;
     const timer = setTimeout(showNextStep, needsReadingTime ? moveEndMs : talkStepMs);
     return () => clearTimeout(timer);

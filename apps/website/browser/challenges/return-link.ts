@@ -27,7 +27,7 @@ export function addReturnAnchors(): void {
   if (chapter === undefined) return;
 
   for (const link of document.querySelectorAll<HTMLAnchorElement>('main p a, main li a')) {
-    // For `/challenges/two-leaders.html`, the name is `two-leaders`.
+    // For `/challenges/first-leader.html`, the name is `first-leader`.
     const [, name] = /\/challenges\/([\w-]+)\.html$/.exec(link.pathname) ?? [];
     if (name === undefined || link.protocol !== location.protocol) continue;
 

@@ -21,9 +21,9 @@ export interface ExampleHistory {
 }
 
 /**
- * An instant starts at its operation's `invoked` time, and moves in multiples of this stride. In
- * each history, those times differ modulo 4 (0, 25, 30, and 43 give 0, 1, 2, and 3), so no two
- * instants can tie.
+ * An instant is its operation's `invoked` time plus a multiple of this stride. In each history, the
+ * `invoked` times differ modulo 4 (0, 25, 30, and 43 give 0, 1, 2, and 3), so no two instants can
+ * tie.
  */
 export const instantStride = 4;
 

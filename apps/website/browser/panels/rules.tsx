@@ -40,7 +40,8 @@ export function RulesPanel(props: Props) {
   const step = record && describeStep(record, previousStates[record.node ?? ''], played.node);
   const descriptions = step?.rules ?? [];
 
-  // A rule has `refused` if it did not fire, but came closest to handling the event.
+  // A rule has `refused` if it did not fire, but came closest to handling the event, or did
+  // something else instead.
   const involvedNames = descriptions
     .filter(({ outcome }) => outcome === 'fired' || outcome === 'refused')
     .map(({ name }) => name);
@@ -92,7 +93,7 @@ interface RuleProps {
   readonly rule: RuleInfo;
   /** What the rule did in this step, and which of its conditions held. */
   readonly description: RuleDescription | undefined;
-  /** Whether the rule fired, or came closest to handling the event. */
+  /** Whether the rule fired or refused. */
   readonly isInvolved: boolean;
   readonly showsConditions: boolean;
   readonly isOff: (part: Part) => boolean;
