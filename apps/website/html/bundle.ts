@@ -1,5 +1,5 @@
 // Bundles the website's styles and scripts with esbuild. The entry points are in ../browser/.
-// The largest is the "notebook", which makes the figures, challenges, and playground interactive.
+// The "notebook" is the script that makes the figures, challenges, and playground interactive.
 // The "workshop" is the editor for the exercises.
 
 import { copyFileSync, statSync } from 'node:fs';

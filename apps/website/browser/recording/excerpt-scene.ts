@@ -1,7 +1,8 @@
 // Builds the picture of the cluster (a "scene") for one row of an excerpt. An excerpt is the part
-// of a recorded stress run that leads to a bug, and each row is an event in it, such as a message
-// being sent. A stress run can't see inside the nodes, so the scene shows only what their messages
-// have revealed. A message that helps to prove the bug has an `exhibit`, with a number and a label.
+// of a recorded stress run that leads to the proof of a bug, or else the end of the run. Each row
+// is an event in it, such as a message being sent. A stress run can't see inside the nodes, so the
+// scene shows only what their messages have revealed. A message of the proof has an `exhibit`, with
+// a number and a label.
 
 import { linkKey } from '../../../../lib/cluster/network.ts';
 import type { InFlightMessage, World } from '../../../../lib/cluster/world.ts';

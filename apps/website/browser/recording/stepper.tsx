@@ -1,8 +1,9 @@
-// Lets a reader step through an excerpt, which is the part of a recorded stress run that leads to a
-// bug. Each step is one row of the excerpt, such as a message being sent. The page shows the
-// cluster, each node's standard error beside it, and a diagram of the messages below.
+// Lets a reader step through an excerpt, which is the part of a recorded stress run that leads to
+// the proof of a bug, or else the end of the run. Each step is one row of the excerpt, such as a
+// message being sent. The page shows the cluster, each node's standard error beside it, and a
+// diagram of the messages below.
 //
-// The "proof" of the bug is a few messages. Each has an `exhibit`: a number, and what it shows.
+// The "proof" of a bug is a few messages. Each has an `exhibit`: a number, and what it shows.
 
 import { useMemo, useState } from 'preact/hooks';
 import type { RecordingExcerpt } from '../../../stress/report/excerpt.ts';

@@ -48,7 +48,7 @@ const sameTitleBonus = 2;
 const nearbyWeight = 0.5;
 /** Two words that are adjacent both in the query and in a passage count as half a word more. */
 const adjacentPairWeight = 0.5;
-/** This exponent makes a passage with all of the words beat one that repeats a few of them. */
+/** A passage's score is multiplied by the number of query words that it has, to this power. */
 const wordCountExponent = 2.5;
 /** With the default `b` of 0.7, a passage of three words would beat one that explains them. */
 const bm25 = { k: 1.2, b: 0.5, d: 0.5 };

@@ -12,8 +12,8 @@ export const formatPassageAddress = (sectionAddress: string, passage: string | u
   passage === undefined ? sectionAddress : `${sectionAddress}&passage=${passageKeyOf(passage)}`;
 
 /**
- * Reveals the passage or heading that the page's address names. `isArriving` is true if the reader
- * has just navigated to this page, as opposed to reloading it or moving within it.
+ * Reveals the passage or heading that the page's address names. With `isArriving`, it also scrolls
+ * to a plain anchor. That is for a reader who has just navigated here, not for Back or Reload.
  */
 export function showPassage(isArriving: boolean): void {
   const fields = new URLSearchParams(location.hash.slice(1));

@@ -87,7 +87,7 @@ const stripEnding = (word: string): string =>
   word
     // "retries" and "retried" become "retry".
     .replace(/(?<=..)i(es|ed)$/, 'y')
-    // "votes" becomes "vote", but "loss" and "status" stay.
+    // "votes" becomes "vote", but this step leaves "loss" and "status" alone.
     .replace(/(?<=..[^su])s$/, '')
     // "election" becomes "elect", and "voting" and "vote" become "vot".
     .replace(
