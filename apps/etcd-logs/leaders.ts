@@ -44,7 +44,10 @@ export class ObservedLeaders {
   private readonly byNode = new Map<NodeId, ObservedLeader>();
   /** The first leader of each term, in the order of the terms. */
   readonly all: ObservedLeader[] = [];
-  /** The highest last index of any node at its first event. Any leader may have created those. */
+  /**
+   * The highest last index of any node at its first event. Any leader may have created the entries
+   * up to this index.
+   */
   initialLastIndex = 0;
   private highestCommitIndex = 0;
 

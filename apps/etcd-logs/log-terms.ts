@@ -24,7 +24,9 @@ export interface KnownLog {
 export function knownTermAt({ ranges, lastIndex }: KnownLog, index: number): number | undefined {
   if (index < 1 || index > lastIndex) return undefined;
   const term = findTermRangeAt(ranges, index)?.term;
-  return term === unknownTerm ? undefined : term;
+  // Besides `unknownTerm`, which is 0, a damaged RequestVote can leave a null here.
+  if (!term) return undefined;
+  return term;
 }
 
 /** Finds the first index at which two versions of a log are known to have different terms. */
@@ -156,7 +158,8 @@ function findLastAcceptedIndex(
   if (event !== 'send' || reply?.type !== 'AppendEntriesReply') return undefined;
   if (!reply.success || reply.term !== request.term) return undefined;
 
-  // A follower that has already committed more changes nothing, and replies with its commitIndex.
+  // An etcd follower that has committed beyond prevLogIndex changes nothing, but still reports
+  // success, with its commitIndex as the matchIndex.
   const lastSentIndex = request.prevLogIndex + request.entries;
   return reply.matchIndex === lastSentIndex ? lastSentIndex : undefined;
 }

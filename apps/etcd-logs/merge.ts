@@ -186,7 +186,7 @@ function listReadySegments(segments: readonly Segment[]): Segment[] {
 
 const rankByTime = ({ lines, next }: Segment): number => lines[next]?.timeMs ?? 0;
 
-/** The node in the oldest term goes first, so that leaders appear in the order of their terms. */
+/** Without timestamps, the oldest term goes first, so that leaders appear in term order. */
 function rankByTerm({ lines, next }: Segment): number {
   const parsed = lines[next]?.parsed;
   if (!parsed || 'expected' in parsed) return 0;

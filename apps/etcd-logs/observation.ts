@@ -58,7 +58,7 @@ export type LogMessage = Address &
         /** On success, the follower stores the leader's log up to this index. */
         readonly matchIndex: number;
       }
-    /** Compares no logs, so it commits only what the follower is known to store. */
+    /** An AppendEntries that compares no logs. It commits only what the follower has stored. */
     | { readonly type: 'Heartbeat'; readonly leaderCommit: number }
     | { readonly type: 'HeartbeatReply' }
     | { readonly type: 'InstallSnapshot'; readonly lastIncludedIndex: number }

@@ -43,7 +43,8 @@ export function withTermFrom(last: TermRange, from: number, term: number): TermR
   const before = findTermRangeAt(last, from - 1);
   if (!before) return term === unknownTerm ? unknownTermRange : { ...unknownTermRange, term };
 
-  // Two consecutive jumps of equal length merge into one, such as 1 + 3 + 3 = 7.
+  // If the jump from `before` is as long as the jump after it, the new jump covers the step to
+  // `before` and both of those jumps, as in 1 + 3 + 3 = 7. Otherwise, it leads to `before`.
   const { jump: target, depth } = before;
   const areJumpsEqual = target?.jump && depth - target.depth === target.depth - target.jump.depth;
   return { from, term, before, jump: areJumpsEqual ? target.jump : before, depth: depth + 1 };
@@ -74,8 +75,8 @@ export function joinTermRanges(
 }
 
 /**
- * Lists, in ascending order, the first index of each range that only one of two logs has. If one
- * log is entirely unknown, the result is [1].
+ * Lists, in ascending order, the first index of each range that only one of two logs has. If just
+ * one of the logs is `unknownTermRange`, the result is [1].
  */
 export function listDifferingRangeStarts(one: TermRange, other: TermRange): number[] {
   const starts: number[] = [];

@@ -90,7 +90,8 @@ function checkAcceptance(
   if (!log || !reply.success) return undefined;
 
   const { prevLogIndex: index, prevLogTerm: term, entries } = request;
-  // A follower that has already committed more accepts nothing, and replies with its commitIndex.
+  // An etcd follower that has committed beyond prevLogIndex accepts nothing, but still reports
+  // success, with its commitIndex as the matchIndex.
   if (reply.matchIndex !== index + entries) return undefined;
 
   const accepts = `${node} accepts entries that follow one of term ${term} at ${index}`;

@@ -25,7 +25,10 @@ export interface ServerLogFact extends LoggedPhrase {
   readonly term: number;
 }
 
-/** Matches the writer in a prefix: `etcd1 | ` (Compose), `[pod/etcd-0]`, or `host etcd[12]: `. */
+/**
+ * Matches the prefix that tells the members in one file apart: `etcd1 | ` (Compose), `[pod/etcd-0]`
+ * (kubectl), or the `host etcd` in `host etcd[12]: ` (journald).
+ */
 const writerPattern = /^[\w.-]+ +\| |^\[pod\/[^\]]+\]|(?<!\S)\S+ [\w.-]+(?=\[\d+\]: )/;
 
 export interface ServerLogs {
@@ -125,6 +128,7 @@ function listForcedStarts(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
   for (const [position, phrase] of starts.entries()) {
     if (phrase.kind !== 'forced') continue;
     const next = starts[position + 1];
+    // In a 'forced' line, `detail` is the member, if the line names it.
     const node = phrase.detail ?? next?.node;
     forced.push({ ...phrase, node, term: next?.node === node ? next?.term : undefined });
   }
@@ -169,7 +173,7 @@ function refuseSeveralClusters(lines: readonly LoggedPhrase[]): void {
 
 /** Attributes a line that names no member to the last member that was named. */
 function inferMembers(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
-  // That would be a guess if members take turns in this stream, as in A A B A.
+  // If members take turns in this stream, as in A A B A, any attribution would be a guess.
   const writers = lines.flatMap(({ node }) => node ?? []);
   const turns = writers.filter((id, position) => id !== writers[position - 1]);
   if (new Set(turns).size < turns.length) return [...lines];

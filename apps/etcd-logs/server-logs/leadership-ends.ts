@@ -264,9 +264,7 @@ function findTimeout(
   return isOutsider ? undefined : findEarliestFact(involved.length > 0 ? involved : timeouts);
 }
 
-/**
- * True if a 'voters' line lacks a member. It has IDs in decimal, but members are in hexadecimal.
- */
+/** True if a 'voters' line lacks a member. Its IDs are decimal, but `member` is hexadecimal. */
 function omitsVoter({ detail = '' }: ServerLogFact, member: string): boolean {
   const voters = detail.match(/\d+/g)?.map((each) => BigInt(each).toString(16));
   return voters !== undefined && !voters.includes(member);

@@ -108,7 +108,7 @@ function groupFactsByTerm(facts: readonly ServerLogFact[]) {
       const followed = lastFollowed.get(node);
       const termFollowed = followed?.other === former ? followed.term : undefined;
       const knownTerm = termsLeft.get(node) ?? termFollowed;
-      // A member that follows a new leader must have lost the former one in an earlier term.
+      // A term has one leader, so if the member follows a new one, the former led an earlier term.
       const latestPossibleTerm = kind === 'follows' ? term - 1 : term;
       const termLed = knownTerm ?? latestPossibleTerm;
       lostLeaders.push({ leader: former, term: termLed, isTermUnsure: knownTerm === undefined });

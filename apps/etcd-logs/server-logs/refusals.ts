@@ -53,6 +53,7 @@ function listRefusals(facts: readonly ServerLogFact[]): Refusal[] {
   const refusals: Refusal[] = [];
   for (const fact of facts) {
     const { kind, node, other = '', term, detail } = fact;
+    // An answer has a `detail` only if it is a rejection.
     const receivesRejection = kind === 'gets answer' && detail !== undefined;
     if (fact.refusal) {
       refusals.push({ fact, voter: node, candidate: other, reason: inferReason(fact) });

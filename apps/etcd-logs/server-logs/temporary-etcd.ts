@@ -28,7 +28,8 @@ export function findTemporaryEtcdRuns<Line extends { readonly kind: PhraseKind }
     }
     if (!current) continue;
 
-    // A normal start names its cluster, and Raft starts only once in a run.
+    // A 'cluster' line, which announces a normal start, or a second 'starts' line is taken to be
+    // from the next server, so the run ends before that line.
     const isNextServer = kind === 'cluster' || (kind === 'starts' && current.hasRaftStarted);
     if (isNextServer) {
       current = undefined;
@@ -47,7 +48,7 @@ export function findTemporaryEtcdRuns<Line extends { readonly kind: PhraseKind }
 
 /** `previousKind` is that of the last line of the current run, or undefined outside a run. */
 function beginsRun(kind: PhraseKind, previousKind: PhraseKind | undefined): boolean {
-  // One start logs several such lines in a row.
+  // Right after a 'temporary starts' line, these kinds are taken to be part of the same start.
   if (kind === 'temporary starts' || kind === 'forced') return previousKind !== 'temporary starts';
   // The log may begin in the middle of a run.
   return kind === 'temporary ends' && previousKind === undefined;

@@ -7,7 +7,8 @@ import type { LogTimestamp } from '../times.ts';
 import { compareTimes } from '../times.ts';
 
 /**
- * Where there are two wordings, the first is that of zap (etcd's logger), the second before 3.5.
+ * Where a pattern has two wordings, the first is that of zap (etcd's logger), and the second is
+ * that of the plain text before etcd 3.5.
  */
 const phrases = [
   ['slow disk', /slow fdatasync|sync duration of \S+, expected less than \w+/],
@@ -80,7 +81,7 @@ export function parseEtcdWarning(line: string): ParsedEtcdWarning | undefined {
       const value = field(name);
       if (value !== undefined) fields.push(`${name}: ${truncate(value)}`);
     }
-    // A log in plain text has these two in the message, and a log in JSON has them as fields.
+    // Plain text has the peer and the duration in the message, and zap has them as fields.
     const peerField = field('remote-peer-id') ?? field('peer-id');
     const duration = field('took') ?? /sync duration of (\S+),/.exec(text)?.[1];
     const details = fields.length > 0 ? ` (${fields.join(', ')})` : '';
