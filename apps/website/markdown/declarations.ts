@@ -27,8 +27,8 @@ export function parseProjectFile(file: string): ts.SourceFile {
 }
 
 /**
- * Resolves a name as `file` uses it: `majority`, or `chapter3.majority` after `import * as
- * chapter3`. Returns undefined for a name that lib/ or a package declares.
+ * Resolves a name as `file` uses it: `majority`, or `chapter3.majority` after
+ * `import * as chapter3`. Returns undefined for a name that lib/ or a package declares.
  */
 export function resolveDeclaration(file: string, name: string): SourceDeclaration | undefined {
   const key = `${file} ${name}`;

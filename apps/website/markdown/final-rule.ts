@@ -1,8 +1,8 @@
 // One chapter writes a rule with `rule({…})`, and later chapters change it with `refine`, so its
 // source is spread over several files. This file merges those versions into one listing for the
 // reader, as if the rule had been written in one place. A definition has named conditions (`when`),
-// an action (`then`) or an addition to the earlier action (`also`), and perhaps `otherwise` and
-// `last`.
+// an action (`then`) or an addition to the earlier action (`also`). It may also have `otherwise`
+// and `last`, which this file calls options, and copies as they are.
 
 import ts from 'typescript';
 import type { RuleInfo } from '../../../lib/rules/rule.ts';

@@ -3,7 +3,7 @@
 // The "voter" both stores e and votes for that winner. Each step of the proof adds to the figure.
 //
 // The upper half is a timeline, with a lane for each of five nodes. The lower half compares the
-// logs of the voter and the winner. Coordinates are in pixels, and those of a box are its center.
+// logs of the voter and the winner. Coordinates are in pixels, and a cell is placed by its center.
 
 import { pictureColor, termColor } from '../../../lib/presentation/picture/colors.ts';
 import { renderShapesSvg } from '../../../lib/presentation/picture/svg-file.ts';

@@ -209,8 +209,8 @@ interface MessageType {
 
 /**
  * A chapter declares its messages in a member such as `messages: { AppendEntries: {…} }`. A later
- * chapter may replace a message in the same way, or add fields to it with `Before['AppendEntries']
- * & {…}`.
+ * chapter may replace a message in the same way, or add fields to it with
+ * `Before['AppendEntries'] & {…}`.
  */
 function collectMessageTypes(members: readonly ts.TypeElement[]): Map<string, MessageType> {
   const messages = members.filter((member) => nameOf(member) === 'messages').flatMap(listMembers);

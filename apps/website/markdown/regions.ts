@@ -1,6 +1,5 @@
 // Fills the marked regions of a lesson: everything between `<!-- rules -->` and `<!-- /rules -->`
-// is
-// replaced, and everything else stays as its author wrote it.
+// is replaced, and everything else stays as its author wrote it.
 
 /**
  * Returns the new lines of a region, or throws if it can't. In `<!-- proof: 3 -->`, the argument is
@@ -17,9 +16,9 @@ const markerLine = /^<!-- (\/?)([a-z-]+)(?:: (.+?))? -->$/;
 const codeFence = /^\s*(```|~~~)/;
 
 /**
- * Fills every region of `text` with the filler for its kind. Markers in code blocks are ignored.
- * Throws an error with the file and the line if a marker is unknown or not closed, or if a filler
- * throws.
+ * Fills every region of `text` with the filler for its kind. A marker in a code block opens no
+ * region. Throws an error with the file and the line if a marker is unknown or not closed, or if a
+ * filler throws.
  */
 export function fillRegions(
   text: string,
