@@ -80,8 +80,8 @@ function markWonChallenges(): void {
 function updateContinueLink(lessons: readonly Lesson[]): void {
   const link = document.querySelector<HTMLAnchorElement>('#continue');
   // Earlier releases stored only the name of the chapter, under the key 'last'.
-  const lastVisited =
-    readPageToContinue() ?? lessons.find(({ chapter }) => chapter === readStorage('last'));
+  const findLegacyLesson = () => lessons.find(({ chapter }) => chapter === readStorage('last'));
+  const lastVisited = readPageToContinue() ?? findLegacyLesson();
   if (!link || !lastVisited) return;
 
   // If that page is a lesson, continue with the first unsolved lesson from there on.

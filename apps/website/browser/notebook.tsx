@@ -78,9 +78,13 @@ async function startPage(): Promise<void> {
   openDroppedFiles();
   addReturnAnchors();
 
-  // A page that is embedded in another site shows only the run that the address names.
-  if (!linksToBrokenRun) await startFigures(address);
-  else if (!isEmbedded()) await startFigures('');
+  if (!linksToBrokenRun) {
+    await startFigures(address);
+  } else if (!isEmbedded()) {
+    // The broken run has used the address, so the other figures start without one. A page that is
+    // embedded in another site shows only the linked run, and needs no other figures.
+    await startFigures('');
+  }
 
   if (!document.querySelector('.full-size')) showWholePage();
   scrollToReturnAnchor();

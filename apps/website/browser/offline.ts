@@ -16,8 +16,8 @@ self.addEventListener('install', (event) => {
   event.waitUntil(caches.open(cacheName).then((cache) => cache.addAll(FILES)));
 });
 
-// The worker keeps serving open pages after the reader has removed the copy, and opening the cache
-// then would create it again.
+// `caches.open` creates a missing cache. The worker keeps serving open pages after the reader has
+// removed the copy, so it opens the cache only once, and only if the cache exists.
 let openedCache: Promise<Cache | undefined> | undefined;
 const openIfStored = async () =>
   (await caches.has(cacheName)) ? caches.open(cacheName) : undefined;

@@ -19,6 +19,7 @@ function findCurrentSection(): HTMLElement | undefined {
 
 function showStop(): HTMLElement | undefined {
   const current = findCurrentSection();
+  // Without an anchor, as after going back to the start, the tour shows its first stop.
   const visible = location.hash ? current : sections[0];
   for (const [position, section] of sections.entries()) {
     section.hidden = section !== visible;

@@ -35,7 +35,9 @@ function hidesTurningPoint(
   { showsOnlyOutcome }: { readonly showsOnlyOutcome: boolean },
 ): boolean {
   const isWrittenByAuthor = played.trace.header.turningPoints?.some((each) => each.step === step);
-  const isDerived = step > 0 && played.points.some((each) => each === point) && !isWrittenByAuthor;
+  // The figure adds some points itself, such as "How it ends", and those are always shown.
+  const comesFromRun = played.points.some((each) => each === point);
+  const isDerived = step > 0 && comesFromRun && !isWrittenByAuthor;
   if (!isDerived) return false;
   if (live.verdict || showsOnlyOutcome) return true;
 
@@ -53,6 +55,7 @@ export function FigureCaption({ player, correction, answer }: Props) {
   const outcome = player.isAtEnd && player.isRecorded ? live.scenario.outcome.says : undefined;
   const violations = [...played.violations.values()].filter(({ later }) => later.step === step);
   const showsOnlyOutcome = Boolean(outcome) && violations.length === 0;
+  // `isTold` means that the page already describes the grader's violation, so we leave it out.
   const violationBesideFigure = live.verdict?.isTold ? live.verdict.violation : undefined;
 
   return (

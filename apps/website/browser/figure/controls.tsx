@@ -16,6 +16,7 @@ interface Props {
 
 export function FigureControls({ player, countsSteps, children }: Props) {
   const { played, points, step, go, asking, isAtEnd, isPlaying } = player;
+  // `asking` is 'asked' while a question to the reader is open.
   const mainLabel = asking === 'asked' ? 'Reveal' : 'Next';
 
   const marks = points.map((point, position) => {

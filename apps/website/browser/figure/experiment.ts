@@ -1,6 +1,8 @@
 // A figure may invite its reader to an experiment: to make certain moves, such as `crash A`, at the
 // step where the figure opens, and to watch the result (see lib/chapter/invitation.ts). This file
 // compares the reader's run with that invitation, to find out how far the reader has come.
+//
+// The reader's run, `live`, follows a script for `upTo` steps, and then the reader's `moves`.
 
 import { hasOutcomeFields } from '../../../../lib/chapter/invitation.ts';
 import { sameContent } from '../../../../lib/node/canonical.ts';
@@ -39,8 +41,10 @@ function followExperiment({ original, invitation }: Figure, live: LiveRun): Expe
       continue;
     }
 
-    // One move of the menu may be stored as several acts, which were all matched at the first.
-    const isAlreadyMatched = step < (madeAt.at(-1) ?? 0);
+    // One invited move may be stored as several acts of one step each. `matchMove` checks them all
+    // when the loop is at the first act, so the others need no check.
+    const endOfLastMatch = madeAt.at(-1);
+    const isAlreadyMatched = endOfLastMatch !== undefined && step < endOfLastMatch;
     if (!isAlreadyMatched) {
       const endStep = matchMove({ live, step }, invitation?.moves[madeAt.length]);
       if (endStep === undefined) break;
@@ -72,6 +76,7 @@ export function listRemainingInvitedMoves(
   const { original, invitation } = figure;
   if (!hasSameRules(figure, live)) return undefined;
 
+  // The experiment must start at the opening step: the script has run that far, and no further.
   const scriptedSteps = Math.min(step, live.upTo ?? step);
   if (scriptedSteps !== original.step) return undefined;
 

@@ -32,6 +32,7 @@ function keepInViewport(figure: HTMLElement): () => void {
     widthPx = figure.clientWidth;
     figure.style.setProperty('--around-stage', `${reservedPx}px`);
 
+    // A figure is `.detailed` while its Details panel is open, and then need not fit on the screen.
     const mayShrink = isOnSmallPhone(figure) && !figure.matches('.detailed');
     figure.style.setProperty(
       '--stage-overflow-px',
@@ -72,6 +73,7 @@ function scrollAfterClick(
   if (figure.matches('.full-size')) return;
 
   const wasClicked = (selector: string) => clickPath.some((each) => each.matches(selector));
+  // These clicks move through the run, so the reader wants to read the new caption.
   const needsCaption = wasClicked('.caption, footer, .next');
   const isSmallPhone = isOnSmallPhone(figure);
   const availablePx = innerHeight - (isSmallPhone ? 0 : barPx);
@@ -95,8 +97,8 @@ function scrollAfterClick(
 }
 
 /**
- * When the prompt states an outcome, a pinned header slides under the bar only until the prompt
- * reaches it (see figure.css).
+ * Keeps a prompt that states the run's outcome in sight while the page scrolls down. The header
+ * then sticks at `--pinned-top`, where its prompt is right below the page's bar (see figure.css).
  */
 function pinOutcome(figure: HTMLElement, isPinned: boolean): void {
   const prompt = figure.querySelector('.invitation p');

@@ -61,10 +61,13 @@ export function LiveFigure({ shared, warning, isBorrowed, ...figure }: Props) {
   const [wantsDetails, setDetails] = useState(shared !== undefined && lacksOtherRules(shared.live));
   const hasDetails = wantsDetails && !isFullSize;
   // A lesson skips the steps that set a run up, so their numbers would only puzzle its reader.
+  // Only a figure in a lesson has a `marker`.
   const countsSteps = !marker || hasDetails || shared !== undefined;
   const box = useRef<HTMLElement>(null);
   useFitInViewport(box);
 
+  // `live` describes the run, and `played` is its replay. A moment is the cluster after one step,
+  // and a scene is what the picture draws. The `points` are turning points: the steps that matter.
   const { live, played, step, choices, go, change, pause } = player;
   const { chapter, scenario } = live;
   const { setting, moments, points } = played;

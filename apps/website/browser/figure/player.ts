@@ -44,6 +44,8 @@ export function useFigurePlayer(figure: Figure, start: RunPosition) {
   const [isPlaying, setPlaying] = useState(false);
   const [speed, setSpeed] = useState(1);
 
+  // `live` describes the run, and `played` is its replay. `asking` is 'asked' while a question to
+  // the reader is open. The "recorded run" is the scripted run, without any change by the reader.
   const { live, asking, fastForward } = position;
   const played = playLiveRun(live);
   const points = useMemo(() => listFigureTurningPoints(figure, live), [live]);
@@ -120,7 +122,9 @@ export function useFigurePlayer(figure: Figure, start: RunPosition) {
   useLayoutEffect(() => {
     if (!isPlaying) return undefined;
     if (isOver) return setPlaying(false);
-    const letters = (point?.says ?? steps[step - 1]?.note)?.length ?? 0;
+    // A turning point's caption replaces the note on the step that has just happened.
+    const caption = point?.says ?? steps[step - 1]?.note;
+    const letters = caption?.length ?? 0;
     const timer = setTimeout(forward, (playStepMs + letters * readingMsPerLetter) / speed);
     return () => clearTimeout(timer);
   }, [position, isPlaying, speed]);

@@ -3,6 +3,9 @@
 //
 // A figure starts with its "recorded run", or story, which follows a script. The reader can take it
 // over with moves, or switch a rule off. A turning point is a step that matters, where Next stops.
+//
+// In a `LiveRun`, `upTo` is the step of the takeover, `without` lists the rules that are off, and
+// `own` is a student's node. At position n, n steps have happened, so `steps[n]` is the next one.
 
 import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';
 import { deriveTurningPointsAfter } from '../../../../lib/presentation/narrator/turning-points.ts';
@@ -58,6 +61,7 @@ const lastStepOf = (figure: Figure, live: LiveRun): number =>
   findSwitchResultStep(figure, live) ?? playLiveRun(live).trace.steps.length;
 
 export function listFigureTurningPoints(figure: Figure, live: LiveRun): readonly TurningPoint[] {
+  // With the rule switched off, the "decision" is the first step that differs from the story.
   const decision = findDivergingDecision(figure, live);
   if (decision) return listPointsWithoutRule(figure, live, decision);
 
@@ -155,6 +159,7 @@ export function positionAfterNext(figure: Figure, position: FigurePosition): Fig
   const { live, step } = position;
   const { steps } = playLiveRun(live).trace;
   if (isAtEnd(figure, position)) return position;
+  // An open question can only be revealed, and an unopened one is opened.
   if (steps[step]?.question) return positionAfterStep(position) ?? position;
 
   // At the end of the run, the cluster goes on by itself.

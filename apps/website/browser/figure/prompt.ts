@@ -72,6 +72,7 @@ export function choosePrompt(
 
   if (isOnlySwitchedOff(figure, live)) {
     if (isOver) return { kind: 'without rule', says: describeSwitchOutcomes(figure).off };
+    // The "decision" is the first step that goes differently without the rule.
     const isAtDecision = step === findDivergingDecision(figure, live)?.step;
     return hint(isAtDecision ? hints.decision : hints.off);
   }
@@ -120,8 +121,8 @@ function findExperimentPrompt(
   if (remaining.length > 0) {
     const move = listMovesAt(position).find(({ name }) => name === remaining[0]);
     if (!move) return undefined;
-    // Counted from the end, this is the move before the remaining moves, if there is one.
-    const previousMove = moves.at(-remaining.length - 1);
+    const madeCount = moves.length - remaining.length;
+    const previousMove = madeCount > 0 ? moves[madeCount - 1] : undefined;
     const click = describeClick(move, { isRepeated: previousMove === move.name });
     return hint(`Click ${click} ${asks}`);
   }
@@ -132,9 +133,14 @@ function findExperimentPrompt(
   }
 
   // The conclusion disappears once the run has moved on so far that it is untrue.
-  const stillHolds = playLiveRun(position.live)
-    .moments.slice(resultStep, position.step + 1)
-    .every(afterward ?? ((moment) => hasOutcomeFields(outcome, moment)));
+  // An invitation may bring its own test for that, `afterward`. By default, the outcome must last.
+  const momentsSinceResult = playLiveRun(position.live).moments.slice(
+    resultStep,
+    position.step + 1,
+  );
+  const stillHolds = momentsSinceResult.every(
+    afterward ?? ((moment) => hasOutcomeFields(outcome, moment)),
+  );
   return stillHolds ? { kind: 'conclusion', says: outcome.says } : undefined;
 }
 

@@ -14,6 +14,7 @@ import { playLiveRun } from '../run/live-run.ts';
 import { findFirstDifferingStep } from '../run/moves.ts';
 import type { Figure } from './marker.ts';
 
+/** Whether the parts that a run goes `without` are exactly those that the switch removes. */
 export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean =>
   sameContent(without, marker?.rule?.without);
 
@@ -25,6 +26,7 @@ export const isSwitchedOff = ({ marker }: Figure, { without }: LiveRun): boolean
 export function findSwitchResultStep(figure: Figure, live: LiveRun): number | undefined {
   const { original, marker } = figure;
   const outcome = marker?.rule?.outcome;
+  // `upTo` is set once the reader has made a move.
   const followsScript = live.upTo === undefined && live.scenario === original.live.scenario;
   if (!outcome || !followsScript || !isSwitchedOff(figure, live)) return undefined;
 
@@ -49,7 +51,8 @@ export const isOnlySwitchedOff = (figure: Figure, live: LiveRun): boolean =>
 export function flipRuleSwitch(figure: Figure, { live }: RunPosition): RunPosition {
   const { original, marker } = figure;
   const { without = [], steps } = marker?.rule ?? {};
-  // After the recorded acts, the cluster may need some more `steps` by itself to show the harm.
+  // After the script ends, the cluster may need some more `steps` to show the harm. A move that is
+  // a number lets the cluster run by itself for that many steps.
   const off = { ...original.live, without, moves: steps ? [steps] : [] };
   return {
     live: isSwitchedOff(figure, live) ? original.live : off,

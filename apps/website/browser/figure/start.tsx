@@ -80,18 +80,21 @@ export async function startFigures(address: string): Promise<void> {
   // a figure names that chapter in `from`.
   const pageChapter = /\/chapters\/([\w-]+)\/[^/]*$/.exec(location.pathname)?.[1];
   const linkedChapter = fields.get('from');
-  const ofChapter = figures.filter(
-    ({ chapter }) => chapter.name === (linkedChapter ?? pageChapter),
-  );
+  const wantedChapter = linkedChapter ?? pageChapter;
+  const ofChapter = figures.filter(({ chapter }) => chapter.name === wantedChapter);
+  // If the page has no figure of that chapter, any figure may show the link.
   const candidates = ofChapter.length > 0 ? ofChapter : figures;
   // A run without a picture, such as a fresh cluster, opens in the first figure.
   const linked = candidates.find(({ scenario }) => scenario.name === linkedRun) ?? candidates[0];
 
-  // An old link may name a chapter from which the page borrows nothing today.
-  const lender = ofChapter.length === 0 && chapters.find(({ name }) => name === linkedChapter);
+  // An old link may name a chapter from which the page borrows nothing today. That chapter is then
+  // loaded just for the link.
+  const lender =
+    ofChapter.length === 0 ? chapters.find(({ name }) => name === linkedChapter) : undefined;
   const formerChapter = lender ? await loadChapterScenarios(lender, linkedRun) : undefined;
 
   for (const figure of figures) {
+    // A page that is embedded in another site shows only the linked figure.
     if (isEmbedded() && figure !== linked) continue;
 
     const { chapter, scenario, placeholder, marker, invitation } = figure;

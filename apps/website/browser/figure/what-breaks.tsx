@@ -100,6 +100,7 @@ function* listOpeners(): Generator<{ opener: HTMLElement; rule: string; section:
 
 /** Makes a click on `opener` show or hide the run. Returns a function that does the same. */
 function attachRun(opener: HTMLElement, section: Element, props: Props): () => void {
+  // A link is already in the page, but a new button from `listOpeners` is not.
   if (!opener.isConnected) section.after(opener);
 
   const box = document.createElement('div');
@@ -107,6 +108,7 @@ function attachRun(opener: HTMLElement, section: Element, props: Props): () => v
     opener.ariaExpanded = String(!box.isConnected);
     if (box.isConnected) return box.remove();
 
+    // The run opens below the section that contains a link, or right below a button.
     const elementAbove = section.contains(opener) ? section : opener;
     elementAbove.after(box);
     render(<BrokenRunPicker {...props} />, box);

@@ -74,7 +74,8 @@ async function findOurWorker(): Promise<ServiceWorkerRegistration | undefined> {
 export async function storeWebsite(): Promise<boolean> {
   // Another tab may have stored it meanwhile.
   const isStored = (await isWebsiteStored()) || (await installWorker());
-  // An earlier worker with an empty cache would pass for a copy.
+  // Clean up after a failure, or `isWebsiteStored` would take an earlier worker and the empty cache
+  // for a complete copy.
   if (!isStored) await removeStoredWebsite().catch(() => undefined);
   return isStored;
 }
@@ -89,6 +90,7 @@ async function installWorker(): Promise<boolean> {
   return new Promise((resolve) =>
     installing.addEventListener('statechange', () => {
       const { state } = installing;
+      // A worker whose installation has failed becomes 'redundant'.
       if (state === 'activated' || state === 'redundant') resolve(state === 'activated');
     }),
   );

@@ -17,8 +17,9 @@ export async function loadChapterScenarios(
   const { scenarios } = (await import(
     `../../../../chapters/${name}/scenarios/index.ts`
   )) as Chapter;
-  const isShown = wanted === null || scenarios.some((each) => each.name === wanted);
-  if (isShown || !chapter.testScenarios) return { ...chapter, scenarios };
+  const lessonSuffices = wanted === null || scenarios.some((each) => each.name === wanted);
+  const hasTestScenarios = chapter.testScenarios !== undefined;
+  if (lessonSuffices || !hasTestScenarios) return { ...chapter, scenarios };
   const forTests = (await import(`../../../../chapters/${name}/scenarios/for-tests.ts`)) as Chapter;
   return { ...chapter, scenarios, testScenarios: forTests.testScenarios ?? [] };
 }

@@ -24,7 +24,8 @@ export function listMovesAt({ live, step }: RunPosition): Move[] {
   const moment = moments[step];
   if (!moment) return [];
 
-  // Counting the requests so far gives the next write a new value: x=1, x=2, and so on.
+  // "Powers" are the kinds of move that the reader may make. Counting the requests so far gives the
+  // next write a new value: x=1, x=2, and so on. A student's node (`own`) gets no disk faults.
   const { node } = live.chapter;
   const requests = trace.steps.filter(({ act }) => /request|change|transfer/.test(act.type));
   const powers = buildAllPowers(node.rules, requests.length + 1);
@@ -60,6 +61,7 @@ function appendMove(live: LiveRun, { trace }: PlayedRun, step: number, next: Rea
   }
   if (isAtLastStep) return { ...live, upTo, moves: joinMoves(moves, next) };
 
+  // The move branches off in the middle of the run, so everything after `step` is dropped.
   const scriptedSteps = Math.min(step, upTo);
   const keptMoves = truncateMoves(moves, step - scriptedSteps);
   return { ...live, upTo: scriptedSteps, moves: joinMoves(keptMoves, next) };
@@ -98,7 +100,8 @@ function lookAhead(live: LiveRun, findAwaitedStep: AwaitedStepFinder) {
   const awaited = findAwaitedStep(ahead);
   const important = moments.find((moment, step) => {
     const before = moments[step - 1];
-    return step > last && before && (findNotableEvent(before, moment) || step === awaited);
+    if (step <= last || !before) return false;
+    return findNotableEvent(before, moment) || step === awaited;
   });
   return { last, moments, next: important?.step ?? findNextStatusChange(moments, last) };
 }
@@ -122,7 +125,8 @@ export function describeSettledCluster(
   const { last, moments, next } = lookAhead(live, findAwaitedStep);
   const now = moments[last];
   if (!now || next !== undefined) return undefined;
-  return describeLastingStatus(now.world, moments.length - 1 - last);
+  const uneventfulSteps = moments.length - 1 - last;
+  return describeLastingStatus(now.world, uneventfulSteps);
 }
 
 /** The moves that make up the first steps after the reader took over. */

@@ -43,6 +43,7 @@ export function parseLiveRun(text: string, name: string, chapters: readonly Chap
     without: header.without ? [header.without] : [],
   };
   // A trace from the grader shows what a student's node did, which our node may not reproduce.
+  // Such a run gets its `own` node, which repeats the recorded answers.
   const differsFromOurNode =
     findMismatchStep(trace, resolveChapterNode(chapter, header)) !== undefined;
   return differsFromOurNode ? { ...live, own: new RecordedNode(trace) } : live;

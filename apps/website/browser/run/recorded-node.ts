@@ -38,7 +38,8 @@ export class RecordedNode implements RaftNode {
       const after = states[step]?.[node];
       if (!before || !after) continue;
 
-      // With `act.disk`, the node has lost its disk, and starts as it did the first time.
+      // Record each restart from a surviving disk. A restart with `act.disk` has lost the disk, and
+      // uses the initial state that was stored above.
       if (act.type === 'restart' && !act.disk) {
         this.starts.set(keyOf(node, disks[step - 1]?.[node]?.synced), after);
       }

@@ -51,7 +51,8 @@ export function serveViolationSearch(chapters: readonly Chapter[]): void {
         terms: 3,
         // The nodes of the first chapters have no log.
         log: chapter.node.init('A', []).log === undefined ? 0 : 2,
-        // Paxos chooses only one value, so equal requests cannot lead to a conflict.
+        // A chapter that stands `beside` the Raft chapters is about Paxos. Paxos chooses only one
+        // value, so a conflict needs two different requests.
         requests: chapter.beside ? 2 : Infinity,
         restarts: chapter.rubric.abilities.restarts ? 1 : 0,
         depth: Infinity,

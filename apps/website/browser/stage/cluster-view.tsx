@@ -126,6 +126,7 @@ function Cluster(props: Props & { readonly picture: Picture; readonly zoom: numb
   const targetToFocus = useRef<string>(undefined);
   const setMenu = (target: string | undefined) => {
     if (target === undefined && box.current?.contains(document.activeElement)) {
+      // Without an open menu, '' matches no target, so the first one gets the focus.
       targetToFocus.current = openTarget ?? '';
     }
     setOpenTarget(target);
@@ -177,6 +178,7 @@ function Cluster(props: Props & { readonly picture: Picture; readonly zoom: numb
 
   // Heal is the only move without a target. Its button sits at `damage`, where the network is cut.
   const [heal] = movesOn(undefined);
+  // `progressOf` tells how far each message has traveled, which only a moving picture needs.
   const isAnimated = scene.progressOf !== undefined;
   const size = { width: width * zoom, height: height * zoom };
   return (

@@ -72,6 +72,7 @@ function computeFit(
       ...scenes.map((scene) => measurePictureHeight({ ...scene, isCompact }, width)),
     );
 
+    // A phone that would push the caption off its screen uses the phone's minimum zoom instead.
     const hidesCaption = isCompact && height * zoom > space.height + limits.overflowPx;
     const minZoom = hidesCaption ? phoneMinZoom : limits.minZoom;
     if (height * zoom <= space.height || zoom <= minZoom) {
@@ -79,7 +80,7 @@ function computeFit(
       return { width, height: Math.floor(height + sparePx), zoom, isCompact };
     }
 
-    // Try the page's own minimum exactly, before a phone goes below it.
+    // A phone may go below the page's minimum zoom, but only after trying exactly that minimum.
     const nextMinZoom = zoom > limits.minZoom ? limits.minZoom : minZoom;
     zoom = Math.max(nextMinZoom, zoomOutFactor * zoom);
   }
@@ -107,6 +108,7 @@ export function usePictureFit(
   if (space.width === 0) return undefined;
   if (cache.fit && fitsInto(scene, cache.fit)) return cache.fit;
 
+  // `tallest` is the scene that last needed a new fit. The next fit must hold it, too.
   const scenes = [scene];
   if (cache.tallest) scenes.push(cache.tallest);
   if (others) scenes.push(...others);

@@ -40,6 +40,7 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
   const [isPaused, setPaused] = useState(prefersReducedMotion);
   const [isHinting, setHinting] = useState(false);
   const film = useFilm(visit, !isPaused);
+  // `outcome` is the text about the reader's last choice. `film.says` is set during an animation.
   const { step, outcome, play } = visit;
   // The state is 'playing' while a choice is animated. Otherwise, a step without a task is
   // 'reading', and a step with a task is 'choosing', 'won', or 'failed'.
@@ -48,7 +49,7 @@ export function TourFigure({ stop, next }: { readonly stop: Stop; readonly next:
 
   const panel = useRef<HTMLElement>(null);
   const hasActed = useRef(false);
-  // The button that had the focus is gone after most changes.
+  // Most changes remove or disable the focused button, so the first usable one takes the focus.
   useLayoutEffect(() => {
     if (hasActed.current && document.activeElement?.matches('body, :disabled')) {
       panel.current

@@ -53,6 +53,7 @@ export function useFilm(visit: Visit, isMoving: boolean) {
   const moment = frame?.moment ?? visit.play.moment;
   const { time } = moment.world;
   const timeMs = frame ? time + ((frame.untilMs - time) * reel.seconds) / frame.seconds : time;
+  // Time passes within the frame, but the timers of `paused` nodes must not seem to run down.
   const due = postponeTimers(moment.world, frame?.paused ?? [], timeMs - time);
   return {
     moment: { ...moment, world: { ...moment.world, time: timeMs, due } },

@@ -43,7 +43,8 @@ function withPlannedWrites({ planned = {} }: Step, { exchanges, step }: Moment):
   for (const [position, [client, command]] of Object.entries(planned).entries()) {
     if (exchanges.some((each) => each.command === command)) continue;
 
-    // These step numbers are made up. The first planned write is asked first, and changed last.
+    // An unsent write has no real step numbers, so these only give the planned writes an order:
+    // the first one counts as both the earliest request and the most recent change.
     const askedAt = step + 1 + position;
     const changedAt = step + 2 - position;
     unsent.push({ client, command, node: '', status: 'planned', askedAt, changedAt });
@@ -62,6 +63,7 @@ function markDifferentOrder(world: World): ContradictionMark[] {
 
   const isDisputed = (position: number) =>
     new Set(logs.map((log) => log.commands[position])).size > 1;
+  // Log indexes start at 1, so the last write's index is the log's length.
   return logs
     .filter(({ commands }) => isDisputed(commands.length - 1))
     .map(({ node, commands }) => ({ node, index: commands.length }));

@@ -94,12 +94,13 @@ export class AssignmentGrader {
     const finalLosses = await replayer.replayLosses(response.attacks);
     const grading = recordResult(response, finalLosses, stagesAfterTests);
 
-    // The page draws the run of `lost`, which would be wrong beside the text of another failure.
+    // The page draws `lost`, the replay of a lost attack, whenever it is set. So clear it if the
+    // verdict's text is about another failure.
     const explainsLostAttack = pickRunFailure(buildGradingFacts(grading))?.kind === 'lostAttack';
     return explainsLostAttack ? grading : { ...grading, lost: undefined };
   }
 
-  /** Call this for a blank exercise, so that the attacks that its first rule survives are news. */
+  /** Call this for a blank exercise. The next grading then reports survived attacks as just won. */
   markAttacksUnwritten({ attacks = [] }: Assignment): void {
     this.latestAttacks = attacks.map(({ name, rule }) => ({ name, rule, status: 'unwritten' }));
   }
@@ -146,6 +147,7 @@ function planLaterStages(assignment: Assignment) {
   const check = nextChapterCheckFor(assignment);
   const stagesAfterTests: CheckingStage[] = [];
   if (check) stagesAfterTests.push('nextChapter');
+  // The stage 'ownRules' grades the code on top of the student's earlier exercises.
   if (listEarlierChapters(assignment).length > 0) stagesAfterTests.push('ownRules');
   return { nextChapter: check && parseChapterNumber(check.next.name), stagesAfterTests };
 }
@@ -169,6 +171,7 @@ class LossReplayer {
     const losses = [];
     for (const rule of new Set(attacks.map((attack) => attack.rule))) {
       const result = chooseLossToShow(attacks.filter((attack) => attack.rule === rule));
+      // A loss is explained by a `problem`, or by an `error` if the attack broke off.
       if (result?.problem || result?.error) {
         losses.push({ result, lost: await this.replay(result) });
       }

@@ -15,6 +15,7 @@ const formatAttackNames = (names: readonly string[], nounAfterCount: string) =>
 export function AttackProgressView({ attacks, attackChanges, skippedToAttack }: GradingState) {
   if (attacks.length === 0) return null;
 
+  // `skippedToAttack` is a loss of the selected rule, which is shown ahead of other rules' losses.
   const shownAttack = skippedToAttack ?? chooseLossToShow(attacks);
   const dotClassOf = (attack: AttackResult) => {
     if (attack.status === 'survived') return 'passes';

@@ -79,6 +79,7 @@ export function bundleExercise(
       // A source map has an entry for each line, so the lines above this module get empty ones.
       while (mappings.length < lines.length) mappings.push([]);
       mappings.push(...withSourceIndex(mappedFiles.length, module.mappings));
+      // If our rules have replaced todos, `text` differs from what the student has `written`.
       mappedFiles.push({ name, ...(text !== written && { filledIn: { text, written } }) });
     }
     lines.push(...module.code.split('\n'), '}],');

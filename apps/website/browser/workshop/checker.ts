@@ -119,8 +119,8 @@ export class ExerciseChecker {
     const [first, second, ...rest] = pending;
 
     // A milestone demands all that its predecessor does, so a flawless predecessor can be dropped.
-    const dropsFirst = first === this.lastFlawless && second === milestone;
-    this.progress = { pending: dropsFirst ? [second, ...rest] : pending, begun: milestone };
+    const followsFlawless = first === this.lastFlawless && second === milestone;
+    this.progress = { pending: followsFlawless ? [second, ...rest] : pending, begun: milestone };
   }
 
   /**
@@ -165,6 +165,7 @@ export class ExerciseChecker {
 
       const [next, ...rest] = later;
       if (!next) return verdict;
+      // If the student has not begun the next milestone, they need not wait for its result.
       if (!isBegun(next, progressAtStart)) report(verdict);
       assignment = next;
       later = rest;

@@ -97,7 +97,8 @@ function renderFreeRun({ chapter, grading, lastReached, isOutdated }: Props) {
 }
 
 function canRun(grading: GradingState): boolean {
-  // With these two problems, the code still passes the runs of its chapter.
+  // Code that fails only inside our next chapter, or only in a direct test of one function, still
+  // passes the runs of its own chapter.
   if (grading.nextChapterFailure || grading.wrongFunction) return true;
   return !findShownProblem(grading);
 }

@@ -80,6 +80,7 @@ export class CrossChapterGrader {
   ): Promise<EarlierExercisesResult> {
     const earlierChapters = listEarlierChapters(chapter);
     const { candidates, files } = await this.readStoredExercises(earlierChapters);
+    // Keep those of the student's exercises with which the combined program still loads.
     const carried = await selectCompatibleExercises(candidates, async (exercises) => {
       const earlier = { carried: exercises, files };
       const { program } = await this.compiler.ask<BrowserBundle>({ link: text, earlier });
@@ -109,6 +110,7 @@ export class CrossChapterGrader {
     const problemWithAll = await findProblemWith(carried);
     if (!problemWithAll) return passing;
 
+    // Grade again with fewer of the exercises, to find the one that brings the failure in.
     const fault = await findFaultyExercise(carried, problemWithAll, findProblemWith);
     // A failure is shown only if it can be traced to an earlier exercise.
     if (!fault.exercise) return passing;

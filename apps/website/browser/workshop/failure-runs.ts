@@ -50,6 +50,7 @@ export const buildFailureLiveRun = (
   node: RaftNode,
 ): LiveRun => ({
   ...createLiveRun(chapter, buildScenario({ ...run, title })),
+  // `own` replaces the chapter's node. `isTold` means that the page already names the violation.
   own: withStartOnDisk(run.start, node),
   verdict: {
     violation: run.violation,
@@ -59,6 +60,7 @@ export const buildFailureLiveRun = (
 });
 
 export function buildAttackLiveRun({ attack, loss }: LostAttack, chapter: Chapter): LiveRun {
+  // The `prologue` is the setup of an attack, and `blamed` is the step with the student's mistake.
   const { steps, story, blamed, node } = loss;
   const scenario: Scenario = {
     ...attack,

@@ -73,7 +73,8 @@ function buildFailingRun({ shortest, cause }: Diagnosis): FailingRun | undefined
   if (acts.length === 0) return undefined;
 
   const blamed = cause && { step: cause.step, ...(cause.isInSubmission && { rule: cause.rule }) };
-  // A cause's `line` is the requirement that it violates, as in a line of Figure 2.
+  // A cause's `line` is the requirement that it violates, as in a line of Figure 2. The explanation
+  // opens with that requirement if there is one, and otherwise with the run's violation.
   const requirement = cause?.line;
   return {
     nodes,
@@ -84,7 +85,8 @@ function buildFailingRun({ shortest, cause }: Diagnosis): FailingRun | undefined
     violation: hideRevealingName(shortest),
     opensWithViolation: !requirement || requirement.name === violation?.property,
     outcome: describeOutcome(shortest),
-    // A step in which a rule omits something looks healthy. Only the end shows what is missing.
+    // A violation opens at the step that caused it, if that is known. A missed goal opens at the
+    // end, because a step in which a rule omits something looks healthy.
     step: violation && cause ? cause.step : acts.length,
   };
 }

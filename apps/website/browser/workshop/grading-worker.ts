@@ -103,6 +103,7 @@ async function grade(request: GradingRequest): Promise<GradingResponse | undefin
   if (request.plays === 'attacks') return buildAttacksResponse(job, attacks);
 
   const runs = await playRuns(job, attacks);
+  // If skipping the runs that passed earlier may have changed the verdict, play them all.
   if (runs.mustRepeatWithoutSkipping) return grade({ ...request, passed: [] });
   if (job.isSmokeTest && !isConclusiveVerdict(runs.verdict)) return undefined;
 
@@ -195,7 +196,8 @@ async function buildResponse(
   runs: PlayedRuns,
   { diagnosis, results }: DiagnosedResults,
 ): Promise<GradingResponse> {
-  // A todo that our rule has replaced is no failure, but a todo that a run has reached is.
+  // A todo that our rule has replaced is no failure. A todo that a run has reached is a failure,
+  // and the verdict records it as its `gap`.
   const hasReachedTodo = runs.verdict.gap !== undefined;
   const failingTest = findFailingTest(results, { excusesTodos: !hasReachedTodo });
   const resultsOfRuns = results.filter((result) => !result.attacks);

@@ -21,7 +21,8 @@ export function Hints({ verdict }: { readonly verdict: WorkshopVerdict }) {
   const hints = chooseHints(problem, earlier?.faultyChapter ?? grading.assignment);
   if (hints.length === 0) return null;
 
-  // Two problems count as the same if their hints come from the same source.
+  // Two problems count as the same if their hints come from the same source. That is the problem's
+  // own list of hints if it has one, and otherwise the blamed rules and the start of the answer.
   const problemKey = JSON.stringify(problem.hints ?? [problem.rules, problem.answer?.[0]]);
   const count = revealed.problemKey === problemKey ? revealed.count : 0;
   const hint = count > 0 ? hints[count - 1] : undefined;

@@ -30,6 +30,7 @@ export async function replayFirstLostAttack(
   // The node prints to whichever `Printout` this variable holds at the time.
   let printout = new Printout();
   const node = await Sandbox.load(program, (...args) => printout.print(...args));
+  // An attack tests one rule by itself, so it needs a node that can be taken apart into rules.
   const rules = node.byRule();
   if (!rules) return undefined;
 

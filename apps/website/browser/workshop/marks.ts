@@ -63,8 +63,9 @@ class ValuesWidget extends WidgetType {
 }
 
 /**
- * The widget is attached to the start of the next line, if there is one. With the line break after
- * the widget, CodeMirror misses that break when it reads typed text from the page, and deletes it.
+ * Attaches the widget before the start of the next line (`side: -1`), if there is one. At the end
+ * of `line`, the widget would precede the line break. CodeMirror would then miss that break when it
+ * reads typed text from the page, and delete it.
  */
 function placeBelow(line: number, widget: WidgetType, doc: Text): Range<Decoration> {
   if (line >= doc.lines) {

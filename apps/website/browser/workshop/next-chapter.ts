@@ -26,16 +26,19 @@ export function buildNextChapterFailure(
 ): NextChapterFailure | undefined {
   const { chapter, next } = check;
   const redacted = describeNextChapterFailure(check, exerciseFile(chapter), fullProblem);
-  // The failure does not lead to the student's code, so they could do nothing about it.
+  // There is no description if the failure does not lead to the student's code. The student could
+  // do nothing about such a failure, so it is dropped.
   if (!redacted) return undefined;
 
   const problem = { ...redacted, code: attributeToEditorFile(redacted.code) };
   if (!run) return problem;
 
+  // Blame the rule that the redacted problem names, if any, instead of the run's own suspect.
   const [rule] = redacted.rules ?? [];
   const cause = run.cause && { step: run.cause.step, ...(rule !== undefined && { rule }) };
   const shown = {
-    // A figure leaves out the rules that have a task, so it gets the tasks of both chapters.
+    // A figure hides the rules that students have to write, which a chapter lists in `tasks`.
+    // Merging the lists hides the answers of both chapters.
     chapter: { ...next, tasks: { ...chapter.tasks, ...next.tasks } },
     node: hideRules(hiddenRulesOf(check), node),
     run: { ...run, ...(cause && { cause }) },

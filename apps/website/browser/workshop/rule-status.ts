@@ -20,6 +20,7 @@ export interface RuleStatus {
 }
 
 export function findShownProblem(grading: GradingState): Problem | undefined {
+  // `focusOnRule` sets `skippedToAttack` to a loss of the selected rule, which then comes first.
   // An attack that broke off has an `error` instead of a `problem`.
   const attack = grading.skippedToAttack;
   const problemOfSelectedRule = attack?.problem ?? attack?.error;
@@ -82,7 +83,8 @@ export function computeRuleStatus(
   const { kind } = computeExerciseStatus(buildGradingFacts(grading));
   if (kind === 'solved') return { status: 'passes', says: 'Solved. Every check passes.' };
   if (kind === 'compilerError') {
-    // Syntax errors are never graded, and without a failing run only two other kinds block.
+    // Code with a syntax error never gets here. With no failing run, only two kinds of compiler
+    // error keep an exercise from being solved, and the two reasons below name them.
     const isMisspelled = grading.typeErrors?.some((error) => error.kind === 'misspelling');
     const reason = isMisspelled ? 'a name is misspelled' : 'a field is only written, or only read';
     return { status: 'fails', says: `Not solved yet: ${reason}.` };
@@ -94,6 +96,7 @@ export function computeRuleStatus(
     };
   }
 
+  // Nothing fails, so the exercise is unsolved only because some rules are unwritten.
   const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
   if (todoLine !== undefined) {

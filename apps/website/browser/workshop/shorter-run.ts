@@ -18,7 +18,8 @@ export function preferShorterFailure(
   const smokeRun = smokeTest.failed.run;
   const isFullRunClearer =
     fullRun.cause !== undefined || fullRun.acts.length < smokeRun.acts.length;
-  if (!smokeRun.cause && isFullRunClearer) return full;
+  const replacesSmokeRun = !smokeRun.cause && isFullRunClearer;
+  if (replacesSmokeRun) return full;
 
   const merged = { ...full, failed: smokeTest.failed, printed: smokeTest.printed };
   return fullRun.title === smokeRun.title ? merged : { ...merged, worst: fullRun.title };

@@ -80,11 +80,13 @@ export function buildJudgedVerdict(
   const stages = showsLatest ? [...reached, latest] : [...reached];
   const last = stages.at(-1) ?? latest;
 
-  // A failure that holds back the later milestones comes before a failure that only costs points.
+  // If the last stage fails without being reached, explain that failure, because it holds back the
+  // later milestones. Otherwise, explain the first failure, or the last stage if nothing fails.
   const isHeldBack = !last.isReached && last.failed !== undefined;
   const firstFailing = stages.find(({ failed }) => failed);
   const grading = firstFailing && !isHeldBack ? firstFailing : last;
 
+  // `stages` lines up with the start of `pending`, so this is the first milestone after them.
   const offeredMilestone = last.isReached ? progress.pending[stages.length] : undefined;
   return {
     kind: 'judged',
