@@ -90,7 +90,7 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
     // A node earns the points for safety only if it reaches the goals under `idea`.
     ...gradedBy(rubricOf(features, { idea: [replicates, powerFailure] })),
     hints: {},
-    // Explanations then quote the rules of the capstone's last milestone, which is named `restart`.
+    // Plain Figure 2 is the capstone's last milestone, `restart`, so explanations quote its rules.
     ...(isPlainFigure2 && { quotedRules: plainRules.restart }),
     ...(names.includes('membership') && {
       untested: 'Leadership transfers were not tested; only --chapter 11 tests them.',

@@ -43,7 +43,7 @@ export const handler: ResponsibleRules = ({ event, state, before }) => {
     return ['jump-back', 'count-acknowledgment'];
   }
 
-  // A step has no event if the node crashed during it.
+  // A breach has no event if the node has just started or restarted.
   if (!event) return [];
   return mainRulesByEvent[event.type] ?? [];
 };
@@ -218,7 +218,7 @@ export const ofAnswer: ResponsibleRules = ({ event }) =>
 export const ofRead: ResponsibleRules = ({ event }) =>
   event?.type === 'ClientRequest' ? ['read-by-index'] : [];
 
-/** A read that is answered at once has relied on the lease. */
+/** For a stale read. If it was answered at once, we assume that it relied on the lease. */
 export const ofStaleRead: ResponsibleRules = ({ event }) => [
   event?.type === 'ClientRequest' ? 'read-by-lease' : 'read-by-index',
 ];

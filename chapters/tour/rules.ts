@@ -28,7 +28,10 @@ export const needingVotes = (votes: number) =>
     }),
   );
 
-/** A leader commits an entry once this many servers have it, including the leader itself. */
+/**
+ * A leader commits an entry of its term once this many servers have it, including the leader
+ * itself.
+ */
 export function needingCopies(copies: number) {
   // With three copies, logs that match the leader's up to 5, 4, 2, 2, and 0 give index 2.
   function highestIndexWithEnoughCopies(me: ReplicationState): number {

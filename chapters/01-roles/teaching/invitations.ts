@@ -13,6 +13,7 @@ export const invitations: Invitations = {
       says: 'A and B follow C, which timed out first. Its heartbeats keep resetting their timers.',
       nodes: { A: { role: 'follower' }, B: { role: 'follower' }, C: { role: 'leader' } },
     },
+    // `when` is an extra condition, in case the fields match too early.
     when: ({ world }) => world.inFlight.length === 0,
   },
   'leader-crashes': {
@@ -38,6 +39,7 @@ export const switches: Switches = {
   'first-to-time-out': {
     label: 'The leader sends heartbeats',
     without: [{ rule: 'send-heartbeats' }],
+    // After the recorded run ends, the cluster takes this many more steps by itself.
     steps: 1,
     outcome: {
       says: 'Nothing resets C’s timer, so C times out, and now both A and C lead.',

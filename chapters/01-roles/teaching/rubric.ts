@@ -1,7 +1,7 @@
 // How chapter 1 is graded. Checks must hold at every step, and goals must be reached by a deadline.
 // A `departure` is a check whose violation contradicts the paper, and fails a small test. Each
 // check comes with a sentence about the harm. A node earns the points for safety only if it reaches
-// the goals under `idea`. This chapter guarantees nothing yet, so it earns them by replacing a
+// the goals under `idea`. This chapter guarantees nothing yet, so a node earns them by replacing a
 // leader that crashes.
 
 import { roleTimerIsRunning } from '../../../lib/checks/properties/election.ts';

@@ -13,6 +13,7 @@ export const invitations: Invitations = {
       says: 'C made itself leader of term 1, just like A. It had not heard that this term was taken.',
       nodes: { A: { role: 'leader', currentTerm: 1 }, C: { role: 'leader', currentTerm: 1 } },
     },
+    // The sentence stays on the screen while this holds, even if the fields change.
     afterward: ({ contradiction }) => contradiction !== undefined,
   },
 };

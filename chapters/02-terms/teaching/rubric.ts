@@ -44,6 +44,7 @@ export const rubric = rubricOf([...previousRubric.features, terms], {
   idea: [oldLeader],
   goals: [leaderCrashes],
   // Later chapters don't inherit this check. From chapter 3 on, the next election removes an old
-  // leader even if nobody tells it the newer term.
+  // leader even if nobody tells it the newer term. Chapter 7 needs the check again, because of
+  // PreVote.
   checks: [departure(staleLeadersAreToldTheTerm, lingeringLeader)],
 });

@@ -29,6 +29,7 @@ export const tasks: Readonly<Record<string, ExerciseTask>> = {
     purpose: 'A candidate that has won the election becomes leader.',
     writes: ['majority'],
     note: 'A cluster has one to seven nodes, and `majority` must be right for each size.',
+    // The function is also tested directly. `bySize` has its results for one to seven nodes.
     exactResults: {
       function: 'majority',
       meaning: 'the size of a quorum',

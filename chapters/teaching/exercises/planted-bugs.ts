@@ -1,5 +1,6 @@
-// Each chapter has a bug.ts, a copy of a few rules with one mistake for the student to find. This
-// file lists those mistakes, so don't read on if you want to find them yourself.
+// Each chapter with an exercise has a bug.ts, a copy of a few rules with one mistake for the
+// student to find. This file lists those mistakes, so don't read on if you want to find them
+// yourself.
 
 export interface PlantedBug {
   /** The exported names of the rules that bug.ts shows. */
