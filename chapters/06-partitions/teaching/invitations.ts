@@ -13,6 +13,7 @@ export const invitations: Invitations = {
       says: 'Each timeout raises C’s term, without limit. A notices nothing, and still leads term 1.',
       nodes: { A: { role: 'leader', currentTerm: 1 }, C: { currentTerm: 4 } },
     },
+    // The sentence stays on the screen while this holds, even if the fields change.
     afterward: ({ world: { states } }) => states.A?.role === 'leader' && states.A.currentTerm === 1,
   },
 };
@@ -20,6 +21,7 @@ export const invitations: Invitations = {
 export const switches: Switches = {
   'figure-8-d': {
     label: 'This chapter’s commit rule',
+    // With `asBefore`, the rule is not removed, but goes back to its earlier version.
     without: [{ rule: 'advance-commit-index', asBefore: true }],
     outcome: {
       says: 'A commits x=2, and E commits x=3 at the same index.',

@@ -33,7 +33,7 @@ function deposeA(run: Run): string | false {
   return !leads(run, 'A') && "C's new term forces the healthy leader A to step down.";
 }
 
-/** Catches a B that has sent its answer to A's request to C, too. */
+/** B has sent its yes not only to A, which asked, but also to C. Checks whether C can use it. */
 function deliverStrayReply(run: Run): void {
   run.timeout('C');
   run.deliver('PreVoteReply', 'B', 'C');

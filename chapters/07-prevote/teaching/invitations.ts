@@ -20,6 +20,7 @@ export const switches: Switches = {
   'returns-in-peace': {
     label: 'Check for a current leader',
     without: [{ rule: 'grant-pre-vote', condition: 'does not hear from a leader' }],
+    // After the recorded run ends, the cluster takes this many more steps by itself.
     steps: 4,
     outcome: {
       says: 'C wins its pre-vote, and deposes A, a healthy leader.',
