@@ -32,6 +32,7 @@ export const switches: Switches = {
       { rule: 'grant-vote', condition: 'does not hear from a leader' },
       { rule: 'disregard-candidate' },
     ],
+    // After the recorded run ends, the cluster takes this many more steps by itself.
     steps: 5,
     outcome: {
       says: 'C starts term 2, B carries that term to A, and nobody leads.',

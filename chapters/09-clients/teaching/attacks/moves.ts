@@ -1,4 +1,4 @@
-// Steps that the attacks share in which clients write and read. An attack is a script that drives a
+// Shared steps for the attacks in which clients write and read. An attack is a script that drives a
 // simulated cluster (a `Run`) to test one of a student's rules. The cluster has the nodes A, B, and
 // C, and the clients are Ann and Ben. A prologue marks steps that only set the scene.
 

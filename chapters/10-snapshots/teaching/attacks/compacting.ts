@@ -1,8 +1,8 @@
 // The attack on log compaction (§7): a snapshot must hold exactly what the discarded entries did,
-// and be worth its cost. The reference rule takes one whenever it can discard `compactAfter`
-// entries. An attack is a script in which the network tries to make one of a student's rules
-// misbehave. It calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its
-// ordinary job (see lib/chapter/attack.ts).
+// and be worth its cost. The reference rule takes one once it can discard `compactAfter` entries,
+// unless a leader postpones that for a follower that is catching up. An attack is a script in which
+// the network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls
+// for it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts).
 
 import {
   campaign,

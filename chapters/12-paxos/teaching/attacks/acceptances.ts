@@ -1,8 +1,8 @@
 // The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned. An attack is
 // a script in which the network tries to make one of a student's rules misbehave. It calls `beaten`
 // if the rule falls for it, and `failsJob` if the rule fails at its ordinary job (see
-// lib/chapter/attack.ts). The helpers from moves.ts take the proposer first, and the peers that it
-// reaches last.
+// lib/chapter/attack.ts). In the helpers from moves.ts, the first node is the proposer, and the
+// others are the peers that it reaches.
 
 import {
   countInFlight,
@@ -124,8 +124,8 @@ export const duplicateAcceptance: Attack = {
 };
 
 /**
- * E has missed A's announcement, so it has the value chosen again, and announces it, too. The
- * attack is lost if the two nodes then keep answering each other's announcements.
+ * E has missed A's announcement, so it has the value chosen again, and announces it, too. The rule
+ * is beaten if the two nodes then keep answering each other's announcements.
  */
 function announceTwice(run: Run): void {
   run.dropAll();

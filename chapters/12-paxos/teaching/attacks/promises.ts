@@ -1,8 +1,8 @@
 // The attacks on phase 1 of Paxos, in which a proposer finds out which value it may propose. An
 // attack is a script in which the network tries to make one of a student's rules misbehave. It
 // calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
-// (see lib/chapter/attack.ts). The helpers from moves.ts take the proposer first, and the peers
-// that it reaches last.
+// (see lib/chapter/attack.ts). In the helpers from moves.ts, the first node is the proposer, and
+// the others are the peers that it reaches.
 
 import { five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
