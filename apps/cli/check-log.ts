@@ -108,6 +108,7 @@ export async function checkLogs(
   wantsSteps = false,
 ): Promise<LogCheckResult> {
   const { traces, serverLogs, unusedNotes } = await openLogsByKind(listFiles(patterns));
+  // If no file is usable, each has a note that says why.
   if (traces.length + serverLogs.length === 0) throw new UsageError(unusedNotes[0]);
   if (traces[0] && serverLogs[0]) {
     throw new UsageError(
@@ -163,7 +164,7 @@ async function openLogsByKind(files: readonly string[]) {
         serverLogs.push(source);
         break;
       case 'quiet':
-        // This is an ordinary log without any line about elections.
+        // This is an ordinary log without any line about elections. `says` explains that.
         unusedNotes.push(`${name}: ${kind.says}`);
         break;
       case 'other':

@@ -43,6 +43,7 @@ export const command = createSubcommand('hint', "Helps with the gaps of a chapte
  */
 export function formatGapList(chapter: Chapter, file = ''): string {
   const source = readExercise(file);
+  // This is false for a missing file, and for one in which no list of rules is found.
   const hasRules = hasRuleList(source);
   const gapRules = listGaps(chapter, hasRules ? source : undefined).map(({ rule }) => rule);
   const todos = findTodoLines(source);
@@ -86,13 +87,14 @@ export function formatRuleHint(chapter: Chapter, name: string, level: string, fi
   // have them as gaps.
   const gaps = listRulesWithHints(chapter).map((gap) => ({ name: gap.rule.name, ...gap }));
 
-  // The student may have named a helper function instead of a rule.
+  // If the student has named a helper function instead of a gap, point to the rule that needs it.
   const suggestion = findRuleForFunction(chapter, name, readExercise(file));
   if (suggestion !== undefined && !gaps.some((gap) => gap.name === name)) {
     throw new UsageError(`There is no gap '${name}'. Did you mean ${suggestion}?`);
   }
 
   const { rule, hint: hints } = requireByName(name, gaps, 'gap');
+  // The first level gives only the rule's purpose. Later levels say what the rule does.
   const description = level === '1' ? rulePurposeOf(chapter, rule) : rule.says;
   const hint = hints[Number(level) - 1];
   const lines = [

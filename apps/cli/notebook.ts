@@ -115,7 +115,10 @@ export function resolveNotebookPage(input: string): string | undefined {
   return `docs/${docName}.html${anchor}`;
 }
 
-/** Judges a recording, and returns the part of it that is worth showing. */
+/**
+ * Checks a recording against the rules of Raft, and returns the part of it that is worth showing.
+ * `namesFile` says what the recorded program calls the messages and fields of Figure 2.
+ */
 async function readExcerpt(file: string, namesFile: string | undefined): Promise<RecordingExcerpt> {
   if (!existsSync(file)) {
     throw new UsageError(
@@ -159,7 +162,8 @@ async function prepareSiteFolder(): Promise<string> {
     await buildSite(folder);
   } else {
     // An installed package has the built website, except for the pictures in traces/.
-    copyFiles(join(packageRoot, 'dist/site'), folder, /\./);
+    const hasExtension = /\./;
+    copyFiles(join(packageRoot, 'dist/site'), folder, hasExtension);
     copyFiles(join(packageRoot, 'traces'), join(folder, 'traces'), /\.svg$/);
   }
   return folder;

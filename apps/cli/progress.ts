@@ -77,6 +77,7 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
     printProblemOrNotes(progress);
   }
 
+  // The capstone is the final project. Its text is empty if there is nothing to report.
   const capstoneFolder = join(chaptersFolder, '..', capstoneName);
   const capstoneProgress = await checkCapstoneProgress(capstoneFolder, workers);
   if (capstoneProgress !== '') process.stdout.write(`\n${capstoneProgress}`);
@@ -93,6 +94,7 @@ async function gradeExercise(chapter: Chapter, file: string, course: Course, wor
   const ruleCounts = countWrittenRules(chapter, text);
   const hasTodos = countTodos(text) > 0;
 
+  // The type check is skipped for an exercise that the student hasn't begun.
   const isUnstarted = ruleCounts.written === 0 && hasTodos;
   const options = {
     course,
@@ -111,8 +113,9 @@ async function gradeExercise(chapter: Chapter, file: string, course: Course, wor
 
   // Some exercises count as solved only if they also work inside the next chapter's node. That last
   // stage is due only if the exercise is complete and has shown no fault so far.
-  const dueStage = pickNextCheckingStage(collectExerciseFacts(findings, 'nextChapter'));
-  const nextChapterCheck = dueStage === undefined ? undefined : nextChapterCheckFor(chapter);
+  const remainingStage = 'nextChapter';
+  const isDue = pickNextCheckingStage(collectExerciseFacts(findings, remainingStage)) !== undefined;
+  const nextChapterCheck = isDue ? nextChapterCheckFor(chapter) : undefined;
   const nextChapterFailure =
     nextChapterCheck && (await tryInNextChapter(nextChapterCheck, submission, { workers }));
 
@@ -120,6 +123,7 @@ async function gradeExercise(chapter: Chapter, file: string, course: Course, wor
   const status = computeExerciseStatus(collectExerciseFacts(allFindings));
   return {
     isSolved: status.kind === 'solved',
+    // The status has no `problem` for a compiler error, so that error is looked up separately.
     problem: status.problem ?? findExerciseBlockingError(allFindings)?.problem,
     ruleCounts,
     hasTodos,

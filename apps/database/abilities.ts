@@ -34,6 +34,7 @@ export function probeForSessions(node: RaftNode): boolean {
     for (const effect of effects) {
       if (effect.type === 'send') inFlight.push(effect.message);
       if (effect.type === 'answer' && effect.applied) {
+        // The first answer decides. The store's result for `x=1` is the written value.
         hasSessions ??= effect.client === request.client && effect.result === '1';
       }
     }

@@ -52,7 +52,7 @@ export const adaptToDatabase = (node: RaftNode): RaftNode<AdaptedState> => ({
 
   step({ adapter, ...before }, event) {
     const request = requestIn(event);
-    const arrived = request ? [{ request, after: logOf(before).lastIndex }] : [];
+    const pending = request && { request, after: logOf(before).lastIndex };
 
     // The node gets only the command. Without the `read` flag, a read goes through the log, too.
     const nodeEvent: NodeEvent = request
@@ -67,7 +67,8 @@ export const adaptToDatabase = (node: RaftNode): RaftNode<AdaptedState> => ({
     const refusal = effects
       .filter((effect) => effect.type === 'answer')
       .find(({ applied, command }) => !applied && command === request?.command);
-    const accepted = refusal ? [] : arrived;
+    // A new request waits for its entry, unless the node has refused it at once.
+    const accepted = pending && !refusal ? [pending] : [];
 
     // Once another node may have led, an equal command at the same index may be somebody else's.
     // So the waiting requests are dropped, and their outcome stays unknown.
@@ -111,7 +112,9 @@ function executeApplied(before: AdapterState, state: NodeState, effects: readonl
   // A step may apply entries on both sides of a new snapshot. The snapshot's store takes over just
   // before the first entry that follows it, or else at the end of the step.
   const catchUpWithSnapshot = () => {
-    if (!hasNewerSnapshot || next.applied > snapshotIndex) return;
+    if (!hasNewerSnapshot) return;
+    // Once an entry after the snapshot has been executed, the snapshot's store is outdated.
+    if (next.applied > snapshotIndex) return;
     next = { ...fromSnapshot, waiting: next.waiting };
   };
 
@@ -147,6 +150,7 @@ function restoreNewerSnapshot(adapter: AdapterState, { snapshot }: NodeState): A
 function expectReadableDisk(state: NodeState, saved: Saved): void {
   const log = logOf(saved);
   const hasIgnoredSnapshot = log.lastIncludedIndex > logOf(state).lastIncludedIndex;
+  // An entry of Figure 2 names neither a client nor a configuration.
   const hasExtendedEntries = () =>
     log.entriesFrom(1).some((entry) => clientOf(entry) ?? configurationOf(entry));
   if (hasIgnoredSnapshot || hasExtendedEntries()) {

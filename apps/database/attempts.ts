@@ -58,11 +58,13 @@ export class PendingAttempts {
 }
 
 function isFor(attempt: Attempt, answer: ClientAnswer, cause: NodeEvent): boolean {
+  // A result is for every attempt. Any other answer is a refusal.
   if (answer.applied) return true;
 
   // A leader refuses its waiting reads when it steps down. A read has no effect that could follow.
   if (isRead(answer.command)) return true;
 
-  // If the node didn't refuse a write as it arrived, the write may be in a log by now.
+  // The refusal of a write is only for the attempt that the node was handling. Any other attempt
+  // may be in a log by now, so it keeps waiting.
   return attempt.event === cause;
 }

@@ -62,6 +62,7 @@ export class Client {
   /** Numbers a write, sends the request, and turns a refusal into an error. */
   private async execute(key: string, request: RequestInit) {
     // In a path, `fetch` would drop the keys `.` and `..`.
+    // With `exact`, the node adds no line feed to its reply.
     let path = `?key=${encodeURIComponent(key)}&exact`;
     if (request.method !== 'GET') {
       this.sessionName ??= await this.register();
@@ -70,6 +71,7 @@ export class Client {
     }
 
     const reply = await this.askUntilAnswered(path, request);
+    // A missing key (404) is an ordinary answer.
     if (reply.status < 400 || reply.status === 404) return reply;
 
     if (reply.status === sessionGone) {
@@ -110,7 +112,9 @@ export class Client {
       const url = urls[this.failures % urls.length] ?? '';
       try {
         const reply = await send(url + path, request);
-        if (reply.status < 500 || reply.status === storeFull) return { ...reply, hasOpenAttempt };
+        // A server error may pass with time or on another node, except for a full store.
+        const isFinal = reply.status < 500 || reply.status === storeFull;
+        if (isFinal) return { ...reply, hasOpenAttempt };
         if (reply.status === noAnswerYet) hasOpenAttempt = true;
       } catch (error) {
         if (!isConnectionRefused(error)) hasOpenAttempt = true;

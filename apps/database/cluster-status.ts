@@ -16,7 +16,8 @@ export function describeClusterAvailability(statuses: readonly DatabaseNodeStatu
   if (!voters) return 'No node answers.';
 
   const silent = voters.filter((voter) => !statuses.some(({ id }) => id === voter));
-  if (2 * silent.length >= voters.length) {
+  const lacksMajority = 2 * silent.length >= voters.length;
+  if (lacksMajority) {
     return `A majority of the voters has to be running, but there is no answer from ${list(silent)}.`;
   }
   if (!leader) return 'A majority of the voters is running, but there is no leader.';

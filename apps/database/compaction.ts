@@ -30,7 +30,10 @@ const logGrowthFactor = 10;
  */
 const baseKeptBytes = 25_000_000;
 
-/** A message has at most 1,000 items and 300,000 bytes, so even a tiny item uses up this many. */
+/**
+ * The least that an entry or a session counts. A message has room for 1,000 such items or 300,000
+ * bytes, so even a tiny item takes up the room of 300 bytes.
+ */
 const minItemBytes = 300;
 
 /** The bytes of the entries between two indexes: after `from`, and up to `upTo`. */
@@ -82,9 +85,11 @@ function countKeptBytes({ log, lastApplied, kept }: Readonly<CompactionState>): 
 }
 
 /**
- * If the writes take half of each message, half a snapshot's worth of entries piles up while the
- * snapshot travels. The log may grow to twice that before trim-log shortens it. The limit doubles
- * that again, because the follower also needs time to install the snapshot.
+ * The most bytes of entries that a leader keeps for a follower that catches up from a snapshot: a
+ * base amount, plus twice the snapshot's size S. The factor 2 is derived as follows:
+ * - If the writes take half of each message, S/2 of entries piles up while the snapshot travels.
+ * - The log may grow to twice that, S, before the rule trim-log shortens it.
+ * - That is doubled to 2S, because the follower also needs time to install the snapshot.
  */
 function maxKeptBytes({ snapshot }: Readonly<CompactionState>): number {
   if (!snapshot) return baseKeptBytes;
@@ -105,6 +110,7 @@ const trimByBytes = refine(trimLog, {
   also: resetAppliedBytes,
 });
 
+/** Puts off compaction while the log's entries are kept for a follower that is catching up. */
 const postponeByBytes = refine(postponeCompaction, {
   when: {
     'the log has enough applied entries': (me) => isLogFull(me),

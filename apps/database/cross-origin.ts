@@ -24,8 +24,11 @@ export function findCrossOriginProblem(
 
   // A website can point its own name at this computer (DNS rebinding). Then the browser may send
   // no Origin header, but the Host header has that name.
-  const name = host === undefined ? 'localhost' : parseHostname(`http://${host}`);
-  if (isLocal(name) || isIP(name) !== 0) return undefined;
+  // A request without a Host header is not from a browser.
+  if (host === undefined) return undefined;
+  const name = parseHostname(`http://${host}`);
+  const isIpAddress = isIP(name) !== 0;
+  if (isLocal(name) || isIpAddress) return undefined;
 
   const knownHosts = [hostname(), ...Object.values(nodes).map(({ clients }) => clients.host)];
   if (knownHosts.some((each) => each.toLowerCase() === name)) return undefined;

@@ -113,7 +113,8 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
       new DiskDamaged(`${path}:${row}: ${what}, so the disk is damaged.`);
 
     const { line, nextOffset } = readLineAt(bytes, offset);
-    // The first line is there before the file has its name, so no crash leaves it unfinished.
+    // A last line that a crash has left unfinished is ignored. That can't be the first line, which
+    // is synced before the file gets its name.
     if (!line && row > 1 && isUnfinished(bytes, offset)) break;
     if (!line) throw damage('the checksum does not match');
     offset = nextOffset;
@@ -129,7 +130,8 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
     }
 
     const [number, ...writes] = line;
-    // A file without a header begins with a later number only if it was compacted.
+    // A batch in row 1 means that there is no header to give the first number. If the file was
+    // compacted, it begins with the entire state, under any number. Otherwise, it must begin at 1.
     if (row === 1 && writes[0] && holdsEntireState(writes[0])) {
       first = number;
       last = first - 1;
@@ -163,6 +165,7 @@ function readLineAt(bytes: Buffer, offset: number) {
   // The write is complete if only its line break is missing, or damaged.
   const line = parseLine(bytes.subarray(offset));
   if (line) return { line, nextOffset: bytes.length };
+  // The last byte may be the damaged line break, so try the line without it.
   const lastByte = bytes.length - 1;
   return { line: parseLine(bytes.subarray(offset, lastByte)), nextOffset: lastByte };
 }
@@ -182,9 +185,11 @@ function isUnfinished(bytes: Buffer, start: number): boolean {
   const isLastLine = lineBreak === bytes.length - 1;
   if (!isLastLine) return false;
 
-  // A block may end right after the line's first byte. Elsewhere, a single zero is damage, such as
-  // a flipped bit in a space.
-  return bytes[start] === 0 || bytes.includes('\0\0', start);
+  // A lost block that ends right after the line's first byte leaves a single zero there.
+  if (bytes[start] === 0) return true;
+  // Elsewhere, a lost block leaves several zeros. A single zero is damage, such as a flipped bit in
+  // a space.
+  return bytes.includes('\0\0', start);
 }
 
 /** Applies `change` to the state on a disk without a header. Any other disk is returned as is. */

@@ -29,6 +29,7 @@ export function toStoredWrite(write: Write, before: Snapshot | null | undefined)
   if (!before || !snapshot) return write;
 
   const values = changesSince(before.machine, snapshot.machine);
+  // The new store doesn't descend from the old one, so it is written in full.
   if (!values) return write;
 
   const { machine: _, sessions, ...rest } = snapshot;
@@ -82,6 +83,7 @@ export function* stringifyInChunks(value: unknown, depth = 4): Generator<string,
   for (const key of keysOf(fields)) {
     const field = fields[key];
     if (field === undefined && !isList) continue;
+    // Yield what precedes the value: a comma after the first item, and in an object, the key.
     yield isList ? comma : `${comma}${JSON.stringify(key)}:`;
     yield* stringifyInChunks(field, depth - 1);
     comma = ',';

@@ -116,6 +116,7 @@ export class DiskFile {
     this.lastLineNumber += 1;
     const stored: StoredWrite[] = [];
     for (const fields of writes) {
+      // A new snapshot is stored as its changes since this one.
       const previousSnapshot = this.state.synced.snapshot;
       this.state = afterWrite(this.state, { type: 'persist', fields });
       stored.push(toStoredWrite(fields, previousSnapshot));
@@ -123,6 +124,7 @@ export class DiskFile {
     const line = formatDiskLine([this.lastLineNumber, ...stored]);
 
     if (this.losesUnsynced) {
+      // The first line that is held back starts the timer for all that follow.
       if (this.unsynced === '') setTimeout(() => this.appendUnsynced(), unsyncedMs).unref();
       this.unsynced += line;
       return;

@@ -169,9 +169,11 @@ function createReceiptWriter(path: string, owner: DiskOwner): (line: number) => 
     const padding = ' '.repeat(16 - String(line).length);
     const json = JSON.stringify({ version: diskFormatVersion, ...owner, line });
     const bytes = Buffer.from(`${json}${padding}\n`);
-    if (file !== undefined) return writeAllBytes(file, bytes, 0);
-
-    replaceFileDurably(path, bytes);
-    file = openSync(path, 'r+');
+    if (file === undefined) {
+      replaceFileDurably(path, bytes);
+      file = openSync(path, 'r+');
+    } else {
+      writeAllBytes(file, bytes, 0);
+    }
   };
 }

@@ -135,7 +135,9 @@ export class Host {
         else beforeWrites.push({ effect, cause: event });
       }
 
-      // All writes of the batch will be the next line of the disk file.
+      // The disk file has a line for each batch of writes. The recording notes the last line that
+      // is already safe, and the `line` that this step relies on: the next one if the batch has
+      // written anything so far.
       const line = disk.lastLineNumber + (writes.length > 0 ? 1 : 0);
       recorder.note({
         event,

@@ -203,7 +203,8 @@ export class HttpApi {
 
   private async executeOnce(command: ClientCommand): Promise<ClientAnswer | undefined> {
     const answer = await this.submitCommand(command);
-    // Another command with this number may have been in the log, but not yet applied.
+    // Check for a reused number again. When the request arrived, another command with this number
+    // may have been in the log, but not yet applied. Then the answer has that command's result.
     const isOtherCommand =
       answer?.command !== command.command ||
       this.usedSequenceNumbers.isReused(this.host.state, command);
@@ -266,7 +267,9 @@ export class HttpApi {
     if (isConditional && result === 'no') {
       return { status: 412, text: 'The key does not have that value.' };
     }
-    return { status: 200, text: hasValue && !isConditional ? decodeURIComponent(result) : 'OK' };
+    // A deletion and a successful compare and set have no value to show.
+    if (!hasValue || isConditional) return { status: 200, text: 'OK' };
+    return { status: 200, text: decodeURIComponent(result) };
   }
 
   /** Redirects to the leader, or else refuses. `outcome` says what a refusal leaves open. */
@@ -275,6 +278,7 @@ export class HttpApi {
     // These are the peers with an incompatible version, each with advice for the operator.
     const { refusals } = this.peers;
     const isUsableLeader = leader !== null && leader !== this.id && !refusals.has(leader);
+    // A redirect is pointless if the leader is unknown, is this very node, or is incompatible.
     if (!address || !isUsableLeader) {
       const reason =
         this.host.state.role === 'leader'

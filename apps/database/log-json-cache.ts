@@ -73,7 +73,8 @@ export class LogJsonCache {
     if (!Array.isArray(list)) return undefined;
     const added: unknown[] = hasCachedEntries ? list.slice(1) : list;
 
-    if (added.length > 0 || !isExtended) {
+    const isUnchanged = isExtended && added.length === 0;
+    if (!isUnchanged) {
       const separator = hasCachedEntries ? ',' : '';
       const addedJson = JSON.stringify(added).slice(1, -1);
       this.cached = {
@@ -92,6 +93,7 @@ function findEndOfList(text: string, from: number): number | undefined {
   let isInString = false;
   for (let position = from; position < text.length; position++) {
     const character = text[position];
+    // A backslash escapes the next character, so that character is skipped.
     if (character === '\\') position++;
     else if (character === '"') isInString = !isInString;
     else if (isInString) continue;

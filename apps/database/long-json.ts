@@ -12,13 +12,13 @@ export function parseLongJson(
   maxBytes: number = constants.MAX_STRING_LENGTH,
 ): unknown {
   const isList = json[0] === openList;
-  if (json.length <= maxBytes || !(isList || json[0] === openObject)) {
-    return JSON.parse(json.toString());
-  }
+  const canBeSplit = isList || json[0] === openObject;
+  if (json.length <= maxBytes || !canBeSplit) return JSON.parse(json.toString());
 
   const parts = splitTopLevel(json).map((part) => parseLongJson(part, maxBytes));
   if (isList) return parts;
 
+  // The parts of an object alternate between keys and values.
   const fields: [string, unknown][] = [];
   for (let position = 0; position < parts.length; position += 2) {
     fields.push([String(parts[position]), parts[position + 1]]);

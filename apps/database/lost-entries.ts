@@ -49,6 +49,7 @@ export class LostEntryDetector {
 
     const { from, prevLogIndex, round } = message;
     const matchIndex = matchIndexOf(me, from);
+    // Only a leader knows what its followers have acknowledged.
     if (matchIndex === undefined) return true;
     // It is normal for a follower to lack entries that it has not acknowledged.
     if (prevLogIndex > matchIndex) return true;
@@ -82,6 +83,7 @@ export class LostEntryDetector {
       .map(([node, suspicion]) => describeLoss(node, suspicion));
   }
 
+  /** A suspicion ends when the term changes, or the follower's `matchIndex` changes or is gone. */
   private forgetOutdated(me: Leader): void {
     for (const [node, { term, matchIndex }] of this.suspicions) {
       if (term !== me.currentTerm || matchIndex !== matchIndexOf(me, node)) {

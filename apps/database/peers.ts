@@ -98,6 +98,7 @@ export class PeerConnections {
     const link = this.linkTo(to);
     if (!link) return;
 
+    // During the handshake, the backlog is in `held`. Afterward, it is in the socket's buffer.
     const backlogBytes = link.held?.length ?? link.socket.writableLength;
     if (backlogBytes > maxBytes) return;
 
@@ -131,6 +132,7 @@ export class PeerConnections {
         if (!this.isHello(value)) throw new Error('expected a node of this cluster');
         hello = value;
         clearTimeout(handshakeTimer);
+        // A release without a version sends no `sender`, and expects no reply.
         if (hello.sender) socket.write(toJsonLine(this.version));
         this.notePeerVersion(hello.from, parsePeerVersion(hello.sender));
         isRefused = this.refusals.has(hello.from);
@@ -142,6 +144,8 @@ export class PeerConnections {
       const { from, to, sender } = hello;
       if (message.from !== from || message.to !== to) throw new Error('expected its own name');
       this.receivedBytes += Buffer.byteLength(line) + 1;
+      // The sender's start time and the number identify the message in a recording. `sender` is
+      // always there, because a peer without it was refused above.
       receive(message, [sender?.life ?? 0, number]);
     });
   }
@@ -218,7 +222,8 @@ export class PeerConnections {
 
     // A peer that hangs up twice in a row has no version. The first time, it may just have crashed.
     socket.on('end', () => {
-      if (link.held === undefined) return;
+      const isHandshakeOver = link.held === undefined;
+      if (isHandshakeOver) return;
       if (this.hungUp.has(peer)) this.notePeerVersion(peer, undefined);
       this.hungUp.add(peer);
     });

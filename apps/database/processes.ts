@@ -80,6 +80,7 @@ export class ClusterProcesses {
   async cut(id: NodeId, to?: readonly NodeId[]): Promise<void> {
     const others = [...this.running.keys()].filter((other) => other !== id);
     await this.administer(id, { cut: to ?? others });
+    // Complete isolation also stops the others from sending to this node.
     if (!to) await Promise.all(others.map((other) => this.administer(other, { cut: [id] })));
   }
 
@@ -176,7 +177,8 @@ export class ClusterProcesses {
     for (;;) {
       const answering = (await this.statuses()).map(({ id }) => id);
       const silent = remaining.filter((voter) => !answering.includes(voter));
-      if (2 * silent.length < remaining.length) return;
+      const hasMajority = 2 * silent.length < remaining.length;
+      if (hasMajority) return;
 
       if (performance.now() > deadline) {
         throw new Error(

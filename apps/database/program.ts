@@ -85,6 +85,7 @@ function validateAnswer(answer: unknown, line: string): StepResult<NodeState> {
       `expected an effect of the protocol (${formatPageCommand('protocol')}), but it printed: ${found}`,
     );
   }
+  // The spread keeps all fields of the answer, and `effects` is the default if it has none.
   return { effects, ...(answer as Pick<StepResult<NodeState>, 'state'>) };
 }
 

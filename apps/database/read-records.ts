@@ -131,8 +131,7 @@ function* readEvents(source: RecordFile): Generator<RecordedNodeEvent, void> {
   let startCount = 0;
   let clockMs = 0;
   let at = 0;
-  // According to the record so far, the disk has at least the first of these lines, and at most
-  // the second.
+  // According to the record so far, the disk ends between `lastSafeLine` and `lastWrittenLine`.
   let lastSafeLine = 0;
   let lastWrittenLine = 0;
   // True from an unfinished step, which stands for the crash, until the next start.
@@ -144,7 +143,9 @@ function* readEvents(source: RecordFile): Generator<RecordedNodeEvent, void> {
     const isBeforeFirstStart = startCount === 0;
     const nextStart = starts[startCount];
 
+    // Only the record of a start has `life`, the time when its process began.
     if ('life' in record) {
+      // A restart implies a crash, unless an unfinished step has already stood for it.
       if (!isBeforeFirstStart && !hasCrashed) yield { node, at, crash: true };
 
       // `nextStart` is this very start, with the clock that the computer's processes share.
@@ -167,7 +168,10 @@ function* readEvents(source: RecordFile): Generator<RecordedNodeEvent, void> {
 
     lastSafeLine = record.safe;
     lastWrittenLine = record.line;
-    if (hasCrashed || isBeforeFirstStart) continue;
+    // The crash has undone the steps that follow an unfinished one.
+    if (hasCrashed) continue;
+    // Without a start, a step has neither a clock nor a state to begin from.
+    if (isBeforeFirstStart) continue;
 
     at = record.timeMs + clockMs;
     hasCrashed = wasCutOffByCrash(record, nextStart);

@@ -50,8 +50,12 @@ export interface RecoveredState {
 export interface StepRecord {
   readonly timeMs: number;
   readonly event: NodeEvent;
+  /** Identifies the event if it is a message. */
   readonly sent?: MessageStamp;
-  /** The disk must have this line, or else the effects after the step's first write never ran. */
+  /**
+   * The line of the disk with the latest write up to and including this step. If the disk lacks
+   * that line after a crash, the effects after the step's first write never ran.
+   */
   readonly line: number;
   /** The last line that the disk had reported as durable before this step. */
   readonly safe: number;

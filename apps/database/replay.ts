@@ -201,13 +201,16 @@ export class ClusterReplay {
       throw new Gap(`${node} ran without --node or --exec`);
     }
 
-    // A custom node may import our rules, and then it gets their corrections.
-    const isCorrected = ranCustomNode && (start.rules ?? 0) < latestRulesRevision;
-    this.hasOutdatedRules ||= (version ?? 0) < firstExactVersion || isCorrected;
+    // A record that names no version or revision is older than all that do.
+    const predatesKeptRules = (version ?? 0) < firstExactVersion;
+    // A custom node may import our rules, and then it replays with their later corrections.
+    const mayImportNewerRules = ranCustomNode && (start.rules ?? 0) < latestRulesRevision;
+    this.hasOutdatedRules ||= predatesKeptRules || mayImportNewerRules;
     this.onStart(node, start);
 
     const isFirst = !this.senders.has(node);
     this.senders.set(node, { life, sent: 0 });
+    // The simulated node is already running, so its first start needs no act.
     if (isFirst) return;
 
     run.restart(node);
@@ -225,6 +228,7 @@ export class ClusterReplay {
     const act = this.takeAct(node, record);
     if (isUnfinished) {
       const effects = normalizeEffects(this.node.step(this.run.stateOf(node), record.event));
+      // The position of the first write is also the number of effects that still happen.
       const crashAfter = effects.findIndex(({ type }) => type === 'persist');
       this.trackSentMessages(this.run.act({ ...act, crashAfter }));
       return;

@@ -76,6 +76,8 @@ export class UsedSequenceNumbers {
     const session = state.sessions?.[client];
     if (!session || session.sequence !== sequence) return false;
 
+    // Compare with the best evidence of the executed command: its hash if it has left the log, or
+    // else its entry in the log, or else only its result in the session.
     const hash = this.hashes.get(session);
     if (hash !== undefined) return hash !== hashOf(command);
 

@@ -89,6 +89,7 @@ export class SessionTable {
     // If another table has already appended to the journal, this one branches off with a copy.
     if (end < journal.rows.length) return SessionTable.from(this.rows()).with(client, session);
 
+    // Of the `end` rows, `size` count, so this compares the others with `size + spareRows`.
     const hasManyObsoleteRows = end > 2 * size + spareRows;
     if (hasManyObsoleteRows) {
       return SessionTable.from(this.rows(), journal.origin).with(client, session);
@@ -102,6 +103,7 @@ export class SessionTable {
   /** Returns a table with only the `count` most recent clients. */
   latest(count: number): SessionTable {
     let { begin, size } = this;
+    // Drop the oldest rows. A client goes away only with its last row, not with an obsolete one.
     for (; size > count; begin++) {
       const row = this.journal.rows[begin];
       if (row && this.rowOf(row.client) === row) size -= 1;

@@ -8,6 +8,7 @@ import { keysOf, tableOf } from '../../lib/node/table.ts';
 import { SessionTable } from './session-table.ts';
 
 function listKeysAndSessions({ machine, sessions }: Snapshot) {
+  // Without an argument, `since` lists all sessions.
   return { keys: keysOf(tableOf(machine)), sessions: SessionTable.of(sessions).since() };
 }
 
@@ -23,6 +24,7 @@ export function splitSnapshotLazily(snapshot: Snapshot): readonly Piece[] {
     const { keys, sessions } = contents;
     if (name === 'length') return keys.length + sessions.length;
 
+    // A name such as 'slice' gives NaN, which finds neither a key nor a session.
     const position = Number(name);
     const key = keys[position];
     if (key !== undefined) return { key, value: snapshot.machine[key] ?? '' };

@@ -58,6 +58,7 @@ export async function startDatabaseNode(
   const version = { applyVersion, isOwn: isCustom };
   const peers = new PeerConnections(id, cluster, incarnation, version, warn);
 
+  // The host runs the node. It is created further down, once the disk is open.
   let host: Host | undefined;
   // In a custom node, we don't know what the state and the rejections mean.
   const lossDetector = isCustom
@@ -73,6 +74,7 @@ export async function startDatabaseNode(
   // Opening the disk rewrites it, so the folder's lock and the port are claimed first.
   const unlock = await lockNodeFolder(data, id);
   const owner = computeDiskOwner(id, cluster);
+  // The first release of the built-in node never forgot a client, so its disks are marked as such.
   const migrate = isCustom ? undefined : withSessionsKept;
   let disk: DiskFile;
   try {
@@ -91,6 +93,7 @@ export async function startDatabaseNode(
     : { ...node.init(id, others), ...start };
   const { lastLineNumber: line, isNew } = disk;
   recorder.start(state, { life: incarnation, ...owner, line, isNew, isOwn: isCustom });
+  // On the first start, the initial state is saved, so that a restart finds the fields of `start`.
   if (!disk.saved) disk.write([toSingleWrite(diskOf(state).synced)]);
 
   // The host calls back in later turns of the event loop, when `api` exists.

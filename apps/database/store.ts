@@ -110,6 +110,7 @@ export class LimitedStore {
   executeOnce(entry: ClientCommand): CommandResult | undefined {
     const { client, sequence = 0, command } = entry;
     if (command === useLimitsCommand && !this.isLimited) this.beginLimits();
+    // A command without a client has no session, and its answer carries no result.
     if (client === undefined) {
       this.execute(command);
       return clientFieldsOf(entry);
@@ -147,6 +148,7 @@ export class LimitedStore {
   }
 
   private beginLimits(): void {
+    // Without an argument, `since` lists all sessions. Each is put back with a long result hashed.
     const sessions = this.sessions.since();
     // The first release kept sessions in another order, so the order here depends on where this
     // node's snapshot ends. Sorting by name makes all nodes agree.
@@ -169,6 +171,8 @@ export class LimitedStore {
     const capacity = this.sessionCapacity;
     this.sessions = this.sessions.with(client, session).latest(capacity);
 
+    // The marker `limitsInUse` ages like any session. If it was the oldest, it is put back, and the
+    // oldest real client goes instead.
     const hasEvictedMarker = wasLimited && !this.isLimited;
     if (hasEvictedMarker) {
       this.sessions = this.sessions.with(limitsInUse, emptySession).latest(capacity);
@@ -192,6 +196,7 @@ export class LimitedStore {
     const oldValue = Object.hasOwn(machine, key) ? machine[key] : undefined;
     const scratch = oldValue === undefined ? {} : { [key]: oldValue };
     const { store, result } = execute(scratch, command);
+    // `execute` returns the same object if the command has changed nothing.
     if (store === scratch) return result;
 
     const newValue = store[key] ?? '';

@@ -33,6 +33,7 @@ export function parseFeatureList(text: string): Assignment {
     .filter((name) => name !== '');
   if (names.length > 0 && names.every(isFeatureName)) return withFeatures(names);
 
+  // An empty list has no name to blame, so the error quotes the whole text.
   const unknown = names.find((name) => !isFeatureName(name)) ?? text;
   throw new UsageError(`There is no feature '${unknown}'. The features are ${list(featureNames)}.`);
 }

@@ -27,7 +27,8 @@ export const withChapterFlags = (stepper: Command): Command =>
     .option('--own', 'the same, and build it on your earlier exercises instead of our solutions');
 
 /**
- * Throws UsageError for `--challenge` and `--logs`, which need the chapter's reference rules.
+ * Throws UsageError for `--challenge` (a game) and `--logs` (an analysis of given Raft logs), which
+ * need the chapter's reference rules.
  * `replacement` names what the user has asked for instead, such as `--exercise`.
  */
 export function refuseChallengeAndLogs(flags: LogsFlags, replacement: string): void {
@@ -39,6 +40,7 @@ export function refuseChallengeAndLogs(flags: LogsFlags, replacement: string): v
 
 export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags): Promise<void> {
   const { own, exercise: exerciseFlag, ...stepperFlags } = flags;
+  // `--own` by itself acts like `--exercise` without a file.
   const exercise = exerciseFlag ?? own;
   if (!exercise) return openWithLogs(chapter, stepperFlags, linkToNextChapter(chapter));
 
@@ -47,6 +49,7 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
 
   const { loadOpeningFromFile } = await import('../../grader/student-runs.ts');
   const file = exercise === true ? requireProjectPath(exerciseFile(chapter)) : exercise;
+  // The opening makes the stepper show the student's node instead of the reference solution.
   const opening = await loadOpeningFromFile(chapter, file, { own: own ?? false });
   return openStepper(chapter, stepperFlags, opening, formatNodeFlags(flags));
 }

@@ -16,6 +16,7 @@ export const resolveInProject = (path: string): string =>
 
 /** Like `resolveInProject`, but throws UsageError if there is no project. */
 export function requireProjectPath(path: string): string {
+  // The relative path of the current folder itself is empty, so it is spelled as a dot.
   if (findProjectFolder() !== undefined) return resolveInProject(path) || '.';
 
   throw new UsageError(
@@ -25,6 +26,7 @@ export function requireProjectPath(path: string): string {
 
 /** Searches upward from the current folder for a folder with exercises. */
 function findProjectFolder(): string | undefined {
+  // This package's npm scripts run in a checkout, which is then the project.
   if (isRunByNpmScript()) return packageRoot;
 
   for (let folder = process.cwd(); ; folder = dirname(folder)) {

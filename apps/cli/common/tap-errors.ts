@@ -8,12 +8,13 @@ import { parseArgs } from 'node:util';
  * the command's parser stops at the first mistake, which may come before `--format`.
  */
 export function printsTap(commandName: string, args: readonly string[]): boolean {
+  // `raft-notebook test` prints TAP without being asked.
   if (commandName === 'test') return true;
 
   const options = { format: { type: 'string' }, out: { type: 'string' } } as const;
   const { format, out, all } = parseArgs({ args: [...args], options, strict: false }).values;
   const writesToFile = typeof out === 'string' && !['/dev/stdout', '/dev/fd/1'].includes(out);
-  // With `--all`, the command grades a whole class.
+  // With `--all`, the command grades a whole class, so its output is not one submission's TAP.
   return format === 'tap' && !writesToFile && !all;
 }
 

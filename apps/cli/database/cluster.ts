@@ -129,6 +129,7 @@ async function runCluster(flags: Flags): Promise<void> {
  * report the same mistake.
  */
 async function prepareCluster(flags: Flags) {
+  // `--own` runs a Raft that is built from the student's exercises.
   if (!flags.own) {
     const { canChangeMembers, stop } = await loadChosenNode(flags);
     stop();
@@ -190,7 +191,8 @@ async function openClusterFolder(
   warnOfIgnoredFlags(flags, cluster, file);
 
   if (!hasFolder) {
-    // Start over with the lock, because another cluster may have created the folder meanwhile.
+    // There was no folder to lock, so the checks above ran without the lock. Repeat them with it,
+    // because another cluster may have created the folder meanwhile.
     makeFolderDurably(data);
     return openClusterFolder(flags);
   }
@@ -267,6 +269,7 @@ function warnOfIgnoredFlags({ nodes, port }: Flags, cluster: ClusterFile, file: 
 async function readTypedOrders(running: RunningCluster): Promise<void> {
   for await (const line of createInterface(process.stdin)) {
     const pendingResult = tryOrder(running, splitOrder(line));
+    // The result is undefined if the timeout comes first.
     const result = await Promise.race([pendingResult, setTimeout(orderTimeoutMs)]);
     if (result) {
       console.log(result.message);

@@ -43,11 +43,13 @@ export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Pro
   const stop = () => program?.stop();
   try {
     const customNode = file === undefined ? program : await loadNodeFile(file);
+    // With neither flag, the reference rules run, within the size limits of a real database.
     if (!customNode) return { rules: limitedDatabase, canChangeMembers: true, stop };
 
     // A node without a key-value store and client sessions (chapter 9) needs an adapter, which
     // keeps the store for it.
     const rules: RaftNode = probeForSessions(customNode) ? customNode : adaptToDatabase(customNode);
+    // The fields of any initial state show whether the node can change the members.
     const sampleState = rules.init('A', ['B', 'C']);
     return { rules, canChangeMembers: supportsMembershipChanges(sampleState), stop };
   } catch (error) {

@@ -51,7 +51,8 @@ async function runNode(name: string, flags: NodeFlags): Promise<void> {
   // If `cluster` has started this process, the two end together.
   process.on('disconnect', () => process.exit());
 
-  // A node that joins later starts with a configuration that has only the first voters.
+  // A node that joins later starts with a configuration that has only the cluster's first voters.
+  // `foundedBy` returns such initial states, by the name of the node.
   const joiningOptions = isFirstVoter
     ? {}
     : { start: foundedBy(cluster.voters, [name])[name] ?? {} };

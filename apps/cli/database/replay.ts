@@ -91,6 +91,7 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   const context = prepareReplay(data, rules);
   const { problem, gap, violation, steps, quietSteps } = checkWholeRun(context);
 
+  // The replay has stopped at the problem, so half a trace before its end leads up to the problem.
   const defaultStart = problem === undefined ? 0 : steps - maxTraceSteps / 2;
   const wantedStart = from ?? defaultStart;
   const startStep = quietSteps.findLast((step) => step <= wantedStart) ?? 0;
@@ -121,6 +122,7 @@ function prepareReplay(data: string, rules: RaftNode) {
     step: (state, event) => (currentRules.get(state.id) ?? rules).step(state, event),
   };
 
+  // A node that was added later starts with a configuration that has only the first voters.
   const addedNodes = nodes.filter((id) => !firstVoters.includes(id));
   const runOptions = { nodes, start: foundedBy(firstVoters, addedNodes), timing: recordedTiming };
   const createReplay = (run: Run) => new ClusterReplay(run, node, records, isCustomNode, onStart);
@@ -140,7 +142,8 @@ function checkWholeRun(context: ReplayContext) {
   });
   const endReason = createReplay(run).play();
 
-  // Once the real store has enforced a limit, it may differ from an unlimited store without a bug.
+  // A node's state gets the field `hasEnforced` once its store has run into a size limit. From then
+  // on, it may differ from an unlimited store without a bug.
   const isExcusedByLimit =
     unlimitedStoreProperties.some(({ name }) => name === run.violation?.property) &&
     nodes.some((id) => 'hasEnforced' in run.stateOf(id));
@@ -184,7 +187,8 @@ function recordTrace(
     about: 'The nodes were processes on real computers. They wrote down what happened to them.',
     outcome: { says: problem ?? 'The rules do the same.', nodes: {} },
   };
-  // A custom node may have different rules under the same names as the reference rules.
+  // A trace names the rules that fired in each step. A custom node may have different rules under
+  // the reference's names, so those names are dropped where they would mislead.
   const tracedNode = isCustomNode ? dropFiredRulesIfDifferent(node, databaseChapter.node) : node;
   const { trace } = recordRun(about, tracedNode, { ...runOptions, start }, (tracedRun) => {
     for (const id of downNodes) tracedRun.crash(id);

@@ -82,6 +82,7 @@ async function requireLatestSolved(workers: Workers): Promise<SolvedChapter> {
     if ('program' in result) return result;
   }
 
+  // Chapter 8 is the last resort, so the error explains why that chapter is unsolved.
   const result = await checkChapter(persistence, workers);
   if ('program' in result) return result;
 
@@ -118,6 +119,9 @@ async function checkChapter(
     `This is your Raft as of chapter ${number}, the latest that you have solved.`,
     ...describeAuthorship(authorship),
   ];
+
+  // Grade the version that will run. If it fails, grading the exercise on the reference solutions
+  // tells whether this chapter is at fault, or an earlier one.
   const failure = await findTestFailure(onEarlierExercises, workers);
   if (failure === undefined) return { program, notes };
 

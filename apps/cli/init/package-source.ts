@@ -34,7 +34,10 @@ export function preparePackageSource(folder: string, from = packageRoot): string
   if (existsSync(join(folder, 'package.json'))) return readDependencySpec(folder) ?? from;
 
   const path = parseLocalPath(from);
-  if (path === undefined || !existsSync(path)) return from;
+  // A version, a URL, or a repository works in any clone as it is.
+  if (path === undefined) return from;
+  // There is nothing to pack, so npm will report the missing path.
+  if (!existsSync(path)) return from;
   return vendorPackage(folder, path);
 }
 
@@ -54,6 +57,7 @@ function vendorPackage(folder: string, path: string): string {
   // Many people have Git ignore tarballs everywhere, and so does a checkout around the project.
   writeFileSync(join(vendor, '.gitignore'), '!*.tgz\n');
 
+  // Only a checkout has the folder tools/, which is not published.
   const isCheckout = !isTarball && existsSync(join(path, 'tools'));
   if (isTarball) copyFileSync(path, tarball);
   else if (isCheckout) packCheckout(path, vendor);

@@ -101,6 +101,7 @@ async function createJobs(
   for (const test of built.tests) {
     const job = { program: built.program, title, names, test, seed };
     // The tests of a service announce their servers as they run, so they need no count in advance.
+    // For them, the count is 0.
     const servers = lab.service ? 0 : await countTestServers(job, signal);
     jobs.push({ ...job, servers });
   }
@@ -149,6 +150,7 @@ async function reportSingleRun(session: Session, job: CourseTestJob): Promise<vo
 
 async function reportManyRuns(session: Session, tally: CourseTestTally): Promise<void> {
   const { built, title, signal, progress } = session;
+  // This is the most informative run, or the last one if no run stands out.
   const { chosen } = tally;
   if (!chosen) throw new UsageError('The tests were interrupted before one of them had ended.');
 

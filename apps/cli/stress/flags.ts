@@ -72,6 +72,7 @@ export function checkFlagsOfRun(flags: StressFlags): void {
   if (flags.realTime) {
     refuseStressFlags(flags, virtualTimeFlags, 'needs virtual time. Leave out --real-time.');
   }
+  // `--first-node n0` is parsed as 0.
   if (flags.firstNode === 0) {
     refuseStressFlags(
       flags,

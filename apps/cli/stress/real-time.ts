@@ -30,6 +30,7 @@ export async function stressInRealTime(
   const formatProgress = createProgressFormatter(plan.seconds);
 
   try {
+    // `buildFolder` exists exactly if there is a lab. The second test only narrows its type.
     const programOptions =
       lab && buildFolder !== undefined
         ? await buildLabProgram(lab, buildFolder)
@@ -44,8 +45,9 @@ export async function stressInRealTime(
       names,
       recording,
       signal,
-      // A lab that turns out to have only elections gets the default faults, which exclude
-      // restarts, because persistence is a later part of the lab.
+      // `electionFaults` replace the plan's faults if the lab turns out to have only elections.
+      // They exclude restarts, because persistence is a later part of the lab. Faults that the user
+      // has chosen are never replaced.
       ...(flags.faults === undefined && { electionFaults: defaultStressFaults }),
       onProgress: (judgeSoFar, phase) => progress.show(formatProgress(judgeSoFar, phase)),
     }).finally(() => progress.clear());

@@ -205,6 +205,7 @@ function writeDraft(folder: string, text: string): string {
     const suffix = number === 1 ? '' : `-${number}`;
     const file = join(folder, `names-draft${suffix}.json`);
     if (!existsSync(file)) writeFileSync(file, text, { flag: 'wx' });
+    // A file that was just written passes this test, too.
     if (statSync(file).isFile() && readFileSync(file, 'utf8') === text) return file;
   }
 }

@@ -178,6 +178,7 @@ function abortOnInterrupt(): AbortSignal {
   for (const signalName of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     const interrupt = () => {
       controller.abort();
+      // Once this listener is gone, the next signal has its default effect, and ends the process.
       setTimeout(() => process.off(signalName, interrupt), duplicateSignalMs).unref();
     };
     process.on(signalName, interrupt);
@@ -196,6 +197,7 @@ async function stressLab(
     console.log(`${reason} This is a single run in real time.\n`);
     return stressInRealTime(lab, flags, names, signal);
   };
+  // `--first-node n0` is parsed as 0.
   if (flags.firstNode === 0) return fallBackToRealTime('Virtual time names the nodes from n1.');
 
   try {

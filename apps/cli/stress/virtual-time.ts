@@ -100,8 +100,9 @@ async function findRunToReport(
     const tally = await searchLabSeeds(tryPlans, {
       plan: buildStressPlan(flags, allFaults),
       runs,
-      // A lab that turns out to have only elections gets the default faults, which exclude
-      // restarts, because persistence is a later part of the lab.
+      // `electionFaults` replace the plan's faults if the lab turns out to have only elections.
+      // They exclude restarts, because persistence is a later part of the lab. Faults that the user
+      // has chosen are never replaced.
       electionFaults: flags.faults === undefined ? defaultStressFaults : undefined,
       onProgress: (tallySoFar) => showRuns(tallySoFar.runs, tallySoFar.sums.ms),
     });
@@ -158,6 +159,7 @@ async function reportRun(
 
   // Explain how a failure was found, unless it is simply the first run, unchanged.
   const lines: LabeledLine[] = [];
+  // The simplification returns the very same object if it finds no simpler run.
   const wasSimplified = original !== tally.failure;
   if (tally.failure && (tally.runs > 1 || wasSimplified)) {
     lines.push(['found', describeHowFound(tally, original)]);
