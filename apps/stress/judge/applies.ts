@@ -81,6 +81,7 @@ export class ApplyChecker {
   deliver(request: RecordedMessage<ParsedAppendEntries>): void {
     const service = this.services.get(request.to);
     if (!service) return;
+    // A field that we can't read sets no limit.
     const { prev, count, leaderCommit = Infinity } = request.parsed;
     const lastNew = prev ? prev.index + count : Infinity;
     service.request = request;
@@ -92,6 +93,8 @@ export class ApplyChecker {
     const service = this.services.get(report.node);
     if (!service) return undefined;
     if (report.type === 'apply') return this.apply(service, report);
+
+    // What remains is a snapshot that the service took ('compact') or got from Raft ('install').
     service.hasSnapshot = true;
     return report.type === 'install' ? this.install(service, report) : undefined;
   }
@@ -166,7 +169,8 @@ export class ApplyChecker {
     }
 
     const { request, maxCommitIndex } = service;
-    const isUnconfirmed = index > maxCommitIndex && index <= (request?.parsed.leaderCommit ?? 0);
+    const isCoveredByLeaderCommit = index <= (request?.parsed.leaderCommit ?? 0);
+    const isUnconfirmed = isCoveredByLeaderCommit && index > maxCommitIndex;
     return this.compare({ report, unconfirmedBy: isUnconfirmed ? request : undefined });
   }
 
@@ -174,9 +178,13 @@ export class ApplyChecker {
   private compare(applied: Applied): Proof | undefined {
     const { node, index, command } = applied.report;
     const first = this.firstApplies.get(index % maxRemembered);
-    // The slot may hold another index: an older one is replaced, and a newer one is kept.
-    if (!first || first.report.index < index) this.firstApplies.set(index % maxRemembered, applied);
-    if (first?.report.index !== index || first.report.command === command) return undefined;
+    const isFirstApply = !first || first.report.index < index;
+    if (isFirstApply) {
+      this.firstApplies.set(index % maxRemembered, applied);
+      return undefined;
+    }
+    const isSlotTakenByLaterIndex = first.report.index !== index;
+    if (isSlotTakenByLaterIndex || first.report.command === command) return undefined;
 
     const other = first.report.node;
     return {

@@ -77,6 +77,7 @@ export class CommitChecker {
    */
   send(sent: RecordedMessage<ParsedAppendEntries>, isDeposed: boolean): Proof | undefined {
     const { term, leaderCommit } = sent.parsed;
+    // This must come first, because `leadershipOf` creates a missing record.
     const isNewLeader = !this.leaderships.has(term);
     const leadership = this.leadershipOf(term);
     this.latestTerm = Math.max(this.latestTerm, term);
@@ -95,8 +96,10 @@ export class CommitChecker {
 
     leadership.commit = { index, sent };
     const proof = this.judgeCommit(term, leadership.commit);
-    if (proof || term === this.latestTerm) return proof;
-    return this.judgeLaterLeaders(term, leadership.commit);
+    if (proof) return proof;
+
+    const hasLaterLeader = term !== this.latestTerm;
+    return hasLaterLeader ? this.judgeLaterLeaders(term, leadership.commit) : undefined;
   }
 
   /**
@@ -125,7 +128,9 @@ export class CommitChecker {
     const isAtEnd =
       prev?.index === leaderCommit && this.logs.lastShownEntry(term)?.index === leaderCommit;
     if (count > 0 || !isAtEnd || !this.mayCommit(term, leaderCommit)) return;
-    if (this.lastIdleCommits.get(to) === leaderCommit) this.numbering.isCommitAnIndex = true;
+
+    const isRepeated = this.lastIdleCommits.get(to) === leaderCommit;
+    if (isRepeated) this.numbering.isCommitAnIndex = true;
     this.lastIdleCommits.set(to, leaderCommit);
   }
 
@@ -165,6 +170,7 @@ export class CommitChecker {
         ? ''
         : ` It also led term ${earlierLedTerm}, and may already have committed the entry too early in that term.`;
 
+    // If a majority has the entry, then what was missing is an entry of the leader's own term.
     if (replicas > this.clusterSize / 2) {
       return {
         rule: stressChecks.commitOwnTerm,

@@ -36,7 +36,9 @@ export class ElectionsOnlyDetector {
 
   send(sent: RecordedMessage, body: MessageBody): void {
     if (!this.isPossible) return;
-    if ((hasMessageKind(sent, 'AppendEntries') && sent.parsed.count > 0) || showsCommand(body)) {
+
+    const hasEntries = hasMessageKind(sent, 'AppendEntries') && sent.parsed.count > 0;
+    if (hasEntries || showsCommand(body)) {
       this.isPossible = false;
     } else if (leaderTermOf(sent) !== undefined) {
       this.firstLedMs ??= sent.ms;

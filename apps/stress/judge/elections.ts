@@ -110,7 +110,9 @@ export class ElectionChecker {
   ): Proof | undefined {
     const { kind, term } = request.parsed;
     const isVote = kind === 'RequestVote';
-    if (term === undefined || (!isVote && leaderTermOf(request) === undefined)) return undefined;
+    // Any other request, such as a pre-vote, need not carry its sender's real term.
+    const isFromCandidateOrLeader = isVote || leaderTermOf(request) !== undefined;
+    if (term === undefined || !isFromCandidateOrLeader) return undefined;
 
     const node = reply.from;
     const isAccepted = isVote
@@ -147,6 +149,7 @@ export class ElectionChecker {
     return isVote ? this.judgeVote({ request, reply }, term) : undefined;
   }
 
+  /** A crash may take a node back to the last term in which it promised something. */
   kill(node: NodeId): void {
     const promised = this.promisedTerms.get(node);
     if (promised) this.reachedTerms.set(node, promised);
@@ -239,6 +242,7 @@ export class ElectionChecker {
 function mayBeVote({ parsed }: RecordedMessage, request: RecordedMessage | undefined): boolean {
   if (parsed.kind === 'Unknown') return true;
   if (parsed.kind !== 'Reply' || parsed.voteGranted === false) return false;
+  // A reply's `to` is the kind of request that its type names, if it names any.
   const requestKind = request?.parsed.kind ?? parsed.to;
   return requestKind === undefined || requestKind === 'RequestVote';
 }

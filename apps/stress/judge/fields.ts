@@ -69,7 +69,7 @@ export class FieldFinder {
   private readonly guessField = memoize(inferRaftField);
   /** The types that have looked like RequestVote before there was a leader. */
   private readonly voteTypes = new Set<string>();
-  /** The type of the first AppendEntries. */
+  /** The type of the first AppendEntries. It is undefined until there has been a leader. */
   private appendType: string | undefined;
   /** The names of the names file that no message has had. */
   readonly unused: Set<string>;
@@ -124,6 +124,7 @@ export class FieldFinder {
       // An envelope has no term, and holds exactly one object.
       const content = canOpen && known.term === undefined ? findOnlyObject(inner) : undefined;
       if (!content) {
+        // Only a request can be recognized by its shape.
         if (kind || body.in_reply_to) return fields;
         return { ...fields, kind: this.inferKindFromShape(fields) };
       }
@@ -198,6 +199,7 @@ export class FieldFinder {
   /** The term of a log entry, if it has one. */
   termOf(entry: unknown): unknown {
     if (typeof entry !== 'object' || entry === null) return undefined;
+    // This shortcut is safe only if no names file can give `term` another meaning.
     if (this.names.fields.size === 0 && 'term' in entry) return entry.term;
     for (const [key, value] of Object.entries(entry)) {
       const field = this.matchField('entries', key)?.[0];
@@ -234,7 +236,8 @@ export class FieldFinder {
     if (!has('term') || has('success') || has('voteGranted')) return undefined;
     // A later type of that shape may be a refusal that repeats its request.
     if (has('prevLogIndex', 'prevLogTerm', 'entries') && !has('lastLogIndex')) {
-      return (this.appendType ?? type) === type ? 'AppendEntries' : undefined;
+      const isFirstSuchType = this.appendType === undefined || this.appendType === type;
+      return isFirstSuchType ? 'AppendEntries' : undefined;
     }
 
     if (!has('lastLogIndex', 'lastLogTerm') || has('entries')) return undefined;

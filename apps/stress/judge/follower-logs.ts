@@ -162,6 +162,7 @@ export class FollowerLogChecker {
   }
 
   deliver(sent: RecordedMessage): void {
+    // A message that may hide entries is treated like a leader's, because it may change the log.
     const term = mayHideEntries(sent.parsed) ? sent.parsed.term : leaderTermOf(sent);
     if (term === undefined) return;
     const log = this.boundsOf(sent.to);
@@ -236,7 +237,8 @@ export class FollowerLogChecker {
           [reply, `${node} accepts ${pronoun}`],
         ],
       };
-      if (last) return proof;
+      const carriesEntries = last !== undefined;
+      if (carriesEntries) return proof;
       // A heartbeat is suspicious if it may have raised the commit index over the wrong entries.
       if ((request.parsed.leaderCommit ?? 0) > log.accepted.commitIndex) log.suspicion = proof;
     }
@@ -265,8 +267,11 @@ export class FollowerLogChecker {
     const isInitial = held.index <= this.numbering.lastInitialIndex;
     if (isOutdated || isInitial) return;
 
+    const isFromEarlierLeader = held.leaderTerm < (known?.leaderTerm ?? 0);
+    if (isFromEarlierLeader) return;
+
     const isNewer = !known || held.leaderTerm > known.leaderTerm || held.index > known.index;
-    if (isNewer && held.leaderTerm >= (known?.leaderTerm ?? 0)) log.held = held;
+    if (isNewer) log.held = held;
   }
 
   private judgeRefusal(

@@ -1,5 +1,6 @@
 // The tests of MIT 6.5840's later labs run several Raft clusters, or *groups*, at once. This file
-// gives each group a judge of its own, and chooses the group whose result is shown.
+// gives each group a judge of its own, and chooses the group whose result is shown. A judge's
+// *finding* is the first bug that it has proven. A *livelock* fails the check `catchesUp`.
 
 import type { LineSource } from '../../../lib/lines.ts';
 import { stressChecks } from './checks.ts';
@@ -59,14 +60,18 @@ export class GroupJudges {
     if (crashed) return crashed;
 
     // Otherwise show the busiest group, and prefer one with advice about its slowness.
-    const slow = all.filter(({ slowness }) => slowness.advice(false).length > 0);
+    const isClusterDown = false;
+    const slow = all.filter(({ slowness }) => slowness.advice(isClusterDown).length > 0);
     return findHighest(slow.length > 0 ? slow : all, ({ messages }) => messages);
   }
 
   /** A crash ends the run for every judge, so the first goroutine stack decides whose it is. */
   private findCrashedGroup(): StressJudge | undefined {
     const { finding, ending } = this.main;
-    return finding && this.byName.get(ending?.stacks?.[0]?.group ?? '');
+    if (!finding) return undefined;
+
+    const firstStack = ending?.stacks?.[0];
+    return this.byName.get(firstStack?.group ?? '');
   }
 }
 

@@ -133,7 +133,9 @@ export class ClientHistory {
     );
     // A proof is built only on failure, and its search gets a larger budget.
     if (isLinearizable === false) return buildProof(key, call, { steps: 10 * budgetSteps });
-    if (isLinearizable === undefined) {
+
+    const isOutOfBudget = isLinearizable === undefined;
+    if (isOutOfBudget) {
       key.isUndecided = true;
       this.undecided++;
     }
@@ -205,6 +207,7 @@ function buildProof(
   const unexplained = (counterexample && findCall(counterexample.unexplained)) ?? lastCall;
   const { request, body, answer } = unexplained;
 
+  // Also show the call that wrote the value which this read returned, or this cas expected.
   const seenValue = body.type === 'read' ? answer?.body.value : body.from;
   const writer = [...calls.values()].find(
     (call) => seenValue !== undefined && valueWrittenBy(call) === seenValue,

@@ -177,12 +177,7 @@ export class StressJudge {
         this.tails.report(event, line);
         return this.finding ? undefined : this.applies.see({ ...event, line });
       case 'end':
-        return (
-          this.slowness.end(event, ms) ??
-          (event.reason === 'no-service'
-            ? this.progress.judge(ms)
-            : buildCrashProof(event, this.header))
-        );
+        return this.judgeEnding(event, ms);
       case 'assign':
         this.proofContext.report(event, line);
         break;
@@ -212,6 +207,15 @@ export class StressJudge {
         return type satisfies never;
     }
     return undefined;
+  }
+
+  private judgeEnding(ending: EndEvent, ms: number): Proof | undefined {
+    // A livelock comes first, because it says more than the outage that it causes.
+    const livelockProof = this.slowness.end(ending, ms);
+    if (livelockProof) return livelockProof;
+
+    const isClusterDown = ending.reason === 'no-service';
+    return isClusterDown ? this.progress.judge(ms) : buildCrashProof(ending, this.header);
   }
 
   private kill(node: NodeId): void {
@@ -321,6 +325,7 @@ export class StressJudge {
     { sent, request, body, stored }: UndeliveredMessage,
     line: number,
   ): Proof | undefined {
+    // Only messages that are not between two nodes keep their body, and only answers matter here.
     if (body) {
       if (this.nodes.has(sent.to)) return undefined;
       this.progress.answer(sent, body);

@@ -58,7 +58,7 @@ export class LeaderLogChecker {
   private readonly lastShownEntries = new Map<number, SentEntry>();
   /** By the term of the entries. */
   private readonly termStarts = new Map<number, TermStart>();
-  /** By index and term. A full map becomes `olderCommands`, which bounds the memory. */
+  /** By index and term. To bound the memory, a full map replaces `olderCommands`. */
   private commands = new Map<string, readonly [command: string, sent: RecordedMessage]>();
   private olderCommands = this.commands;
 
@@ -77,7 +77,7 @@ export class LeaderLogChecker {
     return this.termStarts.get(term)?.before;
   }
 
-  /** The leader of a term had at least this many entries when it was elected. */
+  /** A lower bound on the leader's last index at its election, or -Infinity if none is known. */
   countInheritedEntries(term: number): number {
     const leader = this.elections.leaders.get(term)?.from;
     const request = leader === undefined ? undefined : this.elections.requestOf(leader, term);
@@ -125,7 +125,8 @@ export class LeaderLogChecker {
       const high = { index: end, term, sent };
 
       let proof = this.recordRange(low, high);
-      if (term !== before.term) proof ??= this.recordTermStart(low, before);
+      const startsTerm = term !== before.term;
+      if (!proof && startsTerm) proof = this.recordTermStart(low, before);
       if (proof) return proof;
       before = high;
     }

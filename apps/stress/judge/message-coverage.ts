@@ -106,13 +106,17 @@ function recordFields(
   }
 }
 
-/** Keeps an informative sample: a payload is never replaced, and a zero replaces nothing. */
+/**
+ * Keeps an informative sample. A *payload*, a value that may be entries or a snapshot, is never
+ * replaced, and a zero replaces nothing.
+ */
 function recordSample(samples: Map<string, unknown>, name: string, value: unknown): void {
   if (!samples.has(name)) {
     if (samples.size < maxUnreadFields) samples.set(name, value);
-  } else if (!looksLikePayload(samples.get(name)) && value) {
-    samples.set(name, value);
+    return;
   }
+  if (looksLikePayload(samples.get(name))) return;
+  if (value) samples.set(name, value);
 }
 
 /**
@@ -120,9 +124,10 @@ function recordSample(samples: Map<string, unknown>, name: string, value: unknow
  * may describe the previous entry instead.
  */
 function listMisplacedFields({ known, spelled }: MessageFields): MessageFields['others'] {
-  if (!looksLikePayload(known.entries) || ('prevLogIndex' in known && 'prevLogTerm' in known)) {
-    return [];
-  }
+  if (!looksLikePayload(known.entries)) return [];
+  const namesPreviousEntry = 'prevLogIndex' in known && 'prevLogTerm' in known;
+  if (namesPreviousEntry) return [];
+
   return (['lastLogIndex', 'lastLogTerm'] as const).flatMap((field) =>
     spelled[field] === undefined ? [] : [[spelled[field], known[field]] as const],
   );
@@ -160,6 +165,7 @@ function describeMeaning(
   request: RecordedMessage | undefined,
 ): string | undefined {
   if (parsed.kind !== 'Reply') return parsed.kind === 'Unknown' ? undefined : parsed.kind;
-  const answers = request?.parsed.kind ?? parsed.to;
-  return answers && `the reply to ${answers}`;
+  // A reply's `to` is the kind of request that its type names, if it names any.
+  const requestKind = request?.parsed.kind ?? parsed.to;
+  return requestKind && `the reply to ${requestKind}`;
 }

@@ -328,18 +328,22 @@ const mayMarkPreVote = ([name, value]: MessageFields['others'][number]) =>
 const meansYes = /^(is|log|logs)?(match|consistent|contain|append|accept|valid|found|has)/i;
 const meansNo = /conflict|mismatch|inconsisten/i;
 
+type UnknownField = MessageFields['others'][number];
+
+/** In an acceptance, the affirmative booleans must be true, and all others false. */
+const contradictsAcceptance = ([name, value]: UnknownField) => value !== meansYes.test(name);
+
+/** A refusal may have another reason than the log, so every true boolean must name a conflict. */
+const contradictsRefusal = ([name, value]: UnknownField) => value === true && !meansNo.test(name);
+
 function parseReply(fields: MessageFields, to: RaftRequestKind | undefined): ParsedReply {
   const { known, others } = fields;
   const flags = others.filter(([, value]) => typeof value === 'boolean');
   const stated = asBoolean(known.success) ?? inferAnswerFromType(fields.type);
 
   // `success` may only mean that the term was right, with the real answer in a boolean that we
-  // don't know. So a yes counts only if the affirmative booleans are true, and all others false. A
-  // refusal may have another reason than the log, so it counts only if every true boolean names a
-  // conflict.
-  const contradicting = flags.find(([name, value]) =>
-    stated ? value !== meansYes.test(name) : value && !meansNo.test(name),
-  );
+  // don't know. So the stated answer counts only if no such boolean contradicts it.
+  const contradicting = flags.find(stated ? contradictsAcceptance : contradictsRefusal);
   const success = contradicting ? undefined : stated;
   const because =
     contradicting && stated !== undefined
@@ -446,6 +450,7 @@ function findCommand(value: unknown, depth = 0): string | undefined {
     const writes = Object.values(value).some(
       (each) => typeof each === 'string' && /^(write|cas|put|set)$/i.test(each),
     );
+    // A cas has its new value in `to`, and a write in `value`. Zero counts as a field left blank.
     const written =
       writes && (asInteger(value.to ?? value.To) || asInteger(value.value ?? value.Value));
     return written ? `write ${written} to key ${key}` : `use key ${key}`;

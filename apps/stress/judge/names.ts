@@ -131,7 +131,10 @@ function parseSection<RaftName extends string>(
         `"${name}" must map to one of ${raftNames.join(', ')}, not ${JSON.stringify(target)}.`,
       );
     }
-    if (!String(target).includes(undecidedMark)) mapping.set(name, raftName);
+
+    // A guess such as "term?" has been validated like any other line, but is not used.
+    const isUndecided = String(target).includes(undecidedMark);
+    if (!isUndecided) mapping.set(name, raftName);
   }
   return mapping;
 }
@@ -185,7 +188,8 @@ export function inferRaftField(key: string): FieldMatch | undefined {
   for (const field of fields) {
     for (const [position, spelling] of fieldSpellings[field].entries()) {
       const typos = distance(name, spelling);
-      const isNear = typos === 0 || (typos <= maxTypos && spelling.length >= 7);
+      const isLongSpelling = spelling.length >= 7;
+      const isNear = typos === 0 || (isLongSpelling && typos <= maxTypos);
       // No list has 100 spellings, so the position only breaks ties between equally many typos.
       if (isNear) matches.push([field, 100 * typos + position]);
     }

@@ -48,7 +48,8 @@ export class LogNumbering {
 
     // A request for the start of the log shows the index before the first entry. Heartbeats don't
     // count, because many programs leave their fields at zero.
-    if (count > 0 && (prev.term <= 0 || prev.index <= 0)) {
+    const isAtLogStart = prev.term <= 0 || prev.index <= 0;
+    if (count > 0 && isAtLogStart) {
       this.emptyLogIndex = Math.min(this.emptyLogIndex ?? Infinity, prev.index);
     }
 
@@ -72,6 +73,8 @@ export class LogNumbering {
       this.emptyLogIndex === undefined
         ? -Infinity
         : (this.firstLeaderCommit ?? 0) - this.emptyLogIndex;
+
+    // Until we know better, leaderCommit may be 1 too high. The larger offset is the cautious one.
     const possibleOffset = this.isCommitAnIndex ? 0 : 1;
     return leaderCommit - Math.max(knownOffset, possibleOffset);
   }
@@ -95,7 +98,8 @@ export class LogNumbering {
       return;
     }
     const offset = claimed.index - end.index;
-    if (claimed.term === end.term && offset === this.firstClaimedEnd.index - this.emptyLogIndex) {
+    const offsetOfEmptyLog = this.firstClaimedEnd.index - this.emptyLogIndex;
+    if (claimed.term === end.term && offset === offsetOfEmptyLog) {
       this.lastLogIndexOffset ??= offset;
     }
   }

@@ -98,6 +98,7 @@ export class ReplyMatcher {
     to,
     parsed,
   }: RecordedMessage<ParsedMessage & { readonly kind: 'Unknown' }>): void {
+    // `because` is set if the message has a name or a field of Raft's, but can't be read as such.
     const mayBeRequest = parsed.term !== undefined || parsed.because !== undefined;
     if (!mayBeRequest) return;
     const link = this.linkOf(to, from);
@@ -171,6 +172,8 @@ export class ReplyMatcher {
     { to, term, success, voteGranted, matchIndex = 0 }: ParsedReply,
   ): ReceivedRequest[] {
     if (!to) return [];
+
+    // The reply to a vote may also serve for pre-votes, and AppendEntries' for snapshots.
     const open = link.open.filter(({ request: { parsed } }) =>
       to === 'PreVote' ? parsed.kind === to : isVote(parsed.kind) === isVote(to),
     );
@@ -198,6 +201,8 @@ export class ReplyMatcher {
       hasForgotten || open.some(({ request }) => (request.parsed.term ?? term) < term);
     if (!mayAnswerOlder) return current;
     if (hasForgotten) return [];
+
+    // The reply stays unpaired, but it is counted, so that these requests are closed in the end.
     const possibleRequests = open.filter(({ request }) => (request.parsed.term ?? term) <= term);
     this.countUnassigned(link, buildGroupKey(possibleRequests), possibleRequests);
     return [];

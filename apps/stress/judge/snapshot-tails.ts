@@ -55,11 +55,13 @@ export class SnapshotTailChecker {
   report(report: NodeReport & { readonly ms: number }, line: number): void {
     if (report.type !== 'install' && report.type !== 'boot') return;
     const { node, takenAt } = report;
+    // `takenAt` is the last index of the snapshot that the service has got.
     const request = this.receivedSnapshots
       .get(node)
       ?.find(({ parsed }) => parsed.index === takenAt);
 
-    // No thread outlives a restart, so after a boot, a request for votes of any term counts.
+    // No thread outlives a restart, so after a boot, a request for votes of any term counts. After
+    // an installation, the term stays unknown until `answer` learns it.
     const termAfterInstall = report.type === 'boot' ? { term: -Infinity } : undefined;
     if (request) {
       this.installed.set(node, {

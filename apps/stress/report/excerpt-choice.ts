@@ -83,6 +83,8 @@ class EventChooser {
     this.decode = decode;
     this.exhibits = exhibits;
     this.exhibitLines = new Set(exhibits.map(({ line }) => line));
+    // A `promiser` is a node that broke a promise, such as a vote. Most other proofs end with a
+    // message of the node at fault.
     this.suspect = finding?.promiser ?? exhibits.at(-1)?.from;
     this.startMs = exhibits[0]?.ms ?? judge.ms - excerptContextMs;
     this.messagesPerExhibit = Math.ceil(maxContext / Math.max(1, exhibits.length));
@@ -102,6 +104,7 @@ class EventChooser {
       if (sent && this.judge.header.nodes.includes(sent.to)) this.remember(`to ${sent.to}`, sent);
     } else if (isFaultEvent(event) && ms >= this.startMs) {
       const hitsSuspect = 'node' in event && event.node === this.suspect;
+      // Each type of fault that hits the suspect has its own category, so its latest is shown.
       if (hitsSuspect) this.remember(event.type, { line, ms });
       else this.remember('fault', { line, ms }, maxFaults);
     }
@@ -135,6 +138,7 @@ class EventChooser {
       if (isReplyTo(exhibit, sent)) this.requests.set(exhibit, sent);
     }
 
+    // Deliveries matter only in a run without a finding, where `see` looks their messages up.
     if (this.judge.finding) return;
     sentMessages.set(sent.line, sent);
     const [oldestLine = 0] = sentMessages.keys();

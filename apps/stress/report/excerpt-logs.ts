@@ -265,15 +265,17 @@ export class KnownLogTracker {
     const cells = this.indexes.map((index, column) => {
       const cell = claim.at(index);
       const old = known?.cells[column];
+      // An old cell that still stands may know the command, so only a claimed command replaces it.
       const isKept = old?.kind === 'entry' && index <= keptUpTo;
       const hasCommand = cell.kind === 'entry' && cell.command !== undefined;
       return isKept && !hasCommand ? old : cell;
     });
 
     // A shorter claim does not lower the known end of a log whose earlier claims all stand.
-    const isKeptLast =
-      keptUpTo === Infinity && (known?.last?.index ?? 0) > (claim.last?.index ?? 0);
+    const allClaimsStand = keptUpTo === Infinity;
+    const isKeptLast = allClaimsStand && (known?.last?.index ?? 0) > (claim.last?.index ?? 0);
 
+    // The source is this message if it fills a cell, or else the earlier source of the kept cells.
     let source: KnownLog['source'];
     if (claimed.some(({ kind }) => kind !== 'unknown')) source = { line, ms, as, term };
     else if (cells.some(({ kind }) => kind !== 'unknown')) source = known?.source;

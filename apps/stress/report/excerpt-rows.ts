@@ -285,8 +285,10 @@ export class ExcerptRowBuilder {
     if (!last) return this.addRow('start', ms, describeActiveFaults(this.faults));
 
     const hasHiddenFault = counts.has('fault');
-    if (ms - last.ms <= foldThresholdMs && !hasHiddenFault) return;
-    if (counts.size === 0 && this.stderr.length === 0) return;
+    const followsClosely = ms - last.ms <= foldThresholdMs;
+    if (followsClosely && !hasHiddenFault) return;
+    const hasNothingToFold = counts.size === 0 && this.stderr.length === 0;
+    if (hasNothingToFold) return;
 
     const faultsAfter = hasHiddenFault ? ` ${describeActiveFaults(this.faults)}` : '';
     const says =
@@ -311,6 +313,7 @@ export class ExcerptRowBuilder {
     const { lines } = output;
     lines.push({ ms, text: truncateToChars(stripColors(text), maxLineLength) });
 
+    // Before the first row, only the latest lines are kept. Later, the middle is dropped.
     if (!last) {
       if (lines.length > maxEarlierLines) lines.shift();
     } else if (lines.length > maxStderrLines) {

@@ -69,6 +69,8 @@ export async function readRecordingExcerpt(
   };
 
   const addToRows = (event: TimedEvent, line: number) => {
+    // A chosen report from inside a node, such as an applied entry, is shown like a message. Real
+    // messages are decoded only from shortly before the first row, to learn the nodes' roles.
     if (isNodeReport(event) && lines.has(line)) rows.send(buildApplyReport(event, line), event);
     else if (event.type !== 'send') rows.see(event, line);
     else if (event.ms >= fromMs - excerptContextMs) rows.send(decode(event, line), event.body);
@@ -90,7 +92,8 @@ export async function readRecordingExcerpt(
     await readRecording(source, onEvent, header.group);
   } catch (error) {
     // The judge has not read beyond its proof, so damage there changes nothing.
-    if (!finding || rows.line < finding.line) throw error;
+    const hasReadProof = finding !== undefined && rows.line >= finding.line;
+    if (!hasReadProof) throw error;
   }
 
   return {

@@ -28,6 +28,7 @@ export function describeLabLines(code: readonly LabLine[] = []): string | undefi
   if (first.does === 'return') return `${first.name} left by the return at ${location}`;
   if (first.does === 'end') return `${first.name} ran to its end at ${location}`;
 
+  // The first line is a call that sent a request, or an assignment. Its callers follow it.
   const calls = code.map(({ name, file, line }) => `${file}:${line} in ${name}`);
   return `${first.does === 'call' ? 'sent ' : ''}at ${calls.join(', from ')}`;
 }

@@ -21,7 +21,9 @@ const noGroupNote =
 /** What it means that the judge has found nothing in a test of a later lab. */
 export function buildNoFindingLines({ header: { group, nodes } }: StressJudge): LabeledLine[] {
   if (nodes.length === 0) return [['', noGroupNote]];
-  return group === undefined ? [] : [['', raftNotClearedNote]];
+
+  const isRaftUnderService = group !== undefined;
+  return isRaftUnderService ? [['', raftNotClearedNote]] : [];
 }
 
 /** ` in gid 100`, or nothing if the run has only one group. */

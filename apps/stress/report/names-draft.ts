@@ -107,6 +107,7 @@ function guessRequestField(name: string, value: unknown, kind: string): RaftFiel
   const isVote = kind.includes('Vote');
   const isAppend = kind === 'AppendEntries';
   if (!isVote && !isAppend) return undefined;
+  // In an AppendEntries, we guess that a list is the entries, and other bulky data is harmless.
   if (isAppend && looksLikePayload(value)) return Array.isArray(value) ? 'entries' : 'ignore';
 
   // A program with one struct for all messages sends zero in the fields that it does not use.
@@ -135,6 +136,7 @@ export function draftNamesFile(judge: StressJudge, given: NameMapping): string |
     // A names file has the innermost type of a nested message: `vote` for `raft/vote`.
     const type = stats.type.slice(stats.type.lastIndexOf('/') + 1);
     const kindByName = given.types.get(type) ?? inferMessageKind(type);
+    // `means` is what the judge took the message for, such as 'the reply to RequestVote'.
     const knownKind = stats.means ?? kindByName;
     const hasType = type !== missingTypeLabel;
     if (!knownKind && hasType) ask(types, type, guessKind(type));

@@ -46,6 +46,7 @@ export function renderExcerptDiagram(excerpt: RecordingExcerpt): string {
   const proofNote = rows.some(({ message }) => message?.exhibit)
     ? 'The numbered rows are the proof. '
     : '';
+  // `isHanded` marks a step inside a node, such as applying an entry.
   const dotNote = rows.some(({ message }) => message?.isHanded)
     ? 'A dot without an arrow is a step inside a node. '
     : '';
@@ -204,8 +205,9 @@ function renderArrows(
 
   const isInFlight = copies > arrows.length;
   if (isInFlight) {
+    const stubHeightPx = '14';
     arrows.push(
-      renderSvg(start + 1, renderLine(almostThere, '14', `${head} stroke-dasharray="5 3"`)),
+      renderSvg(start + 1, renderLine(almostThere, stubHeightPx, `${head} stroke-dasharray="5 3"`)),
     );
   }
   return arrows;

@@ -49,7 +49,10 @@ const buildInterruptionLines = ({ isInterrupted, runs, planned }: SeedSearchTall
 /** One run that can't be judged must not hide what the others have shown. */
 function buildUndecidedSections(tally: SeedSearchTally): SummarySection[] {
   const { runs, undecided, firstUndecided, failure } = tally;
-  if (failure || !firstUndecided || undecided === runs) return [];
+  if (failure || !firstUndecided) return [];
+  const hasDecidedRuns = undecided !== runs;
+  if (!hasDecidedRuns) return [];
+
   const which = undecided === 1 ? 'that run' : 'the first of them';
   return [
     {
@@ -182,6 +185,7 @@ export function buildNondeterminismSections(
   if (areOutcomesConsistent(first, second)) return [];
 
   const firstDetails = first.says ?? first.ending?.says ?? '';
+  // A process has no exit code if a signal killed it. 'trouble' means that the run could not go on.
   const mayHaveHitLimit = [first, second].some(
     ({ exitCode, ending }) => exitCode === null && ending?.reason === 'trouble',
   );
@@ -202,6 +206,7 @@ export function buildNondeterminismSections(
 }
 
 function areOutcomesConsistent(first: ScenarioOutcome, second: ScenarioOutcome): boolean {
+  // These endings are orderly: the run finished, a rule broke, or the cluster stopped serving.
   const isFirstComplete = ['done', 'proof', 'no-service'].includes(first.ending?.reason ?? '');
   if (isFirstComplete) {
     return (['verdict', 'rule', 'ms', 'messages'] as const).every(

@@ -25,7 +25,8 @@ export function buildSlownessSections(
   if (finding && !isDown && !isSpinning) return [];
 
   // Of all kinds of slowness, only a livelock ('circle') can keep a program busy without end.
-  const advice = slowness.advice(isDown).filter(({ topic }) => !isSpinning || topic === 'circle');
+  const allAdvice = slowness.advice(isDown);
+  const advice = isSpinning ? allAdvice.filter(({ topic }) => topic === 'circle') : allAdvice;
   return buildAdviceSections(advice, judge, lessonOf);
 }
 
@@ -37,6 +38,7 @@ export function buildAdviceSections(
   if (advice.length === 0) return [];
 
   const lines: LabeledLine[] = [['', 'This is advice. It does not change the exit code.']];
+  // A finding's own section already says which node is which server.
   if (!finding) lines.push(...buildServerNameLines(header));
   for (const { topic, says, exhibits, remedy, lesson } of advice) {
     lines.push([topic, says], ...exhibits.map(buildEvidenceLine));

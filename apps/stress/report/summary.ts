@@ -39,6 +39,7 @@ const fewLeaders = 10;
 function findInconclusiveReason({ header, ending, history }: StressJudge): string | undefined {
   if (!ending) return 'The recording stops before the end of the run.';
   if (ending.reason === 'trouble') return ending.says ?? 'The run could not go on.';
+  // The judge of the live run stopped it with a proof, but this judge has found none in it.
   if (ending.reason === 'proof') {
     return 'The run was stopped by an accusation that does not stand now. Run it again.';
   }
@@ -79,7 +80,8 @@ export function summarizeStressRun(judge: StressJudge, lessonOf: LessonLinker): 
     return [...(isClean ? [] : [result]), buildElectionsOnlySection(judge), ...rest];
   }
 
-  // The tester's verdict comes first, unless it passed a run in which we found a broken rule.
+  // If the run was a test of MIT's course, its tester's verdict comes first, unless it passed a run
+  // in which we found a broken rule.
   const tester = buildTesterSections(judge);
   const isPassed = ending?.reason === 'done' && !ending.failure;
   return finding && isPassed ? [result, ...tester, ...rest] : [...tester, result, ...rest];

@@ -30,10 +30,13 @@ export function buildTesterSections({
   finding,
 }: StressJudge): SummarySection[] {
   if (test === undefined) return [];
+
+  // 'trouble' means that the run could not go on. Without a finding, the judge's section says so.
   if (finding && ending?.reason === 'trouble') {
     return [{ heading: `${test} could not be finished`, lines: [['', ending.says ?? '']] }];
   }
-  if (ending?.reason !== 'done') return [];
+  const hasTesterVerdict = ending?.reason === 'done';
+  if (!hasTesterVerdict) return [];
 
   const { failure } = ending;
   if (!failure) {

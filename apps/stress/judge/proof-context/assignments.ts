@@ -46,7 +46,8 @@ export class AssignmentTracker {
       proof.rule === stressChecks.entriesAreKept || proof.rule === stressChecks.appendOnly;
     if (!isAboutLog && proof.rule !== stressChecks.oneVote) return undefined;
 
-    // A node makes a promise in the first message, and breaks it in the last.
+    // The node breaks a promise in `last`: the final exhibit, or for a double vote, the final vote.
+    // It made that promise in `first`, its own earliest exhibit.
     const cited = proof.exhibits.map(([sent]) => sent).sort((a, b) => a.line - b.line);
     const last = isAboutLog ? cited.at(-1) : cited.findLast(grantsVote);
     const first = cited.find(({ from }) => from === last?.from);

@@ -60,8 +60,8 @@ export class ChangedRequests {
       overwritingRequests,
       isDelivered: false,
     });
-    const [oldest = sent] = this.changes.keys();
-    if (this.changes.size > maxChanges) this.changes.delete(oldest);
+    const [oldest] = this.changes.keys();
+    if (oldest && this.changes.size > maxChanges) this.changes.delete(oldest);
   }
 
   deliver(sent: RecordedMessage): void {
@@ -106,7 +106,8 @@ function explainChange(proof: Proof, change: Change, index: number): Proof {
   ];
 
   const isCited = proof.exhibits.some(([each]) => each === sent);
-  // This rule's own sentence would send the student to look at terms, which may well be right.
+  // `onlyLeaders` fails when a request carries an entry of a later term than its own. Its sentence
+  // would send the student to look at their handling of terms, which may well be right.
   const replacesProof = isCited && proof.rule === stressChecks.onlyLeaders;
   const keptExhibits = replacesProof ? [] : proof.exhibits;
   return {

@@ -50,6 +50,7 @@ export class ProofContext {
 
     this.boundaries.request(sent);
     if (!hasMessageKind(sent, 'AppendEntries')) return;
+    // `changed` is set if the entries were overwritten after the request was built.
     if (changed) this.changes.send(sent, changed);
     else this.recentAppends.add(sent.from, sent);
   }
@@ -61,6 +62,7 @@ export class ProofContext {
   }
 
   report(report: NodeReport & { readonly ms: number }, line: number): void {
+    // An assignment always names its lines of Go code, so it needs no `isEnabled`.
     if (report.type === 'assign') this.assignments.report(report, line);
     else if (this.isEnabled) this.boundaries.report(report, line);
   }

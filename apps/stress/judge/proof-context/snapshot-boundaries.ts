@@ -166,7 +166,10 @@ export class SnapshotBoundaries {
     const boundary = reply.parsed.voteGranted
       ? this.boundaries.get(reply.from)?.at(-1)
       : this.findBoundary(reply.from, prev?.index);
-    if (!boundary || !prev) return boundary;
+    if (!boundary) return undefined;
+
+    // A vote has no previous entry. It depends on the end of the log, which may be the boundary.
+    if (!prev) return boundary;
 
     const refusesMatch = reply.parsed.success === false && prev.term === boundary.term;
     return refusesMatch ? boundary : undefined;

@@ -83,7 +83,9 @@ export class SlowCatchUpDetector {
       search.accepted = request;
       this.searches.delete(key);
     }
-    if (!isLogRefusal(reply, request) || prevIndex === search?.prevIndex) return;
+    if (!isLogRefusal(reply, request)) return;
+    const isRepeatedRefusal = prevIndex === search?.prevIndex;
+    if (isRepeatedRefusal) return;
 
     const latest = { last: request, prevIndex, heard: { line, ms }, isRetried: false };
     if (!search) {
@@ -132,6 +134,7 @@ function countStep(
   if (!isSameTerm && !search.hasRisen) search.termSteps++;
 }
 
+/** A round trip that skips a whole term is necessary, so it does not count against the leader. */
 const isSlow = ({ singleSteps, refusals, termSteps }: Search) =>
   singleSteps >= manySingleSteps || refusals - termSteps >= manyRoundTrips;
 

@@ -88,6 +88,7 @@ export class CommandWaitDetector {
     for (const write of leader.writes) write.next ??= sent;
   }
 
+  /** Marks a follower as ready once it has accepted the last request, and that covers the log. */
   deliver(reply: RecordedMessage, request: RecordedMessage | undefined): void {
     const leader = this.leaders.get(reply.to);
     if (!request || leader?.lastRequests.get(reply.from) !== request) return;
@@ -147,10 +148,10 @@ export class CommandWaitDetector {
 
     const { write, next, waitMs } = typical;
     const { heartbeat, entries } = this.gaps;
-    const cause =
-      entries.quantileMs(0.5) < offBeatShare * heartbeat.quantileMs(0.5)
-        ? "The entries don't wait for the next heartbeat, so look for a sleep or a batch that holds them back."
-        : 'The usual cause is that entries go out only with the next heartbeat.';
+    const areEntriesOffBeat = entries.quantileMs(0.5) < offBeatShare * heartbeat.quantileMs(0.5);
+    const cause = areEntriesOffBeat
+      ? "The entries don't wait for the next heartbeat, so look for a sleep or a batch that holds them back."
+      : 'The usual cause is that entries go out only with the next heartbeat.';
     return {
       topic: 'commands',
       says: `A write typically waited ${formatRoundedMs(medianMs)} at the leader before any new entry was sent, although a follower was ready for it. That is the median of ${this.waits.count} writes.`,

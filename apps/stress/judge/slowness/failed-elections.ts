@@ -143,7 +143,9 @@ export class FailedElectionDetector {
     const series = this.chooseSeries(isDown);
     if (!series) return undefined;
 
-    const splitCandidate = series.failures.get('split')?.exhibits[0]?.[0].from;
+    // The first exhibit of a failure is the candidate's request for votes.
+    const [splitRequest] = series.failures.get('split')?.exhibits[0] ?? [];
+    const splitCandidate = splitRequest?.from;
     const remedies: Partial<Record<Reason, string>> = {
       split: this.describeSplitRemedy(splitCandidate),
     };
@@ -230,7 +232,8 @@ export class FailedElectionDetector {
     election.votes.set(request.from, request.from);
 
     if (this.openElections.size <= maxOpenTerms) return;
-    this.close(Math.min(...this.openElections.keys()) + 1);
+    const oldestTerm = Math.min(...this.openElections.keys());
+    this.close(oldestTerm + 1);
   }
 
   private recordWinner(winner: RecordedMessage, term: number): void {

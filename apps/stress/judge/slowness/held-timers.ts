@@ -55,6 +55,7 @@ export class HeldTimerDetector {
   /** Notes a message as it is sent. `request` is the one that it answers, if that is certain. */
   send(sent: RecordedMessage, request: RecordedMessage | undefined): void {
     const { from, parsed, ms } = sent;
+    // A reply's `to` is the kind of request that its type names, if it names any.
     const kindByName = parsed.kind === 'Reply' ? parsed.to : undefined;
     const answeredKind = request?.parsed.kind ?? kindByName;
 
@@ -115,6 +116,7 @@ export class HeldTimerDetector {
     const leaderTerm = leaderTermOf(sent);
     if (leaderTerm !== undefined) {
       if (leaderTerm >= receiverTerm) this.beginWait(to, [sent, `${to} hears from a leader`], ms);
+      // A stale leader should not reset the timer, but it may, so the wait becomes unknown.
       else this.waits.delete(to);
       return;
     }

@@ -95,6 +95,7 @@ export function describeLivelock(
   const { from: leader, to: follower, parsed } = again;
 
   const omitted = steps.length - maxShownSteps;
+  // Of a long turn, show the first two steps and the last, with a note for the gap before the last.
   const shown = omitted > 0 ? steps.toSpliced(maxShownSteps - 1, omitted) : steps;
   const answers = shown.map(describeAnswer);
   if (omitted > 0) {

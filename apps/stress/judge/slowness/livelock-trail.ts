@@ -91,6 +91,7 @@ export class RepairTrail {
     steps.push(step);
     if (steps.length > maxSteps) steps.shift();
 
+    // A turn is complete only if this step has occurred before, and is a refusal.
     if (!first || step.answer !== 'refusal') return undefined;
     return this.countTurn([first, ...rest], step);
   }
@@ -100,7 +101,7 @@ export class RepairTrail {
     const { probePoint } = next;
 
     // Every refusal in a turn comes back, so each could start the same livelock. We count it from
-    // the highest, where a repair begins.
+    // the highest, where a repair begins. A snapshot's point becomes NaN, which is never higher.
     const isCountedFromHigher = turn.some(
       (step) => Number(step.probePoint) > Number(probePoint) && livelocks.has(step.probePoint),
     );

@@ -5,7 +5,8 @@
 //
 // slowness.ts feeds every message between nodes to this class. It decides which exchanges belong to
 // a repair, and when a circle has lasted too long to be innocent. livelock-trail.ts finds the
-// repetitions, and livelock-description.ts describes them to the user.
+// repetitions, and livelock-description.ts describes them to the user. The *point* that a request
+// probes is its prevLogIndex, or a fingerprint of its snapshot. A *lab* is a student's Go code.
 
 import type { NodeId } from '../../../../lib/node/contract.ts';
 import type { ApplyReport } from '../applies.ts';
@@ -130,7 +131,8 @@ export class LivelockDetector {
     if (!link || point === undefined) return undefined;
 
     const answer = recordAnswer(link, request, reply);
-    if (answer === undefined) {
+    const mayShowProgress = answer === undefined;
+    if (mayShowProgress) {
       link.repair = undefined;
       return undefined;
     }
@@ -232,7 +234,8 @@ export class LivelockDetector {
 
     // Unless we can see what the follower applies, it may still be installing the snapshot.
     const follower = steps[0].request.to;
-    const seesApplies = this.latestSnapshots.has(follower) && this.appliedIndexes.size > 0;
+    const followerSendsReports = this.latestSnapshots.has(follower);
+    const seesApplies = followerSendsReports && this.appliedIndexes.size > 0;
     const mayBeInstalling = repair.hasSentSnapshot && !seesApplies;
     return busyMs >= (mayBeInstalling ? maxExcusedWaitMs : stallThreshold.ms);
   }

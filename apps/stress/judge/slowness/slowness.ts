@@ -83,13 +83,16 @@ export class SlownessAnalyzer {
    * returned as a proof, because it says more than the outage does. Any other is kept as advice.
    */
   end({ reason, failure }: EndEvent, ms: number): Proof | undefined {
-    if (reason === 'done' && !failure) return undefined;
+    // `failure` is set if the run was one of the course's own tests, and that test failed.
+    const hasEndedWell = reason === 'done' && !failure;
+    if (hasEndedWell) return undefined;
 
     const found = this.livelocks.at(ms);
     if (!found) return undefined;
 
     const { isLasting, ...livelock } = found;
-    if (reason === 'no-service' && isLasting) {
+    const isDown = reason === 'no-service';
+    if (isDown && isLasting) {
       const says = `${livelock.says} No write has succeeded since the last fault.`;
       return { rule: stressChecks.catchesUp, ...livelock, says, assumes: stuckAssumption };
     }

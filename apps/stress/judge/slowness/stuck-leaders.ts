@@ -155,7 +155,9 @@ export class StuckLeaderDetector {
     ms: number,
   ): Proof | undefined {
     const { prevIndex, streak } = link;
-    if (prevIndex === undefined || prevIndex <= link.matchIndex) return undefined;
+    if (prevIndex === undefined) return undefined;
+    const mayBeAcknowledged = prevIndex <= link.matchIndex;
+    if (mayBeAcknowledged) return undefined;
 
     // A request that left before the previous refusal arrived is not the leader's reaction to it.
     if (request.line < (streak?.heardLine ?? link.sinceLine)) return undefined;
@@ -205,7 +207,7 @@ export class StuckLeaderDetector {
     if (snapshotMs !== undefined && ms < snapshotMs + maxExcusedWaitMs) return true;
 
     // Heartbeats may go on, with their replies ignored, while the thread that repairs the log waits
-    // for a lost message.
+    // for a lost message. Only an old request counts, because recent ones are open in any case.
     return [...link.open.values()].some(
       (open) => open.line < streak.halfwayLine && ms < open.ms + maxExcusedWaitMs,
     );
