@@ -48,7 +48,7 @@ async function printMedian(label: string, rounds: number, measure: (round: numbe
   await setImmediate();
 }
 
-/** Simulates five nodes with mild faults and client requests, and checks every invariant. */
+/** Simulates five nodes with mild faults and clients, and checks the chapter's properties. */
 function measureStepsPerSecond(chapter: Chapter, seed: number, simulatedMs: number): number {
   const startMs = performance.now();
   const run = new Run(chapter.node, { nodes, seed, properties: listChapterProperties(chapter) });

@@ -1,4 +1,5 @@
-// Keeps a public import path working: scripts import the database's client from
-// `raft-notebook/tools/client.ts` (see docs/api.md). Don't move this file.
+// Keeps an old import path of the database's client working for scripts that import this file from
+// a checkout (see compat/README.md). The package path `raft-notebook/tools/client.ts` does not go
+// through this file: `exports` in package.json maps it to the client itself.
 
 export { Client } from '../apps/database/client.ts';

@@ -1,6 +1,6 @@
-// Keeps dist/ up to date, so that a checkout has no build step to remember. Each command in a
-// checkout first calls `compile`, which compiles the source files that have changed. It must be
-// fast when nothing has changed, and safe when several commands run at once. This file is
+// Keeps dist/ up to date, so that a checkout has no build step to remember. In a checkout, each
+// `raft-notebook` command first calls `compile`, which compiles the sources that have changed. It
+// must be fast when nothing has changed, and safe when several commands run at once. This file is
 // JavaScript, because it runs before anything is compiled. Paths are relative to the root.
 
 const fs = require('node:fs');
@@ -61,7 +61,7 @@ function belongsInDist(file) {
   // they are graded.
   if (/^chapters.*(exercise|bug|course)\.ts$/.test(file)) return false;
 
-  // Code for the browser is bundled with the website.
+  // Code for the browser, in apps/website/browser, is bundled with the website.
   return !/^apps.website.browser/.test(file);
 }
 

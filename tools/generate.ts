@@ -71,7 +71,10 @@ async function assertScenariosSurviveEdits(): Promise<void> {
   }
 }
 
-/** A file whose text is undefined is deleted. Ctrl-C takes effect only after the last file. */
+/**
+ * A file whose text is undefined is deleted. Ctrl-C takes effect only after the last file, so that
+ * it leaves no kind half written.
+ */
 async function writeOrDeleteFiles(
   files: readonly (readonly [string, string | undefined])[],
 ): Promise<void> {

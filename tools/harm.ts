@@ -69,6 +69,7 @@ function recordHarmRun(harm: Harm): HarmRun {
       scenario: harmRunNameOf(property),
       title: `Why it matters: ${property.name}`,
       about: `The mistake: ${mistake}`,
+      // A placeholder, which is replaced below, when the breaches are known.
       outcome: { says: '', nodes: {} },
       ...knownAs,
       ...(shows && { shows }),
@@ -84,6 +85,7 @@ function recordHarmRun(harm: Harm): HarmRun {
     },
   ).trace;
 
+  // The breaches are in the order in which they happened. All but `check` are of guarantees.
   const breaches = [...violations].map(([property, violation]) => ({ property, violation }));
   const check = breaches.find((each) => each.property === property);
   const guarantee = breaches.find((each) => each !== check);
@@ -155,8 +157,9 @@ function deriveHarmTurningPoints(
   const last = turningPoints.at(-1);
   if (last && last.step === step) {
     last.title = `${title}, and breaks “${guarantee.property.name}”`;
-    // The violation's turning point has replaced the finding's. `stepsAgo` ties the title to this
-    // very step. Without it, the diagram would leave out the note on the mistake.
+    // The violation's turning point has replaced the finding's. `stepsAgo` says how many steps
+    // earlier the event in the title happened. Unless it is 0, the diagram leaves out the note on
+    // the mistake.
     last.stepsAgo = 0;
   }
 
@@ -191,7 +194,9 @@ function addOpeningSummary({ check, trace: recorded }: HarmRun, trace: Trace): T
 
   const { header, steps } = trace;
   const points = header.turningPoints ?? [];
-  const opensBeforeMistake = (points[0]?.step ?? 0) < stepOf(check);
+  // Without any turning points, the page counts as opening at step 0.
+  const openingStep = points[0]?.step ?? 0;
+  const opensBeforeMistake = openingStep < stepOf(check);
   if (opensBeforeMistake) return trace;
 
   const step = countPrologueSteps(trace);

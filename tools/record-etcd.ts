@@ -31,6 +31,7 @@ function script(run: Run): void {
   run.roundTrip('RequestVote', 'B', 'C');
   run.roundTrip('AppendEntries', 'B', 'C');
   run.request('B', 'x=2');
+  // The 2 picks the second oldest of these messages in flight.
   run.deliver('AppendEntries', 'B', 'C', 2);
   run.deliver('AppendEntriesReply', 'C', 'B');
   run.turningPoint(

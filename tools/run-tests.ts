@@ -55,6 +55,8 @@ function describeFailure({ name, operator, expected, actual, error, at }: TapeRo
 /** The counts of the current file. */
 let counts = { passed: 0, skipped: 0 };
 
+// `skip` comes before `ok`, so a skipped test or assertion neither passes nor fails. Any other
+// assertion that is not ok fails, even if it is marked `todo`. Rows of the type `end` are ignored.
 test.createStream({ objectMode: true }).on('data', (row: TapeRow | string) => {
   if (typeof row === 'string') sendToParent({ type: 'comment', text: row });
   else if (row.skip) counts.skipped++;

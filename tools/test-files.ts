@@ -14,8 +14,8 @@ export const tiers = ['nightly', 'long', 'test'] as const;
 export type Tier = (typeof tiers)[number];
 
 /**
- * One of several equal shares, of the jobs or of a file. The second of four is `{ number: 2, count:
- * 4 }`.
+ * One of several shares of the jobs, or of the cases in a file. The second of four shares is
+ * `{ number: 2, count: 4 }`.
  */
 export interface Shard {
   readonly number: number;
@@ -48,7 +48,10 @@ export function jobsFor(files: readonly string[], tier: Tier): TestJob[] {
     .flatMap((file) => splitIntoJobs(file, tier));
 }
 
-/** Files with a lower rank start earlier. In general, the slower files come first. */
+/**
+ * Files with a lower rank start earlier. In general, the slower files come first: the longest files
+ * (-2), then the files that are split into parts (-1), and then the rest by tier.
+ */
 function rankFile(file: string, tier: Tier): number {
   if (longestFiles.includes(file)) return -2;
   if (countParts(file, tier) > 1) return -1;

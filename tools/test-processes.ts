@@ -78,8 +78,11 @@ const runWorker = (waiting: TestJob[], options: RunOptions): Promise<void> =>
     let jobStartMs: number | undefined;
     // A failure is reported under this name. Outside of tests, the name describes the phase.
     let currentTest = 'the test runner starts';
+    // Set when the worker has finished a job and the queue is empty. An earlier exit is a failure.
     let hasFinishedLastJob = false;
+    // Set when we kill the worker. Its job then fails with this text, and its messages are ignored.
     let killReason: string | undefined;
+    // After the last job, the worker may exit with this code or with 0.
     let expectedExitCode = 0;
 
     function kill(reason: string): void {
@@ -101,7 +104,7 @@ const runWorker = (waiting: TestJob[], options: RunOptions): Promise<void> =>
         return;
       }
 
-      // Each later request means that the current job is done, and has its counts.
+      // Each later request ends the current job, and brings its `passed` and `skipped` counts.
       result = { ...result, ...request, seconds: (performance.now() - jobStartMs) / 1000 };
       hasFinishedLastJob = waiting.length === 0;
       if (hasFinishedLastJob) {
@@ -129,6 +132,7 @@ const runWorker = (waiting: TestJob[], options: RunOptions): Promise<void> =>
       return `${ended}. The cause may also be in a file that the process ran earlier.`;
     }
 
+    // The timer restarts whenever a test begins.
     const testTimer = setTimeout(
       () => kill(`It did not end within ${testLimitSeconds} s.`),
       testLimitSeconds * 1000,
@@ -145,22 +149,18 @@ const runWorker = (waiting: TestJob[], options: RunOptions): Promise<void> =>
     child.on('message', (event: TestEvent) => {
       if (killReason !== undefined) return;
 
-      switch (event.type) {
-        case 'next':
-          answerJobRequest(event);
-          break;
-        case 'test':
-          currentTest = event.text;
-          testTimer.refresh();
-          break;
-        case 'comment':
-          result.comments.push(event.text);
-          break;
-        case 'failure':
-          result.failures.push({ test: currentTest, text: event.text });
-          // After a failed assertion, tape exits with 1. That is not a second failure.
-          expectedExitCode = 1;
-          break;
+      if (event.type === 'next') {
+        answerJobRequest(event);
+      } else if (event.type === 'test') {
+        currentTest = event.text;
+        testTimer.refresh();
+      } else if (event.type === 'comment') {
+        result.comments.push(event.text);
+      } else {
+        // Any other message is a failure, even if its type is unknown, so that none goes unnoticed.
+        result.failures.push({ test: currentTest, text: event.text });
+        // After a failed assertion, tape exits with 1. That is not a second failure.
+        expectedExitCode = 1;
       }
     });
 
@@ -195,8 +195,8 @@ function killWithDescendants(leader: number): string[] {
     }
   }
 
-  // This kills a process group. Each descendant is in the leader's group, or in a group that
-  // another descendant leads.
+  // `killProcessTree` kills the group that a process leads, if any. That reaches every descendant,
+  // because each is in the leader's group, or in a group that a descendant leads.
   for (const pid of pids) killProcessTree(pid);
   return processes
     .filter(({ pid }) => pid !== leader && pids.has(pid))

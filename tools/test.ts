@@ -75,6 +75,7 @@ function listTestFiles(
   included: readonly string[],
   excluded: readonly string[],
 ): string[] {
+  // `tiers` goes from the slowest to the quickest.
   return tiers
     .slice(tiers.indexOf(tier))
     .flatMap((each) => listProjectFilesIn('test').filter((file) => file.endsWith(`.${each}.ts`)))

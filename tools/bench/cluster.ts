@@ -77,10 +77,12 @@ async function withDatabaseCluster<T>(
   use: (target: WriteTarget, processes: ClusterProcesses) => Promise<T>,
 ): Promise<T> {
   const dataFolder = mkdtempSync(join(tmpdir(), 'bench-'));
-  const cluster = createClusterConfig(3, 16_000);
+  const basePort = 16_000;
+  const cluster = createClusterConfig(nodes.length, basePort);
   writeFileSync(join(dataFolder, 'cluster.json'), JSON.stringify(cluster));
   const program = [join(__dirname, '../../bin/raft-notebook.js'), 'node', '--data', dataFolder];
-  const processes = new ClusterProcesses(cluster, program, () => undefined);
+  const discardOutput = () => undefined;
+  const processes = new ClusterProcesses(cluster, program, discardOutput);
 
   try {
     for (const id of nodes) processes.start(id);
@@ -249,5 +251,7 @@ async function benchThroughput(): Promise<void> {
 
 export async function benchCluster(): Promise<void> {
   await benchThroughput();
-  await benchFullStore(10_000);
+
+  const valueBytes = 10_000;
+  await benchFullStore(valueBytes);
 }

@@ -106,7 +106,10 @@ export async function benchCommands(
  */
 const milestonesPassed = [1, 2, 1, 1, 5, 1, 1, 2, 1, 1];
 
-/** The last line makes each source unique, so that no cached result helps with another student. */
+/**
+ * `nodeAfter` returns the source of a node that passes so many milestones. The added export makes
+ * each source unique, so that no cached result helps with another student.
+ */
 function buildCapstoneSource(student: number): string {
   const milestones = milestonesPassed[student % milestonesPassed.length] ?? 1;
   return `${nodeAfter(milestones)}\nexport const student = ${student};\n`;

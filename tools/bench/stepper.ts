@@ -44,6 +44,7 @@ function measureScenario(
 ): void {
   const loadRun = () =>
     makeRunInteractive(buildLoadedRun(chapter, recordScenario(chapter, scenario).trace));
+  // The stepper works on a list of runs, which it loads by position. This list has a single run.
   const runs = { count: 1, at: loadRun };
   const runPosition = 0;
   const maxScroll = 0;

@@ -33,6 +33,7 @@ export async function benchStress(): Promise<void> {
     const command = `node ${quoteForShell(join(packageRoot, 'test/apps/stress/maelstrom/raft.js'))} --snapshots`;
     const settings = {
       command,
+      // The recording names what ran by this text.
       program: command,
       nodes: 5,
       seconds: runSeconds,
@@ -42,10 +43,11 @@ export async function benchStress(): Promise<void> {
     const { header, messages, elections } = await runRealTimeStress({ ...settings, recording });
 
     const source = await openLogSource(recording, 'recording');
+    const keepReading = () => true;
     const times: (readonly [judgingMs: number, readingMs: number])[] = [];
     for (let round = 0; round < rounds; round++) {
       const judgingMs = await measureMs(() => judgeRecording(source, header));
-      times.push([judgingMs, await measureMs(() => readRecording(source, () => true))]);
+      times.push([judgingMs, await measureMs(() => readRecording(source, keepReading))]);
     }
 
     const messagesPerSecond = Math.round(

@@ -35,9 +35,11 @@ export async function benchWaits(otherFolder: string | undefined, rounds = 3): P
       checkouts.push(await serveNotebook(folder, servers.signal));
     }
 
+    // `nodeAfter` returns the source of a node that passes so many of the capstone's milestones.
+    const allMilestones = 5;
     const waits: Record<string, (checkout: Checkout) => Promise<number>> = {
       'grade capstone': (checkout) =>
-        measureSecondsToGrade(checkout, nodeAfter(5), 'capstone raft.ts'),
+        measureSecondsToGrade(checkout, nodeAfter(allMilestones), 'capstone raft.ts'),
       'a cold grading of chapter 3': (checkout) =>
         measureSecondsToGrade(
           checkout,

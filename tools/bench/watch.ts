@@ -22,8 +22,8 @@ const env = Object.fromEntries(
 );
 
 /**
- * What `watch` prints during a check. `end` is the end of the check. A failure that the shortest
- * runs do not show is printed only with the final points.
+ * What `watch` prints while it checks a saved file. `end` marks the end of that check. A failure
+ * that the shortest simulated runs do not expose is printed only at the end, with the points.
  */
 const outputPatterns = {
   attack: /^✗ Attack \d/m,
@@ -51,13 +51,8 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
       const file = exerciseFile(chapter);
       // A test fixture fills the gaps as a student would who has learned from no attack yet.
       const student = await studentOf(chapter);
-      writeFileSync(
-        join(project, file),
-        writeExercise(
-          chapter,
-          student(() => false),
-        ),
-      );
+      const hasLearned = () => false;
+      writeFileSync(join(project, file), writeExercise(chapter, student(hasLearned)));
       printRow(
         chapter.name,
         await measureSecondsAfterSave(
