@@ -49,7 +49,7 @@ export const capstoneName = 'capstone';
 
 /** Throws UsageError if the project has no folder for the capstone. */
 export function requireCapstoneFolder(): string {
-  // The paths are relative, so the current folder is the empty string.
+  // `resolveInProject` gives a relative path, which is '' for the current folder.
   const folder = resolveInProject(capstoneName) || '.';
   if (existsSync(folder)) return folder;
 
@@ -194,7 +194,10 @@ function describeEarlierFailure(
   return failure ? ['', formatTestFailure(failure, color).trimEnd()] : [];
 }
 
-/** Only one stage's tests are printed, so one of them gets all notes, such as type errors. */
+/**
+ * Only this stage's tests are printed, so the notes of all stages, such as type errors, move to its
+ * first failed test, or to its first test if none has failed.
+ */
 function moveNotesToStage(stage: Assignment, tests: readonly TestResult[]): TestResult[] {
   const notes = listDistinctNotes(tests);
   const stageTests = tests.filter(({ chapter }) => chapter === stage.name);
@@ -247,6 +250,7 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
   }
   if (next) return `Capstone: ${count}. For "${next.title}": ${watchCommand}\n`;
 
+  // All tests pass, but a serious ("blocking") type error keeps the capstone from being solved.
   const [typeError] = triageTypeErrors(typeErrors).blocking;
   if (typeError) {
     return `Capstone: ${count}, but ${typeError.file}:${typeError.line} has a type error: ${watchCommand}\n`;

@@ -96,6 +96,7 @@ export async function runGradeCommand(
   }
 }
 
+/** `choice.asked` has the chapters or capstone stages to grade, and `choice.path` the work. */
 async function gradeChoice(
   choice: GradeChoice,
   flags: Flags,
@@ -121,7 +122,7 @@ interface Target {
 
 /** Returns what to grade if the arguments name no path. */
 function requireDefaultPath(scope: GradingScope, flags: Flags): string {
-  // One's own capstone has been handled, so this is `--all`.
+  // `gradeChoice` has dealt with the user's own capstone, so this one is a class's (`--all`).
   if (scope.isCapstone) throw new UsageError('Say which folder or zip file has the submissions.');
   if (flags.exec !== undefined) return '.';
   if (flags.features) {
@@ -175,6 +176,7 @@ async function gradeOneSubmission(
   const course = await loadCourseAndWarn(flags, submission.chapters);
   assertOutputsWritable(flags, runsFolder);
 
+  // `program` is the file for the debugger command that is printed with a failing run.
   const program = isForTerminal(flags) ? findDebuggableFile(path, submission, flags) : undefined;
   // A path may name somebody else's code, so the debugger asks before it leaves the sandbox.
   const asksFirst = choice.path !== undefined && !flags.allowUnsandboxed;
@@ -191,6 +193,7 @@ async function gradeOneSubmission(
     hasSpareThread: gradesOneAtATime && computeThreadCount() > 1,
   }).finally(() => rmSync(scratchFolder, { recursive: true, force: true }));
 
+  // `isForAuthor` means `grade capstone FILE`, whose report says what to do next.
   return publishReport(report, flags, runsFolder, (color) =>
     choice.isForAuthor && report.error === undefined
       ? formatCapstoneReport(asked.chapters, report, color)
@@ -212,6 +215,7 @@ async function openSubmission(
     if (!(error instanceof SubmissionRefusedError)) throw error;
     // This refusal is not the student's mistake, so it must not look like zero points.
     if (error instanceof NotRunError) throw error;
+    // Without `--out`, the error message is all that is needed.
     if (flags.out === undefined) throw error;
 
     // A platform awaits the file of `--out`, so the student gets a result: no points, and why.

@@ -7,14 +7,15 @@ import { quoteForShell, formatCommand } from '../../../lib/terminal/format-comma
 
 /** `paths` are the positional arguments, and `allArgs` is everything after `test`, with flags. */
 export function refuseSeveralSuites(paths: readonly string[], allArgs: readonly string[]): void {
+  // The first argument is always a suite. A later one may be a submission or another suite.
   const suites = paths.filter((path, position) => position === 0 || isSuiteArgument(path));
   if (suites.length < 2) return;
 
   const otherArgs = [...allArgs];
   for (const suite of suites) otherArgs.splice(otherArgs.indexOf(suite), 1);
 
-  // We offer xargs because, unlike `&&`, it goes on after a failure, and unlike a loop, it fails in
-  // the end. tape's own command would not accept our flags.
+  // We offer xargs because it runs every suite, and then fails if any of them has failed. `&&`
+  // would stop early, a loop would lose the failure, and tape's command would reject our flags.
   const quotedSuites = suites.map(quoteForShell).join(' ');
   const commandForEach = [formatCommand('test'), '{}', ...otherArgs.map(quoteForShell)].join(' ');
   throw new UsageError(

@@ -23,8 +23,8 @@ export async function watchUseByPath(
   const compiledPaths = sourcePaths.map((path) => resolveRuntimeFile(relative(packageRoot, path)));
   const paths = [...sourcePaths, ...compiledPaths];
 
-  // A suite may test only a helper in the submission's folder, so those files count, too. But in a
-  // folder that also holds the suite, a helper may be anybody's.
+  // A suite may import just one of the student's helper files, so the submission's whole folder
+  // counts. A folder that also holds the suite is left out, as its helpers may be the teacher's.
   const folders = paths
     .map(folderPrefixOf)
     .filter((folder) => !canonicalize(suite).startsWith(folder));
@@ -36,7 +36,8 @@ export async function watchUseByPath(
 
 /**
  * Returns the prefix of the paths that belong to a submission: `ada/` for `ada`, `ada/exercise.ts`,
- * or `ada/raft.py`. The files beside an `ada.ts` may be anybody's, and `ada.ts/` matches none.
+ * or `ada/raft.py`. A file with another name, such as `ada.ts`, may lie among other students'
+ * files. Its prefix is `ada.ts/`, which deliberately matches nothing.
  */
 function folderPrefixOf(path: string): string {
   const hasStandardName = /^(exercise|raft)\./.test(basename(path));

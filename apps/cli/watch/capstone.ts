@@ -90,17 +90,19 @@ export async function createCapstoneWatchTarget(
 
     const passedCount = countPassedStages(stages, checked.report);
     const isRecord = bestCount !== undefined && passedCount > bestCount;
-    // If the stage to work on is not the one right after the passed stages, a stage in between has
-    // a failing test, and nothing is announced. If all stages are passed, both are undefined.
+
+    // A record is announced only if the stage to work on directly follows the passed stages.
+    // Otherwise, a stage in between has a failing test.
     const next = nextOf(stages, checked.report.tests);
-    const newlyPassed =
-      isRecord && next === stages[passedCount] ? stages[passedCount - 1] : undefined;
+    const hasFlawBeforeNext = next !== stages[passedCount];
+    const newlyPassed = isRecord && !hasFlawBeforeNext ? stages[passedCount - 1] : undefined;
 
     // A compiler error postpones the announcement to a later save, so the record stays as it is.
-    // No failure is given here, because the stage that was passed has no failing run.
-    if (newlyPassed && findBlockingCompilerError(checked, undefined)) return answer;
+    const failureInPassedStage = undefined;
+    if (newlyPassed && findBlockingCompilerError(checked, failureInPassedStage)) return answer;
 
     bestCount = Math.max(bestCount ?? 0, passedCount);
+    // After the last stage, there is no `next`, and the ordinary answer has the good news.
     if (!newlyPassed || !next) return answer;
 
     // Right after a stage is passed, it is no surprise that the next one fails. So that failure
@@ -178,6 +180,7 @@ function explainStage(
   }
 
   const failure = buildFailureAnswer(test);
+  // `isMain` marks the failure that the grader wants the student to look at first.
   const hasFailingRunOrLine = test.isMain || test.line !== undefined;
   if (hasFailingRunOrLine) return failure;
 

@@ -26,6 +26,7 @@ import { withRuleHints } from './exercise.ts';
 /** Grades with the same seed on each call. With `writesRun`, the failing run is saved to a file. */
 export type Regrade = (submission: Submission, options: { writesRun: boolean }) => Promise<Report>;
 
+/** A test that fails only because of an unwritten rule (a todo) doesn't count. */
 const findFailure = ({ tests }: Report) => findFailingTest(tests, { excusesTodos: true });
 
 /**
@@ -43,6 +44,9 @@ export async function findEarlierMistake(
 
   const { earlierExercises, source } = studentRaft;
   const originalProblem = buildTestProblem(originalFailure);
+
+  // The search gives the `exercise` at fault, if there is one, and a `problem` that the node has
+  // when it is built on just the earlier exercises in `carried`.
   const fault = await findFaultyExercise(earlierExercises, originalProblem, async (subset) => {
     const subsetReport = await regrade(studentRaft.withExercises(subset), { writesRun: false });
     const failure = findFailure(subsetReport);
@@ -64,6 +68,7 @@ export async function findEarlierMistake(
   const loadExercise = async () => (await buildSubmissionOpening(chapter, submission)).exercise;
   const answer = { ...buildFailureAnswer(failure, loadExercise), problem };
 
+  // The hints come from the chapter with the mistake, which by default is the watched chapter.
   const blamedRule = failure.finding?.rule;
   const chapterForHints =
     findChapterAtFault({ exercise, problem }, source, gradedChapters) ?? chapter;

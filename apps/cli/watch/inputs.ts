@@ -53,7 +53,7 @@ export function listScriptInputFolders(scripts: readonly string[]): string[] {
   return [...folders];
 }
 
-/** In a checkout, a student can also edit the points, and our code that exercises build on. */
+/** In a clone of our repository, a student can also edit the points and our own code. */
 function listEditablePackageFolders(): string[] {
   const isCheckout = existsSync(join(packageRoot, 'tools'));
   if (!isCheckout) return [];
@@ -95,7 +95,8 @@ function resolveStudentImport(
 const importsByStamp = new LruCache<string[]>(200);
 
 function readImports(file: string): string[] {
-  // Parsing our own files would delay each result. `listEditablePackageFolders` has their imports.
+  // Parsing our own files would delay each result, and there is no need: the folders that they
+  // import from are in `listEditablePackageFolders`.
   const pathInPackage = relative(packageRoot, file).replaceAll('\\', '/');
   if (isPackageModule(stemOf(pathInPackage))) return [];
 
@@ -121,7 +122,8 @@ function joinIgnoringCase(folder: string, path: string): string {
 
 /**
  * Lists the folders with Python or Go files, from this folder down. It enters a subfolder only if
- * the code above mentions its name, so a virtual environment costs nothing.
+ * this folder's code, or that of the folders above it (`codeAbove`), mentions the subfolder's name
+ * and so may import it. That keeps the search out of a large virtual environment.
  */
 export function listProgramFolders(folder: string, codeAbove = ''): string[] {
   const entries = tryOrUndefined(() => readdirSync(folder, { withFileTypes: true })) ?? [];

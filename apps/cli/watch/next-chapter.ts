@@ -11,6 +11,7 @@ export function buildNextChapterAnswer({ run, ...problem }: NextChapterFailure):
   const trace = run && parseTraceIfValid(run.trace);
   if (!run || !trace) return { kind: 'wrong', problem };
 
+  // If the failure names no step, the end of the run is shown.
   const step = run.step ?? trace.steps.length;
   return {
     kind: 'wrong',

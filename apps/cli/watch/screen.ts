@@ -52,7 +52,8 @@ export function layOutWatchScreen(
   const spacesBetweenKeys = 3;
   const keyLines = packIntoLines(listKeyLabels(answer, view), columns, spacesBetweenKeys);
 
-  // A blank line follows the heading. News takes its place, unless the body leaves room for both.
+  // "News" are extra lines in the heading, about what this save has changed. Without news, a blank
+  // line always follows the heading. With news, it is added below, if the body has a row to spare.
   const hasNews = (answer.news ?? []).length > 0;
   const heading = layOutHeading(answer, columns);
   if (!hasNews) heading.push('');
@@ -129,7 +130,7 @@ function layOutProblemView(
   const hidesBlame = answer.isBugHunt && view.hint < revealingHint;
   // In a bug hunt, a type note would give away where the failing code is.
   const hidesNotes = hidesBlame && answer.kind === 'wrong';
-  const hint = answer.hints?.[view.hint - 1];
+  const hint = view.hint === 0 ? undefined : answer.hints?.[view.hint - 1];
 
   let footer: string[] = [];
   if (hint) footer = wrapToColumns(formatHint(hint), columns);

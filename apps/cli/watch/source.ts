@@ -25,12 +25,14 @@ function attachSource(test: TestResult, folder: string): TestResult {
   if (!existsSync(file) || !statSync(file).isFile()) return test;
 
   const source = { file, text: readFileSync(file, 'utf8') };
-  const { code } = buildProblemAtLine('', source, location.line);
+  const unusedHeadline = '';
+  const { code } = buildProblemAtLine(unusedHeadline, source, location.line);
   return { ...test, problem: { ...buildTestProblem(test), code } };
 }
 
 function findErrorLocation(test: TestResult): { file: string; line: number } | undefined {
-  // A compiler's message begins with the location: `./raft.go:70:9: syntax error`.
+  // The test's own location comes first. If the program did not load, the verdict may have one
+  // instead, from the compiler's message: `./raft.go:70:9: syntax error`.
   const match = test.failsToLoad ? /([^\s:]+):(\d+):/.exec(test.verdict) : null;
   const file = test.file ?? match?.[1];
   const line = test.line ?? Number(match?.[2]);

@@ -36,6 +36,8 @@ export function parseCanvasOrigins(
   const classFiles = resolveAmbiguities([...names, ...otherNames].map(listReadings));
   if (looksLikeSharedPrefix(classFiles)) return new Map();
 
+  // The readings are in the order of the names, so this drops the classmates again.
+
   const files = classFiles.slice(0, names.length);
   const plausibleIds = findPlausibleUserIds(files, isSurelyCanvas(classFiles));
 
@@ -46,6 +48,7 @@ export function parseCanvasOrigins(
 
     const { file, key, studentFileName, ...student } = first;
     if (readings.length > 1) {
+      // The name is still ambiguous, so the student gets an empty ID and a list of possible IDs.
       const possibleIds = readings.map(({ id }) => id);
       const unknownStudent = { name: key, id: '', platform: 'canvas', possibleIds } as const;
       // No file name has a slash, so this key differs from the key of any file with a known user.
@@ -158,8 +161,9 @@ function findImplausibleRepeats(
 
   function hasTooManySubmitters(group: Readings): boolean {
     const submittersInGroup = countDistinct(group, ({ key }) => key);
-    // Two submitters may agree by chance, unless their files are the whole class.
+    // A value that the whole class shares is suspect as soon as there are two submitters.
     if (group.length === fileCount) return submittersInGroup > 1;
+    // Otherwise, a few may share it by chance, so it takes more than two, and more than half.
     return submittersInGroup > Math.max(2, submitterCount / 2);
   }
 
@@ -191,6 +195,7 @@ function looksLikeSharedPrefix(files: readonly Readings[]): boolean {
     .some(({ studentFileName }) => /^(exercise|raft)\b/i.test(studentFileName ?? ''));
 }
 
+/** A `LATE` mark, or several names with several IDs, is unlikely to fit the pattern by chance. */
 function isSurelyCanvas(files: readonly Readings[]): boolean {
   const certain = listCertainReadings(files);
   if (certain.some(({ isLate }) => isLate)) return true;

@@ -42,12 +42,16 @@ export interface CandidateFile {
 export const filesOfCandidates = (candidates: readonly CandidateFile[]): LocatedFile[] =>
   candidates.map(({ found }) => found);
 
-/** If this is the only chapter that is graded, the file's path doesn't have to name it. */
+/**
+ * Chooses by the files' names, or failing that, by their contents. A file's path must name the
+ * chapter, unless this is the only chapter that is graded.
+ */
 export async function chooseExerciseFile(
   chapter: Chapter,
   files: readonly LocatedFile[],
   isOnlyChapter: boolean,
 ): Promise<ChosenFile | undefined> {
+  // These scripts may be chosen even if their paths name no chapter.
   const scripts = isOnlyChapter ? files.filter((found) => mayBelongTo(chapter, found)) : [];
   const likely = listLikelyExercises(chapter, files, scripts);
   if (likely.length > 0) return chooseBest(chapter, await readCandidates(likely), files);
@@ -61,6 +65,7 @@ export async function chooseExerciseFile(
   const guesses = (await readCandidates(scripts)).filter(
     ({ text }) => !listImportedPaths(text).includes(runImportSpecifier),
   );
+  // A lone script is taken as it is. Among several, only those that define a Raft node count.
   const eligible = guesses.length > 1 ? guesses.filter(({ text }) => looksLikeNode(text)) : guesses;
   return chooseBest(chapter, guesses, files, eligible);
 }
@@ -143,6 +148,7 @@ function chooseBest(
   const [best, ...others] = eligible.toSorted(byPreference);
   if (!best) return undefined;
 
+  // chapters.ts is a file of our repository, so the student has handed in a clone of it.
   const isClone = allFiles.some(({ file }) => file.name === 'chapters.ts');
   const rivals = others.filter(({ found, text }) => {
     if (text === best.text) return false;
@@ -186,7 +192,8 @@ export function isBackupOf(
   }
   if (hasAssignedPath(found)) return false;
 
-  // `old/exercise.ts` loses to the assigned path, but an `exercise.ts` at the top may be meant.
+  // The file has the right name in the wrong folder. It loses to the assigned path, as
+  // `old/exercise.ts` does, unless its folder contains all candidates, as the top folder does.
   const folders = found.path.slice(0, -1);
   const isAboveAllOthers = candidates.every(({ path }) =>
     folders.every((name, depth) => path[depth] === name),

@@ -87,6 +87,7 @@ export async function chooseFullRaftFile(
   extraRivals: readonly LocatedFile[] = [],
 ): Promise<ChosenFile | undefined> {
   const begun = await readBegunPrograms(listCandidates(files));
+  // A file that another file imports is a helper, unless it is called `raft`.
   const programs = begun.filter(({ found }) => isCalledRaft(found) || !isImported(found, begun));
 
   const isBackup = ({ found }: CandidateFile) =>
@@ -159,9 +160,9 @@ function isImported(found: LocatedFile, importers: readonly CandidateFile[]): bo
 }
 
 /**
- * Whether a later upload to Canvas replaces a file. Files that were handed in together also have
- * different IDs, so the later file must be in the same language. And a file that is called `raft`
- * is replaced only by another such file.
+ * Whether a later upload to Canvas, a course platform, replaces a file. Canvas numbers each file,
+ * so even among files that were handed in together, one looks later. To count, the later file must
+ * therefore be in the same language, and it must be called `raft` if the old file is.
  */
 function isReplaced(old: LocatedFile, programs: readonly CandidateFile[]): boolean {
   return programs.some(({ found }) => {

@@ -124,10 +124,11 @@ async function listUnwrappedItems(
   if (isFromPlatform(wrapper.name)) return items;
 
   const innerItems = listWithoutJunk(wrapper);
-  const holdsClass =
-    innerItems.some(({ name }) => isFromPlatform(name)) ||
-    (maxWrappers > 0 && !(await looksLikeOneStudent(innerItems)));
-  return holdsClass ? listUnwrappedItems(wrapper, maxWrappers - 1) : items;
+  const hasPlatformNames = innerItems.some(({ name }) => isFromPlatform(name));
+  if (hasPlatformNames) return listUnwrappedItems(wrapper, maxWrappers - 1);
+
+  if (maxWrappers <= 0 || (await looksLikeOneStudent(innerItems))) return items;
+  return listUnwrappedItems(wrapper, maxWrappers - 1);
 }
 
 async function looksLikeOneStudent(items: readonly IntakeItem[]): Promise<boolean> {
@@ -205,7 +206,8 @@ function chooseUploadName(group: ItemGroup, takenNames: ReadonlySet<string>): st
   const [{ item, origin }] = group;
   const stem = withoutKnownExtension(item.name);
 
-  // A long name from a platform would be cut before the part that tells students apart.
+  // A platform's key, which all of a student's items share, is the better name in two cases: there
+  // are several items, or the item's name would be cut before the part that tells students apart.
   const usesKey = origin.student !== undefined && (group.length > 1 || stem.length > maxNameLength);
   const preferredNames = usesKey ? [origin.key] : [stem, item.name];
   const freeName = preferredNames
@@ -228,6 +230,7 @@ function buildStudentFolder(group: ItemGroup): IntakeFolder {
   const items = group.map(({ item, origin }) => ({
     ...item,
     name: origin.studentFileName ?? item.name,
+    // This is Canvas's ID of the uploaded file, or 0 if there is none.
     attachment: Number(origin.student?.attachment ?? 0),
   }));
   const [first] = items;

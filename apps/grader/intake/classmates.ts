@@ -29,7 +29,7 @@ export async function findClassmatePaths(
   files: readonly LocatedFile[],
   chapters: readonly Chapter[],
 ): Promise<string[][]> {
-  // The folders before these are outside the submission.
+  // `enclosingFolders` may begin outside the submission. Inside, each path segment has one folder.
   const folders = chosen.enclosingFolders.slice(-chosen.path.length);
   for (const [depth, folder] of folders.entries()) {
     const folderPath = chosen.path.slice(0, depth);
@@ -50,7 +50,10 @@ export async function findClassmatePaths(
 export const pathSegmentOfUpload = ({ name, originals }: StudentUpload): string =>
   originals.length > 1 ? name : (originals[0] ?? name);
 
-/** The list is empty unless the folder is a class. The files' paths are relative to the folder. */
+/**
+ * The list is empty unless the folder is a class. The files' paths are relative to the folder.
+ * An upload's `originals` are the names of its files and subfolders in the folder.
+ */
 async function listStudents(
   folder: IntakeFolder,
   chosen: LocatedFile,
@@ -62,10 +65,12 @@ async function listStudents(
   const holdsChosen = ({ originals }: StudentUpload) => originals.includes(chosenItemName);
 
   const platformUploads = selectPlatformUploads(uploads, holdsChosen);
-  // A file has an attachment ID if the names from Canvas around it are all from one student.
+  // Several uploads that a platform has named are a class, unless they are one student's repeated
+  // uploads to Canvas. Only in that case has the chosen file been given an `attachment` ID.
   const isOneCanvasStudent = Boolean(chosen.file.attachment);
   if (platformUploads.length > 1 && !isOneCanvasStudent) return uploads;
 
+  // One student's project has our layout, and no student's name on the chosen item.
   const names = uploads.flatMap(({ originals }) => originals);
   const hasOurLayout = names.some((name) => /^(chapters(\.ts)?|capstone|bug\.ts)$/.test(name));
   if (hasOurLayout && isGenericName(chosenItemName)) return [];
@@ -74,6 +79,7 @@ async function listStudents(
   const isHelperOrCopy = (name: string) =>
     importedStems.includes(stemOf(name)) || isCopyOfAny(name, names);
 
+  // Otherwise, the folder is a class if at least two students ("owners") have work in it.
   const owners = new Set<string>();
   for (const upload of uploads) {
     const { originals } = upload;

@@ -103,7 +103,8 @@ class SubmissionWalker {
 
   private async visitFile(file: IntakeFile, location: ItemLocation): Promise<void> {
     const { enclosingFolders, path, archiveDepth } = location;
-    // A file in a class's download carries its ID in a field, and not in its name.
+    // The ID from a name on the file's path comes first. If that is 0 (unknown), the file may
+    // carry an ID itself, as it does when it was split off from a class's download.
     const attachment = location.attachment || (file.attachment ?? 0);
 
     if (isSupportedArchive(file)) {

@@ -35,7 +35,8 @@ export function selectGoCompanionFiles<Source extends GoSource>(
     if (!taken.some((other) => areVersionsOfOneFile(outline, other))) taken.push(outline);
   }
 
-  const companions = new Set(taken.slice(1).map(({ source }) => source));
+  const [, ...takenBesideProgram] = taken;
+  const companions = new Set(takenBesideProgram.map(({ source }) => source));
   return folder.filter((source) => companions.has(source));
 }
 
@@ -60,7 +61,10 @@ const byPreference = (one: Outline, other: Outline) =>
   Number(one.isCopy) - Number(other.isCopy) ||
   one.source.text.length - other.source.text.length;
 
-/** We name each file to `go build`, which then ignores build constraints, so we must skip these. */
+/**
+ * Whether a file is hidden, a test, marked as ignored, or not Go. We must skip such files
+ * ourselves, because `go build` ignores build constraints in files named on its command line.
+ */
 function isIgnored({ source: { name, text }, stem, declared }: Outline): boolean {
   if (/^[._]/.test(name) || stem.endsWith('_test')) return true;
   if (/^\/\/go:build ignore\b/m.test(text)) return true;
@@ -79,7 +83,8 @@ function areVersionsOfOneFile(one: Outline, other: Outline): boolean {
     const areBothEmpty = one.declared.size + other.declared.size === 0;
     return hasClash || areBothEmpty;
   }
-  // A later upload may have a new name. Any other clash is for the compiler to report.
+  // Files with different names that declare the same thing are versions only if they are separate
+  // uploads, since the later one may be renamed. Otherwise, the compiler should report the clash.
   return hasClash && one.attachment !== other.attachment;
 }
 

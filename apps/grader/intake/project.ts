@@ -57,8 +57,9 @@ async function isProjectFile(work: IntakeItem, items: readonly IntakeItem[]): Pr
   const isOnlySource = items.every((item) => item === work || !languageOf(item.name));
   if (isOnlySource) return true;
 
-  // The other sources have no node. That makes them helpers only if the work has a node: chapter
-  // 13's exercise has none, so there a classmate's file can't be told from a helper.
+  // The caller has checked that no other student's Raft node is here. If `work` defines a node, the
+  // other sources are therefore its helpers. If it doesn't, as in chapter 13's exercise, they
+  // could just as well be classmates' files.
   return work.kind === 'file' && (await hasNode(work));
 }
 

@@ -63,6 +63,7 @@ export async function buildOnEarlierExercises(
   const begun = await Promise.all(prerequisites.map((each) => readBegunExercise(each, path)));
   const candidates = begun.filter((each) => each !== undefined);
 
+  // A program's `carried` exercises replace our solutions of their chapters.
   const programWith = (earlier: readonly SubmittedEarlierExercise[]) => ({
     ...program,
     carried: earlier,
@@ -134,6 +135,7 @@ async function readBegunExercise(
   const written = files.get(exerciseModulePath)?.text ?? '';
   if (isBlankExercise(chapter, written)) return undefined;
 
+  // `written` is the student's text, and `text` is what runs, with our code in place of the todos.
   let text = written;
   if (findTodoLines(written).size > 0) {
     const { fillInExercise } = await import('../exercises/exercises.ts');

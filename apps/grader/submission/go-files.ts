@@ -40,8 +40,9 @@ const runGoInFolderOf = (file: string, args: readonly string[], variables: NodeJ
   });
 
 /**
- * Lists the names that `go build .` would skip for their build constraints, which Go ignores in
- * files that are named on its command line. No name has a slash, so that can separate them.
+ * Lists the files that `go build .` would skip for their build constraints. We have to ask, because
+ * we name each file on the command line, where Go ignores those constraints. The names are printed
+ * with a slash between them, since no file name contains one.
  */
 function listExcludedNames(file: string): string[] {
   const args = ['list', '-e', '-f', '{{join .IgnoredGoFiles "/"}}', '.'];

@@ -61,7 +61,8 @@ export function mainSourceOf(
   submitted: SubmittedProgram | ExternalProgram | undefined,
 ): GradedSource | undefined {
   if (!submitted || !('files' in submitted)) return undefined;
-  const file = submitted.files.get(submitted.place);
+  const { files, place: mainModulePath } = submitted;
+  const file = files.get(mainModulePath);
   return file && { file: file.name, text: file.text };
 }
 
@@ -98,6 +99,7 @@ function compileProgram(program: ExternalProgram): void {
     cwd: folder,
     env,
     encoding: 'utf8',
+    // Without `maxBuildSeconds`, the build has no timeout.
     timeout: maxBuildSeconds && 1000 * maxBuildSeconds,
     killSignal: 'SIGKILL',
   });

@@ -51,6 +51,7 @@ export function parseProgramCommands(
   requireInstalled(exec);
   if (build !== undefined) requireInstalled(build);
 
+  // The language's tool begins the build command, or, if nothing is built, the start command.
   const version = readToolVersion(build ?? exec);
   const loop = buildRestartLoop(exec, version);
   return {
@@ -115,6 +116,7 @@ export async function openProgramInFolder(
 ): Promise<Submission> {
   const items = folder.items().filter((item) => !isJunkFile(item));
   const hasPlainFile = items.some((item) => item.kind === 'file' && !isSupportedArchive(item));
+  // A lone archive or subfolder is only a wrapper. A folder inside an archive has no `path`.
   const isUsableInPlace = hasPlainFile || items.length > 1;
   if (folder.path !== undefined && isUsableInPlace) {
     return buildSubmission(title, folder.path, scope, commands);

@@ -29,6 +29,7 @@ function programFor(assignment: Assignment): FoundProgram {
     `export default ${nodeExpressionFor(assignment)};`,
   ].join('\n');
 
+  // `place` is the module path of the exercise, and `root` is where our package's files are.
   const { place, root } = buildSubmittedFromText(chapter, text);
   const files = new Map([[place, { name: file, text }]]);
   return { submitted: { files, place, root, allowed: [file, withoutPreVoteFile] }, notes: [] };
@@ -40,7 +41,10 @@ function exportNameOf({ name, node }: Chapter): string {
   return exported[0];
 }
 
-/** A milestone or a choice of features may leave CheckQuorum or PreVote out of a chapter's node. */
+/**
+ * Returns the source code for the node to export. An assignment such as a capstone milestone may
+ * leave out the chapter's CheckQuorum (the rule 'step-down') or PreVote ('start-pre-vote').
+ */
 function nodeExpressionFor(assignment: Assignment): string {
   const has = ({ node }: Chapter, rule: string) => node.rules.some(({ name }) => name === rule);
   const leavesOut = (rule: string) => has(chapterOf(assignment), rule) && !has(assignment, rule);

@@ -15,7 +15,9 @@ const isFile = (path: string) => statSync(path, { throwIfNoEntry: false })?.isFi
  */
 export function findFileStartedBy(flags: ProgramFlags, folder: string): string | undefined {
   const name = parseStartedFileName(flags);
-  if (name === undefined || isFile(folder)) return undefined;
+  if (name === undefined) return undefined;
+  // The "folder" may be an archive, whose files a debugger can't open.
+  if (isFile(folder)) return undefined;
 
   const path = resolve(folder, name);
   return isFile(path) ? path : undefined;
@@ -26,7 +28,8 @@ function parseStartedFileName({ exec = '', build }: ProgramFlags): string | unde
     // This matches `python3 -u raft.py` or `go run raft.go`.
     return /^(?:python3?|py|go run)(?: -u)? (\S+\.(?:py|go))$/.exec(exec)?.[1];
   }
-  // This matches `go build -o raft raft.go`, and then one word, such as `./raft`.
+  // The two commands are matched as two lines: a build such as `go build -o raft raft.go`, and a
+  // start command of one word, such as `./raft`.
   return /^go build (?:-o \S+ )?(\S+\.go)\n\S+$/.exec(`${build}\n${exec}`)?.[1];
 }
 
@@ -48,7 +51,8 @@ export function findDebuggableFile(
   if (/\.(py|go)\.txt$/i.test(name)) return undefined;
   if (isFile(path)) return basename(path) === basename(name) ? path : undefined;
 
-  // Outside the current folder, the shown name has no folders, so we try the likely ones.
+  // Inside the current folder, the shown name is the file's path. Outside, it is just the file's
+  // name, so we also look in the submission's chapter folders, and at its top.
   const inChapterFolders = [...exercises.keys()].map((chapter) => join(path, chapter.name, name));
   const isInsideSubmission = (file: string) => resolve(file).startsWith(join(resolve(path), sep));
   return [name, ...inChapterFolders, join(path, name)].find(

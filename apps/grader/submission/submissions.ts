@@ -192,6 +192,7 @@ async function openSourceFile(
 
   // A stand-alone task may grade any chapter's exercise, which has to import as it does in that
   // chapter. The user or the path may say which chapter that is.
+  // If neither does, the task's default, `standsIn`, is used. A chapter always imports as itself.
   const statedChapter = scope.importsAs ?? namedChapter;
   const importsAs = assignment.standsIn ? (statedChapter ?? assignment.standsIn) : assignment;
 
@@ -221,7 +222,8 @@ function listProjectFoldersAround(path: string): IntakeFolder[] {
   const name = basename(resolve(path));
   const parent = dirname(resolve(path));
   if (name === 'chapters') return openIfFolder(parent);
-  if (findChapterInPath([name])?.name !== name) return [];
+  const isChapterFolder = findChapterInPath([name])?.name === name;
+  if (!isChapterFolder) return [];
 
   const outerFolders = basename(parent) === 'chapters' ? listProjectFoldersAround(parent) : [];
   return [...outerFolders, ...openIfFolder(parent)];
@@ -311,6 +313,7 @@ async function chooseFullRaftOverExercise(
 
   const { text } = await readSubmittedFile(exercise.found.file, '');
   const isUnfinished = countTodos(text) > 0;
+  // A finished exercise could also be meant, so the note about a chosen full Raft mentions it.
   const isRival = isCalledExercise(exercise.found) && !isUnfinished;
   const fullRaft = await chooseFullRaftFile(files, isRival ? [exercise.found] : []);
   if (!fullRaft) return undefined;

@@ -38,7 +38,8 @@ export async function openTestedSubmission(
   commandFor: (path: string) => string,
 ): Promise<TestedSubmission> {
   const target = await findItemAtPath(path);
-  // A file's path begins with the name of its archive, which `path` already ends with.
+  // In a folder, the files' paths are already relative to it. In an archive, they begin with the
+  // archive's name, which is dropped because `path` ends with it.
   const relativeToTarget = (filePath: LocatedFile['path']) =>
     target?.item.kind === 'folder' ? filePath : filePath.slice(1);
 
@@ -62,6 +63,7 @@ export async function openTestedSubmission(
     const studentPaths = await findClassmatePaths(found, files, scope.chapters);
     if (studentPaths.length > 0) refuse(`${studentPaths.length} submissions`, studentPaths);
 
+    // `tied` are the files that rank exactly as well as the chosen file, `found`.
     const tiedPaths = [found, ...tied].map((each) => each.path);
     if (tied.length > 0) refuse(`${tiedPaths.length} files that could be meant`, tiedPaths);
 

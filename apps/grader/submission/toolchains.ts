@@ -56,6 +56,7 @@ export function findGoToolchain(): string[] {
 
 /** Returns text such as `Go 1.19.8` or `Python 3.10.12`, if a command begins with either tool. */
 export function readToolVersion(command: string): string | undefined {
+  // The first word may be in quotes, as in `'/my bin/python' raft.py`.
   const [, , quotedWord, bareWord] = /^\s*(?:(['"])(.+?)\1|(\S+))/.exec(command) ?? [];
   const firstWord = quotedWord ?? bareWord;
   if (firstWord === undefined) return undefined;

@@ -23,8 +23,8 @@ export function findOtherChapter(graded: Assignment, text: string): Chapter | un
   return gradedChapters.find((other) => {
     const ruleNames = listDeclared(other, other.node.rules);
     const declaresNode = listDeclared(other, [other.node]).length > 0;
-    // A later chapter's version of a rule keeps its name, so a name that both chapters have is no
-    // sign of work on the graded chapter.
+    // Two chapters may export their versions of a rule under the same name. So the text has work
+    // on the graded chapter only if it declares one of its names that `other` has no rule for.
     const hasWorkOnGraded = namesOfGraded.some((name) => !ruleNames.includes(name));
     return declaresNode && ruleNames.length > 0 && !hasWorkOnGraded;
   });
