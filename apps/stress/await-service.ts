@@ -64,22 +64,27 @@ export async function awaitService({
   const utilizationAtStart = performance.eventLoopUtilization();
 
   network.conditions = faultlessConditions;
+  // This event tells the judge, which checks the recording, that the faults have ended.
   recorder.record({ type: 'calm' });
 
   if (recorder.judge.electionsOnly.isShown) {
-    if (await recorder.until(() => leaderTracker.ledMs > faultsEndedAtMs, waitMs)) return;
+    const hasLeaderSinceFaults = () => leaderTracker.ledMs > faultsEndedAtMs;
+    if (await recorder.until(hasLeaderSinceFaults, waitMs)) return;
     recorder.fail(
       `No node led the latest term in the ${Math.round(waitMs / 1000)} s after the last fault.`,
     );
   }
 
-  // After a branch has ended the run, the next `until` throws.
-  for (let round = 1; !(await recorder.until(() => progress.servesAgain, waitMs)); round++) {
+  const areWeTooBusy = () =>
+    performance.eventLoopUtilization(utilizationAtStart).utilization > maxUtilization;
+
+  // `fail` and `end` don't throw, but the next `until` does, which leaves the loop.
+  for (let round = 1; ; round++) {
+    if (await recorder.until(() => progress.servesAgain, waitMs)) return;
+
+    // The logs are stuck if they have made no progress in the second half of this round.
     const isStuck = leaderTracker.advancedMs < recorder.ms - waitMs / 2;
-    if (
-      isStuck &&
-      performance.eventLoopUtilization(utilizationAtStart).utilization > maxUtilization
-    ) {
+    if (isStuck && areWeTooBusy()) {
       recorder.fail(
         'No write has succeeded since the last fault, but this machine was too busy to deliver the messages in time. Try fewer nodes, or send less.',
       );
@@ -102,10 +107,11 @@ export async function awaitRecovery(context: StressContext): Promise<void> {
   // A majority can serve while another node hangs. Such a node has printed nothing since the faults
   // ended, although a request has reached it.
   const findSilentNode = () =>
-    nodes.living.find(
-      ({ id, spokeMs }) =>
-        spokeMs <= faultsEndedAtMs && (leaderTracker.askedMs.get(id) ?? 0) > spokeMs,
-    );
+    nodes.living.find(({ id, spokeMs: lastPrintMs }) => {
+      const lastRequestMs = leaderTracker.askedMs.get(id);
+      const owesAnswer = lastRequestMs !== undefined && lastRequestMs > lastPrintMs;
+      return lastPrintMs <= faultsEndedAtMs && owesAnswer;
+    });
   await recorder.until(() => !findSilentNode(), waitMs);
   const hung = findSilentNode();
   if (!hung) return recorder.end('done');

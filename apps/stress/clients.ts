@@ -51,6 +51,7 @@ export class StressClients {
   private readonly network: StressNetwork;
   private readonly recorder: StressRecorder;
   private readonly random: Random;
+  /** For each client, the message ID of its open request, and how to hand it the answer. */
   private readonly waiting = new Map<
     string,
     { readonly id: number; wake(answer?: MessageBody): void }
@@ -109,10 +110,13 @@ export class StressClients {
       const answer = await this.ask(client, node, { ...request, msg_id: id }, id);
       if (!answer) {
         this.abandoned.set(client, { id, askedMs });
-        // Until a write has succeeded, more requests only make it harder, so wait longer.
+        // Until a write has succeeded, more requests only make it harder, so wait longer. Counting
+        // this request as a write that took half of the timeout raises the timeout by 15%.
         if (!this.recorder.judge.progress.lastWrite) this.adaptTimeout(this.timeoutMs / 2);
       }
 
+      // A 'refused' request has surely had no effect, and an 'unknown' one may have had one. Any
+      // other outcome is a result.
       const outcome = answer ? classifyClientAnswer(request, answer) : 'unknown';
       const isWrite = request.type !== 'read';
       if (outcome !== 'refused') key.operations++;
@@ -170,6 +174,7 @@ export class StressClients {
     }
 
     // Of five requests of a writer, one is a read, two are writes, and two are compare-and-sets.
+    // The choices are 1 for the read, 2 and 3 for the writes, and 4 and 5 for the compare-and-sets.
     const choice = writes ? this.random.between(1, 5) : 1;
     const isRead = choice === 1;
     // Reading a retired key shows whether an old write has been lost.
@@ -179,7 +184,8 @@ export class StressClients {
     // No value is written twice, so each read names the write that it has seen.
     const value = this.nextValue++;
     const hasKnownValue = key.value !== 0;
-    if (choice <= 3 || !hasKnownValue) return [key, { type: 'write', key: key.name, value }];
+    const isCompareAndSet = choice >= 4 && hasKnownValue;
+    if (!isCompareAndSet) return [key, { type: 'write', key: key.name, value }];
     return [key, { type: 'cas', key: key.name, from: key.value, to: value }];
   }
 }

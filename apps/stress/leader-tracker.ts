@@ -28,10 +28,14 @@ export class LeaderTracker {
   /** When a leader's request last reached each node. */
   readonly askedMs = new Map<NodeId, number>();
   private leaderId: NodeId | undefined;
-  /** Like `askedMs`, but a node's entry is removed once it has given a sample of the timeout. */
+  /**
+   * When each node last heard from a leader, as in `askedMs`. A node's entry is removed at its next
+   * bid for votes, so that repeated bids give no further samples of the timeout.
+   */
   private readonly heardMs = new Map<NodeId, number>();
   /** For each follower, the lowest prevLogIndex that it has answered under this leader. */
   private readonly lowestTried = new Map<NodeId, number>();
+  /** The highest leaderCommit in any message so far. */
   private committed = 0;
   private timeoutsMs: number[] = [];
   /** The senders of the latest messages, for as long as no leader is known. */
@@ -75,7 +79,8 @@ export class LeaderTracker {
     if (!this.leaderId) this.senders = [...this.senders.slice(-maxRecentSenders), sent.from];
 
     const ledTerm = leaderTermOf(sent);
-    if (ledTerm === undefined) return;
+    const isLeaderMessage = ledTerm !== undefined;
+    if (!isLeaderMessage) return;
     if (ledTerm > this.term || !this.leaderId) {
       this.term = ledTerm;
       this.leaderId = sent.from;
@@ -101,13 +106,15 @@ export class LeaderTracker {
       this.advancedMs = ms;
     }
 
+    // A leader that repairs a follower's log probes ever lower indexes, which is progress, too.
+    // Only a reply has a `request`, so from here on, `from` is the follower.
     if (request?.parsed.kind !== 'AppendEntries') return;
     const tried = request.parsed.prev?.index;
     const lowest = this.lowestTried.get(from) ?? Infinity;
     if (tried !== undefined && tried < lowest) {
       this.lowestTried.set(from, tried);
-      // The first probe is only the starting point.
-      if (lowest !== Infinity) this.advancedMs = ms;
+      const isFirstProbe = lowest === Infinity;
+      if (!isFirstProbe) this.advancedMs = ms;
     }
   }
 }

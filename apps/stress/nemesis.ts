@@ -2,7 +2,11 @@
 // situations in which Raft's rules matter, so each maneuver below steers the cluster into one.
 //
 // Programs differ in speed, so waits are counted in the program's election timeouts, as estimated
-// by leader-tracker.ts. A maneuver need not clean up: `run` heals the network after each.
+// by leader-tracker.ts. That is the unit of the number passed to `waitTimeouts`, `awaitWrite`,
+// `awaitPacket`, and `restart`. A maneuver need not clean up: `run` heals the network after each.
+//
+// A maneuver steers the network with two filters: `loses` picks the messages to drop, and `holds`
+// picks those that wait until `release`. The judge is the code that checks the recorded messages.
 
 import type { RecordedMessage } from './judge/message.ts';
 import { hasMessageKind, findLastCarriedEntry } from './judge/message.ts';
@@ -67,7 +71,8 @@ export class StressNemesis {
         await cause();
         this.heal();
         // More faults would only hide why a cluster has stopped.
-        if (!(await this.awaitWrite(8))) await awaitService(this.context);
+        const hasServed = await this.awaitWrite(8);
+        if (!hasServed) await awaitService(this.context);
         if (this.faults.has('delay')) await this.overtakeEntries();
         else await this.waitTimeouts(0.3);
       }
@@ -90,6 +95,7 @@ export class StressNemesis {
     this.partition([[leader], others]);
     // Answers that were on their way prove nothing.
     await recorder.sleep(50);
+    // Wait for as long as the longest election timeout that we support.
     await this.awaitWrite(maxEstimatedTimeoutMs / leaderTracker.timeoutMs, others);
     leaderTracker.guessMs = Math.max(leaderTracker.guessMs, recorder.ms - startMs);
     this.heal();
@@ -231,6 +237,7 @@ export class StressNemesis {
     }
 
     network.holds = undefined;
+    // The requests for votes go first, ahead of the held votes and the old leader's requests.
     network.release(isVoteRequest);
     network.release();
     await this.awaitNewLeader();
@@ -353,6 +360,7 @@ export class StressNemesis {
   private async awaitNewLeader(): Promise<void> {
     const { leaderTracker, recorder } = this.context;
     const { term } = leaderTracker;
+    // While the election timeout is still a guess, wait for the longest one that we support.
     const maxTimeouts = leaderTracker.hasMeasured
       ? 4
       : maxEstimatedTimeoutMs / leaderTracker.timeoutMs;
@@ -369,16 +377,17 @@ export class StressNemesis {
     const { recorder, leaderTracker } = this.context;
     const { progress, electionsOnly } = recorder.judge;
     const startMs = recorder.ms;
+    const isWantedNode = (id: NodeId | undefined) => id !== undefined && at.includes(id);
     if (electionsOnly.isShown) {
       return this.waitTimeouts(
         timeouts,
-        () => leaderTracker.ledMs > startMs && at.includes(leaderTracker.leader ?? ''),
+        () => leaderTracker.ledMs > startMs && isWantedNode(leaderTracker.leader),
       );
     }
-    const before = progress.lastWrite;
+    const earlierWrite = progress.lastWrite;
     return this.waitTimeouts(
       timeouts,
-      () => progress.lastWrite !== before && at.includes(progress.lastWrite?.from ?? ''),
+      () => progress.lastWrite !== earlierWrite && isWantedNode(progress.lastWrite?.from),
     );
   }
 

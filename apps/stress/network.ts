@@ -1,7 +1,8 @@
 // The network of a stress run in real time. It carries messages among the nodes and clients, and
 // loses, delays, duplicates, or holds back those between nodes, as nemesis.ts directs it.
 //
-// A message is identified by the line of the recording on which it was sent.
+// A message is identified by the line of the recording on which it was sent. The judge, which
+// checks that recording, also parses each message for us, and pairs replies with their requests.
 
 import type { Random } from '../../lib/cluster/random.ts';
 import type { RecordedMessage } from './judge/message.ts';
@@ -78,6 +79,7 @@ export class StressNetwork {
     const { from, to, body, code } = printed;
     const line = this.recorder.record({ type: 'send', from, to, body, code });
     this.lastLine = line;
+    // Recording the message has made the judge parse it.
     const { sent, request } = this.recorder.judge.inFlight.get(line) ?? {};
     if (!sent || this.recorder.isOver) return line;
 
@@ -141,11 +143,15 @@ export class StressNetwork {
     });
   }
 
+  /** The network's faults spare a client's request, and a message that a node sends to itself. */
   private isBetweenNodes({ sent: { from, to } }: Packet): boolean {
     return from !== to && this.nodes.all.has(from);
   }
 
-  /** A message waits for a node that is paused or starting. At a dead node, it is lost at once. */
+  /**
+   * False if the message must wait, because its receiver is paused or starting. A node that is down
+   * counts as ready, so that `deliver` drops the message at once.
+   */
   private isReceiverReady({ sent }: Packet): boolean {
     const state = this.nodes.all.get(sent.to)?.state;
     return state === 'up' || state === 'down';
@@ -190,8 +196,8 @@ export class StressNetwork {
 
     if (this.isBetweenNodes(packet)) {
       if (this.loses?.(packet)) return this.drop(packet);
-      const isExpected = this.trackCall(packet);
-      if (!isExpected) return this.drop(packet);
+      const callOutcome = this.trackCall(packet);
+      if (callOutcome === 'unexpected-reply') return this.drop(packet);
     }
     if (this.recorder.isOver) return this.drop(packet);
     this.recorder.record({ type: 'deliver', sent: sent.line });
@@ -200,24 +206,26 @@ export class StressNetwork {
   }
 
   /**
-   * Opens a call for a request, or closes one for a reply. Returns false for a reply that no RPC
-   * library would hand on: a second reply, or one to a call from before a restart.
+   * Opens a call for a request, or closes one for a reply. A reply is unexpected if no RPC library
+   * would hand it on: a second reply, or one to a call from before a restart.
    */
-  private trackCall({ sent, request }: Packet): boolean {
-    if (sent.inReplyTo === undefined || sent.inReplyTo === null) {
+  private trackCall({ sent, request }: Packet): 'request' | 'reply' | 'unexpected-reply' {
+    const isRequest = sent.inReplyTo === undefined || sent.inReplyTo === null;
+    if (isRequest) {
       const { open } = this.callsOf(sent.from);
       if (sent.id !== undefined) open.add(`${sent.to} ${JSON.stringify(sent.id)}`);
       const [oldest = ''] = open;
       if (open.size > maxOpenCalls) open.delete(oldest);
-      return true;
+      return 'request';
     }
 
     const { open, stale } = this.callsOf(sent.to);
     const call = `${sent.from} ${JSON.stringify(sent.inReplyTo)}`;
     open.delete(call);
-    if (stale.has(call) || (request && this.answered.has(request))) return false;
+    if (stale.has(call)) return 'unexpected-reply';
+    if (request && this.answered.has(request)) return 'unexpected-reply';
     if (request) this.answered.add(request);
-    return true;
+    return 'reply';
   }
 
   private callsOf(node: NodeId) {

@@ -164,8 +164,11 @@ export class StressNodes {
   /** Ends the run. `says` continues a sentence that begins with the node's name. */
   fail({ id, log }: StressNode, says: string): void {
     // Go prints the cause first, and then a long stack.
-    const cause = log.findLastIndex((line) => /^(panic|fatal error|\w*Error): /.test(line));
-    const lines = cause < 0 ? log.slice(-shownLogLines) : log.slice(cause, cause + shownLogLines);
+    const causeAt = log.findLastIndex((line) => /^(panic|fatal error|\w*Error): /.test(line));
+    const hasCause = causeAt >= 0;
+    const lines = hasCause
+      ? log.slice(causeAt, causeAt + shownLogLines)
+      : log.slice(-shownLogLines);
     const excerpt = lines.length === 0 ? '' : ` From its standard error:\n${lines.join('\n')}`;
     this.recorder.fail(`${id} ${says}${excerpt}`);
   }
@@ -189,9 +192,10 @@ export class StressNodes {
 
     const { dest: to, body } = message;
     const code = isLabLineList(message.code) ? message.code : undefined;
-    const report = to === reportAddress && { ...body, node: node.id };
+    const report = to === reportAddress ? { ...body, node: node.id } : undefined;
     if (isNodeReport(report)) {
-      // A node that applies its whole log again does not flood the network.
+      // A report is not counted as a message, or a node that applies its whole log again would seem
+      // to flood the network.
       node.messages--;
       this.recorder.record(report);
       return;
@@ -213,6 +217,7 @@ export class StressNodes {
     } else if (body.type === 'error') {
       this.fail(node, `answered init with ${text.slice(0, 2 * shownCharacters)}`);
     } else if (node.state === 'starting') {
+      // Any other answer to `init` counts as `init_ok`.
       node.state = 'up';
       const sent = this.recorder.record({ type: 'send', from: node.id, to, body });
       this.recorder.record({ type: 'deliver', sent });

@@ -53,7 +53,8 @@ export class StressRecorder {
    * the event is ignored, and the result is 0.
    */
   record(event: RecordedEvent): number {
-    // What a node logs about its mistake may come a little later.
+    // A finding ends the run, but what a node logs about its mistake may come a little later, and
+    // is still recorded.
     const isLateLog = this.judge.finding && event.type === 'stderr';
     if (this.isOver && !isLateLog) return 0;
     const timedEvent = { ms: this.ms, ...event };
@@ -63,6 +64,7 @@ export class StressRecorder {
     if (this.batch.length > maxBatchLength) this.flush();
 
     this.judge.see(timedEvent, line);
+    // `end` comes back here with an end event, and `isOver` is true once the judge has seen that.
     if (this.judge.finding && !this.isOver) this.end('proof');
     for (const waiter of this.waiters) if (this.isOver || waiter.isReady()) waiter.wake();
     return line;

@@ -101,7 +101,8 @@ export async function runRealTimeStress(settings: StressSettings): Promise<Stres
     if (!(error instanceof StressRunOverError)) throw error;
   } finally {
     clearInterval(ticker);
-    // This has no effect if the run has ended properly, because the first ending counts.
+    // Only the first ending of a run counts. So this failure is recorded only if an unexpected
+    // error has brought us here.
     recorder.fail('The run has ended with an error of raft-notebook.');
     if (recorder.judge.finding) await setTimeout(lateLogsMs);
     await nodes.stop();
@@ -115,6 +116,7 @@ export async function runRealTimeStress(settings: StressSettings): Promise<Stres
 
     phase = 'faults';
     const { electionFaults = faults } = settings;
+    // `electionsOnly.isShown` means that the program has turned out to have elections but no log.
     const chosenFaults = recorder.judge.electionsOnly.isShown ? electionFaults : faults;
     await new StressNemesis(context, chosenFaults).run(settings.seconds * 1000);
     phase = 'recovering';

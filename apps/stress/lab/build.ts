@@ -36,6 +36,10 @@ export function generateMainGo(raftImport: string, lab: Lab, runImport: string):
     .filter(isHarnessFile)
     .map(({ text }) => text.replace(/\/\/.*/g, ''))
     .join('');
+  const hasNoHarness = harness === '';
+  const asksBeforeInstall = hasNoHarness || harness.includes('.CondInstallSnapshot(');
+  // These words are in the error with which the harness rejects an index that is applied again.
+  const rejectsRepeats = harness.includes('expected index');
   return `package main
 
 import (
@@ -47,8 +51,8 @@ import (
 func main() {
 	adapter.Run(service.Lab{
 		Make:              raft.Make,
-		AsksBeforeInstall: ${harness === '' || harness.includes('.CondInstallSnapshot(')},
-		RejectsRepeats:    ${harness.includes('expected index')},
+		AsksBeforeInstall: ${asksBeforeInstall},
+		RejectsRepeats:    ${rejectsRepeats},
 	})
 }
 `;

@@ -2,6 +2,10 @@
 // rewrites its imports so that our adapter takes the place of the course's network, labrpc. The
 // adapter goes into adapter/, and each of the student's packages into a folder such as
 // student/0/raft.
+//
+// The copy is built for real time, or for virtual time, in which all servers share one process with
+// a simulated clock. A "service" is a later lab that builds on Raft, such as kvraft. The
+// "persister" is the course's stand-in for a disk, and the "tester" is its test harness.
 
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
@@ -13,7 +17,7 @@ import { instrumentGoSource } from './instrument.ts';
 import type { GoFile } from './source.ts';
 import { readGoFiles, hasPersister, isFolder, isHarnessFile } from './source.ts';
 
-/** The paths of the packages that the student's files get to import. */
+/** What kind of copy to make: the paths that replace some imports, and the extra files to copy. */
 export interface LabImports {
   readonly labrpc: string;
   readonly sync: string;
@@ -137,6 +141,7 @@ class PackageCopier {
   }
 
   private copyCourseFile(file: GoFile, target: string): void {
+    // The course's files keep Go's own package sync, and get our stand-in for package testing.
     const text = adaptGoFile(file, { ...this.imports, sync: 'sync' }, (path) =>
       path === 'testing' ? 'lab/adapter/virtual/testing' : this.copyImport(path, file),
     );
@@ -157,7 +162,9 @@ class PackageCopier {
 
   /** Copies the imported package if it is in the lab, and returns the path to import instead. */
   private copyImport(path: string, importer: GoFile): string {
-    if (/(^|\/)labrpc$/.test(path) && !this.imports.course) return this.imports.labrpc;
+    // The course's tests need the course's own labrpc, which is then copied like any package.
+    const runsCourseTests = this.imports.course !== undefined;
+    if (/(^|\/)labrpc$/.test(path) && !runsCourseTests) return this.imports.labrpc;
 
     const folder = resolveGoImport(path, dirname(importer.path), this.lab);
     if (folder === undefined) {
@@ -171,8 +178,8 @@ class PackageCopier {
 }
 
 /**
- * The persister is the course's stand-in for a disk. This method lets the adapter load and store
- * the two fields that it has had in every year.
+ * This method lets the adapter load and store the two fields that the persister has had in every
+ * year.
  */
 const persisterAccess = `
 func (ps *Persister) AdapterAccess(use func(state, snapshot *[]byte)) {

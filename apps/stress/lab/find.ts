@@ -33,7 +33,10 @@ const signsOfParts = [
   /\bSnapshotValid\s*[:=]|InstallSnapshot"/,
 ];
 
-/** Throws UsageError. */
+/**
+ * Tries, in this order, whether the folder is a service, has a Raft in or below it, or is a part of
+ * a service. Throws UsageError.
+ */
 export function findLab(folder: string): Lab {
   if (!isFolder(folder)) throw new UsageError(`There is no folder ${folder}.`);
   const top = realpathSync(folder);
@@ -114,6 +117,7 @@ function sortBestFirst(rafts: readonly string[], top: string): string[] {
       hasStandardName: Number(/^raft1?$/.test(basename(raft))),
       // The last lab in the path: `2d` for Lab2/Lab2D/raft. The copy in a later lab has the later
       // fixes, even if it is shorter.
+      // A path without a lab gives '', which ranks last.
       labNumber:
         relative(top, raft)
           .toLowerCase()

@@ -19,6 +19,7 @@ export interface GoVersions {
 export async function readGoVersions(lab: Lab, into: string): Promise<GoVersions> {
   const version = await runGo(into, 'version');
   if (!version.ok) throw new UsageError(`Go does not run: ${version.output.trim()}`);
+  // If the output names no release, we assume Go 1.22.
   const installed = Number(/go1\.(\d+)/.exec(version.output)?.[1] ?? 22);
   // Without a go.mod, Go gives a program the language of 1.21.
   const wanted = Number(/^go\s+1\.(\d+)/m.exec(lab.goMod?.text ?? '')?.[1] ?? 21);
@@ -54,13 +55,18 @@ export async function compileLab(
 const failedDownload =
   /GOPROXY=off|cannot find module providing|unrecognized import path|: (Get "|reading (https?|file):|git ls-remote)/;
 
+/** Throws UsageError if the output of a failed build shows that a download has failed. */
 function refuseMissingModules(output: string, into: string): void {
   const failures = output
     .split('\n')
     .filter((line) => failedDownload.test(line))
     .join('\n');
-  // The compiler's errors come under a line like `# lab/student/0/raft`, and may quote anything.
-  if (failures === '' || /^# /m.test(output)) return;
+  if (failures === '') return;
+
+  // The compiler's errors come under a line like `# lab/student/0/raft`. They may quote anything,
+  // even words that look like a failed download.
+  const hasCompilerErrors = /^# /m.test(output);
+  if (hasCompilerErrors) return;
 
   // Go names a module as in ` module example.com/x: ` or ` example.com/x@v1.2.0`.
   const named = [...failures.matchAll(/ (?:package|module) (\S+): | ([^\s:]+)@v\d/g)];

@@ -25,6 +25,7 @@ export const rewriteGoImports = (text: string, change: (path: string) => string)
 
 export function listGoImports({ text }: GoFile): string[] {
   const paths: string[] = [];
+  // The rewrite serves only to visit each path.
   rewriteGoImports(text, (path) => {
     paths.push(path);
     return path;
@@ -69,7 +70,8 @@ function guessImportedFolder(path: string, from: string): string | undefined {
   // `6.824/labrpc`, `6.824/src/labrpc`, and `labgob` are the course's packages, not libraries.
   // Return where the folder belongs, so that the caller can report it as missing.
   const coursePackage = /^(?:6\.\d+\/(?:src\/)?|(?=labgob$))(.+)/.exec(path)?.[1];
-  return coursePackage && join(dirname(from), coursePackage);
+  if (coursePackage === undefined) return undefined;
+  return join(dirname(from), coursePackage);
 }
 
 /**
@@ -79,6 +81,7 @@ function guessImportedFolder(path: string, from: string): string | undefined {
 export function listImportedPackages(files: readonly GoFile[], module: GoModule): string[] {
   const folders = new Set<string>();
   const queue = [...files];
+  // The loop also visits the files that it appends to the queue.
   for (const file of queue) {
     for (const path of listGoImports(file)) {
       const folder = resolveGoImport(path, dirname(file.path), module);

@@ -63,6 +63,7 @@ const watchedFunctions = [
   /^func\s*\(([A-Za-z]\w*) \*\w+\)\s*Snapshot\(\w+ int, \w+ \[\]byte\)\s*\{/gm,
 ];
 
+/** Inserts `Enter` at the start of each watched function, and `Note` before each way out. */
 function listExitMarks(code: string): Insertion[] {
   return watchedFunctions
     .flatMap((pattern) => [...code.matchAll(pattern)])
@@ -100,6 +101,7 @@ function listReturnOffsets(code: string, start: number, end: number): number[] {
     // `struct{}` among its results. A function type has no body.
     const results = findClosingBracket(code, word.lastIndex - 1) + 1;
     const body = /^(?:(?:interface|struct)\s*\{\}|[^{\n;])*\{/.exec(code.slice(results, end));
+    // Moving `lastIndex` makes the search continue after the literal.
     if (body) word.lastIndex = findClosingBracket(code, results + body[0].length - 1);
   }
   return found;
@@ -147,6 +149,8 @@ function listAssignmentMarks(code: string): Insertion[] {
     return [...method[0].matchAll(statement)].flatMap((found): Insertion[] => {
       const field = found[1]?.split(/, */).find((each) => logOrVote.test(each));
       const start = method.index + found.index;
+      // A statement with an unclosed bracket continues on the next line. If we put it in
+      // parentheses, ours match each other only if its own brackets are balanced.
       const hasBalancedBrackets = findClosingBracket(`(${found[0]})`, 0) === found[0].length + 1;
       if (field === undefined || !hasBalancedBrackets) return [];
       return [

@@ -69,7 +69,10 @@ const groupNetworkHooks = [
   hook('func MakeService', /^func MakeService\((\w+) .*Service \{/, '$& course.Serve($1);'),
 ];
 
-/** A server whose persister is no copy belongs to a new group, even if it has an old name. */
+/**
+ * The tester restarts a server with a copy of its persister. So reporting the copies tells a
+ * restart from a server of a new group that reuses an old name.
+ */
 const copyHook = hook(
   'the method Copy',
   /^(func \((\w+) \*Persister\) Copy\(\)) \*Persister \{/,
@@ -124,18 +127,20 @@ function requireHooks(hooks: readonly Hook[], files: readonly GoFile[]): readonl
 }
 
 /**
- * Returns all hooks for applyCh, or none: with some reports missing, a correct Raft would seem to
- * skip entries.
+ * Returns all hooks for applyCh, the channel on which Raft delivers committed entries, or none:
+ * with some reports missing, a correct Raft would seem to skip entries.
  */
 function chooseApplyHooks(tester: readonly GoFile[]): readonly Hook[] {
   const code = tester.map(({ text }) => text.replace(/\/\/.*/g, '')).join('');
-  const hooks = code.includes('SnapshotValid')
-    ? [
-        commandHook,
-        snapshotHook,
-        code.includes('.CondInstallSnapshot(') ? askedInstallHook : installHook,
-      ]
-    : [commandHook];
+  const hooks = [commandHook];
+  const knowsSnapshots = code.includes('SnapshotValid');
+  if (knowsSnapshots) {
+    // In some years, the tester asks Raft before it installs a snapshot.
+    const asksBeforeInstall = code.includes('.CondInstallSnapshot(');
+    hooks.push(snapshotHook, asksBeforeInstall ? askedInstallHook : installHook);
+  }
+
+  // Every read of the channel must be a loop of the form that `commandHook` matches.
   const channelReads = code.match(/\brange applyCh\b|<-\s*applyCh\b/g)?.length;
   const isEachHooked = channelReads === code.match(commandHook.at)?.length;
   return isEachHooked && hooks.every((each) => matchesAny(each, tester)) ? hooks : [];
@@ -214,7 +219,8 @@ export function buildCourseHooks({
   );
 
   const hookedFiles: HookedFiles[] = [];
-  if (launcher.length > 0) {
+  const startsProcesses = launcher.length > 0;
+  if (startsProcesses) {
     hookedFiles.push(...listLauncherHooks(network, launcher));
   } else {
     hookedFiles.push([network, requireHooks(networkHooks, network)]);
@@ -237,7 +243,8 @@ function addHooks({ path, text }: GoFile, hookedFiles: readonly HookedFiles[]): 
   }
 
   // Go rejects an import that is not used.
-  const hasNewCalls = hooked.split('course.').length !== text.split('course.').length;
+  const countCalls = (code: string) => code.split('course.').length - 1;
+  const hasNewCalls = countCalls(hooked) !== countCalls(text);
   if (!hasNewCalls) return hooked;
   return hooked.replace(/^package \w+/m, '$&; import "lab/adapter/virtual/course"');
 }

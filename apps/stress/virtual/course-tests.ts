@@ -72,7 +72,9 @@ export async function buildCourseTests(
   }
   const tests = selectTests(allTests, pattern, service === undefined ? laterLabAdvice : '');
 
+  // The tester of 2026 starts a program for each server. For earlier years, this list is empty.
   const programs = readTesterPrograms([...tester, ...testFiles], lab);
+  // These are the course's simulated network, its stand-in for a disk, and its other helpers.
   const { network, persister, shared } =
     service === undefined
       ? findRaftTesterFiles(lab, tester)
@@ -90,6 +92,7 @@ export async function buildCourseTests(
     launcher: findLauncherFiles(shared),
   });
   const files = [...network, ...shared, ...persister, ...tester, ...testFiles];
+  // A file can be in several of those lists, and must be copied once.
   const filesByPath = new Map(files.map((file) => [file.path, file]));
   const course = [...filesByPath.values()].map((file) => ({
     path: file.path,
@@ -105,6 +108,7 @@ export async function buildCourseTests(
   // These are the fields of the Go struct course.Tester.
   const settings = {
     WatchesApplyCh: watchesApplyCh,
+    // These words are in the error with which the tester rejects an index that is applied again.
     RejectsRepeats: joinWithoutComments(tester).includes('expected index'),
     IsService: isService,
     LimitSeconds: parseTestLimitSeconds([...tester, ...shared]),

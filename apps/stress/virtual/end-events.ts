@@ -35,7 +35,10 @@ const allAsleep = 'fatal error: all goroutines are asleep';
 const passThroughFunctions =
   /^lab\/adapter\/virtual\/(sync\.|sim\.(exiting|printStacks|Take|Await)$)/;
 
-/** Go's own frames don't count: a panic in them comes from whoever has called them. */
+/**
+ * The innermost frame of the lab or the adapter is to blame. Go's own frames don't count, because a
+ * panic in them comes from their caller. If no frame is left, we take the blame.
+ */
 function hasFailedInOurCode({ frames }: Goroutine): boolean {
   const innermost = frames.find(
     (frame) =>
@@ -90,7 +93,12 @@ export function diagnoseLabCrash(traceback: Traceback): EndEvent {
   };
 }
 
-/** For a program that the watchdog has stopped. */
+/**
+ * For a program that the watchdog has stopped. The alarm's `cause` is 'cpu' for too much computing,
+ * 'allocation' for a sudden growth of memory, or 'memory' for a gradual one. `sinceMs` is the
+ * virtual time at which the watchdog last saw the clock advance. The student is blamed for a
+ * "spin", an endless loop, only if the clock stood still and the stacks show a suspect.
+ */
 export function diagnoseWatchdogAlarm(
   { cause, sinceMs }: WatchdogAlarm,
   traceback: Traceback | undefined,
@@ -113,7 +121,9 @@ export function diagnoseWatchdogAlarm(
   // The clock may have moved without an event, which only the time in the traceback reveals. If it
   // has kept up with the CPU time, the program was not spinning.
   const hasClockMoved = ms - sinceMs > maxCpuPerStepMs;
-  if (cause === 'memory' || (cause === 'allocation' && hasClockMoved)) {
+  // Growth that looked sudden to the watchdog was gradual if the clock has moved after all.
+  const hasGrownGradually = cause === 'memory' || (cause === 'allocation' && hasClockMoved);
+  if (hasGrownGradually) {
     const advice =
       sinceMs < longRunMs
         ? 'Look for goroutines that never end, and for data that only grows.'

@@ -82,8 +82,9 @@ export class LabProcess {
       this.exitReason = `could not be started: ${message}`;
     });
     child.on('exit', (code, signal) => {
-      // If we have killed it for being idle, that reason stays.
-      if (this.idle.polls <= maxIdlePolls) {
+      // When `poll` kills an idle program, it sets a more telling reason, which must stay.
+      const wasKilledForIdling = this.idle.polls > maxIdlePolls;
+      if (!wasKilledForIdling) {
         this.exitReason = signal
           ? `was ended by ${signal}`
           : `has ended by itself, with exit code ${code}`;
@@ -95,6 +96,7 @@ export class LabProcess {
     this.pollTimer = setInterval(() => this.poll(now()), pollMs);
   }
 
+  /** Null if the process has not started, is still running, or was ended by a signal. */
   get exitCode(): number | null {
     return this.child.pid === undefined ? null : this.child.exitCode;
   }
@@ -122,6 +124,7 @@ export class LabProcess {
     if (!usage) return;
 
     if (this.quit) {
+      // Go is printing its stacks. Kill it once we have more than we would parse, or time is up.
       this.quit = { ...this.quit, polls: this.quit.polls + 1 };
       const hasPrintedEnough =
         this.output.length - this.quit.outputLength > maxStacksLength + 10_000;

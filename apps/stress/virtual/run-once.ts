@@ -102,6 +102,8 @@ export async function runInVirtualTime(
 ): Promise<VirtualRun> {
   const file = job.recording === undefined ? undefined : openSync(job.recording, 'w');
   const groups = new GroupJudges(job.header);
+  // A run may have several Raft clusters, or groups, and each group has its own judge. The main
+  // judge gets the events that name no group.
   const judge = groups.main;
   let lineNumber = 1;
   /** The virtual time that the program has reached. */
@@ -134,7 +136,9 @@ export async function runInVirtualTime(
     signal?.removeEventListener('abort', interrupt);
     await lab.remove();
   }
-  const exitCode = forcedEnd || lab.alarm ? null : lab.exitCode;
+  // `lab.alarm` is set if the watchdog has stopped the program for its use of CPU or memory.
+  const wasStopped = forcedEnd !== undefined || lab.alarm !== undefined;
+  const exitCode = wasStopped ? null : lab.exitCode;
   return { judge: groups.shown, exitCode, output: lab.output.text };
 
   /** While the disk or the judge is behind, the pipe fills up, and the program waits. */
@@ -177,7 +181,8 @@ export async function runInVirtualTime(
     // After a proof, only what the servers log in the next moments is worth recording.
     const { finding } = judge;
     if (finding && !job.continuesAfterProof) {
-      if (file === undefined || event.ms > finding.ms + lateLogsMs) {
+      const isRecorded = file !== undefined;
+      if (!isRecorded || event.ms > finding.ms + lateLogsMs) {
         stop({ type: 'end', reason: 'proof' });
         return 'skip';
       }
@@ -208,7 +213,9 @@ export async function runInVirtualTime(
 
     const traceback = parseGoTraceback(lab.output.text);
     if (reportedEnd) {
-      if (!traceback || lab.alarm) return reportedEnd;
+      if (!traceback) return reportedEnd;
+      // After an alarm, the stacks may be those that the watchdog has asked for.
+      if (lab.alarm) return reportedEnd;
       // `failure` is set if one of the course's tests has failed.
       const listStacks = reportedEnd.failure ? listStuckTestStacks : listWaitingStacks;
       return { ...reportedEnd, stacks: listStacks(traceback.goroutines, traceback.isComplete) };

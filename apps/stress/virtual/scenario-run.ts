@@ -79,6 +79,8 @@ export function runLabScenario(
 
 export function summarizeScenarioRun(plan: VirtualRunPlan, run: VirtualRun): ScenarioOutcome {
   const { finding, electionsOnly, applies, slowness } = run.judge;
+  // With true, the advice would be for a cluster that did not serve at the end.
+  const isDown = false;
   return {
     ...summarizeVirtualRun(run),
     plan,
@@ -86,7 +88,7 @@ export function summarizeScenarioRun(plan: VirtualRunPlan, run: VirtualRun): Sce
     hasOnlyElections: electionsOnly.isShown,
     entries: applies.entries,
     snapshots: applies.snapshots,
-    advice: finding ? [] : slowness.advice(false),
+    advice: finding ? [] : slowness.advice(isDown),
   };
 }
 

@@ -82,6 +82,7 @@ export class SeedSearchTally {
       this.advice.set(first.topic, { ...known, runs: known.runs + 1 });
     }
 
+    // The reason is 'done' if the run has reached its planned end.
     const isDone = ending?.reason === 'done';
     this.unfinishedInARow = isDone ? 0 : this.unfinishedInARow + 1;
     if (verdict !== 'undecided') return;
@@ -91,6 +92,7 @@ export class SeedSearchTally {
     this.firstUndecided ??= outcome;
   }
 
+  /** A search stops at its first failure, so only the last run can be one. */
   get failure(): ScenarioOutcome | undefined {
     return this.last?.verdict === 'broken' ? this.last : undefined;
   }
@@ -103,7 +105,7 @@ export class SeedSearchTally {
     return this.runs < this.planned && !this.failure && !this.isHopeless;
   }
 
-  /** The run that the report is about. */
+  /** The run that the report is about: the failure, else an undecided run, else the last run. */
   get shown(): ScenarioOutcome | undefined {
     return this.failure ?? this.firstUndecided ?? this.last;
   }
@@ -124,6 +126,8 @@ export async function searchLabSeeds(
 ): Promise<SeedSearchTally> {
   const tally = new SeedSearchTally();
   tally.planned = runs;
+
+  // The first run may show that the lab has no log. Then the search starts over with these faults.
   let replacementFaults: readonly Fault[] | undefined;
   for await (const outcome of tryPlans(generateSeededPlans(plan, runs))) {
     if (tally.runs === 0 && outcome.hasOnlyElections && electionFaults) {

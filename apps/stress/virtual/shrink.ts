@@ -27,7 +27,10 @@ const fewMessages = 10_000;
 /** The smallest cluster that survives the loss of a node. */
 const fewNodes = 3;
 
-/** To tell a spin from slow work, the watchdog waits for seconds in each run. */
+/**
+ * A run that ends in a 'spin' (an endless loop) or in 'trouble' (without a verdict) can take
+ * seconds of CPU, however few messages it has, because it is stopped only at a limit.
+ */
 const isCostly = ({ ending }: ScenarioOutcome) =>
   ending?.reason === 'spin' || ending?.reason === 'trouble';
 
@@ -44,6 +47,7 @@ export async function shrinkFailingPlan(
   onProgress?: (best: ScenarioOutcome) => void,
 ): Promise<ScenarioOutcome> {
   let best = original;
+  // A costly failure gets no budget, because each run that repeats it would be as slow.
   let remainingMessages = isCostly(original) ? 0 : budgetMessages;
 
   /**
@@ -74,6 +78,7 @@ export async function shrinkFailingPlan(
     while (true) {
       const seconds = Math.floor(endPlanAtFailure(best).seconds / 2);
       if (seconds === 0) return;
+      // The deadline demands a strictly earlier failure, so this loop ends.
       const failsSooner = await tryChange({ seconds }, best.ms - 1);
       if (!failsSooner) return;
     }

@@ -58,13 +58,15 @@ const waits: readonly (readonly [RegExp, string])[] = [
   [/^runnable/, 'only for a turn to run'],
 ];
 
+/** Completes "waits …". A goroutine has `awaited` only while it waits for a lock. */
 export function describeGoroutineWait({ state, frames, awaited }: Goroutine): string {
   if (awaited) return 'for a lock';
+  // The frames are listed from the innermost, so the student's callees come before their caller.
   const calledByStudent = frames.slice(0, frames.findIndex(isStudentFrame));
   if (calledByStudent.some(({ name }) => name.endsWith('(*ClientEnd).Call'))) {
     return 'for an RPC to return';
   }
-  // Our lock sleeps to stall a goroutine.
+  // Our lock may sleep on purpose to expose races, which is no wait of the student's making.
   if (calledByStudent.some(({ name }) => name.endsWith('sim.BeforeLock'))) {
     return 'only for a turn to run';
   }
@@ -157,16 +159,19 @@ export function listWaitingStacks(
   // of the goroutines that wait for it.
   const locks = new Map<string, readonly [AwaitedLock, Goroutine]>();
   for (const each of living) {
+    // The holder is a goroutine's ID, or 0 if it is unknown.
     if (each.awaited?.holder) {
       locks.set(`${each.awaited.holder} ${each.awaited.heldMs}`, [each.awaited, each]);
     }
   }
   const holders = new Set([...locks.values()].map(([{ holder }]) => holder));
 
+  // Groups that wait for a lock sort first.
   const rank = ([first]: readonly Goroutine[]) => (first?.awaited ? 0 : 1);
   // Beside a lock that is never released, those who sleep or wait for a reply are noise.
+  const hasContestedLock = locks.size > 0;
   const isRelevant = (each: Goroutine) =>
-    locks.size === 0 || each.awaited !== undefined || each.state.startsWith('chan send');
+    !hasContestedLock || each.awaited !== undefined || each.state.startsWith('chan send');
   const groups = groupByWait(living.filter((each) => !holders.has(each.id) && isRelevant(each)));
   return [
     ...[...locks.values()].flatMap(([lock, waiter]) => buildHolderStacks(lock, waiter, goroutines)),

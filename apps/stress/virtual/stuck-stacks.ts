@@ -27,6 +27,7 @@ const isRaftFrame = ({ name }: GoFrame) => /^lab\/.*\/raft\w*\./.test(name);
 const studentFramesOf = ({ frames }: Goroutine) =>
   frames.filter((frame) => isStudentFrame(frame) && !isTesterFrame(frame));
 
+/** `awaited` is the lock that a goroutine waits for, and `idleMs` is the time since it last ran. */
 const isBlocked = ({ awaited, state, idleMs }: Goroutine) =>
   idleMs >= minBlockedMs && (awaited !== undefined || state.startsWith('chan send'));
 
@@ -34,8 +35,13 @@ const isBlocked = ({ awaited, state, idleMs }: Goroutine) =>
  * Raft's timers and calls go on in any run, and the judge has watched them. So a goroutine that is
  * only in Raft's code matters only if it is blocked.
  */
-const isRelevant = (each: Goroutine) =>
-  isBlocked(each) ? studentFramesOf(each).length > 0 : !studentFramesOf(each).every(isRaftFrame);
+function isRelevant(goroutine: Goroutine): boolean {
+  const studentFrames = studentFramesOf(goroutine);
+  if (studentFrames.length === 0) return false;
+
+  const isOnlyInRaft = studentFrames.every(isRaftFrame);
+  return !isOnlyInRaft || isBlocked(goroutine);
+}
 
 /** Lists the test first, then its clients, and then the servers' goroutines (see `rankOf`). */
 export function listStuckTestStacks(

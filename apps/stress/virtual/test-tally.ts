@@ -20,7 +20,10 @@ interface Group {
   runs: number;
 }
 
-/** The run could not be finished. A busy loop stops virtual time, but may well pass `go test`. */
+/**
+ * The run could not be finished: 'trouble' is any end without a verdict, and 'spin' is a busy loop,
+ * which stops virtual time, but may well pass `go test`.
+ */
 const isUndecided = ({ ending }: CourseTestOutcome) =>
   ending?.reason === 'trouble' || ending?.reason === 'spin';
 const isPassed = ({ ending }: CourseTestOutcome) => ending?.reason === 'done' && !ending.failure;
@@ -45,6 +48,7 @@ const signsOfInterest = [
 const scoreInterest = (outcome: CourseTestOutcome) =>
   signsOfInterest.reduce((sum, has) => 2 * sum + Number(has(outcome)), 0);
 
+/** Prefers the tester's verdict, then the reason for an early end, then the judge's finding. */
 function describeOutcome({ ending, wrong }: CourseTestOutcome): string {
   if (ending?.reason === 'done') return `tester: ${ending.failure?.words ?? 'passed'}`;
   return ending?.says ?? wrong ?? 'The run was stopped.';
@@ -55,7 +59,10 @@ function findFailureLocation({ ending }: CourseTestOutcome): string {
   const frame = ending?.reason === 'panic' ? ending.stacks?.[0]?.frames[0] : undefined;
   if (frame) return `${basename(frame.file)}:${frame.line}`;
   const lines = ending?.failure?.lines.split(', ') ?? [];
-  return lines.find((line) => line.includes('_test.go')) ?? lines[0] ?? '';
+  // The lines are a call stack. The test's own line says more than that of a helper.
+  const lineInTest = lines.find((line) => line.includes('_test.go'));
+  const [innermostLine = ''] = lines;
+  return lineInTest ?? innermostLine;
 }
 
 /**
@@ -74,6 +81,7 @@ const countRuns = (
 const shownCharacters = 160;
 
 export class CourseTestTally {
+  /** The most rules that the judge could check in any one run. */
   private rules = 0;
   private last: CourseTestJob | undefined;
   private readonly byKind = new Map<string, Group>();

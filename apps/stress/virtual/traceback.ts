@@ -53,6 +53,7 @@ const nsPerMs = 1e6;
 /** Undefined if the output has no stacks. */
 export function parseGoTraceback(output: string): Traceback | undefined {
   const [before = '', ...labeled] = output.split(/^sim (?=nowNs=\d+ )/m);
+  // The split leaves each piece starting with `nowNs=…`, so its first number is the time.
   const nowNs = /\d+/.exec(labeled[0] ?? '')?.[0];
   if (nowNs === undefined) return undefined;
 

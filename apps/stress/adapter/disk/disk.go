@@ -128,6 +128,7 @@ func Flush() error {
 	byteOrder.PutUint32(data[stateLengthOffset:], uint32(len(state)))
 	byteOrder.PutUint32(data[snapshotLengthOffset:], uint32(len(snapshot)))
 	byteOrder.PutUint32(data, crc32.ChecksumIEEE(data[versionOffset:]))
+	// Even and odd versions have their own file, so this never overwrites the previous version.
 	_, err := files[version%2].WriteAt(data, 0)
 	return err
 }

@@ -67,6 +67,7 @@ func (e *ClientEnd) Call(name string, args interface{}, reply interface{}) bool 
 func callNode(peer, method string, args, reply interface{}) bool {
 	request := encode(method, args)
 	answer := make(chan []byte, 1)
+	// A server's call to itself is handled right here, without a message.
 	if peer == wire.Self {
 		go func() {
 			reply, _ := handle(method, request)
@@ -140,6 +141,7 @@ func bodyOf(name string, data []byte, valueType reflect.Type) wire.Body {
 	shown := view(sent)
 	body, ok := shown.(wire.Body)
 	if !ok {
+		// A value that is no JSON object, such as a number, needs a field name.
 		body = wire.Body{"Value": shown}
 	}
 	body["type"], body["gob"] = name, data

@@ -22,7 +22,8 @@ type Assignment struct {
 	before int
 }
 
-// Assigns is called before an assignment to a field. It tracks integers and nonempty logs.
+// Assigns is called before an assignment to a field. It tracks an integer, which is taken for the
+// vote, and a nonempty log. It tracks nothing unless IsOn, which is set if the recording is kept.
 func Assigns(name string, pointer any) *Assignment {
 	if !IsOn {
 		return nil
@@ -46,6 +47,7 @@ func (a *Assignment) Done() {
 	if a == nil {
 		return
 	}
+	// A life is one server from a start to the next crash.
 	life := sim.Current()
 	if life == nil || life.Dead {
 		return // The goroutine belongs to no running server.
@@ -58,7 +60,8 @@ func (a *Assignment) Done() {
 		return
 	}
 
-	// The result of callers is cached, so it must not be changed in place.
+	// code lists the student's lines that led here, starting with the assignment. The nil leaves out
+	// the lines that started this goroutine. The list is cached, so we change a copy.
 	code := slices.Clone(callers(nil))
 	if len(code) > 0 {
 		code[0].Does = "assign"

@@ -38,10 +38,12 @@ var (
 	// the entries have changed since the latest cut, they have changed after all of them.
 	cuts, olderCuts = map[span]cut{}, map[span]cut{}
 	keptEntries     int
-	isEntryType     = map[reflect.Type]bool{}
+	isEntryType     = map[reflect.Type]bool{} // A cache for hasEntries.
 )
 
 func init() {
+	// This setup serves Callers in lines.go. If the recording is kept (IsOn), our patched runtime
+	// notes the stack at each go statement, as the new goroutine's Origin.
 	runtime.SimNotesOrigins = IsOn
 	creatorStack = func() []uintptr { return runtime.SimSelf().Origin[:] }
 }

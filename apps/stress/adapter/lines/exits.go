@@ -4,6 +4,9 @@
 //	exit := lines.Enter(reply)
 //	if args.Term < rf.currentTerm { exit.Note("return"); return }
 //	exit.Note("end")
+//
+// The adapter calls that function through Leaving, which sets up an Exit. Enter picks the Exit up,
+// Note fills it in, and Leaving returns its line. All of this is skipped unless IsOn.
 
 package lines
 
@@ -36,7 +39,7 @@ func Leaving(key interface{}, call func()) []Location {
 	delete(exits, key)
 	mu.Unlock()
 
-	if exit.does == "" {
+	if exit.does == "" { // Note was not called.
 		return nil
 	}
 	frame, _ := runtime.CallersFrames(exit.address[:]).Next()

@@ -98,6 +98,7 @@ func (s stack) locations() []Location {
 		}
 	}
 
+	// A thin wrapper says nothing about why a message was sent, so drop it if another line remains.
 	if len(currentFrames) > 0 && len(locations) > 1 && isThinWrapper(currentFrames[0]) {
 		locations = locations[1:]
 	}

@@ -41,6 +41,7 @@ func Run(lab service.Lab) {
 		switch m.Type() {
 		case "init":
 			var names []string
+			// Only the first valid init counts. Get stores the field, so this also sets wire.Self.
 			if wire.Self == "" && m.Get("node_ids", &names) && m.Get("node_id", &wire.Self) {
 				m.Reply(wire.Body{"type": "init_ok"})
 				go start(lab, store, names)

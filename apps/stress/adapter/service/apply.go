@@ -36,10 +36,11 @@ type applyMsg struct {
 
 // boot restores the snapshot with which the server starts. Without a snapshot, it reports index 0.
 func (s *Service) boot(snapshot []byte) {
-	takenAt := new(int)
+	takenAt := new(int) // This is a pointer because nil stands for an unreadable snapshot.
 	if len(snapshot) > 0 {
 		takenAt = s.restore(snapshot)
 	}
+	// "isStrict" tells the judge that this year's tester forbids applying an index again.
 	s.host.Report("boot", "takenAt", takenAt, "isStrict", s.lab.RejectsRepeats)
 }
 
@@ -110,6 +111,7 @@ func (s *Service) takeSnapshot() {
 // install replaces the store with a snapshot from Raft. As in the course's tester, an older
 // snapshot rolls the store back, and Raft must go on from there.
 func (s *Service) install(m applyMsg) {
+	// In some years of the course, Raft may refuse the snapshot through CondInstallSnapshot.
 	if s.lab.AsksBeforeInstall {
 		if rf, ok := s.Raft().(installer); ok && !rf.CondInstallSnapshot(m.SnapshotTerm, m.SnapshotIndex, m.Snapshot) {
 			return

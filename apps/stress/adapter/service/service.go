@@ -102,5 +102,6 @@ func (s *Service) propose(c Command) (isLeader bool) {
 		!reflect.TypeOf(c).AssignableTo(method.Type().In(0)) {
 		wire.Fail("Raft must have Start(command interface{}) (int, int, bool), as in the course's skeleton.")
 	}
+	// The results are the index, the term, and isLeader.
 	return method.Call([]reflect.Value{reflect.ValueOf(c)})[2].Bool()
 }

@@ -108,7 +108,7 @@ func (s store) execute(c Command) wire.Body {
 		return failure(keyDoesNotExist, "no such key")
 	case c.Op == "read":
 		return wire.Body{"type": "read_ok", "value": value}
-	case value != c.From:
+	case value != c.From: // From here on, the command is a compare-and-set.
 		return failure(preconditionFailed, fmt.Sprintf("expected %d, but found %d", c.From, value))
 	}
 	s[c.Key] = c.To

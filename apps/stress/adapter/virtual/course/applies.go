@@ -2,7 +2,8 @@
 
 // Records what passes between a Raft and the course's tester: applied commands, and snapshots that
 // are taken or installed (see NodeReport in apps/stress/judge/recording.ts). The hooks identify a
-// server by its apply channel. A server is watched as long as its events belong in the recording.
+// server by its apply channel, through the map owners, which gives nil for an unknown channel. A
+// server is watched as long as its events belong in the recording, and a nil server never is.
 
 package course
 
@@ -31,6 +32,7 @@ func (s *server) report(kind string, fields ...any) {
 func (s *server) boot() {
 	var at any = 0
 	if snapshot := s.persister.ReadSnapshot(); len(snapshot) > 0 {
+		// s.snapshots has the index at which this server last took or installed these bytes.
 		at = findSnapshotIndex(snapshot, s.snapshots[string(snapshot)])
 	}
 	s.report("boot", "takenAt", at, "isStrict", tester.RejectsRepeats)
@@ -80,6 +82,7 @@ func Snapshot(applyCh any, index int, snapshot []byte, call func()) {
 	}
 
 	var exit []lines.Location
+	// Run the call as this server's code, and note the line at which Raft's Snapshot returns.
 	s.within(func() { exit = lines.Leaving(raftOf(s), call) })
 	if s.isWatched() && len(s.persister.ReadSnapshot()) > 0 {
 		s.report("compact", append(lines.Fields(exit), "index", index)...)

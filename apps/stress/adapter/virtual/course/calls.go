@@ -80,6 +80,8 @@ func upTo(longest time.Duration) time.Duration {
 func (c *Call) Handle(receiver, reply any, handler func()) {
 	s := owners[receiver]
 	if c == nil {
+		// The call is not recorded. If the lab is a service on top of Raft, the call first waits for
+		// the simulated load (see load.go). within runs the handler as the code of server s.
 		if tester.IsService {
 			runServiceHandler(func() { s.within(handler) })
 		} else {
@@ -88,8 +90,9 @@ func (c *Call) Handle(receiver, reply any, handler func()) {
 		return
 	}
 
-	// The sender had crashed. The tester disconnects a server before it crashes it, but if a call
-	// still got through, the recording could not explain its effect.
+	// A request without a line comes from a crashed server, and is ignored. The tester disconnects a
+	// server before it crashes it, but if a call still got through, the recording could not explain
+	// its effect.
 	if c.requestLine == 0 {
 		return
 	}
@@ -119,6 +122,8 @@ func (c *Call) Return(ok bool) bool {
 		return ok && c.requestLine != 0
 	}
 
+	// Record the fate of the message that is still on its way: the reply if one was sent, or else a
+	// request that never reached its handler.
 	if c.replyLine != 0 {
 		c.recordOutcome(ok && c.from.isWatched(), c.replyLine)
 	} else if c.requestLine != 0 && !c.hasArrived {

@@ -59,8 +59,9 @@ func TestName() string { return arguments[1] }
 func Run(description Tester, test func()) {
 	tester, sim.OmitsCommands = description, description.IsService
 	if tester.IsService {
-		BeginLimit()
-		// Only Rafts make events, and all of them may be down or stuck.
+		BeginLimit() // This starts the test's time limit; see stuck.go.
+		// The parent process tells from our output that the clock moves. Only Rafts make events, and
+		// all of them may be down or stuck, so also write the time regularly.
 		go sim.KeepShowingClock()
 		// The tests call the student's clerks, whose prints and stacks must not be lost.
 		sim.NewLife("tester").Run(test)
@@ -95,6 +96,8 @@ func MoveClock() { runtime.SimSpendTurn() }
 // Skip ends the run without a verdict.
 func Skip(why string) { sim.End("trouble", strings.TrimSpace("The test has skipped itself. "+why)) }
 
+// end records the last event, with these alternating names and values, and exits. The reason "done"
+// means that the test has reached a verdict, which may be a failure.
 func end(fields ...any) {
 	hasEnded = true
 	sim.Record("end", append([]any{"reason", "done"}, fields...)...)

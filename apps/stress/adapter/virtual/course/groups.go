@@ -51,7 +51,8 @@ func groupFor(names []string, me int, isRestart bool) *group {
 
 	previous := groups[names[0]]
 	if previous != nil && len(previous.servers) == len(names) {
-		// A member has persisted state if, and only if, it has run in this group before.
+		// The server belongs to the previous group in two cases: it restarts there with its state, or
+		// it starts there for the first time, without state.
 		hasRunBefore := previous.servers[me] != nil
 		if isRestart == hasRunBefore {
 			return previous
@@ -89,6 +90,7 @@ func onlyGroup(size, me int) *group {
 	}
 
 	if g := groups[""]; g != nil {
+		// If server me is still running (watched), this start can't be its restart.
 		isSameCluster := len(g.servers) == size && !g.servers[me].isWatched()
 		if isSameCluster {
 			return g

@@ -69,6 +69,7 @@ func runServiceHandler(handler func()) {
 	share := min(work-load.work, time.Duration(load.clerksCalling)*longestShare)
 	now := sim.Now()
 	load.work = work
+	// The machine starts on this share when it is next free, and the backlog is capped.
 	load.doneAt = min(max(load.doneAt, now)+share, now+longestBacklog)
 
 	time.Sleep(min(backlog(), longestWait) + upTo(longestCall))

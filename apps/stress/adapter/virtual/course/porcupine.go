@@ -44,6 +44,7 @@ func Equal(a, b any) bool {
 	return a == b
 }
 
+// spend charges virtual time by sleeping. After the test has ended (hasEnded), it charges nothing.
 func spend(cost time.Duration) {
 	pendingCost += cost
 	if pendingCost < shortestSleep || hasEnded {

@@ -66,6 +66,7 @@ func Handled(encoded []byte, receiver, reply any, handler func()) {
 	if offNetwork[&encoded[0]] {
 		handler()
 	} else {
+		// A call that is not recorded has no entry, and Handle accepts a nil *Call.
 		callsInFlight[&encoded[0]].Handle(receiver, reply, handler)
 	}
 }
@@ -74,6 +75,8 @@ func Handled(encoded []byte, receiver, reply any, handler func()) {
 func Returned(encoded []byte, ok bool) bool {
 	c := callsInFlight[&encoded[0]]
 	forget := func() { delete(callsInFlight, &encoded[0]) }
+	// c is nil for a call that is not recorded. Otherwise, Handled needs the entry until the request
+	// has arrived.
 	if c == nil || c.hasArrived {
 		forget()
 	} else {

@@ -148,6 +148,8 @@ func (s *server) connect(peers reflect.Value) {
 // Serve is called when the tester gives the network a Raft or a service, right after it has made
 // that.
 func Serve(receiver any) {
+	// The tester of 2026 calls this within the server's life. Earlier testers call it from outside,
+	// so there the receiver belongs to the server that was made last.
 	owners[receiver] = currentServer()
 	if owners[receiver] == nil {
 		owners[receiver] = newestServer
@@ -164,6 +166,8 @@ func Crash(persisted any) { owners[persisted].crash() }
 // Copied is called with a persister, and with a pointer to the variable that holds its copy.
 func Copied(original, variable any) {
 	copied := reflect.ValueOf(variable).Elem().Interface()
+	// The copy holds an earlier life's state if a server has used the original, or if the original is
+	// such a copy itself.
 	isCopiedPersister[copied] = owners[original] != nil || isCopiedPersister[original]
 }
 
@@ -171,6 +175,8 @@ func (s *server) crash() {
 	if s.isWatched() {
 		s.Record("kill", "node", s.Node)
 	}
+	// A server of an abandoned group dies too, although that is not recorded. The kills during the
+	// test's cleanup (when isWatching is false) don't count.
 	if s != nil && isWatching {
 		s.Dead = true
 	}

@@ -59,6 +59,8 @@ func Called(method string, reply any, ok *bool) {
 		return
 	}
 
+	// A life is one start of a server. A call from a server of a Raft group is listed under that
+	// group, unless the server has crashed. Any other call comes from the test's clients.
 	caller := "clients"
 	if life := sim.Current(); life != nil && life.Group != "" {
 		if life.Dead {

@@ -5,6 +5,9 @@
 // runs until it blocks or yields, and then the seed picks the next. The clock moves with each turn,
 // and jumps to the next timer when all goroutines sleep. There is one processor and no preemption,
 // so nothing here needs a lock. A life is one server from a start to the next crash.
+//
+// Some names are the runtime's own: a g is a goroutine, getg returns the current one, and faketime
+// is the simulated clock in nanoseconds.
 
 package runtime
 
@@ -187,6 +190,7 @@ func simPick(pp *p) (next *g, again bool) {
 func simDraw() *g {
 	var winner *guintptr
 	var lowest uint64
+	// link and winner point to the list's pointer to a goroutine, so assigning to them unlinks it.
 	for link := &simRunnable; *link != 0; {
 		gp := link.ptr()
 		life := gp.sim.Life
@@ -217,6 +221,7 @@ func simDraw() *g {
 func simCollect() {
 	simCollector.set(getg())
 	for {
+		// Sleep until simPick finds that the heap is too large.
 		gopark(nil, nil, waitReasonForceGCIdle, traceBlockSystemGoroutine, 1)
 		forEachG(simForget)
 		GC()

@@ -59,6 +59,8 @@ func SimStacks(text []byte, isWanted func(*SimLocal) bool) (n int) {
 	return n
 }
 
+// simIsAlive is true for a goroutine of the program (the runtime's own have ID 0) that has not
+// ended, and whose server (its Life) has not been stopped.
 func simIsAlive(gp *g) bool {
 	return gp.sim.id != 0 && readgstatus(gp) != _Gdead && (gp.sim.Life == nil || !gp.sim.Life.Stopped)
 }
@@ -66,6 +68,7 @@ func simIsAlive(gp *g) bool {
 func simPrintStack(gp *g) {
 	print("\n")
 	goroutineheader(gp)
+	// These two arguments tell Go to start from the goroutine's saved position.
 	traceback(^uintptr(0), ^uintptr(0), 0, gp)
 }
 
@@ -89,6 +92,7 @@ func simPrintOthers(me *g) {
 //
 // After a holder come the frames in which it took the lock.
 func simLabel(gp *g) {
+	// Label only the stacks of a crash (when the thread is dying) and those of SimStacks.
 	if getg().m.dying == 0 && !simTracing {
 		return
 	}

@@ -64,6 +64,7 @@ func (c *clients) nextID() int64 {
 
 func (r *run) sendLoad() {
 	for {
+		// Exponential gaps give random arrivals at the average rate operationsPerSec.
 		time.Sleep(time.Duration(r.random.ExpFloat64() / r.profile.operationsPerSec * float64(time.Second)))
 		if r.clients.areQuiet {
 			continue
@@ -83,7 +84,7 @@ func (r *run) ask(to *server, op string) {
 	if slot < 0 {
 		return
 	}
-	receiver := to.life
+	receiver := to.life // The running instance of the server, or nil while it is down.
 	if receiver == nil || to.isPaused {
 		return
 	}
@@ -92,6 +93,7 @@ func (r *run) ask(to *server, op string) {
 	client, id := fmt.Sprint("c", slot+1), r.clients.nextID()
 	k, command := r.nextCommand(op, id)
 	body := append(sim.Object{"type", op, "msg_id", id}, command.Operands()...)
+	// Later events refer to a message by its line in the recording.
 	line := recordMessage(client, to.name, body)
 	sim.Record("deliver", "sent", line)
 

@@ -39,6 +39,7 @@ func (r *run) causeFaults(length time.Duration) {
 		if !isHealthy && sim.Now() < r.faultsEnd {
 			r.awaitRecovery()
 		}
+		// Half of the time, the next situation follows without a rest.
 		r.waitTimeouts(oneOf(r, 0, 0.3))
 	}
 
@@ -51,9 +52,10 @@ func (r *run) causeFaults(length time.Duration) {
 
 // chooseSituations draws the situations that this run uses.
 //
-// A shuffle draws a number for each item. So an added situation whose faults are not allowed must
-// stay out of the shuffle, or adding it would change every run. All of firstSituations stay in,
-// because the runs of released seeds depend on that.
+// A seed must keep its run from release to release, and a shuffle draws a random number for each
+// item. So the original list, firstSituations, is always shuffled whole, and filtered afterward.
+// Those from later releases, addedSituations, are filtered before the shuffle, so that they can't
+// change a run that forbids their faults.
 func (r *run) chooseSituations() (chosen []situation) {
 	needsForbiddenFault := func(each situation) bool {
 		return slices.ContainsFunc(each.needs, func(fault string) bool { return !r.faults[fault] })

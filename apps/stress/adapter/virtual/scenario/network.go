@@ -90,6 +90,7 @@ func (r *run) call(caller *life, to *server, method string, args, reply any) boo
 }
 
 func (r *run) send(p *packet) {
+	// A server's call to itself is not recorded, and meets no faults.
 	if p.from() == p.to {
 		r.deliverAfter(p, r.upTo(r.profile.latency))
 		return
@@ -100,6 +101,7 @@ func (r *run) send(p *packet) {
 	r.observeSend(p)
 
 	rates := r.network.rates
+	// Only requests are duplicated.
 	if p.request == nil && r.chance(rates.duplicate) {
 		sim.Record("copy", "sent", p.line)
 		p.copies++
@@ -161,10 +163,11 @@ func (r *run) release(isWanted filter) {
 }
 
 func (r *run) deliver(p *packet) {
-	receiver := p.to.life
+	receiver := p.to.life // It is nil while the server is down.
 	isReply := p.request != nil
+	// The sender's life is over if its server has been killed since it sent the packet.
 	isEitherEndKilled := receiver == nil || p.sender.isOver()
-	// Nobody awaits a reply if its call has an outcome, or if the caller has restarted.
+	// Nobody awaits a reply if its call has an outcome (p.isOver), or if the caller has restarted.
 	isUnawaitedReply := isReply && (p.isOver || p.caller != receiver)
 	if isEitherEndKilled || isUnawaitedReply || r.network.loses.matches(p) {
 		r.drop(p)

@@ -39,6 +39,7 @@ func (m *parsedMessage) readField(name string, v reflect.Value) {
 	case v.CanUint():
 		m.readNumber(name, int64(v.Uint()))
 	case kind == reflect.Bool:
+		// Any true flag counts as a yes, except one such as hasConflict, which reports a rejection.
 		if v.Bool() && !strings.Contains(name, "conflict") {
 			m.isPositive = true
 		}
@@ -71,7 +72,7 @@ func (m *parsedMessage) readNumber(name string, value int64) {
 	// A request may have several terms, such as prevLogTerm. The highest is the sender's own.
 	case strings.Contains(name, "term"):
 		m.term = max(m.term, value)
-	case strings.HasPrefix(name, "pre"):
+	case strings.HasPrefix(name, "pre"): // For example, prevLogIndex or preIndex.
 		m.prevIndex = value
 	case strings.Contains(name, "commit"):
 		m.leaderCommit = value

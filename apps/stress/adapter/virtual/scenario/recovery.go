@@ -3,6 +3,9 @@
 // Checks liveness: waits until a cluster without faults serves its clients, and ends the run if it
 // doesn't, or if a server hangs. apps/stress/await-service.ts does the same in real time. If the
 // student has only written elections so far (hasOnlyElections), having a leader counts as serving.
+//
+// wire.Fail and sim.End end the run, and never return. So the checks for a hang or a deadlock come
+// before them, because those name the cause.
 
 package scenario
 
@@ -73,8 +76,8 @@ func (r *run) awaitFirstWrite() {
 // awaitRecovery stops all faults, and returns only if the cluster serves and no server hangs.
 func (r *run) awaitRecovery() {
 	r.network.rates = faultRates{}
-	sim.Stalls = false
-	sim.Record("calm")
+	sim.Stalls = false // Goroutines are no longer delayed at locks.
+	sim.Record("calm") // This tells the judge that the faults have ended.
 	r.awaitService()
 
 	// A majority can serve while another server hangs.
@@ -101,6 +104,7 @@ func (r *run) awaitService() {
 		}
 
 		r.failIfHung()
+		// The logs are stuck if they have made no progress in the second half of this round.
 		areLogsStuck := r.tracker.advancedAt < sim.Now()-limit/2
 		if areLogsStuck {
 			sim.EndIfDeadlocked(deadlockWait)

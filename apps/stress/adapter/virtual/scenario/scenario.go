@@ -105,10 +105,12 @@ func numberFromEnv(name string) float64 {
 // after sets a timer that belongs to no server, so it fires even if the calling server is paused or
 // killed.
 func after(delay time.Duration, f func()) {
+	// A timer belongs to the server whose code sets it. Run on a nil Life runs code as no server.
 	var nobody *sim.Life
 	nobody.Run(func() { time.AfterFunc(delay, f) })
 }
 
+// recheck makes waitUntil check its condition again. It never blocks.
 func (r *run) recheck() {
 	select {
 	case r.wake <- struct{}{}:

@@ -98,6 +98,7 @@ func (r *run) kill(s *server) {
 	l.goroutines.Stop()
 	sim.Record("kill", "node", s.name)
 
+	// The handlers that were running will never reply, so their calls fail.
 	for _, request := range l.handling {
 		r.fail(request)
 	}

@@ -4,6 +4,9 @@
 // are those of apps/stress/nemesis.ts. The load is lighter here, so they ask for the entries that
 // they need. nemesis.go defines the steps, and heals the network after each situation. The number
 // that is passed to waitTimeouts, crash, or an await function counts election timeouts.
+//
+// The filter network.loses picks the messages to drop, and network.holds picks those that wait
+// until release. A reply's field request is the packet that it answers, and is nil in a request.
 
 package scenario
 
@@ -73,6 +76,7 @@ func (r *run) leaveNoMajority() {
 // A server misses entries, and comes back as a candidate just when the leader is gone.
 func (r *run) bringBackStaleLog() {
 	leader, others := r.leaderAndOthers()
+	// Cut off one follower, if the cluster has any.
 	r.partition(others[:min(1, len(others))])
 	r.writeSome(leader)
 	// This head start makes the stale server time out before the others do.
@@ -113,6 +117,7 @@ func (r *run) churnLeaders() {
 // (Figure 8).
 func (r *run) orphanEntries() {
 	leader := r.leader()
+	// The leader hears no acknowledgments, so it can't commit what the followers store.
 	r.network.loses = func(p *packet) bool { return p.to == leader }
 	r.writeSome(leader)
 	r.awaitMessage(1, isAcknowledgment)

@@ -102,15 +102,17 @@ func (l *leaderTracker) observeLeaderRequest(p *packet) {
 		l.term, l.leader, l.lowestPrevIndex = p.parsed.term, p.from(), map[*server]int64{}
 	}
 	l.hasSeenEntry = l.hasSeenEntry || hasEntries(p)
-	l.heardAt[p.from().me] = 0
+	l.heardAt[p.from().me] = 0 // A leader's next election says nothing about its timeout.
 	if p.parsed.term != l.term {
 		return // The sender leads an older term.
 	}
 
+	// cmp.Or keeps firstLedAt once it is set.
 	l.firstLedAt, l.ledAt = cmp.Or(l.firstLedAt, sim.Now()), sim.Now()
 	if p.parsed.leaderCommit > l.committed {
 		l.committed, l.advancedAt = p.parsed.leaderCommit, sim.Now()
 	}
+	// Backing up in a follower's log is progress, but the first request is only the starting point.
 	if lowest, hasTried := l.lowestPrevIndex[p.to]; !hasTried || p.parsed.prevIndex < lowest {
 		l.lowestPrevIndex[p.to] = p.parsed.prevIndex
 		if hasTried {

@@ -20,8 +20,8 @@ type Life struct {
 	// because the course's tester lets a crashed server keep running.
 	Dead bool
 
-	scheduled runtime.SimLife
-	prints    prints
+	scheduled runtime.SimLife // The part that our scheduler in Go's runtime reads.
+	prints    prints          // The state of the server's output; see prints.go.
 }
 
 // NewLife creates a life for a server. It records no event.
@@ -56,8 +56,8 @@ func (life *Life) Run(f func()) {
 	before := self.Life
 	self.Life = life.forScheduler()
 	defer func() { self.Life = before }()
-	// Servers that are made one after the other must not seed their random numbers with the same
-	// time.
+	// Move the clock a little. Otherwise, servers that are made one after the other would seed their
+	// random numbers with the same time.
 	runtime.SimSpendTurn()
 	f()
 }

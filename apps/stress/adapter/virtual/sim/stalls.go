@@ -43,11 +43,13 @@ var (
 // must not change the run, and a server must not be paused or stopped with it, so it never yields.
 func BeforeLock(lock unsafe.Pointer) {
 	self := runtime.SimSelf()
+	// The goroutine already holds a package-level lock, or is about to take one.
 	if self.GlobalLocks > 0 || runtime.SimIsGlobal(lock) {
 		return
 	}
 
 	// A stall with another lock held would only freeze the server, which pauses already test.
+	// A goroutine without a Life belongs to no server, and is never stalled.
 	mayStall := Stalls && self.Locks == 0 && self.Life != nil
 	if mayStall && stallRandom.Intn(visitsPerStall) == 0 && isSlowSite() {
 		time.Sleep(time.Duration(1 + stallRandom.Int63n(int64(longestStall))))
