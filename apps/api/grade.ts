@@ -136,7 +136,7 @@ function judgeStage(node: RaftNode, stage: Assignment, options: StageOptions) {
     assessment = assessNode(stage, node, seed);
   }
 
-  // Find the cause of the worst failure.
+  // Find the cause of the worst failure. The errors of a `traced` node say where they were thrown.
   const { results } = assessment.explained({ traced: withErrorLocations(node) });
 
   // A trusted node has no limits on time or memory, so it has used none of them.

@@ -20,9 +20,10 @@ const readCode = (path: string) =>
     ? readFileSync(path, 'utf8')
     : '';
 
-export const isSuite = (path: string): boolean =>
-  mentionsIdentifier(readCode(path), 'underTest') ||
-  listImportedPaths(readCode(path)).includes('tape');
+const callsUnderTest = (path: string) => mentionsIdentifier(readCode(path), 'underTest');
+const importsTape = (path: string) => listImportedPaths(readCode(path)).includes('tape');
+
+export const isSuite = (path: string): boolean => callsUnderTest(path) || importsTape(path);
 
 /**
  * Tells a suite from a submission, for an argument that could be either. A course's suite may
@@ -35,8 +36,11 @@ export const isSuiteArgument = (path: string): boolean =>
 export function ignoredSuitesAmong([script = '', ...args]: readonly string[]): string[] {
   const suites = args.filter((arg) => isSuite(arg) && resolve(arg) !== script);
   if (suites.length === 0) return [];
-  if (mentionsIdentifier(readCode(script), 'underTest')) return suites;
-  if (!isSuite(script)) return [];
+
+  // The script is itself a suite, and a suite does not run its arguments.
+  if (callsUnderTest(script)) return suites;
+  // The script is no suite, so it is taken for a runner, which runs them all.
+  if (!importsTape(script)) return [];
 
   // A script that only imports tape is either a runner, or a suite whose helper calls underTest. A
   // runner has loaded at least one of the suites.
@@ -46,13 +50,14 @@ export function ignoredSuitesAmong([script = '', ...args]: readonly string[]): s
 
 /** Takes the script and its arguments, and lists the arguments that look like submissions. */
 export function submissionsAmong([script = '', ...args]: readonly string[]): string[] {
-  const isSuiteScript = mentionsIdentifier(readCode(script), 'underTest');
+  const isSuiteScript = callsUnderTest(script);
 
   return args.filter((arg, position) => {
     const isOptionOrValue = arg.startsWith('-') || optionWithPath.test(args[position - 1] ?? '');
     if (isOptionOrValue || isSuite(arg)) return false;
 
-    // A runner also takes folders of suites, and helper files. Those are not submissions.
+    // A suite takes no paths, so any folder or source file after it is meant as a submission. A
+    // runner also takes folders of suites, which it has loaded, and helper files without a node.
     if (isFolder(arg)) return isSuiteScript || !hasLoadedModuleIn(arg);
     if (sourceExtensionPattern.test(arg)) return isSuiteScript || looksLikeNode(readCode(arg));
     return /\.(zip|tar|tgz|gz|py|go)$/i.test(arg);

@@ -47,7 +47,8 @@ const hasRules = (node: RaftNode): node is RuleNode => 'rules' in node && 'expla
 function findSimilarChapter(node: RaftNode): Chapter | undefined {
   if (!hasRules(node)) return undefined;
 
-  // Two chapters may use the same names, so the rule objects are compared, too.
+  // A node's "traits" are the names of its parts, and its rule objects. The objects, compared by
+  // identity, tell apart two chapters that use the same names.
   const listTraits = (ruleNode: RuleNode) => [
     ...partsOf(ruleNode).map(partName),
     ...ruleNode.rules,
@@ -78,12 +79,14 @@ function findRemovedPart(node: RaftNode, reference: RuleNode) {
 }
 
 /**
- * A run that keeps two annotations that a trace would lose. A note is stored with the step that
- * follows it, so a note after the last step has none. And a step can have only one turning point,
- * which is a title and a sentence on why the step matters.
+ * A run (WaitingRun is the API's `Run`) that rescues two annotations that a trace would lose:
+ * - A note is stored with the next step, so a note after the last step has nowhere to go.
+ *   `withClosingNotes` adds it to the last step.
+ * - A step can have only one turning point: a title, and a sentence (`says`) on why the step
+ *   matters. So a second turning point is appended to the sentence of the first.
  */
 class AnnotatedRun extends WaitingRun {
-  /** The notes that have no `once` condition, each with the number of steps before it. */
+  /** The notes that don't wait for a condition (`once`), each with the number of earlier steps. */
   private readonly plainNotes: { readonly step: number; readonly note: string }[] = [];
 
   override note(...[note, once]: Parameters<WaitingRun['note']>): void {
@@ -144,7 +147,8 @@ export function record(
   const chapter = chapterOf(assignmentOf(against));
   const header = buildHeader(node, chapter, options);
 
-  // The stepper explains fired rules with the chapter's rules, which must therefore agree.
+  // A step lists the rules that fired, and the stepper looks them up in the chapter. If the node's
+  // rules differ from the chapter's, that would mislead, so the list is then left out.
   const recordedNode = dropFiredRulesIfDifferent(node, resolveChapterNode(chapter, header));
   const run = new AnnotatedRun(recordedNode, options);
   const trace = run.withClosingNotes(recordFreshRun(header, run, options, () => drive(run)));

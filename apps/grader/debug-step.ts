@@ -43,7 +43,8 @@ async function runRequest(
   const { node, stops } = await loadForDebugger(program, place);
   const callNode = inside({ node });
 
-  // In a node of rules, stop in the student's rules. In any other node, stop in the method itself.
+  // If the node is built from rules, its methods are our code, and `stops` lists the student's
+  // functions that each method calls. For a handwritten node, stop in the method itself.
   const method = step ? 'step' : 'init';
   setBreakpoints(stops[method].length > 0 ? stops[method] : [Reflect.get(node, method)]);
 
@@ -79,8 +80,9 @@ export async function debugStep(options: DebugStepOptions): Promise<void> {
     return refuse(`${program} was not run.`);
   }
 
-  // The inspector has a URL if a debugger is attached: `node inspect` from below, or an editor.
-  if (url() !== undefined) {
+  // The debugger is an editor's, or the `node inspect` under which this script has restarted.
+  const isUnderDebugger = url() !== undefined;
+  if (isUnderDebugger) {
     return runRequest(program, file, options).catch((error: unknown) =>
       refuse(
         `${program} cannot be loaded: ${error instanceof Error ? error.message : String(error)}`,

@@ -43,6 +43,7 @@ export function buildNextChapterSubmission(
 ): SubmittedProgram | undefined {
   const { chapter, next } = check;
   const { name, text } = requireSubmissionFile(studentProgram, studentProgram.place);
+  // `text` is the code that runs, and `written` is what the student wrote. Here they are the same.
   const exercise = {
     chapter: chapter.name,
     name,
@@ -51,11 +52,13 @@ export function buildNextChapterSubmission(
     files: studentProgram.files,
   };
 
+  // `check.text` is our solution to the next chapter, and `place` is its module path.
   const reference = buildSubmittedFromText(next, check.text);
   const submitted = {
     ...reference,
     // Code excerpts are told apart by file name, and the student's file may be a bare exercise.ts.
     files: new Map([[reference.place, { name: next.name, text: check.text }]]),
+    // Unlike a student's exercise, our code may import the next chapter's solution.
     allowed: [...reference.allowed, chapterRulesFile(next.name)],
     // `carried` lists the student's exercises that replace our earlier chapters.
     carried: [exercise],

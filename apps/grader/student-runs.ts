@@ -35,7 +35,7 @@ import { requireSubmittedNode } from './submission/load.ts';
 import type { Submission } from './submission/submissions.ts';
 import { openSubmissionAtPath, exerciseTextOf } from './submission/submissions.ts';
 
-/** With `own`, the exercise in the file builds on the student's earlier ones. */
+/** With `own`, the exercise builds on the student's own earlier exercises, instead of on ours. */
 export async function loadOpeningFromFile(chapter: Chapter, file: string, { own = false } = {}) {
   const submission = await openSubmissionAtPath(file, { chapters: [chapter] }).catch(
     async (error: unknown) => {
@@ -63,12 +63,14 @@ export async function buildSubmissionOpening(
   const edited = listEditedRuleFiles();
   const reference = edited.length > 0 ? guardChapter(chapter, edited) : chapter;
 
+  // Only a script has `files`. Its `traced` copy is slower, but its errors have line numbers.
   const bundle =
     loaded && 'files' in loaded
       ? await bundleWithSourceMap(loaded, exerciseTextOf(submission, chapter))
       : undefined;
   const traced =
     bundle && (await Sandbox.loadTraced(bundle.program, bundle.map).catch(() => undefined));
+  // The stepper explains a step with our rules, so it must not name fired rules that differ.
   const node = dropFiredRulesIfDifferent(withErrorLocations(sandbox, traced), reference.node);
 
   const play = (scenario: Scenario): RerunResult => {
@@ -78,6 +80,7 @@ export async function buildSubmissionOpening(
       header: { variant, ...header },
       steps,
     } = stored ?? recordScenario(reference, scenario).trace;
+    // The "lesson" is our recording of the scenario, which `rerunLesson` repeats with another node.
     const lesson = { header, steps };
     // A scenario may use a variant, an altered node. A correct exercise behaves like the chapter's
     // node instead, so that is what it is compared with.
@@ -123,6 +126,8 @@ function withErrorLocations(node: RaftNode, traced: RaftNode | undefined): RaftN
       return call(node);
     } catch (error) {
       if (!(error instanceof ThrownError)) throw error;
+
+      // Repeat the call on the traced copy, which should throw the same error with its location.
       try {
         if (traced) call(traced);
       } catch (tracedError) {

@@ -38,10 +38,11 @@ export function resolveAssignmentPoints(
 ): PointsManifest {
   const points = new Map(written.chapters);
   for (const assignment of assignments) {
-    // Only an assignment that is no chapter has a chapter that stands in for it.
-    const isStandAlone = assignment.standsIn !== undefined;
+    // A list of features or a milestone borrows a chapter, named in `standsIn`. A chapter does not.
+    const isChapter = assignment.standsIn === undefined;
     let listed = points.get(assignment.name);
-    if (!listed && isStandAlone) listed = computeDefaultPoints(assignment);
+    if (!listed && !isChapter) listed = computeDefaultPoints(assignment);
+    // A chapter gets no default here. `loadCourse` reports a chapter that is not listed.
     if (!listed) continue;
 
     const listedNames = new Set(listed.keys());

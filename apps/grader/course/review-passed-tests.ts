@@ -13,7 +13,10 @@ export interface ExcusedTests {
   readonly todo: readonly string[];
 }
 
-/** Replaces `violated` and `failsTodo` with a `doubt`, a note that only the instructor sees. */
+/**
+ * Replaces `violated` (the name of the broken property) and `failsTodo` with a `doubt`, a note that
+ * only the instructor sees.
+ */
 export function withReviewNoteOnPass(
   { violated, failsTodo, ...result }: SuiteResult,
   excused: ExcusedTests | undefined,

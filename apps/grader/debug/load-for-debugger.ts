@@ -38,12 +38,16 @@ export async function loadForDebugger(path: string, modulePath: string | undefin
   const submission =
     chapter && allowReferenceRuleImports(await openSubmissionAtPath(path, { chapters: [chapter] }));
   const submitted = chapter && submission?.exercises.get(chapter)?.submitted;
+  // A program with a `command` runs as an external process, which this debugger cannot load.
   if (!submitted || 'command' in submitted) throw new Error('grade it again first');
 
   const stops: Stops = { init: [], step: [] };
   const node = loadNode(submitted, resolve(path), createStopRecorders(stops));
+  if (!hasRules(node)) return { node, stops };
+
+  // `place` is the module path of the main file. A `todo` in it marks a rule as unwritten.
   const { text: written } = requireSubmissionFile(submitted, submitted.place);
-  if (!hasRules(node) || findTodoLines(written).size === 0) return { node, stops };
+  if (findTodoLines(written).size === 0) return { node, stops };
 
   // Our rules replace the unwritten ones, as in the graded run. They come from a second copy of the
   // program, so that no breakpoint shows a solution.
@@ -59,6 +63,7 @@ export async function loadForDebugger(path: string, modulePath: string | undefin
   return { node: nodeFromRules({ ...node, rules }), stops };
 }
 
+/** A node that `nodeFromRules` has built can be recognized by its member `edited`. */
 const hasRules = (node: RaftNode): node is ProtocolNode<Protocol> => 'edited' in node;
 
 /**
@@ -68,6 +73,7 @@ const hasRules = (node: RaftNode): node is ProtocolNode<Protocol> => 'edited' in
 function createStopRecorders(stops: Stops) {
   const { rule, refine } = rulesFor<Protocol>();
   const recordStops = <Parts extends { when?: object }>(parts: Parts): Parts => {
+    // A rule's actions are its own members, and its conditions are the members of `when`.
     const all: unknown[] = [...Object.values(parts), ...Object.values<unknown>({ ...parts.when })];
     stops.step.push(...all.filter((each) => typeof each === 'function'));
     return parts;

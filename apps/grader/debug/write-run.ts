@@ -55,8 +55,8 @@ export function writeRunTrace(
     return explainMissingTrace(error);
   }
 
-  // Scripts written against 0.4.0 or earlier look for every run under the chapter whose stepper
-  // shows it.
+  // If the subfolder is not the trace's chapter, as for a milestone, a second copy goes under that
+  // chapter. Scripts written against 0.4.0 or earlier look for it there.
   for (const each of new Set([subfolder, chapter])) {
     mkdirSync(join(folder, each), { recursive: true });
     writeAtomically(join(folder, each, file), text);
@@ -97,6 +97,7 @@ function explainMissingTrace(error: unknown) {
 
 function drawDiagram(trace: Trace, step?: number): Pick<TestResult, 'picture'> {
   const { violation } = trace.header;
+  // A safety violation consists of two facts that contradict each other.
   const facts = violation && [violation.earlier, violation.later];
   // A diagram captions the last step that has a note, and never hides that step. So the step at
   // fault gets the only note.

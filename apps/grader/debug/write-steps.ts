@@ -29,6 +29,7 @@ export class RequestRecorder implements RaftNode {
   /** The requests by step number. A step in which no node runs, such as a crash, has none. */
   readonly byStep = new Map<number, string>();
   private readonly node: JsonNode;
+  /** The request of the current step. It waits here, because only `onStep` learns the number. */
   private latest: string | undefined;
 
   constructor(node: JsonNode) {
@@ -99,6 +100,7 @@ export function writeDebugSteps(
   const [step, other] = suspects.map((suspect) =>
     [...requests.keys()].findLast((each) => each <= suspect),
   );
+  // `program`, the student's file, is given only if it can be debugged on this computer.
   if (program === undefined || step === undefined) return {};
 
   const stepsFolder = join(folder, subfolder, 'steps');

@@ -12,11 +12,14 @@ import { readChapterRuleFiles } from './exercises.ts';
 
 /** Returns the unformatted text of bug.ts. Throws if the planted bug does not fit the rules. */
 export function generateBugHuntSource(chapter: Chapter): string {
+  // The bug is planted by replacing `right` with `wrong`. A chapter without a bug throws below.
   const {
     rules: shownRules = [],
     right: rightCode = '',
     wrong: wrongCode = '',
   } = plantedBugs[chapter.name] ?? {};
+
+  // bug.ts imports the chapter's node, so find the name under which the solution exports it.
   const solutionExports = Object.entries(solutions[chapter.name] ?? {});
   const nodeName = solutionExports.find(([, value]) => value === chapter.node)?.[0];
 

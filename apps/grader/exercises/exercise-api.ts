@@ -39,8 +39,8 @@ function listEntriesForRule(
   { rule, declaration, helpers, hiddenHelpers }: DeclaredRule,
   checker: ts.TypeChecker,
 ): ApiEntry[] {
-  // A task names the actions (such as `then`) and the helpers that the student writes, and the
-  // exercise supplies the others. Without a task, nothing counts as supplied.
+  // A gap with a "task" comes partly written: `task.writes` names the actions (such as `then`) and
+  // the helpers that are left to the student. Without a task, the student writes everything.
   const task = chapter.tasks?.[rule.name];
   const isWrittenByStudent = (name: string) => !task || (task.writes?.includes(name) ?? false);
   const isSuppliedAction = (node: ts.Node) =>
@@ -48,7 +48,8 @@ function listEntriesForRule(
     isActionName(node.name.getText()) &&
     !isWrittenByStudent(node.name.getText());
 
-  // The student can't call a hidden helper, and so needs whatever the helper itself uses.
+  // A hidden helper is a function of the solution that the exercise omits. The student can't call
+  // it, and so needs whatever the helper itself uses.
   const hiddenNames = hiddenHelpers.flatMap(listDeclaredNames);
   const isCallable = (name: string) => !hiddenNames.includes(name);
   const helpersToWrite = helpers.filter(

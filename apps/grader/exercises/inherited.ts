@@ -2,7 +2,8 @@
 // exercise does not contain. This file collects that code, and says what the student must add.
 //
 // A rule has conditions (`when`) and actions. In a refinement, a `then` replaces the earlier
-// action, and an `also` runs after it.
+// action, and an `also` runs after it. A rule with the flag `last` hides its event from later
+// rules.
 
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';
@@ -15,7 +16,7 @@ import type { RuleInfo } from '../../../lib/rules/rule.ts';
 import { readPackageModule } from '../../../lib/stepper/sources.ts';
 
 export interface InheritedRuleCode {
-  /** The inherited conditions and actions that still run, and `last` if the rule keeps it. */
+  /** The source of the inherited conditions and actions that still run, and of the flag `last`. */
   readonly lines: readonly string[];
   /** Tells the student what to write besides those lines. Code in it is between backticks. */
   readonly task: string | undefined;
@@ -76,10 +77,12 @@ function listInheritedLines(chapter: Chapter, rule: RuleInfo, source: RuleSource
 }
 
 function describeActionToWrite(chapter: Chapter, rule: RuleInfo, { actions }: RuleSource): string {
+  // `actions` are all that the finished rule runs, whether they are inherited or new.
   const inheritedActions = actions.filter((action) => isInherited(action, chapter));
   if (inheritedActions.length === actions.length) return 'The earlier action stays.';
   if (inheritedActions.length === 0) return 'Your `then` replaces the earlier one.';
 
+  // Some actions are inherited and some are new, so the student writes an `also`.
   const instruction = '`also` runs after that, so write only what is new';
   // An entry in `chapter.tasks` leaves it to the student to work out what is new.
   if (chapter.tasks?.[rule.name]) return `${instruction}, if anything.`;

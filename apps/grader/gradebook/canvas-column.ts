@@ -14,11 +14,12 @@ export function chooseCanvasColumn(
   rows: readonly StoredRow[],
 ): string {
   const gradedParts = formatGradedParts(rows);
-  // Parentheses are avoided, because Canvas would take a number in them for the assignment's ID.
-  if (gradedParts !== formatGradedParts(previousRows)) return `${titlePrefix}: ${gradedParts}`;
+  const isRegrading = gradedParts === formatGradedParts(previousRows);
+  // Each row stores the title, except in releases up to 0.9.0, whose title was the bare prefix.
+  if (isRegrading) return previousRows[0]?.column ?? titlePrefix;
 
-  // Releases up to 0.9.0 stored no title in the rows, and used the bare prefix.
-  return previousRows[0]?.column ?? titlePrefix;
+  // Parentheses are avoided, because Canvas would take a number in them for the assignment's ID.
+  return `${titlePrefix}: ${gradedParts}`;
 }
 
 /** Names what was graded, as in `03-voting`, `01-roles + 03-voting`, or `capstone`. */

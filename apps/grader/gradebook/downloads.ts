@@ -53,12 +53,14 @@ export async function withDownloads<Result>(
 
 /**
  * Throws if a download is really one student's project, whose parts would be taken for students.
- * Such a download has a `projectWork`, such as `src` or `exercise.ts`.
+ * `projectWork` is set if a download looks like that: it is the telltale item, such as `src` or
+ * `exercise.ts`.
  */
 function refuseProjects(downloads: readonly Download[], earlierNames: readonly string[]): void {
-  // In a class, even a plain `exercise.ts` is some student's submission, and may be handed in
-  // again. A single earlier name does not make a class.
-  const namesInClass = new Set(earlierNames.length > 1 ? earlierNames : []);
+  // There is one exception. If the class already has a submission called `exercise.ts`, a download
+  // with that file is a resubmission, and no project. So collect the names that the class has.
+  const wasClassGraded = earlierNames.length > 1;
+  const namesInClass = new Set(wasClassGraded ? earlierNames : []);
   for (const { projectWork, handedIn } of downloads) {
     if (projectWork) continue;
     for (const name of listOriginalNames(handedIn)) namesInClass.add(name);

@@ -34,6 +34,7 @@ const sha256 = (data: string | Buffer) => createHash('sha256').update(data).dige
  */
 export async function hashGrading(settings: GradingSettings, seed: number): Promise<string> {
   const { asked, commands, course, format, skipTypes } = settings;
+  // If the teacher has named no chapter, any chapter may be graded.
   const assignments = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
   const pointsByChapter = resolveAssignmentPoints(assignments, course.points).chapters;
   const chapterSettings = await Promise.all(
@@ -46,7 +47,8 @@ export async function hashGrading(settings: GradingSettings, seed: number): Prom
   );
   const { version } = JSON.parse(readPackageFile('package.json')) as { version: string };
 
-  // `loop` is left out: it follows from the command, and contains this package's install path.
+  // The field `loop` is not hashed, because it has this package's install path, which may change.
+  // Nothing is lost, because it follows from the command.
   const portableCommands = commands && { ...commands, loop: undefined };
   const options = [asked.importsAs?.name, asked.isCapstone, portableCommands, format, skipTypes];
   return sha256(JSON.stringify([version, seed, chapterSettings, course.visibility, options]));

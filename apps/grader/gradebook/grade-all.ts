@@ -67,6 +67,9 @@ export async function gradeAll(
   batch: GradingBatch,
 ): Promise<GradingOutcome> {
   const { results, course, isContinued } = batch;
+
+  // `results.earlierRows` are the rows as this grading found them. `results.finishedRows` are those
+  // of the last grading that was not interrupted, and so the grades that the teacher has seen.
   const plan = await planRegrading(downloads, results, batch, isContinued);
   results.assertSafeToOverwrite(plan.toGrade.map(({ name }) => name));
 
@@ -127,8 +130,9 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
     setRow(upload, buildUngradedRow(upload.name, seed, 'The grading is not finished.'));
   }
 
-  // Obsolete rows stay in the saved list until their files are deleted. Unless the student was
-  // removed, such a row has a replacement under another name, so it is marked as out of date.
+  // A row is obsolete if its student was removed, or has new work under another name. It stays in
+  // the saved list until its files are deleted. A replaced row loses its hash, so that it is not
+  // taken for a valid result after an interruption.
   const obsoleteRows = results.earlierRows
     .filter(({ name }) => !rowByName.has(name))
     .map((row) => (removed.includes(row) ? row : { ...row, gradingHash: undefined }));
@@ -146,6 +150,7 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
   await forEachWithProgress(toGrade, { label: 'graded', save }, async (upload) => {
     const row = await gradeUpload(upload, batch, seed);
     setRow(upload, { ...row, gradingHash });
+    // `commands` come from `--exec` and `--build`, and may write into the student's folder.
     if (batch.commands) await recordProgramWrites(upload, toGrade, results.path);
   });
 
@@ -153,6 +158,7 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
     if (!collidesWithNewRow(row)) results.removeResult(row.name);
   }
 
+  // Sort the rows as a download lists its files: by the original name of each row's first file.
   const asItemInDownload = ({ name, originals }: StoredRow) => ({ name: originals?.[0] ?? name });
   return [...rowByName.values()].sort((a, b) =>
     byItemName(asItemInDownload(a), asItemInDownload(b)),

@@ -8,7 +8,8 @@ import type { StoredRow } from './results-folder.ts';
 
 /**
  * The kinds of change, in the order of the output. `removed` means that the row is gone, `lost`
- * that it had a grade and has none, and `new` that it had none and has one.
+ * that it had a grade and has none, `new` that it had none and has one, and `same` that new work
+ * has earned the old grade.
  */
 const kinds = ['removed', 'lost', 'fell', 'rose', 'new', 'same'] as const;
 
@@ -112,10 +113,12 @@ function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): G
 
   // This is `points / maxPoints < old.points / old.maxPoints`, without dividing by zero.
   const isSmallerShare = points * (old.maxPoints ?? 0) < old.points * (maxPoints ?? 0);
+  // If the maximum has changed, points and share may disagree. A drop in either counts as a fall.
   return points < old.points || isSmallerShare ? 'fell' : 'rose';
 }
 
 function describeCause(old: StoredRow, row: StoredRow): string {
+  // A row without this hash is from an earlier release, and the release is part of the settings.
   if (old.contentHash === undefined) return 'because the settings changed, and perhaps the work';
 
   const haveSettingsChanged = old.gradingHash !== row.gradingHash;

@@ -73,11 +73,13 @@ export async function findLatestWork(
   for (const handIns of groupByStudent(downloadsToSearch)) {
     const uploads = handIns.flatMap(({ submissions }) => submissions);
     const row = earlierRows.find((each) => uploads.some((upload) => isSameStudent(each, upload)));
+    // A student without a row is new, and has neither a history nor graded work.
     const history = row && buildWorkHistory(row, earlierRows);
     const gradedWork = row && mayHaveWork(row) ? history?.current : undefined;
 
     const { counting, older, warnings } = await chooseHandIn(handIns, gradedWork, settings);
     reviewNotes.push(...warnings);
+    // If the new hand-ins have nothing to grade, the earlier row stays.
     if (!counting) continue;
 
     // In a single download, work that the student is known to have replaced does not count again.
@@ -219,7 +221,7 @@ async function chooseHandIn(
  * on-time attempt as two submissions. The attempt that was uploaded last counts.
  */
 function dropOutdatedAttempts(attempts: readonly StudentUpload[]) {
-  // An attempt is outdated if any other has a higher ID.
+  // An attempt is outdated if any other has a higher attachment ID, and so was uploaded later.
   const outdated = attempts.filter((attempt) => hasHigherAttachmentId(attempts, [attempt]));
   const newest = attempts.filter((attempt) => !outdated.includes(attempt));
   if (outdated.length === 0) return { newest, warnings: [] };
@@ -261,6 +263,7 @@ const formatHandIn = ({ path, submissions }: HandIn) =>
 
 /** True if the row has points, or may still get some because it is unfinished or awaits a retry. */
 function mayHaveWork({ points, needsRetry, contentHash, gradingHash }: StoredRow): boolean {
+  // A row gets its `contentHash` before it is graded, and its `gradingHash` afterward.
   const isUnfinished = contentHash !== undefined && !gradingHash;
   return points !== null || needsRetry === true || isUnfinished;
 }

@@ -35,12 +35,14 @@ const canvas: Platform = {
   name: 'canvas',
   // There is no BOM, because the importer keeps it, and then finds the first quote malformed.
   // The ID is a BigInt so that it is written as a number, without rounding.
-  formatGradebook: (results, column) =>
-    formatCsv([
+  formatGradebook(results, column) {
+    const [maxPoints] = results.map(([, row]) => row.maxPoints);
+    return formatCsv([
       ['Student', 'ID', 'Section', column],
-      ['Points Possible', '', '', results[0]?.[1].maxPoints],
+      ['Points Possible', '', '', maxPoints],
       ...results.map(([{ name, id }, { points }]) => [name, BigInt(id), '', points]),
-    ]),
+    ]);
+  },
   // Canvas reads the first two numbers between underscores as the student and the attachment.
   feedbackName: ({ name, id, attachment }) =>
     attachment && `${toNameSegment(name)}_${id}_${attachment}_feedback.html`,

@@ -24,7 +24,7 @@ export async function recordProgramWrites(
   const isFolderOnDisk = upload.folder.path !== undefined;
   if (!isFolderOnDisk) return;
 
-  // One hash covers all submissions of a student.
+  // `contentHash` covers all uploads of one student together, so it finds the student's others.
   const { contentHash } = upload;
   const studentUploads = allUploads.filter((each) => each.contentHash === contentHash);
   const hashAfterRun = await hashContent(studentUploads);

@@ -165,7 +165,8 @@ export class ResultsFolder {
   }
 
   removeResult(name: string, filesToKeep: readonly string[] = []): void {
-    // An edited report is moved aside, because under this name it would pass for the current one.
+    // `remove` spares any edited file. An edited report in a format that this grading writes is
+    // also moved aside (`keepIfEdited`), because it would pass for the current report.
     for (const file of this.#reportFilesOf(name)) this.#files.keepIfEdited(file);
     for (const file of this.#reportFilesOf(name, Object.values(reportFormats))) {
       if (!filesToKeep.includes(file)) this.#files.remove(file);
@@ -188,7 +189,8 @@ export class ResultsFolder {
     const { files, advice } = await preparePlatformExports(entries, this.path, column);
     files.set(join(this.path, 'summary.csv'), formatSummaryCsv(entries));
 
-    // An old gradebook that equals the new one has no edits to lose, so it may be deleted.
+    // Claiming the new content first marks an old file with that very content as unedited. So the
+    // next loop deletes that file, instead of moving it aside.
     for (const [file, content] of files) this.#files.claim(file, content);
 
     // All old gradebooks go first, so an interruption can't leave old points beside new feedback.

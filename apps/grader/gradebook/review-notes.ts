@@ -29,6 +29,7 @@ export async function prepareReportForClass(
   upload: StudentUpload,
 ): Promise<Report> {
   const error = await findReasonForNoGrade(report, submission, upload);
+  // The course platform may give no name, or an empty one.
   const student = upload.student?.name || upload.name;
   const tests = addAttackNotes(report.tests, submission);
 
@@ -62,12 +63,14 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
   if (tests.some((test) => test.doubt !== undefined && !isPassed(test))) return undefined;
 
   const attacks = tests.flatMap((test) => test.attacks ?? []);
-  // A node that has run passes a test, or has a main failure, or stops at an unwritten rule.
+  // A node that never ran, say because it does not load, needs no note on its missing attacks. It
+  // has run if it passes a test, has a diagnosed failure (`isMain`), or reaches an unwritten rule.
   const hasNodeRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
   if (attacks.length === 0 && hasNodeRun) {
     return `It faces no attacks in ${chapter}, because the node that it exports shows none of the rules that they test. So its points don't compare with the others'. ${attacksHelp}`;
   }
 
+  // The node "loses" an attack if it fails that test.
   const lost = attacks.filter(({ status }) => status === 'lost');
   const { points, maxPoints } = computeScore(tests);
   if (lost.length === 0 || points < maxPoints) return undefined;

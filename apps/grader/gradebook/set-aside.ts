@@ -74,6 +74,7 @@ export async function gradeSetAside(
 }
 
 function listParts(row: StoredRow, { asked, commands, course }: SetAsideContext): Part[] {
+  // If the teacher has named no chapter, any chapter may be graded.
   const allChapters = asked.chapters.length > 0 ? asked.chapters : gradedChapters;
   const testPointsByChapter = resolveAssignmentPoints(allChapters, course.points).chapters;
 
@@ -129,7 +130,7 @@ async function gradeVersions(
     if (seenKeys.has(key)) continue;
     seenKeys.add(key);
 
-    // A version with a reused result counts toward the limit, too.
+    // Count before looking for an earlier result, so that reusing it does not raise the limit.
     const isGradable = version.open !== undefined;
     if (isGradable) gradableCount++;
 
@@ -180,6 +181,7 @@ async function openStudentUploads(
   context: SetAsideContext,
 ): Promise<OpenedUpload[]> {
   const { commands, downloads, latest } = context;
+  // A student may have several attempts that each get a row. `counting` is the attempt of this row.
   const uploadsWithRows = latest.filter((upload) => isSameStudent(row, upload));
   const opened: OpenedUpload[] = [];
 
@@ -248,7 +250,7 @@ function describeUntriedVersions({ name, setAside = [] }: GradebookRow): string[
 /** Lists the best version of each part, if it earns more than the version that counts. */
 function listBetterVersions({ setAside = [] }: GradebookRow): SetAsideResult[] {
   const bestFirst = setAside
-    .filter(({ points = 0, countedPoints }) => points > countedPoints)
+    .filter(({ points, countedPoints }) => points !== undefined && points > countedPoints)
     .sort((one, other) => (other.points ?? 0) - (one.points ?? 0));
   const bestOfPart = (part: string) => bestFirst.find((result) => result.part === part);
   return bestFirst.filter((result) => result === bestOfPart(result.part));

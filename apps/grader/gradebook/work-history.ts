@@ -109,7 +109,8 @@ async function findReplacedFiles(
     return [...oldNames].filter((name) => !current.originals.includes(name));
   }
 
-  // An old file that comes with an unknown file is part of new work, so it stays.
+  // The current work is not in the download, so any other file of this student is new. An old file
+  // in the same submission as a new file belongs to the new work, and stays.
   const entirelyOld = download.handedIn.filter(({ originals }) =>
     originals.every((name) => oldNames.has(name)),
   );

@@ -1,7 +1,7 @@
 // A pool of grading threads with a cache, for the `watch` command. If a student saves a program
-// that has been graded before, the earlier result is returned at once. A job's result may point to
-// files with its failing runs, so a cached result is valid only while those files are still its
-// own.
+// that has been graded before, the earlier result is returned at once. A job may write its failing
+// simulation runs into a folder (`job.runs`). Its cached result refers to those files, and so is
+// valid only until another job overwrites them.
 
 import { hash } from 'node:crypto';
 import { existsSync, readdirSync, statSync } from 'node:fs';
@@ -59,10 +59,15 @@ export class CachingWorkers extends Workers {
       onSmokeTest: onSmokeTest && ((test) => recordAndNotify((to) => to.onSmokeTest?.(test))),
     });
 
+    // A finished grading has test `results`, and a finished type check has `mistakes`.
     const hasFinished = 'results' in result || 'mistakes' in result;
     const isRepeatable = hasFinished && !wasJobTooSlow(result) && !signal?.aborted;
-    const mayHaveWrittenRuns = !isRepeatable || hasFailure(result);
-    if (job.kind === 'runs' && job.runs && mayHaveWrittenRuns) this.onDisk.set(job.chapter, result);
+
+    // A job that was cut short may have overwritten the files, too, although its result hides that.
+    const canWriteRuns = job.kind === 'runs' && job.runs !== undefined;
+    const mayHaveFailed = !isRepeatable || hasFailure(result);
+    if (canWriteRuns && mayHaveFailed) this.onDisk.set(job.chapter, result);
+
     if (isRepeatable) {
       this.cache.set(key, { result, notifications, wasObserved: isObserved, runs: job.runs });
     }
@@ -100,7 +105,8 @@ function computeCacheKey({
 }: GradingJob): string | undefined {
   if ('command' in submitted || suite !== undefined) return undefined;
   const { place, files, carried = [], allowed, root } = submitted;
-  // In a checkout, a student can also edit the files of ours that the exercise imports.
+  // `allowed` lists the files and folders of our package that the exercise may import. In a
+  // checkout, a student can edit those, too, so the key has their modification times.
   const packageFiles = allowed.flatMap((path) =>
     path.endsWith('/') ? readdirSync(join(root, path)).map((name) => path + name) : path,
   );

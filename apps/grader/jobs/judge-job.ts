@@ -57,7 +57,11 @@ async function loadAndJudge(
       : runPrecheck(assignment, job));
   } catch (error) {
     if (error instanceof JobCancelledError) return { results: [] };
-    if (!(error instanceof ProgramError || error instanceof LimitError)) throw error;
+
+    const isStudentsFault = error instanceof ProgramError || error instanceof LimitError;
+    if (!isStudentsFault) throw error;
+
+    // The caller may repeat a job that ran out of time, so that is not yet a failure to load.
     if (error instanceof LimitError && error.wasTooSlow) {
       return { stopped: error.message, wasTooSlow: true };
     }
@@ -97,8 +101,8 @@ function withWrongChapterNote(
   const says = file && describeOtherChapter(assignment, file);
   if (says === undefined) return results;
 
-  // The results are still worth reading if a test passes, or if there is a main failure, whose run
-  // shows what the node lacks.
+  // The results are still worth reading if a test passes, or if a failure was diagnosed (`isMain`),
+  // whose run shows what the node lacks. Otherwise the note replaces them.
   if (results.some(({ status, isMain }) => status === 'passed' || isMain)) {
     return withReviewNote(results, says);
   }
@@ -191,11 +195,12 @@ async function gradeScript(
   const { name, text: written } = requireSubmissionFile(submitted, submitted.place);
   // An exercise may build on the student's earlier exercises (`carried`), which we may quote, too.
   const source = submitted.carried ? linkSubmittedSource(submitted) : { file: name, text: written };
-  // A runner that gets the watchdog may run the script outside the sandbox.
+  // `pulse` is the watchdog that notices an endless step. Passing it to a runner also permits that
+  // runner to run the script outside the sandbox.
   const pulse = job.skipsSandbox ? base.pulse : undefined;
   const loaded = { ...base, source, runner: await createScriptRunner(submitted, { pulse }) };
 
-  // Judge the script as it is written.
+  // Judge the script as it is written. First come the attacks, scripted tests of single rules.
   const attacked = await playAttacks(loaded);
   if (attacked?.shown.length) notify({ attacks: attacked.shown });
   const asWritten = { ...loaded, attacked };
@@ -222,6 +227,7 @@ async function gradeScript(
 async function runSmokeTestAndRubric(context: JudgingContext, notify: Notify) {
   const { job, attacked, runner, source } = context;
 
+  // The `tells…` flags say what the caller wants to hear early. A smoke test is a few quick runs.
   // A script's smoke test reports a crash about as fast as the notifier would, and loading the
   // traced copy for the notifier would delay the feedback on every save.
   const hasFastSmokeTest = job.tellsSmokeTest && !('command' in job.submitted);

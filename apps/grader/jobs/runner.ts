@@ -42,7 +42,8 @@ export interface NodeRunner {
   traced(): Promise<RaftNode | undefined>;
   /**
    * Returns what the node prints in the failing step. If there is no diagnosis, or that step prints
-   * nothing, a script's runner returns a sample from the latest `use` outside the sandbox.
+   * nothing, a script's runner returns some lines that the node printed during the latest `use`,
+   * provided that it ran outside the sandbox.
    */
   printed(diagnosis?: Diagnosis): Promise<readonly string[]>;
   /** Returns a tool that captures what a script prints, or undefined if it never prints. */
@@ -95,18 +96,21 @@ export async function createScriptRunner(
     const mapped = await bundleWithSourceMap(submitted, written);
     return Sandbox.loadTraced(mapped.program, mapped.map);
   };
-  // If the program cannot be loaded, the second attempt also says where it fails.
+  // If the program cannot be loaded, `loadTraced` fails in the same way, but with a line number.
   const fresh = () =>
     Sandbox.load(program).catch((error: unknown) => {
       if (error instanceof LimitError) throw error;
       return loadTraced();
     });
 
+  // `use` collects here what the node prints outside the sandbox, and `printed` reads it later.
   let sample = new Printout();
   return {
     fingerprint: hash('sha256', program),
     async use(work) {
       sample = new Printout();
+
+      // Try the fast way first, if it is permitted: without the sandbox.
       const direct = pulse && DirectNode.load(program, pulse.runStep, sample.print);
       if (direct) {
         try {

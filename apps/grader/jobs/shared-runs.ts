@@ -18,6 +18,8 @@ export function shareRuns(job: GradingJob, { fingerprint: program }: NodeRunner,
   const { chapter, seed, shared, later = [], passed = [] } = job;
   const stages = later.flatMap((name) => assignmentNamed(name) ?? []);
   const lookahead = new Lookahead(stages, seed);
+  // `shareUsed` is the fraction of its limits that the node has used up. `shared` is the memory in
+  // which the second thread reports, and `passed` has the runs from earlier stages.
   const precheck = new Precheck({
     memory: shared,
     shareUsed: () => node.shareUsed(),

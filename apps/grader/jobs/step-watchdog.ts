@@ -74,6 +74,8 @@ export class StepWatchdog {
   isStuck(cpuMs: number): boolean {
     const count = Atomics.load(this.cells, stepCell);
     if (count !== this.seen.count) this.seen = { count, atCpuMs: cpuMs };
-    return count % 2 === 1 && cpuMs - this.seen.atCpuMs > maxCpuMsPerStep;
+
+    const isInStep = count % 2 === 1;
+    return isInStep && cpuMs - this.seen.atCpuMs > maxCpuMsPerStep;
   }
 }

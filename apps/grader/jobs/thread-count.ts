@@ -24,6 +24,7 @@ function readCpuQuota(read: typeof readCgroupFile): number {
   // cgroups v2 has both numbers in one file, and v1 in two. `50000 100000` means half a CPU.
   const text =
     read('cpu.max') || `${read('cpu/cpu.cfs_quota_us')} ${read('cpu/cpu.cfs_period_us')}`;
+  // Without a quota, the first number is `max` (v2), -1 (v1), or missing.
   const [quota = 0, period = 0] = text.split(/\s+/).map(Number);
   return quota > 0 && period > 0 ? quota / period : Infinity;
 }

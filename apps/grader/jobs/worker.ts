@@ -12,10 +12,13 @@ export async function runGradingJob(
   notify?: (interim: InterimMessage) => void,
 ): Promise<JobResult> {
   try {
-    // A program in another language has no types to check here.
+    // Every job is judged, except the type check of a script. A program with a `command` is no
+    // script: it runs as an external process.
     if (job.kind !== 'types' || 'command' in job.submitted) {
-      return await (await import('./judge-job.ts')).judgeJob(job, notify);
+      const { judgeJob } = await import('./judge-job.ts');
+      return await judgeJob(job, notify);
     }
+
     const { typeCheck } = await import('../../../lib/grader/sandbox/type-check.ts');
     return { mistakes: await typeCheck(job.submitted) };
   } catch (error) {
@@ -32,6 +35,7 @@ if (workerData === 'preload') import('./judge-job.ts').catch(() => undefined);
 
 parentPort?.on('message', (job: GradingJob) => {
   const notify = (message: InterimMessage | JobResult) => parentPort?.postMessage(message);
+  // Tell the pool, through the shared memory in `pulse`, which thread's CPU time to watch.
   new StepWatchdog(job.pulse).begin();
   void runGradingJob(job, notify).then(notify);
 });

@@ -31,7 +31,9 @@ const cancelled: JobResult = { stopped: 'it was cancelled' };
 export interface JobObserver {
   /** Cancels the job, whose result then means nothing. */
   readonly signal?: AbortSignal | undefined;
+  /** Hears the results of the attacks, scripted runs that each test one of the student's rules. */
   readonly onAttacks?: ((attacks: readonly AttackResult[]) => void) | undefined;
+  /** Hears the result of a few quick runs that precede the full grading. */
   readonly onSmokeTest?: ((smokeTest: SmokeTestResult) => void) | undefined;
   /** Hears of the first step in our own runs in which the node throws or crashes. */
   readonly onCrash?: ((crash: Problem) => void) | undefined;
@@ -187,8 +189,14 @@ export class Workers {
       // A script that was stopped outside the sandbox is tried again inside it. The sandbox stops
       // only the step at fault, and so comes to the verdict that the `grade` command gives.
       const needsSandbox = 'stopped' in result && job.skipsSandbox && !('command' in job.submitted);
-      if (needsSandbox) this.waiting.unshift({ ...request, job: { ...job, skipsSandbox: false } });
-      else resolve(keepsThread ? result : (interimResult ?? result));
+      if (needsSandbox) {
+        this.waiting.unshift({ ...request, job: { ...job, skipsSandbox: false } });
+      } else if (!keepsThread && interimResult) {
+        // The thread was terminated while it diagnosed a failure, so the points are known.
+        resolve(interimResult);
+      } else {
+        resolve(result);
+      }
       this.startWaitingJobs();
     };
 
