@@ -92,7 +92,8 @@ export async function createCapstoneWatchTarget(
     const isRecord = bestCount !== undefined && passedCount > bestCount;
 
     // A record is announced only if the stage to work on directly follows the passed stages.
-    // Otherwise, a stage in between has a failing test.
+    // Otherwise, a stage in between has a failing test. If all stages are passed, both sides of the
+    // comparison are undefined.
     const next = nextOf(stages, checked.report.tests);
     const hasFlawBeforeNext = next !== stages[passedCount];
     const newlyPassed = isRecord && !hasFlawBeforeNext ? stages[passedCount - 1] : undefined;

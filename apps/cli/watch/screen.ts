@@ -53,7 +53,7 @@ export function layOutWatchScreen(
   const keyLines = packIntoLines(listKeyLabels(answer, view), columns, spacesBetweenKeys);
 
   // "News" are extra lines in the heading, about what this save has changed. Without news, a blank
-  // line always follows the heading. With news, it is added below, if the body has a row to spare.
+  // line always follows the heading. With news, the blank line needs a row that the body can spare.
   const hasNews = (answer.news ?? []).length > 0;
   const heading = layOutHeading(answer, columns);
   if (!hasNews) heading.push('');

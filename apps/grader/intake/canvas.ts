@@ -37,7 +37,6 @@ export function parseCanvasOrigins(
   if (looksLikeSharedPrefix(classFiles)) return new Map();
 
   // The readings are in the order of the names, so this drops the classmates again.
-
   const files = classFiles.slice(0, names.length);
   const plausibleIds = findPlausibleUserIds(files, isSurelyCanvas(classFiles));
 

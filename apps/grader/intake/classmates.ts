@@ -66,7 +66,8 @@ async function listStudents(
 
   const platformUploads = selectPlatformUploads(uploads, holdsChosen);
   // Several uploads that a platform has named are a class, unless they are one student's repeated
-  // uploads to Canvas. Only in that case has the chosen file been given an `attachment` ID.
+  // uploads to Canvas. A file has an `attachment` ID if the names from Canvas in a folder around it
+  // are all from one student.
   const isOneCanvasStudent = Boolean(chosen.file.attachment);
   if (platformUploads.length > 1 && !isOneCanvasStudent) return uploads;
 

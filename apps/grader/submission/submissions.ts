@@ -191,8 +191,8 @@ async function openSourceFile(
   }
 
   // A stand-alone task may grade any chapter's exercise, which has to import as it does in that
-  // chapter. The user or the path may say which chapter that is.
-  // If neither does, the task's default, `standsIn`, is used. A chapter always imports as itself.
+  // chapter. The user or the path may say which chapter that is. If neither does, the task's
+  // default, `standsIn`, is used. A chapter always imports as itself.
   const statedChapter = scope.importsAs ?? namedChapter;
   const importsAs = assignment.standsIn ? (statedChapter ?? assignment.standsIn) : assignment;
 

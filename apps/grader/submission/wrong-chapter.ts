@@ -23,8 +23,8 @@ export function findOtherChapter(graded: Assignment, text: string): Chapter | un
   return gradedChapters.find((other) => {
     const ruleNames = listDeclared(other, other.node.rules);
     const declaresNode = listDeclared(other, [other.node]).length > 0;
-    // Two chapters may export their versions of a rule under the same name. So the text has work
-    // on the graded chapter only if it declares one of its names that `other` has no rule for.
+    // Two chapters may export their versions of a rule under the same name. A name that `other`
+    // also uses for a rule is therefore no sign of work on the graded chapter.
     const hasWorkOnGraded = namesOfGraded.some((name) => !ruleNames.includes(name));
     return declaresNode && ruleNames.length > 0 && !hasWorkOnGraded;
   });
