@@ -22,10 +22,11 @@ export function findCrossOriginProblem(
     return 'Other websites may not use this database.';
   }
 
-  // A website can point its own name at this computer (DNS rebinding). Then the browser may send
-  // no Origin header, but the Host header has that name.
   // A request without a Host header is not from a browser.
   if (host === undefined) return undefined;
+
+  // A website can point its own name at this computer (DNS rebinding). Then the browser may send
+  // no Origin header, but the Host header has that name.
   const name = parseHostname(`http://${host}`);
   const isIpAddress = isIP(name) !== 0;
   if (isLocal(name) || isIpAddress) return undefined;

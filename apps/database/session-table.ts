@@ -89,7 +89,7 @@ export class SessionTable {
     // If another table has already appended to the journal, this one branches off with a copy.
     if (end < journal.rows.length) return SessionTable.from(this.rows()).with(client, session);
 
-    // Of the `end` rows, `size` count, so this compares the others with `size + spareRows`.
+    // There are `end - size` obsolete rows, and up to `size + spareRows` of them are tolerated.
     const hasManyObsoleteRows = end > 2 * size + spareRows;
     if (hasManyObsoleteRows) {
       return SessionTable.from(this.rows(), journal.origin).with(client, session);

@@ -196,7 +196,7 @@ export class LimitedStore {
     const oldValue = Object.hasOwn(machine, key) ? machine[key] : undefined;
     const scratch = oldValue === undefined ? {} : { [key]: oldValue };
     const { store, result } = execute(scratch, command);
-    // `execute` returns the same object if the command has changed nothing.
+    // `execute` returns the same object if the command writes nothing, as in a read.
     if (store === scratch) return result;
 
     const newValue = store[key] ?? '';

@@ -91,7 +91,7 @@ export function replayRecords(data: string, from?: number, rules: RaftNode = lim
   const context = prepareReplay(data, rules);
   const { problem, gap, violation, steps, quietSteps } = checkWholeRun(context);
 
-  // The replay has stopped at the problem, so half a trace before its end leads up to the problem.
+  // The replay stops at a problem, so start the trace half its maximum length before that point.
   const defaultStart = problem === undefined ? 0 : steps - maxTraceSteps / 2;
   const wantedStart = from ?? defaultStart;
   const startStep = quietSteps.findLast((step) => step <= wantedStart) ?? 0;
@@ -142,8 +142,8 @@ function checkWholeRun(context: ReplayContext) {
   });
   const endReason = createReplay(run).play();
 
-  // A node's state gets the field `hasEnforced` once its store has run into a size limit. From then
-  // on, it may differ from an unlimited store without a bug.
+  // A node's state gets the field `hasEnforced` once its store has refused a write or dropped
+  // deleted keys. From then on, it may differ from an unlimited store without a bug.
   const isExcusedByLimit =
     unlimitedStoreProperties.some(({ name }) => name === run.violation?.property) &&
     nodes.some((id) => 'hasEnforced' in run.stateOf(id));
