@@ -149,7 +149,7 @@ export class ElectionChecker {
     return isVote ? this.judgeVote({ request, reply }, term) : undefined;
   }
 
-  /** A crash may take a node back to the last term in which it promised something. */
+  /** After a crash, we hold a node only to the last term in which it promised something. */
   kill(node: NodeId): void {
     const promised = this.promisedTerms.get(node);
     if (promised) this.reachedTerms.set(node, promised);

@@ -1,6 +1,7 @@
 // The tests of MIT 6.5840's later labs run several Raft clusters, or *groups*, at once. This file
 // gives each group a judge of its own, and chooses the group whose result is shown. A judge's
-// *finding* is the first bug that it has proven. A *livelock* fails the check `catchesUp`.
+// *finding* is the first bug that it has proven. In a *livelock*, a leader and a follower repeat
+// the same messages without progress, which fails the check `catchesUp`.
 
 import type { LineSource } from '../../../lib/lines.ts';
 import { stressChecks } from './checks.ts';

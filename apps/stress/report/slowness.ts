@@ -38,7 +38,7 @@ export function buildAdviceSections(
   if (advice.length === 0) return [];
 
   const lines: LabeledLine[] = [['', 'This is advice. It does not change the exit code.']];
-  // A finding's own section already says which node is which server.
+  // The section for a cluster that is down already says which node is which server.
   if (!finding) lines.push(...buildServerNameLines(header));
   for (const { topic, says, exhibits, remedy, lesson } of advice) {
     lines.push([topic, says], ...exhibits.map(buildEvidenceLine));

@@ -115,9 +115,12 @@ export class HeldTimerDetector {
 
     const leaderTerm = leaderTermOf(sent);
     if (leaderTerm !== undefined) {
-      if (leaderTerm >= receiverTerm) this.beginWait(to, [sent, `${to} hears from a leader`], ms);
-      // A stale leader should not reset the timer, but it may, so the wait becomes unknown.
-      else this.waits.delete(to);
+      if (leaderTerm >= receiverTerm) {
+        this.beginWait(to, [sent, `${to} hears from a leader`], ms);
+      } else {
+        // A stale leader should not reset the timer, but it may, so the wait becomes unknown.
+        this.waits.delete(to);
+      }
       return;
     }
 
