@@ -95,7 +95,7 @@ export class StressNemesis {
     this.partition([[leader], others]);
     // Answers that were on their way prove nothing.
     await recorder.sleep(50);
-    // Wait for as long as the longest election timeout that we support.
+    // Wait for at most `maxEstimatedTimeoutMs`, the upper limit of our estimate of the timeout.
     await this.awaitWrite(maxEstimatedTimeoutMs / leaderTracker.timeoutMs, others);
     leaderTracker.guessMs = Math.max(leaderTracker.guessMs, recorder.ms - startMs);
     this.heal();
@@ -360,7 +360,7 @@ export class StressNemesis {
   private async awaitNewLeader(): Promise<void> {
     const { leaderTracker, recorder } = this.context;
     const { term } = leaderTracker;
-    // While the election timeout is still a guess, wait for the longest one that we support.
+    // While the election timeout is still a guess, wait up to the upper limit of our estimate.
     const maxTimeouts = leaderTracker.hasMeasured
       ? 4
       : maxEstimatedTimeoutMs / leaderTracker.timeoutMs;

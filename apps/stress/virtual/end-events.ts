@@ -96,8 +96,8 @@ export function diagnoseLabCrash(traceback: Traceback): EndEvent {
 /**
  * For a program that the watchdog has stopped. The alarm's `cause` is 'cpu' for too much computing,
  * 'allocation' for a sudden growth of memory, or 'memory' for a gradual one. `sinceMs` is the
- * virtual time at which the watchdog last saw the clock advance. The student is blamed for a
- * "spin", an endless loop, only if the clock stood still and the stacks show a suspect.
+ * virtual time since which the watchdog has seen the clock barely advance. The student is blamed
+ * for a "spin", an endless loop, only if the clock has not kept up and the stacks show a suspect.
  */
 export function diagnoseWatchdogAlarm(
   { cause, sinceMs }: WatchdogAlarm,

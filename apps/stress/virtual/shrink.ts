@@ -29,7 +29,8 @@ const fewNodes = 3;
 
 /**
  * A run that ends in a 'spin' (an endless loop) or in 'trouble' (without a verdict) can take
- * seconds of CPU, however few messages it has, because it is stopped only at a limit.
+ * seconds of CPU, however few messages it has. For example, the watchdog waits for seconds to tell
+ * a spin from slow work.
  */
 const isCostly = ({ ending }: ScenarioOutcome) =>
   ending?.reason === 'spin' || ending?.reason === 'trouble';

@@ -5,7 +5,8 @@
 // holds and who awaits each lock, for the report of a deadlock.
 //
 // Each Lock yields (sim.BeforeLock), notes that it waits (sim.Await), takes the real lock, ends the
-// wait (Await with nil), notes the holder (sim.Take), and counts the goroutine's locks.
+// wait (Await with nil), notes the holder (sim.Take), and counts the goroutine's locks. RLock
+// does the same, but notes no holder.
 //
 // sim.BeforeLock and sim.Take find the student's line by counting stack frames. So each method
 // calls them directly, and the repeated code must not move into a helper.
