@@ -22,5 +22,9 @@ export const currentNameOf = (name: string): string => currentNamesByFormerName.
  */
 export function formerIdWords(title: string): string[] | null {
   const lowercase = title.toLowerCase();
-  return lowercase.match(/[a-z0-9]+/g) ?? lowercase.match(/[\p{L}\p{N}]+/gu);
+  const asciiWords = lowercase.match(/[a-z0-9]+/g);
+  if (asciiWords) return asciiWords;
+
+  // A title without any ASCII word, such as a Chinese one, kept its letters and digits.
+  return lowercase.match(/[\p{L}\p{N}]+/gu);
 }

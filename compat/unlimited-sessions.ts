@@ -1,8 +1,8 @@
 // The database keeps a session for each client, so that it can skip a late copy of a command. The
 // first release never forgot a session. The second kept only 1,000, and so could execute such a
-// copy. Their log entries look alike, but must still give the state that they gave then. Only the
-// disk tells them apart, because the first release wrote no header. This file marks the data of
-// such a disk.
+// copy. Replaying an old log must give the same state as it did then, but the entries don't show
+// which release wrote them. The disk does, because the first release wrote no header. This file
+// marks the data from a disk without a header, so that its replay keeps all sessions.
 
 import type { Saved } from '../lib/node/contract.ts';
 import { logOf } from '../lib/node/log.ts';
@@ -33,6 +33,8 @@ export function withSessionsKept(saved: Saved): Saved {
   const log = logOf(saved);
   const [first, ...others] = log.entriesFrom(1);
   if (!first) return saved;
+
+  // The log is rebuilt with the marked entry: `upTo(0)` is the same log without any entries.
   const entries = [{ ...first, client: keepsAllSessions, sequence: 0 }, ...others];
   return { ...saved, log: log.upTo(0).append(entries) };
 }

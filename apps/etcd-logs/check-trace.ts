@@ -107,11 +107,14 @@ class TraceChecker {
     this.eventCount++;
     if (parsed.isAfterGap) this.gapCount++;
 
-    // A gap may hide events of any node, so it affects the next event of every node.
+    // The parser flags one event after a gap. But the gap may hide events of any node, so the flag
+    // is recomputed: it is set if a gap lies between this event and the same node's previous one.
     const latest = this.latestEvents.get(parsed.node);
     const isAfterGap = latest !== undefined && latest.gapCount < this.gapCount;
-    const isFlagCorrect = isAfterGap === (parsed.isAfterGap ?? false);
-    const now = isFlagCorrect ? parsed : { ...parsed, isAfterGap };
+    const needsNewFlag = isAfterGap !== (parsed.isAfterGap ?? false);
+    const now = needsNewFlag ? { ...parsed, isAfterGap } : parsed;
+
+    // Checks compare `now` with `before`, which proves nothing across a gap or a restart.
     const before = isAfterGap || now.event === 'start' ? undefined : latest?.observation;
 
     this.latestEvents.set(now.node, { observation: now, gapCount: this.gapCount });
@@ -146,6 +149,7 @@ class TraceChecker {
       const contradiction = check(now, before, this.context);
       if (!contradiction) continue;
 
+      // A `step` is a line number. A statement that is a plain string is about the current line.
       const [earlier, says] = contradiction;
       this.violations.set(property.name, {
         property: property.name,

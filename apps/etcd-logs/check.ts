@@ -69,6 +69,7 @@ export const checkBetweenRestarts = (property: Property): LogCheck => ({
         previous.role === role;
       if (isUnchanged) return undefined;
 
+      // After a restart or missing events, a new checker forgets what the node did earlier.
       if (!previous) checkersSinceRestart.delete(node);
       const checker = checkersSinceRestart.get(node) ?? property.watch();
       checkersSinceRestart.set(node, checker);

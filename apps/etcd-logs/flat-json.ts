@@ -59,10 +59,13 @@ class RecordSplitter {
       const isBetweenRecords = this.depth === 0;
       if (isBetweenRecords) recordStart = position;
 
+      // The brackets of the array around all records don't count toward `depth`.
+      const outerBracket = this.isInOuterArray ? ']' : '[';
       if (char === '"') {
+        // Skip the string, which may contain brackets. Between records, it is a record itself.
         position = findClosingQuote(text, position);
         if (isBetweenRecords) finished.push([unquote(text.slice(recordStart, position + 1))]);
-      } else if (isBetweenRecords && char === (this.isInOuterArray ? ']' : '[')) {
+      } else if (isBetweenRecords && char === outerBracket) {
         this.isInOuterArray = !this.isInOuterArray;
       } else if (char === '{' || char === '[') {
         this.depth++;

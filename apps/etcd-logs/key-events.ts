@@ -73,11 +73,13 @@ export class KeyEventCollector {
     }
 
     let state = stateOf(now);
+    // The step that shows a vote must also show it in the voter's state.
     if (keyEvent?.votesFor) state = { ...state, votedFor: keyEvent.votesFor };
     const hasChanged = !oldState || stateFields.some((field) => oldState[field] !== state[field]);
     if (hasChanged) {
       this.states = new Map([...this.states, [node, state]]);
-      if (this.keyEvents.length === 0 && !oldState) this.initial = this.states;
+      const isPresentFromStart = this.keyEvents.length === 0 && !oldState;
+      if (isPresentFromStart) this.initial = this.states;
       if (oldState && !keyEvent) this.recordLogChange(now, oldState);
     }
 
@@ -105,19 +107,19 @@ export class KeyEventCollector {
     this.keyEvents = this.keyEvents.filter((event) => !isCovered(event));
   }
 
-  /** A leader's change rewords the pending event. A follower's change just moves it later. */
+  /**
+   * Folds a commit or an append into the pending event of its kind. A leader's change supplies the
+   * wording. A follower's change keeps the pending wording, and just moves that event later. If
+   * nothing is pending, a follower's commit gets its own wording, and its append is left out.
+   */
   private recordLogChange(now: Observation, oldState: KnownNodeState): void {
     const { node, line, role, commitIndex = 0, lastIndex = 0 } = now;
     const { states } = this;
 
     if (commitIndex > (oldState.commitIndex ?? 0)) {
-      const wording =
-        role === 'leader'
-          ? { node, says: `${node} commits up to ${commitIndex}` }
-          : (this.pendingCommit ?? {
-              node,
-              says: `${node} learns that ${commitIndex} is committed`,
-            });
+      let wording: EventDescription | undefined = this.pendingCommit;
+      if (role === 'leader') wording = { node, says: `${node} commits up to ${commitIndex}` };
+      wording ??= { node, says: `${node} learns that ${commitIndex} is committed` };
       this.pendingCommit = { ...wording, line, states };
       this.pendingAppend = undefined;
     } else if (lastIndex > (oldState.lastIndex ?? 0)) {
@@ -136,7 +138,9 @@ export class KeyEventCollector {
     { node, line, event, message }: Observation,
     before: Observation | undefined,
   ): EventDescription | undefined {
-    if (before?.event === 'start' && this.states.has(node)) {
+    // A 'start' event has no term and is skipped, so a restart shows at the event after it.
+    const hasRunBefore = this.states.has(node);
+    if (before?.event === 'start' && hasRunBefore) {
       const crashLine = this.lastLines.get(node) ?? line;
       this.insertByLine({ line: crashLine, node, says: `${node} crashes`, fault: 'crash' });
       return { says: `${node} restarts`, fault: 'restart' };

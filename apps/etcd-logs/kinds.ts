@@ -73,8 +73,11 @@ export async function detectLogFileKind(source: LineSource): Promise<LogFileKind
       line++;
       // Every trace event has a node ID, "nid".
       const parsed = text.includes('"nid"') ? readEvent(text, line) : undefined;
-      if (parsed && 'node' in parsed) return { is: 'trace' };
+      const isTraceEvent = parsed !== undefined && 'node' in parsed;
+      if (isTraceEvent) return { is: 'trace' };
       if (parsed) clues.parseError ||= ` Line ${line}: ${parsed.expected}.`;
+
+      // Once the log is known to be ordinary, only a trace event can change the answer.
       if (isOrdinary) continue;
 
       const system = multiGroupSystems.find(([, pattern]) => pattern.test(text))?.[0];

@@ -102,6 +102,7 @@ export class ObservedLeaders {
     { node, line, currentTerm: term = 0, event, message }: Observation,
     before: Observation | undefined,
   ): void {
+    // Without `before`, the candidacy may have begun unseen, and its votes can't be counted.
     const isNewCandidacy =
       before !== undefined && (before.role !== 'candidate' || before.currentTerm !== term);
     if (isNewCandidacy) this.candidacies.set(node, { term, line, voters: new Set() });
@@ -132,6 +133,7 @@ export class ObservedLeaders {
     };
     this.byNode.set(node, leader);
 
+    // A second leader of a term violates Election Safety. The first remains that term's leader.
     if (this.byTerm.has(term)) return;
     this.byTerm.set(term, leader);
     const position = this.all.findLastIndex((other) => other.term < term) + 1;

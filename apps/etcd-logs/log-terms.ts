@@ -121,11 +121,13 @@ export class LogTermTracker {
     const { node, event, message, role, currentTerm = 0, lastIndex = 0 } = now;
     const { ranges } = oldLog;
 
+    // `leaders` knows the log of one leader for each term, so that of a rival is unknown.
     if (role === 'leader') {
       const leader = leaders.of(currentTerm);
       return leader?.node === node ? leader.ranges : unknownTermRange;
     }
 
+    // A follower has the leader's terms up to the last accepted index, and keeps its own after it.
     const request = this.lastReceived.get(node)?.message;
     const acceptedUpTo = request && findLastAcceptedIndex(request, now);
     if (request && acceptedUpTo !== undefined) {
@@ -152,6 +154,7 @@ function findLastAcceptedIndex(
   { event, message: reply, commitIndex = 0 }: Observation,
 ): number | undefined {
   if (request.type === 'InstallSnapshot') {
+    // Installing a snapshot moves the follower's commitIndex to the snapshot's end.
     return commitIndex === request.lastIncludedIndex ? commitIndex : undefined;
   }
   if (request.type !== 'AppendEntries') return undefined;

@@ -143,7 +143,8 @@ function refuseOverlaps(segments: readonly Segment[], hasTimes: boolean): void {
     for (const earlier of segments.slice(0, position)) {
       const sharedNode = [...later.nodes].find((node) => earlier.nodes.has(node));
       if (sharedNode === undefined) continue;
-      if (hasTimes && endMsOf(earlier) <= startMsOf(later)) continue;
+      const isContinuation = hasTimes && endMsOf(earlier) <= startMsOf(later);
+      if (isContinuation) continue;
       throw new UnusableLog(
         `${earlier.fileName} and ${later.fileName} both have events of ${sharedNode}, and no times show that one continues the other. Check them one by one, or join them in their order.`,
       );
@@ -160,8 +161,9 @@ function mergeSegments(segments: readonly Segment[], hasTimes: boolean): TraceLi
   let ready = listReadySegments(segments);
   for (;;) {
     const ranked = ready.toSorted((a, b) => rankOf(a) - rankOf(b));
+    const firstUnblocked = ranked.find(({ lines, next }) => !messages.mustWait(lines[next]));
     // If the network has duplicated a message, all segments may be waiting. Then the first goes on.
-    const segment = ranked.find(({ lines, next }) => !messages.mustWait(lines[next])) ?? ranked[0];
+    const segment = firstUnblocked ?? ranked[0];
     const line = segment?.lines[segment.next];
     if (!segment || !line) return merged;
 
@@ -189,6 +191,7 @@ const rankByTime = ({ lines, next }: Segment): number => lines[next]?.timeMs ?? 
 /** Without timestamps, the oldest term goes first, so that leaders appear in term order. */
 function rankByTerm({ lines, next }: Segment): number {
   const parsed = lines[next]?.parsed;
+  // An unreadable line has no term, and goes first.
   if (!parsed || 'expected' in parsed) return 0;
 
   // A restart comes as late as it can, because the others may have removed the node before.

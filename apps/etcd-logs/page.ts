@@ -59,6 +59,7 @@ function renderStep(step: TraceStep, trace: Trace, location: string): string {
   let html = `<li id="step-${step.step}"><b>${escapeMarkup(describeActBriefly(step))}</b> <span class="quiet">${escapeMarkup(location)}</span>`;
   if (step.note !== undefined) html += `<br>${escapeMarkup(step.note)}`;
 
+  // Steps count from 1, and position 0 holds the states before the first step.
   const statesBefore = computeStatesByStep(trace)[step.step - 1];
   const actorChanges = step.node === undefined ? {} : { [step.node]: step.changed };
   for (const [node, changed] of Object.entries({ ...actorChanges, ...step.others })) {

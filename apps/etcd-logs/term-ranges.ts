@@ -41,6 +41,7 @@ export function findTermRangeAt(last: TermRange, index: number): TermRange | und
 /** Returns the same log, except that all entries from the index `from` on have the given term. */
 export function withTermFrom(last: TermRange, from: number, term: number): TermRange {
   const before = findTermRangeAt(last, from - 1);
+  // With nothing before it, the new range is the whole log, from index 1.
   if (!before) return term === unknownTerm ? unknownTermRange : { ...unknownTermRange, term };
 
   // If the jump from `before` is as long as the jump after it, the new jump covers the step to
@@ -59,8 +60,10 @@ export function joinTermRanges(
 ): TermRange {
   const prefix = findTermRangeAt(head, upTo) ?? unknownTermRange;
   if (lastIndex <= upTo) return prefix;
-  if (prefix === findTermRangeAt(tail, upTo)) return tail;
+  const hasTailSamePrefix = prefix === findTermRangeAt(tail, upTo);
+  if (hasTailSamePrefix) return tail;
 
+  // A range links to its predecessor, so the tail's ranges must be rebuilt on top of the prefix.
   const laterRanges: TermRange[] = [];
   let range: TermRange | undefined = tail;
   while (range && range.from > upTo + 1) {

@@ -164,10 +164,12 @@ export class LeadershipTimeline {
       return;
     }
     if (role !== 'leader') {
+      // A candidate or pre-candidate stays in one campaign, however many elections it starts.
       if (!this.campaigns.has(node)) this.startCampaign(now);
       return;
     }
-    if (this.ongoing.get(node)?.leader.term === currentTerm) return;
+    const isAlreadyRecorded = this.ongoing.get(node)?.leader.term === currentTerm;
+    if (isAlreadyRecorded) return;
 
     const leader = leaders.latestOf(node);
     if (leader) {
@@ -271,7 +273,8 @@ export class LeadershipTimeline {
     if (!formerNextEvent) {
       return `${former} was silent: the log has no event of it after ${at(formerLastLine)}`;
     }
-    if (formerNextEvent.line > leader.line) {
+    const wasSilentUntilElected = formerNextEvent.line > leader.line;
+    if (wasSilentUntilElected) {
       return `${former} was silent: the log has no event of it between ${at(formerLastLine)} and ${at(formerNextEvent.line)}`;
     }
 
@@ -300,6 +303,7 @@ function describeStepDown(
   if (configuration && !configuration.flat().includes(node)) {
     return `${node} was removed from the cluster`;
   }
+  // What remains for a leader that keeps its term is etcd's CheckQuorum.
   return currentTerm === before?.currentTerm
     ? `${node} stepped down because it no longer heard from a majority`
     : `${node} stepped down`;

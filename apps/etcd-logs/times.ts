@@ -111,12 +111,15 @@ export const isKnownBefore = (a: LogTimestamp | undefined, b: LogTimestamp | und
   msBetween(a, b) > 0;
 
 /** Sorts the earlier time first. Times that cannot be compared count as equal. */
-export const compareTimes = (a: LogTimestamp | undefined, b: LogTimestamp | undefined): number =>
-  msBetween(b, a) || 0;
+export const compareTimes = (a: LogTimestamp | undefined, b: LogTimestamp | undefined): number => {
+  const differenceMs = msBetween(b, a);
+  return Number.isNaN(differenceMs) ? 0 : differenceMs;
+};
 
 /** Formats a duration. `isRough` means that it was measured in whole seconds. */
 export function formatApproximateDuration(ms: number, isRough: boolean): string {
   if (ms < 1000) return isRough ? 'less than a second' : `about ${Math.max(1, Math.round(ms))} ms`;
+  // The unit changes at two minutes, and at two hours.
   if (ms < 120_000) return `about ${(ms / 1000).toFixed(isRough ? 0 : 1)} s`;
   return ms < 7_200_000
     ? `about ${Math.round(ms / 60_000)} min`

@@ -62,7 +62,8 @@ export function createEtcdTraceReader(nameOf = createEtcdNodeNamer()): Observati
     if (text.trim() === '') return undefined;
     const record = parseJsonAfterPrefix(text);
     if (!isObject(record)) {
-      if (consoleLine.test(text) && !text.includes('{')) return undefined;
+      const isPlainLogMessage = consoleLine.test(text) && !text.includes('{');
+      if (isPlainLogMessage) return undefined;
       // The damaged line is reported here, so its number should not count as missing, too.
       if (lastSequence !== undefined) lastSequence++;
       const expected = text.startsWith('{')
@@ -98,6 +99,7 @@ export function createEtcdTraceReader(nameOf = createEtcdNodeNamer()): Observati
       loadingNodes.add(nid);
       return { line, isAfterGap: skipsNumber, node, event: kind, role, lastIndex: log };
     }
+    // These events only load the stored voters, so they are no change of configuration.
     if (name === 'ApplyConfChange' && loadingNodes.has(nid)) return undefined;
     loadingNodes.delete(nid);
 
@@ -129,8 +131,9 @@ export function createEtcdTraceReader(nameOf = createEtcdNodeNamer()): Observati
     for (const group of conf ?? []) {
       if (group?.length) groups.unshift(group.map(nameOf));
     }
-    if (groups.length > 0) configurationCache.set(key, groups);
-    return configurationCache.get(key);
+    if (groups.length === 0) return undefined;
+    configurationCache.set(key, groups);
+    return groups;
   }
 
   function kindOf(name: string): Observation['event'] | undefined {
@@ -194,9 +197,8 @@ export function createEtcdNodeNamer(): (id: string) => NodeId {
     const known = names.get(id);
     if (known !== undefined) return known;
 
-    const digits = /^\d{6,}$/.test(id)
-      ? BigInt(id).toString(16)
-      : id.replaceAll(/[^A-Za-z0-9]/g, '');
+    const isLongDecimal = /^\d{6,}$/.test(id);
+    const digits = isLongDecimal ? BigInt(id).toString(16) : id.replaceAll(/[^A-Za-z0-9]/g, '');
     // An ID that needed no conversion is kept whole. Others get four digits, or more to be unique.
     let length = digits === id ? id.length : 4;
     while (taken.has(`N${digits.slice(0, length)}`) && length < digits.length) length++;

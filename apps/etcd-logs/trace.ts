@@ -85,15 +85,17 @@ function buildSteps(
   for (const keyEvent of keyEvents) {
     const { node, line, fault } = keyEvent;
     const newStates = keyEvent.states ?? states;
-    const others = diffStates(states, newStates);
+    const changesByNode = diffStates(states, newStates);
     states = newStates;
 
     // A step lists the changes of its own node apart from those of the other nodes.
-    const changed = node === undefined ? undefined : others.get(node);
+    const changed = node === undefined ? undefined : changesByNode.get(node);
+    const others = new Map(changesByNode);
     if (node !== undefined) others.delete(node);
 
     const delivered = messages.delivered.get(keyEvent);
     const note = composeNote(keyEvent, report);
+    // A heal is noticed at one node, but happens to the whole network.
     const isOnOneNode = node !== undefined && fault !== 'heal';
     steps.push({
       step: steps.length + 1,
@@ -158,7 +160,10 @@ interface DeliveredMessage {
   readonly message: MessageRecord;
 }
 
-/** Finds the messages to draw: each request that got a vote, and each vote that made a leader. */
+/**
+ * Finds the messages to draw: each request that got a vote, and each vote that made a leader. A key
+ * event has `votesFor` if its node grants a vote, and `electedBy` if a vote makes it leader.
+ */
 function reconstructVoteMessages(keyEvents: readonly KeyEvent[]) {
   const sent = new Map<KeyEvent, EffectRecord[]>();
   const delivered = new Map<KeyEvent, DeliveredMessage>();

@@ -43,6 +43,9 @@ function restoreFormerVariant(revision: number, scenario: Scenario): Scenario {
   return former && revision <= former.until ? { ...withoutVariant, ...former } : scenario;
 }
 
-/** True for a scenario that `scenarioAsOf` has restored, in either of its two ways. */
+/**
+ * True for a scenario that `scenarioAsOf` has restored. Both a former run and a former variant copy
+ * their `until` into the scenario, and a current scenario has no such field.
+ */
 export const isFormer = (scenario: Scenario): scenario is Scenario & Partial<FormerRun> =>
   'until' in scenario;

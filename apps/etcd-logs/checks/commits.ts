@@ -127,7 +127,9 @@ function commitLimitOf(message: LogMessage): number {
     return Math.min(message.leaderCommit, message.prevLogIndex + message.entries);
   }
   if (message.type === 'Heartbeat') return message.leaderCommit;
-  return message.type === 'InstallSnapshot' ? message.lastIncludedIndex : 0;
+  if (message.type === 'InstallSnapshot') return message.lastIncludedIndex;
+  // Other messages let it commit nothing.
+  return 0;
 }
 
 const commitIndexNeverDecreasesCheck: LogCheck = {
@@ -170,7 +172,8 @@ const leaderCompletenessCheck: LogCheck = {
       // An old leader may still commit after others were elected. They must have those entries,
       // too.
       const { all } = leaders;
-      if (all.at(-1) === leader) return undefined;
+      const hasHighestTerm = all.at(-1) === leader;
+      if (hasHighestTerm) return undefined;
       if (!findCommittingLeader(now, before, leaders)) return undefined;
       const firstLater = binarySearchFirst(all, ({ term }) => term > leader.term);
       for (const later of all.slice(firstLater)) {
@@ -223,12 +226,15 @@ class VerifiedCommits {
   takeLeadersToVerify({ term, lastIndexAtElection, ranges }: ObservedLeader): ObservedLeader[] {
     if (lastIndexAtElection === undefined) return [];
 
+    // `ranges` holds the terms of a log's entries. Commits from the first index at which this log
+    // differs from the previous leader's, or beyond its end, must be verified again.
     const firstDifference = listDifferingRangeStarts(this.previousRanges, ranges)[0] ?? Infinity;
     const firstChangedIndex = Math.min(lastIndexAtElection + 1, firstDifference);
     this.previousRanges = ranges;
     const outdated = this.verified.splice(this.findPosition(firstChangedIndex));
     for (const { leader } of outdated) this.unverified.add(leader);
 
+    // These count as verified in advance: if the caller finds a commit missing, the check ends.
     const earlierLeaders = [...this.unverified]
       .filter((leader) => leader.term < term)
       .sort((a, b) => a.term - b.term);

@@ -74,9 +74,11 @@ const oneVotePerTermCheck: LogCheck = {
         return checkReceivedVote(voterStep, undefined);
       }
 
+      // The node is sending this vote.
       const previousVote = lastSentVotes.get(node);
       lastSentVotes.set(node, { to, term, line });
-      if (previousVote?.term !== term || previousVote.to === to) return undefined;
+      const isSecondCandidateInTerm = previousVote?.term === term && previousVote.to !== to;
+      if (!isSecondCandidateInTerm) return undefined;
       const describeVote = (candidate: NodeId) => `${node} votes for ${candidate} in term ${term}`;
       return [{ step: previousVote.line, says: describeVote(previousVote.to) }, describeVote(to)];
     };
@@ -144,7 +146,9 @@ const newerTermIsAdoptedCheck: LogCheck = {
     const { type, term } = before.message;
     // A node that hears from a leader may ignore RequestVote (thesis §4.2.3).
     if (type === 'RequestVote') return undefined;
-    if (term <= before.currentTerm || now.currentTerm >= term) return undefined;
+    const wasNotNewer = term <= before.currentTerm;
+    const isAdopted = now.currentTerm >= term;
+    if (wasNotNewer || isAdopted) return undefined;
     return [
       { step: before.line, says: `${now.node} receives a message from term ${term}` },
       `${now.node} is in term ${now.currentTerm}`,

@@ -86,6 +86,7 @@ function checkAcceptance(
 ): Contradiction | undefined {
   const request = logs.lastReceivedBy(node)?.message;
   if (request?.type !== 'AppendEntries' || request.term !== reply.term) return undefined;
+  // This is the follower's log from before it handled the request.
   const log = logs.previousLog;
   if (!log || !reply.success) return undefined;
 
@@ -231,7 +232,8 @@ class PersistenceChecker {
     for (const id of listRemovedVoters(now, before)) this.removedNodes.add(id);
     if (event === 'start' && this.removedNodes.has(node)) {
       this.promises.delete(node);
-      if (lastIndex === 0) this.removedNodes.delete(node);
+      const isBackAsNewMember = lastIndex === 0;
+      if (isBackAsNewMember) this.removedNodes.delete(node);
     }
   }
 
@@ -246,6 +248,7 @@ class PersistenceChecker {
     const old = this.promises.get(from) ?? { line, term: 0, upTo: 0 };
     if (term < old.term) return;
 
+    // A vote binds for one term, whereas acknowledged entries carry over to the next.
     let vote = term === old.term ? old.vote : undefined;
     if (type === 'RequestVoteReply' && message.voteGranted) vote = to;
     const acknowledges = type === 'AppendEntriesReply' && message.success && senderTerm === term;

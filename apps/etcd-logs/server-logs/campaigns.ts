@@ -62,6 +62,7 @@ export function findFailedCampaigns(facts: readonly ServerLogFact[]): FailedCamp
 
 function updateElection(election: Election, fact: ServerLogFact): void {
   const { kind, other = '' } = fact;
+  // An answer has a `detail` only if it is a rejection.
   const isRejection = kind === 'gets answer' && fact.detail !== undefined;
   if (kind === 'loses') election.lost = fact.former;
   if (kind === 'asks') election.asked.add(other);
@@ -89,6 +90,8 @@ function summarizeElections(
   const isRestart = end?.kind === 'starts' && rejected.length === 0;
   const gaveUp = isRestart ? undefined : lastElection.gaveUp;
 
+  // A winner also logs that it follows itself. The last election counts as failed only if the
+  // member follows another or gives up, whereas each earlier one failed, since another came next.
   const isWon = end?.kind === 'leads' || (endsAsFollower && end.other === first.node);
   const isLastLost = !isWon && (endsAsFollower || gaveUp !== undefined);
   const failed = isLastLost ? elections : elections.slice(0, -1);
@@ -97,6 +100,7 @@ function summarizeElections(
   return { first, last, end, rejected, gaveUp, failed: failed.length, isBack, minority };
 }
 
+/** Returns the highest counts, or undefined unless each election provably lacked a majority. */
 function findMinority(failed: readonly Election[], candidate: string): FailedCampaign['minority'] {
   let answers = 0;
   let voters = 1;
@@ -137,8 +141,11 @@ function describeEnd({ first, last, end, rejected, gaveUp, isBack }: FailedCampa
   if (!end) return `Its log doesn't show how the next one, at ${formatTimeOrLine(last)}, ended.`;
 
   const ms = msBetween(first.time, end.time);
-  const after =
-    ms >= 0 ? `, after ${formatApproximateDuration(ms, end.time?.isWholeSeconds === true)}` : '';
+  // `ms` is NaN if the times can't be compared.
+  const isDurationKnown = ms >= 0;
+  const after = isDurationKnown
+    ? `, after ${formatApproximateDuration(ms, end.time?.isWholeSeconds === true)}`
+    : '';
   const when = `at ${formatTimeOrLine(end)}${after}`;
   if (end.kind === 'starts') return `It started again at ${formatTimeOrLine(end)}.`;
   if (end.kind === 'shuts down') return `It began to shut down ${when}.`;

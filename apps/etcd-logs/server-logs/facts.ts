@@ -106,7 +106,10 @@ function convertMixedZonesToUtc(streams: readonly Stream[]): void {
   for (const line of timed) line.time &&= toUtcTimestamp(line.time);
 }
 
-/** Puts a stream's oldest line first, and removes the lines of temporary etcds. */
+/**
+ * Puts a stream's oldest line first, and removes the lines of temporary etcds. k3s runs such an
+ * etcd at startup, on a copy of the data, so its terms are not the cluster's.
+ */
 function withoutTemporary(stream: Stream): Stream & Pick<ServerLogs, 'temporary'> {
   const lines = oldestFirst(stream.lines);
   const temporary = findTemporaryEtcdRuns(lines);
@@ -157,7 +160,10 @@ function completeWarnings({ lines, warnings }: Stream): EtcdWarning[] {
 /** `journalctl -r` and many log viewers put the newest line first. */
 function oldestFirst(lines: LoggedPhrase[]): LoggedPhrase[] {
   const deltasMs = lines.map(({ time }, position) => msBetween(lines[position - 1]?.time, time));
-  const isReversed = deltasMs.filter((ms) => ms < 0).length > 1 && !deltasMs.some((ms) => ms > 0);
+  const backwardSteps = deltasMs.filter((ms) => ms < 0).length;
+  const hasForwardStep = deltasMs.some((ms) => ms > 0);
+  // A single step back may just be where two files were joined.
+  const isReversed = backwardSteps > 1 && !hasForwardStep;
   return isReversed ? lines.reverse() : lines;
 }
 
@@ -176,7 +182,8 @@ function inferMembers(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
   // If members take turns in this stream, as in A A B A, any attribution would be a guess.
   const writers = lines.flatMap(({ node }) => node ?? []);
   const turns = writers.filter((id, position) => id !== writers[position - 1]);
-  if (new Set(turns).size < turns.length) return [...lines];
+  const hasMemberWithTwoTurns = new Set(turns).size < turns.length;
+  if (hasMemberWithTwoTurns) return [...lines];
 
   let lastNamed: LoggedPhrase | undefined;
   return lines.map((phrase) => {
@@ -184,7 +191,7 @@ function inferMembers(lines: readonly LoggedPhrase[]): LoggedPhrase[] {
       lastNamed = phrase;
       return phrase;
     }
-    // Where files were joined, the time jumps back.
+    // A jump back by more than a second is taken to be where two files were joined.
     const isOtherFile = msBetween(lastNamed?.time, phrase.time) < -1000;
     return isOtherFile ? phrase : { ...phrase, node: lastNamed?.node };
   });

@@ -32,7 +32,7 @@ export class LaterTermLookup {
     for (const list of this.writtenBy.values()) fillInEarliest(list);
   }
 
-  /** The first fact that shows this member in a later term. */
+  /** Finds a later term in the member's own log, or else in a message that it sent to another. */
   findForMember(node: string, term: number): ServerLogFact | undefined {
     return (
       findFirstAfterTerm(this.writtenBy.get(node), term) ??
@@ -58,11 +58,13 @@ function addFact(lists: Map<string, IndexedFact[]>, member: string, fact: Server
   lists.set(member, list);
 }
 
+/** Walks backward, and carries along the earliest fact so far. A fact without a time loses. */
 function fillInEarliest(list: readonly IndexedFact[]): void {
   let earliest: ServerLogFact | undefined;
   for (const item of list.toReversed()) {
     const { time } = item.fact;
-    if (earliest && (!time || isKnownBefore(earliest.time, time))) item.earliest = earliest;
+    const isCarriedFactBetter = !time || isKnownBefore(earliest?.time, time);
+    if (earliest && isCarriedFactBetter) item.earliest = earliest;
     earliest = item.earliest;
   }
 }

@@ -66,6 +66,7 @@ function collectEvidence(leadership: LoggedLeadership, next: LoggedLeadership | 
   // After a restart, a member is still in the term that it has led.
   const whileLeading = restart ? facts.slice(0, facts.indexOf(restart)) : facts;
   const inOffice = new Set(whileLeading);
+  // A removal shows in a line that says so, or else in a list of voters that lacks the leader.
   const removal =
     facts.find((fact) => fact.kind === 'removes' && fact.term === term && fact.other === leader) ??
     listLeaderFacts(leadership, 'voters').find(
@@ -144,6 +145,8 @@ function explainByLoggedCause(evidence: Evidence): LeadershipEnd | undefined {
   if (precedesSuccessor(newerTerm, next) && !isLeaderMessage(newerTerm)) {
     return endBy('newer term', newerTerm, describeNewerTerm(newerTerm));
   }
+  // If a follower timed out before the restart, the silence is the cause. Otherwise, the moment at
+  // which the leader went down is not logged, so the timeout, if any, stands in for it.
   if (precedesSuccessor(restart, next) && !isKnownBefore(timeout?.time, restart.time)) {
     return { ...endBy('restart', restart, 'started again'), at: timeout, isNoticed: true };
   }
@@ -211,6 +214,7 @@ function findTransfer(
   const factsInTerm = facts.filter((fact) => fact.term === term);
   const offer = listLeaderFacts(leadership, 'transfers').at(-1);
   const takeover = factsInTerm.findLast(({ kind }) => kind === 'takes over');
+  // A takeover proves the transfer. The leader's offer to the same member shows when it began.
   if (takeover) return offer?.other === takeover.node ? offer : takeover;
   if (!offer) return undefined;
 
@@ -260,8 +264,11 @@ function findTimeout(
   const involved = timeouts.filter(
     ({ node }) => node === next?.leader || next?.voters.includes(node),
   );
-  const isOutsider = involved.length === 0 && next?.start?.kind === 'leads';
-  return isOutsider ? undefined : findEarliestFact(involved.length > 0 ? involved : timeouts);
+  if (involved.length > 0) return findEarliestFact(involved);
+
+  // The winner's own log shows who took part in the election. Without it, any member may have.
+  const hasLogOfWinner = next?.start?.kind === 'leads';
+  return hasLogOfWinner ? undefined : findEarliestFact(timeouts);
 }
 
 /** True if a 'voters' line lacks a member. Its IDs are decimal, but `member` is hexadecimal. */

@@ -68,8 +68,13 @@ export function findLoggedLeaderships(facts: readonly ServerLogFact[]): LoggedLe
     if (leaderships.has(`${term} ${leader}`)) continue;
     const hasLedByThen = (firstTermLed.get(leader) ?? Infinity) <= term;
     if (isTermUnsure && hasLedByThen) continue;
-    if (!proofs.has(term)) add({ leader, term, isTermUnsure });
-    else if (isTermUnsure && !proofs.has(term - 1)) add({ leader, term: term - 1, isTermUnsure });
+
+    if (!proofs.has(term)) {
+      add({ leader, term, isTermUnsure });
+    } else if (isTermUnsure && !proofs.has(term - 1)) {
+      // An unsure term is only an upper bound. Another member led that term, so the bound drops.
+      add({ leader, term: term - 1, isTermUnsure });
+    }
   }
 
   refuseRebuiltCluster(facts, [...leaderships.values()]);
@@ -91,10 +96,9 @@ function groupFactsByTerm(facts: readonly ServerLogFact[]) {
     factsByTerm.set(term, list);
   };
   const lostLeaders: TermLeader[] = [];
-  /**
-   * By member: the last line in which it followed a leader, and the term that it has left since.
-   */
+  /** By member: the last line in which it followed a leader. */
   const lastFollowed = new Map<string, ServerLogFact>();
+  /** By member: the first term that it has left since it last started, or got or lost a leader. */
   const termsLeft = new Map<string, number>();
 
   for (const fact of facts) {
@@ -104,6 +108,8 @@ function groupFactsByTerm(facts: readonly ServerLogFact[]) {
     const termLeft = findTermLeft(fact);
     if (termLeft !== undefined && !termsLeft.has(node)) termsLeft.set(node, termLeft);
 
+    // `former` is the leader that the member has lost. That leader's term is the one that the
+    // member has left, or else the one in which it followed that leader, or else an upper bound.
     if (former !== undefined) {
       const followed = lastFollowed.get(node);
       const termFollowed = followed?.other === former ? followed.term : undefined;
@@ -163,7 +169,9 @@ function refuseRebuiltCluster(
   let reset: ServerLogFact | undefined;
   for (const fact of facts) {
     const highest = highestTerms.get(fact.node) ?? 0;
-    if (fact.kind === 'starts' && fact.term <= 1 && highest > 1) {
+    // A member of a new cluster starts in term 0 or 1.
+    const startsAsNewMember = fact.kind === 'starts' && fact.term <= 1;
+    if (startsAsNewMember && highest > 1) {
       reset = fact;
       break;
     }

@@ -46,7 +46,10 @@ const voter = String.raw`${node} \[logterm: (?<ownTerm>\d+), index: (?<ownIndex>
 /** Skips other fields. Without a limit, a long line would be rescanned from each of its words. */
 const fields = '.{0,4000}';
 
-/** etcd 3.0 and earlier say "vote" where later versions name the type of the message. */
+/**
+ * Pairs each kind with its pattern, and the first match wins. etcd 3.0 and earlier say "vote" where
+ * later versions name the type of the message.
+ */
 const phrases = [
   ['leads', `${node} became leader at term ${term}`],
   ['candidate', `${node} became candidate at term ${term}`],
@@ -83,12 +86,14 @@ const phrases = [
   // "removed remote peer" has the same field, but a member logs that for every peer when it
   // installs a snapshot.
   ['removes', `(?<!already )removed member${fields}"removed-remote-peer-id": ?"${other}"`],
+  // At startup, k3s runs a temporary etcd on a copy of the data (see temporary-etcd.ts).
   ['temporary starts', 'Starting temporary etcd'],
   [
     'temporary starts',
     String.raw`(?:starting an etcd server|opened backend db)${fields}[/\\]etcd-tmp\b`,
   ],
   ['temporary ends', String.raw`closing etcd server${fields}[/\\]etcd-tmp\b`],
+  // With --force-new-cluster, a member makes itself the only voter.
   ['forced', 'forcing restart of member (?<detail>[0-9a-f]+) in'],
   ['forced', `forcing restart member${fields}"local-member-id": ?"(?<detail>[0-9a-f]+)"`],
   ['forced', 'forcing restart (?:of )?member'],
@@ -138,6 +143,7 @@ export function parseLogPhrase(line: string): ServerLogPhrase | undefined {
 const parseRefusal = (groups: Readonly<Record<string, string | undefined>>): LoggedVoteRefusal => ({
   voterLog: [Number(groups.ownTerm), Number(groups.ownIndex)],
   candidateLog: [Number(groups.lastTerm), Number(groups.lastIndex)],
+  // etcd writes the ID 0 for "nobody".
   votedFor: groups.vote === '0' ? undefined : groups.vote,
   hasLeader: groups.lease !== undefined,
 });

@@ -89,12 +89,14 @@ function inferReason(fact: ServerLogFact): Refusal['reason'] {
   if (!refusal) return 'unknown';
   if (kind === 'ignores') return refusal.hasLeader ? 'has leader' : 'unknown';
   if (isBehind(refusal.candidateLog, refusal.voterLog)) return 'outdated log';
-  // A vote in the current term doesn't stand in the way of a pre-vote for a later one.
+  // A voter grants an up-to-date candidate a pre-vote for any later term, even if it has voted in
+  // its current term. So this request can't have been for a later term.
   if (isPreVote(fact)) return 'stale term';
   return refusal.votedFor !== undefined && refusal.votedFor !== other ? 'already voted' : 'unknown';
 }
 
 function describeReason({ fact: { refusal, term }, voter, candidate, reason }: Refusal): string {
+  // Only the voter's line has `refusal`, so this line is the candidate's.
   if (!refusal) return `, says ${candidate}. Only the log of ${voter} can show why`;
   const { votedFor, candidateLog, voterLog } = refusal;
   const formatEnd = ([lastTerm, index]: LogEnd) => `term ${lastTerm} at index ${index}`;

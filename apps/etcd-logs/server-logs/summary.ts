@@ -138,9 +138,10 @@ function findLeaderChange(
   next: LoggedLeadership | undefined,
 ): LeaderChange | undefined {
   if (!end || isOvertaken) return undefined;
-  // If the next leader is known only from a later log, the warnings in between are from no
-  // particular time.
-  const to = next?.start?.kind === 'leads' || !end.at ? next?.start?.time : undefined;
+  // The change lasts until the next leader wins. A line in which another member merely learns of
+  // that leader may come much later, so it is used only if no line marks this leadership's end.
+  const isWinLogged = next?.start?.kind === 'leads';
+  const to = isWinLogged || !end.at ? next?.start?.time : undefined;
   return { leader, term, from: end.at?.time, to };
 }
 
@@ -228,6 +229,7 @@ function describeConflictCause(
   const ofLeader = before.findLast(
     ({ node }) => node === findProvenLeader(first) || node === findProvenLeader(second),
   );
+  // A forced start of one of the two leaders is the likeliest cause. Otherwise, take the last one.
   const cause = ofLeader ?? before.at(-1);
   if (!cause) return [['', 'Unless these logs are from different clusters.']];
   const { node = 'A member', time, line, file } = cause;
@@ -340,7 +342,9 @@ function describeTimeWithoutLeader(
   }
   // A member whose log is missing may have led a term in between, or long before another one heard
   // of it.
-  const isSure = next.start?.kind === 'leads' && (hasAllLogs || next.term === leadership.term + 1);
+  const isWinLogged = next.start?.kind === 'leads';
+  const isNoLeaderMissed = hasAllLogs || next.term === leadership.term + 1;
+  const isSure = isWinLogged && isNoLeaderMissed;
   const noticed = isNoticed ? ', plus the time that it took to notice' : '';
   return `${isSure ? 'Nobody led' : 'No leader is known'} for ${formatApproximateDuration(ms, isRough)}${noticed}.`;
 }

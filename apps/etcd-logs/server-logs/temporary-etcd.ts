@@ -21,8 +21,8 @@ export function findTemporaryEtcdRuns<Line extends { readonly kind: PhraseKind }
   for (const line of lines) {
     const { kind } = line;
     if (beginsRun(kind, current?.last.kind)) {
-      // An operator can force a new cluster, too. So a forced start counts as temporary only once
-      // the name of the data folder or a message from k3s confirms it.
+      // A temporary etcd logs a 'forced' line (--force-new-cluster), but so does a real one that an
+      // operator forces. So such a run counts only once a 'temporary ends' line confirms it.
       current = { first: line, last: line, isTemporary: kind !== 'forced', hasRaftStarted: false };
       runs.push(current);
     }

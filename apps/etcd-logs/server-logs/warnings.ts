@@ -153,13 +153,17 @@ interface Span {
   readonly toMs: number;
 }
 
-/** A span within another is never nearer, and is left out. So both starts and ends are sorted. */
+/**
+ * Lists the changes' spans by their start. A span within another is never nearer to a warning, and
+ * is left out. That sorts the spans by their end, too, which `findNearestChange` relies on.
+ */
 function listSpans(
   changes: readonly (LeaderChange | undefined)[],
   { hasYear }: { readonly hasYear: boolean },
 ): Span[] {
   const all: Span[] = [];
   for (const [position, change] of changes.entries()) {
+    // A change with only one known time is treated as an instant.
     const from = change?.from ?? change?.to;
     const to = change?.to ?? change?.from;
     const isComparable = from?.hasYear === hasYear && to?.hasYear === hasYear;
@@ -182,10 +186,11 @@ function findNearestChange(
     span ? Math.max(0, span.fromMs - endedMs, beganMs - span.toMs) : Infinity;
 
   // Find the first span that is not over before the warning begins. It or its predecessor is best.
-  const at = binarySearchFirst(
-    spans,
-    ({ fromMs, toMs }) => beganMs - toMs <= Math.max(0, fromMs - endedMs),
-  );
+  const at = binarySearchFirst(spans, ({ fromMs, toMs }) => {
+    const msFromSpanToWarning = beganMs - toMs;
+    const msFromWarningToSpan = Math.max(0, fromMs - endedMs);
+    return msFromSpanToWarning <= msFromWarningToSpan;
+  });
   const before = spans[at - 1];
   const after = spans[at];
   const best = distanceMs(before) < distanceMs(after) ? before : after;

@@ -25,6 +25,7 @@ function renderChapterSection(chapter: Chapter): readonly string[] {
   const { challenges = [] } = chapter;
   if (challenges.length === 0) return [];
 
+  // As in golf, "par" is the number to match: here, the length of our solution.
   const entries = challenges.map(({ name, title, about, solution }) =>
     joinLineBlocks(
       [`### ${name}`],

@@ -41,7 +41,8 @@ function identifyAnonymousCommands(trace: Trace, record: TraceStep): TraceStep {
 
   const answers = listAnonymousWritesDoneAt(trace, step).map(
     ({ command, askedAt, node }): EffectRecord => {
-      const { result } = execute({}, command);
+      const emptyStore = {};
+      const { result } = execute(emptyStore, command);
       const identity = inventIdentity(trace, askedAt);
       return { type: 'answer', command, applied: true, leaderId: node, result, ...identity };
     },
@@ -80,6 +81,7 @@ function toMonitorStep(record: TraceStep) {
   const { step, event, effects = [] } = record;
   const withoutEvent = { step, effects: effects.map(effectFromRecord) };
   if (!event) return withoutEvent;
+  // The monitor must know that a crash kept the node from finishing this event.
   if (crashesMidStep(record)) return { ...withoutEvent, interrupted: event };
   return { ...withoutEvent, event };
 }

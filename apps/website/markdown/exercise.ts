@@ -13,6 +13,7 @@ export function renderExerciseInvitation(chapter: Chapter): readonly string[] {
   const sentences = [
     `Open [exercise.ts](exercise.ts), the exercise of chapter ${chapterNumber}.`,
     `You write ${list(ruleNames)}.`,
+    // `finished` is set if the exercise supplies some of the chapter's rules ready-made.
     ...(chapter.finished ? ["The chapter's other rules come finished."] : []),
     'Write the simplest thing that could work, and see whether the network beats it.',
     'Its attacks come one at a time, and you are told how many your node survives.',

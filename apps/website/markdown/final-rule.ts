@@ -75,9 +75,10 @@ function collectSnippets(versions: readonly SourceDeclaration[], rule: RuleInfo)
       const name = property.name?.getText();
       if (name === 'when') {
         const written = getConditions(file, property);
-        written.forEach((each) =>
-          conditions.set(each.name?.getText() ?? '', toSnippet(file, each)),
-        );
+        written.forEach((condition) => {
+          const conditionName = condition.name?.getText() ?? '';
+          conditions.set(conditionName, toSnippet(file, condition));
+        });
       } else if (name === 'then') {
         actions = [toAction(file, property)];
       } else if (name === 'also') {
@@ -185,6 +186,7 @@ function renameParameters({ file, node, text, parameters }: Action, newNames: st
   for (const [position, parameter] of parameters.entries()) {
     const newName = newNames[position] ?? '';
     if (isDestructuring(parameter)) {
+      // The parameter `{ term }` becomes a first line such as `const { term } = reply;`.
       body = `const ${parameter} = ${newName};\n${body}`;
     } else {
       // For the parameter `reply`, this matches `reply.term`, but not `me.reply`.

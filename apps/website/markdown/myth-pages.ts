@@ -87,6 +87,7 @@ function generateMythFiles(
     [`**Why it sounds right.** ${escapeMarkdown(myth.appeal)}`],
     ['**To test the claim,** we changed the rules to match it:'],
     listChangedRules(myth).map(({ says }) => `- ${escapeMarkdown(says)}`),
+    // `written` is an optional remark on the changed rules.
     myth.written === undefined ? [] : [escapeMarkdown(myth.written)],
     walkthrough.story,
     ['## What is true'],
@@ -125,7 +126,8 @@ function renderSearchNote(myth: RefutedBySearch): readonly string[] {
     'A search found this run. Messages and heartbeats that make no difference are left out, as if they were lost.';
 
   // A search that filters out messages to be fast enough may have missed a shorter run.
-  if (filter !== 'none') return [origin];
+  const mayHaveMissedShorterRun = filter !== 'none';
+  if (mayHaveMissedShorterRun) return [origin];
   return [`${origin} No run within these bounds is shorter: ${formatSearchBounds(bounds)}.`];
 }
 
@@ -133,6 +135,7 @@ function renderSearchNote(myth: RefutedBySearch): readonly string[] {
 function renderMythList(
   runs: readonly { readonly myth: VariantMyth; readonly trace: Trace }[],
 ): string {
+  // An unsafe myth breaks a safety property. The other variants only have a cost, such as time.
   const rows = runs.map(({ myth, trace: { header, steps } }) => [
     `[${escapeMarkdown(myth.claim)}](${pathBetween(mythsFile, runPageFile(header))})`,
     escapeMarkdown(isUnsafe(myth) ? `breaks ${myth.breaks}` : `costs ${myth.costs}`),

@@ -84,7 +84,8 @@ function renderChangeSummary(chapter: Chapter, sources: ProtocolSources): readon
   for (const rule of rules) {
     const link = `[${markdownCode(rule.name)}](#${rule.name})`;
     const numbers = listChaptersOfRule(rule, sources);
-    if (numbers[0] === chapterNumber) added.push(link);
+    const [introducedIn] = numbers;
+    if (introducedIn === chapterNumber) added.push(link);
     else if (numbers.includes(chapterNumber)) changed.push(link);
   }
 
@@ -217,6 +218,7 @@ function collectMessageTypes(members: readonly ts.TypeElement[]): Map<string, Me
 
   const typesByName = new Map<string, MessageType>();
   for (const message of messages) {
+    // A plain `{…}` starts afresh. Any other type is taken to extend the earlier message.
     const replacesEarlier =
       ts.isPropertySignature(message) && message.type?.kind === ts.SyntaxKind.TypeLiteral;
     const inherited = replacesEarlier ? undefined : typesByName.get(nameOf(message));

@@ -17,7 +17,10 @@ const width = 736;
 const captionPx = 44;
 const frameSeconds = 3;
 
-/** Maps the caption of each frame to the actions that lead up to that frame. */
+/**
+ * Maps the caption of each frame to the actions that lead up to that frame. A `Play` is a simulated
+ * cluster: `settle` runs it until nothing changes, and `deliver` until a condition holds.
+ */
 const story: Record<string, (play: Play) => void> = {
   'Three servers need a leader. A asks the others for their votes.': (play) => play.timeOut('A'),
   'A is elected. Ann writes x=1, and A sends copies to the others.': (play) => {
@@ -59,6 +62,7 @@ export function drawReadmePicture(): string {
 /** Returns each caption with its scene, which is the data that the frame is drawn from. */
 function playStory() {
   const play = new Play({ node: raft, nodes: three });
+  // `features` selects what the picture draws: the clients and the logs.
   const features = { clients: true, logs: true, lastIndex: 2 };
   return Object.entries(story).map(([caption, advance]) => {
     advance(play);

@@ -23,6 +23,7 @@ export function renderRunIndexPage(chapter: Chapter): string {
   const repetitions = ordered.filter(({ repeats }) => repeats !== undefined);
 
   const renderEntry = (scenario: Scenario) => {
+    // A story's `stake` says why the run matters. Without a story, the plain description serves.
     const summary = scenario.story?.stake ?? scenario.about;
     return `**${runLink(page, chapter, scenario)}.** ${escapeMarkdown(summary)}`;
   };

@@ -52,6 +52,8 @@ export function generateRunPageFiles(
   const indexUrl = pathBetween(page, runIndexFile(chapter.name));
   const command = `npx tsx ${chapterRunFile(header.chapter)} --scenario ${header.scenario}`;
 
+  // `header.story` is optional handwritten text: why the run matters, and what it teaches. Without
+  // it, the run's description and outcome serve. `walkthrough.story` is the narration of the steps.
   const lines = joinLineBlocks(
     [generatedNote],
     [`# ${escapeMarkdown(header.title)}`],
@@ -217,6 +219,7 @@ function describeVariant(chapter: Chapter, { header }: Trace): readonly string[]
   const link = (rule: RuleInfo) => ruleLink(runPageFile(header), chapter, rule);
 
   const changes = describeChangedRules(variantRules, chapterRules, link);
+  // If no rule was changed, added, or removed, only their order can differ.
   if (changes.length === 0) return describeReordering(variantRules, chapterRules, link);
   return changes.length === 1 ? changes : changes.map((change) => `- ${change}`);
 }

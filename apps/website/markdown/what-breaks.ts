@@ -108,8 +108,8 @@ function renderRuleSection(
 }
 
 /**
- * What a violation can lead to. A chapter's rubric says this for the properties that it grades, but
- * no rubric has these two.
+ * What a violation can lead to. A chapter's rubric (its grading scheme) says this for the
+ * properties that it grades, but no rubric has these two.
  */
 const ungradedHarms: Readonly<Record<string, string>> = {
   [nodeError]: 'A node can crash with an exception.',
@@ -127,6 +127,7 @@ function explainViolation(
   const { violates, start } = finding;
   const { violation, property, stepItems } = replayFinding(chapter, finding);
 
+  // The "harm" is a sentence on what the violation can lead to. `stakeLines` renders it, if any.
   const harm = findPropertyHarm(chapter.rubric, violates) ?? ungradedHarms[violates];
   const citation = `**${escapeMarkdown(violates)}** (${escapeMarkdown(violation.paper)})`;
   const definition = property ? `${citation}: ${escapeMarkdown(property.says)}` : `${citation}.`;
