@@ -20,11 +20,11 @@ const chapterExtrasPattern =
 const stubChapterExtras: Plugin = {
   name: 'without-runs',
   setup(builder) {
-    builder.onResolve({ filter: chapterExtrasPattern }, ({ importer }) =>
-      /\b(chapter|index)\.ts$/.test(importer)
-        ? { path: 'nothing', namespace: 'left-out' }
-        : undefined,
-    );
+    builder.onResolve({ filter: chapterExtrasPattern }, ({ importer }) => {
+      // Any other file gets the real module, which is what undefined asks esbuild for.
+      const isImportedByChapter = /\b(chapter|index)\.ts$/.test(importer);
+      return isImportedByChapter ? { path: 'nothing', namespace: 'left-out' } : undefined;
+    });
     builder.onLoad({ filter: /./, namespace: 'left-out' }, () => ({
       contents:
         'export const scenarios = [], testScenarios = [], replications = [], challenges = [], hints = {}, tasks = {}, attacks = [];',

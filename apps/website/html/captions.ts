@@ -4,13 +4,16 @@
 
 import type { MarkdownToken } from './markdown.ts';
 
-/** Matches the caption before the closing marker: a `<details>` block, or a line `**Bold…`. */
+/**
+ * Matches the caption before the closing marker. It is either a `<details>` block with a summary
+ * line and one paragraph, or a single line that begins in bold. site-markdown.ts removes it.
+ */
 export const pictureCaptionPattern =
   /^(<details>\n.*\n\n.*\n\n<\/details>|\*\*.*)\n\n(?=<!-- \/picture -->$)/gm;
 
 /**
  * Repeats each picture's alt text below it, by changing `tokens`. `originalMarkdown` is the page
- * with its captions still in it.
+ * with its captions still in it, while `tokens` were parsed after their removal.
  */
 export function addPrintedCaptions(
   tokens: readonly MarkdownToken[],

@@ -16,7 +16,8 @@ export function highlightTypeScript(text: string): string {
     if (children.length > 0) return children.forEach(visit);
 
     const start = node.getStart(source);
-    if (node.end <= start) return;
+    const hasNoText = node.end <= start;
+    if (hasNoText) return;
     parts.push(highlightGap(text.slice(previousTokenEnd, start)));
     parts.push(highlightToken(node.kind, text.slice(start, node.end)));
     previousTokenEnd = node.end;

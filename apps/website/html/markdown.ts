@@ -50,7 +50,8 @@ export function extractPageSections(tokens: readonly MarkdownToken[]) {
     const text = extractPlainText(token.children ?? []);
     if (!section || text === '') continue;
     // The heading's own text is the token after `heading_open`, so it comes by here, too.
-    if (text !== section.title) section.text += `${text} `;
+    const isHeadingText = text === section.title;
+    if (!isHeadingText) section.text += `${text} `;
   }
   return sections;
 }

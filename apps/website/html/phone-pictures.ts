@@ -46,8 +46,8 @@ function drawForPhone(page: string, traceFile: string) {
   const chapter = myth ? chapterOf(myth) : chapters.find(({ name }) => name === header.chapter);
   if (!chapter) throw new Error(`${page} names no chapter`);
 
-  // The full options require a replay. A run that names its violation can't be replayed, because it
-  // may come from a node that no chapter has.
+  // `buildWalkthroughOptions` replays the run. A trace whose header records a violated property
+  // may come from rules that no chapter has, so it gets minimal options that need no replay.
   const options = header.violation
     ? { node: resolveChapterNode(chapter, header), name: header.scenario }
     : buildWalkthroughOptions(chapter, trace, chapters);
@@ -76,7 +76,9 @@ export function withMinPictureWidths(
 ): string {
   return html.replace(pictureParagraph, (tag, tabIndex: string | undefined, address: string) => {
     // In a lesson, interactive figures replace the pictures, except for those of logs alone.
-    const staysPicture = page.startsWith('traces/') || address.includes('.logs-');
+    const isPageOfRun = page.startsWith('traces/');
+    const showsOnlyLogs = address.includes('.logs-');
+    const staysPicture = isPageOfRun || showsOnlyLogs;
     if (!staysPicture) return tag;
 
     const file = posix.join(posix.dirname(page), address);
@@ -92,10 +94,11 @@ function computeMinWidth(svg: string): string {
   const columnsPx = Array.from(svg.matchAll(/class="middle name" x="([\d.]+)"/g), ([, x]) =>
     Number(x),
   );
-  if (columnsPx.length === 0) return `${Math.round(minScale * widthPx)}px`;
+  const isMessageDiagram = columnsPx.length > 0;
+  if (!isMessageDiagram) return `${Math.round(minScale * widthPx)}px`;
 
-  // A diagram shrinks just until its last node is in view. If that node ends at 400px of 600px,
-  // the diagram must be 150% as wide as the screen.
+  // A diagram shrinks just until its last node is in view, and the rest scrolls. If that node ends
+  // at 400px of 600px, those 400px fill the screen, so the diagram is 150% as wide as the screen.
   const lastNodeEndPx = Math.max(...columnsPx) + halfRoleWidthPx;
   const percentOfScreen = Math.floor((100 * widthPx) / lastNodeEndPx);
   return `min(${widthPx}px,${percentOfScreen}vw)`;

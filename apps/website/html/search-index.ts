@@ -38,7 +38,8 @@ export function buildPageSearchEntries(
 
 function isOnlyTopSearched(address: string): boolean {
   // A page about a myth states it at the top, and then narrates a run in the same words as any run.
-  if (/^traces\/myths\/(?!index)/.test(address)) return true;
+  const isAboutOneMyth = /^traces\/myths\/(?!index)/.test(address);
+  if (isAboutOneMyth) return true;
   // The tables on this page name hundreds of rules and checks, and would crowd out the pages that
   // explain them.
   return address === 'docs/zoo.html';
@@ -47,6 +48,7 @@ function isOnlyTopSearched(address: string): boolean {
 function splitIntoSections(tokens: readonly MarkdownToken[], address: string) {
   const page = extractPageTitle(tokens);
   const uniqueSummaries = listUniqueSummaries(tokens);
+  // The top of a chapter's page takes its topics as a title, so that they can be searched for.
   let entry = { address, page, title: findChapterTopics(address) ?? '', text: '' };
   const entries = [entry];
 
@@ -57,6 +59,7 @@ function splitIntoSections(tokens: readonly MarkdownToken[], address: string) {
     const text = extractPlainText(inlineTokens);
 
     if (previous?.type === 'heading_open') {
+      // The page's title belongs to the entry for the top.
       if (previous.tag === 'h1') continue;
       entry = { address: `${address}#${previous.attrGet('id')}`, page, title: text, text: '' };
       entries.push(entry);
@@ -66,6 +69,7 @@ function splitIntoSections(tokens: readonly MarkdownToken[], address: string) {
     } else if (token.type === 'tr_close') {
       entry.text += '\n';
     } else {
+      // Any other token is prose, a block of HTML that may have a summary, or nothing to search.
       const passage = hasWordsOutsideLinks(inlineTokens) ? text : uniqueSummaries[position];
       if (passage) entry.text += `${passage}\n`;
     }
@@ -95,7 +99,7 @@ function listUniqueSummaries(tokens: readonly MarkdownToken[]): (string | undefi
   const summaries = tokens.map(({ type, content }) =>
     type === 'html_block' ? /<summary>([^<]*)/.exec(content)?.[1] : undefined,
   );
-  return summaries.map((summary) =>
-    summaries.indexOf(summary) === summaries.lastIndexOf(summary) ? summary : undefined,
-  );
+  const occursOnce = (summary: string | undefined) =>
+    summaries.indexOf(summary) === summaries.lastIndexOf(summary);
+  return summaries.map((summary) => (occursOnce(summary) ? summary : undefined));
 }

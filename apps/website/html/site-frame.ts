@@ -110,7 +110,8 @@ function renderHead({ page, root, repositoryUrl }: Frame): string {
   // A link preview needs the absolute address of its picture, if we can tell that address.
   const previewRoot = findGitHubPagesUrl(repositoryUrl) ?? root;
 
-  // The notebook has a loader of its own, at the end of the body.
+  // The notebook (the script behind the interactive figures) gets no tag here, because it has a
+  // loader of its own at the end of the body. Any other script of the page precedes frame.js.
   const hasNotebook = script === 'notebook.js';
   const scripts = script && !hasNotebook ? [script, 'frame.js'] : ['frame.js'];
   const scriptTags = scripts.map((name) => `<script defer src="${root}${name}"></script>`);
@@ -171,6 +172,7 @@ function listSidebarLinks(): SidebarLink[] {
       title: `${parseChapterNumber(name)} ${title}`,
       chapter: name,
     });
+    // Two other pages have their place in the course right after a chapter.
     if (name === safetyPage.after) lessons.push({ file: safetyPage.file, title: safetyPage.title });
     if (name === '08-persistence') {
       lessons.push({ file: capstoneLesson, title: 'Capstone', chapter: 'capstone' });
@@ -224,6 +226,7 @@ const withExerciseLink = (content: string): string =>
  * the section with the first command, after that section's first paragraph.
  */
 function withCloneInstructions(content: string, repositoryUrl: string): string {
+  // A command begins right after a tag, as in `<code>npm test`.
   const commandOffset = content.search(/>np[mx] /);
   if (commandOffset === -1) return content;
 

@@ -52,7 +52,8 @@ function renderProse(text: string): string {
 
   // Quotes become curly, as in the text that the project generates. A quote is an opening one at
   // the start of the text, and after a space or a parenthesis.
-  const withCurlyQuotes = html.replace(/(?<![^\s(])&quot;/g, '“').replaceAll('&quot;', '”');
+  const openingQuote = /(?<=^|[\s(])&quot;/g;
+  const withCurlyQuotes = html.replace(openingQuote, '“').replaceAll('&quot;', '”');
 
   // No line may begin with the dot between two links, or end within "no-op". Within the notation
   // above, a line may end only after a comma.
@@ -67,7 +68,7 @@ export function renderCodeText(text: string): string {
   return text.replace(/\S+/g, (word) => word.split('/').map(keepOnOneLine).join('/<wbr>'));
 }
 
-/** A longer word may still break at its hyphens. */
+/** A hyphenated word of up to this length stays on one line. A longer one may break. */
 const maxUnbrokenLength = 24;
 
 function keepOnOneLine(word: string): string {

@@ -16,6 +16,7 @@ const renderStop = ({ name, title }: Stop, position: number) =>
 <div class="figure">${noscriptNotice}</div>
 </section>`;
 
+// `#dare` is the summary, which ends by daring the reader to try a hard challenge.
 const stopLinks = [
   ...stops.map(
     ({ name, title }, position) =>

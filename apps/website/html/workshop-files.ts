@@ -26,15 +26,15 @@ export function buildExerciseData(chapter: Chapter): ExerciseData {
   const lessonMarkdown = readPackageFile(lessonFile(chapter.name));
   const inheritedCodeByRule = collectInheritedCode(chapter);
 
-  // This list is wider than today's gaps, because work that was saved with an earlier release may
-  // have gaps in rules that come finished in this one.
+  // Every rule with hints gets its text, even if it is no gap in this release: a student's saved
+  // work may come from an earlier release, in which it was one.
   const lessons: Record<string, RuleLesson> = {};
   for (const { rule } of listRulesWithHints(chapter)) {
     const { anchor, html } = extractLessonText(rule.name, lessonMarkdown);
     lessons[rule.name] = {
       anchor,
-      // A chapter with tasks leaves decisions to the student. The lesson would give them away, even
-      // in its paragraphs about neighboring rules.
+      // A task asks the student to decide how a rule should work. In a chapter with tasks, no rule
+      // gets the lesson's text, since even that about a neighboring rule gives decisions away.
       html: chapter.tasks ? '' : html,
       note: findRuleNote(chapter, rule.name),
       inherited: inheritedCodeByRule[rule.name],
@@ -43,8 +43,10 @@ export function buildExerciseData(chapter: Chapter): ExerciseData {
 
   return {
     files: readImportedFiles(referenceSource),
+    // This is our own code for the gaps.
     filling: referenceSource,
     lessons,
+    // These are the functions and fields that the student can use.
     needs: listExerciseApiEntries(chapter).map(({ signature, says }) => ({ signature, says })),
   };
 }

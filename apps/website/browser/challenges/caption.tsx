@@ -1,7 +1,7 @@
 // The caption under the picture of a challenge, which says what happened at one step. An attempt is
 // a player's moves, played out in the simulator. A move takes one or more steps; a `talk` move
 // takes many, because it delivers messages among some nodes until none is left. A world is the
-// state of the whole cluster after a step.
+// state of the whole cluster after a step, and a moment is a world with what a picture shows of it.
 
 import type { World } from '../../../../lib/cluster/world.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
@@ -25,7 +25,8 @@ const maxNodesInSummary = 2;
 
 export function AttemptCaption({ attempt, step }: Props) {
   const moment = listAttemptMoments(attempt)[step];
-  if (!moment || step <= attempt.setupStepCount) return null;
+  const isBeforeFirstMove = step <= attempt.setupStepCount;
+  if (!moment || isBeforeFirstMove) return null;
 
   const talk = findTalkEndingAt(attempt, step);
   if (!talk) {
@@ -41,10 +42,10 @@ export function AttemptCaption({ attempt, step }: Props) {
   const refusals = describeRefusalsInTalk(attempt, step);
   const result = [changes, refusals].filter(Boolean).join(' ');
   const isBeforeWin = step < (attempt.wonAt ?? Infinity);
+  const textWithoutResult = isBeforeWin && 'Nothing changes.';
   return (
     <>
-      <b>{describeAttemptMoves(attempt)[talk.movePosition]}</b>{' '}
-      {result || (isBeforeWin && 'Nothing changes.')}
+      <b>{describeAttemptMoves(attempt)[talk.movePosition]}</b> {result || textWithoutResult}
     </>
   );
 }
@@ -52,11 +53,13 @@ export function AttemptCaption({ attempt, step }: Props) {
 function findTalkEndingAt(attempt: Attempt, step: number) {
   const { worlds, setupStepCount, moves, wonAt = Infinity } = attempt;
 
-  // A win can come in the middle of a talk, and the steps after it are not shown.
+  // `ends` is a move's last step. But a win can come in the middle of a talk, which then ends at
+  // the winning step (`wonAt`), because later steps are not shown.
   const movePosition = moves.findIndex((move) => Math.min(move.ends, wonAt) === step);
   if (!moves[movePosition]?.name.startsWith('talk')) return undefined;
 
-  const stepBefore = moves[movePosition - 1]?.ends ?? setupStepCount;
+  const previousMove = moves[movePosition - 1];
+  const stepBefore = previousMove ? previousMove.ends : setupStepCount;
   const worldBefore = worlds[stepBefore];
   return worldBefore && { movePosition, worldBefore };
 }

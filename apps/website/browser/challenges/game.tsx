@@ -44,6 +44,9 @@ type View =
 
 export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
   const challengeProps = { chapter, challenge, presentation: usePresentationMode() };
+
+  // The history has the reader's latest moves, so it takes precedence over the link they came by.
+  // Playing the moves reveals any that are impossible, as in a link that was cut off.
   const restoredMoves = useMemo(
     () => playAttempt(chapter, challenge, readMovesFromHistory() ?? readMovesFromLink()).moves,
     [],
@@ -115,7 +118,9 @@ export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
     );
   }
 
+  // The warning about a damaged link goes away with the reader's first change.
   const isUntouched = moveNames === initialMoveNames;
+  const hasDroppedMoves = initialMoveNames.length < restoredMoves.length;
   return (
     <PlayerAttempt
       {...challengeProps}
@@ -124,7 +129,7 @@ export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
       isFirst={isFirst}
       setMoveNames={changeMoves}
       watch={setView}
-      isLinkDamaged={isUntouched && initialMoveNames.length < restoredMoves.length}
+      isLinkDamaged={isUntouched && hasDroppedMoves}
       isBackFromWatching={view === 'own game'}
     >
       {linksAfterWin}

@@ -66,7 +66,8 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
 
   const flawedNode = resolveChapterNode(chapter, selectChallengeNode(challenge));
   const flawedRule = flawedNode.rules.find((each) => each.name === rule.name);
-  if (flawedRule && flawedRule.says !== rule.says) {
+  const isReworded = flawedRule !== undefined && flawedRule.says !== rule.says;
+  if (isReworded) {
     return (
       <p class="flaw">
         The rule {name} only says: <span class="wrong">{flawedRule.says}</span>
@@ -74,6 +75,7 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
     );
   }
 
+  // The flawed node either lacks the rule, or has a version that does less than its sentence says.
   return (
     <p class="flaw">
       {flawedRule ? (
@@ -139,7 +141,8 @@ export function ChallengeGoals({ challenge, reachedCount, isLost }: GoalsProps) 
     <ul class="goals" aria-label="Your goal">
       {challenge.goals.map(({ says }, position) => {
         const { sign, label, className } = position < reachedCount ? reachedStyle : unreachedStyle;
-        const isLater = position > reachedCount && !isLost;
+        const nextGoalPosition = reachedCount;
+        const isLater = position > nextGoalPosition && !isLost;
         return (
           <li key={says} class={isLater ? 'later' : className}>
             <span role="img" aria-label={label}>

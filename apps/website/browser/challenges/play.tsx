@@ -35,6 +35,9 @@ interface Props extends ChallengeProps {
   readonly children: ComponentChildren;
 }
 
+/** An `animatedStep` beyond every step, which shows the last step at once. */
+const skipAnimation = Infinity;
+
 export function PlayerAttempt(props: Props) {
   const { chapter, challenge, moveNames, attempt, watch, isFirst, presentation } = props;
   const { worlds, wonAt, lost } = attempt;
@@ -42,13 +45,15 @@ export function PlayerAttempt(props: Props) {
   const lastStep = wonAt ?? attempt.trace.steps.length;
   const par = challenge.solution.length;
 
-  // The picture catches up with a move one step at a time, so that the eye can follow. Infinity
-  // shows the last step at once.
-  const [animatedStep, setAnimatedStep] = useState(Infinity);
+  // The picture catches up with a move one step at a time, so that the eye can follow.
+  const [animatedStep, setAnimatedStep] = useState(skipAnimation);
+  // Each change of the moves raises this count, which scrolls the picture into view.
   const [changeCount, setChangeCount] = useState(0);
   const step = Math.min(animatedStep, lastStep);
   const hasCaughtUp = step === lastStep;
-  const isWon = step === wonAt;
+  // The moves may have won before the animation reaches the winning step.
+  const hasWon = wonAt !== undefined;
+  const showsWin = step === wonAt;
 
   const hints = useHints(props);
   const linksAfterWin = useRef<HTMLParagraphElement>(null);
@@ -69,31 +74,34 @@ export function PlayerAttempt(props: Props) {
   }, [hints.requested]);
   useEffect(
     () => linksAfterWin.current?.querySelector('a')?.focus({ preventScroll: true }),
-    [isWon],
+    [showsWin],
   );
 
-  const changeMoves = (newMoveNames: readonly string[], animateFromStep = Infinity) => {
+  const changeMoves = (newMoveNames: readonly string[], animateFromStep = skipAnimation) => {
     props.setMoveNames(newMoveNames);
     setAnimatedStep(animateFromStep);
     setChangeCount(changeCount + 1);
   };
   const makeMove = (name: string) => {
-    if (wonAt !== undefined) return;
-    changeMoves([...moveNames, name], prefersReducedMotion() ? Infinity : lastStep + 1);
+    if (hasWon) return;
+    changeMoves([...moveNames, name], prefersReducedMotion() ? skipAnimation : lastStep + 1);
   };
   const undo = () => changeMoves(moveNames.slice(0, -1));
 
+  // On a lecturer's remote control, Back undoes a move, and Forward steps through the solution.
   useClicker(presentation.isPresenting, (direction) => {
     if (direction < 0) undo();
-    else if (wonAt === undefined) watch('walk');
+    else if (!hasWon) watch('walk');
   });
 
   const world = worlds[step];
   if (!world) return null;
 
-  const canMove = wonAt === undefined && hasCaughtUp;
+  const canMove = !hasWon && hasCaughtUp;
+  // A challenge's powers are the kinds of move that it allows.
   const possibleMoves = canMove ? listPossibleMoves(world, challenge.powers) : [];
 
+  // `lost.afterMove` is the position, counted from 0, of the move that made a win impossible.
   const lossNotice = lost && hasCaughtUp && (
     <p class="note news wrong">
       <span>
@@ -130,7 +138,7 @@ export function PlayerAttempt(props: Props) {
         <button
           type="button"
           class="hint"
-          aria-disabled={isWon || hints.isExhausted}
+          aria-disabled={showsWin || hints.isExhausted}
           onClick={hints.requestNext}
         >
           Hint
@@ -145,9 +153,9 @@ export function PlayerAttempt(props: Props) {
       attempt={attempt}
       moveNames={moveNames}
       step={step}
-      isWon={isWon}
+      isWon={showsWin}
       isLost={lost !== undefined}
-      task={!isWon && <ChallengeTask {...challengeProps} showsFlaw={!isFirst} />}
+      task={!showsWin && <ChallengeTask {...challengeProps} showsFlaw={!isFirst} />}
       caption={<PlayerCaption {...props} step={step} world={world} />}
       notice={lossNotice}
       controls={controls}
@@ -156,7 +164,7 @@ export function PlayerAttempt(props: Props) {
       scrollTrigger={changeCount}
       highlighted={isFirst ? suggestTarget(possibleMoves) : undefined}
     >
-      {isWon ? (
+      {showsWin ? (
         <>
           <h2 class="right">{describeWin(moveNames.length, par)}</h2>
           <p class="choices" ref={linksAfterWin}>

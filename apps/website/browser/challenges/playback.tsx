@@ -16,8 +16,9 @@ const moveEndMs = 2200;
 interface Options {
   readonly leave: () => void;
   readonly isPresenting: boolean;
-  /** Playback pauses by itself when it reaches this step. */
+  /** Playback pauses by itself at this step. With reduced motion, it opens there, paused. */
   readonly pauseAtStep?: number | undefined;
+  /** Playback opens at this step, paused. */
   readonly startPausedAtStep?: number | undefined;
 }
 
@@ -26,14 +27,17 @@ export function usePlayback(
   { leave, isPresenting, pauseAtStep, startPausedAtStep }: Options,
 ) {
   const firstStep = attempt.setupStepCount;
+  // A win cuts the run short, even in the middle of a move.
   const lastStep = attempt.wonAt ?? attempt.trace.steps.length;
   const moveEnds = attempt.moves.map((move) => Math.min(move.ends, lastStep));
   const firstPause = pauseAtStep ?? firstStep;
   /** The steps to which Previous and Next jump. */
   const stops = [firstStep, firstPause, ...moveEnds];
 
-  const startsPaused = prefersReducedMotion() || startPausedAtStep !== undefined;
-  const initialStep = startsPaused ? (startPausedAtStep ?? firstPause) : firstStep;
+  const avoidsMotion = prefersReducedMotion();
+  const startsPaused = avoidsMotion || startPausedAtStep !== undefined;
+  const defaultStartStep = avoidsMotion ? firstPause : firstStep;
+  const initialStep = startPausedAtStep ?? defaultStartStep;
   const [step, setStep] = useState(initialStep);
   const [wantsPlay, setWantsPlay] = useState(!startsPaused);
   const isPlaying = wantsPlay && step < lastStep;
@@ -55,12 +59,10 @@ export function usePlayback(
   const pause = () => setWantsPlay(false);
   const jump = (direction: StepDirection, isSingleStep = false) => {
     const targets = isSingleStep ? [step + direction] : stops;
+    const nearestAhead = Math.min(lastStep, ...targets.filter((target) => target > step));
+    const nearestBehind = Math.max(firstStep, ...targets.filter((target) => target < step));
     pause();
-    setStep(
-      direction > 0
-        ? Math.min(lastStep, ...targets.filter((stop) => stop > step))
-        : Math.max(firstStep, ...targets.filter((stop) => stop < step)),
-    );
+    setStep(direction > 0 ? nearestAhead : nearestBehind);
   };
   useClicker(isPresenting, jump);
 

@@ -42,6 +42,7 @@ export function SolutionReplay({
   const { chapter, challenge, presentation } = challengeProps;
   const { isPresenting, isFullSize } = presentation;
   const attempt = useMemo(() => playAttempt(chapter, challenge, challenge.solution), []);
+  // The last step of each move. A win cuts its move short.
   const moveEnds = attempt.moves.map((move) => Math.min(move.ends, attempt.wonAt ?? Infinity));
   const { step, isOver, isPlaying, pause, controls } = usePlayback(attempt, {
     leave,
@@ -60,9 +61,10 @@ export function SolutionReplay({
 
   const moveDescriptions = describeAttemptMoves(attempt);
   const moveCount = moveDescriptions.length;
+  const isAfterSetup = step > attempt.setupStepCount;
+  const currentMovePosition = attempt.moves.findIndex(({ ends }) => ends >= step);
   // Moves count from 1, so this is 0 before the first move.
-  const moveNumber =
-    step > attempt.setupStepCount ? attempt.moves.findIndex(({ ends }) => ends >= step) + 1 : 0;
+  const moveNumber = isAfterSetup ? currentMovePosition + 1 : 0;
   const caption = (
     <>
       <span class="quiet">
@@ -73,6 +75,9 @@ export function SolutionReplay({
       <AttemptCaption attempt={attempt} step={step} />
     </>
   );
+
+  // At full size (presented or embedded), the list of moves is left out. The task is shown
+  // instead, and gives way to the lesson at the end.
   return (
     <ChallengeScreen
       {...{ ...challengeProps, attempt, moveNames, step, caption, possibleMoves, makeMove, pause }}
@@ -129,6 +134,7 @@ export function RealRulesReplay({ moveNames, leave, children, ...challengeProps 
   });
 
   const shownPrevention = prevention?.step === step ? prevention : undefined;
+  // Steps count from 1.
   const record = attempt.trace.steps[step - 1];
   const caption = (
     <>
@@ -141,7 +147,8 @@ export function RealRulesReplay({ moveNames, leave, children, ...challengeProps 
     </>
   );
 
-  const notice = (shownPrevention ?? isOver) && (
+  const hasNotice = Boolean(shownPrevention) || isOver;
+  const notice = hasNotice && (
     <>
       {shownPrevention && (
         <p class="note news saved">

@@ -1,7 +1,8 @@
 // Lays out the page of a challenge at one step of an attempt (the run that results from a list of
 // moves). The reader's own game and the replays share this layout: first the task and the goals,
 // then the board, which is the picture of the cluster with its caption and controls, and last
-// whatever the view adds.
+// whatever the view adds. A moment is the state after a step, a scene is all that one picture
+// needs, and its features say what it draws, such as logs (see setting.ts).
 
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
@@ -61,15 +62,17 @@ export function ChallengeScreen(props: Props) {
   const { isFullSize } = presentation;
   const { setupStepCount, reachedAt, wonAt } = attempt;
 
-  const { baseSetting, scenes } = useMemo(
+  const { baseSetting, scenes: solutionScenes } = useMemo(
     () => buildChallengeSetting(chapter, challenge),
     [challenge],
   );
   const moments = listAttemptMoments(attempt);
+  // The evidence is a sentence, with marks in the picture, that shows why the game is won.
   const winEvidence = useMemo(() => findWinEvidence(attempt), [attempt]);
   const shownEvidence = step === wonAt ? winEvidence : undefined;
 
   const board = useRef<HTMLDivElement>(null);
+  // The evidence and a notice make the board taller, so we also scroll when they appear.
   useEffect(() => {
     if (scrollTrigger > 0 && !isFullSize) board.current?.scrollIntoView({ block: 'nearest' });
   }, [scrollTrigger, shownEvidence, Boolean(props.notice)]);
@@ -84,11 +87,17 @@ export function ChallengeScreen(props: Props) {
   );
   // A contradiction (a broken guarantee) is highlighted anyway, and needs no marks for the win.
   const winMarks = moment.contradiction ? [] : shownEvidence?.marks;
+  // Turning points are the key steps of a run. A game has only one, where the player takes over.
   const turningPoints = [{ step: setupStepCount }];
   const scene = {
     ...buildSceneAtStep({ ...baseSetting, features }, moments, turningPoints, step),
     marks: props.marks ?? winMarks,
     showsEveryMessage: step !== wonAt,
+  };
+
+  const formatLinkHash = () => {
+    if (moveNames.length === 0) return '';
+    return String(new URLSearchParams({ moves: moveNames.join(',') }));
   };
 
   const challengeNumber = (chapter.challenges ?? []).indexOf(challenge) + 1;
@@ -109,11 +118,7 @@ export function ChallengeScreen(props: Props) {
           <LectureTools
             {...{ presentation, title, scene }}
             name={`${challenge.name}.move-${moveNames.length}`}
-            hash={() =>
-              moveNames.length > 0
-                ? String(new URLSearchParams({ moves: moveNames.join(',') }))
-                : ''
-            }
+            hash={formatLinkHash}
             pause={props.pause}
           />
         </header>
@@ -124,7 +129,7 @@ export function ChallengeScreen(props: Props) {
       <div class="board" ref={board}>
         <ClusterView
           scene={scene}
-          others={isFullSize ? scenes : undefined}
+          others={isFullSize ? solutionScenes : undefined}
           mustFit={isFullSize}
           moves={props.possibleMoves ?? []}
           make={(move) => props.makeMove?.(move.name)}

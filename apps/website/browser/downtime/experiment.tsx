@@ -45,6 +45,7 @@ function useMeasurement(
     worker.current.onerror = () => setMeasurement('failed');
 
     // A chart that changes many times a second counts as an animation.
+    // Without reduced motion, the worker may report as often as it can.
     const reportEveryMs = prefersReducedMotion() ? 2000 : 0;
     worker.current.postMessage({
       timeout: { lowMs, highMs },
@@ -75,10 +76,12 @@ export function DowntimeExperiment() {
   const hasFailed = report === 'failed';
   // The chart keeps showing a measurement of an earlier range, dimmed, until a new one arrives.
   const latest = hasFailed ? undefined : report;
+  // `sayRange` formats a range, and two ranges are equal if their texts are.
   const isUpToDate = latest !== undefined && sayRange(latest.timeout) === sayRange(timeout);
   const complete = isUpToDate && latest.isComplete ? latest : undefined;
 
   const isFixed = timeout.lowMs === timeout.highMs;
+  const selectedPaperRange = inPaper(timeout);
   const caution = cautionAbout(timeout);
   const chartData = latest ?? { timeout, downtimesMs: [] };
   const chartSvg = widthPx > 0 ? drawChart(chartData, widthPx) : '';
@@ -95,7 +98,7 @@ export function DowntimeExperiment() {
           {paperRanges.map((range) => (
             <button
               type="button"
-              aria-pressed={range === inPaper(timeout)}
+              aria-pressed={range === selectedPaperRange}
               onClick={() => setTimeoutRange(range)}
             >
               {range.name} <small>{sayRange(range)}</small>

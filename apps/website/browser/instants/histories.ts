@@ -21,12 +21,13 @@ export interface ExampleHistory {
 }
 
 /**
- * An instant is its operation's `invoked` time plus a multiple of this stride. In each history, the
- * `invoked` times differ modulo 4 (0, 25, 30, and 43 give 0, 1, 2, and 3), so no two instants can
- * tie.
+ * A dot moves in steps of this size, starting at its operation's `invoked` time. No two dots of a
+ * history can tie, because its `invoked` times leave different remainders when divided by 4: for
+ * example, 0, 25, 30, and 43 leave 0, 1, 2, and 3.
  */
 export const instantStride = 4;
 
+// The command `x=1` writes, and `x?` reads. `invoked` is the time of the request.
 const setByAnn = { client: 'Ann', command: 'x=1', result: '1', invoked: 0, answered: 20 };
 const setByBen = { client: 'Ben', command: 'x=2', result: '2', invoked: 25 };
 const readByAnn = { client: 'Ann', command: 'x?', result: '1' };

@@ -17,6 +17,7 @@ import {
   instantStride,
 } from './histories.ts';
 
+/** A dot starts near the middle of its bar, at a position that its slider's steps can reach. */
 function withInstantInMiddle(operation: PlacedOperation): PlacedOperation {
   const { invoked, answered } = operation;
   const strides = Math.floor((answered - invoked) / instantStride / 2);

@@ -15,6 +15,7 @@ export function usePresentationMode(): PresentationMode {
   const [isPresenting, present] = useState(false);
   useLayoutEffect(() => {
     if (!isPresenting) return undefined;
+    // A figure gives itself this class while `isFullSize` is true.
     const presentedElement = document.querySelector('.full-size');
     const root = document.documentElement;
 
@@ -61,8 +62,9 @@ const directionByKey: Readonly<Record<string, StepDirection>> = {
 };
 
 /**
- * Calls `onStep` for the keys of a clicker; Shift asks for a single step. The focused element does
- * not get these keys, because it is merely what the lecturer clicked last.
+ * Calls `onStep` for the keys of a clicker; Shift asks for a single step of the run, instead of a
+ * jump to its next stop. The focused element does not get these keys, because it is merely what the
+ * lecturer clicked last.
  */
 export function useClicker(
   isEnabled: boolean,

@@ -14,17 +14,22 @@ import { LiveFigure } from '../figure/live.tsx';
 import { Crown } from './table.tsx';
 import type { LogsSolution } from './worker.ts';
 
+/** A subject that names no node and no entry asks whether the logs can occur. */
+const logsAsWhole: AnswerSubject = {};
+
 export function AnswerSummary({
   analysis,
   answers,
   pick,
 }: LogsSolution & { readonly pick: (subject: AnswerSubject) => void }) {
   const isImpossible = analysis.possible.answer === 'impossible';
+  // `safeUpTo` is the last safe index: 0 if no entry is safe, and undefined if that is not known.
+  const hasSafeEntries = Boolean(analysis.safeUpTo);
   return (
     <ul class="log-summary">
       <li>
         <span class="sign" data-mark={isImpossible ? 'contradiction' : undefined} />
-        <button type="button" onClick={() => pick({})}>
+        <button type="button" onClick={() => pick(logsAsWhole)}>
           {answers.possible.verdict}
         </button>
       </li>
@@ -34,8 +39,7 @@ export function AnswerSummary({
             <Crown /> {answers.winners}
           </li>
           <li>
-            <span class="sign" data-mark={analysis.safeUpTo ? 'safe' : undefined} />{' '}
-            {answers.safety}
+            <span class="sign" data-mark={hasSafeEntries ? 'safe' : undefined} /> {answers.safety}
           </li>
         </>
       )}
@@ -47,6 +51,7 @@ export function AnswerSummary({
 const figureSettlingMs = 500;
 
 function ProofRun({ grid, proof }: { readonly grid: Grid; readonly proof: Proof }) {
+  // The figure opens at the run's first key step ("turning point"), or else at its start.
   const original = useMemo(() => {
     const live = createLiveRun(chapter, proofOf(grid, proof));
     const firstTurningPoint = playLiveRun(live).points[0];

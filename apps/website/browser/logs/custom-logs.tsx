@@ -38,6 +38,7 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
       setError(`${thrown.message} The grid has not changed.`);
     }
   };
+  /** Unlike an edit in the grid, this also forgets the picked node or entry. */
   const replaceLogs = (newText: string) => {
     editText(newText);
     pick({});
@@ -51,9 +52,11 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
   });
 
   const { solution, isWorking } = useLogsSolution({ grid });
+  // The answers shown are about earlier logs while the worker is busy, or the input has an error.
   const isStale = isWorking || error !== undefined;
   const currentAnalysis = isWorking ? undefined : solution?.analysis;
-  const warning = error ?? (currentAnalysis && describeAmbiguousLogs(text, currentAnalysis));
+  const findAmbiguity = () => currentAnalysis && describeAmbiguousLogs(text, currentAnalysis);
+  const warning = error ?? findAmbiguity();
 
   return (
     <section class="log-panel" aria-label="Your own logs">

@@ -27,10 +27,12 @@ interface Props {
 
 export function LogGridEditor({ grid, analysis, picked, pick, change, paste, children }: Props) {
   const { logs, skipped } = grid;
-  // The name of a node counts as the column before its first visible entry.
-  const { node = 0, index = skipped } = picked;
+  // The name of a node counts as the column before its first visible entry. If nothing is picked,
+  // the cursor is on the first node's name.
+  const nameColumn = skipped;
+  const { node = 0, index = nameColumn } = picked;
   const log = logs[node] ?? [];
-  const pickedTerm = index > skipped ? log[index - 1] : undefined;
+  const pickedTerm = index > nameColumn ? log[index - 1] : undefined;
   const tableBox = useRef<HTMLDivElement>(null);
   const hasFocus = () => tableBox.current?.contains(document.activeElement);
 
@@ -53,23 +55,26 @@ export function LogGridEditor({ grid, analysis, picked, pick, change, paste, chi
   /** The cursor can go one cell past the end of a log. Pass `rowLog` if it has just changed. */
   const moveCursor = (row: number, column: number, rowLog = logs[row]) => {
     if (!rowLog) return;
-    const nearest = Math.min(column, rowLog.length + 1, skipped + logPuzzleLimits.entries);
-    pick(nearest > skipped ? { node: row, index: nearest } : { node: row });
+    const lastAllowedColumn = skipped + logPuzzleLimits.entries;
+    const nearest = Math.min(column, rowLog.length + 1, lastAllowedColumn);
+    pick(nearest > nameColumn ? { node: row, index: nearest } : { node: row });
   };
 
   const setLog = (row: number, terms: Terms) => change({ ...grid, logs: logs.with(row, terms) });
   const addToTerm = (amount: number) => {
     if (pickedTerm !== undefined) setLog(node, log.toSpliced(index - 1, 1, pickedTerm + amount));
   };
+  /** Overwrites the picked cell, or the first entry if the cursor is on a name, and moves right. */
   const typeTerm = (term: number) => {
-    const typedIndex = Math.max(index, skipped + 1);
+    const typedIndex = Math.max(index, nameColumn + 1);
     const newLog = log.toSpliced(typedIndex - 1, 1, term);
     setLog(node, newLog);
     moveCursor(node, typedIndex + 1, newLog);
   };
   const appendEntry = (row: number) => {
     const rowLog = logs[row] ?? [];
-    setLog(row, [...rowLog, rowLog.at(-1) ?? 1]);
+    const lastTerm = rowLog.at(-1) ?? 1;
+    setLog(row, [...rowLog, lastTerm]);
   };
   /** Removes the picked entry, or the last entry if the cursor is past the end of the log. */
   const removeEntry = () => {
@@ -80,6 +85,7 @@ export function LogGridEditor({ grid, analysis, picked, pick, change, paste, chi
   };
 
   const addNode = () => {
+    // The new log looks empty, but it needs the hidden entries like any other.
     const hiddenEntries = log.slice(0, skipped);
     change({
       ...grid,
@@ -104,8 +110,9 @@ export function LogGridEditor({ grid, analysis, picked, pick, change, paste, chi
     else if (key === 'ArrowUp') moveCursor(node - 1, index);
     else if (key === 'Backspace') removeEntry();
     else if (key === 'Delete' && hasEntry) removeEntry();
-    // Space is swallowed: between two typed terms, it would press the button that adds an entry.
-    else if (key !== ' ') return;
+    else if (key === ' ') {
+      // Space is swallowed: between two typed terms, it would press the button that adds an entry.
+    } else return;
     event.preventDefault();
   };
 

@@ -30,13 +30,16 @@ export function formatLogsAddress(grid: Grid): string {
 export function parseLogsAddress(fields: URLSearchParams): Grid | undefined {
   const logs = (fields.get('logs') ?? '').replaceAll('.', ' ').split('_');
   const names = fields.get('names')?.split('.') ?? logs.map((_, node) => nodeLetter(node));
-  if (names.length !== logs.length || logs.includes('')) return undefined;
+  if (names.length !== logs.length) return undefined;
+  // Even an empty log has a text, `-`.
+  if (logs.includes('')) return undefined;
 
   // We rebuild the text that a reader could have typed, so that its parser validates the link.
   const rows = logs.map((log, node) => `${names[node]}: ${log}`);
   try {
     const grid = parseLogs([`index ${fields.get('first') ?? 1}`, ...rows].join('\n'));
-    return String(grid.logs.length) === fields.get('nodes') ? grid : undefined;
+    const isComplete = String(grid.logs.length) === fields.get('nodes');
+    return isComplete ? grid : undefined;
   } catch (error) {
     if (error instanceof UnclearLogsError) return undefined;
     throw error;
@@ -64,6 +67,7 @@ export function useAddressField(
 
 /** `address` is the part after `#`. */
 export function CopyLinkButton({ address }: { readonly address: string }) {
+  // The message about a copy is shown only as long as the address stays the same.
   const [lastCopy, setLastCopy] = useState<{ address: string; message: string }>();
   const copy = async () => {
     try {

@@ -38,8 +38,9 @@ function ProblemForm({
   const rightChoices = choices.filter(({ isRight }) => isRight);
 
   const choose = (position: number) => {
-    const others = isMultiple ? chosen.filter((each) => each !== position) : [];
-    setChosen(chosen.includes(position) ? others : [...others, position]);
+    // A checkbox keeps the other selections, and a radio button replaces them.
+    const kept = isMultiple ? chosen.filter((each) => each !== position) : [];
+    setChosen(chosen.includes(position) ? kept : [...kept, position]);
     setHasPressedCheck(false);
   };
   const check = () => {
@@ -55,6 +56,8 @@ function ProblemForm({
   };
 
   const rightLabels = list(rightChoices.map(({ label }) => label));
+  // A trap describes the shortcut that may have led the reader to the mistake.
+  const trap = firstMistake?.trap ?? '';
   const gradeClass = firstMistake ? 'wrong' : 'right';
   return (
     <>
@@ -86,7 +89,7 @@ function ProblemForm({
         <span role="status" class={isGraded ? gradeClass : undefined}>
           {hasPressedCheck && !isGraded && 'Choose an answer first.'}
           {isGraded && !firstMistake && '✓ That’s right.'}
-          {firstMistake && `✗ Not quite. The answer: ${rightLabels}. ${firstMistake.trap ?? ''}`}
+          {firstMistake && `✗ Not quite. The answer: ${rightLabels}. ${trap}`}
         </span>
       </div>
       {isGraded && (
@@ -118,10 +121,12 @@ export function PracticePanel({ container }: { readonly container: Element }) {
     setSeed(parseCountField(fields.get('problem'))),
   );
   const { solution, isWorking } = useLogsSolution({ seed: seed ?? 1 });
-  const problem = isWorking || seed === undefined ? undefined : solution?.problem;
+  const isLinkDamaged = seed === undefined;
+  // While the worker is busy, `solution` is still that of the previous problem.
+  const problem = isWorking || isLinkDamaged ? undefined : solution?.problem;
 
   const showNextProblem = () => {
-    setSeed((seed ?? 0) + 1);
+    setSeed(isLinkDamaged ? 1 : seed + 1);
     const title = container.querySelector('strong');
     title?.focus({ preventScroll: true });
     title?.scrollIntoView({ block: 'nearest' });
@@ -138,7 +143,7 @@ export function PracticePanel({ container }: { readonly container: Element }) {
       {solution && problem ? (
         <ProblemForm key={seed} {...solution} problem={problem} />
       ) : (
-        <p class="log-waiting">{seed === undefined ? damagedLogsLinkWarning : waitingMessage}</p>
+        <p class="log-waiting">{isLinkDamaged ? damagedLogsLinkWarning : waitingMessage}</p>
       )}
       <div class="log-tools">
         <button type="button" onClick={showNextProblem}>

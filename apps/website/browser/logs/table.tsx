@@ -41,8 +41,10 @@ export function LogTable({ grid, analysis, picked = {}, pick, editing }: Props) 
   const buttonProps = (subject: AnswerSubject, label: string, onPress = () => {}) => {
     const isPicked = subject.node === picked.node && subject.index === picked.index;
     const isFirstName = subject.node === 0 && subject.index === undefined;
-    // An editor is navigated with the arrow keys, so Tab stops at only one of its buttons.
-    const isCursor = isPicked || (picked.node === undefined && isFirstName);
+    // An editor is navigated with the arrow keys, so Tab stops at only one of its buttons: the
+    // picked one, or the first node's name if nothing is picked.
+    const isNothingPicked = picked.node === undefined;
+    const isCursor = isPicked || (isNothingPicked && isFirstName);
     return {
       type: 'button' as const,
       disabled: !pick,
@@ -61,7 +63,9 @@ export function LogTable({ grid, analysis, picked = {}, pick, editing }: Props) 
 
   const renderName = (node: number) => {
     const name = nameIn(grid, node);
-    const canWin = analysis?.possible.answer !== 'impossible' && analysis?.votes[node]?.canWin;
+    // Logs that can't occur have no winner.
+    const areLogsImpossible = analysis?.possible.answer === 'impossible';
+    const canWin = !areLogsImpossible && analysis?.votes[node]?.canWin;
     return (
       <button {...buttonProps({ node }, canWin ? `${name}, can win` : name)}>
         {canWin && <Crown />}

@@ -8,6 +8,7 @@
 
 import { useState } from 'preact/hooks';
 import { chapters } from '../../../../chapters/chapters.ts';
+import type { Act } from '../../../../lib/cluster/step.ts';
 import type { Part } from '../../../../lib/rules/node.ts';
 import type { RunPosition } from '../run/address.ts';
 import { NodeFieldsTable } from './fields.tsx';
@@ -47,13 +48,16 @@ interface Props {
 export function DetailsPanel(props: Props) {
   const { live, played, moment, protocol, go, change, open, isWatching, watch } = props;
   const [showsConditions, setShowsConditions] = useState(true);
+  // `without` lists the parts (rules, or single conditions) that the reader has switched off. A
+  // student's node, if there is one, runs instead of the chapter's.
   const { chapter, without, own: studentNode } = live;
   const { step } = moment;
 
-  // A myth (a misconception about Raft) has modified rules, which searches and saved runs can't
-  // refer to.
+  // Searches and saved runs refer to rules by their chapter, so they need its unmodified rules. A
+  // figure about a myth (a misconception about Raft) has modified ones.
   const hasChapterRules = chapters.some(({ node }) => node === chapter.node);
   // The conditions of a rule that the student has to write would give the exercise away.
+  // `tasks` has such rules by their names.
   const isLeftToStudent = (ruleName: string) => studentNode && chapter.tasks?.[ruleName];
 
   const save = async () => {
@@ -66,6 +70,12 @@ export function DetailsPanel(props: Props) {
     const changedRun = { ...live, without: togglePart(without, part) };
     const firstDifference = findFirstDifferingStep(played, playLiveRun(changedRun));
     change({ live: changedRun, step: firstDifference ?? step });
+  };
+
+  /** Opens what the search has found: a list of acts (single inputs) on a new cluster. */
+  const showFoundRun = (acts: readonly Act[]) => {
+    const fresh = createLiveRun(chapter, freshClusterScenario(searchedNodes.length));
+    change({ live: { ...fresh, without, moves: acts }, step: acts.length });
   };
 
   return (
@@ -89,15 +99,7 @@ export function DetailsPanel(props: Props) {
         go={go}
       />
       {!studentNode && hasChapterRules && (
-        <WhatIf
-          chapter={chapter}
-          without={without}
-          toggle={toggle}
-          show={(acts) => {
-            const fresh = createLiveRun(chapter, freshClusterScenario(searchedNodes.length));
-            change({ live: { ...fresh, without, moves: acts }, step: acts.length });
-          }}
-        />
+        <WhatIf chapter={chapter} without={without} toggle={toggle} show={showFoundRun} />
       )}
       <section class="others" aria-label="Other runs">
         {hasChapterRules && (

@@ -41,6 +41,7 @@ export function NodeFieldsTable({
   const { nodes, down } = moment.world;
   const statesByStep = computeStatesByStep(played.trace);
   const states = statesByStep[moment.step] ?? {};
+  // Step 0 is compared with itself, so nothing is bold there.
   const previousStates = statesByStep[moment.step - 1] ?? states;
   const voters = findLeadingConfiguration(moment.world).flat();
   const leader = findNewestLeader(states, down);
@@ -102,8 +103,9 @@ function formatField(
   const remaining: object = down.has(node) ? diskOf(state).synced : state;
   const text = Object.hasOwn(remaining, field) ? formatValue(Reflect.get(remaining, field)) : '–';
 
-  // After a `{`, a line may break only at a comma, so that `{x 1, y 2}` keeps its pairs together.
-  return text.replace(/(?<=\{.*)(?<!,) /g, '\u00a0');
+  // These spaces become non-breaking, so that `{x 1, y 2}` can wrap only after its comma.
+  const spaceWithinPair = /(?<=\{.*)(?<!,) /g;
+  return text.replace(spaceWithinPair, '\u00a0');
 }
 
 const shownFieldsCache = new WeakMap<PlayedRun, string[]>();
@@ -122,6 +124,7 @@ function chooseFields({ trace, node }: PlayedRun): string[] {
   // The prologue only sets the run up, so what changes there is of no interest.
   const mainSteps = trace.steps.slice(countPrologueSteps(trace));
   const changedFields = new Set(mainSteps.flatMap((step) => Object.keys(step.changed ?? {})));
+  // The candidates are in order of preference, which decides who makes the cut of `maxFields`.
   const candidates = new Set([
     ...Object.values(outcome.nodes).flatMap((fields) => Object.keys(fields)),
     ...mainFields.filter((field) => changedFields.has(field)),

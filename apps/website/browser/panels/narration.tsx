@@ -52,11 +52,14 @@ export function StepNarration(props: Props) {
   const question = record?.question;
   const showsFeedback = answered && question;
 
-  // A turning point explains the answer itself, so the feedback only names the right choice. A
-  // trace from a file has no choices, so there it gives the full answer anyway.
+  // Feedback has the full answer, and takes the place of the step's sentence. At a turning point,
+  // the sentence stays and explains the answer, so the feedback only names the right choice.
+  const showsSentence = !showsFeedback || point;
+  // A trace from a file has no choices, so the full answer must do.
   const shortAnswer = rightChoice ? `${rightChoice}.` : question?.answer;
 
   // A turning point also covers violations and the outcome in its own words.
+  // At any other step, we show the first violation, or else the outcome.
   const shownViolations = point ? [] : violations.slice(0, 1);
   const showsOutcome = !point && violations.length === 0;
 
@@ -70,9 +73,7 @@ export function StepNarration(props: Props) {
             answer={point ? `${shortAnswer} ` : question.answer}
           />
         )}
-        {(!showsFeedback || point) && (
-          <StepSentence moment={moment} record={record} point={point} />
-        )}
+        {showsSentence && <StepSentence moment={moment} record={record} point={point} />}
       </p>
       {shownViolations.map((violation) => (
         <ViolationNote key={violation.property} violation={violation} go={go} />

@@ -58,7 +58,8 @@ function detectSource(citation: string): string | undefined {
 
   // A section number could belong to any source. But `Fig. 2` is in the paper, because the
   // dissertation's figures begin with a chapter's number, as in `Fig. 3.1`.
-  if (/^Fig\. \d+(?!\.)\b/.test(citation)) return raftPaper;
+  const isFigureWithoutChapter = /^Fig\. \d+(?!\.)\b/.test(citation);
+  if (isFigureWithoutChapter) return raftPaper;
   return undefined;
 }
 

@@ -1,5 +1,6 @@
 // Lets a reader switch off a part of Raft, and switch it on again. A node is a list of named rules,
-// and a part is a rule, one of its conditions, or the latest change to it (`asBefore`).
+// and a part is a rule, one of its conditions, or the latest change to it. Switching off such a
+// change (`asBefore`) puts back the rule as an earlier chapter had it.
 
 import type { Part, RuleNode } from '../../../../lib/rules/node.ts';
 import { partName, partsOf } from '../../../../lib/rules/node.ts';

@@ -4,7 +4,7 @@
 import { sortChoicesForDisplay } from '../../../../lib/cluster/questions.ts';
 import type { NodeId } from '../../../../lib/node/contract.ts';
 
-/** Whether a click on a node in the picture answers a question with these choices. */
+/** If at least two of the choices are nodes, the reader can answer by clicking one of those. */
 export const isAboutNodes = (choices: readonly string[], nodes: readonly NodeId[]): boolean =>
   nodes.filter((node) => choices.includes(node)).length > 1;
 
@@ -56,7 +56,7 @@ interface FeedbackProps {
   readonly reason?: string | undefined;
 }
 
-/** Shows the verdict and the answer. The question has already said what happens in the step. */
+/** Shows the verdict and the answer. A reason goes between "Not quite" and "The answer". */
 export const AnswerFeedback = ({ answered, answer, reason }: FeedbackProps) => (
   <>
     <b class={answered}>{reason ? notQuite : feedbackLabels[answered]}</b>{' '}

@@ -37,8 +37,11 @@ export function RulesPanel(props: Props) {
   // The reader starts at the end of the prologue (the setup), so its last step is not explained.
   const isAtStart = moment.step === countPrologueSteps(trace);
   const record = isAtStart ? undefined : trace.steps[moment.step - 1];
-  const step = record && describeStep(record, previousStates[record.node ?? ''], played.node);
-  const descriptions = step?.rules ?? [];
+  // A step in which no node acts, such as a partition, has no earlier state of a node.
+  const stateBefore = previousStates[record?.node ?? ''];
+  const explained = record && describeStep(record, stateBefore, played.node);
+  const descriptions = explained?.rules ?? [];
+  const changesOutsideRules = explained?.other.changes;
 
   // A rule has `refused` if it did not fire, but came closest to handling the event, or did
   // something else instead.
@@ -72,7 +75,7 @@ export function RulesPanel(props: Props) {
         </button>
       </div>
       {involvedNames.length === 0 && <p class="quiet">{explainWhyNoRuleRan(record)}</p>}
-      {step?.other.changes.map((change) => (
+      {changesOutsideRules?.map((change) => (
         <p key={change.field}>{formatFieldChange(change)}</p>
       ))}
       {rules.filter(isVisible).map(renderRule)}
@@ -106,7 +109,9 @@ function Rule({ rule, description, isInvolved, showsConditions, isOff, toggle, h
   const hasFired = description?.outcome === 'fired';
   const isPartlyOff = conditions.some((each) => isOff({ rule: name, condition: each.name }));
   const hasRefused = isInvolved && !hasFired;
-  const isExpanded = hasRefused || (isInvolved && showsConditions) || isPartlyOff;
+  // The conditions explain a refusal, and hold the switch of a condition that is off. For a rule
+  // that simply fired, they are shown on request.
+  const isExpanded = hasRefused || isPartlyOff || (isInvolved && showsConditions);
   const actions = [
     ...(description?.changes.map(formatFieldChange) ?? []),
     ...(description?.effects ?? []),

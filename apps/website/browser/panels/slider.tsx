@@ -34,7 +34,8 @@ export function StepSlider({ step, first, last, marks, go, onGrab }: Props) {
     // The center of the handle stops half a handle short of each end of the track.
     const insetEm = handleWidthEm / 2;
 
-    // A mark is at its own step, unless an earlier mark pushes it to the right.
+    // A mark is at its own step, unless an earlier mark pushes it to the right: it must be at
+    // least n spacings to the right of the step of the nth mark before it.
     const lowerBounds = marks.slice(0, position + 1).map((mark, markPosition) => {
       const atItsStep = `${insetEm}em + ${fractionAt(mark.step)} * (100% - ${handleWidthEm}em)`;
       return `${atItsStep} + ${(position - markPosition) * spacingEm}em`;
@@ -43,7 +44,11 @@ export function StepSlider({ step, first, last, marks, go, onGrab }: Props) {
     // It must also leave room for the later marks.
     const laterMarkCount = marks.length - 1 - position;
     const upperBound = `100% - ${insetEm}em - ${laterMarkCount * spacingEm}em`;
-    return `min(max(${lowerBounds.slice(-maxSpacedMarks).join()}), ${upperBound})`;
+
+    // With more marks than this, the spacing is 0 and earlier marks push nothing. Dropping their
+    // bounds keeps the expression short.
+    const nearestLowerBounds = lowerBounds.slice(-maxSpacedMarks);
+    return `min(max(${nearestLowerBounds.join()}), ${upperBound})`;
   };
 
   return (

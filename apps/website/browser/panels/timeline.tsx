@@ -37,13 +37,15 @@ export function Timeline({ played, step, go }: Props) {
   const y = (node: string) => rowHeight * (nodes.indexOf(node) + 1.1);
   const height = rowHeight * (nodes.length + 1.3);
 
+  // A style is a CSS class, such as 'down' or 'links', or the color of a leader's term.
   const styleOfLane = (node: string, at: number) => {
     const world = moments[at]?.world;
     if (world?.down.has(node)) return 'down';
     const state = world?.states[node];
     return state?.role === 'leader' ? termColor(state.currentTerm) : undefined;
   };
-  const styleOfCutRow = (at: number) => (moments[at]?.world.cut.size ? 'links' : undefined);
+  const hasCutLinks = (at: number) => Boolean(moments[at]?.world.cut.size);
+  const styleOfCutRow = (at: number) => (hasCutLinks(at) ? 'links' : undefined);
   const nodeSpans = nodes.flatMap((node) =>
     listSpans(first, last, (at) => styleOfLane(node, at)).map((span) => ({
       ...span,
@@ -110,7 +112,7 @@ export function Timeline({ played, step, go }: Props) {
           })}
           {trace.steps.slice(first).map(({ step: at, node, note, question }) => (
             <>
-              {/* A line without a length stays round when the picture is stretched. */}
+              {/* A dot is a line of length 0 (`h0`), since a circle would be stretched. */}
               {node !== undefined && (
                 <path class={`dot ${at > step ? 'future' : ''}`} d={`M${x(at)} ${y(node)}h0`} />
               )}

@@ -20,6 +20,7 @@ interface Props {
 }
 
 export function WhatIf({ chapter, without, toggle, show }: Props) {
+  // Undefined before a search, then the count of states searched so far, and at last the result.
   const [update, setUpdate] = useState<SearchUpdate>();
   const stopWorker = useRef<() => void>(undefined);
 
@@ -35,7 +36,9 @@ export function WhatIf({ chapter, without, toggle, show }: Props) {
 
   // A result holds only for the rules that were searched, so it is discarded when they change.
   const rulesKey = JSON.stringify(without);
-  useEffect(() => resetSearch, [rulesKey]);
+  useEffect(() => {
+    return () => resetSearch();
+  }, [rulesKey]);
 
   function renderSearch() {
     if (chapter.properties.length === 0) return null;

@@ -45,15 +45,19 @@ export class PatientClient {
     this.readyAtMs = time + pauseMs;
   }
 
-  /** Lists the write to draw, if any. Without a leader, the next write waits at the last leader. */
+  /** Lists the write to draw, if any. An exchange is a client's request, with its status. */
   listExchanges(hasLeader: boolean): Exchange[] {
     if (!this.lastAsked) return [];
 
+    // If the latest write is done and there is no leader, the next write can't be sent. It is
+    // drawn as waiting at the last leader anyway.
     const isNextWaiting = !this.isWaiting && !hasLeader;
     const value = isNextWaiting ? this.value + 1 : this.value;
     const status = this.isWaiting || isNextWaiting ? 'waiting' : 'done';
     const { node } = this.lastAsked;
-    // The picture only orders and identifies writes by their steps, so the value can stand in.
+
+    // These fields are meant for step numbers. The picture uses them only to order and identify
+    // writes, which the growing value does just as well.
     const steps = { askedAt: value, changedAt: value };
     return [{ client: undefined, command: `x=${value}`, node, status, ...steps }];
   }

@@ -22,6 +22,7 @@ import { RewindControls } from './rewind.tsx';
 const defaultOptions: PlaygroundOptions = { chapter: persistence, size: 5, without: [] };
 
 export function Playground() {
+  // `shared` is the run that the page's address names, if any.
   const [{ shared, warning }, setOpenedLink] = useState(() =>
     openPlaygroundLink(location.hash.slice(1)),
   );

@@ -21,8 +21,11 @@ interface StepButton {
 }
 
 export function RewindControls({ simulation, isRunning, show, hash }: Props) {
+  // `steps` is the current step, and `lastStep` the furthest one reached before any rewind. A full
+  // simulation has reached its size limit, and stops.
   const { steps, lastStep, latestStepText, isFull, run } = simulation;
   const goToStep = (step: number) => show(simulation.at(Math.max(0, step)));
+  // `show` always pauses, so showing the current simulation does nothing else.
   const pause = () => show(simulation);
 
   // A button with `disabled` would lose the keyboard's focus, so we only set `aria-disabled`.

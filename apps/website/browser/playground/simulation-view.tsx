@@ -40,6 +40,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
   const startSimulation = () => {
     const fresh = new Simulation({ ...setup, isSimple });
     if (isSimple) fresh.advance(warmUpMs);
+    // The notice is a sentence about the latest event, and the reader has not seen the warm-up.
     fresh.notice = '';
     return fresh;
   };
@@ -67,6 +68,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
   };
 
   const { violation, moves } = simulation;
+  // A simulation stops at a violated property of Raft, and when it reaches its size limit.
   const canContinue = !violation && !simulation.isFull;
   const isRunning = isPlaying && canContinue;
 
@@ -87,6 +89,9 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
   const narration = useMemo<{ caption?: Caption }>(() => ({}), [simulation]);
   narration.caption = nextCaption(narration.caption, world, simulation.notice);
 
+  // With `progressOf`, messages are drawn as far along as they have traveled.
+  const progressOf = isRunning || isSimple ? simulation.wayOf : undefined;
+
   const findCrashOrRestart = (nodeId: string) =>
     moves.find(({ on, act }) => on === nodeId && ['crash', 'restart'].includes(act.type));
   const invitation = isSimple
@@ -99,7 +104,7 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
       aria-label={isSimple ? 'Five running servers' : 'A running cluster'}
     >
       <ClusterView
-        scene={{ ...scene, progressOf: isRunning || isSimple ? simulation.wayOf : undefined }}
+        scene={{ ...scene, progressOf }}
         moves={moves}
         make={({ name }) => {
           simulation.make(name);

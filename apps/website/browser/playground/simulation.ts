@@ -195,7 +195,9 @@ export class Simulation {
     if (!limits) return false;
 
     const lastAllowedMove = this.readerMoves[limits.moves - 1];
-    if (lastAllowedMove && this.steps > lastAllowedMove.step) return true;
+    // After a rewind, that move may lie in the future, and then it doesn't count yet.
+    const hasUsedAllMoves = lastAllowedMove && this.steps > lastAllowedMove.step;
+    if (hasUsedAllMoves) return true;
     return this.steps >= limits.steps || this.run.cluster.inFlight.length >= limits.messages;
   }
 
@@ -211,6 +213,7 @@ export class Simulation {
     const timeMs = this.run.cluster.now;
     if (!this.findMove(name)) return;
 
+    // The old future goes first, because performing the move may add an event.
     this.events = this.events.filter((event) => event.step <= step);
     this.checkpoints = this.checkpoints.slice(0, Math.floor(step / stepsPerCheckpoint) + 1);
     if (!this.performMove(name)) return;
@@ -326,7 +329,7 @@ export class Simulation {
     return this.performAsStep({ type: 'request', node: leader.id, command });
   }
 
-  /** Older links may name a `timeout` or a write to x, so we accept these moves, too. */
+  /** Finds a possible move, or one that only older links name: a `timeout`, or a write to x. */
   private findMove(name: string): LinkMove | undefined {
     const hasName = (move: LinkMove) => move.name === name;
     const ofOlderLinks = { expire: false, command: formatWrite('x', this.writes) };
@@ -368,7 +371,8 @@ export class Simulation {
     if (move.act.type === 'request') this.readerWrites++;
 
     // A move that changes the network may restore links that should stay cut, so it cuts them
-    // again. The reader is told about the move as a whole, not about these acts.
+    // again. Those acts could overwrite `notice`, which should describe the move as a whole: in the
+    // move's own words (`says`), or else by its main act.
     const noticeOfMainAct = this.notice;
     for (const act of move.cutsAgain ?? []) this.run.act(act);
     this.notice = move.says ?? noticeOfMainAct;
@@ -453,7 +457,8 @@ export class Simulation {
     if (!event) return;
     if (!isCrash && event.kind !== 'election') return;
 
-    // A replay comes across events that are already in the list.
+    // A replay comes across events that are already in the list. The current act is not counted
+    // yet, so it belongs to step `this.steps + 1`.
     const lastEvent = this.events.at(-1);
     if (lastEvent && this.steps < lastEvent.step) return;
 

@@ -25,6 +25,7 @@ export interface ClusterLog {
 /** Reads a log, gzipped or not. Returns undefined if the file is not a log of etcd's Raft. */
 export async function readClusterLog(file: File): Promise<ClusterLog | undefined> {
   const source = await openFileAsSource(file);
+  // The check counts the events that it recognizes, and on request also lists the key ones.
   const wantsKeyEvents = true;
   const { report, story: keyEvents } = await checkEtcdTraces([source], wantsKeyEvents);
   if (!keyEvents || report.events === 0) return undefined;

@@ -21,6 +21,8 @@ export function buildExcerptScene(
   const { nodes, rows } = excerpt;
   const hasClients = rows.some((row) => isClientMessage(row, nodes));
   const exchanges = listLatestExchange(nodes, rowsSoFar);
+  // A world is a state of the cluster, and a moment adds what the picture shows about it. Each row
+  // is drawn as if it began a run.
   const moment = firstMoment(buildWorld(nodes, rowsSoFar));
 
   // Only the proof may say what is broken, so we drop any contradiction that the picture finds.
@@ -97,6 +99,7 @@ function listMessagesInFlight(
       const labeledMessage = { from, to, term, type };
       inFlight.push({ id, message: labeledMessage, line });
     } else {
+      // Any other row about a message ends the flight of one of its copies.
       const position = inFlight.findIndex((sent) => sent.line === line);
       if (position >= 0) inFlight.splice(position, 1);
     }
@@ -117,7 +120,10 @@ function listLatestExchange(
   const [client, node] = isAnswer ? [to, from] : [from, to];
   // An answer may well be an error, so we don't call the request done.
   const status = isAnswer ? 'answered' : 'waiting';
-  return [{ client, node, command: exhibit?.shows ?? type, status, askedAt: 0, changedAt: 0 }];
+  const label = exhibit?.shows ?? type;
+  // These step numbers order several exchanges, and there is only one.
+  const steps = { askedAt: 0, changedAt: 0 };
+  return [{ client, node, command: label, status, ...steps }];
 }
 
 /** True if exactly one end of the row's message is a node. */

@@ -19,8 +19,8 @@ export interface OpenRecordingRequest {
 }
 
 /** Shows the file in place of a figure. Resolves to false if it is no recording and no log. */
-export function openRecording(file: File, run: HTMLElement): Promise<boolean> {
-  return new Promise((answer, reject) => {
+export function openRecording(file: File, figure: HTMLElement): Promise<boolean> {
+  return new Promise((resolve, reject) => {
     const loader = document.createElement('script');
     loader.src = siteUrl('recording.js');
     loader.addEventListener('error', () => reject(new Error(`${loader.src} could not be loaded.`)));
@@ -29,7 +29,7 @@ export function openRecording(file: File, run: HTMLElement): Promise<boolean> {
       // that the copies from earlier calls don't receive it.
       loader.dispatchEvent(
         new CustomEvent<OpenRecordingRequest>(openRecordingEvent, {
-          detail: { file, run, answer },
+          detail: { file, run: figure, answer: resolve },
         }),
       );
       loader.remove();

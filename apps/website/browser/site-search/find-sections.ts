@@ -50,7 +50,10 @@ const nearbyWeight = 0.5;
 const adjacentPairWeight = 0.5;
 /** A passage's score is multiplied by the number of query words that it has, to this power. */
 const wordCountExponent = 2.5;
-/** With the default `b` of 0.7, a passage of three words would beat one that explains them. */
+/**
+ * The parameters of MiniSearch's scoring formula. `b` is how much it favors short texts: with the
+ * default of 0.7, a passage of three words would beat one that explains them.
+ */
 const bm25 = { k: 1.2, b: 0.5, d: 0.5 };
 
 /**
@@ -112,6 +115,8 @@ export function createSectionSearch(
     return ranked.slice(0, maxResults).map(buildResult);
   };
 }
+
+const isInTitle = (match: Match) => match.line === undefined;
 
 const passagesOf = ({ text }: SearchSection) => text.split('\n').filter(Boolean);
 
@@ -210,8 +215,8 @@ function rankSection(
 ): RankedSection {
   // The keywords a, b, and c give the pairs " a b " and " b c ".
   const queryPairs = queryKeywords
-    .slice(1)
-    .map((word, previous) => ` ${queryKeywords[previous]} ${word} `);
+    .slice(0, -1)
+    .map((word, position) => ` ${word} ${queryKeywords[position + 1]} `);
   const passageRanks = keywordLines.map((keywordLine, line) => {
     const adjacentPairCount = queryPairs.filter((pair) => keywordLine.includes(pair)).length;
     return rankPassage(line, matches, adjacentPairCount);
@@ -231,7 +236,7 @@ function rankPassage(line: number, matches: readonly Match[], adjacentPairCount:
 
   for (const queryWord of new Set(matches.map((match) => match.queryWord))) {
     const inSection = matches.filter((match) => match.queryWord === queryWord);
-    const inPassage = inSection.filter((match) => match.line === undefined || match.line === line);
+    const inPassage = inSection.filter((match) => isInTitle(match) || match.line === line);
 
     if (inPassage.length > 0) {
       wordCount += 1;
@@ -257,7 +262,8 @@ function computeOverlap(first: readonly string[], second: readonly string[]): nu
  */
 function pageWeightOf(section: SearchSection): number {
   if (isAnswer(section)) return 1.2;
-  return /^chapters\/|glossary|figure-2|myths/.test(section.address) ? 1 : 0.5;
+  const explainsRaft = /^chapters\/|glossary|figure-2|myths/.test(section.address);
+  return explainsRaft ? 1 : 0.5;
 }
 
 /** True if the result should lead to the section's heading, not to one of its passages. */
@@ -265,9 +271,8 @@ function isReadFromStart(section: SearchSection, matches: readonly Match[]): boo
   const isTopOfPage = !section.address.includes('#');
   if (isAnswer(section) || isTopOfPage) return true;
 
-  const wordsInTitles = matches
-    .filter(({ line }) => line === undefined)
-    .map(({ queryWord }) => queryWord);
+  // If the titles have every word that matched, no passage fits better than the heading.
+  const wordsInTitles = matches.filter(isInTitle).map(({ queryWord }) => queryWord);
   return matches.every(({ queryWord }) => wordsInTitles.includes(queryWord));
 }
 

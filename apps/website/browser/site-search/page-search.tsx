@@ -26,13 +26,15 @@ export function PageSearch() {
     if (search || isFromDisk()) return;
     const response = await fetch(siteUrl('search.json'));
     const loaded = createSectionSearch((await response.json()) as SearchSection[]);
+    // The state is itself a function, which the setter would call if we passed it directly.
     setSearch(() => loaded);
   };
   const results = search?.(query) ?? [];
 
   const onChoose = (result: SectionSearchResult) => {
     setQuery('');
-    // The browser reports no change of address if the reader chooses the same result again.
+    // The browser reports no change of address if the reader chooses the same result again,
+    // so we have to scroll to its passage ourselves.
     const isCurrentAddress = new URL(linkTo(result), location.href).href === location.href;
     if (isCurrentAddress) setTimeout(showPassage);
   };

@@ -17,6 +17,7 @@ export const formatPassageAddress = (sectionAddress: string, passage: string | u
  */
 export function showPassage(isArriving: boolean): void {
   const fields = new URLSearchParams(location.hash.slice(1));
+  // The anchor is the first field, and has no value.
   const [anchor = ''] = fields.keys();
   const heading = document.getElementById(anchor);
   if (!heading) return;
@@ -30,9 +31,10 @@ export function showPassage(isArriving: boolean): void {
   document.querySelector('.found-passage')?.classList.remove('found-passage');
   passage?.classList.add('found-passage');
 
-  // Except on arrival, we leave a plain anchor to the browser, which knows where the reader was
-  // before Back or Reload.
-  if (key !== null || isArriving) scrollToAndAnchor(target);
+  // The browser can't scroll to a passage. It does handle a plain anchor, and after Back or Reload
+  // it knows best where the reader was.
+  const namesPassage = key !== null;
+  if (namesPassage || isArriving) scrollToAndAnchor(target);
 }
 
 function findPassageAfter(heading: Element, key: string): Element | undefined {
