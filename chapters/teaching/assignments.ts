@@ -55,7 +55,7 @@ const chapterAssignments: readonly Assignment[] = chapters.map((chapter, positio
 /** Takes the name of a chapter or a milestone, or a list of features: `figure-2+prevote`. */
 export function assignmentNamed(name: string): Assignment | undefined {
   const names = name.split('+');
-  return names.every(isFeatureName)
-    ? withFeatures(names)
-    : [...chapterAssignments, ...milestones].find((each) => each.name === name);
+  if (names.every(isFeatureName)) return withFeatures(names);
+
+  return [...chapterAssignments, ...milestones].find((each) => each.name === name);
 }

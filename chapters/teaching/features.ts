@@ -77,6 +77,7 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
 
   // The names are in the order of the chapters, so the last name's chapter has every chosen
   // feature. It also has CheckQuorum and PreVote, which are removed unless they were chosen.
+  // The fallback is only for the type checker, since `names` always has Figure 2.
   const { chapter } = definitions[names.at(-1) ?? 'figure-2'];
   let { node } = chapter;
   if (!names.includes('check-quorum')) node = node.without('step-down');

@@ -8,7 +8,8 @@
 // - `explains`: a violation may also explain any safety failure (`unsafety`) or any failure at all
 //   (`anything`), or else nothing but an exception (`only throws`).
 // - `isEarlier`: a violation cites two steps, and the earlier one is to blame.
-// - `isShared`: the blame may lie with the sender of the reply that the node is handling.
+// - `isShared`: the blame may lie with the sender of the reply that the node is handling. A node
+//   defines its own reply fields, so we can't tell a wrong value from a misread one.
 
 import * as apply from '../../lib/checks/properties/state-machine.ts';
 import * as client from '../../lib/checks/properties/client.ts';

@@ -54,7 +54,9 @@ export const ofTerm: ResponsibleRules = (breach) => {
 
   const tookTermFromEvent = event && 'term' in event && event.term === termOf(state);
   if (tookTermFromEvent) return ['adopt-newer-term'];
-  return termOf(state) > termOf(before) ? ['start-election'] : handler(breach);
+
+  const hasStartedTerm = termOf(state) > termOf(before);
+  return hasStartedTerm ? ['start-election'] : handler(breach);
 };
 
 export const ofVote: ResponsibleRules = (breach) =>
@@ -63,6 +65,7 @@ export const ofVote: ResponsibleRules = (breach) =>
 export const ofLog: ResponsibleRules = (breach) => {
   const { event, before, state } = breach;
   if (event?.type !== 'AppendEntries') return handler(breach);
+  // If the two logs first differ at an index that the old log had, an old entry is gone.
   const hasDeletedEntries = logOf(before).firstDifference(logOf(state)) <= logOf(before).lastIndex;
   return hasDeletedEntries ? ['truncate-conflict', 'append-entries'] : ['append-entries'];
 };
@@ -82,6 +85,7 @@ export const ofSnapshot: ResponsibleRules = ({ event }) => [
  */
 export const ofMachine: ResponsibleRules = ({ event, state, received }) => {
   if (event?.type !== 'InstallSnapshot') return ['apply-committed'];
+  // `received.sender` is the state of the node that sent the message.
   const isIntact = sameContent(state.snapshot?.machine, received?.sender.snapshot?.machine);
   return [isIntact ? 'install-snapshot' : 'store-chunk'];
 };
@@ -104,6 +108,7 @@ export const ofEndlessRejection: ResponsibleRules = (breach) => {
  */
 export const ofRejection: ResponsibleRules = ({ event, received, before }) => {
   const request = parseAppendEntries(event, received?.sender);
+  // A request that can't be parsed counts as having no entries, and so as having no conflict.
   const firstIndex = (request?.prevLogIndex ?? 0) + 1;
   const conflict = logOf(before).firstConflict(firstIndex, request?.entries ?? []);
   return [conflict === undefined ? 'check-consistency' : 'truncate-conflict'];

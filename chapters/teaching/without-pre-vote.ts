@@ -10,7 +10,8 @@ import type { RuleNode } from '../../lib/rules/node.ts';
  * asked for pre-votes.
  */
 export function withoutPreVote(node: RuleNode): RuleNode {
-  // This asks the original node, whose conditions for a pre-vote differ between chapters.
+  // The conditions for a pre-vote differ between chapters, so this asks the original node.
+  // `explain` reports which of its rules an event would fire.
   const wouldStartPreVote = (me: Pick<NodeState, 'id' | 'peers' | 'role'>, event: NodeEvent) =>
     node.explain(me, event).some(({ rule, fired }) => fired && rule.name === 'start-pre-vote');
 

@@ -14,7 +14,10 @@ import { commandsOf, holdersOf, lostWriteIn } from './play.ts';
 import { needingCopies } from './rules.ts';
 import type { TourChoice, Stop } from './stop.ts';
 
-/** At most one server is cut off at a time. It is an island: a group that reaches nobody else. */
+/**
+ * `islandsOf` lists the groups of servers that reach each other. At most one server is cut off at
+ * a time, and it forms a group of its own.
+ */
 const findCutOffNode = ({ world }: Play) =>
   islandsOf(world).find(({ length }) => length === 1)?.[0];
 
@@ -32,6 +35,7 @@ function announceWinOr(play: Play, description: string): string {
 function describeMissingWrite({ world, leaders: [newestLeader] }: Play): string | undefined {
   if (!newestLeader) return undefined;
 
+  // This is the position, counted from 0, that the leader's next write would take.
   const position = commandsOf(world, newestLeader).length;
   const nodeWithLongerLog = three.find((id) => commandsOf(world, id).length > position);
   if (!nodeWithLongerLog) return undefined;
@@ -121,6 +125,7 @@ function suggestMove(play: Play): string {
 function suggestMoveWhileConnected({ world, leaders: [newestLeader] }: Play): string {
   if (!newestLeader) return `Time out ${findMostUpToDate(world, three)}`;
 
+  // If a follower has a write that nobody else has, the leader's next write may replace it.
   const canOverwrite = three.some((id) => id !== newestLeader && hasStrandedWrite(world, id));
   return canOverwrite ? `Write to ${newestLeader}` : `Cut off ${newestLeader}`;
 }

@@ -27,6 +27,7 @@ function createRowBuilder(verb: string, actOn: (node: NodeId) => Act) {
 export const writeTo = createRowBuilder('Write to', (node) => ({
   type: 'request',
   node,
+  // The script picks the real command, so this description leaves it empty.
   command: '',
 }));
 export const crash = createRowBuilder('Crash', (node) => ({ type: 'crash', node }));

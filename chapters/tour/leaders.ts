@@ -67,6 +67,7 @@ export const why: Stop = {
  * server gets heartbeats, this plays a round of them, and returns undefined.
  */
 function takeOver(play: Play) {
+  // `leaderless` lists the servers that get no heartbeats, by whose timer runs out first.
   const [first] = play.leaderless;
   if (first) play.timeOut(first);
   else play.beat();

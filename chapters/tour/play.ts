@@ -72,6 +72,7 @@ export class Play {
   private readonly clientByCommand = new Map<string, string>();
   private latestMoment: Moment;
   private caption = '';
+  /** True during `rest`, so that the frames recorded meanwhile get the resting pace. */
   private isResting = false;
   /** During `timeOut`, the node whose election timer is allowed to run out. */
   private nodeToTimeOut: NodeId | undefined;
@@ -111,6 +112,7 @@ export class Play {
   }
 
   get world(): World {
+    // The clock and the timers also move between steps, so they are read afresh from the cluster.
     const { time, due } = worldOf(this.run.cluster);
     return { ...this.latestMoment.world, time, due };
   }
@@ -216,6 +218,7 @@ export class Play {
       // An earlier leader's messages in this round may have deposed this leader.
       if (!this.leaders.includes(leader)) continue;
 
+      // If the timer is not running, the time of 0 lies in the past, so no time passes.
       this.passTime(this.run.cluster.timerDue(leader, 'heartbeat') ?? 0);
       this.run.timeout(leader, 'heartbeat');
       this.deliver();

@@ -88,6 +88,7 @@ export class Visit {
   }
 
   get step(): Step {
+    // Past the last step, there is nothing to say and no task.
     return this.stop.steps[this.place] ?? { says: '' };
   }
 

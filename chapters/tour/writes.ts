@@ -34,7 +34,11 @@ const isDone = (play: Play, command: string) => play.statusOf(command) === 'done
  */
 function slowness(message: Message): number {
   const isAnnsWrite = message.from === 'A' && carriesOnly(message, 'x=1');
-  return isAnnsWrite ? 1.3 * five.indexOf(message.to) - 0.3 : 1;
+  if (!isAnnsWrite) return 1;
+
+  // B has position 1, which gives a factor of 1. Each later server adds 1.3.
+  const position = five.indexOf(message.to);
+  return 1.3 * position - 0.3;
 }
 
 const ledByA: Setup = { node: raft, nodes: five, slowness, before: (play) => elect(play, 'A') };
@@ -247,7 +251,8 @@ function campaign(play: Play, ...candidates: string[]): void {
     play.say(`${node} times out, and asks for votes.`);
     play.timeOut(node);
     play.settle();
-    if (play.leaders.length === 0) continue;
+    const hasLost = play.leaders.length === 0;
+    if (hasLost) continue;
     play.say(`${node} wins, and Ben writes x=2.`);
     write(play, 'Ben', node, 'x=2');
     return;

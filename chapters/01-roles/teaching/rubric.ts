@@ -23,6 +23,7 @@ import {
 import { requirements } from '../../teaching/requirements.ts';
 
 const roles: Feature = {
+  // The message types that a node must use, each with the fields that the checks read.
   messages: { AppendEntries: [] },
   checks: [
     departure(roleTimerIsRunning, 'A node can wait forever.'),
@@ -32,8 +33,8 @@ const roles: Feature = {
       'Others may start an election before they hear of a new leader.',
     ),
   ],
-  // These explain failed runs in later chapters, too. Each applies from the first chapter that has
-  // its rule or its check.
+  // Requirements cost no points. They explain a failed run by naming the rule to look at. Later
+  // chapters inherit this list, and an entry applies once a chapter has its rule or its check.
   requirements,
   goals: [recovery],
   shortRuns: [roundsOfThree, roundsOfFive, extremeTiming],

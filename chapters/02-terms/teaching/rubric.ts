@@ -27,6 +27,7 @@ import { lateHeartbeats } from '../../../lib/trials/safety/late-rejections.ts';
 import { rubric as previousRubric } from '../../01-roles/teaching/rubric.ts';
 
 const terms: Feature = {
+  // The message types that a node must use, each with the fields that the checks read.
   messages: { AppendEntries: ['term'], AppendEntriesReply: ['term', 'success'] },
   checks: [
     unsafe(termNeverDecreasesWhileRunning, 'A node can take part in a term that is over.'),

@@ -32,6 +32,7 @@ import { rubric as previousRubric } from '../../02-terms/teaching/rubric.ts';
 const forgottenVote = 'A node loses track of its vote.';
 
 const voting: Feature = {
+  // The message types that a node must use, each with the fields that the checks read.
   messages: { RequestVote: ['term'], RequestVoteReply: ['term', 'voteGranted'] },
   checks: [
     guarantee(electionSafety, twoLeaders),
@@ -48,6 +49,7 @@ const voting: Feature = {
     departure(staleCandidatesGetNoVote, 'A vote goes to a candidate that cannot use it.'),
   ],
   goals: [steadyLeader, evenSplit],
+  // The quick smoke test skips these scripts. A script with a `goal` counts toward that goal.
   furtherRuns: [{ goal: steadyLeader, script: electionQuorums }, { script: twoDigitTerms }],
   shortRuns: [rivalCandidates],
 };

@@ -86,6 +86,7 @@ import { advanceCommitIndex, applyCommitted } from '../committing.ts';
 const wrongState = 'A state machine can end up with the wrong values.';
 
 const replication: Feature = {
+  // What the simulated runs may ask of a node that has this feature.
   abilities: { commands: true },
   checks: [
     guarantee(leaderAppendOnly, 'A leader overwrites its own entries.'),
@@ -135,10 +136,12 @@ const replication: Feature = {
     difference(onlyOwnClientsAreAnswered, 'A node answers a client that has not asked it.'),
   ],
   goals: [longerButOlder],
+  // The quick smoke test skips these scripts. A script with a `goal` counts toward that goal.
   furtherRuns: [singleFaults, constantWrites, leaderQuorums].map((script) => ({
     goal: steadyLeader,
     script,
   })),
+  // These runs enumerate all cases of a kind, smallest first.
   smallCases: [smallCommits, smallResends],
   shortRuns: [divergentTail, lateRejections, excessiveBackoff, farBehind],
 };
@@ -164,6 +167,7 @@ export const rubric = rubricOf([...previousRubric.features, replication], {
   goals: [successorCommits],
   // From chapter 5 on, `smallRepairs` takes over, whose runs go on from the vote to the repair.
   smallCases: [smallVotes],
-  // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
+  // Until chapter 6, the protocol itself violates this property, and can lose a committed entry
+  // (Fig. 8). Whatever goes wrong after such a violation is not the student's fault.
   tolerates: commitNeedsOwnTerm,
 });

@@ -22,6 +22,7 @@ export const chapter: Chapter = {
   adds: 'Repair a copy. The leader finds where a server’s writes differ from its own, and replaces the rest.',
   keywords: 'nextIndex, conflicting entries, truncation',
   node: conflictBackoff,
+  // Some scenarios run these alternative nodes for comparison.
   variants: { 'one-by-one': oneByOne, ...ownTermCommits },
   properties: replication.properties,
   ...gradedBy(rubric),
@@ -29,6 +30,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
   tasks,
   attacks,

@@ -24,9 +24,13 @@ import { smallRepairs } from '../../../lib/trials/safety/small-cases.ts';
 import { rubric as previousRubric } from '../../04-replication/teaching/rubric.ts';
 
 const repair: Feature = {
+  // What the simulated runs may ask of a node that has this feature.
   abilities: { repairs: true },
+  // These runs enumerate all cases of a kind, smallest first.
   smallCases: [smallRepairs],
+  // The quick smoke test skips these scripts.
   furtherRuns: [{ script: delayedVoteRequests }],
+  // These runs have more load than a node must handle, so only unsafe behavior counts.
   heavyRuns: [
     bursts,
     staleMatchIndex,
@@ -40,6 +44,7 @@ const repair: Feature = {
 
 export const rubric = rubricOf([...previousRubric.features, repair], {
   idea: [repairsLogs],
-  // Until chapter 6, the protocol itself can lose a committed entry (Fig. 8).
+  // Until chapter 6, the protocol itself violates this property, and can lose a committed entry
+  // (Fig. 8). Whatever goes wrong after such a violation is not the student's fault.
   tolerates: commitNeedsOwnTerm,
 });

@@ -2,6 +2,13 @@
 // is a script in which the network tries to make one rule of a student's exercise misbehave. It
 // calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
 // Both throw, which ends the script (see lib/chapter/attack.ts).
+//
+// The student's rule runs only on the `targets`. A `harm` plays on, and returns a sentence about
+// the damage, or false if none occurs. `hints` are shown after `beaten`, and `jobHints` after
+// `failsJob`. `isOnlySlower` marks a mistake that is safe but wasteful. `run.timeout` fires the
+// election timer, unless it names another. `timeOut` also delivers the messages that follow.
+// `run.settle` delivers messages until none is left. `campaign` takes a candidate, and then the
+// voters that it reaches. A `prologue` only sets the scene.
 
 import {
   campaign,
@@ -165,6 +172,8 @@ function winAtLastMoment(run: Run): void {
   for (let checks = 0; checks < maxTimeoutsToStepDown && leads(run, 'B'); checks++) {
     run.timeout('B');
   }
+  // A node with the rules of later chapters has a contact timer, and votes only once that has run
+  // out. It also asks for pre-votes first. With this chapter's rules, both steps are skipped.
   run.dropAll();
   run.attempt({ type: 'timeout', node: 'C', timer: 'contact' });
   run.timeout('B');

@@ -22,6 +22,7 @@ export const chapter: Chapter = {
   adds: 'Survive a broken network. A leader that is cut off gives up. A new leader must copy one new write to most servers before it declares older writes final.',
   keywords: 'commit rule, Figure 8, no-op, CheckQuorum',
   node: partitions,
+  // Some scenarios run these alternative nodes for comparison.
   variants: { [variant]: withoutNoOp },
   properties: conflictBackoff.properties,
   ...gradedBy(rubric),
@@ -29,6 +30,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
   tasks,
   attacks,

@@ -52,7 +52,8 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
   const grid = parseLogsArgument(text);
   const analysis = analyzeLogPuzzle(grid.logs);
   const answers = buildPuzzleAnswers(grid, analysis);
-  if (flags.list || flags.scenario !== undefined) return openProofs(grid, answers, flags);
+  const asksForProofs = flags.list || flags.scenario !== undefined;
+  if (asksForProofs) return openProofs(grid, answers, flags);
   if (flags.step !== undefined) throw new UsageError('With --logs, --step needs --scenario.');
 
   // This is empty unless the reader may have meant other logs, such as "1 1" by "11".
@@ -126,6 +127,7 @@ function formatReport(
   const verdicts = hasAllAnswers ? [possible.verdict, winners, safety] : [possible.verdict];
 
   const boundary = findSafeBoundary(grid, analysis, answers);
+  // Whether the logs can occur needs a reason only if the answer is not a clear yes.
   const reasons = analysis.possible.answer === 'possible' ? [] : [possible.reason];
   for (const answer of [boundary.lastSafe, boundary.next]) {
     if (answer) reasons.push(`${answer.verdict} ${answer.reason}`);

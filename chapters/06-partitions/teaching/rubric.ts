@@ -17,10 +17,12 @@ import { rubric as previousRubric } from '../../05-conflict-backoff/teaching/rub
 
 export const commitRule: Feature = {
   checks: [unsafe(commitNeedsOwnTerm, lostEntry)],
+  // These runs have more load than a node must handle, so only unsafe behavior counts.
   heavyRuns: [batchOfOldEntries],
 };
 
 export const checkQuorum: Feature = {
+  // What the simulated runs may ask of a node that has this feature.
   abilities: { checkQuorum: true },
   checks: [departure(leadersHearQuorum, 'A leader that cannot commit keeps its clients waiting.')],
   goals: [deafLeader],

@@ -2,6 +2,12 @@
 // is a script in which the network tries to make one rule of a student's exercise misbehave. It
 // calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
 // Both throw, which ends the script (see lib/chapter/attack.ts).
+//
+// The student's rule runs only on the `targets`. A `harm` plays on, and returns a sentence about
+// the damage, or false if none occurs. `run.timeout` fires the election timer, unless it names
+// another. `run.settle` delivers messages until none is left, among the named nodes if there are
+// any. `campaign` takes a candidate, and then the voters that it reaches. A `prologue` only sets
+// the scene.
 
 import {
   campaign,
@@ -80,6 +86,7 @@ function electFirstLeader(run: Run): void {
       ],
     });
   }
+  // C has not asked, so a reply to C means that the rule has sent its yes to more than the asker.
   if (countInFlight(run, 'PreVoteReply', 'B', 'C') > 0) deliverStrayReply(run);
   run.prologue(() => run.settle());
 }
@@ -184,6 +191,7 @@ function replaceA(run: Run): void {
   run.settle('A', 'B');
   run.dropAll();
   run.crash('A');
+  // Once its contact timer has run out, B stops believing in a leader, and may grant a pre-vote.
   run.timeout('B', 'contact');
   run.timeout('C');
   exchangeNewest(run, 'PreVote', 'C', 'B');

@@ -22,8 +22,10 @@ export const chapter: Chapter = {
   adds: 'Avoid needless elections. Before a server starts one, it asks the others whether it could win.',
   keywords: 'PreVote, pre-candidate',
   node: preVote,
+  // Some scenarios run these alternative nodes for comparison.
   variants: {
-    // A reader may already have deleted the rule step-down, to see what happens.
+    // This node lacks the rule step-down. A reader may already have deleted that rule from the
+    // source, to see what happens, and then there is nothing to remove.
     'without-check-quorum': hasPart(preVote, { rule: 'step-down' })
       ? preVote.without('step-down')
       : preVote,
@@ -34,6 +36,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
   tasks,
   attacks,

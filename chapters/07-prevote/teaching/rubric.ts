@@ -20,6 +20,7 @@ import { rejoinWithoutDisruption } from '../../../lib/trials/liveness/partitions
 import { rubric as previousRubric } from '../../06-partitions/teaching/rubric.ts';
 
 export const preVote: Feature = {
+  // What the simulated runs may ask of a node that has this feature.
   abilities: { preVote: true },
   checks: [
     departure(preVotesChangeNothing, 'A node disturbs the others just by asking for a pre-vote.'),

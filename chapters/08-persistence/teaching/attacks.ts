@@ -2,6 +2,12 @@
 // is a script in which the network tries to make one rule of a student's exercise misbehave. It
 // calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
 // Both throw, which ends the script (see lib/chapter/attack.ts).
+//
+// The student's rule runs only on the `targets`. A `harm` plays on, and returns a sentence about
+// the damage, or false if none occurs. `hints` are shown after `beaten`, and `jobHints` after
+// `failsJob`. `run.timeout` fires the election timer, unless it names another. `timeOut` also
+// delivers the messages that follow. `run.settle` delivers messages until none is left. A
+// `prologue` only sets the scene.
 
 import {
   electA,
@@ -58,7 +64,9 @@ const forgottenVote: Attack = {
     const { message } = run.cluster.find({ type: 'RequestVote', from: 'A', to: 'B' });
     const effects = run.cluster.ask(run.stateOf('B'), message)?.effects ?? [];
     const replyPosition = effects.findIndex(({ type }) => type === 'send');
-    if (replyPosition >= 0) run.crashAfter(replyPosition + 1);
+    const sendsReply = replyPosition >= 0;
+    // B will crash in its next step, once it has carried out the effects up to the reply.
+    if (sendsReply) run.crashAfter(replyPosition + 1);
 
     if (!repliesYes(run.deliver('RequestVote', 'A', 'B'))) {
       failsJob({
@@ -339,6 +347,8 @@ const forgottenOwnCopy: Attack = {
         }),
       });
     }
+    // `effects` is what A did when it received x=1. That should not have included its election
+    // timer.
     if (resetsElectionTimer(effects)) keepDeafLeaderBusy(run);
   },
   hints: [

@@ -22,6 +22,7 @@ export const chapter: Chapter = {
   adds: 'Survive a restart. A server saves its vote and its writes to disk before it tells anybody about them.',
   keywords: 'stable storage, crash recovery',
   node: persistence,
+  // Some scenarios run these alternative nodes for comparison.
   variants: { 'reply-before-write': replyBeforeWrite },
   properties: preVote.properties,
   ...gradedBy(rubric),
@@ -29,6 +30,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
   tasks,
   attacks,

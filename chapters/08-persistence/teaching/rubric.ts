@@ -44,6 +44,7 @@ export const promisesOnDisk = [
 ];
 
 export const persistence: Feature = {
+  // What the simulated runs may ask of a node that has this feature.
   abilities: { restarts: true },
   checks: [
     ...promisesOnDisk,
@@ -55,6 +56,7 @@ export const persistence: Feature = {
     unsafe(logOnDiskIsInOrder, differentLogs),
   ],
   goals: [powerFailure],
+  // The quick smoke test skips these scripts. A script with a `goal` counts toward that goal.
   furtherRuns: [{ goal: steadyLeader, script: followerRestarts }, { script: interruptedVotes }],
 };
 

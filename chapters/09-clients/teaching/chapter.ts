@@ -24,6 +24,7 @@ export const chapter: Chapter = {
   adds: 'Give the right answer. A request that is sent twice counts once, and a read never returns old data.',
   keywords: 'linearizability, sessions, ReadIndex, leases',
   node: clients,
+  // Some scenarios run these alternative nodes for comparison.
   variants: { 'reads-at-once': readsAtOnce, 'reads-too-early': readsTooEarly },
   properties: [...persistence.properties, linearizability],
   ...gradedBy(rubric),
@@ -33,5 +34,6 @@ export const chapter: Chapter = {
   hints,
   tasks,
   attacks,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
 };

@@ -25,12 +25,14 @@ import { rubric as previousRubric } from '../../08-persistence/teaching/rubric.t
 import { answerReads } from '../clients.ts';
 
 export const sessions: Feature = {
+  // What the simulated runs may ask of a node that has this feature.
   abilities: { clients: true },
   checks: [
     guarantee(linearizability, wrongAnswer),
     unsafe(answersMatchFirstExecution, wrongAnswer),
     unsafe(readsAreFresh, staleRead),
     unsafe(readsAreConfirmed, staleRead),
+    // The third argument limits this check to the nodes that use leases.
     unsafe(votersHonorLeases, staleRead, usesLeases),
     // A client that numbers its requests can safely ask again, so Raft does not require a refusal.
     difference(

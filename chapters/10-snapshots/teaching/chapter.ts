@@ -22,6 +22,7 @@ export const chapter: Chapter = {
   adds: 'Keep the disk from filling up. A server saves its data as it is now, and throws away the old writes.',
   keywords: 'log compaction, InstallSnapshot',
   node: snapshots,
+  // Some scenarios run these alternative nodes for comparison.
   variants: { 'log-before-snapshot': logBeforeSnapshot },
   properties: clients.properties,
   ...gradedBy(rubric),
@@ -29,6 +30,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
   tasks,
   attacks,

@@ -53,8 +53,10 @@ export const snapshots: Feature = {
     difference(repliesDoNotMultiplyChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],
   goals: [catchUpBySnapshot, lostAcknowledgments, interruptedSnapshots],
+  // The quick smoke test skips these scripts.
   furtherRuns: [{ script: snapshotOfPrefix }, { script: repeatedMessages }],
   shortRuns: [lateSnapshots, duplicateSnapshot, voteAfterSnapshot, crossedSnapshots],
+  // These runs have more load than a node must handle, so only unsafe behavior counts.
   heavyRuns: [snapshotRelay],
 };
 

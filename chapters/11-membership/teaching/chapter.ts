@@ -23,6 +23,7 @@ export const chapter: Chapter = {
   adds: 'Add and remove servers. The group can change, and the leader can hand over, while it keeps working.',
   keywords: 'joint consensus, learners, leadership transfer',
   node: membership,
+  // Some scenarios run these alternative nodes for comparison.
   variants: {
     'changes-at-once': changesAtOnce,
     'no-own-entry-first': noOwnEntryFirst,
@@ -34,6 +35,7 @@ export const chapter: Chapter = {
   testScenarios,
   challenges,
   hints,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
   tasks,
   attacks,

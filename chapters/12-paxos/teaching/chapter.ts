@@ -21,8 +21,10 @@ export const chapter: Chapter = {
     'Nodes must agree even if some crash and messages get lost. Paxos solved that before Raft. What does it do differently?',
   adds: 'Compare Raft with its predecessor. An older method solves the same problem, and lets any server lead.',
   keywords: 'Paxos, Multi-Paxos',
+  // This chapter builds on no other, because it teaches another protocol for comparison.
   beside: true,
   node: paxos,
+  // Some scenarios run these alternative nodes for comparison.
   variants: {
     'without-promises': withoutPromises,
     'promise-not-written': promiseNotWritten,

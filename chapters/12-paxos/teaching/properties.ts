@@ -58,6 +58,7 @@ export const learnedIsChosen = claimsAgree<ValueClaim>({
     }
     return claims;
   },
+  // This replaces the default test for conflicts. `known` holds the claims of the run so far.
   contradicted(known, claim) {
     const { majority, is: value } = claim;
     // Only learning a value needs a justification. Accepting one contradicts nothing.
@@ -70,6 +71,7 @@ export const learnedIsChosen = claimsAgree<ValueClaim>({
     );
     if (isChosen) return undefined;
 
+    // No single claim is contradicted, so a sentence stands in for the earlier fact.
     return { by: claim, earlier: `no majority has accepted ${value} in one term` };
   },
 });

@@ -26,7 +26,9 @@ import { paxosStorms, returningProposer, rivalProposals } from './trials.ts';
 const twoValues = 'Two different values can be chosen.';
 
 const paxos: Feature = {
+  // What the simulated runs may ask of a node that has this feature.
   abilities: { commands: true, restarts: true },
+  // The message types that a node must use, each with the fields that the checks read.
   messages: {
     Prepare: ['term'],
     PrepareReply: ['term'],
@@ -44,7 +46,9 @@ const paxos: Feature = {
   // Requirements cost no points. They explain a failed run, and name the rules to look at.
   requirements: [
     ...requirements,
+    // A broken promise may explain any safety failure.
     { property: promisesAreKept, rules: () => ['accept'], explains: 'unsafety' },
+    // `needs` names the graded property whose violation this requirement explains.
     { property: acceptedIsOnDisk, rules: () => ['accept'], needs: acceptedIsOnDisk },
   ],
   shortRuns: [rivalProposals, roundsOfThree, roundsOfFive, extremeTiming, returningProposer],

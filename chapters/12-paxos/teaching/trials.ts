@@ -28,6 +28,7 @@ const chosenWithinMs = 4000;
 
 const stormMs = 2500;
 const pollEveryMs = 200;
+/** Clients keep asking for values, both during the storm and after it. */
 const load = { requestEveryMs: 30 };
 
 /** Finds a running node that has not learned which value is chosen. */
@@ -72,6 +73,7 @@ export const paxosStorms: Trial = {
 export const rivalProposals: ShortRun = {
   name: 'rival-proposals',
   runs: 60,
+  // Every third run has five nodes, and the others have three.
   nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
   play(run) {
     const { cluster, random } = run;

@@ -4,6 +4,13 @@
 // lib/chapter/attack.ts). Most mistakes here only waste time or messages (`isOnlySlower`). A round
 // is a numbered batch of AppendEntries, one for each peer. Once a majority replies, it confirms the
 // reads that arrived before it began (thesis §6.4).
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `run.timeout` fires
+// the election timer, unless it names another. `timeOut` also delivers the messages that follow.
+// `run.settle` delivers messages until none is left, among the named nodes if there are any.
+// `campaign` takes a candidate, and then the voters that it reaches. A `prologue` only sets the
+// scene.
 
 import {
   campaign,
@@ -39,6 +46,7 @@ function expectNoRepeatsToSlowFollower(run: Run): void {
   }
 
   const sent = countInFlight(run, 'AppendEntries', 'A', 'C');
+  // Fewer messages than writes means that A has held back for C's reply.
   if (sent < 4) return;
   beaten({
     network: 'Four writes arrive one by one. B acknowledges each at once, but C is slow.',

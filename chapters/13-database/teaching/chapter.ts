@@ -28,5 +28,6 @@ export const chapter: Chapter = {
   hints,
   tasks,
   attacks,
+  // The exercise supplies these rules, so the student doesn't write them.
   finished: Object.values(finished),
 };

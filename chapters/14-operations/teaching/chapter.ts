@@ -18,6 +18,7 @@ export const chapter: Chapter = {
   keywords: 'failure domains, quorum loss',
   rulesFrom: membership,
   node: membership.node,
+  // Some scenarios run these alternative nodes for comparison.
   variants: { 'without-pre-vote': withoutPreVote },
   properties: membership.properties,
   ...gradedBy(membership.rubric),

@@ -12,8 +12,8 @@ export const milestones: readonly Assignment[] = [
   {
     // Without extra features, this is the assignment for Figure 2.
     ...withFeatures([]),
-    // That assignment also plays the runs of the earlier milestones, but a student who gets here
-    // has already been through them.
+    // `includes` lists other assignments whose runs are played, too. Figure 2 lists the earlier
+    // milestones there, but a student who gets here has already been through them.
     includes: [],
     name: 'capstone-restart',
     title: 'Restart',

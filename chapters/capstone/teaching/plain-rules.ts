@@ -2,6 +2,9 @@
 // have ideas beyond Figure 2, which the capstone (Raft from a blank file) does not ask for. So this
 // file rewords them for each of its stages, or milestones. `says` is a rule's description, and
 // `paper` its citation. These rules are only quoted, and never run.
+//
+// `refine` copies a rule with some fields changed, and `replacing` swaps such copies into a node.
+// After `repair`, each milestone's node builds on the previous one.
 
 import { replacing } from '../../../lib/rules/node.ts';
 import { rulesFor } from '../../../lib/rules/rule.ts';

@@ -24,7 +24,9 @@ import { plainRules } from './plain-rules.ts';
 const assignmentLike = (chapter: Chapter): Assignment => ({
   ...chapter,
   hints: {},
+  // A milestone is no real chapter, so its runs are shown as this chapter's.
   standsIn: chapter,
+  // The grader replays this chapter's scripted runs.
   scenariosFrom: [chapter],
 });
 

@@ -21,8 +21,8 @@ export interface Offer {
 
 /**
  * Suggests the chapter's first challenge, and more once the student's node has a disk.
- * `isInProject` is false for a node that `cluster --own` would not find. In that case, the offer
- * opens the page of the manual that explains how to run the node.
+ * The command `cluster --own` runs the student's node as a database. `isInProject` is false if it
+ * would not find that node, and then the offer opens the manual's page on how to run it.
  */
 export function offersAfter(chapter: Chapter, isInProject: boolean): Offer[] {
   const challenges = (chapter.challenges ?? []).slice(0, 1).map(({ name, title }): Offer => ({

@@ -56,6 +56,7 @@ export function isCarriedWhole(
   exercise: EarlierExerciseSource,
   source: StudentSource,
 ): boolean {
+  // The student's exercise is the only earlier one that `source` is linked with.
   const [studentModule] = source.earlier;
   const solution = studentModule?.findImportedModule(pathToSolution(chapter));
   const nextSolution = source.findImportedModule(pathToSolution(next));

@@ -2,6 +2,12 @@
 // tries to make one rule of a student's exercise misbehave. It calls `beaten` if the rule falls for
 // that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script
 // (see lib/chapter/attack.ts).
+//
+// The student's rule runs only on the `targets`. A `harm` plays on, and returns a sentence about
+// the damage, or false if none occurs. `timeOut` also delivers the messages that follow.
+// `run.settle` delivers messages until none is left, among the named nodes if there are any.
+// `campaign` takes a candidate, and then the voters that it reaches. A `prologue` only sets the
+// scene.
 
 import {
   campaign,
@@ -119,6 +125,7 @@ export const staleReply: Attack = {
     run.prologue(() => timeOut(run, 'A'));
     run.request('A', 'x=1');
     run.deliver('AppendEntries', 'A', 'B');
+    // While B's reply is in flight, A loses the lead to C, and then wins it back.
     campaign(run, 'C', 'A');
     campaign(run, 'A', 'C');
     run.deliver('AppendEntriesReply', 'B', 'A');

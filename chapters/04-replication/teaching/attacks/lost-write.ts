@@ -29,8 +29,8 @@ export function loseWrite(
 
   // No client waits for an entry that the logs had from the start.
   const hasClient = run.acts.some((act) => act.type === 'request' && act.command === write);
-  const promise = hasClient ? 'confirmed to a client' : 'committed';
-  return `Then ${candidate} is elected without ${write}, which ${oldLeader} has ${promise}.`;
+  const howFinal = hasClient ? 'confirmed to a client' : 'committed';
+  return `Then ${candidate} is elected without ${write}, which ${oldLeader} has ${howFinal}.`;
 }
 
 /**

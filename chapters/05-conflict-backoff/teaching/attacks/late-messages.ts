@@ -2,6 +2,13 @@
 // repair. An attack is a script in which the network tries to make one rule of a student's exercise
 // misbehave. It calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its
 // ordinary job. Both throw, which ends the script (see lib/chapter/attack.ts).
+//
+// The student's rule runs only on the `targets`. A `harm` plays on, and returns a sentence about
+// the damage, or false if none occurs. `hints` are shown after `beaten`, and `jobHints` after
+// `failsJob`. `isOnlySlower` marks a mistake that is safe but wasteful. `run.timeout` fires the
+// election timer, unless it names another. `run.settle` delivers messages until none is left, among
+// the named nodes if there are any. `campaign` takes a candidate, and then the voters that it
+// reaches. A `prologue` only sets the scene.
 
 import {
   campaign,
@@ -31,6 +38,7 @@ export const lateEntries: Attack = {
     // B rejects the heartbeat, and then gets x=2. A copy of each message stays in flight.
     run.duplicate('AppendEntries', 'A', 'B');
     exchangeNewest(run, 'AppendEntries', 'A', 'B');
+    // The oldest message in flight is the copied heartbeat, so the second is the one with x=2.
     run.duplicate('AppendEntries', 'A', 'B', 2);
     expectSameLog(
       run,
@@ -102,7 +110,8 @@ export const lateRejection: Attack = {
 
     // One late copy would hardly hurt a leader that goes back by one index, so every rejection
     // arrives again.
-    const copies = repair(run, 'B', { keepsCopies: true }).length;
+    const rejections = repair(run, 'B', { keepsCopies: true });
+    const copies = rejections.length;
     for (let copy = 0; copy < copies; copy++) run.deliver('AppendEntriesReply', 'B', 'A');
 
     // B has acknowledged all 4 entries, so a leader that ignores the copies stays at index 5.

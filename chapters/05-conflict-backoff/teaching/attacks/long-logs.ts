@@ -4,6 +4,10 @@
 // tries to make one rule of a student's exercise misbehave. It calls `beaten` if the rule falls for
 // that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script
 // (see lib/chapter/attack.ts).
+//
+// The student's rule runs only on the `targets`. `hints` are shown after `beaten`, and `jobHints`
+// after `failsJob`. `isOnlySlower` marks a mistake that is safe but wasteful. `campaign` takes a
+// candidate, and then the voters that it reaches. A `prologue` only sets the scene.
 
 import { campaign } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -44,12 +48,14 @@ function expectQuickRepair(
   const matching = Math.min(maxMatching, log.length);
   const rejections = repair(run, follower);
   const [firstRejection] = rejections;
+  // The follower accepted the first message, so there is no jump to judge.
   if (!firstRejection) return;
 
   // The best jump goes straight to the first entry that the follower needs.
   const { step, hint, nextIndex } = firstRejection;
   if (nextIndex === matching + 1) return;
 
+  const isJumpTooShort = nextIndex > matching;
   const resent =
     nextIndex === matching ? `entry ${matching}` : `entries ${nextIndex} to ${matching}`;
   beaten({
@@ -58,10 +64,9 @@ function expectQuickRepair(
       target === follower
         ? `Your ${follower} rejects a heartbeat with ${hint}, so A tries index ${nextIndex} next.`
         : `${follower} rejects a heartbeat with ${hint}, and your A tries index ${nextIndex} next.`,
-    risk:
-      nextIndex > matching
-        ? `It takes ${rejections.length} round trips to find where the logs match, and one would do.`
-        : `That is too far back: A sends ${resent}, which ${follower} already has.`,
+    risk: isJumpTooShort
+      ? `It takes ${rejections.length} round trips to find where the logs match, and one would do.`
+      : `That is too far back: A sends ${resent}, which ${follower} already has.`,
     isOnlySlower: true,
     step,
   });

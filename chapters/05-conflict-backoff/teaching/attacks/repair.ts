@@ -58,7 +58,9 @@ export function repair(run: Run, follower: NodeId, { keepsCopies = false } = {})
 
   for (let trips = 0; trips < maxRoundTrips; trips++) {
     const { isAccepted, reply } = playRoundTrip(run, follower, { keepsCopies });
-    if (run.stateOf('A').matchIndex?.[follower] === lastIndex) break;
+    const isRepaired = run.stateOf('A').matchIndex?.[follower] === lastIndex;
+    if (isRepaired) break;
+    // The logs match so far, but A has more entries to send.
     if (isAccepted) continue;
 
     const hint = formatConflictHint(reply);

@@ -2,6 +2,13 @@
 // without any messages, and on the voters that have to honor it. An attack is a script in which the
 // network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls for
 // it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts).
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `isOnlySlower` marks a mistake
+// that is safe but wasteful. `run.timeout` fires the election timer, unless it names another.
+// `timeOut` also delivers the messages that follow. `run.settle` delivers messages until none is
+// left. A `prologue` only sets the scene.
 
 import {
   exchangeNewest,
@@ -17,7 +24,10 @@ import type { NodeId } from '../../../../lib/node/contract.ts';
 import { readByAnn } from '../../scenarios/requests.ts';
 import { confirmB, electUninformedB, overwriteAt, startWithX, takeOver, valueAt } from './moves.ts';
 
-/** Sends Ann's read by lease, and returns the results that the node gives in that very step. */
+/**
+ * Sends Ann's read of x by lease, and returns the values that the node gives in that very step.
+ * `sequence` is the number of her request. A value of 1 is stale once x=2 is committed.
+ */
 const readAtOnce = (run: Run, id: NodeId, sequence: number = readByAnn.sequence) =>
   collectClientResults(run, () => run.request(id, { ...readByAnn, sequence, read: 'lease' }));
 

@@ -3,6 +3,12 @@
 // An attack is a script in which the network tries to make one of a student's rules misbehave. It
 // calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
 // (see lib/chapter/attack.ts).
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `isOnlySlower`
+// marks a mistake that is safe but wasteful. `run.timeout` fires the election timer, unless it
+// names another. `timeOut` also delivers the messages that follow. `run.settle` delivers messages
+// until none is left, among the named nodes if there are any.
 
 import { collectClientResults, three, timeOut } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -25,6 +31,7 @@ import {
 /** Checks the ordinary job of read-by-index and note-round: a read on a healthy network. */
 function expectOrdinaryRead(run: Run, leader: NodeId): void {
   const { lastIndex } = logOf(run.stateOf(leader));
+  // The read has a sequence number of its own, so that it is no retry of Ann's earlier read.
   const [result] = ask(run, leader, { ...readByAnn, sequence: 3 });
   const x = valueAt(run, leader, 'x');
   const network = `Ann reads x at ${leader}, whose whole log is committed, and a majority replies to its next heartbeat.`;

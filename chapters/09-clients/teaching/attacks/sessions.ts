@@ -3,6 +3,10 @@
 // often. An attack is a script in which the network tries to make one of a student's rules
 // misbehave. It calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its
 // ordinary job (see lib/chapter/attack.ts).
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `isOnlySlower`
+// marks a mistake that is safe but wasteful.
 
 import { electA, lastIndexOf, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -120,6 +124,7 @@ function retryInNextTerm(run: Run): void {
   const lastIndexBefore = lastIndexOf(run, 'A');
   const results = ask(run, 'A', appendE);
   const isRetryLogged = lastIndexOf(run, 'A') > lastIndexBefore;
+  // A retry that is not in the log never reaches the student's rule, so it proves nothing.
   if (results.length === 0 && isRetryLogged) {
     beaten({
       network:
@@ -217,6 +222,7 @@ function deliverLateCopy(run: Run): void {
     });
   }
 
+  // Silence is fine, and so is the original result, a. Any other answer is wrong.
   if (result && result !== 'a') {
     beaten({
       network,

@@ -3,6 +3,12 @@
 // attack is a script in which the network tries to make one of a student's rules misbehave. It
 // calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
 // (see lib/chapter/attack.ts).
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `run.timeout` fires the
+// election timer, unless it names another. `run.settle` delivers messages until none is left, among
+// the named nodes if there are any. A `prologue` only sets the scene.
 
 import {
   deliverNewest,
@@ -105,6 +111,7 @@ export const misplacedChunk: Attack = {
   shows: { stores: true },
   play(run) {
     leaveCBehind(run);
+    // C gets the first chunk, and then its copy. It should still have only one chunk's pieces.
     run.duplicate('InstallSnapshot', 'A', 'C');
     deliverFirstChunk(run);
     run.roundTrip('InstallSnapshot', 'A', 'C');

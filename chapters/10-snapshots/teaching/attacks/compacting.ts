@@ -3,6 +3,13 @@
 // unless a leader postpones that for a follower that is catching up. An attack is a script in which
 // the network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls
 // for it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts).
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `isOnlySlower` marks a mistake
+// that is safe but wasteful. `timeOut` also delivers the messages that follow. `run.settle`
+// delivers messages until none is left. `campaign` takes a candidate, and then the voters that it
+// reaches. A `prologue` only sets the scene.
 
 import {
   campaign,
@@ -24,7 +31,10 @@ import { compactAfter } from '../../state.ts';
 const letters = 'abcdefghijkl';
 
 /** The value of x after the entry at this index. Index 1 is the no-op, so index 3 gives `ab`. */
-const xAt = (index: number) => letters.slice(0, index - 1) || 'nothing';
+function xAt(index: number): string {
+  const appendedLetters = letters.slice(0, index - 1);
+  return appendedLetters === '' ? 'nothing' : appendedLetters;
+}
 
 /** A rule may put off a snapshot until its log has this many applied entries. */
 const maxAppliedEntries = letters.length;
@@ -240,7 +250,8 @@ export const unappliedEntry: Attack = {
 
     const step = run.steps;
     const network = `Clients keep writing, and A applies ${run.stateOf('A').lastApplied} entries.`;
-    if (lastDiscardedIndex(run, 'A') <= noOpIndex) {
+    const keepsEveryWrite = lastDiscardedIndex(run, 'A') <= noOpIndex;
+    if (keepsEveryWrite) {
       failsJob({
         network,
         node: 'Your A still has every write in its log.',
@@ -257,7 +268,8 @@ export const unappliedEntry: Attack = {
 
     reboot(run, 'A');
     const afterCrash = 'A compacts its log, crashes, and restarts from its disk.';
-    if (lastDiscardedIndex(run, 'A') === 0) {
+    const hasWholeLogAgain = lastDiscardedIndex(run, 'A') === 0;
+    if (hasWholeLogAgain) {
       failsJob({
         network: afterCrash,
         node: 'Your A has compacted it only in memory, so after the restart, it has its whole log again.',

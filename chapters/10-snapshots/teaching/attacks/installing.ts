@@ -2,6 +2,13 @@
 // attack is a script in which the network tries to make one of a student's rules misbehave. It
 // calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
 // (see lib/chapter/attack.ts).
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `isOnlySlower` marks a mistake that is safe but wasteful. `run.timeout` fires the election timer,
+// unless it names another. `timeOut` also delivers the messages that follow. `run.settle` delivers
+// messages until none is left, among the named nodes if there are any. `campaign` takes a
+// candidate, and then the voters that it reaches. A `prologue` only sets the scene.
 
 import {
   campaign,
@@ -66,6 +73,7 @@ const conflictHints: Hint = [
 function replaceConflictingLog(run: Run): void {
   strandC(run);
   run.deliver('InstallSnapshot', 'A', 'C');
+  // The snapshot ends at index 4, so any later entry is left over from C's old log.
   if (logOf(run.stateOf('C')).lastIndex > 4) {
     beaten({
       network:
@@ -202,6 +210,7 @@ export const longerLog: Attack = {
         hints: [
           'Which terms does your condition compare? Does a snapshot always end in the term in which it is sent?',
           "A follower keeps the rest of its log if it has an entry with the index and the term of the snapshot's last one (Fig. 13, step 6). The current term may be a later one.",
+          // The last hint is the solution's code, which is the same for both mistakes.
           conflictHints[2],
         ],
       });

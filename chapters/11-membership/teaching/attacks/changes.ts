@@ -4,6 +4,13 @@
 // lib/chapter/attack.ts). In `run.change`, `changeTo`, and `hasVoters`, the first node is the one
 // that is asked, and the rest are the voters. With `foundedBy(three, five)`, five nodes run, but
 // only A, B, and C start as voters.
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `timeOut` also delivers the
+// messages that follow. `run.settle` delivers messages until none is left, among the named nodes if
+// there are any. `campaign` takes a candidate, and then the voters that it reaches. A `prologue`
+// only sets the scene.
 
 import {
   four,
@@ -203,6 +210,7 @@ export const unknownRemoval: Attack = {
   targets: ['A', 'C'],
   play(run) {
     run.prologue(() => campaign(run, 'A', 'B'));
+    // A rule that is too eager makes A resign either as it wins, or at one of the next messages.
     if (leads(run, 'A')) run.prologue(() => run.settle());
     if (!leads(run, 'A')) {
       failsJob({

@@ -2,6 +2,13 @@
 // the network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls
 // for it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts). With
 // `foundedBy(three, five)`, five nodes run, but only A, B, and C start as voters.
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `run.timeout` fires the
+// election timer, unless it names another. `timeOut` also delivers the messages that follow.
+// `run.settle` delivers messages until none is left. `campaign` takes a candidate, and then the
+// voters that it reaches. A `prologue` only sets the scene.
 
 import {
   four,
@@ -31,6 +38,7 @@ function voteForD(run: Run, ...voters: NodeId[]): void {
 /** Formats the votes that D has collected, as in `[A, D]`. */
 function formatVotesOfD(run: Run): string {
   const votes: unknown = Reflect.get(run.stateOf('D'), 'votesGranted');
+  // The type of this field is unknown here. Wrapping and flattening it gives a list in any case.
   return `[${[votes].flat().join(', ')}]`;
 }
 

@@ -70,6 +70,7 @@ export function changeTo(run: Run, leader: NodeId, ...voters: NodeId[]): void {
 function growToFive(run: Run, leader: NodeId): void {
   for (const node of five) {
     const voters = five.filter((id) => id === node || votersOf(run, leader).includes(id));
+    // There is nothing more to ask once the change is made, or the leader has stepped down.
     const isOver = () => hasVoters(run, leader, ...voters) || !leads(run, leader);
 
     for (let tries = 0; tries < 2 && !isOver(); tries++) {
@@ -126,6 +127,7 @@ export function removeTwoWhileBusy(
 
     const voters = votersOf(run, leader);
     const nextToLeave = leaving.find((id) => voters.includes(id));
+    // In joint consensus, the configuration is not just one group of all the voters.
     const isJoint = !hasVoters(run, leader, ...voters);
     if (nextToLeave && !isJoint) {
       // A leader may accept only single-server changes (thesis §4.1), so every other request

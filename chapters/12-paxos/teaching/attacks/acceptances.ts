@@ -3,6 +3,12 @@
 // if the rule falls for it, and `failsJob` if the rule fails at its ordinary job (see
 // lib/chapter/attack.ts). In the helpers from moves.ts, the first node is the proposer, and the
 // others are the peers that it reaches.
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `isOnlySlower` marks a mistake that is safe but wasteful. `run.timeout` fires the election timer,
+// unless it names another. `run.settle` delivers messages until none is left, among the named nodes
+// if there are any. A `prologue` only sets the scene.
 
 import {
   countInFlight,
@@ -156,6 +162,7 @@ export const minority: Attack = {
   targets: ['A', 'E'],
   play(run) {
     prepare(run, 'A', 'x=1', 'B', 'C');
+    // A faulty rule may announce a choice right after phase 1. Otherwise, B alone gets to accept.
     if (chosenAt(run, 'A') === null) ask(run, 'Accept', 'A', 'B');
     if (chosenAt(run, 'A') !== null) {
       beaten({

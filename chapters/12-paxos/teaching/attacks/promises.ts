@@ -3,6 +3,11 @@
 // calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
 // (see lib/chapter/attack.ts). In the helpers from moves.ts, the first node is the proposer, and
 // the others are the peers that it reaches.
+//
+// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
+// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
+// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `run.timeout` fires the
+// election timer, unless it names another.
 
 import { five, leads, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';
@@ -85,7 +90,8 @@ function expectRetry(run: Run, attemptStep: number): void {
   run.dropAll();
   for (let waited = 0; waited < maxBackoffTimeouts && hasTimer(run); waited++) {
     run.timeout('A');
-    if (run.cluster.inFlight.length > 0) return;
+    const hasTriedAgain = run.cluster.inFlight.length > 0;
+    if (hasTriedAgain) return;
   }
 
   beaten({
