@@ -147,8 +147,8 @@ export function record(
   const chapter = chapterOf(assignmentOf(against));
   const header = buildHeader(node, chapter, options);
 
-  // A step lists the rules that fired, and the stepper looks them up in the chapter. If the node's
-  // rules differ from the chapter's, that would mislead, so the list is then left out.
+  // A step lists the rules that fired, and the stepper looks them up in the chapter. That would
+  // mislead for a step that the chapter's node takes differently, so such a step gets no list.
   const recordedNode = dropFiredRulesIfDifferent(node, resolveChapterNode(chapter, header));
   const run = new AnnotatedRun(recordedNode, options);
   const trace = run.withClosingNotes(recordFreshRun(header, run, options, () => drive(run)));

@@ -52,7 +52,7 @@ export function buildNextChapterSubmission(
     files: studentProgram.files,
   };
 
-  // `check.text` is our solution to the next chapter, and `place` is its module path.
+  // `check.text` stands in for the next exercise, and only imports our solution.
   const reference = buildSubmittedFromText(next, check.text);
   const submitted = {
     ...reference,

@@ -70,7 +70,8 @@ export async function buildSubmissionOpening(
       : undefined;
   const traced =
     bundle && (await Sandbox.loadTraced(bundle.program, bundle.map).catch(() => undefined));
-  // The stepper explains a step with our rules, so it must not name fired rules that differ.
+  // The stepper explains a step with our rules. So a step lists the rules that fired only if our
+  // node takes the same step.
   const node = dropFiredRulesIfDifferent(withErrorLocations(sandbox, traced), reference.node);
 
   const play = (scenario: Scenario): RerunResult => {

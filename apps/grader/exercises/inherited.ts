@@ -2,8 +2,8 @@
 // exercise does not contain. This file collects that code, and says what the student must add.
 //
 // A rule has conditions (`when`) and actions. In a refinement, a `then` replaces the earlier
-// action, and an `also` runs after it. A rule with the flag `last` hides its event from later
-// rules.
+// action, and an `also` runs after it. If a rule with the flag `last` fires, later rules don't see
+// the event.
 
 import { exercisePlans } from '../../../chapters/teaching/exercises/exercise-plans.ts';
 import type { Chapter } from '../../../lib/chapter/scenario.ts';

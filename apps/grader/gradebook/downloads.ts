@@ -59,6 +59,7 @@ export async function withDownloads<Result>(
 function refuseProjects(downloads: readonly Download[], earlierNames: readonly string[]): void {
   // There is one exception. If the class already has a submission called `exercise.ts`, a download
   // with that file is a resubmission, and no project. So collect the names that the class has.
+  // A single earlier name does not make a class.
   const wasClassGraded = earlierNames.length > 1;
   const namesInClass = new Set(wasClassGraded ? earlierNames : []);
   for (const { projectWork, handedIn } of downloads) {

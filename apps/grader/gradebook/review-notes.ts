@@ -64,7 +64,7 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
 
   const attacks = tests.flatMap((test) => test.attacks ?? []);
   // A node that never ran, say because it does not load, needs no note on its missing attacks. It
-  // has run if it passes a test, has a diagnosed failure (`isMain`), or reaches an unwritten rule.
+  // has run if it passes a test, has a main (first shown) failure, or reaches an unwritten rule.
   const hasNodeRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
   if (attacks.length === 0 && hasNodeRun) {
     return `It faces no attacks in ${chapter}, because the node that it exports shows none of the rules that they test. So its points don't compare with the others'. ${attacksHelp}`;

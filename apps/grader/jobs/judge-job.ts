@@ -101,8 +101,8 @@ function withWrongChapterNote(
   const says = file && describeOtherChapter(assignment, file);
   if (says === undefined) return results;
 
-  // The results are still worth reading if a test passes, or if a failure was diagnosed (`isMain`),
-  // whose run shows what the node lacks. Otherwise the note replaces them.
+  // The results are still worth reading if a test passes, or if there is a main failure (the one
+  // shown first), whose run shows what the node lacks. Otherwise the note replaces them.
   if (results.some(({ status, isMain }) => status === 'passed' || isMain)) {
     return withReviewNote(results, says);
   }
