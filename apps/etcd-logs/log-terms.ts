@@ -121,7 +121,7 @@ export class LogTermTracker {
     const { node, event, message, role, currentTerm = 0, lastIndex = 0 } = now;
     const { ranges } = oldLog;
 
-    // `leaders` knows the log of one leader for each term, so that of a rival is unknown.
+    // `leaders` keeps one leader for each term, so the log of a second leader is unknown.
     if (role === 'leader') {
       const leader = leaders.of(currentTerm);
       return leader?.node === node ? leader.ranges : unknownTermRange;
