@@ -45,7 +45,7 @@ type View =
 export function ChallengeGame({ next, isFirst, chapter, challenge }: Props) {
   const challengeProps = { chapter, challenge, presentation: usePresentationMode() };
 
-  // The history has the reader's latest moves, so it takes precedence over the link they came by.
+  // The browser's history has the reader's latest moves, so it takes precedence over the link.
   // Playing the moves reveals any that are impossible, as in a link that was cut off.
   const restoredMoves = useMemo(
     () => playAttempt(chapter, challenge, readMovesFromHistory() ?? readMovesFromLink()).moves,

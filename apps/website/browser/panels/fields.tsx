@@ -124,7 +124,7 @@ function chooseFields({ trace, node }: PlayedRun): string[] {
   // The prologue only sets the run up, so what changes there is of no interest.
   const mainSteps = trace.steps.slice(countPrologueSteps(trace));
   const changedFields = new Set(mainSteps.flatMap((step) => Object.keys(step.changed ?? {})));
-  // The candidates are in order of preference, which decides who makes the cut of `maxFields`.
+  // The candidates are in order of preference, because at most `maxFields` of them are shown.
   const candidates = new Set([
     ...Object.values(outcome.nodes).flatMap((fields) => Object.keys(fields)),
     ...mainFields.filter((field) => changedFields.has(field)),

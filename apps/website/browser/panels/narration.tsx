@@ -52,8 +52,8 @@ export function StepNarration(props: Props) {
   const question = record?.question;
   const showsFeedback = answered && question;
 
-  // Feedback has the full answer, and takes the place of the step's sentence. At a turning point,
-  // the sentence stays and explains the answer, so the feedback only names the right choice.
+  // Feedback replaces the step's sentence, because the question has already said what happens. At a
+  // turning point, the sentence stays and explains the answer, so feedback only names the choice.
   const showsSentence = !showsFeedback || point;
   // A trace from a file has no choices, so the full answer must do.
   const shortAnswer = rightChoice ? `${rightChoice}.` : question?.answer;

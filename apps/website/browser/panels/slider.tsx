@@ -45,8 +45,8 @@ export function StepSlider({ step, first, last, marks, go, onGrab }: Props) {
     const laterMarkCount = marks.length - 1 - position;
     const upperBound = `100% - ${insetEm}em - ${laterMarkCount * spacingEm}em`;
 
-    // With more marks than this, the spacing is 0 and earlier marks push nothing. Dropping their
-    // bounds keeps the expression short.
+    // With more than `maxSpacedMarks` marks, the spacing is 0 and earlier marks push nothing.
+    // Dropping their bounds keeps the expression short.
     const nearestLowerBounds = lowerBounds.slice(-maxSpacedMarks);
     return `min(max(${nearestLowerBounds.join()}), ${upperBound})`;
   };
