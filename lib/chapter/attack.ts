@@ -1,6 +1,13 @@
 // An attack is a short script in which the network tries to make one rule of a student's exercise
 // misbehave, for example by delivering a vote twice. The same script measures the student's
 // progress, explains a failure, runs as a tape test, and earns a share of the points.
+//
+// Scripts drive the cluster with `Run` (../cluster/run.ts) and attack-moves.ts. The usual moves:
+// - `run.timeout` fires a node's election timer, unless the call names another timer.
+// - `run.settle` delivers messages until none is left, or only those among the nodes it is given.
+// - `timeOut` is a `run.timeout` followed by a `run.settle`.
+// - `campaign` takes a candidate, and then the voters that the candidate reaches.
+// - `run.prologue` marks steps that only set the scene.
 
 import type { ClusterOptions } from '../cluster/cluster.ts';
 import type { NodeId } from '../node/contract.ts';

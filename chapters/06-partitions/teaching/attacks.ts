@@ -1,14 +1,8 @@
 // The attacks on the exercise of chapter 6, in the order in which a student meets them. An attack
 // is a script in which the network tries to make one rule of a student's exercise misbehave. It
 // calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
-// Both throw, which ends the script (see lib/chapter/attack.ts).
-//
-// The student's rule runs only on the `targets`. A `harm` plays on, and returns a sentence about
-// the damage, or false if none occurs. `hints` are shown after `beaten`, and `jobHints` after
-// `failsJob`. `isOnlySlower` marks a mistake that is safe but wasteful. `run.timeout` fires the
-// election timer, unless it names another. `timeOut` also delivers the messages that follow.
-// `run.settle` delivers messages until none is left. `campaign` takes a candidate, and then the
-// voters that it reaches. A `prologue` only sets the scene.
+// Both throw, which ends the script. The student's rule runs only on the `targets`. See
+// lib/chapter/attack.ts for the other fields and the shared helpers.
 
 import {
   campaign,
@@ -172,9 +166,10 @@ function winAtLastMoment(run: Run): void {
   for (let checks = 0; checks < maxTimeoutsToStepDown && leads(run, 'B'); checks++) {
     run.timeout('B');
   }
-  // A node with the rules of later chapters has a contact timer, and votes only once that has run
-  // out. It also asks for pre-votes first. With this chapter's rules, both steps are skipped.
   run.dropAll();
+
+  // With the rules of later chapters, C supports B only once C's contact timer has run out, and B
+  // asks for a pre-vote first. With this chapter's rules, both steps are skipped.
   run.attempt({ type: 'timeout', node: 'C', timer: 'contact' });
   run.timeout('B');
   if (countInFlight(run, 'PreVote', 'B', 'C') > 0) exchangeNewest(run, 'PreVote', 'B', 'C');

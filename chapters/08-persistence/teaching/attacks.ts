@@ -1,13 +1,8 @@
 // The attacks on the exercise of chapter 8, in the order in which a student meets them. An attack
 // is a script in which the network tries to make one rule of a student's exercise misbehave. It
 // calls `beaten` if the rule falls for that, and `failsJob` if the rule fails at its ordinary job.
-// Both throw, which ends the script (see lib/chapter/attack.ts).
-//
-// The student's rule runs only on the `targets`. A `harm` plays on, and returns a sentence about
-// the damage, or false if none occurs. `hints` are shown after `beaten`, and `jobHints` after
-// `failsJob`. `run.timeout` fires the election timer, unless it names another. `timeOut` also
-// delivers the messages that follow. `run.settle` delivers messages until none is left. A
-// `prologue` only sets the scene.
+// Both throw, which ends the script. The student's rule runs only on the `targets`. See
+// lib/chapter/attack.ts for the other fields and the shared helpers.
 
 import {
   electA,
@@ -347,8 +342,7 @@ const forgottenOwnCopy: Attack = {
         }),
       });
     }
-    // `effects` is what A did when it received x=1. That should not have included its election
-    // timer.
+    // `effects` is what A did when it received x=1. A write should not reset its election timer.
     if (resetsElectionTimer(effects)) keepDeafLeaderBusy(run);
   },
   hints: [

@@ -1,16 +1,10 @@
 // The attacks on the exercise of chapter 13, in the order in which a student meets them. An attack
 // is a script in which the network tries to make one of a student's rules misbehave. It calls
-// `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job (see
-// lib/chapter/attack.ts). Most mistakes here only waste time or messages (`isOnlySlower`). A round
-// is a numbered batch of AppendEntries, one for each peer. Once a majority replies, it confirms the
-// reads that arrived before it began (thesis §6.4).
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `run.timeout` fires
-// the election timer, unless it names another. `timeOut` also delivers the messages that follow.
-// `run.settle` delivers messages until none is left, among the named nodes if there are any.
-// `campaign` takes a candidate, and then the voters that it reaches. A `prologue` only sets the
-// scene.
+// `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job. Both
+// throw. Most mistakes here only waste time or messages (`isOnlySlower`). A round is a numbered
+// batch of AppendEntries, one for each peer. Once a majority replies, it confirms the reads that
+// arrived before it began (thesis §6.4). The student's rule runs only on the `targets`. See
+// lib/chapter/attack.ts for the other fields and the shared helpers.
 
 import {
   campaign,

@@ -2,12 +2,9 @@
 // carries a conflict hint (conflictTerm and conflictIndex), by which the leader jumps back. A poor
 // hint or a poor jump only makes the repair slower. An attack is a script in which the network
 // tries to make one rule of a student's exercise misbehave. It calls `beaten` if the rule falls for
-// that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script
-// (see lib/chapter/attack.ts).
-//
-// The student's rule runs only on the `targets`. `hints` are shown after `beaten`, and `jobHints`
-// after `failsJob`. `isOnlySlower` marks a mistake that is safe but wasteful. `campaign` takes a
-// candidate, and then the voters that it reaches. A `prologue` only sets the scene.
+// that, and `failsJob` if the rule fails at its ordinary job. Both throw, which ends the script.
+// The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the other fields and
+// the shared helpers.
 
 import { campaign } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';

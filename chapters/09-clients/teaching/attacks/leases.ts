@@ -1,14 +1,8 @@
 // The attacks on leases (thesis §6.4.1): on the leader that relies on a lease to answer reads
 // without any messages, and on the voters that have to honor it. An attack is a script in which the
 // network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls for
-// it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts).
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
-// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `isOnlySlower` marks a mistake
-// that is safe but wasteful. `run.timeout` fires the election timer, unless it names another.
-// `timeOut` also delivers the messages that follow. `run.settle` delivers messages until none is
-// left. A `prologue` only sets the scene.
+// it, and `failsJob` if the rule fails at its ordinary job. Both throw. The student's rule runs
+// only on the `targets`. See lib/chapter/attack.ts for the other fields and the shared helpers.
 
 import {
   exchangeNewest,

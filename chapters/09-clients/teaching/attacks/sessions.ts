@@ -2,11 +2,8 @@
 // command's answer. Clients append letters to x, so x shows which commands were executed, and how
 // often. An attack is a script in which the network tries to make one of a student's rules
 // misbehave. It calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its
-// ordinary job (see lib/chapter/attack.ts).
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `isOnlySlower`
-// marks a mistake that is safe but wasteful.
+// ordinary job. Both throw. The student's rule runs only on the `targets`. See
+// lib/chapter/attack.ts for the other fields and the shared helpers.
 
 import { electA, lastIndexOf, reboot, three } from '../../../../lib/chapter/attack-moves.ts';
 import type { Attack } from '../../../../lib/chapter/attack.ts';

@@ -1,14 +1,9 @@
 // The attacks on a follower that puts a snapshot together from its chunks (Fig. 13). A snapshot is
 // sent as a list of pieces, one for each key and each session, and a chunk has a few of them. An
 // attack is a script in which the network tries to make one of a student's rules misbehave. It
-// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
-// (see lib/chapter/attack.ts).
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
-// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `run.timeout` fires the
-// election timer, unless it names another. `run.settle` delivers messages until none is left, among
-// the named nodes if there are any. A `prologue` only sets the scene.
+// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job.
+// Both throw. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the
+// other fields and the shared helpers.
 
 import {
   deliverNewest,

@@ -2,14 +2,8 @@
 // and be worth its cost. The reference rule takes one once it can discard `compactAfter` entries,
 // unless a leader postpones that for a follower that is catching up. An attack is a script in which
 // the network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls
-// for it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts).
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
-// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `isOnlySlower` marks a mistake
-// that is safe but wasteful. `timeOut` also delivers the messages that follow. `run.settle`
-// delivers messages until none is left. `campaign` takes a candidate, and then the voters that it
-// reaches. A `prologue` only sets the scene.
+// for it, and `failsJob` if the rule fails at its ordinary job. Both throw. The student's rule runs
+// only on the `targets`. See lib/chapter/attack.ts for the other fields and the shared helpers.
 
 import {
   campaign,

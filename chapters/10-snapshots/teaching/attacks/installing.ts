@@ -1,14 +1,8 @@
 // The attacks in which a snapshot meets a follower, C, that already has a long log (Fig. 13). An
 // attack is a script in which the network tries to make one of a student's rules misbehave. It
-// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job
-// (see lib/chapter/attack.ts).
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
-// `isOnlySlower` marks a mistake that is safe but wasteful. `run.timeout` fires the election timer,
-// unless it names another. `timeOut` also delivers the messages that follow. `run.settle` delivers
-// messages until none is left, among the named nodes if there are any. `campaign` takes a
-// candidate, and then the voters that it reaches. A `prologue` only sets the scene.
+// calls `beaten` if the rule falls for it, and `failsJob` if the rule fails at its ordinary job.
+// Both throw. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the
+// other fields and the shared helpers.
 
 import {
   campaign,

@@ -1,14 +1,9 @@
 // The attacks on elections in a cluster whose members change (§6). An attack is a script in which
 // the network tries to make one of a student's rules misbehave. It calls `beaten` if the rule falls
-// for it, and `failsJob` if the rule fails at its ordinary job (see lib/chapter/attack.ts). With
-// `foundedBy(three, five)`, five nodes run, but only A, B, and C start as voters.
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
-// `hints` are shown after `beaten`, and `jobHints` after `failsJob`. `run.timeout` fires the
-// election timer, unless it names another. `timeOut` also delivers the messages that follow.
-// `run.settle` delivers messages until none is left. `campaign` takes a candidate, and then the
-// voters that it reaches. A `prologue` only sets the scene.
+// for it, and `failsJob` if the rule fails at its ordinary job. Both throw. With
+// `foundedBy(three, five)`, five nodes run, but only A, B, and C start as voters. The student's
+// rule runs only on the `targets`. See lib/chapter/attack.ts for the other fields and the shared
+// helpers.
 
 import {
   four,

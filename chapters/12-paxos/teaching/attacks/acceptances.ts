@@ -1,14 +1,9 @@
 // The attacks on phase 2 of Paxos, in which a value is accepted, chosen, and learned. An attack is
 // a script in which the network tries to make one of a student's rules misbehave. It calls `beaten`
-// if the rule falls for it, and `failsJob` if the rule fails at its ordinary job (see
-// lib/chapter/attack.ts). In the helpers from moves.ts, the first node is the proposer, and the
-// others are the peers that it reaches.
-//
-// `beaten` and `failsJob` throw, which ends the script. The student's rule runs only on the
-// `targets`. A `harm` plays on, and returns a sentence about the damage, or false if none occurs.
-// `isOnlySlower` marks a mistake that is safe but wasteful. `run.timeout` fires the election timer,
-// unless it names another. `run.settle` delivers messages until none is left, among the named nodes
-// if there are any. A `prologue` only sets the scene.
+// if the rule falls for it, and `failsJob` if the rule fails at its ordinary job. Both throw. In
+// the helpers from moves.ts, the first node is the proposer, and the others are the peers that it
+// reaches. The student's rule runs only on the `targets`. See lib/chapter/attack.ts for the other
+// fields and the shared helpers.
 
 import {
   countInFlight,
