@@ -7,9 +7,9 @@
 //
 // One StepBudget serves the whole diagnosis, and each phase adds its share with `grant`. To "meter"
 // a node is to wrap it so that its steps are charged: in full for a new step of the student's code,
-// and very little for a repeated step or a reference step. `runUnlessSpent` charges that budget,
-// and returns undefined if it runs out. `runOnSeparateBudget` charges a temporary allowance
-// instead, which is unlimited unless a size is given.
+// and very little for a repeated step or a reference step. `runUnlessSpent` returns undefined if
+// the budget runs out during its work. Within `runOnSeparateBudget`, steps are charged to a
+// temporary allowance instead, which is unlimited unless a size is given.
 
 import { blameByRequirements } from './blame-by-requirements.ts';
 import type { Cause, CauseBySwapping, BlameInput, FailsOnReplay } from './evidence.ts';
@@ -138,7 +138,10 @@ function addRequirement(
 
 interface SwapResult {
   readonly cause?: CauseBySwapping | undefined;
-  /** Set if the budget was too small for the usual search: a miss's start, or a whole violation. */
+  /**
+   * The run that was searched, if the budget was too small for the usual search. A miss is cut off
+   * where it starts to repeat itself, but a violation stays whole.
+   */
   readonly truncated?: Failure;
 }
 

@@ -115,8 +115,8 @@ function computeMargins(scene: Scene, grouping: NodeGrouping) {
   const { clients, majorities } = scene.features;
 
   // A scene with `sides` is spaced for a partition even while the network is whole, so that healing
-  // does not move its nodes. The exception is a whole network whose zones come from other outlines,
-  // such as groups of voters.
+  // does not move its nodes. The exceptions are a picture with a single zone, and a whole network
+  // whose zones come from other outlines, such as groups of voters.
   const hasOtherOutlines = !isSplit && outlines.length > 0;
   const hasFixedSides = scene.sides !== undefined && zones.length > 1 && !hasOtherOutlines;
   // During a change of membership, there are overlapping outlines for the old and the new voters.
@@ -127,7 +127,7 @@ function computeMargins(scene: Scene, grouping: NodeGrouping) {
   const labelPx = Math.max(measureOutlineLabels(grouping), reservedLabelPx);
   const labelsBetweenZones = hasTwoVoterGroups ? 2 : 1;
 
-  // The gap between zones, in pixels, is larger where a partition line may have to fit in.
+  // The gap between zones, in pixels, leaves room for labels, and for any partition line.
   const gap =
     isSplit || hasFixedSides
       ? { width: 24, height: 22 + labelPx }

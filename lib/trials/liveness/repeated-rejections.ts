@@ -89,6 +89,7 @@ export function repairUpToRejection(steer: Steering, batchSize: number): Envelop
 
   // Repair C's log only that far. A's nextIndex for C is then back at `batchSize` + 1, as it was
   // when A sent the rejected request, so the old rejection seems to answer a current request.
+  // Only matchIndex, which has just reached the rejected index, shows that the rejection is stale.
   while (steer.lastIndex('C') < batchSize) {
     steer.fireHeartbeat('A');
     steer.deliverWithin(['A', 'C'], (envelope) => {
