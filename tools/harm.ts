@@ -143,7 +143,9 @@ function deriveHarmTurningPoints(
     throw new Error(`${header.scenario} needs a note on its mistake, in step ${step}`);
   }
 
-  // A finding asks `deriveTurningPoints` for a turning point at its step.
+  // `deriveTurningPoints` makes a point for the violation in the header, and for each "finding" (a
+  // remark about a step). So the mistake is passed as a finding. `stepsAgo: 0` says that the title
+  // is about this very step, which a diagram requires before it shows the step's note.
   const title = `${node} makes the mistake`;
   const findings = [{ step, title, says: '', stepsAgo: 0 }];
   const turningPoints = deriveTurningPoints(
@@ -155,11 +157,10 @@ function deriveHarmTurningPoints(
   if (first) first.says = describeFirstTurningPoint(trace, first);
 
   const last = turningPoints.at(-1);
+  // If the mistake breaks the guarantee at once, the two points were merged, and only the
+  // violation's title and `stepsAgo` were kept. So put those of the mistake back in.
   if (last && last.step === step) {
     last.title = `${title}, and breaks “${guarantee.property.name}”`;
-    // The violation's turning point has replaced the finding's. `stepsAgo` says how many steps
-    // earlier the event in the title happened. Unless it is 0, the diagram leaves out the note on
-    // the mistake.
     last.stepsAgo = 0;
   }
 

@@ -97,12 +97,19 @@ export function toSingleWrite(saved: Saved): Write {
 /**
  * Replays a disk file. Leaves out a last write that a crash has left unfinished, and throws
  * DiskDamaged if anything else is wrong.
+ *
+ * Batches are numbered consecutively. A "compacted" file has merged its early batches into one with
+ * the entire state, so its numbers need not begin at 1. The first number is:
+ * - the header's `first`, if there is a header;
+ * - the first batch's own number, in an old file without a header that was compacted;
+ * - 1, in any other old file.
  */
 export function parseDiskFile(file: Buffer, path: string): DiskContents {
   // Drop the zeros that were allocated ahead.
   const bytes = file.subarray(0, file.findLastIndex((byte) => byte !== 0) + 1);
   let disk: Disk = { synced: {}, latest: {} };
   let header: Header | undefined;
+  // The next batch must be number `last + 1`. So until a batch is read, `last` is `first - 1`.
   let first = 1;
   let last = 0;
   let bodyOffset = 0;
@@ -130,8 +137,7 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
     }
 
     const [number, ...writes] = line;
-    // A batch in row 1 means that there is no header to give the first number. If the file was
-    // compacted, it begins with the entire state, under any number. Otherwise, it must begin at 1.
+    // A file that begins with the entire state, instead of a header, is an old, compacted one.
     if (row === 1 && writes[0] && holdsEntireState(writes[0])) {
       first = number;
       last = first - 1;
@@ -146,6 +152,7 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
   }
 
   // A compacted file is created together with its first batch, so that batch can't be missing.
+  // `last < first` means that no batch was read.
   const wasCompacted = first > 1;
   if (wasCompacted && last < first) {
     throw new DiskDamaged(`${path} was cut short, so the disk is damaged.`);
@@ -199,6 +206,8 @@ export function migrateHeaderlessDisk(
 ): DiskContents {
   const { header, last } = contents;
   if (header || !contents.saved) return contents;
+
+  // The result is compacted: its only batch holds the entire state, under the last batch's number.
   const saved = change(contents.saved);
   return {
     ...contents,

@@ -89,7 +89,10 @@ function collectEvidence(leadership: LoggedLeadership, next: LoggedLeadership | 
 const listLeaderFacts = ({ leader, term, facts }: LoggedLeadership, kind: PhraseKind) =>
   facts.filter((fact) => fact.kind === kind && fact.term === term && fact.node === leader);
 
-/** What a leader logs after it has been replaced cannot be the cause. */
+/**
+ * What a leader logs after it has been replaced cannot be the cause. `isKnownBefore` is false if a
+ * time is missing or not comparable, so a line passes unless the times prove that it came too late.
+ */
 const precedesSuccessor = (
   fact: ServerLogFact | undefined,
   next: LoggedLeadership | undefined,
@@ -145,9 +148,10 @@ function explainByLoggedCause(evidence: Evidence): LeadershipEnd | undefined {
   if (precedesSuccessor(newerTerm, next) && !isLeaderMessage(newerTerm)) {
     return endBy('newer term', newerTerm, describeNewerTerm(newerTerm));
   }
-  // If a follower timed out before the restart, the silence is the cause. Otherwise, the moment at
-  // which the leader went down is not logged, so the timeout, if any, stands in for it.
+  // The restart is the cause, unless the times prove that a follower had timed out before it.
   if (precedesSuccessor(restart, next) && !isKnownBefore(timeout?.time, restart.time)) {
+    // The sentence gives the time of the restart, but the leadership ended earlier, when the leader
+    // went down. That is not logged, so `at` is a follower's timeout, or undefined without one.
     return { ...endBy('restart', restart, 'started again'), at: timeout, isNoticed: true };
   }
   return undefined;

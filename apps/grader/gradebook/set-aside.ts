@@ -33,7 +33,7 @@ interface SetAsideContext extends GradingSettings {
   readonly workers: Workers;
   /** The downloads, oldest first. */
   readonly downloads: readonly Download[];
-  /** The submissions that count, with the names of their rows. */
+  /** The uploads that count, with the names of their rows. */
   readonly latest: readonly StudentUpload[];
   /** The rows of an earlier grading, whose `setAside` results may be reused. */
   readonly earlierRows: readonly StoredRow[];
@@ -57,7 +57,8 @@ export async function gradeSetAside(
 ): Promise<SetAsideResult[]> {
   const uploads = await openStudentUploads(row, context);
 
-  // If the work that counts is in none of the downloads, the results found beside it still hold.
+  // A row may be left from an earlier grading, whose download is not given this time. The versions
+  // in that download can't be graded again, so the row keeps the results that it has for them.
   const isInDownloads = context.latest.some(({ name }) => name === row.name);
   let results = isInDownloads ? [] : [...(row.setAside ?? [])];
 
@@ -105,11 +106,15 @@ function sumEarnedPoints({ byTest = {} }: GradebookRow, chapterNames: readonly s
 
 /**
  * Tries the versions of one part in order, until one has full marks. It skips a version whose code
- * is that of the version that counts, or of a result that is already `listed`.
+ * is that of the version that counts, or of a result that the row already has.
  */
 async function gradeVersions(
   versions: readonly SubmissionVersion[],
-  { row, part, listed }: { row: StoredRow; part: Part; listed: readonly SetAsideResult[] },
+  {
+    row,
+    part,
+    listed: resultsSoFar,
+  }: { row: StoredRow; part: Part; listed: readonly SetAsideResult[] },
   context: SetAsideContext,
 ): Promise<SetAsideResult[]> {
   const computeKey = ({ code }: SubmissionVersion) =>
@@ -117,29 +122,30 @@ async function gradeVersions(
   // `isGraded` marks the version that counts.
   const seenKeys = new Set([
     ...versions.filter(({ isGraded }) => isGraded).map(computeKey),
-    ...listed.map(({ key }) => key),
+    ...resultsSoFar.map(({ key }) => key),
   ]);
-  const earlierResults = context.earlierRows
+  // An earlier grading may have tried the same version, whose points are then reused.
+  const reusableResults = context.earlierRows
     .filter((earlierRow) => isSameStudent(earlierRow, row))
     .flatMap(({ setAside }) => setAside ?? []);
 
   const results: SetAsideResult[] = [];
-  let gradableCount = 0;
+  let openableCount = 0;
   for (const version of versions) {
     const key = computeKey(version);
     if (seenKeys.has(key)) continue;
     seenKeys.add(key);
 
     // Count before looking for an earlier result, so that reusing it does not raise the limit.
-    const isGradable = version.open !== undefined;
-    if (isGradable) gradableCount++;
+    const canBeOpened = version.open !== undefined;
+    if (canBeOpened) openableCount++;
 
-    const earlierPoints = earlierResults.find((result) => result.key === key)?.points;
+    const reusablePoints = reusableResults.find((result) => result.key === key)?.points;
     let outcome: Outcome;
-    if (isGradable && gradableCount > maxGradings) {
+    if (canBeOpened && openableCount > maxGradings) {
       outcome = { whyNotTried: `At most ${maxGradings} other versions are graded.` };
-    } else if (earlierPoints !== undefined) {
-      outcome = { points: earlierPoints };
+    } else if (reusablePoints !== undefined) {
+      outcome = { points: reusablePoints };
     } else {
       outcome = await gradeVersion(version, part.scope, row.seed, context);
     }
@@ -181,14 +187,14 @@ async function openStudentUploads(
   context: SetAsideContext,
 ): Promise<OpenedUpload[]> {
   const { commands, downloads, latest } = context;
-  // A student may have several attempts that each get a row. `counting` is the attempt of this row.
+  // A student may have several attempts that each get a row.
   const uploadsWithRows = latest.filter((upload) => isSameStudent(row, upload));
   const opened: OpenedUpload[] = [];
 
-  const counting = uploadsWithRows.find(({ name }) => name === row.name);
-  if (counting) {
-    const files = await listFiles(counting);
-    opened.push({ ...counting, label: 'the same submission', files, graded: row.files ?? [] });
+  const countedUpload = uploadsWithRows.find(({ name }) => name === row.name);
+  if (countedUpload) {
+    const files = await listFiles(countedUpload);
+    opened.push({ ...countedUpload, label: 'the same submission', files, graded: row.files ?? [] });
   }
 
   for (const { path, handedIn } of downloads.toReversed()) {

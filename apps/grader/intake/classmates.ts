@@ -51,8 +51,14 @@ export const pathSegmentOfUpload = ({ name, originals }: StudentUpload): string 
   originals.length > 1 ? name : (originals[0] ?? name);
 
 /**
- * The list is empty unless the folder is a class. The files' paths are relative to the folder.
- * An upload's `originals` are the names of its files and subfolders in the folder.
+ * Lists the students' uploads if the folder is a class, and otherwise nothing. The first of these
+ * rules that applies decides:
+ * 1. Several students' uploads named by a course platform, such as Canvas, make it a class.
+ * 2. The layout of our own project makes it one student's work.
+ * 3. Otherwise, it is a class if at least two students have work in it.
+ *
+ * The files' paths are relative to the folder. An upload's `originals` are the names of its files
+ * and subfolders there. Its `owner` is the student's ID, or else such a name without its extension.
  */
 async function listStudents(
   folder: IntakeFolder,
@@ -65,34 +71,41 @@ async function listStudents(
   const holdsChosen = ({ originals }: StudentUpload) => originals.includes(chosenItemName);
 
   const platformUploads = selectPlatformUploads(uploads, holdsChosen);
-  // Several uploads that a platform has named are a class, unless they are one student's repeated
-  // uploads to Canvas. A file has an `attachment` ID if the names from Canvas in a folder around it
-  // are all from one student.
+  // Rule 1 does not apply to one student's repeated uploads to Canvas. A file has an `attachment`
+  // ID if the names from Canvas in a folder around it are all from one student.
   const isOneCanvasStudent = Boolean(chosen.file.attachment);
   if (platformUploads.length > 1 && !isOneCanvasStudent) return uploads;
 
-  // One student's project has our layout, and no student's name on the chosen item.
+  // Rule 2 needs a generic name on the chosen item, because any other name may be a student's.
   const names = uploads.flatMap(({ originals }) => originals);
   const hasOurLayout = names.some((name) => /^(chapters(\.ts)?|capstone|bug\.ts)$/.test(name));
   if (hasOurLayout && isGenericName(chosenItemName)) return [];
 
   const importedStems = await readImportedStems(chosen);
-  const isHelperOrCopy = (name: string) =>
+  const isImportedOrCopy = (name: string) =>
     importedStems.includes(stemOf(name)) || isCopyOfAny(name, names);
 
-  // Otherwise, the folder is a class if at least two students ("owners") have work in it.
+  // Rule 3 counts the owners of the uploads that look like separate work.
   const owners = new Set<string>();
   for (const upload of uploads) {
     const { originals } = upload;
+
+    // Beside `alice.ts`, a generic name such as `raft.ts` or `src` is taken for more of her work.
+    // But a platform puts the student's name on all that they hand in. So beside an upload from a
+    // platform, an item without such a name came from elsewhere, and may be a second student's.
     if (platformUploads.length === 0 && originals.every(isGenericName)) continue;
-    if (originals.every(isHelperOrCopy)) continue;
+
+    // What the chosen file imports, or a copy such as `alice (1).ts`, adds no student.
+    if (originals.every(isImportedOrCopy)) continue;
+
     if (holdsChosen(upload) || (await mayHoldWork(upload, files, chapters))) {
       owners.add(upload.owner);
     }
   }
   if (owners.size < 2) return [];
 
-  // In a class, even a plain `exercise.ts` is somebody's.
+  // The folder is a class. So even a source file that was skipped above, such as a plain
+  // `exercise.ts`, is listed as somebody's.
   const hasSourceFile = ({ originals }: StudentUpload) =>
     originals.some((name) => languageOf(name) !== undefined);
   return uploads.filter(

@@ -115,15 +115,18 @@ class PackageCopier {
     this.importPathByFolder.set(folder, `lab/${relativePath}`);
     mkdirSync(target, { recursive: true });
 
-    // tester1 is the course's test library. Unless its annotations are kept, our stand-in replaces
-    // it, apart from the persister and the files that are kept.
     const courseFiles = this.imports.course?.filter(({ path }) => dirname(path) === folder) ?? [];
+
+    // tester1 is the course's test library. Its "annotations" are functions that mark events on a
+    // timeline. If their file is not among `courseFiles`, our stand-in supplies stubs for them.
     const keepsAnnotations = courseFiles.some(({ path }) => path.endsWith('annotation.go'));
     const usesOurTester = basename(folder) === 'tester1' && !keepsAnnotations;
     if (usesOurTester) {
       cpSync(join(packageRoot, 'apps/stress/adapter/tester'), target, { recursive: true });
     }
 
+    // The kept course files are copied with their edited text, so the second loop skips their
+    // originals. Beside our stand-in, that loop copies nothing but the persister.
     for (const file of courseFiles) this.copyCourseFile(file, target);
     for (const file of readGoFiles(folder)) {
       if (usesOurTester && !hasPersister(file)) continue;

@@ -19,8 +19,9 @@ const maxLocations = 4
 var (
 	// IsOn is false during a search through many seeds, whose recordings are not kept.
 	IsOn = os.Getenv("RAFT_PRINTS") == "1"
-	// creatorStack returns the stack at the go statement that started the calling goroutine. Only the
-	// runtime of virtual time knows that stack, so cuts.go replaces this function there.
+	// creatorStack returns the stack at the go statement that started the calling goroutine. Go
+	// doesn't reveal that stack, but our patched runtime for virtual time (a simulated clock) does.
+	// In such a build, cuts.go replaces this function.
 	creatorStack = func() []uintptr { return nil }
 
 	mu               sync.Mutex
@@ -36,7 +37,8 @@ type Location struct {
 	Does string `json:"does"`
 }
 
-// AdapterView gives the JSON writer of virtual time, which ignores tags, the same field names.
+// AdapterView lists the fields as alternating names and values. It repeats the tags above for our
+// own JSON writer (virtual/sim/json.go), which ignores tags and calls this method instead.
 func (p Location) AdapterView() []interface{} {
 	return []interface{}{"name", p.Name, "file", p.File, "line", p.Line, "does", p.Does}
 }
@@ -152,7 +154,8 @@ func studentFrames(addresses []uintptr) (found []runtime.Frame) {
 
 func locationOf(frame runtime.Frame, does string) Location {
 	name := nameDecoration.ReplaceAllString(frame.Function, "")
-	// The name of a literal in an inlined function also lists the functions that it is inlined into.
+	// If start is inlined into Make, a function literal in start is named like "raft.Make.start.func1".
+	// The line above leaves "Make.start" of that, and the last part is where the literal is written.
 	name = name[strings.LastIndex(name, ".")+1:]
 	return Location{Name: name, File: path.Base(frame.File), Line: frame.Line, Does: does}
 }

@@ -49,7 +49,10 @@ interface Search {
 export class SlowCatchUpDetector {
   /** The searches in progress, keyed by "leader follower". */
   private readonly searches = new Map<string, Search>();
-  /** The slow search with the most refusals, which is the one that the advice describes. */
+  /**
+   * The slow search with the most refusals, which is the one that the advice describes. It is not a
+   * copy, so the advice also covers how that search went on, and how it ended.
+   */
   private longest: Search | undefined;
 
   send(sent: RecordedMessage): void {
@@ -83,6 +86,7 @@ export class SlowCatchUpDetector {
       search.accepted = request;
       this.searches.delete(key);
     }
+    // Only a refusal begins or continues a search, so an accepted request also returns here.
     if (!isLogRefusal(reply, request)) return;
     const isRepeatedRefusal = prevIndex === search?.prevIndex;
     if (isRepeatedRefusal) return;
@@ -131,6 +135,8 @@ function countStep(
 
   const isSameTerm = request.parsed.prev?.term === search.last.parsed.prev?.term;
   if (isSameTerm && prevIndex === search.prevIndex - 1) search.singleSteps++;
+  // A step into another term is excused as necessary (see `isSlow`). But once prevLogIndex has gone
+  // up again, the leader may be crossing the same terms twice, so no further step is excused.
   if (!isSameTerm && !search.hasRisen) search.termSteps++;
 }
 

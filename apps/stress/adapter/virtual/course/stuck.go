@@ -47,9 +47,14 @@ func BeginLimit() {
 }
 
 func endStuck(limit time.Duration) {
+	// A server may hold its lock during an RPC, so a short wait for a lock proves nothing. A wait of
+	// half the test's limit is taken to be longer than any fault could explain.
 	sim.EndIfDeadlocked(limit / 2)
 	message := fmt.Sprintf("The test had not ended after %v s of virtual time, and may take only %v s.", (limit + grace).Seconds(), limit.Seconds())
 	sim.PrintLivingStacks()
+	// Names and values alternate, here and in sim.Object. "says" is our own explanation. "failure"
+	// has the form of a tester's failure: "words" is its message, and "lines" is empty because no
+	// line of the test has raised it.
 	end("says", describeLateCalls(), "failure", sim.Object{"words", message, "lines", ""})
 }
 
