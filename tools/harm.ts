@@ -157,8 +157,8 @@ function deriveHarmTurningPoints(
   if (first) first.says = describeFirstTurningPoint(trace, first);
 
   const last = turningPoints.at(-1);
-  // If the mistake breaks the guarantee at once, the two points were merged, and only the
-  // violation's title and `stepsAgo` were kept. So put those of the mistake back in.
+  // If the mistake breaks the guarantee at once, the two points were merged into the violation's,
+  // which lacks the mistake's title and `stepsAgo`. So put those back in.
   if (last && last.step === step) {
     last.title = `${title}, and breaks “${guarantee.property.name}”`;
     last.stepsAgo = 0;

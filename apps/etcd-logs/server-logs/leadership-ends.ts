@@ -148,7 +148,8 @@ function explainByLoggedCause(evidence: Evidence): LeadershipEnd | undefined {
   if (precedesSuccessor(newerTerm, next) && !isLeaderMessage(newerTerm)) {
     return endBy('newer term', newerTerm, describeNewerTerm(newerTerm));
   }
-  // The restart is the cause, unless the times prove that a follower had timed out before it.
+  // The restart is the cause, unless the times prove that a follower had timed out before it. Then
+  // the leader's silence is the cause, which `explainByOtherMembers` reports.
   if (precedesSuccessor(restart, next) && !isKnownBefore(timeout?.time, restart.time)) {
     // The sentence gives the time of the restart, but the leadership ended earlier, when the leader
     // went down. That is not logged, so `at` is a follower's timeout, or undefined without one.

@@ -19,9 +19,9 @@ const maxLocations = 4
 var (
 	// IsOn is false during a search through many seeds, whose recordings are not kept.
 	IsOn = os.Getenv("RAFT_PRINTS") == "1"
-	// creatorStack returns the stack at the go statement that started the calling goroutine. Go
-	// doesn't reveal that stack, but our patched runtime for virtual time (a simulated clock) does.
-	// In such a build, cuts.go replaces this function.
+	// creatorStack returns the stack at the go statement that started the calling goroutine. By
+	// default, Go doesn't keep that stack, but our patched runtime for virtual time (a simulated
+	// clock) does. In such a build, cuts.go replaces this function.
 	creatorStack = func() []uintptr { return nil }
 
 	mu               sync.Mutex
@@ -154,8 +154,9 @@ func studentFrames(addresses []uintptr) (found []runtime.Frame) {
 
 func locationOf(frame runtime.Frame, does string) Location {
 	name := nameDecoration.ReplaceAllString(frame.Function, "")
-	// If start is inlined into Make, a function literal in start is named like "raft.Make.start.func1".
-	// The line above leaves "Make.start" of that, and the last part is where the literal is written.
+	// If start is inlined into Make, a function literal in start has a name such as
+	// "raft.Make.start.func1". The line above leaves "Make.start", whose last part is the function
+	// that contains the literal.
 	name = name[strings.LastIndex(name, ".")+1:]
 	return Location{Name: name, File: path.Base(frame.File), Line: frame.Line, Does: does}
 }

@@ -135,8 +135,8 @@ function countStep(
 
   const isSameTerm = request.parsed.prev?.term === search.last.parsed.prev?.term;
   if (isSameTerm && prevIndex === search.prevIndex - 1) search.singleSteps++;
-  // A step into another term is excused as necessary (see `isSlow`). But once prevLogIndex has gone
-  // up again, the leader may be crossing the same terms twice, so no further step is excused.
+  // A step into another term is excused as necessary (see `isSlow`). That holds only while
+  // prevLogIndex keeps falling, and so passes each term once. After a rise, no step is excused.
   if (!isSameTerm && !search.hasRisen) search.termSteps++;
 }
 
