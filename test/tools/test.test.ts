@@ -151,7 +151,7 @@ longTest('--shard runs its share of the files, and --times gives their wall time
   const timed = ['1/2', '2/2'].flatMap((each) =>
     inShard(each).stdout.match(/(?<=^ +[\d.]+ s: ).*/gm),
   );
-  t.deepEqual(timed.toSorted(), ['test/lib/node/table.test.ts', 'test/lib/lru-cache.test.ts']);
+  t.deepEqual(timed.toSorted(), ['test/lib/lru-cache.test.ts', 'test/lib/node/table.test.ts']);
   const { status, stderr } = inShard('3/3');
   t.deepEqual([status, stderr], [2, 'There are too few test files for that shard.\n']);
 });
