@@ -6,7 +6,7 @@ const isNewEnough = major > 22 || (major === 22 && minor >= 12) || (major === 20
 
 if (!isNewEnough) {
   console.error(
-    `raft-notebook needs Node.js 22.12 or newer (or 20.19 or a later 20.x), but this is ${process.versions.node}: get a newer one from https://nodejs.org`,
+    `raft-notebook needs Node.js 22.12 or newer (or 20.19 or a later 20.x), but you are running ${process.versions.node}. Download a newer version from https://nodejs.org`,
   );
   process.exit(2);
 }

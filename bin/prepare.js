@@ -26,7 +26,7 @@ if (existsSync(join(root, 'tools')) && canWrite() && !isOwnNpx) {
   // npm 10 and 11 pass --global on to the install in their clone, which then gets none of the tools for the build.
   if (process.env.npm_config_global === 'true' && !existsSync(join(root, 'node_modules'))) {
     console.error(
-      'This npm cannot build raft-notebook during a global install. Make a tarball with `npm pack URL`, and install that.',
+      'This version of npm cannot build raft-notebook during a global install. Create a tarball with `npm pack URL`, and then install the tarball.',
     );
     process.exit(2);
   }

@@ -9,9 +9,11 @@ const { join } = require('node:path');
 // Node.js would exit with 1, which means that a test has failed.
 process.on('uncaughtException', (error) => {
   const isMissing = error instanceof Error && error.code === 'MODULE_NOT_FOUND';
-  console.error(isMissing ? `${error.message.split('\n')[0]}. Run npm install first.` : error);
+  console.error(isMissing ? `${error.message.split('\n')[0]}. Run \`npm install\` first.` : error);
   if (!isMissing)
-    console.error('raft-notebook itself has failed. That says nothing about your input.');
+    console.error(
+      'raft-notebook crashed with an internal error. This does not mean that your input is wrong.',
+    );
   process.exit(3);
 });
 
@@ -19,10 +21,11 @@ require('./refresh.js');
 if (!existsSync(join(__dirname, '../dist'))) {
   console.error(
     `raft-notebook was installed without being built, because npm blocked or ignored its prepare script.
-Make a tarball, which needs no script to install. In a clone of raft-notebook, run:
-  npm ci
-  npm pack --ignore-scripts=false
-Then repeat your npm install with the path of that .tgz file.`,
+Install it from a tarball instead, which needs no script:
+1. In a clone of raft-notebook, run:
+     npm ci
+     npm pack --ignore-scripts=false
+2. Repeat your \`npm install\` command with the path of the resulting .tgz file.`,
   );
   process.exit(3);
 }

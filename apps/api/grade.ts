@@ -42,7 +42,7 @@ export function assignmentOf(against: Against): Assignment {
   if (assignment) return assignment;
 
   throw new Error(
-    `Expected a chapter from 1 to ${chapters.length}, or some of ${featureNames.join(',')}; found '${input}'.`,
+    `Expected a chapter from 1 to ${chapters.length}, or a list of features (any of ${featureNames.join(',')}), but got '${input}'.`,
   );
 }
 

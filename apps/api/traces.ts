@@ -139,7 +139,7 @@ export function record(
 ): Trace {
   if (typeof node?.step !== 'function') {
     throw new TypeError(
-      "Expected a node with init and step. An exercise has no default export, so import its node by name, as in: import { voting } from './exercise.ts'",
+      "The first argument of `record` must be a node with `init` and `step` functions. An exercise has no default export, so import its node by name. For example:\n  import { voting } from './exercise.ts'",
     );
   }
 
@@ -206,7 +206,7 @@ export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
   if (format === 'svg') return renderDiagramSvg(trace);
   if (format === 'jsonl') return formatTrace(trace, 'the trace');
   if (format !== 'text') {
-    throw new Error(`Expected text, svg, or jsonl; found '${String(format)}'.`);
+    throw new Error(`Expected the format 'text', 'svg', or 'jsonl', but got '${String(format)}'.`);
   }
   return formatRunAsText(buildLoadedRun(chapterIn(trace.header), trace));
 }
@@ -218,7 +218,7 @@ export function render(trace: Trace, format: 'text' | 'svg' | 'jsonl'): string {
  */
 export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): string[] {
   if (!/\.md$/i.test(file)) {
-    throw new Error(`Expected a file whose name ends in .md; found '${file}'.`);
+    throw new Error(`Expected a file name with the extension .md, but got '${file}'.`);
   }
   if (!node) {
     return writeWalkthroughPage(trace, rulesOf(trace), file, (name) =>
@@ -227,7 +227,7 @@ export function writeWalkthrough(trace: Trace, file: string, node?: RuleNode): s
   }
 
   const { ok, text } = replay(trace, node);
-  if (!ok) throw new Error(`These rules do not repeat the run. ${text}`);
+  if (!ok) throw new Error(`The node that you passed does not reproduce the recorded run. ${text}`);
 
   // Play the run again, so that each step records which of this node's rules fired.
   const { header } = trace;

@@ -53,15 +53,18 @@ export const logTopicHeadings: Readonly<Record<LogLessonTopic, string>> = {
 
 export const command = createSubcommand(
   'check-log',
-  "Checks etcd's logs or traces of its Raft library: who led when, and whether the properties of Raft hold. Exit code 1 if one is broken.",
+  "Checks etcd's server logs, or traces from its Raft library. Reports which node was the leader when, and whether Raft's properties hold. The exit code is 1 if a property is violated.",
 )
-  .argument('[files...]', 'the logs of one cluster, plain or gzipped; - or none reads a pipe')
+  .argument(
+    '[files...]',
+    'the log files of one cluster, plain or gzipped; pass `-` or no files to read standard input',
+  )
   .option('--steps', 'step through what happened')
-  .option('--page <file>', 'write a page with a diagram of what happened')
+  .option('--page <file>', 'write an HTML page with a diagram of what happened')
   .action(async (args: readonly string[], flags: Flags) => {
     if (args.length === 0 && process.stdin.isTTY) {
       throw new UsageError(
-        'Name a log, or send one through a pipe. See: npx raft-notebook notebook etcd-logs',
+        'There is no log to check. Pass a log file as an argument, or pipe a log into this command. For instructions, run:\n  npx raft-notebook notebook etcd-logs',
       );
     }
     const files = args.length > 0 ? args : ['-'];
@@ -74,7 +77,7 @@ export const command = createSubcommand(
     const { title, summary, trace, formatLocation } = result;
     if (steps && !trace) {
       throw new UsageError(
-        "--steps needs a trace of etcd's library. Ordinary logs show too little for it.",
+        "Ordinary server logs don't have enough detail to step through. `--steps` needs a trace from etcd's Raft library.",
       );
     }
 
@@ -89,12 +92,16 @@ export const command = createSubcommand(
 
 function checkFlags({ steps, page }: Flags, files: readonly string[]): void {
   if (steps && files.includes('-')) {
-    throw new UsageError('--steps needs the keyboard, so it cannot read a pipe. Name a file.');
+    throw new UsageError(
+      '`--steps` needs standard input for the keyboard, so it cannot read the log from a pipe. Pass the log file as an argument.',
+    );
   }
 
   if (page === undefined) return;
   if (!existsSync(dirname(page))) {
-    throw new UsageError(`--page can't write ${page}: there is no folder ${dirname(page)}.`);
+    throw new UsageError(
+      `The folder ${dirname(page)} does not exist, so \`--page\` cannot write ${page}.`,
+    );
   }
   assertReplaceable(page, 'page', files);
 }
@@ -112,7 +119,7 @@ export async function checkLogs(
   if (traces.length + serverLogs.length === 0) throw new UsageError(unusedNotes[0]);
   if (traces[0] && serverLogs[0]) {
     throw new UsageError(
-      `${traces[0].name} is a trace of etcd's library, and ${serverLogs[0].name} is an ordinary log. Check each kind by itself.`,
+      `Traces and server logs cannot be checked together: ${traces[0].name} is a trace from etcd's Raft library, but ${serverLogs[0].name} is an ordinary server log. Run this command once for each kind.`,
     );
   }
 
@@ -168,7 +175,9 @@ async function openLogsByKind(files: readonly string[]) {
         unusedNotes.push(`${name}: ${kind.says}`);
         break;
       case 'other':
-        throw new UsageError(`${fullName}: ${kind.says} See: npx raft-notebook notebook etcd-logs`);
+        throw new UsageError(
+          `${fullName}: ${kind.says} For instructions, run:\n  npx raft-notebook notebook etcd-logs`,
+        );
     }
   }
   return { traces, serverLogs, unusedNotes };
@@ -182,7 +191,7 @@ async function checkTraces(
   const { events, nodes, timeline } = report;
   const nodeCount = `${nodes.length} ${nodes.length === 1 ? 'node' : 'nodes'}`;
   return {
-    title: `${joinNames(sources)}: ${events} events of ${nodeCount} (${nodes.join(' ')})`,
+    title: `${joinNames(sources)}: ${events} events from ${nodeCount} (${nodes.join(' ')})`,
     summary: summarizeEtcdTraces(report),
     trace: keyEvents && buildTraceFromKeyEvents(keyEvents, report, joinNames(sources)),
     formatLocation: timeline.formatLocation,
@@ -192,7 +201,7 @@ async function checkTraces(
 async function checkServerLogs(sources: readonly LineSource[]): Promise<LogCheckResult> {
   const kind = sources.length === 1 ? 'an ordinary log' : 'ordinary logs';
   return {
-    title: `${joinNames(sources)}: ${kind} of etcd`,
+    title: `${joinNames(sources)}: ${kind} from etcd`,
     summary: summarizeServerLogs(await readServerLogs(sources), buildLessonLine),
   };
 }

@@ -24,10 +24,16 @@ import { resolveInProject } from './common/project.ts';
 const levels = ['1', '2', '3'];
 const textWidth = 80;
 
-export const command = createSubcommand('hint', "Helps with the gaps of a chapter's exercise.")
+export const command = createSubcommand(
+  'hint',
+  "Gives hints for the rules that you have to write in a chapter's exercise.",
+)
   .argument('<chapter>', chapterArgumentHelp, parseGradedChapter)
-  .argument('[rule]', 'the rule to write; without it, the gaps that are left are listed')
-  .addArgument(new Argument('[level]', 'a higher level says more').choices(levels).default('1'))
+  .argument(
+    '[rule]',
+    'the rule to get a hint for; omit it to list the rules that are left to write',
+  )
+  .addArgument(new Argument('[level]', 'a higher level reveals more').choices(levels).default('1'))
   .action((chapter: Chapter, rule: string | undefined, level: string) => {
     const file = resolveInProject(exerciseFile(chapter));
     process.stdout.write(
@@ -53,7 +59,7 @@ export function formatGapList(chapter: Chapter, file = ''): string {
     const names = gapRules.map(({ name }) => name);
     return [
       `Chapter ${number}, ${chapter.title}: no gaps are left in ${exerciseFile(chapter)}`,
-      `To check it: ${formatCommand('watch')} ${number}`,
+      `To check your work: ${formatCommand('watch')} ${number}`,
       '',
       ...wrapToColumns(
         `If a test fails, there are general hints for ${names.join(', ')}.`,
@@ -106,7 +112,10 @@ export function formatRuleHint(chapter: Chapter, name: string, level: string, fi
   const nextLevel = levels[levels.indexOf(level) + 1];
   if (nextLevel !== undefined) {
     const number = parseChapterNumber(chapter.name);
-    lines.push('', `The next one: ${formatCommand('hint')} ${number} ${rule.name} ${nextLevel}`);
+    lines.push(
+      '',
+      `For the next hint: ${formatCommand('hint')} ${number} ${rule.name} ${nextLevel}`,
+    );
   }
   return `${lines.join('\n')}\n`;
 }
@@ -130,7 +139,7 @@ function findRuleForFunction(chapter: Chapter, name: string, source: string): st
 function readExercise(file: string): string {
   if (!existsSync(file)) return '';
   if (statSync(file).size > maxSourceBytes) {
-    throw new UsageError(`${file} is too long: ${sourceLimitText}.`);
+    throw new UsageError(`The file ${file} is too long: ${sourceLimitText}.`);
   }
   return decodeSavedText(readFileSync(file));
 }

@@ -47,21 +47,23 @@ export const command = createSubcommand(
 )
   .argument(
     '[what]',
-    'a chapter, such as 3; capstone; a page of the docs, such as figure-2; or the recording of a stress run, to step through',
+    'what to open: a chapter, such as 3; `capstone`; a documentation page, such as `figure-2`; or a recording made by `stress`',
   )
   .option(
     '--names <file>',
-    'for a recording: what its program calls the messages and fields of Figure 2',
+    'for a recording: a JSON file with the names that the program uses for the messages and fields of Figure 2',
   )
   .option(
     '--port <number>',
-    'where it listens (default: 8000, or else the first free one from 8200)',
+    'the port to listen on (default: 8000 if it is free, otherwise the first free port from 8200)',
     positiveIntegerUpTo(65_535),
   )
   .action(async (target: string | undefined, flags: Flags) => {
     const { page, recording } = parseTarget(target);
     if (recording === undefined && flags.names !== undefined) {
-      throw new UsageError('--names is for a recording.');
+      throw new UsageError(
+        '`--names` can only be used when you open a recording made by `stress`.',
+      );
     }
     const excerpt = recording === undefined ? undefined : await readExcerpt(recording, flags.names);
     const port = await findFreePort(flags.port === undefined ? defaultPorts : [flags.port]);
@@ -122,7 +124,7 @@ export function resolveNotebookPage(input: string): string | undefined {
 async function readExcerpt(file: string, namesFile: string | undefined): Promise<RecordingExcerpt> {
   if (!existsSync(file)) {
     throw new UsageError(
-      `There is no file ${file}. Expected a recording, or a page such as 3, capstone, or figure-2.`,
+      `There is no page or file named '${file}'. Pass a page, such as \`3\`, \`capstone\`, or \`figure-2\`, or the path of a recording.`,
     );
   }
 
@@ -130,7 +132,7 @@ async function readExcerpt(file: string, namesFile: string | undefined): Promise
     namesFile === undefined ? undefined : parseNameMapping(readLenientJson(namesFile), namesFile);
   const source = await openLogSource(file, basename(file));
   const header = await readRecordingHeader(source);
-  if (!header) throw new UsageError(`${file} is no recording of a stress run.`);
+  if (!header) throw new UsageError(`The file ${file} is not a recording of a stress run.`);
 
   const judge = await judgeRecording(source, header, names);
   return readRecordingExcerpt(source, judge, buildLessonSitePath, names);
@@ -140,7 +142,9 @@ async function findFreePort(ports: readonly number[]): Promise<number> {
   for (const port of ports) {
     if (await isPortFree(port)) return port;
   }
-  throw new UsageError(`Port ${ports[0]} is taken. Choose another with --port.`);
+  throw new UsageError(
+    `Port ${ports[0]} is already in use. Use \`--port\` to choose a different port.`,
+  );
 }
 
 const isPortFree = (port: number) =>
@@ -157,7 +161,7 @@ async function prepareSiteFolder(): Promise<string> {
   const isCheckout = existsSync(join(packageRoot, 'apps/website/html/site.ts'));
   if (isCheckout) {
     // The lessons may have been edited, so the website is built anew.
-    console.log('Building the notebook takes a few seconds.');
+    console.log('Building the notebook. This takes a few seconds.');
     const { buildSite } = await import('../website/html/site.ts');
     await buildSite(folder);
   } else {

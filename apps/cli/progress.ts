@@ -44,7 +44,7 @@ type ExerciseProgress = Awaited<ReturnType<typeof gradeExercise>>;
 
 export const command = createSubcommand(
   'progress',
-  'Shows how many rules of each exercise are written, how many attacks it survives, how many tests pass, and what to do next.',
+  'Shows your progress on each exercise (rules written, attacks survived, and tests passed), and what to do next.',
 )
   .argument('[folder]', 'the folder with your exercises')
   .action(async (folder: string = requireProjectPath('chapters')) => {
@@ -60,7 +60,7 @@ async function showProgress(folder: string, workers: Workers): Promise<void> {
   const chapters = gradedChapters.filter(({ name }) => existsSync(exercisePath(name)));
   if (chapters.length === 0) {
     throw new UsageError(
-      `There is no exercise in ${folder}. Expected files such as ${exercisePath('03-voting')}.`,
+      `No exercises were found in ${folder}. Expected files such as ${exercisePath('03-voting')}.`,
     );
   }
 

@@ -25,10 +25,10 @@ const namedTraceFolders = ['myths', 'harm', 'etcd'];
 const stepperCommand = withStepperFlags(
   createSubcommand(
     'run',
-    'Steps through the scenarios of a chapter, or through a recorded run, or plays a challenge. Press ? to see the keys.',
+    'Steps through the scenarios of a chapter or through a recorded run. It can also start a challenge. Press ? to see the keyboard shortcuts.',
   ).argument(
     '<what>',
-    'a chapter, such as 3 or voting; a trace file; or the name of a myth, or of a run that a verdict names',
+    'a chapter, such as 3 or voting; a trace file; the name of a myth; or the name of a run that the grader mentions',
   ),
 );
 
@@ -42,7 +42,9 @@ export const command = withChapterFlags(stepperCommand).action(
 
     const chapterOnlyFlag = (['own', 'exercise'] as const).find((flag) => flags[flag]);
     if (chapterOnlyFlag) {
-      throw new UsageError(`--${chapterOnlyFlag} needs a chapter, not a recorded run.`);
+      throw new UsageError(
+        `\`--${chapterOnlyFlag}\` can only be used with a chapter, not with a recorded run.`,
+      );
     }
     refuseChallengeAndLogs(flags, 'a recorded run');
 
@@ -56,7 +58,7 @@ function findTraceFile(target: string): string | undefined {
   if (statSync(target, { throwIfNoEntry: false })?.isFile()) return target;
 
   const hasTraceExtension = /\.jsonl?(\.gz)?$/i.test(target);
-  if (hasTraceExtension) throw new UsageError(`There is no file ${target}.`);
+  if (hasTraceExtension) throw new UsageError(`The file ${target} does not exist.`);
 
   const fileName = `${target}.trace.jsonl`;
   for (const name of namedTraceFolders) {

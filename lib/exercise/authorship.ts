@@ -177,12 +177,14 @@ export function describeAuthorship(authorship: Authorship): string[] {
   const sentences = [`Your code is in ${studentRuleCount} of this node's ${totalRuleCount} rules.`];
   if (unwritten.length > 0) {
     const chapters = formatChapterNumbers(unwritten);
-    sentences.push(`Our code stands in for ${chapters}, which you haven't written.`);
+    sentences.push(`Our code is used for ${chapters}, which you haven't written.`);
   }
   sentences.push(...standIns.flatMap(describeStandIn));
   if (unfit.length > 0) {
     const chapters = formatChapterNumbers(unfit);
-    sentences.push(`Our code stands in for ${chapters}: this chapter can't build on yours.`);
+    sentences.push(
+      `Our code is used for ${chapters}, because this chapter can't build on your version.`,
+    );
   }
   return sentences;
 }
@@ -191,10 +193,10 @@ export function describeAuthorship(authorship: Authorship): string[] {
 function describeStandIn(standIn: StandIn): string[] {
   const chapter = `chapter ${parseChapterNumber(standIn.chapter)}`;
   if (standIn.why === 'unfinished') {
-    return [`Our code stands in for the todos in ${chapter}: ${list(standIn.names)}.`];
+    return [`Our code fills in the todos in ${chapter}: ${list(standIn.names)}.`];
   }
   if (standIn.why !== 'unexported') return [];
   const names = list(standIn.borrowed.map(({ name }) => name));
   const exports = list(standIn.borrowed.map(({ exported }) => exported));
-  return [`Our code stands in for ${names}, because your ${chapter} doesn't export ${exports}.`];
+  return [`Our code is used for ${names}, because your ${chapter} doesn't export ${exports}.`];
 }

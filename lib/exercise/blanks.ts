@@ -205,7 +205,7 @@ function printRuleWithTask(
 
   if (pending.size > 0) {
     throw new Error(
-      `The task of ${ruleName} names what the rule lacks: ${[...pending].join(', ')}.`,
+      `The task for the rule ${ruleName} refers to parts that the rule does not have: ${[...pending].join(', ')}.`,
     );
   }
   return code;

@@ -104,7 +104,7 @@ export function blameExercise(
   const fileSuffix = codeInExercise.length > 0 ? '' : `, ${name}`;
   return {
     ...problem,
-    says: `It fails with your chapter ${parseChapterNumber(chapter)}${fileSuffix}. ${problem.says}`,
+    says: `Your node fails when built on your chapter ${parseChapterNumber(chapter)}${fileSuffix}. ${problem.says}`,
     code: [...new Set([...codeInExercise, ...problem.code])],
   };
 }

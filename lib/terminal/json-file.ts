@@ -38,5 +38,5 @@ function parseLeniently(text: string, shownAs: string): unknown {
   const code = printParseErrorCode(first.error);
   const problem = code.replace(/\B(?=[A-Z])/g, ' ').toLowerCase();
   const line = text.slice(0, first.offset).split('\n').length;
-  throw new UsageError(`${shownAs}:${line}: this is not valid JSON (${problem}).`);
+  throw new UsageError(`${shownAs}:${line}: this file is not valid JSON (${problem}).`);
 }

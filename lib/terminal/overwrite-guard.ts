@@ -70,7 +70,7 @@ export function assertReplaceable(
     .some((input) => input?.ino === stats.ino && input.dev === stats.dev);
   if (isInput) {
     throw new UsageError(
-      `${quoteForShell(file)} is an input of this command. Write somewhere else.`,
+      `The output path ${quoteForShell(file)} is also an input of this command, so it will not be overwritten. Choose a different output path.`,
     );
   }
 
@@ -80,7 +80,7 @@ export function assertReplaceable(
   if (readRegularFile(file)?.trim() === '') return;
 
   throw new UsageError(
-    `${quoteForShell(file)} exists, and is not a ${kind} that this command wrote. Write somewhere else, or delete it first.`,
+    `The file ${quoteForShell(file)} already exists and is not a ${kind} that this command wrote, so it will not be overwritten. Choose a different output path, or delete the file first.`,
   );
 }
 

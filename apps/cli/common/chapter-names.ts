@@ -47,12 +47,12 @@ export function parseChapterName(input: string): ChapterName {
   // The capstone, the final project, is in chapters/, but most commands don't take it as a chapter.
   if (/^caps/i.test(input)) {
     throw new UsageError(
-      `There is no chapter '${input}'. For the capstone, use watch capstone, grade capstone, or --chapter capstone with grade and test.`,
+      `There is no chapter '${input}'. To work on the capstone, use \`watch capstone\` or \`grade capstone\`. The \`grade\` and \`test\` commands also accept \`--chapter capstone\`.`,
     );
   }
 
   const hint = isNumber(input)
-    ? `Expected 1 to ${chapterNames.length}.`
+    ? `The chapters are numbered 1 to ${chapterNames.length}.`
     : `Did you mean ${findNearestName(input, chapterNames)}?`;
   throw new UsageError(`There is no chapter '${input}'. ${hint}`);
 }

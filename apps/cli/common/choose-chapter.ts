@@ -12,7 +12,7 @@ import { list } from '../../../lib/trace/format-values.ts';
 import { parseChapterName, requireChapterExercise } from './chapter-names.ts';
 
 /** The help text for a `<chapter>` argument. */
-export const chapterArgumentHelp = 'its number or name, such as 3 or voting';
+export const chapterArgumentHelp = 'a chapter number or name, such as 3 or voting';
 
 /** Accepts `3`, `03`, `voting`, or `03-voting`. Throws UsageError if there is no such chapter. */
 export const parseChapterArgument = (input: string): Chapter =>

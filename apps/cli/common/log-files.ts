@@ -61,10 +61,10 @@ const gunzipChunkBytes = 64 * 1024;
  */
 export async function openLogSource(file: string, name: string): Promise<LineSource> {
   if (file === '-' || file === '/dev/stdin') return openPipe(name, process.stdin);
-  if (!existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+  if (!existsSync(file)) throw new UsageError(`The file ${file} does not exist.`);
 
   const stats = await stat(file);
-  if (stats.isDirectory()) throw new UsageError(`${file} is a folder, not a log.`);
+  if (stats.isDirectory()) throw new UsageError(`Expected a log file, but ${file} is a folder.`);
   if (!stats.isFile()) return openPipe(name, createReadStream(file));
 
   const handle = await open(file);
@@ -126,7 +126,9 @@ function createLineSource(
       } catch (error) {
         const isZlibError =
           error instanceof Error && 'code' in error && String(error.code).startsWith('Z_');
-        if (isZlibError) throw new UsageError(`${name} is a damaged gzip file: ${error.message}.`);
+        if (isZlibError) {
+          throw new UsageError(`The gzip data in ${name} is corrupted: ${error.message}.`);
+        }
         throw error;
       } finally {
         stream.destroy();

@@ -23,18 +23,23 @@ export interface ChapterFlags extends LogsFlags {
 
 export const withChapterFlags = (stepper: Command): Command =>
   withLogsFlag(stepper)
-    .option('--exercise [file]', "let your own node take the chapter's steps")
-    .option('--own', 'the same, and build it on your earlier exercises instead of our solutions');
+    .option('--exercise [file]', "run the chapter's scenarios with your own node")
+    .option(
+      '--own',
+      'like `--exercise`, but build on your earlier exercises instead of our solutions',
+    );
 
 /**
  * Throws UsageError for `--challenge` (a game) and `--logs` (an analysis of given Raft logs), which
  * need the chapter's reference rules.
- * `replacement` names what the user has asked for instead, such as `--exercise`.
+ * `replacement` names what the user has asked for instead, such as `a recorded run`.
  */
 export function refuseChallengeAndLogs(flags: LogsFlags, replacement: string): void {
   const flag = (['challenge', 'logs'] as const).find((name) => flags[name] !== undefined);
   if (flag) {
-    throw new UsageError(`--${flag} plays with the rules of a chapter, not with ${replacement}.`);
+    throw new UsageError(
+      `\`--${flag}\` works only with our rules for a chapter, so it cannot be used with ${replacement}.`,
+    );
   }
 }
 
@@ -44,7 +49,7 @@ export async function openChapterWithFlags(chapter: Chapter, flags: ChapterFlags
   const exercise = exerciseFlag ?? own;
   if (!exercise) return openWithLogs(chapter, stepperFlags, linkToNextChapter(chapter));
 
-  refuseChallengeAndLogs(stepperFlags, own ? '--own' : '--exercise');
+  refuseChallengeAndLogs(stepperFlags, own ? '`--own`' : '`--exercise`');
   requireChapterExercise(chapter);
 
   const { loadOpeningFromFile } = await import('../../grader/student-runs.ts');

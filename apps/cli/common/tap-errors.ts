@@ -31,9 +31,9 @@ export async function withErrorsAsTap(
     if (!process.stdout.isTTY) console.log(formatStartupFailure(reason));
   };
 
-  let exitReason = 'The command ended before it had a result.';
+  let exitReason = 'The command exited before it produced a result.';
   const onCrash = (error: unknown) => {
-    exitReason = `raft-notebook itself has failed: ${String(error)}`;
+    exitReason = `raft-notebook crashed with an internal error: ${String(error)}`;
   };
   const onExit = () => {
     reportFailure(exitReason);

@@ -44,15 +44,16 @@ const firstLeaderTimeoutMs = 15_000;
  */
 const orderTimeoutMs = 3000;
 
-const help = `Type what should happen, or press Ctrl-C to end:
-  set x 1     writes x; get x reads it; delete x
-  crash B     ends B as kill -9 does; start B starts it again
-  pause B     stops B for a while; resume B continues
-  fill B      makes the disk of B full, so that B ends at its next write
-  cut B       cuts B off from all others; cut B C cuts only the way from B to C; heal
+const help = `Type a command, or press Ctrl-C to stop the cluster:
+  set x 1     writes the key x; \`get x\` reads it; \`delete x\` deletes it
+  crash B     kills node B, like \`kill -9\`; \`start B\` restarts it
+  pause B     freezes B; \`resume B\` lets it continue
+  fill B      fills B's disk, so that B crashes on its next write
+  cut B       cuts B off from all others; \`cut B C\` drops only B's messages to C
+  heal        restores all links
 `;
 
-const helpWithMembers = `${help}  add D       starts D and makes it a voter; remove D\n`;
+const helpWithMembers = `${help}  add D       starts D and makes it a voter; \`remove D\` removes it\n`;
 
 interface Flags extends NodeFlags {
   readonly nodes: number;
@@ -66,27 +67,33 @@ interface RunningCluster {
   readonly canChangeMembers: boolean;
 }
 
-export const command = createSubcommand('cluster', 'Runs a database on this computer.')
-  .argument('[order...]', 'what a cluster that is already running should do, such as: crash B')
+export const command = createSubcommand('cluster', 'Runs a replicated database on this computer.')
+  .argument(
+    '[command...]',
+    'a command to send to a cluster that is already running, such as `crash B`',
+  )
   .option(
     '--nodes <number>',
-    'how many nodes it starts with',
+    'the number of nodes to start with',
     positiveIntegerUpTo(nodeNames.length),
     3,
   )
   .option(
     '--data <folder>',
-    'the folder for everything that the nodes write',
+    'the folder where the nodes store their data',
     resolveInProject('data'),
   )
   .option(
     '--port <number>',
-    `the base of its ports: A has this plus 1, B plus 2, and orders go to this plus ${orderPortOf(0)}`,
+    `the base port: node A listens on base+1, B on base+2, and so on; commands such as \`crash B\` go to base+${orderPortOf(0)}`,
     positiveIntegerUpTo(60_000),
     8000,
   )
   .addOption(
-    new Option('--own', 'your exercises, once chapter 8 is solved; --data is then data/own')
+    new Option(
+      '--own',
+      'run the database on your own exercises (solve chapter 8 first); `--data` then defaults to data/own',
+    )
       .conflicts(['node', 'exec'])
       .implies({ data: resolveInProject('data/own') }),
   )
@@ -109,7 +116,7 @@ async function runCluster(flags: Flags): Promise<void> {
 
   for (const id of members) processes.start(id);
   const leader = await processes.leader(firstLeaderTimeoutMs).catch(() => undefined);
-  if (processes.urls().length === 0) throw new UsageError('No node could start.');
+  if (processes.urls().length === 0) throw new UsageError('None of the nodes could start.');
   startOrderServer(running, orderPortOf(flags.port));
 
   for (const id of leader?.voters ?? members) console.log(`${id}  ${processes.urlOf(id)}`);
@@ -182,12 +189,15 @@ async function openClusterFolder(
   const memberIds = members.map(([id]) => id);
   await assertNodesNotRunning(data, memberIds);
 
-  const advice = isNew ? 'choose another --port' : `change the ports in ${file}`;
+  const advice = isNew ? 'use `--port` to choose different ports' : `change the ports in ${file}`;
   for (const [, { clients, peers }] of members) {
     await assertPortFree(clients, advice);
     await assertPortFree(peers, advice);
   }
-  await assertPortFree({ host: 'localhost', port: orderPortOf(port) }, 'choose another --port');
+  await assertPortFree(
+    { host: 'localhost', port: orderPortOf(port) },
+    'use `--port` to choose different ports',
+  );
   warnOfIgnoredFlags(flags, cluster, file);
 
   if (!hasFolder) {
@@ -221,7 +231,7 @@ export const createClusterConfig = (voterCount: number, basePort: number): Clust
 async function lockCluster(data: string): Promise<void> {
   if (await tryLock(data)) return;
   throw new UsageError(
-    `The cluster in ${data} is already running. Use that one, or stop it first. For a second cluster, choose another --data and --port.`,
+    `The cluster in ${data} is already running. To restart it, stop it first. To run a second cluster, choose a different \`--data\` folder and \`--port\`.`,
   );
 }
 
@@ -246,7 +256,7 @@ function assertPortFree({ host, port }: NetworkAddress, advice: string): Promise
       if (code !== 'EADDRINUSE') return resolve();
       reject(
         new UsageError(
-          `Port ${port} is taken, perhaps by another cluster. Stop that, or ${advice}.`,
+          `Port ${port} is already in use, possibly by another cluster. Stop the program that is using it, or ${advice}.`,
         ),
       );
     });
@@ -261,7 +271,7 @@ function warnOfIgnoredFlags({ nodes, port }: Flags, cluster: ClusterFile, file: 
   const portDiffers = isGiven('port') && port + 1 !== cluster.nodes.A?.clients.port;
   if (nodesDiffer || portDiffers) {
     console.log(
-      `The nodes and their ports stay as in ${file}. For a new cluster, choose another --data.`,
+      `This cluster already exists, so its nodes and their ports come from ${file}, not from \`--nodes\` or \`--port\`. To create a new cluster, use \`--data\` to choose a different folder.`,
     );
   }
 }
@@ -277,7 +287,9 @@ async function readTypedOrders(running: RunningCluster): Promise<void> {
     }
 
     const availability = describeClusterAvailability(await running.processes.statuses());
-    console.log(`Still waiting for "${line}". ${availability} You can go on typing.`);
+    console.log(
+      `Still waiting for "${line}". ${availability} You can type more commands in the meantime.`,
+    );
     void pendingResult.then(({ message }) => console.log(`${line}: ${message}`));
   }
 }
@@ -286,7 +298,11 @@ function startOrderServer(running: RunningCluster, port: number): void {
   const server = createServer((request, response) => {
     handleRequest(running, request, response).catch(() => response.writeHead(400).end());
   });
-  server.on('error', ({ message }) => console.log(`Orders can only be typed here: ${message}`));
+  server.on('error', ({ message }) =>
+    console.log(
+      `The cluster cannot listen for commands from other terminals (${message}). You can still type commands here.`,
+    ),
+  );
   server.listen(port, 'localhost');
 }
 
@@ -311,7 +327,9 @@ async function handleRequest(
 
   // A browser sends an Origin header, and a terminal doesn't. No web page may give orders.
   if (headers.origin !== undefined) {
-    return response.writeHead(400, plainTextHeaders).end('Expected an order from a terminal.');
+    return response
+      .writeHead(400, plainTextHeaders)
+      .end('The cluster accepts commands only from a terminal, not from a web page.');
   }
 
   const body = await text(request);
@@ -332,7 +350,9 @@ async function sendOrder(basePort: number, order: readonly string[]): Promise<vo
   const response = await fetch(address, { method: 'POST', body }).catch(() => {
     // `npm run cluster --` needs no `--` if no arguments follow.
     const startCommand = formatCommand('cluster').replace(/ --$/, '');
-    throw new UsageError(`No cluster takes orders at ${address}. Start one with ${startCommand}.`);
+    throw new UsageError(
+      `No cluster is listening for commands at ${address}. To start a cluster, run:\n  ${startCommand}`,
+    );
   });
 
   const message = Buffer.from(await response.arrayBuffer()).toString();
@@ -368,7 +388,7 @@ async function performOrder(
     case 'set':
       return client.set(target, rest.join(' '));
     case 'get':
-      return (await client.get(target)) ?? `There is no ${target}.`;
+      return (await client.get(target)) ?? `The key ${target} does not exist.`;
     case 'delete':
       return client.delete(target);
     case 'crash':

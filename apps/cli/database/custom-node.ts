@@ -18,12 +18,13 @@ export interface CustomNodeFlags {
 }
 
 export const nodeOption = (): Option =>
-  new Option('--node <file>', 'your own node in TypeScript, instead of our rules');
+  new Option('--node <file>', 'use your own TypeScript node instead of our rules');
 
 export const execOption = (): Option =>
-  new Option('--exec <command>', 'your own node in any language, which this starts').conflicts(
-    'node',
-  );
+  new Option(
+    '--exec <command>',
+    'use your own node, in any language, started by this command',
+  ).conflicts('node');
 
 interface ChosenNode {
   readonly rules: RaftNode;
@@ -37,7 +38,9 @@ interface ChosenNode {
  * is that of an `--exec` program.
  */
 export async function loadChosenNode({ node: file, exec }: CustomNodeFlags): Promise<ChosenNode> {
-  if (file !== undefined && !existsSync(file)) throw new UsageError(`There is no file ${file}.`);
+  if (file !== undefined && !existsSync(file)) {
+    throw new UsageError(`The file ${file} does not exist.`);
+  }
 
   const program = exec === undefined ? undefined : new ProgramNode(exec);
   const stop = () => program?.stop();

@@ -18,10 +18,10 @@ export interface NodeFlags extends CustomNodeFlags {
 }
 
 export const command = createSubcommand('node', 'Runs a single node of a cluster.')
-  .argument('<name>', 'its name in the file of the cluster, such as A')
+  .argument('<name>', 'the name of the node in cluster.json, such as A')
   .option(
     '--data <folder>',
-    'the folder with cluster.json, and with what the nodes write',
+    'the folder that contains cluster.json and the data of the nodes',
     resolveInProject('data'),
   )
   .addOption(nodeOption())
@@ -37,13 +37,15 @@ async function runNode(name: string, flags: NodeFlags): Promise<void> {
   // the others with elections.
   const isFirstVoter = cluster.voters.includes(name);
   if (!isFirstVoter && !canChangeMembers) {
-    throw new UsageError(`${name} is not a voter. ${fixedMembersMessage}`);
+    throw new UsageError(
+      `Node ${name} is not one of the cluster's initial voters, so it cannot start. ${fixedMembersMessage}`,
+    );
   }
 
   // A node that cannot write, for example because its disk is full, must not go on. To Raft, this
   // is a crash like any other.
   const exitWithError = (error: Error) => {
-    console.error(`${name} stops: ${error.message}`);
+    console.error(`Node ${name} stopped: ${error.message}`);
     process.exit(error instanceof UsageError ? 2 : 1);
   };
   // This must run before the listener in bin/raft-notebook.js, which would print a stack trace.

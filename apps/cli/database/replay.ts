@@ -47,12 +47,19 @@ interface Flags extends CustomNodeFlags {
   readonly print?: true;
 }
 
-export const command = createSubcommand('replay', "Replays a real cluster's run on the pure rules.")
-  .option('--data <folder>', 'the folder of the cluster', resolveInProject('data'))
-  .option('--from <step>', `the step from which to open it; ${maxTraceSteps} steps fit`, Number)
+export const command = createSubcommand(
+  'replay',
+  "Replays a real cluster's recorded run in the simulator, and checks that the rules reproduce it.",
+)
+  .option('--data <folder>', "the cluster's data folder", resolveInProject('data'))
+  .option(
+    '--from <step>',
+    `the step at which to open the run; up to ${maxTraceSteps} steps are shown`,
+    Number,
+  )
   .addOption(nodeOption())
   .addOption(execOption())
-  .option('--print', 'only say whether the rules do the same')
+  .option('--print', 'only print the result, without stepping through the run')
   .action(async (flags: Flags) => {
     const { rules } = await loadChosenNode(flags);
     const { problem, gap, steps, trace } = replayRecords(flags.data, flags.from, rules);
@@ -60,14 +67,14 @@ export const command = createSubcommand('replay', "Replays a real cluster's run 
 
     const extent = gap === undefined ? 'all' : 'the first';
     console.log(
-      problem ?? `The rules do the same in ${extent} ${steps} steps, and every property holds.`,
+      problem ?? `The rules reproduce ${extent} ${steps} recorded steps, and every property holds.`,
     );
-    if (gap !== undefined) console.log(`The replay ends there, because ${gap}.`);
+    if (gap !== undefined) console.log(`The replay stopped early because ${gap}.`);
     if (problem !== undefined) process.exitCode = 1;
 
     const file = join(flags.data, 'run.trace.jsonl');
     writeTrace(trace, file);
-    console.log(`To see it in the notebook, open ${file} there.`);
+    console.log(`To view the run in your browser, open the file ${file} in the notebook.`);
 
     // The stepper explains each step by the reference rules, which a custom node doesn't have.
     if (flags.print || rules !== limitedDatabase) return;
@@ -148,7 +155,7 @@ function checkWholeRun(context: ReplayContext) {
     unlimitedStoreProperties.some(({ name }) => name === run.violation?.property) &&
     nodes.some((id) => 'hasEnforced' in run.stateOf(id));
   const gap = isExcusedByLimit
-    ? 'the store has refused a write or dropped deleted keys, and the checks know only a store without limits'
+    ? 'the store has refused a write or dropped deleted keys, and the checks assume a store without size limits'
     : endReason.gap;
   const violation = isExcusedByLimit ? undefined : run.violation;
   const problem = endReason.problem ?? (violation && describeViolation(violation));
@@ -184,8 +191,8 @@ function recordTrace(
       startStep === 0
         ? 'What the real cluster did'
         : `What the real cluster did after step ${startStep}`,
-    about: 'The nodes were processes on real computers. They wrote down what happened to them.',
-    outcome: { says: problem ?? 'The rules do the same.', nodes: {} },
+    about: 'The nodes were processes on real computers. Each node recorded what happened to it.',
+    outcome: { says: problem ?? 'The rules reproduce the recorded run.', nodes: {} },
   };
   // A trace names the rules that fired in each step. A custom node may have different rules under
   // the reference's names, so those names are dropped where they would mislead.

@@ -59,9 +59,9 @@ export async function prepareStudentRaft(dataFolder: string): Promise<() => stri
   if (hasCluster && !bundle.equals(readBytesOrEmpty(file))) {
     throw new UsageError(
       existsSync(file)
-        ? `The rules have changed since the cluster in ${dataFolder} first ran. To run the new ones, choose another --data, or delete that folder and its keys.\n` +
-            `To go on with the old ones: ${formatCommand('cluster')} ${flags}`
-        : `The cluster in ${dataFolder} was started without --own. Choose another --data.`,
+        ? `The rules have changed since the cluster in ${dataFolder} first ran, and the new rules may misread its data. To run the new rules, use \`--data\` to choose a different folder, or delete ${dataFolder}, which erases all stored keys.\n` +
+            `To continue with the old rules, run:\n  ${formatCommand('cluster')} ${flags}`
+        : `The cluster in ${dataFolder} was created without \`--own\`, so it cannot run your exercises. Use \`--data\` to choose a different folder.`,
     );
   }
 
@@ -88,7 +88,7 @@ async function requireLatestSolved(workers: Workers): Promise<SolvedChapter> {
 
   const number = parseChapterNumber(persistence.name);
   throw new UsageError(
-    `A database has to survive a crash, so --own needs chapter ${number} solved. ${result.whyUnsolved}\nNext: ${formatCommand('watch')} ${number}`,
+    `A database has to survive a crash, so you must solve chapter ${number} before you can use \`--own\`. ${result.whyUnsolved}\nTo work on the chapter, run:\n  ${formatCommand('watch')} ${number}`,
   );
 }
 
@@ -97,12 +97,14 @@ async function checkChapter(
   workers: Workers,
 ): Promise<SolvedChapter | UnsolvedChapter> {
   const path = requireProjectPath(exerciseFile(chapter));
-  if (!existsSync(path)) return { whyUnsolved: `There is no file ${path}.` };
+  if (!existsSync(path)) return { whyUnsolved: `The file ${path} does not exist.` };
 
   // As it is, an exercise builds on the reference solutions of the earlier chapters.
   const onReference = await openSubmissionAtPath(path, { chapters: [chapter] });
   const todos = [...findTodoLines(exerciseTextOf(onReference, chapter), chapter).keys()];
-  if (todos.length > 0) return { whyUnsolved: `Still to write in ${path}: ${todos.join(', ')}.` };
+  if (todos.length > 0) {
+    return { whyUnsolved: `The file ${path} still has a todo for ${todos.join(', ')}.` };
+  }
 
   const { submission: onEarlierExercises, authorship } = await buildOnEarlierExercises(
     onReference,
@@ -111,12 +113,12 @@ async function checkChapter(
   );
   const program = onEarlierExercises.exercises.get(chapter)?.submitted;
   // A submission with a `command` is an external program, which can't be bundled.
-  if (!program || 'command' in program) return { whyUnsolved: `${path} has no rules.` };
+  if (!program || 'command' in program) return { whyUnsolved: `The file ${path} has no rules.` };
 
   const number = parseChapterNumber(chapter.name);
   console.log(`Checking chapter ${number}…`);
   const notes = [
-    `This is your Raft as of chapter ${number}, the latest that you have solved.`,
+    `The cluster uses your Raft from chapter ${number}, the latest chapter that you have solved.`,
     ...describeAuthorship(authorship),
   ];
 
@@ -133,8 +135,8 @@ async function checkChapter(
   // The exercise passes on the reference solutions, so the chapter counts as solved. The cluster
   // runs with a warning, unless it could not even start.
   const warning =
-    `Chapter ${number} is solved, but with your earlier rules, a test fails: ${failure}\n` +
-    `To see why: ${formatCommand('watch')} ${number} --own`;
+    `Chapter ${number} is solved, but a test fails when it builds on your earlier exercises: ${failure}\n` +
+    `To see why, run:\n  ${formatCommand('watch')} ${number} --own`;
   if (await throwsAtStartup(program)) throw new UsageError(warning);
   return { program, notes: [...notes, warning] };
 }

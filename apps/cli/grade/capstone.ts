@@ -55,7 +55,7 @@ export function requireCapstoneFolder(): string {
 
   const project = quoteForShell(resolveInProject('') || '.');
   throw new UsageError(
-    `There is no folder ${folder}. Add it with: ${formatCommand('init')} ${project}`,
+    `The folder ${folder} does not exist. To create it, run:\n  ${formatCommand('init')} ${project}`,
   );
 }
 
@@ -66,7 +66,9 @@ export function selectCapstoneStages(
 ): readonly Assignment[] {
   if (chosen.length === 0) return listCapstoneStages(features);
   if (features) {
-    throw new UsageError('--features adds a step to the whole capstone, not to one milestone.');
+    throw new UsageError(
+      '`--features` adds a stage to the whole capstone, so it cannot be used with a single milestone. Leave out either `--features` or the milestone.',
+    );
   }
   return milestones.filter((each) => chosen.includes(each));
 }
@@ -79,7 +81,7 @@ export function describeReachedStage(stage: Assignment, report: Report): string 
   if (isFlawless(stage, report.tests)) return `✓ ${stage.title}\n`;
 
   const tests = listStageTests(stage, report);
-  const heading = `✗ ${stage.title}: ${formatScore(tests)}. A test fails, but you can go on.`;
+  const heading = `✗ ${stage.title}: ${formatScore(tests)}. A test fails, but you can move on.`;
   const verdict = findMainFailure(tests)?.verdict ?? '';
   return [heading, ...quoteBehindBar(verdict), ''].join('\n');
 }
@@ -94,7 +96,7 @@ export const formatCapstoneLessonLine = () => `The lesson: ${formatPageCommand(c
 /** Returns a line with what a stage asks for, and then lines that say where to read about it. */
 export const describeStageTask = (stage: Assignment) => [
   `${formatStageTitle(stage)}: ${stage.adds}`,
-  `The names to use: ${formatPageCommand('figure-2')}`,
+  `Message and field names: ${formatPageCommand('figure-2')}`,
   formatCapstoneLessonLine(),
 ];
 
@@ -140,7 +142,7 @@ function describeCourseFailures(
     .filter((test) => !isPassed(test) && !builtInTestIds.includes(test.id));
   if (tests.length === 0) return '';
 
-  return `\nThese tests of the course fail:\n${formatTextReport({ ...report, tests }, { color })}`;
+  return `\nThe following course tests fail:\n${formatTextReport({ ...report, tests }, { color })}`;
 }
 
 function describeSuccess(stages: readonly Assignment[], report: Report): string {
@@ -165,10 +167,8 @@ function describeNextStage(
 
   // The output begins with the reached stages, if there are any, so the change of subject is named.
   if (stages.some((stage) => isReached(stage, report.tests))) {
-    const subject = isReached(next, report.tests)
-      ? 'the first test that fails, in'
-      : 'the next step,';
-    lines.push('', `What follows is about ${subject} ${next.title}.`, '');
+    const subject = isReached(next, report.tests) ? 'the first failing test in' : 'the next step,';
+    lines.push('', `The rest of this report is about ${subject} ${next.title}.`, '');
   }
 
   const [task = '', ...references] = describeStageTask(next);
@@ -229,7 +229,7 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
   const pathArgument = isDefaultFolder ? '' : ` ${quoteForShell(path)}`;
   const watchCommand = `${formatCommand('watch')} ${capstoneName}${pathArgument}`;
   if (findBegunCapstoneFile(path) === undefined) {
-    return `Capstone: not begun. After chapter 8: ${watchCommand}\n`;
+    return `Capstone: not started. After chapter 8, run: ${watchCommand}\n`;
   }
 
   let typeErrors: readonly TypeMistake[] = [];
@@ -246,14 +246,14 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
   const count = `${reached.length} of ${milestones.length} milestones`;
   const next = nextOf(milestones, tests);
   if (next && reached.includes(next)) {
-    return `Capstone: a test of "${next.title}" fails, with ${count} reached: ${watchCommand}\n`;
+    return `Capstone: ${count} reached, but a test in "${next.title}" fails. Run: ${watchCommand}\n`;
   }
-  if (next) return `Capstone: ${count}. For "${next.title}": ${watchCommand}\n`;
+  if (next) return `Capstone: ${count}. To work on "${next.title}", run: ${watchCommand}\n`;
 
   // All tests pass, but a serious ("blocking") type error keeps the capstone from being solved.
   const [typeError] = triageTypeErrors(typeErrors).blocking;
   if (typeError) {
-    return `Capstone: ${count}, but ${typeError.file}:${typeError.line} has a type error: ${watchCommand}\n`;
+    return `Capstone: ${count}, but ${typeError.file}:${typeError.line} has a type error. Run: ${watchCommand}\n`;
   }
   return `Capstone: ${count} ✓ solved\n`;
 }

@@ -18,7 +18,9 @@ export function createFirstCrashPrinter(): Pick<JobObserver, 'onCrash'> {
       isShown = true;
 
       const lines = layOutProblem('✗', crash, viewport).map(stripStyles);
-      console.log([...lines, '', 'Still counting the points. Ctrl+C stops.', ''].join('\n'));
+      console.log(
+        [...lines, '', 'Still calculating the score. Press Ctrl-C to stop.', ''].join('\n'),
+      );
     },
   };
 }

@@ -18,7 +18,7 @@ import type { Workers } from '../../grader/jobs/workers.ts';
 import type { RawGradeFlags } from './run-grade.ts';
 
 export const allowUnsandboxedHelp =
-  'run a Python or Go program that is found in a submission, with all your rights';
+  'allow a Python or Go program in a submission to run outside the sandbox, with all of your permissions';
 
 /**
  * The command passes its result to `onOutcome`. It starts and stops worker threads of its own,
@@ -30,48 +30,61 @@ export const createGradeCommand = (
 ) =>
   createSubcommand(
     'grade',
-    'Grades exercises. The exit code is 0 if every test passed, 1 if one failed, 2 if the command line or the course is wrong, and 3 if the grader itself failed.',
+    'Grades exercises. The exit code is 0 if every test passed, 1 if a test failed, 2 if there is a mistake in the command line or the course, and 3 if the grader itself failed.',
   )
     .argument(
       '[path]',
-      'a chapter of your own, capstone, an exercise, a folder, a zip file, or with --all a folder or zip file of submissions; without it, all of your own',
+      'what to grade: a chapter or `capstone` in your own project, an exercise file, a folder, or a zip file; with `--all`, a folder or zip file of submissions (default: all of your exercises)',
     )
     .argument(
       '[more...]',
-      'with --all: later downloads, oldest first; after capstone: the file to grade, or one milestone',
+      'with `--all`: later downloads of submissions, oldest first; after `capstone`: the file to grade, or one milestone',
     )
     .option(
       '--chapter <chapter>',
-      `grade only this chapter, the capstone, or this milestone of it (${milestoneNames.join(', ')}); may be repeated`,
+      `grade only this chapter, the capstone, or this capstone milestone (${milestoneNames.join(', ')}); may be repeated`,
       (text, others: RawGradeFlags['chapter'] = []) => [...others, text],
     )
     .option(
       '--features <names>',
-      `grade by features instead of a chapter, or add them to the capstone: ${featureNames.join(',')}`,
+      `grade against these features instead of a chapter, or add them to the capstone; any of ${featureNames.join(',')}`,
     )
     .option('--course <folder>', "use a course's own seed, points, and tests")
     .addOption(
       new Option(
         '--solution',
-        'grade our solution instead of a file, to rehearse a grade',
+        'grade our solution instead of a file, to preview a grade report',
       ).conflicts(['all', 'continue', 'exec', 'build', 'allowUnsandboxed']),
     )
     .option('--allow-unsandboxed', allowUnsandboxedHelp)
-    .option('--exec <command>', 'grade a program in any language, which this starts in the folder')
-    .option('--build <command>', 'compile the program first')
+    .option(
+      '--exec <command>',
+      'grade a program in any language, started by this command in its folder',
+    )
+    .option('--build <command>', 'run this command first to compile the program')
     .addOption(
       new Option('--format <name>', 'the format of the result')
         .choices(reportFormatNames)
         .default('text'),
     )
-    .option('--out <file>', 'write the result there; with --all, a folder for all results')
-    .option('--runs <folder>', 'write failing runs there instead of beside the result')
-    .option('--all', 'grade a class; for each student, the last download with work counts')
+    .option(
+      '--out <file>',
+      'write the result to this file; with `--all`, write all results to this folder',
+    )
+    .option('--runs <folder>', 'write failing runs to this folder instead of next to the result')
+    .option(
+      '--all',
+      'grade a whole class; each student is graded on the last download that contains their work',
+    )
     .option(
       '--continue',
-      'with --all, reuse the results that are up to date, and keep students who are in no download',
+      'with `--all`, reuse results that are up to date, and keep the results of students who are not in any download',
     )
-    .option('--seed <number>', 'repeat a grading with the number in its result', parseSeedFlag)
+    .option(
+      '--seed <number>',
+      'use this seed to reproduce an earlier result (each result shows its seed)',
+      parseSeedFlag,
+    )
     .option('--skip-types', 'do not type-check')
     .action(async (first: string | undefined, more: string[], flags: RawGradeFlags) => {
       if (!sharedWorkers) {

@@ -123,11 +123,15 @@ interface Target {
 /** Returns what to grade if the arguments name no path. */
 function requireDefaultPath(scope: GradingScope, flags: Flags): string {
   // `gradeChoice` has dealt with the user's own capstone, so this one is a class's (`--all`).
-  if (scope.isCapstone) throw new UsageError('Say which folder or zip file has the submissions.');
+  if (scope.isCapstone) {
+    throw new UsageError(
+      '`--all` needs the submissions to grade. Pass their folder or zip file as an argument.',
+    );
+  }
   if (flags.exec !== undefined) return '.';
   if (flags.features) {
     throw new UsageError(
-      `Say which file to grade: ${formatCommand('grade')} FILE --features figure-2`,
+      `\`--features\` needs a file to grade. Pass the file as an argument, for example:\n  ${formatCommand('grade')} FILE --features figure-2`,
     );
   }
   return requireProjectPath('chapters');
@@ -141,7 +145,7 @@ async function gradeClass(
   workers: Workers,
 ): Promise<GradingOutcome> {
   const { format, skipTypes = false } = flags;
-  if (flags.runs !== undefined) throw new UsageError('--runs cannot be used with --all.');
+  if (flags.runs !== undefined) throw new UsageError('`--runs` cannot be used with `--all`.');
   const course = await loadCourseAndWarn(flags, chosenOrAllChapters(asked));
 
   const outFolder = flags.out ?? resolveInProject('graded');
@@ -285,7 +289,7 @@ async function gradeSolution(
 function rejectOverlookedCourse({ course }: Flags): void {
   if (course === undefined && existsSync(resolveFileIgnoringCase('.', courseSettingsFile))) {
     throw new UsageError(
-      `This folder has a ${courseSettingsFile}. To grade with it, add --course .`,
+      `This folder contains a course (${courseSettingsFile}), but \`--course\` was not given. To grade with this course, add \`--course .\` to the command.`,
     );
   }
 }
@@ -379,7 +383,9 @@ function assertWritable(file: string): void {
 
   accessSync(dirname(file), constants.W_OK);
   if (statSync(file, { throwIfNoEntry: false })?.isDirectory()) {
-    throw new UsageError(`${file} is a folder. Without --all, --out names a file.`);
+    throw new UsageError(
+      `The result cannot be written to ${file}, because that is a folder. Without \`--all\`, \`--out\` must be a file.`,
+    );
   }
 }
 

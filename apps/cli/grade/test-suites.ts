@@ -19,7 +19,7 @@ export function refuseSeveralSuites(paths: readonly string[], allArgs: readonly 
   const quotedSuites = suites.map(quoteForShell).join(' ');
   const commandForEach = [formatCommand('test'), '{}', ...otherArgs.map(quoteForShell)].join(' ');
   throw new UsageError(
-    `This command runs one suite, but got ${suites.length}. To run them all:\n` +
+    `This command runs only one suite at a time, but you passed ${suites.length}. To run them all:\n` +
       `  printf '%s\\0' ${quotedSuites} | xargs -0 -I {} ${commandForEach}`,
   );
 }

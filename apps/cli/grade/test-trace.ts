@@ -40,7 +40,7 @@ export function readReplayableRun(file: string): StoredRun {
   const trace = readTrace(file);
   const { header } = trace;
   if (header.log) {
-    throw new UsageError(`${file} is the log of a real system, so no node can replay it.`);
+    throw new UsageError(`The file ${file} is a log from a real system, so it cannot be replayed.`);
   }
 
   const title = describeRules(header);
@@ -78,10 +78,10 @@ export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultRe
   const notes = [
     ...describeReplayMismatch(trace, mismatch).split('\n'),
     `See the recorded step: ${formatCommand('run')} ${quoteForShell(file)} --step ${mismatch.step}`,
-    'A correct node of another design may differ, too.',
+    'A correct node with a different design may also differ from the recording.',
     replayer.node === defaultReplayer.node
       ? suggestOtherNode(stored)
-      : `To find out whether a node is correct, use ${formatCommand('grade')}.`,
+      : `To find out whether a node is correct, use \`${formatCommand('grade')}\`.`,
   ];
   const cause = formatYamlCause(notes.map(blankControlCharacters).join('\n'));
   // tap-spec crashes at a failure that has no comment as its heading.
@@ -92,12 +92,12 @@ export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultRe
 function describeSuccess(trace: Trace): string[] {
   const { steps, violation, outcome } = trace.header;
   const notes = [
-    `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety; a suite does.`,
+    `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety. To check safety, run a test suite.`,
   ];
 
   const brokenProperty = violation?.property ?? outcome.violates;
   if (brokenProperty !== undefined) {
-    notes.push(`The recording says that this run breaks "${brokenProperty}".`);
+    notes.push(`The recording says that this run violates "${brokenProperty}".`);
   }
   return notes;
 }
@@ -108,7 +108,7 @@ function suggestOtherNode({ file, trace, chapter }: StoredRun): string {
   const exercise = resolveInProject(exerciseFile(chapter));
   const isBegun = existsSync(exercise) && !isBlankExercise(chapter, readFileSync(exercise, 'utf8'));
   return isBegun && mayBeStudentRun(chapter, trace.header)
-    ? `If your exercise recorded this run, replay it with that: ${command} ${quoteForShell(exercise)}`
+    ? `If your exercise recorded this run, replay it with your exercise: ${command} ${quoteForShell(exercise)}`
     : `If another node recorded this run, replay it with that node's file: ${command} FILE`;
 }
 

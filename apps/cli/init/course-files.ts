@@ -70,7 +70,7 @@ Run \`npm install\` once. Then, with chapter 3 as the assignment:
 |---|---|
 | \`npx raft-notebook test 03-voting/course.ts\` | tries your tests on our solution |
 | \`npx raft-notebook grade submissions --all --chapter 3 --course . --out graded\` | grades everybody in the folder \`submissions\`; a zip file works, too |
-| \`npx raft-notebook grade submissions late --all --chapter 3 --course . --out graded --continue\` | also counts the late or repaired work in \`late\`; name all downloads, oldest first |
+| \`npx raft-notebook grade submissions late --all --chapter 3 --course . --out graded --continue\` | also counts the late or corrected work in \`late\`; list all downloads, oldest first |
 
 Everybody's points are in \`graded/summary.csv\`. If the output has a list under "Please check", read it before you return the grades.
 When you grade again, also read the list of grades that changed.

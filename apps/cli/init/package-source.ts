@@ -74,7 +74,9 @@ function packCheckout(checkout: string, destination: string): void {
     stdio: ['ignore', 'ignore', 'inherit'],
   });
   if (status !== 0) {
-    throw new UsageError(`npm pack failed in ${checkout}. Run npm ci there, and try again.`);
+    throw new UsageError(
+      `The package could not be built, because \`npm pack\` failed in ${checkout}. Run \`npm ci\` in that folder, and then try again.`,
+    );
   }
 }
 
@@ -124,7 +126,7 @@ function readManifest(folder: string): Manifest {
 function readPackageVersion(folder: string): string {
   const { name, version } = readManifest(folder);
   if (name === 'raft-notebook' && version !== undefined) return version;
-  throw new UsageError(`${folder} is not a copy of raft-notebook.`);
+  throw new UsageError(`The folder ${folder} is not a copy of raft-notebook.`);
 }
 
 /** Returns the source that the package.json in `folder` gives for a dependency. */

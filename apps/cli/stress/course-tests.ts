@@ -126,7 +126,7 @@ async function tallyRuns(
   const pool = new StressThreadPool();
   try {
     progress.clear();
-    progress.show(`Starting ${totalRuns}. Ctrl-C reports what has ended.`);
+    progress.show(`Starting ${totalRuns}. Press Ctrl-C to stop and see the results so far.`);
     for await (const [job, outcome] of pool.results(task, generateRuns(), signal)) {
       tally.add(job, outcome);
       progress.show(`Of ${totalRuns}, so far: ${tally.counts}`);
@@ -152,7 +152,7 @@ async function reportManyRuns(session: Session, tally: CourseTestTally): Promise
   const { built, title, signal, progress } = session;
   // This is the most informative run, or the last one if no run stands out.
   const { chosen } = tally;
-  if (!chosen) throw new UsageError('The tests were interrupted before one of them had ended.');
+  if (!chosen) throw new UsageError('The tests were interrupted before any of them finished.');
 
   progress.clear();
   printSummary({
@@ -188,7 +188,7 @@ async function recordAndSummarize(
   // earlier run would be mistaken for this run's.
   if (lab.service) rmSync(porcupinePagePath(recording), { force: true });
 
-  progress.show(`Recording ${job.test} with seed ${job.seed}, and your prints`);
+  progress.show(`Recording ${job.test} with seed ${job.seed}, including your output`);
   const { judge } = await runCourseTest(job, signal, recording);
   progress.clear();
 

@@ -53,7 +53,7 @@ export function refuseStressFlags(
 
   // `firstNode` is typed as `--first-node`.
   const kebabCase = given.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`);
-  throw new UsageError(`--${kebabCase} ${reason}`);
+  throw new UsageError(`\`--${kebabCase}\` ${reason}`);
 }
 
 /** Throws UsageError for invalid or conflicting flags. Call it before the slow build. */
@@ -66,18 +66,22 @@ export function checkFlagsOfRun(flags: StressFlags): void {
     refuseStressFlags(
       flags,
       virtualTimeFlags,
-      'needs virtual time, which is only for a lab. A program with --exec runs once, in real time.',
+      'needs virtual time, which is available only for a 6.5840 lab. A program started with `--exec` runs once, in real time.',
     );
   }
   if (flags.realTime) {
-    refuseStressFlags(flags, virtualTimeFlags, 'needs virtual time. Leave out --real-time.');
+    refuseStressFlags(
+      flags,
+      virtualTimeFlags,
+      'needs virtual time, so it cannot be used with `--real-time`.',
+    );
   }
   // `--first-node n0` is parsed as 0.
   if (flags.firstNode === 0) {
     refuseStressFlags(
       flags,
       virtualTimeFlags,
-      'needs virtual time, which names the nodes from n1. Leave out --first-node.',
+      'needs virtual time, where node names always start at n1. Leave out `--first-node`.',
     );
   }
 
@@ -85,7 +89,7 @@ export function checkFlagsOfRun(flags: StressFlags): void {
     refuseStressFlags(
       flags,
       ['nodes', 'seconds', 'faults'],
-      "is for our own scenario. With --tests, each of the course's tests decides that.",
+      "cannot be used with `--tests`, because each of the course's tests sets up its own cluster and faults.",
     );
   }
 }
@@ -98,6 +102,6 @@ export function checkFlagsOfService(flags: StressFlags, raftFolder: string): voi
   refuseStressFlags(
     flags,
     ['nodes', 'seconds', 'faults', 'realTime', 'firstNode'],
-    `is for our own scenario, which tests only Raft. For that, name ${raftFolder}.`,
+    `applies only to our own fault scenario, which tests Raft but not the later labs. To run that scenario, pass the folder ${raftFolder} instead.`,
   );
 }

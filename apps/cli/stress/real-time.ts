@@ -83,9 +83,9 @@ function createProgressFormatter(faultSeconds: number) {
     const elapsedSeconds = Math.floor((nowMs - startMs) / 1000);
 
     const activity = {
-      starting: `Waiting for a first write, ${elapsedSeconds} s`,
+      starting: `Waiting for the first write, ${elapsedSeconds} s`,
       faults: `Faults, ${Math.min(elapsedSeconds, faultSeconds)} of ${faultSeconds} s`,
-      recovering: `Waiting for the cluster to serve again, ${elapsedSeconds} s`,
+      recovering: `Waiting for the cluster to recover, ${elapsedSeconds} s`,
     }[phase];
     return `${activity}. Elections ${elections.terms.size}, messages ${messages}, answers ${history.answered}`;
   };

@@ -141,7 +141,9 @@ export async function prepareLookCloserSection(
 /** Returns the path of the page. */
 async function writeDiagramPage(run: JudgedRun, commands: Lines): Promise<string> {
   const { judge, recording, names } = run;
-  if (!statSync(recording).isFile()) throw new Error('a pipe can be read only once');
+  if (!statSync(recording).isFile()) {
+    throw new Error('the recording came from a pipe, which can be read only once');
+  }
 
   const source = await openLogSource(recording, basename(recording));
   const excerpt = await readRecordingExcerpt(
@@ -178,7 +180,7 @@ function offerNamesDraft(run: JudgedRun): Lines {
     return [
       [
         'names',
-        `${file} is a draft. A line with a question mark is not used: check it against your code, and remove the mark or put in the right name. Then run:`,
+        `A draft of a names file is in ${file}. Lines with a question mark are ignored. Check each of those lines against your code, and either remove the question mark or enter the correct name. Then run:`,
       ],
       ['', `${formatCommand('stress')} ${quoteForShell(recording)} --names ${quoteForShell(file)}`],
     ];

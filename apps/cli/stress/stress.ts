@@ -42,21 +42,25 @@ const duplicateSignalMs = 500;
 
 export const command = createSubcommand(
   'stress',
-  "Runs a program for Maelstrom's lin-kv workload, or a lab of MIT 6.5840, under faults, and names the first rule of Raft that it breaks. " +
-    'A lab runs in virtual time, with many seeds, and each failure repeats. ' +
-    'The program runs with your rights. Exit code 0 if nothing is broken, 1 if something is, and 2 if it could not judge.',
+  "Injects faults into a program written for Maelstrom's lin-kv workload, or into an MIT 6.5840 lab, and reports the first rule of Raft that it breaks. " +
+    'A lab runs in virtual time (on a simulated clock) with many seeds, so each failure can be reproduced. ' +
+    'The program runs with your permissions. The exit code is 0 if no rule was broken, 1 if a rule was broken, and 2 if no verdict could be reached.',
 )
   .argument(
     '[path]',
-    'the folder of a 6.5840 lab, that of a later lab such as src/kvraft, or a recording to judge again',
+    'the folder of a 6.5840 Raft lab or of a later lab such as src/kvraft, or a recording to check again',
   )
-  .option('--exec <command>', "starts one node, such as 'ruby raft.rb'")
+  .option('--exec <command>', "the command that starts one node, such as 'ruby raft.rb'")
   .option(
     '--nodes <number>',
-    `how many nodes (default: ${defaultStressNodes})`,
+    `the number of nodes (default: ${defaultStressNodes})`,
     positiveIntegerUpTo(9),
   )
-  .option('--first-node <name>', 'n0 to name the nodes from n0 (default: n1)', parseFirstNode)
+  .option(
+    '--first-node <name>',
+    'the name of the first node, n0 or n1 (default: n1)',
+    parseFirstNode,
+  )
   .option(
     '--seconds <number>',
     `how long the faults last in each run (default: ${defaultStressSeconds})`,
@@ -64,20 +68,23 @@ export const command = createSubcommand(
   )
   .option(
     '--runs <number>',
-    `how many seeds to try on a lab (default: ${defaultStressRuns}, fewer for the course's tests, or 1 with --seed)`,
+    `how many seeds to try on a lab (default: ${defaultStressRuns}, fewer for the course's tests, or 1 with \`--seed\`)`,
     positiveIntegerUpTo(1_000_000),
   )
   .option(
     '--seed <number>',
-    'the first seed; it decides a whole run in virtual time, and only the faults in real time (default: a new one)',
+    'the first seed; a seed determines the whole run in virtual time, but only the faults in real time (default: random)',
   )
-  .option('--tests <names>', "runs the course's own tests in virtual time, such as 3C")
-  .option('--real-time', 'runs a lab once, with a process for each node and a real clock')
+  .option('--tests <names>', 'run these tests from the course in virtual time, such as 3C')
+  .option('--real-time', 'run a lab once, with a process for each node and a real clock')
   .option(
     '--faults <list>',
-    `all, none, or some of ${allFaults.join(',')} (default: all for a lab, and otherwise all but restart)`,
+    `the faults to inject: all, none, or any of ${allFaults.join(',')} (default: all for a lab, and otherwise all but restart)`,
   )
-  .option('--names <file>', 'says what the program calls the messages and fields of Figure 2')
+  .option(
+    '--names <file>',
+    'a JSON file with the names that the program uses for the messages and fields of Figure 2',
+  )
   .option(
     '--out <folder>',
     'where the recording and the diagram go (default: a new folder in raft-stress/, or a temporary one for a lab)',
@@ -86,7 +93,7 @@ export const command = createSubcommand(
 
 function parseFirstNode(name: string): number {
   if (name === 'n0' || name === 'n1') return Number(name.slice(1));
-  throw new UsageError(`--first-node expects n0 or n1, found '${name}'.`);
+  throw new UsageError(`\`--first-node\` expects n0 or n1, but got '${name}'.`);
 }
 
 async function runStressCommand(path: string | undefined, flags: StressFlags): Promise<void> {
@@ -95,11 +102,11 @@ async function runStressCommand(path: string | undefined, flags: StressFlags): P
   const hasExactlyOneInput = hasPath !== hasExec;
   if (!hasExactlyOneInput) {
     throw new UsageError(
-      `Give one of these: --exec 'ruby raft.rb', the folder of a 6.5840 lab, or a recording. See: ${formatPageCommand('stress')}`,
+      `\`stress\` needs exactly one thing to test: the folder of a 6.5840 lab, a recording, or a program, as in \`--exec 'ruby raft.rb'\`. For instructions, run:\n  ${formatPageCommand('stress')}`,
     );
   }
   if (path !== undefined && !existsSync(path)) {
-    throw new UsageError(`There is no file or folder ${path}.`);
+    throw new UsageError(`The file or folder ${path} does not exist.`);
   }
 
   // `names` is the raw JSON of the --names file. It is parsed here only to report mistakes early.
@@ -116,14 +123,14 @@ async function judgeAgain(file: string, flags: StressFlags, names: unknown): Pro
   refuseStressFlags(
     flags,
     ['firstNode', 'nodes', 'seconds', 'seed', 'faults', 'runs', 'tests', 'realTime'],
-    `is for a new run, but ${file} is a recording.`,
+    `applies only to a new run, but ${file} is a recording of an earlier run.`,
   );
 
   const source = await openLogSource(file, basename(file));
   const header = await readRecordingHeader(source);
   if (!header) {
     throw new UsageError(
-      `${file} is no recording of a stress run. To run a program, use --exec. For a lab, name its folder.`,
+      `The file ${file} is not a recording of a stress run. To test a program, use \`--exec\`. To test a 6.5840 lab, pass its folder as the argument.`,
     );
   }
 
@@ -139,7 +146,7 @@ async function startNewRun(
   names: unknown,
 ): Promise<void> {
   if (process.platform === 'win32') {
-    throw new UsageError('stress needs Linux or macOS. On Windows, use WSL.');
+    throw new UsageError('The `stress` command needs Linux or macOS. On Windows, use WSL.');
   }
   checkFlagsOfRun(flags);
 
@@ -194,11 +201,13 @@ async function stressLab(
   signal: AbortSignal,
 ): Promise<void> {
   const fallBackToRealTime = (reason: string) => {
-    console.log(`${reason} This is a single run in real time.\n`);
+    console.log(`${reason} Falling back to a single run in real time.\n`);
     return stressInRealTime(lab, flags, names, signal);
   };
   // `--first-node n0` is parsed as 0.
-  if (flags.firstNode === 0) return fallBackToRealTime('Virtual time names the nodes from n1.');
+  if (flags.firstNode === 0) {
+    return fallBackToRealTime('Virtual time does not support `--first-node n0`.');
+  }
 
   try {
     if (usesCourseTests(lab, flags)) await runCourseTests(lab, flags, names, signal);
@@ -211,7 +220,9 @@ async function stressLab(
     if (!(error instanceof NoVirtualTimeError)) throw error;
 
     if (usesCourseTests(lab, flags)) {
-      throw new UsageError(`${error.message} Without it, use go test for the course's tests.`);
+      throw new UsageError(
+        `${error.message} This command cannot run the course's tests without virtual time. Run them with \`go test\` instead.`,
+      );
     }
     await fallBackToRealTime(error.message);
   }

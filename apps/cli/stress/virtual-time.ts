@@ -123,7 +123,7 @@ async function findRunToReport(
 }
 
 function reportInterruption({ scenario }: Session): void {
-  const says = 'The search was interrupted before its first run had ended.';
+  const says = 'The search was interrupted before its first run finished.';
   const verdict = { heading: 'Could not judge', isBad: true, lines: [['', says]] } as const;
   printSummary({ title: scenario.title, summary: [verdict] });
   process.exitCode = stressExitCodes.undecided;
@@ -138,7 +138,7 @@ async function reportRun(
   const { scenario, flags, progress } = session;
   const { plan } = original;
   const recording = prepareRecordingPath(flags.out, { isLab: true });
-  progress.show(`Recording seed ${plan.seed}, with your prints`);
+  progress.show(`Recording seed ${plan.seed}, including your output`);
   // This run gets no abort signal, so that one Ctrl-C doesn't lose what the search has found. A
   // second Ctrl-C ends the command.
   const run = await runLabScenario({ scenario, plan }, undefined, recording);

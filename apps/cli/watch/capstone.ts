@@ -61,7 +61,7 @@ export async function createCapstoneWatchTarget(
 ): Promise<WatchTarget> {
   const choice = parsePathOrMilestone(pathOrMilestone);
   const path = choice.path ?? requireCapstoneFolder();
-  if (!existsSync(path)) throw new UsageError(`There is no file ${path}.`);
+  if (!existsSync(path)) throw new UsageError(`The file ${path} does not exist.`);
   const folder = statSync(path).isDirectory() ? path : dirname(path);
 
   const stages = selectCapstoneStages(choice.milestone ? [choice.milestone] : [], features);

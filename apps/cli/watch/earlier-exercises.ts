@@ -98,11 +98,14 @@ export async function checkWithEarlierExercises(
   const report = await regrade(studentRaft.submission, { writesRun: true });
   if (!findFailure(report)) {
     const chapters = formatChapterNumbers(earlierExercises.map((each) => each.chapter));
-    const problem = buildPlainProblem(`It also works on your ${chapters}.`, ...whoseRules);
+    const problem = buildPlainProblem(
+      `Your node also works when built on your ${chapters}.`,
+      ...whoseRules,
+    );
     return { kind: 'solved', problem };
   }
 
   const mistake = await findEarlierMistake(chapter, studentRaft, report, regrade);
-  const reassurance = `Chapter ${parseChapterNumber(chapter.name)} is solved, and what follows costs no points.`;
+  const reassurance = `Chapter ${parseChapterNumber(chapter.name)} is solved, and the problem below costs no points.`;
   return mistake && { ...mistake, note: [reassurance, ...whoseRules].join(' ') };
 }

@@ -40,7 +40,7 @@ export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
     .map(({ name }) => `• ${name}`);
 
   let headline = `Chapter ${parseChapterNumber(chapter.name)} is solved.`;
-  if (!next) headline += ' It has the last exercise.';
+  if (!next) headline += ' That was the last exercise.';
   if (bullets.length > 0) headline += ` ${survivedHeading}`;
 
   // If a row for each attack would push the next chapter off the screen, the attacks share rows.
@@ -58,7 +58,7 @@ export function buildSolvedAnswer(solved: SolvedExercise): WatchAnswerBody {
 /** Lists the grader's notes, the things to try, and the next chapter. */
 function listAdvice({ chapter, next, report }: SolvedExercise): string[] {
   const notes = report.tests.flatMap((test) => test.notes ?? []);
-  const advice = notes.map((note) => `Note, at no cost in points: ${note}`);
+  const advice = notes.map((note) => `Note (no points lost): ${note}`);
 
   const isInProject =
     resolve(report.submission) === resolve(resolveInProject(exerciseFile(chapter)));

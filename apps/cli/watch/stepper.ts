@@ -86,7 +86,7 @@ export function withProblemAsFinding({ says, facts }: Problem, trace: Trace, ste
   const sentences = facts.map((fact) => clauseToSentence(fact.replace(/\.$/, '')));
   const finding = {
     step: Math.min(step, steps),
-    title: 'What the grader has found',
+    title: 'What the grader found',
     says: [says, ...sentences].join(' '),
   };
 

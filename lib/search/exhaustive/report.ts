@@ -37,18 +37,18 @@ export function describeViolatingRun(violation: Violation, { steps }: Trace): st
 export function describeSearchResult(result: SearchResult): string {
   const { outcome, states, depth, bounds, isProof } = result;
   const scope = `${formatCount(states)} states (${formatSearchBounds(bounds)})`;
-  const caveat = 'The search forgot messages that changed nothing when they arrived';
+  const caveat = 'The search discarded messages that had no effect when they arrived';
   switch (outcome) {
     case 'violation':
       return isProof
-        ? `Found among ${scope}. No run within these bounds violates a property in fewer steps.`
-        : `Found among ${scope}. ${caveat}, so a shorter run may exist.`;
+        ? `Found after searching ${scope}. No run within these bounds violates a property in fewer steps.`
+        : `Found after searching ${scope}. ${caveat}, so a shorter run may exist.`;
     case 'stopped':
       return isProof
         ? `Stopped after ${scope}. No run of up to ${depth} steps violates a property.`
         : `Stopped after ${scope} without a violation. ${caveat}.`;
     case 'exhausted':
-      if (!isProof) return `No violation in ${scope}. ${caveat}, so this is no proof.`;
+      if (!isProof) return `No violation in ${scope}. ${caveat}, so this is not a proof.`;
       return `No violation in ${scope}. There are no other states within these bounds.`;
   }
 }
