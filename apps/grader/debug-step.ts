@@ -54,7 +54,9 @@ async function runRequest(
 }
 
 async function askForTrust(program: string): Promise<boolean> {
-  console.log(`The debugger runs ${program} without the sandbox, with all your rights.`);
+  console.log(
+    `The debugger will run ${program} outside the sandbox, with all of your permissions.`,
+  );
   process.stdout.write('Do you trust this file? [y/N] ');
   const lines = createInterface({ input: process.stdin, terminal: false });
   const line = await new Promise<string>((resolve) => {
@@ -72,12 +74,14 @@ function refuse(message: string): void {
 export async function debugStep(options: DebugStepOptions): Promise<void> {
   const [, debugScript = '', program = '', file = '', flag] = process.argv;
   const trustFlag = '--allow-unsandboxed';
-  if (!existsSync(program)) return refuse(`There is no file ${program}.`);
+  if (!existsSync(program)) return refuse(`The file ${program} does not exist.`);
   if (!existsSync(file)) {
-    return refuse(`There is no file ${file}. Only a step in which a node runs has one.`);
+    return refuse(
+      `The step file ${file} does not exist. Step files are written only for steps in which a node's code runs.`,
+    );
   }
   if (options.asksFirst && flag !== trustFlag && !(await askForTrust(program))) {
-    return refuse(`${program} was not run.`);
+    return refuse(`The file ${program} was not run.`);
   }
 
   // The debugger is an editor's, or the `node inspect` under which this script has restarted.

@@ -142,12 +142,14 @@ function withErrorLocations(node: RaftNode, traced: RaftNode | undefined): RaftN
     init(id, ...more) {
       const state = callWithLocation(
         (each) => each.init(id, ...more),
-        (says) => new UsageError(`Your init throws an error: ${says}.`),
+        (says) => new UsageError(`Your \`init\` function threw an error: ${says}.`),
       );
       // Any other faulty state can be shown, but the narration needs `id` to name the node, and
       // `peers` to count a majority.
       if (isRecord(state) && state.id === id && Array.isArray(state.peers)) return state;
-      throw new UsageError('Your init must return a state with its id and peers.');
+      throw new UsageError(
+        'Your `init` function must return a state that includes the `id` it was given and a `peers` array.',
+      );
     },
     step: (...args) =>
       callWithLocation(
@@ -179,7 +181,7 @@ async function adviseOnExternalProgram(
   const buildFlag = build === undefined ? '' : `--build ${quoteForShell(build)} `;
   const flags = `${buildFlag}--exec ${quoteForShell(exec)}`;
   return new UsageError(
-    `--exercise takes only TypeScript or JavaScript. Grade ${file} instead. If it fails, the result has a command that opens that run:\n` +
+    `\`--exercise\` accepts only TypeScript or JavaScript, so it can't run ${file}. Grade the program instead; if a run fails, the report shows a command that opens that run. To grade the program, run:\n` +
       `  ${formatCommand('grade')} ${quoteForShell(dirname(file))} ${flags} --chapter ${name}`,
   );
 }

@@ -24,10 +24,16 @@ export function withReviewNoteOnPass(
   const { id, name, status } = result;
   if (status !== 'passed') return result;
   if (failsTodo && !excused?.todo.includes(id)) {
-    return { ...result, doubt: `It fails "${name}", but gets the points, because that is a todo.` };
+    return {
+      ...result,
+      doubt: `The submission fails the test "${name}" but still gets the points, because the test is marked \`todo\`.`,
+    };
   }
   if (violated !== undefined && !excused?.violation.includes(id)) {
-    return { ...result, doubt: `It passes "${name}", although that run breaks "${violated}".` };
+    return {
+      ...result,
+      doubt: `The submission passes the test "${name}", even though it violates "${violated}" during that test.`,
+    };
   }
   return result;
 }

@@ -24,5 +24,5 @@ export function readCourseSeed(folders: readonly string[]): number | undefined {
   const settings = readLenientJson(file);
   const seed = isRecord(settings) ? settings.seed : undefined;
   if (seed === undefined || (typeof seed === 'number' && Number.isSafeInteger(seed))) return seed;
-  throw new UsageError(`${file}: expected a whole number for seed.`);
+  throw new UsageError(`${file}: "seed" must be a whole number.`);
 }

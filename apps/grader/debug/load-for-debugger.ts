@@ -39,7 +39,11 @@ export async function loadForDebugger(path: string, modulePath: string | undefin
     chapter && allowReferenceRuleImports(await openSubmissionAtPath(path, { chapters: [chapter] }));
   const submitted = chapter && submission?.exercises.get(chapter)?.submitted;
   // A program with a `command` runs as an external process, which this debugger cannot load.
-  if (!submitted || 'command' in submitted) throw new Error('grade it again first');
+  if (!submitted || 'command' in submitted) {
+    throw new Error(
+      "the debugger could not match it to a chapter's exercise. Grade the file again first.",
+    );
+  }
 
   const stops: Stops = { init: [], step: [] };
   const node = loadNode(submitted, resolve(path), createStopRecorders(stops));

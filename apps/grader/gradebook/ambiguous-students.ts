@@ -18,7 +18,7 @@ export function describeStudentAmbiguities(
 ): string[] {
   if (!student && isWorkFolder(name)) {
     return [
-      'It is named like a part of a project, so it may be no student. Each download must have a file or folder for each student.',
+      'This was treated as a student, but its name suggests that it is part of a project. Make sure that each download has a separate file or folder for each student.',
     ];
   }
   if (!student) return describeNamesakes(name, rows);
@@ -30,8 +30,8 @@ export function describeStudentAmbiguities(
   const names = list(overlapping.map((row) => row.name));
   return [
     student.platform === 'canvas'
-      ? `It has the same name in Canvas as ${names}, but another ID. If they are one group, delete the row that doesn't count from canvas.csv before you upload it.`
-      : `It shares a student with ${names}. Enter the points of the one that counts on your platform.`,
+      ? `This submission has the same name in Canvas as ${names}, but a different ID, so they may be from the same group. If they are, delete the row that shouldn't count from canvas.csv before you upload the file.`
+      : `A student on this submission is also on ${names}. Decide which submission counts, and enter its points on your course platform.`,
   ];
 }
 
@@ -60,7 +60,7 @@ function describeNamesakes(rowName: string, rows: readonly StoredRow[]): string[
 
   const names = list(namesakes.map((row) => row.name));
   return [
-    `It is named like the student of ${names}, but counts as another student. If it replaces that work, enter its points by hand, after any upload.`,
+    `The name of this submission matches the student who submitted ${names}, but it was treated as a different student's work. If it should replace that student's work, enter its points by hand after you upload any grades.`,
   ];
 }
 

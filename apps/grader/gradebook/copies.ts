@@ -30,7 +30,9 @@ export function describeSolutionCopies(
     // An exercise may import the solutions of earlier chapters. A chapter's name begins with two
     // digits, so names compare in the order of the book.
     const isAllowed = modulePath !== exercisePath && solution.chapter < chapter.name;
-    if (!isAllowed) notes.push(`${name} is a copy of the notebook's solution, ${solution.file}.`);
+    if (!isAllowed) {
+      notes.push(`The file ${name} is a copy of the notebook's solution, ${solution.file}.`);
+    }
   }
   return notes;
 }

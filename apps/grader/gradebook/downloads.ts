@@ -77,7 +77,7 @@ function refuseProjects(downloads: readonly Download[], earlierNames: readonly s
 
   const advice = describeRemedy(dirname(first.path), projects, downloads);
   throw new UsageError(
-    `${first.path} looks like one student's project, so --all would take its ${first.projectWork?.name} for a student. ${advice}`,
+    `The download ${first.path} looks like a single student's project, so \`--all\` would mistake the ${first.projectWork?.name} inside it for a student. ${advice}`,
   );
 }
 
@@ -95,12 +95,12 @@ function describeRemedy(
     (name) => name.startsWith('.') || projectPaths.has(resolve(parent, name)),
   );
   if (!hasOnlyProjects) {
-    return "Put it into a folder that has only submissions, each under its student's name, and name that folder instead. To grade it alone, leave out --all.";
+    return 'Move the project into a folder that contains only submissions, each named after its student, and pass that folder instead. To grade just this project, leave out `--all`.';
   }
 
   const paths = new Set(downloads.map(({ path }) => (dirname(path) === parent ? parent : path)));
   const args = [...paths].map(quoteForShell).join(' ');
-  return `Name the folder around it, and keep your other flags:\n  ${formatCommand('grade')} ${args} --all`;
+  return `Pass the parent folder instead, along with any other flags that you used:\n  ${formatCommand('grade')} ${args} --all`;
 }
 
 function refuseNested(paths: readonly string[]): void {
@@ -108,7 +108,7 @@ function refuseNested(paths: readonly string[]): void {
     const inner = paths.find((path) => resolve(path).startsWith(join(resolve(outer), sep)));
     if (inner !== undefined) {
       throw new UsageError(
-        `${inner} is inside ${outer}, where it would be graded as one student's work. Move it out of that folder.`,
+        `The download ${inner} is inside the download ${outer}, so it would be graded as a single student's work. Move it out of ${outer}.`,
       );
     }
   }

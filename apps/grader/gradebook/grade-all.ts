@@ -93,9 +93,9 @@ export async function gradeAll(
     formatGradebookTable(rows, leftOut, classNotes),
     isContinued || results.earlierRows.length > 0 ? formatCounts(plan) : '',
     results.finishedRows.length > 0 ? describeGradeChanges(changes) : '',
-    previousSummary ? `The previous summary is now ${previousSummary}.\n` : '',
+    previousSummary ? `The previous summary was renamed to ${previousSummary}.\n` : '',
     plan.removed.length > 0
-      ? 'To get back those who were removed, name their downloads, too, oldest first.\n'
+      ? 'To restore the students who were removed, run this command again with their downloads included. List the downloads oldest first.\n'
       : '',
     results.takeKeptFilesNotice(),
     uploadAdvice,
@@ -127,7 +127,10 @@ async function updateResults(plan: RegradingPlan, batch: GradingBatch): Promise<
   const setRow = ({ folder: _folder, ...metadata }: HashedUpload, row: StoredRow) =>
     rowByName.set(row.name, { ...row, ...metadata });
   for (const upload of toGrade) {
-    setRow(upload, buildUngradedRow(upload.name, seed, 'The grading is not finished.'));
+    setRow(
+      upload,
+      buildUngradedRow(upload.name, seed, 'Grading of this submission has not finished.'),
+    );
   }
 
   // A row is obsolete if its student was removed, or has new work under another name. It stays in
@@ -232,7 +235,7 @@ async function forEachWithProgress<Item>(
 }
 
 const missingWorkAdvice =
-  'If that is all, enter 0 on your platform. If you get the work, save it in a new folder, under the same name but for the ending, and name that folder as the last download.';
+  'If the student submitted nothing else, enter 0 on your course platform. If they send you their work, save it in a new folder under the same name as this submission (the file extension may differ). Then run this command again, with that folder added after the other downloads.';
 
 /** Grades one submission, writes its report files, and returns its row. */
 async function gradeUpload(
@@ -309,7 +312,8 @@ function buildRowForError(name: string, seed: number, error: unknown): Gradebook
   if (error instanceof NotRunError) return buildUngradedRow(name, seed, reason);
 
   const [editedFile] = listEditedRuleFiles();
-  const suspicion = editedFile === undefined ? '' : `Your edit of ${editedFile} may be the cause. `;
+  const suspicion =
+    editedFile === undefined ? '' : `Your changes to ${editedFile} may be the cause. `;
   return buildGraderFailureRow(name, seed, suspicion + reason);
 }
 
@@ -332,14 +336,14 @@ function buildGradebookEntries(rows: readonly StoredRow[]): GradebookEntry[] {
     const attempts = attemptsById.get(student?.id) ?? 1;
     if (attempts > 1) {
       notes.push(
-        `This student has ${attempts} submissions. Enter the points of the one that counts on your platform.`,
+        `This student has ${attempts} submissions. Decide which one counts, and enter its points on your course platform.`,
       );
     }
 
     const possibleIds = student?.possibleIds?.join(' or ');
     if (possibleIds) {
       notes.push(
-        `Its name is ambiguous: the ID in Canvas may be ${possibleIds}. Look up whose it is, and enter the points in Canvas.`,
+        `The file name is ambiguous: the student's Canvas ID could be ${possibleIds}. Look up who submitted the file, and enter the points in Canvas by hand.`,
       );
     }
 

@@ -66,8 +66,8 @@ function chooseDisplayName({ name, student }: StoredRow, allRows: readonly Store
 
 function buildRemoval(name: string, old: StoredRow, newRows: readonly StoredRow[]): GradeChange {
   const reason = newRows.some((row) => isSameStudent(old, row))
-    ? 'other work of theirs has replaced it'
-    : 'no download has anything of theirs';
+    ? 'another submission from this student replaced it'
+    : 'none of the downloads has work from this student';
   const line = `${name}: ${formatGrade(old)} → removed, because ${reason}`;
   return { kind: 'removed', isOtherGrade: true, line };
 }
@@ -119,7 +119,9 @@ function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): G
 
 function describeCause(old: StoredRow, row: StoredRow): string {
   // A row without this hash is from an earlier release, and the release is part of the settings.
-  if (old.contentHash === undefined) return 'because the settings changed, and perhaps the work';
+  if (old.contentHash === undefined) {
+    return 'because the settings changed (the work may have changed, too)';
+  }
 
   const haveSettingsChanged = old.gradingHash !== row.gradingHash;
   if (hasWorkChanged(old, row)) {
@@ -142,7 +144,7 @@ export function describeGradeChanges(changes: readonly GradeChange[]): string {
   const unchanged = formatLines(changes.filter(({ isOtherGrade }) => !isOtherGrade));
 
   const text = changed ? `Grades that changed:\n${changed}` : 'No grade changed.\n';
-  return unchanged ? `${text}Grades that stay the same:\n${unchanged}` : text;
+  return unchanged ? `${text}Grades that stayed the same:\n${unchanged}` : text;
 }
 
 const formatLines = (changes: readonly GradeChange[]) =>

@@ -121,7 +121,7 @@ async function replaceOlderHandIns(
     superseded.push(`${formatHandIn(handIn)}: replaced by ${formatHandIn(counting)}`);
     if (hasHigherAttachmentId(handIn.submissions, counting.submissions)) {
       warnings.push(
-        `${formatHandIn(counting)} counts, but ${formatHandIn(handIn)} has a higher attachment ID in Canvas. Are the downloads named oldest first?`,
+        `The grade is based on ${formatHandIn(counting)}, but ${formatHandIn(handIn)} seems to be newer: it has a higher attachment ID in Canvas. Check that you listed the downloads oldest first.`,
       );
     }
   }
@@ -192,7 +192,8 @@ async function chooseHandIn(
   const skipReasons = new Set<string>();
   const describeSkipped = (countingNames: readonly string[]) =>
     [...skipReasons].map(
-      (reason) => `${reason} It does not replace the work in ${list(countingNames)}.`,
+      (reason) =>
+        `${reason} That submission was skipped, and does not replace the work in ${list(countingNames)}.`,
     );
 
   for (const [position, { path, submissions }] of [...handIns.entries()].reverse()) {
@@ -200,7 +201,7 @@ async function chooseHandIn(
     for (const upload of submissions) {
       const reason = await explainMissingWork(upload, settings);
       if (reason === undefined) gradable.push(upload);
-      else skipReasons.add(handIns.length > 1 ? `In ${path}, ${reason}` : reason);
+      else skipReasons.add(handIns.length > 1 ? `In the download ${path}: ${reason}` : reason);
     }
     if (gradable.length === 0) continue;
 
@@ -226,7 +227,7 @@ function dropOutdatedAttempts(attempts: readonly StudentUpload[]) {
   const newest = attempts.filter((attempt) => !outdated.includes(attempt));
   if (outdated.length === 0) return { newest, warnings: [] };
 
-  const warning = `It is unclear which submission is meant. ${list(listOriginalNames(newest))} has the higher attachment ID in Canvas, so it was graded, and not ${list(listOriginalNames(outdated))}.`;
+  const warning = `It is unclear which of a student's submissions should count. The grader chose ${list(listOriginalNames(newest))} over ${list(listOriginalNames(outdated))}, because a higher attachment ID in Canvas indicates a later upload.`;
   return { newest, warnings: [warning] };
 }
 
@@ -285,7 +286,7 @@ export async function explainMissingWork(
         ({ file }) =>
           documentExtension.test(file.name) || unsupportedArchivePattern.test(file.name),
       );
-      return hasNoProgram ? `${title} holds no program.` : undefined;
+      return hasNoProgram ? `The submission ${title} does not contain a program.` : undefined;
     }
 
     await openSubmissionInFolder(title, folder, { ...asked, allowsUnsandboxed: false });
@@ -298,6 +299,6 @@ export async function explainMissingWork(
 
     return error instanceof NoWorkError
       ? error.message
-      : `${title} cannot be graded. ${error.message}`;
+      : `The submission ${title} cannot be graded. ${error.message}`;
   }
 }

@@ -50,7 +50,7 @@ const canvas: Platform = {
   feedbackPrefix:
     '<!-- This is your feedback. Rename this file to feedback.html, and open it in a browser. -->\n',
   describeUpload: (column) =>
-    `Canvas gives the points to the assignment "${column}", or asks if it has none of that name.`,
+    `Canvas will put the points in the assignment named "${column}". If there is no such assignment, Canvas will ask you what to do.`,
   whereToEnterPoints: 'in Canvas, under Grades',
   lacksStudentId: ({ id }) => id.startsWith('anon'),
 };
@@ -78,9 +78,9 @@ const moodle: Platform = {
   feedbackName: ({ name, id }) =>
     `${toNameSegment(name)}_${id}_assignsubmission_file_feedback.html`,
   feedbackPrefix: '',
-  whereToEnterPoints: 'in Moodle, in the assignment',
+  whereToEnterPoints: "on the assignment's page in Moodle",
   describeUpload: () =>
-    'Upload the worksheet first. Do not upload them for a group assignment: Moodle would take the number of a group for that of a student.',
+    'Upload the grading worksheet (the CSV file) first. Do not upload either file for a group assignment, because Moodle would mistake group IDs for student IDs.',
   // A name such as `Group A` or `Team 3` comes with a group's ID. But older versions of Moodle
   // write `Group A-Jane Doe`, with the student's ID, so a name with a hyphen passes.
   lacksStudentId: ({ name, id }) => id === '' || /^(group|team)(?!\p{L})[^-]*$/iu.test(name),
@@ -128,7 +128,7 @@ export async function preparePlatformExports(
     if (resultWithoutId) {
       const [, row] = resultWithoutId;
       adviceLines.push(
-        `There is no ${gradebook}: ${row.name} has no student's number, so the assignment is anonymous or for groups. Enter the points from summary.csv ${platform.whereToEnterPoints}.`,
+        `The submission ${row.name} has no student ID, which indicates an anonymous or group assignment, so ${gradebook} was not written. Enter the points from summary.csv by hand ${platform.whereToEnterPoints}.`,
       );
       continue;
     }
@@ -136,14 +136,16 @@ export async function preparePlatformExports(
     const exported = results.filter((result) => isExportable(result, results));
     if (exported.length === 0) {
       adviceLines.push(
-        `There is no ${gradebook}, because nobody could be put into it. See "Please check".`,
+        `The file ${gradebook} was not written, because none of the grades could be exported. See "Please check" above.`,
       );
       continue;
     }
 
     files.set(gradebook, platform.formatGradebook(exported, column));
     files.set(feedback, await zipFeedback(exported, platform, resultsPath));
-    adviceLines.push(`To upload: ${gradebook} and ${feedback}. ${platform.describeUpload(column)}`);
+    adviceLines.push(
+      `Files to upload: ${gradebook} and ${feedback}. ${platform.describeUpload(column)}`,
+    );
 
     const exportedRows = new Set(exported.map(([, row]) => row));
     const missingNames = entries
@@ -151,7 +153,7 @@ export async function preparePlatformExports(
       .map(([, row]) => row.name);
     if (missingNames.length > 0) {
       adviceLines.push(
-        `Not in these files: ${missingNames.join(', ')}. Enter their points by hand ${platform.whereToEnterPoints}.`,
+        `These submissions are not included in the files to upload: ${missingNames.join(', ')}. Enter their points by hand ${platform.whereToEnterPoints}.`,
       );
     }
   }

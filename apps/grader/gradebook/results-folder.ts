@@ -206,7 +206,7 @@ export class ResultsFolder {
   takeKeptFilesNotice(): string {
     const lines = this.#files.takeKeptLines();
     if (lines === '') return '';
-    return `\nYou may have edited these files, so they were kept. No edit is carried over to the new ones:\n${lines}`;
+    return `\nYou may have edited the following files, so they were kept under new names. Your edits were not copied to the new results:\n${lines}`;
   }
 
   #reportFilesOf(name: string, formats = this.#formats): string[] {
@@ -222,7 +222,9 @@ function readRows(file: string): StoredRow[] | undefined {
   if (!existsSync(file)) return undefined;
   const rows = readLenientJson(file);
   if (Array.isArray(rows) && rows.every(isRow)) return rows;
-  throw new UsageError(`${file} is damaged. Grade the class into a new folder.`);
+  throw new UsageError(
+    `The file ${file} is corrupted, so the earlier results cannot be read. Grade the class again, and use \`--out\` to choose a new results folder.`,
+  );
 }
 
 function isRow(value: unknown): value is StoredRow {

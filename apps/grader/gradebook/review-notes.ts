@@ -67,7 +67,7 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
   // has run if it passes a test, has a main (first shown) failure, or reaches an unwritten rule.
   const hasNodeRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
   if (attacks.length === 0 && hasNodeRun) {
-    return `It faces no attacks in ${chapter}, because the node that it exports shows none of the rules that they test. So its points don't compare with the others'. ${attacksHelp}`;
+    return `No attacks were run on this submission in ${chapter}, because its exported node doesn't expose any of the rules that the attacks test. Its score is therefore not comparable to other students' scores. ${attacksHelp}`;
   }
 
   // The node "loses" an attack if it fails that test.
@@ -76,7 +76,7 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
   if (lost.length === 0 || points < maxPoints) return undefined;
 
   const rules = list([...new Set(lost.map(({ rule }) => rule))]);
-  return `It has full marks in ${chapter}, but loses ${lost.length} of ${attacks.length} attacks, in ${rules}. ${attacksHelp}`;
+  return `This submission gets full credit in ${chapter}, even though it loses ${lost.length} of ${attacks.length} attacks (on ${rules}). ${attacksHelp}`;
 }
 
 async function findReasonForNoGrade(
@@ -85,7 +85,7 @@ async function findReasonForNoGrade(
   { originals, folder }: StudentUpload,
 ): Promise<string | undefined> {
   if (error !== undefined && originals.every(isOnlineTextEntry)) {
-    return 'It is a text entry or a link, not a file. Ask for the file, and download the submissions again.';
+    return 'This submission is a text entry or a link, not a file. Ask the student to submit the file, and then download the submissions again.';
   }
   if (error !== undefined) return error;
 
@@ -96,14 +96,14 @@ async function findReasonForNoGrade(
     for (const [modulePath, { problem }] of program.files) {
       if (problem === undefined) continue;
       const isMainFile = modulePath === program.place;
-      if (isMainFile || hasZeroPoints) return `${problem}. Hand it in again.`;
+      if (isMainFile || hasZeroPoints) return `${problem}. The work needs to be resubmitted.`;
     }
   }
   if (!hasZeroPoints) return undefined;
 
   // The real work may be in a part of the upload that could not be opened, such as an archive.
   const [openingProblem] = (await listSubmissionContents(folder)).problems;
-  return openingProblem && `${openingProblem} The rest would get 0 points.`;
+  return openingProblem && `${openingProblem} The rest of the submission would get 0 points.`;
 }
 
 /** Lists the notes on how the work was found, on copied solutions, and on unused files. */
@@ -125,7 +125,11 @@ export function listSubmissionReviewNotes(
 
   const notes = [...new Set([...intakeNotes, ...copyNotes])];
   const unusedFiles = listUnusedFiles(submission, upload);
-  if (unusedFiles.length > 0) notes.push(`The grade does not depend on ${list(unusedFiles)}.`);
+  if (unusedFiles.length > 0) {
+    notes.push(
+      `The submission also includes ${list(unusedFiles)}, which did not affect the grade.`,
+    );
+  }
   return notes;
 }
 

@@ -143,7 +143,7 @@ async function gradeVersions(
     const reusablePoints = reusableResults.find((result) => result.key === key)?.points;
     let outcome: Outcome;
     if (canBeOpened && openableCount > maxGradings) {
-      outcome = { whyNotTried: `At most ${maxGradings} other versions are graded.` };
+      outcome = { whyNotTried: `The grader tries at most ${maxGradings} other versions.` };
     } else if (reusablePoints !== undefined) {
       outcome = { points: reusablePoints };
     } else {
@@ -169,7 +169,7 @@ async function gradeVersion(
   { course, workers }: SetAsideContext,
 ): Promise<Outcome> {
   // The versions from listExecVersions can't be opened, and come without a reason.
-  if (!open) return { whyNotTried: whyNotTried ?? 'With --exec, only one version is graded.' };
+  if (!open) return { whyNotTried: whyNotTried ?? 'With `--exec`, only one version is graded.' };
 
   try {
     const options = { course, workers, seed, skipTypes: true, runs: undefined };
@@ -225,17 +225,22 @@ export function describeSetAsideWork(rows: readonly StoredRow[]): string[] {
   const concernsCanvas = rows.some(
     ({ student, setAside }) => student?.platform === 'canvas' && setAside?.length,
   );
-  const advice =
-    'To make other work count, copy its submission into a new folder, under the same name. There, move the file that you want over its other version, if it has one, and add any chapter or imported file that is missing. Then add that folder to this command, as the last download.';
+  const advice = [
+    "To make another version of a student's work count:",
+    '1. Copy the submission that contains that version into a new folder, keeping its name.',
+    '2. If the copy has two versions of the file, replace the unwanted version with the one that you want.',
+    '3. Add any missing chapters or imported files to the copy.',
+    '4. Run this command again, with the new folder added after the other downloads.',
+  ];
   const canvasAdvice =
-    " Either all of a student's files there must have LATE_ in their names, or none.";
-  return [...lines, concernsCanvas ? advice + canvasAdvice : advice];
+    "In the new folder, a student's file names must either all include LATE_ or all omit it.";
+  return [...lines, ...advice, ...(concernsCanvas ? [canvasAdvice] : [])];
 }
 
 function describeBetterVersions(row: GradebookRow): string[] {
   return listBetterVersions(row).map(({ part, label, points, countedPoints }) => {
     const counted = row.points === null ? 'has no grade' : `earns ${countedPoints}`;
-    return `${row.name}: Other work earns more in ${part}. What counts ${counted}, but ${label} earns ${points}.`;
+    return `${row.name}: Another version of this student's work earns more points in ${part}. The version that counts ${counted}, but ${label} earns ${points}.`;
   });
 }
 
@@ -249,7 +254,8 @@ function describeUntriedVersions({ name, setAside = [] }: GradebookRow): string[
     labelsByReason.set(whyNotTried, labels);
   }
   return [...labelsByReason].map(
-    ([reason, labels]) => `${name}: Other work was not tried: ${[...labels].join('; ')}. ${reason}`,
+    ([reason, labels]) =>
+      `${name}: The grader did not try these other versions of this student's work: ${[...labels].join('; ')}. ${reason}`,
   );
 }
 
@@ -266,6 +272,6 @@ function listBetterVersions({ setAside = [] }: GradebookRow): SetAsideResult[] {
 export function formatBetterWorkReminder(rows: readonly GradebookRow[]): string {
   const names = rows.filter((row) => listBetterVersions(row).length > 0).map(({ name }) => name);
   return names.length > 0
-    ? `Before you return the grades, see "Please check": other work earns more for ${list(names)}.\n`
+    ? `Before you return the grades, see "Please check" above: another version of the work would earn more points for ${list(names)}.\n`
     : '';
 }

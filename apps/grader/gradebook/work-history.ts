@@ -120,5 +120,5 @@ async function findReplacedFiles(
 export function describeReplacedWork(oldNames: readonly string[], current: StudentWork): string {
   const sharesName = current.originals.some((name) => oldNames.includes(name));
   const replacement = sharesName ? 'another version' : list(current.originals);
-  return `${list(oldNames)}: it was graded before, and then replaced by ${replacement}. To count it again, name all downloads with this one last, or leave out --continue if there is no other.`;
+  return `${list(oldNames)}: this work was graded earlier, and was then replaced by ${replacement}. To make it count again, pass all the downloads, with this download last. (If this is the only download, leave out \`--continue\` instead.)`;
 }

@@ -161,7 +161,7 @@ function chooseBest(
   const rivalFiles = filesOfCandidates(rivals);
   return {
     found: best.found,
-    note: `It is unclear which file is meant. ${formatFileList([best.found])} was graded, and not ${formatFileList(rivalFiles, 2)}.`,
+    note: `More than one file could be the exercise. The grader chose ${formatFileList([best.found])} over ${formatFileList(rivalFiles, 2)}.`,
     rivals: rivalFiles,
     tied: filesOfCandidates(rivals.filter((rival) => byPreference(best, rival) === 0)),
     hasOnlyBackups: rivals.every((rival) => isBackup(rival) || isCopy(rival)),

@@ -107,7 +107,7 @@ export async function chooseFullRaftFile(
 
   return {
     found: best.found,
-    note: `Several programs are begun. ${formatFileList([best.found])} was taken, and not ${formatFileList(rivals)}. If another is meant, grade that file by itself.`,
+    note: `More than one file could be the program to grade. The grader chose ${formatFileList([best.found])} over ${formatFileList(rivals)}. To use a different file, grade that file by itself.`,
     rivals,
     tied: filesOfCandidates(different.filter((each) => byPreference(best, each) === 0)),
   };

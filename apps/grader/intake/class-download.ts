@@ -68,7 +68,7 @@ export async function openClassDownload(
   const { handedIn, leftOut } = await splitIntoUploads(items, resultsFolder, classmates);
   if (handedIn.length === 0) {
     close();
-    throw new UsageError(`${path} holds no submissions.`);
+    throw new UsageError(`No submissions were found in ${path}.`);
   }
 
   const allNames = [...new Set([...items.map(({ name }) => name), ...classmates])];
@@ -94,12 +94,12 @@ async function openFolderOrZip(path: string) {
 
   if (!item || !isSupportedArchive(item)) {
     throw new UsageError(
-      `--all expects a folder or a zip file of submissions; ${path} is neither.`,
+      `\`--all\` expects a folder or a zip file of submissions, but ${path} is neither.`,
     );
   }
   if (isTar(item)) {
     throw new UsageError(
-      `--all expects a folder or a zip file. Unpack ${path}, and name the folder.`,
+      `\`--all\` expects a folder or a zip file, but ${path} is a tar archive. Extract it, and pass the extracted folder instead.`,
     );
   }
 
@@ -187,11 +187,11 @@ function findReasonToLeaveOut(
   item: IntakeItem,
   resultsFolder: string | undefined,
 ): string | undefined {
-  if (item.name === gradescopeMetadataFile) return 'it only says who the students are';
-  if (isFolderAt(item, resultsFolder)) return 'it is the folder for the results';
+  if (item.name === gradescopeMetadataFile) return 'it only lists the students';
+  if (isFolderAt(item, resultsFolder)) return 'it is the results folder';
   if (item.name.startsWith('.')) return 'its name begins with a dot';
   if (item.kind === 'file' && /\.(md|csv|xlsx?|json|ya?ml)$/i.test(item.name)) {
-    return 'it is no source file, and its name names no student';
+    return 'it is not a source file, and its name does not identify a student';
   }
   return undefined;
 }

@@ -72,7 +72,9 @@ class SubmissionWalker {
       throw limitError(`it has more than ${submissionLimits.files.toLocaleString('en')} files`);
     }
     if (location.path.length > submissionLimits.folderDepth) {
-      throw limitError(`folders are nested more than ${submissionLimits.folderDepth} deep`);
+      throw limitError(
+        `its folders are nested more than ${submissionLimits.folderDepth} levels deep`,
+      );
     }
 
     if (item.kind === 'link') {
@@ -116,7 +118,7 @@ class SubmissionWalker {
 
     if (unsupportedArchivePattern.test(file.name)) {
       this.problems.push(
-        `${path.join('/')} cannot be opened: an archive must be zip or tar.gz. Pack its files as zip, under the same name with .zip, and put that in its place.`,
+        `The archive ${path.join('/')} cannot be opened, because its format is not supported (zip and tar.gz are). Replace it with a zip file that has the same contents and the same name, but the extension .zip.`,
       );
     }
     if (archiveDepth > 0) this.used.unpackedBytes += file.bytes;
@@ -131,12 +133,12 @@ class SubmissionWalker {
   /** If the archive can't be opened, this records the problem, and returns undefined. */
   private async openArchive(archive: IntakeFile, depth: number): Promise<IntakeFolder | undefined> {
     if (depth === submissionLimits.zipDepth) {
-      throw limitError(`zip files are nested more than ${depth} deep`);
+      throw limitError(`its zip files are nested more than ${depth} levels deep`);
     }
     this.used.zipBytes += archive.bytes;
     if (this.used.zipBytes > submissionLimits.zipBytes) {
       throw limitError(
-        `its zip files have more than ${formatMegabytes(submissionLimits.zipBytes)}`,
+        `its zip files total more than ${formatMegabytes(submissionLimits.zipBytes)}`,
       );
     }
 
@@ -150,7 +152,7 @@ class SubmissionWalker {
       return (await unzip(archive.name, bytes, submissionLimits.files)).folder;
     } catch (error) {
       if (!(error instanceof SubmissionRefusedError)) throw error;
-      this.problems.push(`${error.message} Hand it in again, as a new zip file.`);
+      this.problems.push(`${error.message} Resubmit the work as a new zip file.`);
       return undefined;
     }
   }
@@ -166,6 +168,7 @@ function holdsTar(archive: IntakeFile, bytes: Buffer): boolean {
   return !isZip && (isGzip || isPlainTar || isTar(archive));
 }
 
-const limitError = (reason: string) => new SubmissionRefusedError(`It is past a limit: ${reason}.`);
+const limitError = (reason: string) =>
+  new SubmissionRefusedError(`The submission exceeds a limit: ${reason}.`);
 
 const formatMegabytes = (bytes: number) => `${bytes / 1_000_000} MB`;

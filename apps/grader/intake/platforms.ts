@@ -110,7 +110,9 @@ async function readGradescopeStudents(
 ): Promise<ReadonlyMap<string, Student>> {
   const file = items.find(({ name }) => name === gradescopeMetadataFile);
   if (file?.kind !== 'file') return new Map();
-  if (file.bytes > 200_000_000) throw new UsageError(`${file.name} has more than 200 MB.`);
+  if (file.bytes > 200_000_000) {
+    throw new UsageError(`The file ${file.name} exceeds the size limit of 200 MB.`);
+  }
   const { parseDocument } = await import('yaml');
 
   // We parse only the folders' names and their submitters. The rest is the output of earlier

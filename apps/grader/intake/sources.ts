@@ -52,12 +52,16 @@ export async function readSubmittedFile(file: IntakeFile, name: string): Promise
 
     // RTF, PDF, and zip files (such as .docx) begin like this.
     if (/^(\{\\rtf|%PDF|PK\p{Cc})/u.test(text)) {
-      return unusable(`${file.name} is a document or an archive; save the code as plain text`);
+      return unusable(
+        `${file.name} is a document or an archive, not a source file; save the code as plain text`,
+      );
     }
 
     const code = stripMarkdownFence(text);
     return code === undefined
-      ? unusable(`${file.name} has several blocks of Markdown; save only the code`)
+      ? unusable(
+          `${file.name} contains several Markdown code blocks; save only the code in the file`,
+        )
       : { name, text: code };
   } catch (error) {
     if (error instanceof SubmissionRefusedError) return unusable(error.message.replace(/\.$/, ''));

@@ -95,14 +95,14 @@ async function scan(
       used.bytes += chunk.length;
       if (used.bytes > limits.unpackedBytes) {
         throw new SubmissionRefusedError(
-          `${name} unpacks to more than ${limits.unpackedBytes / 1_000_000} MB.`,
+          `The archive ${name} exceeds the limit of ${limits.unpackedBytes / 1_000_000} MB when unpacked.`,
         );
       }
 
       parser.write(chunk);
       if (used.files > limits.files) {
         throw new SubmissionRefusedError(
-          `${name} has more than ${limits.files.toLocaleString('en')} files.`,
+          `The archive ${name} exceeds the limit of ${limits.files.toLocaleString('en')} files.`,
         );
       }
       if (errors.length > 0) break;
@@ -116,7 +116,7 @@ async function scan(
 
   const [error] = errors;
   if (error instanceof Error) {
-    throw new SubmissionRefusedError(`${name} cannot be unpacked: ${error.message}.`);
+    throw new SubmissionRefusedError(`The archive ${name} cannot be unpacked: ${error.message}.`);
   }
 }
 

@@ -71,7 +71,7 @@ async function loadAndJudge(
         ? (error.location ?? locateForbiddenGlobal(error.refused, job))
         : undefined;
     const problem = buildLoadProblem(error, location, job);
-    const results = failAllTests(assignment, `it cannot be loaded: ${error.message}`, {
+    const results = failAllTests(assignment, `the code cannot be loaded: ${error.message}`, {
       ...location,
       problem,
       failsToLoad: true,
@@ -88,7 +88,7 @@ function describeLoadFailure({ submitted }: GradingJob, reason: string): string 
   const maxLength = 200;
   // Add a period, unless the line already ends a sentence.
   const sentence = sanitizeLine(reason, maxLength).replace(/(?<![.?!…])$/, '.');
-  return `${file ?? 'It'} cannot be loaded: ${sentence}`;
+  return `${file ?? 'The submission'} cannot be loaded: ${sentence}`;
 }
 
 /** If the file seems to belong to another chapter, says so in the failures. The points stay. */
@@ -107,7 +107,7 @@ function withWrongChapterNote(
     return withReviewNote(results, says);
   }
 
-  const details = `This chapter's exercise is ${exerciseFile(assignment)}. If your file is meant to solve it, rename its node to see what fails.`;
+  const details = `This chapter's exercise is ${exerciseFile(assignment)}. If your file really is meant for this chapter, rename the node that it exports to see which tests fail.`;
   const problem = { says, facts: [details], code: [] };
   return results.map((result) => ({ ...result, verdict: says, doubt: says, details, problem }));
 }

@@ -210,7 +210,7 @@ export class Workers {
     const limitTimer = setInterval(() => {
       const cpuMs = readCpuMs();
       if (cpuMs > this.maxCpuMs || watchdog.isStuck(cpuMs)) {
-        const stopped = `it takes too long: more than ${this.maxCpuMs / 1000} s of CPU time`;
+        const stopped = `grading timed out after ${this.maxCpuMs / 1000} s of CPU time`;
         finish({ stopped, wasTooSlow: true }, { keepsThread: false });
       }
     }, limitPollMs);
@@ -226,7 +226,7 @@ export class Workers {
     const onError = ({ message, code }: NodeJS.ErrnoException) => {
       const result =
         code === 'ERR_WORKER_OUT_OF_MEMORY'
-          ? { stopped: `it needs too much memory: more than ${maxHeapMegabytes} MB in the grader` }
+          ? { stopped: `grading ran out of memory: it needed more than ${maxHeapMegabytes} MB` }
           : { failed: message };
       finish(result, { keepsThread: false });
     };

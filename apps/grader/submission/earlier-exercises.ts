@@ -53,7 +53,9 @@ export async function buildOnEarlierExercises(
   const program = exercise?.submitted;
   // A program with a `command` is in another language.
   if (!program || 'command' in program) {
-    throw new UsageError(submission.problem ?? '--own needs an exercise in TypeScript.');
+    throw new UsageError(
+      submission.problem ?? '`--own` requires an exercise that is written in TypeScript.',
+    );
   }
 
   // A node that is written from scratch builds on nobody's chapters.

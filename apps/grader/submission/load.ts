@@ -42,7 +42,7 @@ export async function requireSubmittedNode(
   submitted: SubmittedProgram | ExternalProgram | undefined,
   name: string,
 ): Promise<JsonNode> {
-  if (!submitted) throw new UsageError(`${name} cannot be loaded: it has no exercise`);
+  if (!submitted) throw new UsageError(`${name} cannot be loaded: it does not contain an exercise`);
 
   try {
     return await loadSubmittedNode(submitted);
@@ -104,12 +104,12 @@ function compileProgram(program: ExternalProgram): void {
     killSignal: 'SIGKILL',
   });
   if (error && 'code' in error && error.code === 'ETIMEDOUT') {
-    throw new LimitError(`building it took more than ${maxBuildSeconds} s`, { wasTooSlow: true });
+    throw new LimitError(`the build timed out after ${maxBuildSeconds} s`, { wasTooSlow: true });
   }
   if (status === 0) return;
 
   if (stderr.trim() === '') {
-    const reason = 'its build command failed, and wrote nothing to standard error';
+    const reason = 'the build command failed without writing anything to standard error';
     throw new BuildError(reason, undefined);
   }
 

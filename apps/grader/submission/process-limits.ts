@@ -99,7 +99,9 @@ export async function confineProgram(found: LocatedFile, name: string): Promise<
   const [tool, goCache = '', goRoot = ''] = isGo ? findGoToolchain() : [findPythonCommand()];
   if (tool === undefined) {
     const missingTool = isGo ? 'go' : pythonCommandNames()[0];
-    throw new NotRunError(`${name} needs ${missingTool}. Install that, and grade again.`);
+    throw new NotRunError(
+      `The program ${name} needs \`${missingTool}\`, which was not found on this computer. Install \`${missingTool}\`, and then grade again.`,
+    );
   }
 
   const companions = isGo ? await findGoCompanions(found) : [];
@@ -282,7 +284,7 @@ async function readSources(
     totalBytes += file.bytes;
     if (totalBytes > maxSourceBytes) {
       throw new SubmissionRefusedError(
-        `It is past a limit: its sources have more than ${maxSourceBytes} bytes.`,
+        `The submission exceeds a limit: its source files total more than ${maxSourceBytes} bytes.`,
       );
     }
 

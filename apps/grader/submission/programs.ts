@@ -42,11 +42,13 @@ export function parseProgramCommands(
   scope: GradingScope,
 ): ProgramCommands | undefined {
   if (exec === undefined) {
-    if (build !== undefined) throw new UsageError('--build can only be used with --exec.');
+    if (build !== undefined) throw new UsageError('`--build` can only be used with `--exec`.');
     return undefined;
   }
   if (scope.chapters.length === 0) {
-    throw new UsageError('Say which chapter it is with --chapter N, or use --features.');
+    throw new UsageError(
+      'The grader needs to know what to test the program against. Add `--chapter N` or `--features`.',
+    );
   }
   requireInstalled(exec);
   if (build !== undefined) requireInstalled(build);
@@ -67,7 +69,7 @@ function requireInstalled(command: string): void {
   const name = /^[\w+-][\w.+-]*(?= |$)/.exec(command.trim())?.[0];
   if (name !== undefined && !isCommandInstalled(name)) {
     throw new UsageError(
-      `There is no program ${name} on this computer, so '${command}' cannot run.`,
+      `The program \`${name}\` was not found on this computer, so the command \`${command}\` cannot run.`,
     );
   }
 }
@@ -130,14 +132,14 @@ async function listFilesToUnpack(folder: IntakeFolder): Promise<LocatedFile[]> {
   const { files, problems } = await listSubmissionContents(folder);
   if (files.length === 0) {
     throw problems[0] === undefined
-      ? new NoWorkError('It is empty.')
+      ? new NoWorkError('The submission is empty.')
       : new SubmissionRefusedError(problems[0]);
   }
 
   const totalBytes = files.reduce((sum, { file }) => sum + file.bytes, 0);
   if (totalBytes > submissionLimits.unpackedBytes) {
     throw new SubmissionRefusedError(
-      `It has more than ${submissionLimits.unpackedBytes / 1_000_000} MB.`,
+      `The submission exceeds the size limit of ${submissionLimits.unpackedBytes / 1_000_000} MB.`,
     );
   }
 
@@ -162,7 +164,9 @@ async function unpackFiles(files: readonly LocatedFile[], scratch: string): Prom
     } catch (error) {
       const isBadName = /EEXIST|EISDIR|ENOTDIR|ENAMETOOLONG|null bytes/.test(String(error));
       if (!isBadName) throw error;
-      throw new SubmissionRefusedError(`${file.name} cannot be unpacked under that name.`);
+      throw new SubmissionRefusedError(
+        `The file ${file.name} cannot be unpacked, because its path is invalid, is too long, or conflicts with another path.`,
+      );
     }
   }
 }

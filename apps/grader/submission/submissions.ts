@@ -121,7 +121,7 @@ export const emptySubmission = (
 export async function openSubmissionAtPath(path: string, scope: GradingScope): Promise<Submission> {
   const title = formatSubmissionPath(path);
   if (!existsSync(path)) {
-    const message = `There is no file or folder ${title}.`;
+    const message = `The file or folder ${title} does not exist.`;
     // On a course platform, a source file that is missing from its folder is the student's mistake.
     const isMissingSource = languageOf(basename(path)) !== undefined && existsSync(dirname(path));
     throw isMissingSource ? new SubmissionRefusedError(message) : new UsageError(message);
@@ -136,7 +136,7 @@ export async function openSubmissionAtPath(path: string, scope: GradingScope): P
     return openSourceFile(title, path, item, scope);
   }
   throw new SubmissionRefusedError(
-    `${title} is neither TypeScript, nor JavaScript, nor a zip file. For a program in another language, grade its folder, and start it with --exec.`,
+    `The file ${title} is not a TypeScript, JavaScript, or zip file. To grade a program in another language, pass its folder, and use \`--exec\` to give the command that starts it.`,
   );
 }
 
@@ -178,7 +178,7 @@ async function openSourceFile(
   }
   if (isPythonOrGo) {
     throw new SubmissionRefusedError(
-      `${title} is ${language}. If it is the capstone, add --chapter capstone. For a chapter, start it with --exec.`,
+      `The file ${title} is written in ${language}, so it can't be graded as an exercise file. To grade it as the capstone, add \`--chapter capstone\`. To grade it for a chapter, pass its folder, and use \`--exec\` to give the command that starts it.`,
     );
   }
 
@@ -186,7 +186,7 @@ async function openSourceFile(
   const assignment: Assignment | undefined = scope.chapters[0] ?? namedChapter;
   if (!assignment || scope.chapters.length > 1) {
     throw new UsageError(
-      `${title} is one exercise; say of which chapter it is with --chapter N, or use --features. If it is the capstone, add --chapter capstone.`,
+      `The grader can't tell which chapter the file ${title} is for. Specify one chapter with \`--chapter N\`, or use \`--features\`. For the capstone, use \`--chapter capstone\`.`,
     );
   }
 
@@ -355,7 +355,7 @@ async function buildFullRaftSubmission(
 
   const name = sanitizeLine(formatPath(found.path));
   if (!allowsUnsandboxed) {
-    const advice = `${name} is ${languageOf(found.file.name)}, which has no sandbox, so it was not run. To run it with the rights of the user who grades, add --allow-unsandboxed.`;
+    const advice = `The program ${name} was not run, because the grader has no sandbox for ${languageOf(found.file.name)}. To run it anyway, with the permissions of the user who runs the grader, add \`--allow-unsandboxed\`.`;
     throw new NotRunError([advice, ...intakeNotes].join(' '));
   }
 
@@ -374,9 +374,9 @@ function describeMissingCapstone(title: string, { files, problems }: SubmissionC
   const blankRafts = files.filter(isRaftSource);
   const instead =
     blankRafts.length > 0
-      ? `nothing is written in ${formatFirstPaths(blankRafts)}`
+      ? `no code has been added to ${formatFirstPaths(blankRafts)}`
       : describeFiles(files);
-  const message = `${sanitizeLine(title)} holds no capstone; expected a raft.ts, raft.py, or raft.go that is begun, but ${instead}.`;
+  const message = `No capstone was found in ${sanitizeLine(title)}. Expected a raft.ts, raft.py, or raft.go with work in it, but ${instead}.`;
   return [...problems.slice(0, maxListed).map((each) => sanitizeLine(each, 1000)), message].join(
     ' ',
   );
@@ -392,18 +392,21 @@ function describeMissingExercise(
 
   const name = assignments[0]?.name ?? 'NN-topic';
   const plainName = assignments.length === 1 ? 'exercise.ts, ' : '';
-  const message = `${sanitizeLine(title)} holds no exercise; expected ${plainName}${name}/exercise.ts or ${name}.ts, ${describeFiles(files)}.`;
+  const comma = plainName ? ',' : '';
+  const message = `No exercise was found in ${sanitizeLine(title)}. Expected ${plainName}${name}/exercise.ts${comma} or ${name}.ts, but ${describeFiles(files)}.`;
 
-  if (files.some(isRaftSource)) return `${message} If it is the capstone, add --chapter capstone.`;
+  if (files.some(isRaftSource)) {
+    return `${message} To grade this submission as the capstone, add \`--chapter capstone\`.`;
+  }
   if (assignments.length > 1 && files.some(({ file }) => isScriptFileName(file.name))) {
-    return `${message} If only one chapter counts, name it with --chapter.`;
+    return `${message} To grade just one chapter, specify it with \`--chapter\`.`;
   }
   return message;
 }
 
 function describeFiles(files: readonly LocatedFile[]): string {
   const paths = formatFirstPaths(files);
-  return paths === '' ? 'it is empty' : `found ${paths}`;
+  return paths === '' ? 'found no files' : `found ${paths}`;
 }
 
 function formatFirstPaths(files: readonly LocatedFile[]): string {

@@ -50,7 +50,7 @@ export async function openTestedSubmission(
 
   function refuse(contents: string, choices: readonly LocatedFile['path'][]): never {
     const commands = choices.map((each) => commandFor(join(path, ...relativeToTarget(each))));
-    const heading = `${sanitizeLine(title)} holds ${contents}, but a suite tests only one. To test each:`;
+    const heading = `${sanitizeLine(title)} contains ${contents}, but a suite can test only one at a time. Test each one separately:`;
     // Students chose these names, so they may have control characters.
     const lines = [heading, ...commands].map((line) => line.replace(/\p{Cc}/gu, '?'));
     throw new UsageError(lines.join('\n  '));
@@ -65,7 +65,9 @@ export async function openTestedSubmission(
 
     // `tied` are the files that rank exactly as well as the chosen file, `found`.
     const tiedPaths = [found, ...tied].map((each) => each.path);
-    if (tied.length > 0) refuse(`${tiedPaths.length} files that could be meant`, tiedPaths);
+    if (tied.length > 0) {
+      refuse(`${tiedPaths.length} files that could be the submission`, tiedPaths);
+    }
 
     title = join(title, ...relativeToTarget(found.path));
     chosenPath = join(path, ...relativeToTarget(found.path));

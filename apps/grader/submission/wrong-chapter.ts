@@ -46,5 +46,7 @@ export function describeOtherChapter(
   { name, text }: NamedSourceFile,
 ): string | undefined {
   const other = findOtherChapter(graded, text);
-  return other && `${name} belongs to ${formatChapter(other)}, not to ${formatChapter(graded)}.`;
+  return (
+    other && `The file ${name} belongs to ${formatChapter(other)}, not to ${formatChapter(graded)}.`
+  );
 }

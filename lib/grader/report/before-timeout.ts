@@ -28,7 +28,9 @@ export function addFindingsBeforeTimeout(
   const findings = listFindingsWorstFirst(assignment, verdict);
   const location = crash?.locations?.[0];
   const where = location ? ` at ${location.file}:${location.line}` : '';
-  const crashFacts = crash ? [`Before the time was up, it crashed${where}: ${crash.says}`] : [];
+  const crashFacts = crash
+    ? [`Before it timed out, the program crashed${where}: ${crash.says}`]
+    : [];
 
   return results.map((result) => {
     const finding = findings.find(({ id }) => id === result.id);
@@ -66,7 +68,7 @@ function listFindingsWorstFirst(
     // The program has stopped answering, so the run can't be shrunk or diagnosed.
     const diagnostic = buildDiagnostic(assignment, { undiagnosed: failure });
     const { verdict, details } = renderFullText(diagnostic);
-    const says = `Before the time was up, this test had already failed: ${verdict}`;
+    const says = `This test had already failed before the program timed out: ${verdict}`;
     findings.push({ id: `${assignment.name}/${test.name}`, says, details });
   }
   return findings;

@@ -37,13 +37,16 @@ export function validatePointsManifest(value: unknown, file: string): PointsMani
   };
 
   const chapters = new Map<string, ReadonlyMap<string, number>>();
-  for (const [chapter, tests] of entriesOf(value, 'an object with chapters')) {
+  for (const [chapter, tests] of entriesOf(value, 'an object whose keys are chapter names')) {
     const points = new Map<string, number>();
-    for (const [test, worth] of entriesOf(tests, `an object with the tests of ${chapter}`)) {
+    for (const [test, worth] of entriesOf(
+      tests,
+      `"${chapter}" to be an object that maps test names to points`,
+    )) {
       if (typeof worth !== 'number' || worth < 0) {
         const found = JSON.stringify(worth);
         throw new UsageError(
-          `${file}: expected a number of points for ${chapter}/${test}, not ${found}`,
+          `${file}: expected a number of points for ${chapter}/${test}, but got ${found}`,
         );
       }
       points.set(test, worth);
@@ -83,7 +86,7 @@ export function assignPoints(
     ...results.map(({ id }) => id).filter((id) => !listedIds.has(id)),
   ];
   if (unlisted.length > 0) {
-    throw new Error(`${manifest.file}: expected it to list ${unlisted.join(', ')}`);
+    throw new Error(`The file ${manifest.file} has no entry for ${unlisted.join(', ')}`);
   }
   return scored;
 }

@@ -14,7 +14,7 @@ import { isPassed } from './report.ts';
  */
 export function describePartialCredit(attacks: readonly AttackResult[]): string {
   const survived = countSurvived(attacks);
-  return `The node survives ${survived} of ${attacks.length} attacks. The safety test counts as one more; until it passes, every other built-in test earns ${survived}/${attacks.length + 1} of its points, pass or fail.`;
+  return `The node survives ${survived} of ${attacks.length} attacks. For partial credit, the safety test counts as one more attack. Until the safety test passes, every other built-in test earns ${survived}/${attacks.length + 1} of its points, whether it passes or fails.`;
 }
 
 const isSafetyResult = ({ attacks }: TestResult) => Boolean(attacks);

@@ -126,7 +126,7 @@ export interface Report {
 export const isPassed = ({ status }: Pick<TestResult, 'status'>): boolean => status === 'passed';
 
 export const timeLimitNote =
-  'The clock decided this result: the node was stopped at a limit of time, even when it was graded alone. Another machine may give other points.';
+  'The node timed out, even when nothing else was being graded. This result depends on the speed of the machine, so the score may be different on another machine.';
 
 /** Returns `timeLimitNote` if a test timed out, for formats that don't show a chapter's notes. */
 export const listTimeLimitNotes = (tests: readonly TestResult[]): string[] =>
@@ -233,7 +233,8 @@ export function redactHiddenTests(report: Report): Report {
     const { chapter, status, points, maxPoints } = test;
     const id = `${chapter}/hidden-${hiddenCount}`;
     const name = `Hidden test ${hiddenCount}`;
-    const verdict = status === 'failed' ? 'The course does not show why.' : test.verdict;
+    const verdict =
+      status === 'failed' ? 'The course hides the details of this failure.' : test.verdict;
     return { id, name, chapter, status, points, maxPoints, verdict, details: '', milliseconds: 0 };
   });
   return { ...report, tests };

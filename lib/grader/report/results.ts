@@ -133,7 +133,7 @@ function failForBrokenContract(
   breach: string,
   { causeOfContract: cause, source }: ResultContext,
 ): UnscoredResult[] {
-  const says = `it does not keep the contract: ${breach}`;
+  const says = `the node violates the contract: ${breach}`;
   if (!cause) return failAllTests(assignment, says);
 
   const diagnostic = buildDiagnostic(assignment, { breach: says, cause }, source);
@@ -157,10 +157,10 @@ function describeCoverage({ rubric, untested }: Assignment, { covered }: Verdict
     const count = covered.get(kind) ?? 0;
     return count === kind.runs
       ? `every small case of ${kind.covers}`
-      : `the ${count} of ${kind.runs} small runs of ${kind.covers} that it could be steered through`;
+      : `the ${count} of ${kind.runs} small runs of ${kind.covers} that the grader could steer the node through`;
   });
   if (kinds.length === 0) return '';
-  const coverage = `The runs include ${kinds.join(', and ')}. That is no proof.`;
+  const coverage = `The runs include ${kinds.join(', and ')}. Passing them does not prove that the node is safe.`;
   return untested === undefined ? coverage : `${coverage} ${untested}`;
 }
 
@@ -180,10 +180,10 @@ function formatAsTapeCode({ rubric: { checks } }: Assignment, test: GradedTest):
     .join('\n');
 }
 
-const notChargedTwice = `The node also departs from the paper, as follows. That costs no extra points in "${paperTest.title}", because the same mistake may be why it misses a goal.`;
+const notChargedTwice = `The node also departs from the paper in the following ways. These cost no additional points in "${paperTest.title}", because the same mistake may be the reason that the node misses a goal.`;
 
 const describeUncountedDepartures = ({ title }: GradedTest) =>
-  `This test doesn't count the departures listed under "${title}", so that no mistake costs twice. They still need a repair.`;
+  `This test doesn't count the departures listed under "${title}", so that no mistake is penalized twice. They still need to be fixed.`;
 
 function reportFailure(
   assignment: Assignment,
@@ -225,7 +225,7 @@ export const markWaitingForTodo = (
 ): UnscoredResult => ({
   ...safety,
   status: 'failed',
-  verdict: `Still to be written: ${unwritten.join(', ')}. Until then, our rules stand in.`,
+  verdict: `Not written yet: ${unwritten.join(', ')}. For now, our rules fill in for the missing ones.`,
   details: '',
   waitsForTodo: true,
 });
@@ -241,7 +241,7 @@ export function markResultsUnfinished(
   ruleCount: number,
 ): UnscoredResult[] {
   const share = 1 - unwritten.length / ruleCount;
-  const shareNote = `With ${ruleCount - unwritten.length} of ${ruleCount} rules written, a test that passes earns that share of its points.`;
+  const shareNote = `You have written ${ruleCount - unwritten.length} of ${ruleCount} rules, so a passing test earns only that fraction of its points.`;
   return results.map((result) => {
     if (result.status !== 'passed' || result.share !== undefined) return result;
     return result.id.endsWith(`/${safetyTest.name}`)

@@ -68,7 +68,10 @@ export function formatTextReport(
       sections.push(formatFailureLines(test, { isTerminal: color }));
     }
     if (error !== undefined) {
-      sections.push([applyStyle('bad', 'It could not run:'), ...quoteBehindBar(error)]);
+      sections.push([
+        applyStyle('bad', 'The submission could not be run:'),
+        ...quoteBehindBar(error),
+      ]);
     }
   }
 

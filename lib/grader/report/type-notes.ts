@@ -12,6 +12,6 @@ export function formatTypeNotes(mistakes: readonly TypeMistake[], maxShown: numb
   });
 
   const omittedCount = mistakes.length - maxShown;
-  if (omittedCount > 0) notes.push(`Further type errors: ${omittedCount}.`);
+  if (omittedCount > 0) notes.push(`Additional type errors not shown: ${omittedCount}.`);
   return notes;
 }

@@ -55,13 +55,16 @@ function describeWrongResult({ function: name, meaning, bySize }: ExactResults, 
   // Arithmetic on the state gives NaN, so the function probably expects a number, such as a size.
   const aboutParameter =
     first.outcome === 'returns NaN'
-      ? " Later chapters pass it the node's state, and not a number."
+      ? " Later chapters pass this function the node's state, not a number."
       : '';
   return {
     says: says + aboutParameter,
-    facts: otherSizes.length > 0 ? [`It is also wrong for ${list(otherSizes)} nodes.`] : [],
+    facts:
+      otherSizes.length > 0
+        ? [`The result is also wrong for clusters of ${list(otherSizes)} nodes.`]
+        : [],
     background: [
-      `Later chapters call it with the node's state, as ${name}(me), and need the exact number.`,
+      `Later chapters call ${name}(me) with the node's state, and they need the exact number.`,
     ],
   };
 }

@@ -48,16 +48,17 @@ export function scoreVerdict(
   ]);
 }
 
-const floodingReason = `It was not checked to the end, because the nodes send more and more messages in ${maxFloods} runs.`;
+const floodingReason = `Checking stopped early, because the nodes kept sending more and more messages in ${maxFloods} runs.`;
 
-const noGoalReachedReason = 'It reaches no goal, and a node that does nothing breaks nothing.';
+const noGoalReachedReason =
+  'The node reaches none of the goals. It must reach at least one to pass this test, because even a node that does nothing would pass the checks.';
 
 /**
  * A verdict has `noProgress` if the node stops working in random runs, and that `isTotal` if it
  * does next to nothing there. Such a node may have memorized the fixed runs, so they don't count.
  */
 const describeTotalStandstill = ({ says }: LivenessFailure) =>
-  `The runs that are the same for everybody count only if it also works in others. ${says}`;
+  `The fixed runs count only if the node also works in random runs. ${says}`;
 
 export function findGoalFailureReason(goal: Trial, { missed, noProgress }: Verdict): TestOutcome {
   const failure = missed.get(goal);
@@ -91,7 +92,9 @@ export function findSafetyFailureReason(
 ): TestOutcome {
   if (unsafe) return unsafe;
   if (keepsFlooding) return floodingReason;
-  if (exhausted !== undefined) return `Its safety is unknown, because ${exhausted}.`;
+  if (exhausted !== undefined) {
+    return `The node's safety could not be determined, because ${exhausted}.`;
+  }
 
   // A node that does nothing is safe, so these points also require progress. `rubric.idea` has the
   // goals that measure the chapter's new idea.
@@ -99,9 +102,11 @@ export function findSafetyFailureReason(
   const missedGoal = rubric.idea.find(
     (goal) => missed.has(goal) && !waivedGoals.includes(goal.name),
   );
-  if (missedGoal) return `These points have to be earned with the goal "${missedGoal.title}".`;
+  if (missedGoal) {
+    return `To earn these points, the node must also reach the goal "${missedGoal.title}".`;
+  }
   if (noProgress) {
-    return `These points have to be earned by a node that keeps working. ${noProgress.says}`;
+    return `To earn these points, the node must keep making progress. ${noProgress.says}`;
   }
   return undefined;
 }

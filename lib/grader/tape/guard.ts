@@ -26,7 +26,7 @@ export interface LateTestEvent {
 }
 
 export const describeLateTest = (test: string): string =>
-  `${test} asserts or throws after it has ended.`;
+  `${test} made an assertion or threw an error after it had ended.`;
 
 export class TestGuard {
   /** Whether a test has hung. What it waits for may keep the process alive. */
@@ -181,8 +181,8 @@ export class TestGuard {
     this.hasHungTest = true;
     innermost.fail(
       innermost.calledEnd
-        ? 'the test never ends: a teardown rejects, or never finishes'
-        : 'the test never ends: it needs t.end(), as many assertions as it plans, or async',
+        ? 'the test never ended: a teardown function rejected or never finished'
+        : 'the test never ended: it must call `t.end()`, make as many assertions as it planned, or be an `async` function',
     );
     innermost.end();
     this.close(innermost);

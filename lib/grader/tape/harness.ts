@@ -22,7 +22,7 @@ export interface HarnessListeners {
 }
 
 const describeNeverRan = (name: string) =>
-  `"${name}" never runs, because it is added too late. Add a test while the file loads, and a subtest before its parent ends.`;
+  `The test "${name}" never ran, because it was added too late. Add tests while the file is loading, and add subtests before their parent test ends.`;
 
 /** Runs the tests that `define` registers with a stand-in for tape. Throws what `define` throws. */
 export async function runScoredTests(
@@ -50,7 +50,9 @@ export async function runScoredTests(
       if (!body) {
         // Counting such a test would change the points of existing courses.
         if (isRequired) {
-          onDifference(`"${name}" has no body. tape would fail it, but grading ignores it.`);
+          onDifference(
+            `The test "${name}" has no body, so the grader ignores it. In plain tape, it would fail.`,
+          );
         }
         return;
       }
@@ -97,7 +99,7 @@ export async function runScoredTests(
 function createIgnoredHooks(warn: (says: string) => void): Record<string, () => void> {
   const hooks: Record<string, () => void> = {};
   for (const name of ['onFinish', 'onFailure', 'wait', 'run']) {
-    hooks[name] = () => warn(`test.${name} is ignored where tests are worth points.`);
+    hooks[name] = () => warn(`\`test.${name}\` is ignored in suites that are graded for points.`);
   }
   return hooks;
 }

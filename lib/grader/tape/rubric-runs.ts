@@ -153,7 +153,7 @@ function toFailingRun(
 
 function findWhyCutShort({ broken, unread, stopped }: RunOutcome): string | undefined {
   const unsafe = [...broken.keys()].find(isAboutSafety);
-  if (unsafe) return `a run was cut short when it broke "${unsafe.property.name}"`;
+  if (unsafe) return `a run was cut short when the node violated "${unsafe.property.name}"`;
   // `unread` is a safety check that has thrown on the node's state.
   if (unread) return `our check "${unread.property.name}" cannot read the node's state`;
   // A run that misses its goal has been checked up to the deadline.

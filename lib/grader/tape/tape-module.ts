@@ -27,13 +27,15 @@ export function mimicTapeModule(test: DefineTest, members: object = {}): DefineT
     Object.assign(test, {
       // An arrow function could not be called with `new`.
       [name]: function () {
-        throw new TypeError(`test.${name} works only in tape itself; run this suite with tsx`);
+        throw new TypeError(
+          `\`test.${name}\` is not supported by the grader; to use it, run this suite directly with \`tsx\``,
+        );
       },
     });
   }
 
   const only = () => {
-    throw new Error('test.only would leave out the other tests');
+    throw new Error('`test.only` is not allowed here, because it would skip the other tests');
   };
   const nothing = () => {};
   const ignored = { skip: nothing, onFinish: nothing, onFailure: nothing };

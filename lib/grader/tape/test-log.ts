@@ -103,7 +103,10 @@ export class TestLog {
   formatComments(): string {
     return this.tests
       .filter(({ violated, failed }) => violated !== undefined && !failed)
-      .map(({ name, violated }) => `"${name}" passes, although its run breaks "${violated}".`)
+      .map(
+        ({ name, violated }) =>
+          `The test "${name}" passes, even though its run violates "${violated}".`,
+      )
       .map((line) => `# ${sanitizeLine(line)}\n`)
       .join('');
   }

@@ -103,8 +103,9 @@ class TapeRun {
       this.failLoading = reject;
       // Once the process has nothing left to do, no call of `test.run()` can come.
       process.once('beforeExit', () => {
-        if (this.firstTest) reject(new Error('it calls test.wait(), but never calls test.run().'));
-        else resolve();
+        if (this.firstTest) {
+          reject(new Error('the suite calls `test.wait()` but never calls `test.run()`.'));
+        } else resolve();
       });
 
       // A suite that has called `test.wait()` finishes loading when it calls `test.run()`. Any
@@ -148,7 +149,7 @@ class TapeRun {
       if (!added || skip) return added;
 
       this.firstTest ??= added;
-      this.bailOutIfAfterTotals(`"${name}" is added too late to run.`);
+      this.bailOutIfAfterTotals(`the test "${name}" was added too late to run.`);
       // A suite's own stream starts the tests even without `test.run()`.
       return added.once('prerun', () => this.finishLoading());
     });
@@ -211,7 +212,9 @@ class TapeRun {
   private bailOutIfAfterTotals(why: string): void {
     if (!areTotalsPrinted()) return;
     this.hasBailedOut = true;
-    this.listeners.onTap(`Bail out! The suite fails after its totals: ${sanitizeLine(why)}\n`);
+    this.listeners.onTap(
+      `Bail out! The suite failed after its totals were printed: ${sanitizeLine(why)}\n`,
+    );
   }
 
   /** Runs before tape's exit listener. The suite may have called `process.exit` at any point. */
@@ -227,7 +230,7 @@ class TapeRun {
       printTotals();
     } else if (!this.hasBailedOut) {
       // No test has failed, so any totals that were printed claim a success.
-      this.bailOutIfAfterTotals(`it exits with code ${code}.`);
+      this.bailOutIfAfterTotals(`it exited with code ${code}.`);
     }
   }
 }
