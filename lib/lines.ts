@@ -20,7 +20,7 @@ export const maxLineLength = 256 * 2 ** 20;
 
 export const createLineTooLongError = (name: string, line: number): UnusableLog =>
   new UnusableLog(
-    `Line ${line} of ${name} is longer than ${maxLineLength / 2 ** 20} MB. Expected a log with one event in each line.`,
+    `Line ${line} of ${name} is longer than ${maxLineLength / 2 ** 20} MB. Expected a log with one event per line.`,
   );
 
 /** CR CR LF counts as one ending, because Windows turns CR LF into that in text mode. */

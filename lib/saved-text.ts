@@ -14,7 +14,7 @@ export const maxSourceCharacters = 100_000;
  */
 export const maxSourceBytes = 2 * maxSourceCharacters + 2;
 
-export const sourceLimitText = `a file may have ${maxSourceCharacters.toLocaleString('en-US')} characters and about ${Math.round(maxSourceBytes / 1000)} kB`;
+export const sourceLimitText = `the limit is ${maxSourceCharacters.toLocaleString('en-US')} characters and about ${Math.round(maxSourceBytes / 1000)} kB`;
 
 /** Rounds up to a tenth of a megabyte, so that a size never seems to be within its limit. */
 function formatMegabytes(bytes: number): string {
@@ -24,7 +24,7 @@ function formatMegabytes(bytes: number): string {
 
 export function describeFileTooLarge(maxBytes: number, actualBytes?: number): string {
   const actual = actualBytes === undefined ? 'more' : formatMegabytes(actualBytes);
-  return `expected a file of at most ${formatMegabytes(maxBytes)}, found ${actual}`;
+  return `expected a file of at most ${formatMegabytes(maxBytes)}, but got ${actual}`;
 }
 
 /** Returns the text without a BOM, and with `\n` for every line ending. */

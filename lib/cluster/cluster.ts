@@ -216,7 +216,7 @@ export class Cluster {
         return this.restart(act);
       case 'observed':
         // Such acts occur in traces of real systems, and can't be simulated.
-        throw new ImpossibleAct('Only a real system has done this');
+        throw new ImpossibleAct('This step was recorded on a real system, and cannot be simulated');
     }
   }
 
@@ -299,7 +299,9 @@ export class Cluster {
     if (server.up) throw new ImpossibleAct(`${act.node} is already running`);
     const { state: before, disk: diskBefore } = server;
     if (act.disk === 'forced' && !before.configuration) {
-      throw new ImpossibleAct(`${act.node} has no list of voters that could be forced`);
+      throw new ImpossibleAct(
+        `${act.node} cannot be forced to be the only voter, because it has no configuration`,
+      );
     }
 
     const error = catchErrorMessage(() => {

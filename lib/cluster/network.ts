@@ -31,7 +31,9 @@ export class SimulatedNetwork {
   partition(nodes: readonly NodeId[], groups: readonly (readonly NodeId[])[]): void {
     const groupOf = new Map(groups.flatMap((group, index) => group.map((id) => [id, index])));
     const missing = nodes.find((id) => !groupOf.has(id));
-    if (missing !== undefined) throw new ImpossibleAct(`The partition leaves out ${missing}`);
+    if (missing !== undefined) {
+      throw new ImpossibleAct(`The partition does not put node ${missing} in any group`);
+    }
 
     this.heal();
     for (const from of nodes) {
@@ -73,7 +75,7 @@ export class SimulatedNetwork {
     const inFlight = routes.join(', ') || 'nothing';
     const wanted = nth === 1 ? type : `${type} number ${nth}`;
     throw new ImpossibleAct(
-      `No ${wanted} from ${from} to ${to} is in flight; in flight: ${inFlight}`,
+      `No ${wanted} from ${from} to ${to} is in flight. Currently in flight: ${inFlight}`,
     );
   }
 

@@ -210,7 +210,7 @@ export class Run {
       if (!next) return;
       this.deliverOrDrop(next);
     }
-    throw new Error('the nodes send messages without end');
+    throw new Error('the nodes never stop sending messages');
   }
 
   // Clients and administrators
@@ -361,7 +361,9 @@ export class Run {
 
     this.effectsBeforeCrash = undefined;
     if (isNodeAct(act)) return { ...act, crashAfter };
-    throw new Error(`expected an act that a node handles after crashAfter, found ${act.type}`);
+    throw new Error(
+      `\`crashAfter\` must be followed by an act that a node handles, but the next act is ${act.type}`,
+    );
   }
 
   private findViolation(step: Step): Violation | undefined {

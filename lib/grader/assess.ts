@@ -57,7 +57,7 @@ interface Assessment {
 }
 
 const mutationNote =
-  'A step changes the state or the event that it is given. The grader gives it copies, but the stepper does not.';
+  'Your `step` function modifies the state or the event that is passed to it. This is harmless in the grader, which passes copies, but the stepper passes the originals.';
 
 /** Judges a node, which settles its points. The caller then chooses how to report them. */
 export function assessNode(

@@ -109,8 +109,8 @@ function applyLogWrite(original: Log, write: LogWrite): Log {
   const lowest = log.lastIncludedIndex + 1;
   const highest = log.lastIndex + 1;
   if (from < lowest || from > highest) {
-    const expected = `expected entries to be written at an index from ${lowest} to ${highest}`;
-    const problem = `${expected}, since the log on disk ends at ${log.lastIndex}; found ${from}`;
+    const expected = `a write must start at an index from ${lowest} to ${highest}`;
+    const problem = `cannot write entries at index ${from}: the log on disk ends at ${log.lastIndex}, so ${expected}`;
     const advice = sayDefaultIn(write, original);
     throw new Error(advice === undefined ? problem : `${problem}. ${advice}`);
   }
@@ -129,14 +129,14 @@ function applyLogWrite(original: Log, write: LogWrite): Log {
  * if this write looks like that mistake.
  */
 export function sayDefaultIn({ upTo, lastIncludedIndex }: LogWrite, log: Log): string | undefined {
-  const advice = 'deletes all entries on disk. To delete none, leave it out, or write null.';
+  const advice = 'deletes all entries on disk. To keep them, omit that field or set it to null.';
   const hasEntries = log.lastIndex > log.lastIncludedIndex;
 
   if (typeof upTo === 'number' && upTo <= 0 && hasEntries) {
-    return `In a log write, upTo ${upTo} ${advice}`;
+    return `In a log write, \`upTo: ${upTo}\` ${advice}`;
   }
   if (lastIncludedIndex === 0 && log.lastIncludedIndex > 0) {
-    return `After a snapshot, lastIncludedIndex 0 in a log write ${advice}`;
+    return `After a snapshot, \`lastIncludedIndex: 0\` in a log write ${advice}`;
   }
   return undefined;
 }

@@ -20,7 +20,9 @@ export function nodeIn(module: unknown, preferred?: string): RaftNode {
   const [node, ...others] = new Set(nodes.values());
   if (others.length > 0) {
     const names = [...nodes.keys()].join(', ');
-    throw new Error(`Expected one node, found ${names}; make one of them the default export.`);
+    throw new Error(
+      `The file exports more than one node (${names}). Make one of them the default export.`,
+    );
   }
   if (node) return node;
   if (isNode(module)) return module;
@@ -28,10 +30,12 @@ export function nodeIn(module: unknown, preferred?: string): RaftNode {
   const className = Object.values(module ?? {}).find(isNodeClass)?.name;
   if (className !== undefined) {
     throw new Error(
-      `Expected a node, found a class. Export an instance: export default new ${className}();`,
+      `The file exports a class instead of a node. Export an instance: \`export default new ${className}();\``,
     );
   }
-  throw new Error('Expected an export with the functions init and step (lib/node/contract.ts).');
+  throw new Error(
+    'The file does not export a node. Export an object with the functions `init` and `step` (see lib/node/contract.ts).',
+  );
 }
 
 function findExportedNodes(module: unknown): Map<string, RaftNode> {

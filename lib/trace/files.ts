@@ -24,7 +24,7 @@ function readBytes(file: string): Buffer {
     return readFileWithLimit(file, maxTraceBytes);
   } catch (error) {
     if (error instanceof FileTooLarge) throw new TraceError(file, undefined, error.message);
-    throw new TraceError(file, undefined, 'expected a trace file, found none that can be read');
+    throw new TraceError(file, undefined, 'this trace file does not exist or cannot be read');
   }
 }
 
@@ -34,8 +34,8 @@ function unpack(bytes: Buffer, file: string): Buffer {
   } catch (error) {
     const problem =
       error instanceof RangeError
-        ? `${describeFileTooLarge(maxTraceBytes)} after unpacking it`
-        : 'expected a trace file, found a gzip file that is damaged';
+        ? `${describeFileTooLarge(maxTraceBytes)} after decompressing it`
+        : 'expected a trace file, but got a corrupt gzip file';
     throw new TraceError(file, undefined, problem);
   }
 }

@@ -18,8 +18,8 @@ import {
   matchMutation,
 } from './fix.ts';
 
-const listIsNoSet = 'This is a list, because the state can hold no `Set`.';
-const listIsNoNumber = 'This is a list of names, and not a number.';
+const listIsNoSet = 'This is an array, because the state cannot contain a `Set`.';
+const listIsNoNumber = 'This is an array of node names, not a number.';
 
 export const collectionFixers: readonly Fixer[] = [
   fixListMethod,
@@ -41,7 +41,7 @@ export const isRecordField = (node: ts.Node, code: CheckedFile): boolean =>
   ts.isPropertyAccessExpression(node) && code.typeOf(node).getStringIndexType() !== undefined;
 
 export const explainRecordKeys = (record: ts.Node): string =>
-  `\`${record.getText()}\` is a plain object with names as keys, and no array or \`Map\`.`;
+  `\`${record.getText()}\` is a plain object keyed by node name, not an array or a \`Map\`.`;
 
 /** Fixes a call of a method that the list lacks, such as `add`, or `push` if it is read-only. */
 function fixListMethod(node: ts.Node, code: CheckedFile): Fix | undefined {
@@ -83,7 +83,10 @@ function fixListMethod(node: ts.Node, code: CheckedFile): Fix | undefined {
 function fixListSize(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (!ts.isPropertyAccessExpression(node) || node.name.text !== 'size') return undefined;
   if (!isListField(node.expression, code)) return undefined;
-  return { why: 'A list has a `length`.', write: (print) => `${print(node.expression)}.length` };
+  return {
+    why: 'An array has a `length`, not a `size`.',
+    write: (print) => `${print(node.expression)}.length`,
+  };
 }
 
 /** Fixes the list in `me.votesGranted >= 3`. */
@@ -109,7 +112,12 @@ function fixFlagInList(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (assignment.right.getText() !== 'true' || !isListField(list, code)) return undefined;
 
   const writeList = (print: PrintFixed) => `[...new Set([...${print(list)}, ${print(name)}])]`;
-  return suggestAssignment(list, 'This is a list of names.', code, writeList);
+  return suggestAssignment(
+    list,
+    'This is an array of node names, not an object keyed by name.',
+    code,
+    writeList,
+  );
 }
 
 /** Fixes `list++`, `list = 0`, `list = 1`, and `list = new Set(…)`, for a list of node names. */
@@ -308,7 +316,7 @@ function fixNullishInRecordWrite(node: ts.Node, code: CheckedFile): Fix | undefi
   const text = node.getText();
   const key = ts.isShorthandPropertyAssignment(node.parent) ? `${text}: ` : '';
   return {
-    why: `\`${text}\` may be ${formatNullishTypes(type, code)}. Check for that first, and keep the \`!\` only if it can't happen here.`,
+    why: `\`${text}\` may be ${formatNullishTypes(type, code)}. Check for that first. Use \`!\` only if you are sure that it can't happen here.`,
     write: () => `${key}${text}!`,
   };
 }

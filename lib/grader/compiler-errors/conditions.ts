@@ -44,7 +44,7 @@ function fixMissingReturn(node: ts.Node, { typeOf }: CheckedFile): Fix | undefin
 
   const textBeforeBody = node.getText().slice(0, node.body.getStart() - node.getStart());
   return {
-    why: 'A function with braces needs `return`.',
+    why: 'This function returns nothing, because a body in braces needs `return`.',
     write: (print) => `${textBeforeBody}{ return ${print(statement.expression)}; }`,
   };
 }

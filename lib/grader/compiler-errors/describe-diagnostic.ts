@@ -102,7 +102,7 @@ function describeWrongShape(text: string): string | undefined {
     return 'This must be a log, such as `Log.empty` or `Log.of(entries)`.';
   }
   if (/Type 'Log' is not assignable to type 'LogWrite'|types of '?(log\.)?upTo/i.test(text)) {
-    return 'Of the log, write only what changes: `log: { upTo, from, entries }` deletes all after `upTo`, and writes `entries` at `from`.';
+    return 'Persist only the changes to the log, not the whole log. `log: { upTo, from, entries }` deletes all entries after index `upTo`, and writes `entries` starting at index `from`.';
   }
 
   const missingFields =
@@ -111,11 +111,11 @@ function describeWrongShape(text: string): string | undefined {
   if (missingFields === undefined) return undefined;
 
   // If an array is expected, the compiler lists its members as missing: "length, pop, push, …".
-  if (missingFields.startsWith('length, ')) return 'This must be a list.';
+  if (missingFields.startsWith('length, ')) return 'This must be an array.';
 
   // "term, success, and 2 more." becomes "`term`, `success`, and 2 more".
   const list = missingFields.replace(/\b(?!and|more|\d)\w+/g, '`$&`').replace(/\.$/, '');
-  return `Something is missing here: ${list}.`;
+  return `This value is missing required fields: ${list}.`;
 }
 
 // oxlint-disable-next-line complexity -- a flat list of error codes
@@ -143,7 +143,7 @@ function describeByCode(errorNumber: number, error: ParsedError, code: CheckedFi
     }
     case errorCode.readOnlyIndex: {
       const record = ts.findAncestor(node, ts.isElementAccessExpression)?.expression.getText();
-      return `\`${record}\` is read-only. Replace it with a copy that has the change.`;
+      return `\`${record}\` is read-only. Replace it with a modified copy.`;
     }
     case errorCode.excessProperty:
     case errorCode.misspelledExcessProperty:
@@ -151,7 +151,7 @@ function describeByCode(errorNumber: number, error: ParsedError, code: CheckedFi
     case errorCode.noOverlap: {
       const left = describeType(error.firstQuoted, code);
       const right = describeType(error.secondQuoted, code);
-      return `These can never be equal: one is ${left}, and the other is ${right}.`;
+      return `These two values can never be equal: one is ${left}, and the other is ${right}.`;
     }
     case errorCode.notAssignable:
     case errorCode.argumentNotAssignable:
@@ -160,7 +160,7 @@ function describeByCode(errorNumber: number, error: ParsedError, code: CheckedFi
     case errorCode.wrongArgumentCount:
       return describeArgumentCount(error.text);
     case errorCode.notCallable:
-      return 'This is no function, so it cannot be called.';
+      return 'This is not a function, so it cannot be called.';
     default:
       return simplifyCompilerText(error.text, code);
   }
@@ -175,7 +175,7 @@ function describeMissingToken(error: ParsedError, file: ts.SourceFile): string {
   // The pattern matches `=`, but neither `==` nor `=>`.
   const isAtAssignment = /^=[^=>]/.test(file.text.slice(start, start + 2));
   if (endsExpression && isAtAssignment) {
-    return '`=` assigns, which is not possible here. To compare, write `===`.';
+    return '`=` is an assignment, which is not allowed here. To compare, write `===`.';
   }
 
   // If a call lacks its `)`, the parser takes the code after it for more arguments, and asks for a
@@ -191,19 +191,19 @@ function describeMissingToken(error: ParsedError, file: ts.SourceFile): string {
     return `A \`)\` is missing. The \`(\` after \`${enclosing.expression.getText()}\` on line ${line} is never closed.`;
   }
 
-  return `A ${formatCode(token)} is missing here, or there is a mistake just before.`;
+  return `A ${formatCode(token)} is missing here, or there is a mistake just before this point.`;
 }
 
 function describeUnknownName({ node, suggestion, isInCondition }: ParsedError): string {
   const name = node.getText();
-  if (name !== 'act') return `Nothing here is called \`${name}\`.${suggestion}`;
+  if (name !== 'act') return `The name \`${name}\` is not defined here.${suggestion}`;
   if (isInCondition) return 'A condition cannot use `act`. Only an action can.';
 
   const action = ts.findAncestor(node, ts.isMethodDeclaration);
   const actionName = action?.name.getText() ?? '';
   const state = action?.parameters[0]?.getText() ?? 'me';
   const event = action?.parameters[1]?.getText() ?? 'event';
-  return `Add \`act\` as the third parameter: \`${actionName}(${state}, ${event}, act)\`.`;
+  return `\`act\` is not defined here. Add it as the third parameter: \`${actionName}(${state}, ${event}, act)\`.`;
 }
 
 function describeUnknownField({ node, suggestion }: ParsedError, code: CheckedFile): string {
@@ -211,17 +211,17 @@ function describeUnknownField({ node, suggestion }: ParsedError, code: CheckedFi
   const owner = findOwner(node);
   const ownerText = owner?.getText() ?? '';
   if (ownerText === 'act' && name === 'reply') {
-    return 'This rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
+    return '`act.reply` is not available, because this rule does not always have a message to reply to. Use `act.send` or `act.broadcast`.';
   }
 
   // An array that lacks a method such as `reverse` is a read-only array.
   const ownerType = owner && code.typeOf(owner);
   if (ownerType && name in Array.prototype && code.checker.isArrayType(ownerType)) {
-    return `\`${ownerText}\` is read-only. Make a copy first, \`const copy = [...${ownerText}];\`, and use that.`;
+    return `\`${ownerText}\` is read-only. Work on a copy instead: \`const copy = [...${ownerText}];\``;
   }
 
   const hint = suggestion || describeAvailableFields(ownerType);
-  return `\`${ownerText}\` has no \`${name}\`.${hint}`;
+  return `\`${ownerText}\` has no field or method \`${name}\`.${hint}`;
 }
 
 /** Finds `me.log` from the `length` in `me.log.length`. */
@@ -232,13 +232,13 @@ function describeWrongType(error: ParsedError, code: CheckedFile): string {
   if (error.isInCondition && error.text.includes("type 'boolean'")) {
     const returnsNothing = /Type '(void|undefined)' is not assignable to type 'boolean'/;
     return returnsNothing.test(error.text)
-      ? 'A condition must return `true` or `false`. A function with braces needs `return` for that.'
+      ? 'A condition must return `true` or `false`. A function body in braces needs a `return` statement.'
       : 'A condition must return `true` or `false`.';
   }
 
   const actual = describeType(error.firstQuoted, code);
   const expected = describeType(error.secondQuoted, code);
-  if (actual === expected) return `This is ${actual}, but not of the kind that is needed here.`;
+  if (actual === expected) return `This is ${actual}, but not the kind that is expected here.`;
 
   const hint = error.suggestion || describeExpectedFields(error, code);
   return `This is ${actual}, but it must be ${expected}.${hint}`;
@@ -254,7 +254,7 @@ function describeExpectedFields({ node, end }: ParsedError, { checker }: Checked
   if (!expected || !(expected.flags & ts.TypeFlags.Object)) return '';
 
   const fields = expected.getProperties();
-  return isWorthListing(fields) ? ` That object has ${formatFieldNames(fields)}.` : '';
+  return isWorthListing(fields) ? ` The expected object has ${formatFieldNames(fields)}.` : '';
 }
 
 /** Returns a sentence to append, with its leading space, or nothing if the list would be long. */

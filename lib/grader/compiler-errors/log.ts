@@ -10,8 +10,9 @@ import ts from 'typescript';
 import type { CheckedFile, Fix, Fixer, MethodCall, PrintFixed } from './fix.ts';
 import { matchAssignment, isUsedAsStatement, matchMethodCall, printAsOperand } from './fix.ts';
 
-const countsFromOne = 'The log counts from 1, as in the paper, and its last index is `lastIndex`.';
-const isImmutable = 'A log never changes in place, so assign the new one.';
+const countsFromOne = 'Log indexes start at 1, as in the paper, and the last index is `lastIndex`.';
+const isImmutable =
+  'A log cannot be changed in place. Its methods return a new log, which you must assign.';
 const meaningOfUpTo = '`upTo(i)` keeps the entries up to and including index i, counting from 1.';
 
 export const logFixers: readonly Fixer[] = [
@@ -55,7 +56,7 @@ function fixEntryWrite({ log, index }: EntryAccess, right: ts.Node): Fix {
   if (!index) return suggestReassignment(log, isImmutable, (print) => `append([${print(right)}])`);
   return suggestReassignment(
     log,
-    'To replace an entry, cut the log before it, and append. That also deletes all later entries, so do it only if the terms conflict or the index is new.',
+    'A log entry cannot be overwritten. Truncate the log just before the entry, and then append. This also deletes all later entries, so do it only if the terms conflict or the index is new.',
     (print) => `upTo(${printAsOperand(index, print)} - 1).append([${print(right)}])`,
   );
 }
@@ -73,7 +74,7 @@ function fixNewValueOfLog(log: ts.Node, value: ts.Node, code: CheckedFile): Fix 
   const [first, ...newEntries] = value.elements;
   if (!first) {
     const why =
-      'The log is no array. `upTo(0)` deletes all entries, and `compactedTo(index, term)` lets it continue after a snapshot.';
+      'The log is not an array. `upTo(0)` deletes all entries, and `compactedTo(index, term)` makes the log continue after a snapshot.';
     return suggestReassignment(log, why, () => 'upTo(0)');
   }
   if (!ts.isSpreadElement(first) || !isLogExpression(first.expression, code)) return undefined;
@@ -81,7 +82,7 @@ function fixNewValueOfLog(log: ts.Node, value: ts.Node, code: CheckedFile): Fix 
   // `print` would apply `fixIteration` to the spread log, so we take its text as it is.
   const oldLog = first.expression.getText();
   return {
-    why: 'The log is no array.',
+    why: 'The log is not an array.',
     write: (print) => `${print(log)} = ${oldLog}.append(${formatAsList(newEntries, print)})`,
   };
 }
@@ -94,7 +95,7 @@ function suggestReassignment(log: ts.Node, why: string, writeCall: Fix['write'])
 /** Suggests assigning to `log` what remains of `source` without the entries before the cut. */
 function suggestCompaction(log: ts.Node, cut: ts.Expression, source: ts.Node): Fix {
   return {
-    why: '`compactedTo(i, term)` discards the entries up to and including index i. The others keep their indexes.',
+    why: '`compactedTo(i, term)` discards the entries up to and including index i. The remaining entries keep their indexes.',
     write(print) {
       const target = print(log);
       const oldLog = print(source);
@@ -159,16 +160,20 @@ function matchEntryAccess(node: ts.Node, code: CheckedFile): EntryAccess | undef
 
   // In `log[prevLogIndex - 1]`, the `- 1` only converts a log index to an array position.
   if (offset === -1 && namesEndOfPrefix(base)) {
-    const why = 'The log counts from 1, as in the paper, so subtract nothing.';
+    const why = 'Log indexes start at 1, as in the paper, so do not subtract 1.';
     return { log, index: base, why };
   }
 
   // `nextIndex - 1` is part of Raft, but any other `- 1` may be a conversion to an array position.
   const mayCountFromZero = offset === -1 && !/next/i.test(base.getText());
   const hint = mayCountFromZero
-    ? ' If `- 1` is there only because arrays count from 0, leave it out.'
+    ? ' If you wrote `- 1` only because arrays start at 0, remove it.'
     : '';
-  return { log, index, why: `The log is no array, and counts from 1, as in the paper.${hint}` };
+  return {
+    log,
+    index,
+    why: `The log is not an array, and its indexes start at 1, as in the paper.${hint}`,
+  };
 }
 
 function matchLookup(node: ts.Node) {
@@ -273,7 +278,7 @@ function fixAppend(node: ts.Node, call: MethodCall, code: CheckedFile): Fix | un
     const items = args.map((each) => (isList(each) ? `...${print(each)}` : print(each)));
     return `[${items.join(', ')}]`;
   };
-  const why = '`append` takes a list of entries.';
+  const why = '`append` takes an array of entries.';
   return suggestCall(node, log, why, (print) => `append(${writeEntries(print)})`);
 }
 
@@ -285,7 +290,7 @@ function fixTruncation(node: ts.Node, { owner: log, name, args }: MethodCall): F
   if (removesPrefix && count) return suggestCompaction(log, count, log);
 
   const why = count
-    ? `${meaningOfUpTo} It takes no count, because all later entries have to go, too.`
+    ? `${meaningOfUpTo} It takes no count, because all later entries must be deleted, too.`
     : meaningOfUpTo;
   return suggestCall(node, log, why, (print) => {
     const truncation = `upTo(${formatIndexBeforeCut(start, print)})`;
@@ -306,7 +311,7 @@ function fixSlice(node: ts.Node, { owner: log, args }: MethodCall): Fix | undefi
   const writeLimit = (print: PrintFixed) =>
     end ? `, ${print(end)} - ${printAsOperand(start, print)}` : '';
   return {
-    why: '`entriesFrom(i, limit)` lists the entries from index i on, counting from 1.',
+    why: '`entriesFrom(i, limit)` returns the entries starting at index i. Log indexes start at 1.',
     write: (print) =>
       `${print(log)}.entriesFrom(${formatIndexAfterCut(start, print)}${writeLimit(print)})`,
   };
@@ -328,7 +333,7 @@ function fixIteration(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (!isIterated(node)) return undefined;
   if (!ts.isPropertyAccessExpression(node) || !isLogExpression(node, code)) return undefined;
   return {
-    why: 'The log is no array. `entriesFrom(1)` lists its entries, but positions in that list count from 0, and are not indexes of the log.',
+    why: 'The log is not an array. `entriesFrom(1)` returns its entries as an array, but positions in that array start at 0, so they are not log indexes.',
     write: () => `${node.getText()}.entriesFrom(1)`,
   };
 }

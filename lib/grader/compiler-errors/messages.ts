@@ -59,7 +59,7 @@ function fixStringMessage(node: ts.StringLiteral, { checker }: CheckedFile): Fix
     .getProperties()
     .filter((field) => !isOptionalSymbol(field))
     .map(({ name }) => (name === 'type' ? `type: '${typeName}'` : `${name}: ${placeholder}`));
-  return { why: 'A message is an object.', write: () => `{ ${fields.join(', ')} }` };
+  return { why: 'A message must be an object.', write: () => `{ ${fields.join(', ')} }` };
 }
 
 /** Finds which message the literal is meant to be, of those that the called method can send. */
@@ -191,7 +191,7 @@ function suggestBuilderCall(
   const setByBuilder = ['type', 'term', ...parameterNames];
   const otherFields = [...kept].filter(([field]) => !setByBuilder.includes(field));
   const fix: Fix = {
-    why: `This message has more fields here than in Figure 2, and \`${name}\` fills them in.`,
+    why: `This message needs more fields than Figure 2 lists. The function \`${name}\` fills them in.`,
     write(print) {
       const call = `${name}(${formatArguments(args, print)})`;
       if (otherFields.length === 0) return call;

@@ -38,7 +38,7 @@ function fixUnusedResult(node: ts.Node, code: CheckedFile): Fix | undefined {
 
   const { expression: callee, arguments: args } = node;
   return {
-    why: `This returns a new value, and leaves \`${target.getText()}\` as it is.`,
+    why: `This call returns a new value, and does not change \`${target.getText()}\`.`,
     write: (print) => `${print(target)} = ${print(callee)}(${args.map(print).join(', ')})`,
   };
 }
@@ -62,12 +62,15 @@ function findValueToReassign(node: ts.CallExpression, code: CheckedFile): ts.Nod
 function fixMissingCall(node: ts.Node, { typeOf }: CheckedFile): Fix | undefined {
   if (!ts.isPropertyAccessExpression(node) || !isUsedAsStatement(node)) return undefined;
   if (typeOf(node).getCallSignatures().length === 0) return undefined;
-  return { why: 'Without parentheses, this calls nothing.', write: () => `${node.getText()}()` };
+  return {
+    why: 'This function is not called, because the parentheses are missing.',
+    write: () => `${node.getText()}()`,
+  };
 }
 
 /** Fixes `for (const peer in me.peers)` and `id in me.votesGranted`. */
 function fixInOperatorOnList(node: ts.Node, code: CheckedFile): Fix | undefined {
-  const why = '`in` looks at the positions of a list, 0, 1, 2, and not at the names in it.';
+  const why = '`in` looks at the positions in an array (0, 1, 2, …), not at its values.';
   const { parent } = node;
 
   if (ts.isForInStatement(parent) && node.kind === ts.SyntaxKind.InKeyword) {
@@ -115,7 +118,7 @@ function fixLogIndexInArray(node: ts.Node, code: CheckedFile): Fix | undefined {
   // A student who subtracts something, or writes `[0]`, knows that the array counts from 0.
   if (index.getText().includes('-') || index.getText() === '0') return undefined;
   return {
-    why: 'This list counts from 0, but the indexes of the log count from 1.',
+    why: 'Positions in this array start at 0, but log indexes start at 1.',
     write: (print) => formatEntryAtCall(print(call.owner), print(index), node),
   };
 }
@@ -162,7 +165,7 @@ function fixSortAsText(node: ts.Node, { typeOf }: CheckedFile): Fix | undefined 
   const itemType = typeOf(call.owner).getNumberIndexType();
   if (!itemType || !(itemType.flags & ts.TypeFlags.NumberLike)) return undefined;
   return {
-    why: 'By itself, `sort` compares numbers as text, so 10 comes before 9.',
+    why: 'Without a comparison function, `sort` compares numbers as strings, so 10 comes before 9.',
     write: (print) => `${print(call.owner)}.${call.name}((a, b) => a - b)`,
   };
 }

@@ -155,7 +155,7 @@ function fixFieldName(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (!intended) return undefined;
 
   const replacement = `${intended.owner.getText()}.${intended.path}`;
-  const why = `Here, \`${reference.getText()}\` is \`${replacement}\`.`;
+  const why = `Here, \`${reference.getText()}\` should be \`${replacement}\`.`;
 
   // If the owner is right, only the name after the dot is replaced. That leaves `owner.name` free
   // for another fix, which can build on this one.
@@ -174,7 +174,7 @@ function fixFieldName(node: ts.Node, code: CheckedFile): Fix | undefined {
   const meanings = ts.isMemberName(name) ? listMeanings(name, code) : [];
   if (meanings.length > 1) {
     const choices = meanings.join(' or ');
-    return { why: `\`${node.getText()}\` could be ${choices}.`, write: () => `${key}…` };
+    return { why: `\`${node.getText()}\` could mean ${choices}.`, write: () => `${key}…` };
   }
   return { why, write: () => key + replacement, kind: 'misspelling' };
 }
@@ -206,7 +206,7 @@ function fixConstant(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (ts.isStringLiteral(node) && intended.value === written) return undefined;
 
   return {
-    why: `This is the string \`'${intended.value}'\`.`,
+    why: `This should be the string \`'${intended.value}'\`.`,
     write: () => `'${intended.value}'`,
     kind: 'misspelling',
   };
@@ -236,7 +236,7 @@ function fixNearlyRightValue(node: ts.Node, code: CheckedFile): Fix | undefined 
 
   if (/\.termAt\(.*\)$/.test(text)) {
     return {
-      why: '`termAt` is undefined if the log has no such entry.',
+      why: '`termAt` returns `undefined` if the log has no entry at that index.',
       // `print(node)` would apply this fix again, so the node's children are printed instead.
       write: (print) => formatWithZeroFallback(node.getChildren().map(print).join(''), node),
     };
@@ -244,7 +244,10 @@ function fixNearlyRightValue(node: ts.Node, code: CheckedFile): Fix | undefined 
 
   const idField = findFieldAmongOwners([node], ['id'], code);
   if (idField && fits(idField.type)) {
-    return { why: 'A node is known by its name.', write: () => `${text}.id` };
+    return {
+      why: 'The ID of the node is expected here, not the whole object.',
+      write: () => `${text}.id`,
+    };
   }
   return suggestList(node, type, expected, checker);
 }
@@ -262,7 +265,7 @@ function suggestList(
   const itemType = checker.isArrayType(expected) ? expected.getNumberIndexType() : undefined;
   if (!itemType || !checker.isTypeAssignableTo(type, itemType)) return undefined;
 
-  const list = checker.isArrayType(itemType) ? 'a list of lists' : 'a list';
+  const list = checker.isArrayType(itemType) ? 'an array of arrays' : 'an array';
   return { why: `This must be ${list}.`, write: () => `[${value.getText()}]` };
 }
 

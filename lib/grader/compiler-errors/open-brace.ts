@@ -38,7 +38,7 @@ export function findUnclosedBrace(text: string, errorLine: number) {
 
       const closed = openBrackets.pop();
       if (closed?.character === '{' && character === ')') {
-        return describeUnclosed(closed, `before the \`)\` in line ${line}`);
+        return describeUnclosed(closed, `before the \`)\` on line ${line}`);
       }
 
       // If the `(…)` of an `if` or a function spans several lines, its statement began on the line
@@ -66,6 +66,6 @@ function isIndentedOutside(lineText: string, brace: OpenBracket): boolean {
 }
 
 function describeUnclosed({ offset, line }: OpenBracket, whereToClose: string) {
-  const message = `A \`}\` is missing. The \`{\` in line ${line} should probably be closed ${whereToClose}.`;
+  const message = `A \`}\` is missing. The \`{\` on line ${line} should probably be closed ${whereToClose}.`;
   return { at: offset, line, message };
 }

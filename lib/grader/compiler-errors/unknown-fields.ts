@@ -132,15 +132,19 @@ function describeStrayField({ node, name, access, holders }: FieldUse): StrayFie
   const subject = soleHolder?.messageType ? `\`${soleHolder.messageType}\`` : holderNames[kind];
   const effect =
     access === 'write'
-      ? 'nothing ever reads it, so writing it has no effect'
-      : 'nothing ever writes it, so it is always `undefined`';
+      ? 'nothing ever reads that field, so writing it has no effect'
+      : 'nothing ever writes that field, so it is always `undefined`';
   const problem = `${subject} has no field \`${name}\`, and ${effect}.`;
 
   if (kind === 'disk') {
-    return { node, problem, advice: 'Use the name that the field has in `me`.' };
+    return { node, problem, advice: 'Use the same field name as in `me`.' };
   }
 
   // The list of fields is left out if it is long.
   const fields = describeAvailableFields(soleHolder?.type);
-  return { node, problem, advice: `Use one of its fields instead, or remove this one.${fields}` };
+  return {
+    node,
+    problem,
+    advice: `Remove \`${name}\`, or use a field that the object does have.${fields}`,
+  };
 }

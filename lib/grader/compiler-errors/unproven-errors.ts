@@ -63,7 +63,7 @@ function describeMissingType(error: ts.Diagnostic, node: ts.Node, { typeOf }: Ch
   const owner = node.expression;
   const ownerFlags = typeOf(owner).getSymbol()?.flags ?? 0;
   if (!(ownerFlags & ts.SymbolFlags.ObjectLiteral)) return undefined;
-  return `\`${owner.getText()}\` has no type for its keys. Give it one, such as \`Record<string, number>\`.`;
+  return `\`${owner.getText()}\` has no type that allows these keys. Declare it with a type such as \`Record<string, number>\`.`;
 }
 
 /** Describes a value whose only fault is that it may be null, undefined, or not yet assigned. */
@@ -96,5 +96,5 @@ function describeMissingValue(error: ts.Diagnostic, value: ts.Node, code: Checke
   if (nullishTypes === '') return undefined;
   const text = value.getText().replace(/\s+/g, ' ');
   const key = ts.isShorthandPropertyAssignment(value.parent) ? `${text}: ` : '';
-  return `\`${text}\` may be ${nullishTypes}. Check for that first, or write \`${key}${text}!\` if that can't happen here.`;
+  return `\`${text}\` may be ${nullishTypes}. Check for that first. If you are sure that it can't happen here, write \`${key}${text}!\`.`;
 }

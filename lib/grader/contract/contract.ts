@@ -132,7 +132,7 @@ export class ValidatingNode implements RaftNode {
 
   /** Throws if the result that `step` has returned breaks the contract. */
   validateStep(before: NodeState, event: NodeEvent, result: StepResult<NodeState>): void {
-    if (!isRecord(result)) this.fail('step must return { state, effects }');
+    if (!isRecord(result)) this.fail('`step` must return `{ state, effects }`');
 
     const { state } = result;
     const effects = normalizeEffects(result);
@@ -141,7 +141,9 @@ export class ValidatingNode implements RaftNode {
       this.failIfAdvised(this.shapes.checkState(state, before));
     }
 
-    if (!isList(effects)) this.fail('step must return { state, effects }');
+    if (!isList(effects)) {
+      this.fail('`step` must return `{ state, effects }`, where `effects` is an array');
+    }
     for (const effect of effects) {
       this.checkEffect(effect, before.id);
       // Without a log in the chapter, the numbering of entries matters only in a write to disk.
@@ -169,7 +171,7 @@ export class ValidatingNode implements RaftNode {
     if (unknownType === undefined || unsentTypes.length === 0) return;
 
     const nearest = closest(unknownType, unsentTypes);
-    this.broken ??= `there is no message ${previewValue(unknownType)}; the nearest name is ${nearest}`;
+    this.broken ??= `the message type ${previewValue(unknownType)} is unknown; the closest known type is ${nearest}`;
   }
 
   /**
@@ -223,19 +225,19 @@ export class ValidatingNode implements RaftNode {
     if (state.id !== id) {
       this.fail(
         returnedBy === 'init'
-          ? `init(id, peers, saved) must return a state whose id is ${previewValue(id)}, not ${previewValue(state.id)}`
-          : `the state of ${id} must keep its id, not change it to ${previewValue(state.id)}`,
+          ? `\`init(id, peers, saved)\` must return a state whose \`id\` is ${previewValue(id)}, not ${previewValue(state.id)}`
+          : `node ${id} changed its \`id\` to ${previewValue(state.id)}, but the ID must never change`,
       );
     }
     if (!roles.includes(role)) {
-      this.fail(`role must be one of ${roles.join(', ')}, not ${previewValue(role)}`);
+      this.fail(`\`role\` must be one of ${roles.join(', ')}, not ${previewValue(role)}`);
     }
     if (!isStringArray(peers)) {
-      this.fail(`peers must be a list of names, not ${previewValue(peers)}`);
+      this.fail(`\`peers\` must be an array of node names, not ${previewValue(peers)}`);
     }
     for (const field of ['currentTerm', 'commitIndex', 'lastApplied'] as const) {
       if (state[field] !== undefined && !Number.isSafeInteger(state[field])) {
-        this.fail(`${field} must be a whole number, not ${previewValue(state[field])}`);
+        this.fail(`\`${field}\` must be an integer, not ${previewValue(state[field])}`);
       }
     }
   }
@@ -249,12 +251,14 @@ export class ValidatingNode implements RaftNode {
         (name) => !(name in this.referenceState),
       );
       const similar = findSimilarName(field, extraFields);
-      if (similar !== undefined) this.fail(`rename the field ${similar} of the state to ${field}`);
+      if (similar !== undefined) {
+        this.fail(`the state has no field \`${field}\`; rename \`${similar}\` to \`${field}\``);
+      }
 
       // Some JSON libraries, such as Gson, leave out a field that is null.
       const nullHint = field === 'votedFor' ? ', even if it is null' : '';
       if (requiredFields.includes(field)) {
-        this.fail(`the state needs the field ${field}${nullHint}`);
+        this.fail(`the state needs the field \`${field}\`${nullHint}`);
       }
     }
   }
@@ -270,41 +274,55 @@ export class ValidatingNode implements RaftNode {
       case 'restartTimer':
       case 'stopTimer':
         if (!timers.includes(effect.timer)) {
-          this.fail(`there is no timer ${previewValue(effect.timer)}`);
+          this.fail(
+            `the timer ${previewValue(effect.timer)} is unknown; the timers are ${timers.join(', ')}`,
+          );
         }
         return;
       case 'persist':
-        if (!isRecord(effect.fields)) this.fail('persist needs the fields to write');
+        if (!isRecord(effect.fields)) {
+          this.fail('a `persist` effect needs `fields`, an object with the values to write');
+        }
         return this.failIfAdvised(this.shapes.checkWrite(effect.fields));
       case 'apply':
         if (!Number.isSafeInteger(effect.index)) {
-          this.fail(`the index of apply must be a whole number, not ${previewValue(effect.index)}`);
+          this.fail(
+            `the \`index\` of an \`apply\` effect must be an integer, not ${previewValue(effect.index)}`,
+          );
         }
         if (typeof effect.command !== 'string') {
           this.fail(
-            `the command of apply must be a string, such as "no-op", not ${previewValue(effect.command)}`,
+            `the \`command\` of an \`apply\` effect must be a string, such as "no-op", not ${previewValue(effect.command)}`,
           );
         }
         return;
       case 'answer':
         if (typeof effect.command !== 'string' || typeof effect.applied !== 'boolean') {
-          this.fail('answer needs a command, and whether it was applied');
+          this.fail('an `answer` effect needs `command` (a string) and `applied` (a boolean)');
         }
         return;
       default:
-        this.fail(`there is no effect ${previewValue(fieldOf(effect, 'type'))}`);
+        this.fail(`the effect type ${previewValue(fieldOf(effect, 'type'))} is unknown`);
     }
   }
 
   private checkMessage(message: Message, id: NodeId): void {
-    if (!isRecord(message)) this.fail('send needs a message');
+    if (!isRecord(message)) {
+      this.fail('a `send` effect needs the field `message`, which must be an object');
+    }
 
     const { type, from, to } = message;
-    if (typeof type !== 'string') this.fail(`a message needs a type, not ${previewValue(type)}`);
+    if (typeof type !== 'string') {
+      this.fail(`the \`type\` of a message must be a string, not ${previewValue(type)}`);
+    }
     this.sentTypes.add(type);
-    if (from !== id) this.fail(`a message from ${id} must say so, not ${previewValue(from)}`);
+    if (from !== id) {
+      this.fail(
+        `in a message that node ${id} sends, \`from\` must be ${previewValue(id)}, not ${previewValue(from)}`,
+      );
+    }
     if (!this.nodeIds.has(to)) {
-      this.fail(`there is no node ${previewValue(to)} to send a message to`);
+      this.fail(`a message is addressed to ${previewValue(to)}, but there is no such node`);
     }
 
     const { messages } = this.chapter.rubric;
@@ -324,7 +342,9 @@ export class ValidatingNode implements RaftNode {
       if (value === undefined) {
         this.failIfAdvised(adviseOnAbsentField(message, field, valueType, expectedFields));
       } else if (typeof value !== valueType) {
-        this.fail(`${field} of ${message.type} must be a ${valueType}, not ${previewValue(value)}`);
+        this.fail(
+          `the field \`${field}\` of ${message.type} must be a ${valueType}, not ${previewValue(value)}`,
+        );
       }
     }
   }
@@ -352,8 +372,8 @@ function adviseOnAbsentField(
   // it is taken to be the absent field, however different its name.
   const candidates = extraFields.filter((name) => !logFieldPattern.test(name));
   const misnamed = candidates.length === 1 ? candidates[0] : findSimilarName(field, candidates);
-  if (misnamed === undefined) return `${message.type} needs the field ${field}`;
-  return `rename the field ${misnamed} of ${message.type} to ${field}`;
+  if (misnamed === undefined) return `${message.type} needs the field \`${field}\``;
+  return `${message.type} has no field \`${field}\`; rename \`${misnamed}\` to \`${field}\``;
 }
 
 const fieldOf = (value: object, name: string): unknown => Reflect.get(value, name);

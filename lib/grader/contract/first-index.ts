@@ -8,10 +8,10 @@ import { logOf } from '../../node/log.ts';
 import { readLogEntries } from './shapes.ts';
 
 const dummyEntryAdvice =
-  'leave the dummy entry out of log: a new log is empty, and the entry with index 1 is log[0]';
+  'the log starts with a dummy entry, but a new log must be empty; remove the dummy, so that `log[0]` is the entry with index 1';
 
 const adviseCountingFromOne = (evidence: string) =>
-  `count the entries of the log from 1, as Figure 2 does, with 0 for none: ${evidence}`;
+  `${evidence}, but log indexes must start at 1, as in Figure 2; use 0 to mean "no entry"`;
 
 export class FirstIndexValidator {
   /**
@@ -39,7 +39,7 @@ export class FirstIndexValidator {
     if (this.startsWithEntry && !looksLikeEntry) return dummyEntryAdvice;
 
     if (commitIndex === -1 && lastApplied === -1) {
-      return adviseCountingFromOne('commitIndex and lastApplied start at -1');
+      return adviseCountingFromOne('`commitIndex` and `lastApplied` start at -1');
     }
     return undefined;
   }
@@ -74,10 +74,10 @@ export class FirstIndexValidator {
     if (!writesAtZero) return undefined;
 
     if (this.countsFromOne) {
-      return 'persist writes an entry at index 0, but the first entry has index 1; from must be the index of the first entry that is written';
+      return 'a `persist` effect writes an entry at index 0, but log indexes start at 1; set `from` to the index of the first entry that you write';
     }
     if (this.startsWithEntry) return dummyEntryAdvice;
-    return adviseCountingFromOne('persist writes an entry at index 0');
+    return adviseCountingFromOne('a `persist` effect writes an entry at index 0');
   }
 
   /**
@@ -95,6 +95,8 @@ export class FirstIndexValidator {
     if (!isOffByOne) return undefined;
 
     if (this.startsWithEntry) return dummyEntryAdvice;
-    return index === 0 ? adviseCountingFromOne('apply gives the first entry index 0') : undefined;
+    return index === 0
+      ? adviseCountingFromOne('an `apply` effect uses index 0 for the first entry')
+      : undefined;
   }
 }

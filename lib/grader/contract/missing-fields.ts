@@ -97,7 +97,8 @@ export class MissingFieldDetector {
     );
     if (state.role !== 'pre-candidate' && !hasFlag) return;
 
-    const advice = 'a request for a pre-vote needs the type PreVote, or the field preVote: true';
+    const advice =
+      'a pre-vote request needs either the type `PreVote` or the field `preVote: true`';
     this.recordField('message.preVote', messages.some(isPreVote), advice);
   }
 
@@ -118,7 +119,7 @@ export class MissingFieldDetector {
       typeof value === 'bigint' ? String(value) : value,
     );
     const adviseOn = (name: string) =>
-      `the entry for a request needs the field ${name}, as the request has it, but it is ${previewValue(entry)}`;
+      `the log entry for a client request needs the request's field \`${name}\`, but the entry is ${previewValue(entry)}`;
     // An entry that has some other command, such as a no-op, is not the entry for this request.
     const isForOtherCommand = entry.command !== undefined && !entryJson.includes(command);
     if (!isForOtherCommand) {
@@ -142,7 +143,7 @@ export class MissingFieldDetector {
     const { snapshot } = state;
     const hasDiscardedEntries = logOf(state).lastIncludedIndex > 0;
     if (hasDiscardedEntries) {
-      const advice = 'a state whose log has discarded entries needs the field snapshot';
+      const advice = 'once the log has discarded entries, the state needs the field `snapshot`';
       this.recordField('state.snapshot', snapshot !== undefined, advice);
     }
 
@@ -157,7 +158,7 @@ export class MissingFieldDetector {
     if (!this.abilities.changes) return;
     const votersField = findKey(snapshot, (value) => looksLikeVoters(value, state));
     if (votersField === undefined) return;
-    const advice = `rename the field ${votersField} of the snapshot to configuration`;
+    const advice = `the snapshot has no \`configuration\`; rename its field \`${votersField}\` to \`configuration\``;
     this.recordField('snapshot.configuration', Boolean(configurationOf(snapshot)), advice);
   }
 
@@ -177,7 +178,8 @@ export class MissingFieldDetector {
     const hasArrayShrunk = Array.isArray(state.log) && lastIndex < logOf(before).lastIndex;
     if (!isTakenLocally || !hasArrayShrunk) return;
 
-    const advice = 'after a snapshot, log must be { lastIncludedIndex, lastIncludedTerm, entries }';
+    const advice =
+      'after a snapshot, `log` must have the form `{ lastIncludedIndex, lastIncludedTerm, entries }`';
     this.recordMissing(path, advice);
   }
 
@@ -197,7 +199,7 @@ export class MissingFieldDetector {
     const isRefused = effects.some(({ type }) => type === 'answer');
     if (isRefused || sameContent(publicPart(before), publicPart(state))) return;
 
-    const advice = 'with changes of members, the state needs the field configuration';
+    const advice = 'to support membership changes, the state needs the field `configuration`';
     this.recordMissing('state.configuration', advice);
   }
 
@@ -211,7 +213,7 @@ export class MissingFieldDetector {
     const hasChanged = !sameContent(configuration, before.configuration ?? configuration);
     if (!hasChanged) return;
 
-    const advice = 'an entry that changes the members needs the field configuration';
+    const advice = 'the log entry for a membership change needs the field `configuration`';
     this.recordMissing('entry.configuration', advice);
   }
 
@@ -247,7 +249,7 @@ export class MissingFieldDetector {
       this.recordField(
         'answer.applied',
         applied !== undefined,
-        'an answer needs the field applied',
+        'an `answer` effect needs the field `applied`',
       );
     }
 
@@ -257,7 +259,8 @@ export class MissingFieldDetector {
     const isForNamedClient = client !== undefined || this.hasClientByCommand.get(command);
     if (!isForNamedClient) return;
 
-    const adviseOn = (name: string) => `an answer to a named client needs the field ${name}`;
+    const adviseOn = (name: string) =>
+      `the \`answer\` effect for a request that has a client ID needs the field \`${name}\``;
     this.recordField('answer.client', typeof client === 'string', adviseOn('client'));
     this.recordField('answer.sequence', typeof sequence === 'number', adviseOn('sequence'));
     this.recordField('answer.result', result !== undefined, adviseOn('result'));
@@ -265,7 +268,7 @@ export class MissingFieldDetector {
     // This path is never marked as present, so one result of the wrong type is enough.
     const isResultValid = result === undefined || result === null || typeof result === 'string';
     if (client !== undefined && !isResultValid) {
-      const advice = `the result of an answer must be a string or null, not ${previewValue(result)}`;
+      const advice = `the \`result\` of an \`answer\` effect must be a string or null, not ${previewValue(result)}`;
       this.recordMissing('answer.result as text', advice);
     }
   }
@@ -284,7 +287,7 @@ export class MissingFieldDetector {
       if (name in fields) {
         this.presentPaths.add(`persist.${name}`);
       } else if (hasValue && unknownField !== undefined) {
-        const advice = `persist must write ${name} under that name; it writes ${unknownField}, which is no field of the state`;
+        const advice = `a \`persist\` effect writes \`${unknownField}\`, which is not a field of the state; \`${name}\` must be saved under the name \`${name}\``;
         this.recordMissing(`persist.${name}`, advice);
       }
     }
@@ -292,7 +295,7 @@ export class MissingFieldDetector {
     // A node that persists lastApplied keeps its state machine on disk.
     if (fields.lastApplied && !('machine' in state)) {
       const machineField = findKey(fields, looksLikeStateMachine);
-      const advice = `a state machine that is on disk must be called machine, not ${machineField}`;
+      const advice = `the field for a state machine that is saved to disk must be named \`machine\`, not \`${machineField}\``;
       if (machineField !== undefined) this.recordMissing('state.machine', advice);
     }
 
@@ -300,9 +303,9 @@ export class MissingFieldDetector {
   }
 
   private recordLogWrite(log: unknown, hasSnapshot: boolean): void {
-    const advice = `in persist, log must say what changes, with the fields ${logWriteFields.join(', ')}`;
+    const advice = `in a \`persist\` effect, \`log\` must be an object that describes the change with the fields ${logWriteFields.join(', ')}`;
     if (!isRecord(log)) {
-      this.recordMissing('write.entries', `${advice}, and not be a list`);
+      this.recordMissing('write.entries', `${advice}; it cannot be an array`);
       return;
     }
 
@@ -312,7 +315,7 @@ export class MissingFieldDetector {
       if (field in log) {
         this.presentPaths.add(`write.${field}`);
       } else if (isNeeded && unknownField !== undefined) {
-        this.recordMissing(`write.${field}`, `${advice}, and not ${unknownField}`);
+        this.recordMissing(`write.${field}`, `${advice}; the field \`${unknownField}\` is unknown`);
       }
     }
   }

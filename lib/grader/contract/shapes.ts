@@ -18,7 +18,7 @@ export function previewValue(value: unknown): string {
   try {
     return (JSON.stringify(value) ?? 'undefined').slice(0, 60);
   } catch {
-    return 'a value that JSON cannot hold';
+    return 'a value that cannot be converted to JSON';
   }
 }
 
@@ -44,7 +44,7 @@ const mustBe = (subject: string, expected: string, actual: unknown): string =>
   `${subject} must be ${expected}, not ${previewValue(actual)}`;
 
 const checkInteger = (subject: string, value: unknown): Advice =>
-  Number.isSafeInteger(value) ? undefined : mustBe(subject, 'a whole number', value);
+  Number.isSafeInteger(value) ? undefined : mustBe(subject, 'an integer', value);
 
 /**
  * Returns the entries of a log, which may be an array, an object with `entries`, or an object whose
@@ -107,7 +107,7 @@ export class ShapeValidator {
   private checkVote(votedFor: unknown): Advice {
     if (!votedFor || !('votedFor' in this.referenceState)) return undefined;
     if (typeof votedFor === 'string') return undefined;
-    return mustBe('votedFor', 'the name of a node or null', votedFor);
+    return mustBe('votedFor', 'a node name or null', votedFor);
   }
 
   private checkLog(log: unknown): Advice {
@@ -119,7 +119,7 @@ export class ShapeValidator {
     // A compacted log is { lastIncludedIndex, lastIncludedTerm, entries }.
     // Some languages, such as Go, encode an empty list as null.
     if (!isRecord(plain) || !(isList(plain.entries) || plain.entries === null)) {
-      return mustBe('log', 'a list of entries', log);
+      return mustBe('log', 'an array of entries', log);
     }
     return checkLastIncluded('log', plain) ?? this.checkEntries(plain.entries ?? []);
   }
@@ -131,7 +131,7 @@ export class ShapeValidator {
 
     for (const field of ['upTo', 'from', 'lastIncludedIndex', 'lastIncludedTerm']) {
       if (!isAbsent(log[field]) && !Number.isSafeInteger(log[field])) {
-        return mustBe(`${field} of the log`, 'a whole number', log[field]);
+        return mustBe(`the field \`${field}\` of a log write`, 'an integer', log[field]);
       }
     }
     // A write may omit lastIncludedIndex, so the full check runs only to report a huge value.
@@ -153,13 +153,13 @@ export class ShapeValidator {
   private checkEntry(entry: unknown): Advice {
     // In a chapter without a log, an entry may be anything but null or undefined.
     if (!isAbsent(entry) && !('log' in this.referenceState)) return undefined;
-    if (!isRecord(entry)) return mustBe('an entry of the log', '{ term, command }', entry);
+    if (!isRecord(entry)) return mustBe('a log entry', '{ term, command }', entry);
 
     const { term, command, configuration } = entry;
-    if (!Number.isSafeInteger(term)) return mustBe('the term of an entry', 'a whole number', term);
+    if (!Number.isSafeInteger(term)) return mustBe('the `term` of a log entry', 'an integer', term);
     // The first entry of a new leader may have no command.
     if (!isAbsent(command) && typeof command !== 'string') {
-      return mustBe('the command of an entry', 'a string', command);
+      return mustBe('the `command` of a log entry', 'a string', command);
     }
     return this.hasMembership ? this.checkConfiguration(configuration) : undefined;
   }
@@ -178,7 +178,11 @@ export class ShapeValidator {
 
     const { machine, sessions, configuration } = snapshot;
     if (isTaken && chapterHasSnapshots && isAbsent(machine)) {
-      return mustBe('machine of the snapshot', 'the keys and their values', machine);
+      return mustBe(
+        'the field `machine` of a snapshot',
+        "the state machine's keys and values",
+        machine,
+      );
     }
     if (Object.values(sessions ?? {}).some(isAbsent)) {
       return mustBe('each session of a snapshot', '{ sequence, result }', sessions);
@@ -195,7 +199,7 @@ export class ShapeValidator {
     if (isReadable) return undefined;
     return mustBe(
       'configuration',
-      'a list of groups of voters, such as [["A","B","C"]]',
+      'an array of voter groups, such as [["A","B","C"]]',
       configuration,
     );
   }
@@ -216,7 +220,11 @@ export class ShapeValidator {
       isTable &&
       Object.values(table).every((index) => isAbsent(index) || typeof index === 'number');
     if (isValid) return undefined;
-    return mustBe(`${field} of a leader`, 'an index for each peer, such as {"B":1}', table);
+    return mustBe(
+      `a leader's \`${field}\``,
+      'a map from each peer to an index, such as {"B":1}',
+      table,
+    );
   }
 }
 

@@ -144,7 +144,8 @@ function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnos
   const steps = selectStepsToNarrate(subject).filter(({ step }) => step <= lastStep);
 
   const harmCommand = formatHarmRunCommand(assignment, failure.check);
-  const harmAdvice = harmCommand && `See the harm in another faulty node:\n  ${harmCommand}`;
+  const harmAdvice =
+    harmCommand && `See the harm this does in another faulty node:\n  ${harmCommand}`;
   const sharedVariable = describeSharedVariable(source);
   const misencodedValue = describeMisencodedValue(failure, subject.steps);
   const omission = describeOmission(subject);
@@ -216,8 +217,8 @@ function describeMissingCause({ shortest, cause, steps = [] }: DiagnosedFailure)
 
   const [step] = findSuspectSteps(shortest, cause);
   const text = step
-    ? `The mistake shows in step ${step}, but may have been made earlier.`
-    : 'The grader has not found the faulty step.';
+    ? `The mistake shows up in step ${step}, but may have been made earlier.`
+    : 'The grader could not find the faulty step.';
   return [
     ...makeNotes({ kind: 'no cause', priority: 'required' }, text),
     ...makeNotes({ kind: 'summary', priority: 'notInFullText' }, text),
@@ -364,7 +365,7 @@ function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Diagn
   // Without this remark, the clock of a run that is cut short would contradict the deadline.
   const cutRemark =
     failure.kind === 'miss' && failure.isCut
-      ? `The saved run ends at step ${failure.acts.length}, because the rest only repeats.`
+      ? `The saved run ends at step ${failure.acts.length}, because later steps only repeat.`
       : undefined;
 
   return [
@@ -417,10 +418,14 @@ function describeEnding(failure: Failure, harmCommand: string | undefined): RunE
   // An `unsafe` check is an invariant that safety rests on. Its run ends at the mistake, before any
   // harm is done, so the text must not claim more.
   const harm =
-    check.stake === 'unsafe' ? `${failure.harm} A safeguard against that fails.` : failure.harm;
+    check.stake === 'unsafe'
+      ? `${failure.harm} A safeguard against that has failed.`
+      : failure.harm;
   const summary = `${harm} ${violation.property} (${violation.paper}): ${violation.later.says}.`;
 
   const { says, isAboutDisks } = check.property;
-  const harmAdvice = harmCommand ? ` To see how this does harm, run “${harmCommand}”.` : '';
+  const harmAdvice = harmCommand
+    ? ` To see the harm that this can do, run \`${harmCommand}\`.`
+    : '';
   return { harm, summary, lesson: `What must hold: ${says}${harmAdvice}`, violation, isAboutDisks };
 }

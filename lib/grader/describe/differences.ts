@@ -80,7 +80,7 @@ function contrastField(field: CauseBySwapping['fields'][number]): string | undef
   // A sentence about the log's entries is easier to read than two logs side by side.
   if (logDifference !== undefined) return logDifference;
   if (!contrast) return undefined;
-  return `afterward, ${contrast.name} is ${contrast.first}; with ours, ${contrast.second}`;
+  return `afterward, ${contrast.name} is ${contrast.first}; with ours, it is ${contrast.second}`;
 }
 
 /**
@@ -130,7 +130,7 @@ function contrastMessages(extra: readonly Effect[], missing: readonly Effect[]) 
   if (submittedText === referenceText) return undefined;
 
   const { type, to } = submitted;
-  return [`yours sends ${type} to ${to} with ${submittedText}; ours, with ${referenceText}`];
+  return [`yours sends ${type} to ${to} with ${submittedText}; ours sends ${referenceText}`];
 }
 
 /**
@@ -145,7 +145,9 @@ function contrastWrites(extra: readonly Effect[], missing: readonly Effect[]) {
   const listAllFields = (writes: string[][]) => [...new Set(writes.flat())].sort();
   if (!sameContent(listAllFields(submitted), listAllFields(reference))) return undefined;
 
-  return [`yours writes to disk: ${formatWrites(submitted)}; ours, ${formatWrites(reference)}`];
+  return [
+    `yours writes to disk: ${formatWrites(submitted)}; ours writes ${formatWrites(reference)}`,
+  ];
 }
 
 const listFieldsOfEachWrite = (effects: readonly Effect[]): string[][] =>

@@ -29,7 +29,9 @@ function adviseOnStep({ nodes, check }: Failure, step: Step): Advice[] {
   if (!before || !after) return [];
 
   if (check?.property === nextIndexIsInRange && Array.isArray(after.nextIndex)) {
-    return ['nextIndex is a list, but must have the name of each peer, as in {"B": 1}.'];
+    return [
+      '`nextIndex` is an array, but it must be an object keyed by peer name, such as {"B": 1}.',
+    ];
   }
 
   const advice = [before, after].map((state) => adviseOnNodeId('votedFor', voteOf(state), nodes));
@@ -43,14 +45,14 @@ function adviseOnStep({ nodes, check }: Failure, step: Step): Advice[] {
 function adviseOnNodeId(field: string, value: unknown, nodes: readonly unknown[]): Advice {
   // Any falsy value is accepted as "nobody".
   if (!value || nodes.includes(value)) return undefined;
-  return `${field} is ${previewValue(value)}, which is no node. For nobody, write null or "".`;
+  return `${field} is ${previewValue(value)}, which is not a node name. Use null or "" to mean no node.`;
 }
 
 function adviseOnAnswer(answer: ClientAnswer, nodes: readonly NodeId[]): Advice {
   const { applied, leaderId, client, result } = answer;
   if (applied) {
     return client !== undefined && result === ''
-      ? 'An answer has result "", which is a value. For a key that has no value, write null.'
+      ? 'An answer has the result "", which counts as a value. Use null for a key that has no value.'
       : undefined;
   }
 
@@ -59,7 +61,7 @@ function adviseOnAnswer(answer: ClientAnswer, nodes: readonly NodeId[]): Advice 
     (name) => name !== 'leaderId' && /^leader_?(id)?$/i.test(name),
   );
   if (misspelledField && !leaderId) {
-    return `An answer has the field ${misspelledField}, but clients read leaderId.`;
+    return `An answer has the field \`${misspelledField}\`, but clients look for \`leaderId\`.`;
   }
   return adviseOnNodeId('The leaderId of an answer', leaderId, nodes);
 }
@@ -72,7 +74,7 @@ function adviseOnWrite(fields: Write, { after, lost, diskBefore, diskAfter }: St
   const disk = diskAfter.latest;
 
   if (fields.snapshot === null && snapshotOf(memory) && !snapshotOf(disk)) {
-    return 'In persist, snapshot null deletes the snapshot on disk. To keep it, leave the field out.';
+    return 'Persisting `snapshot: null` deletes the snapshot on disk. To keep the snapshot, omit that field.';
   }
 
   const logWrite = fields.log;
@@ -91,7 +93,7 @@ function adviseOnWrite(fields: Write, { after, lost, diskBefore, diskAfter }: St
 
   // If the disk is left with too many entries, the write may have failed to delete them.
   if (lastIndexOnDisk > logInMemory.lastIndex && typeof logWrite.upTo !== 'number') {
-    return 'A log write without upTo keeps the later entries on disk. To delete them, write upTo, even if it is 0.';
+    return 'A log write without `upTo` leaves the later entries on disk. To delete them, include `upTo`, even if it is 0.';
   }
   return undefined;
 }

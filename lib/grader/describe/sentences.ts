@@ -86,7 +86,7 @@ export function describeUnchargedFailure(failure: Failure): string {
     : `${harm} It breaks "${violation.property}" (${violation.paper}).`;
 }
 
-/** Says where a node throws or is stopped, as in "It throws at raft.ts:9, called from line 30." */
+/** Says where a node throws or is stopped, as in "The node throws at raft.ts:9." */
 export function describeThrowSite(
   { kind }: Failure,
   stack: readonly SourceLocation[],
@@ -94,7 +94,7 @@ export function describeThrowSite(
   const [site, ...outerFrames] = stack;
   if (!site) return undefined;
   const verb = kind === 'limit' ? 'is stopped' : 'throws';
-  const clause = `It ${verb} at ${site.file}:${site.line}`;
+  const clause = `The node ${verb} at ${site.file}:${site.line}`;
 
   const caller = outerFrames.find(({ file, line }) => file !== site.file || line !== site.line);
   if (!caller) return `${clause}.`;

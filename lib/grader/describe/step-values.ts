@@ -38,7 +38,7 @@ export function describeRuleInputs(cause: CauseBySwapping): string[] {
     values: condition.values.filter(({ field }) => !(field in state)),
   }));
   return [
-    truncateFact(`the rule finds ${node} with ${values.join(', ')}`),
+    truncateFact(`the rule sees ${node} with ${values.join(', ')}`),
     ...describeBlamedConditions({ ...cause, conditions: conditionsWithoutState }),
   ];
 }

@@ -31,7 +31,7 @@ export function describeSavedLog(
 
   const throwingLine = source.text.split('\n')[throwSite.line - 1] ?? '';
   if (!/\blog\b/.test(throwingLine)) return undefined;
-  return 'saved.log, if present, is a Log, not an array. saved.log.entriesFrom(1) returns its entries.';
+  return '`saved.log`, if present, is a Log, not an array. Use `saved.log.entriesFrom(1)` to get its entries.';
 }
 
 /** Applies if a leader throws at a rejection when it can't lower nextIndex any further. */

@@ -111,7 +111,7 @@ export function describeLogDifference(
       return `you kept entry ${index}, of term ${submitted.term}; ours ${instead}`;
     }
     if (reference) {
-      return `your entry ${index} is of term ${submitted.term}; ours, of term ${reference.term}`;
+      return `your entry ${index} has term ${submitted.term}; ours has term ${reference.term}`;
     }
     return `you appended ${formatEntriesUpTo(submittedLog.lastIndex)}; our log ends at ${index - 1}`;
   }

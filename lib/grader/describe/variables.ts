@@ -39,7 +39,7 @@ export function describeSharedVariable(source: GradedSource | undefined): string
   const declarations = listTopLevelDeclarations(createIsolatedModule(source));
   const shared = declarations.find(({ name }) => changedNames.includes(name));
   if (!shared) return undefined;
-  return `All nodes and all runs share the variable ${shared.name} (line ${shared.line}). What a node remembers belongs in \`me\`.`;
+  return `The variable ${shared.name} (line ${shared.line}) is shared by all nodes and all runs. Keep each node's state in \`me\` instead.`;
 }
 
 /** Lists the variables that the functions in a top-level statement change, but don't declare. */

@@ -346,9 +346,9 @@ function classifyMistake(mixer: RuleMixer, difference: RuleDifference) {
     const hasSubstitute = listenersTo(event, submittedRules.rules).some(
       ({ name }) => !referenceRules.rules.some((each) => each.name === name),
     );
-    mistake = hasSubstitute ? {} : { says: 'The list of rules lacks it.' };
+    mistake = hasSubstitute ? {} : { says: 'It is missing from the list of rules.' };
   } else if (!referenceRule) {
-    mistake = { isAdded: true, says: 'We have no such rule, and the run passes without it.' };
+    mistake = { isAdded: true, says: 'Our node has no such rule, and the run passes without it.' };
   } else if (listenersTo(event, [submittedRule]).length === 0) {
     mistake = { says: `It does not listen to ${event.type}.` };
   } else {
@@ -384,7 +384,7 @@ function classifyFiring(mixer: RuleMixer, difference: RuleDifference): Mistake {
 
   if (submittedResult.isLast === referenceResult.isLast) return {};
   const says = submittedResult.isLast
-    ? 'It keeps the event from later rules.'
+    ? 'It stops later rules from seeing the event.'
     : 'Later rules still see the event.';
   return { says };
 }
@@ -407,7 +407,7 @@ function blameCondition(
   const lacksCondition = condition !== undefined && wrongConditions.length === 0;
 
   return {
-    says: doesSubmittedFire ? 'It fires, and must not.' : 'It does not fire, and must.',
+    says: doesSubmittedFire ? 'It fires when it must not.' : 'It does not fire when it must.',
     ...(condition !== undefined && { condition }),
     ...(lacksCondition && { lacksCondition }),
     conditions: wrongConditions.length > 0 ? wrongConditions : submittedConditions,

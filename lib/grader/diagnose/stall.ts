@@ -142,9 +142,9 @@ function describeUnelected(state: NodeState, lateSteps: readonly Step[]): string
   const stuck = `${id} does not become leader`;
   if (otherSupporters.length > 0 && isMajority(groups, supporters)) {
     const quorum = list([...supporters].sort());
-    return `${stuck}, although it receives a yes from ${list(otherSupporters)}, and ${quorum} are a quorum of ${voters}`;
+    return `${stuck}, although it gets a yes from ${list(otherSupporters)}, and ${quorum} form a quorum of ${voters}`;
   }
-  return state.configuration ? `${stuck}, for which it needs a quorum of ${voters}` : stuck;
+  return state.configuration ? `${stuck}, which requires a quorum of ${voters}` : stuck;
 }
 
 /** Lists the replies that a candidate receives to its requests for votes or pre-votes. */

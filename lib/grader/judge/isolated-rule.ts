@@ -77,7 +77,7 @@ function guardRules(reference: RuleNode) {
 
 function checkCounter(name: string, value: unknown): void {
   if (!Number.isInteger(value) || Math.abs(Number(value)) > maxCounter) {
-    throw new Error(`${name} cannot be ${previewValue(value)} in this run`);
+    throw new Error(`${name} is ${previewValue(value)}, which is not a possible value in this run`);
   }
 }
 

@@ -119,7 +119,7 @@ function createTrial(play: Task): Trial {
 
 function describeFailure(problem: string, { isTotal }: { isTotal: boolean }): LivenessFailure {
   return {
-    says: `It fails all ${attempts} runs of ${nodes.length} nodes that were drawn from the seed. In the last one, ${problem}.`,
+    says: `The node fails all ${attempts} random runs with a cluster of ${nodes.length}. In the last run, ${problem}.`,
     isTotal,
   };
 }
@@ -137,9 +137,9 @@ function replaceLeaders(run: Run): void {
     if (!waitFor(run, leaderWithinMs, hasNewLeader)) {
       const situation =
         oldLeaders.length === 0
-          ? 'without faults'
+          ? 'in a cluster without faults'
           : `while ${oldLeaders.join(' and ')} cannot be reached`;
-      missGoal(`no node becomes leader in ${leaderWithinMs} ms ${situation}`);
+      missGoal(`no node becomes leader within ${leaderWithinMs} ms ${situation}`);
     }
 
     run.heal();
@@ -168,7 +168,7 @@ function requestUntil(
     run.request(leader ?? run.random.pick(run.cluster.nodes), command);
     if (waitFor(run, pauseMs, () => hasSucceeded)) return;
   }
-  missGoal(`no node ${expectedAction} in ${withinMs} ms without faults`);
+  missGoal(`no node ${expectedAction} within ${withinMs} ms, even without faults`);
 }
 
 function leadOnRequest(run: Run): void {

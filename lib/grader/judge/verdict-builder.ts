@@ -89,7 +89,9 @@ export class VerdictBuilder {
     // A failure that a missed goal already reports is not reported as a departure, too.
     const chargedOutsideGoals = charged.filter((each) => ![...missed.values()].includes(each));
     return {
-      ...(unread && { exhausted: `our check "${unread.property.name}" cannot read its state` }),
+      ...(unread && {
+        exhausted: `our check "${unread.property.name}" cannot read the node's state`,
+      }),
       missed,
       ...(unsafe && { unsafe }),
       ...(threw && { threw }),
@@ -155,7 +157,7 @@ function findRunFailure(
     const { error, violation } = threw;
     const failure = cutAtViolation(violation, plan, outcome);
     return limitMessages.has(error)
-      ? { ...failure, kind: 'limit', harm: `A step is stopped, because ${error}.` }
+      ? { ...failure, kind: 'limit', harm: `The grader stopped a step because ${error}.` }
       : { ...failure, kind: 'throw', harm: `A node fails in a step: ${error}` };
   }
 

@@ -14,7 +14,7 @@ export function renderFindings(
   if (!diagnostic.ending) return {};
   const { harm, lesson, title, violation, isAboutDisks } = diagnostic.ending;
   const harmSentence = harm.replace(/\.?$/, '.');
-  const stake = `${harmSentence} The grader has found this run, in which every node runs the code that was graded.`;
+  const stake = `${harmSentence} The grader found this run. Every node in it runs the graded code.`;
 
   // A run ends either in a check's `violation`, which the header holds as it is, or with a `title`,
   // such as "A node throws". The latter needs a finding, which says what went wrong or got stuck.

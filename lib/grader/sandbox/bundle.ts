@@ -60,7 +60,7 @@ async function runBundler(submitted: SubmittedProgram, { withMap }: { withMap: b
   const timeout = new Promise<never>((_, reject) => {
     timer = setTimeout(() => {
       void stop();
-      const says = `it takes too long to parse: more than ${maxBundlingMs / 1000} s`;
+      const says = `the code takes too long to parse: more than ${maxBundlingMs / 1000} s`;
       reject(new LimitError(says, { wasTooSlow: true }));
     }, maxBundlingMs);
   });

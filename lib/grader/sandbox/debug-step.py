@@ -21,7 +21,7 @@ class Debugger(pdb.Pdb):
 
 program, request = map(os.path.abspath, sys.argv[1:])
 if not os.path.exists(request):
-    print(f"There is no file {sys.argv[2]}. Only a step in which a node runs has one.", file=sys.stderr)
+    print(f"The file {sys.argv[2]} does not exist. A step has a request file only if a node runs in that step.", file=sys.stderr)
     sys.exit(2)
 with open(request, encoding="utf-8") as file:
     function = "init" if file.read().startswith('{"init"') else "step"
@@ -34,7 +34,7 @@ debugger = Debugger()
 if re.search(rf"^def {function}\(", source, re.MULTILINE):
     debugger.rcLines += [f"break {function}", "continue"]
 elif "json.loads(" in source:
-    print(f"There is no function {function}. To get to your own, enter b and its line number, and then c.")
+    print(f"The program has no function named `{function}`. To stop in your own function, enter `b LINE` with its line number, and then `c`.")
     line = source.count("\n", 0, source.rindex("json.loads(")) + 1
     debugger.rcLines += [f"break {line}", "continue"]
 

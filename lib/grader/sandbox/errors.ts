@@ -66,7 +66,7 @@ export class LimitError extends Error {
     super(message);
     this.isFinal = isFinal;
     // A final error ends a test, and the test library, tape, would print the sandbox's frames.
-    if (isFinal) this.stack = `The node has used up its limits: ${message}`;
+    if (isFinal) this.stack = `The node has exceeded its limits: ${message}`;
     this.wasTooSlow = wasTooSlow;
   }
 }

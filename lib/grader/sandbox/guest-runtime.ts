@@ -138,9 +138,9 @@ function assertPlainState(state: NodeState): void {
 }
 
 const adviceByType: Readonly<Record<string, string>> = {
-  Set: "use a list, such as ['A', 'B']",
+  Set: "use an array, such as ['A', 'B']",
   Map: 'use an object, such as { A: 1, B: 2 }',
-  function: 'keep functions outside of it',
+  function: 'store only data there, not functions',
   bigint: 'use a number',
 };
 
@@ -148,9 +148,9 @@ const adviceByType: Readonly<Record<string, string>> = {
 function assertPlain(value: unknown, where: string, depth = 0): void {
   const refuse = (
     foundType: string,
-    advice = adviceByType[foundType] ?? 'use an object literal, { … }, without a class',
+    advice = adviceByType[foundType] ?? 'use an object literal, { … }, instead of a class',
   ) => {
-    const error = new Error(`expected plain data in ${where}, found a ${foundType}; ${advice}`);
+    const error = new Error(`expected plain data in ${where}, but got a ${foundType}; ${advice}`);
     throw Object.assign(error, { breaksContract: true });
   };
 
@@ -158,7 +158,7 @@ function assertPlain(value: unknown, where: string, depth = 0): void {
   if (typeof value !== 'object' || value === null || value instanceof Log) return;
 
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (depth > 20) refuse('value with too many levels', 'it may contain itself');
+  if (depth > 20) refuse('value that is nested too deeply', 'it may contain a circular reference');
   if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null) {
     refuse(value.constructor.name);
   }

@@ -29,7 +29,7 @@ export class PrintingProcess extends JsonNode {
   }
 
   protected ask(request: NodeRequest): NodeOutput {
-    if (this.isBroken) throw new Error('it has broken the protocol');
+    if (this.isBroken) throw new Error('the program has violated the protocol');
 
     this.process ??= new ProgramProcess(this.program);
     const { process } = this;

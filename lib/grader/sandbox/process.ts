@@ -30,7 +30,9 @@ export class ProtocolViolation extends Error {}
 /** The program printed something other than an answer, usually debug output. */
 export class StrayOutput extends ProtocolViolation {
   constructor(message: string) {
-    super(`standard output is only for answers, so debug on standard error; ${message}`);
+    super(
+      `standard output is only for answers, so print debug output to standard error; ${message}`,
+    );
   }
 }
 
@@ -72,7 +74,7 @@ export class ProgramProcess {
     const earlyBytes = this.readSome(0);
     if (earlyBytes) {
       throw new StrayOutput(
-        `it printed this before it was asked: ${formatStrayOutput(earlyBytes)}`,
+        `the program printed this before it got a request: ${formatStrayOutput(earlyBytes)}`,
       );
     }
 
@@ -82,7 +84,7 @@ export class ProgramProcess {
     if (hasSeveralLines) {
       const lines = readBuffer.subarray(0, length).filter((byte) => byte === newline).length;
       throw new StrayOutput(
-        `expected one line, but it printed ${lines}: ${formatStrayOutput(length)}`,
+        `expected one line, but the program printed ${lines}: ${formatStrayOutput(length)}`,
       );
     }
 
@@ -142,7 +144,7 @@ export class ProgramProcess {
     let length = 0;
     while (length === 0 || readBuffer[length - 1] !== newline) {
       if (length === maxOutputBytes) {
-        throw new AnswerTooLong(`it printed more than ${maxOutputBytes} bytes`);
+        throw new AnswerTooLong(`the program printed more than ${maxOutputBytes} bytes`);
       }
 
       const count = this.readSome(length);
@@ -159,7 +161,7 @@ export class ProgramProcess {
     const { folder, limits } = this.launch;
     const message =
       says === ''
-        ? 'it ended, or closed its output'
+        ? 'the program exited or closed its standard output'
         : says.slice(0, shownCharacters) + describeLimitHit(says, limits);
     return new ProgramEnded(message, selectFramesInFolder(folder, frames));
   }
@@ -175,8 +177,12 @@ export const isOutOfMemory = (errors: string): boolean =>
  */
 export function describeLimitHit(errors: string, limits: SystemLimits | undefined): string {
   if (!limits) return '';
-  if (isOutOfMemory(errors)) return ` (a process may use ${limits.memoryMegabytes} MB)`;
-  return /file too large/i.test(errors) ? ` (a file may have ${limits.fileMegabytes} MB)` : '';
+  if (isOutOfMemory(errors)) {
+    return ` (the memory limit is ${limits.memoryMegabytes} MB per process)`;
+  }
+  return /file too large/i.test(errors)
+    ? ` (the size limit is ${limits.fileMegabytes} MB per file)`
+    : '';
 }
 
 /**
@@ -196,7 +202,7 @@ class Backoff {
     const waitedMs = performance.now() - this.start;
     if (waitedMs > 1000 * this.seconds) {
       throw new TooSlow(
-        `expected a line within ${this.seconds} s, but it printed none; does it flush its output?`,
+        `the program did not print a line within ${this.seconds} s; does it flush its output?`,
       );
     }
     // Most answers come faster than a thread can fall asleep and wake up, so we spin for 0.3 ms.

@@ -65,9 +65,9 @@ const formatWork = (interrupts: number) => formatOverLimit(10_000 * interrupts, 
 
 /** Adds the size of the limit to the engine's own errors about memory and the stack. */
 function appendLimit(thrown: string, bytes: number): string {
-  if (thrown === 'out of memory') return `${thrown}: it may use ${bytes / 1_000_000} MB`;
+  if (thrown === 'out of memory') return `${thrown}: the limit is ${bytes / 1_000_000} MB`;
   return thrown === 'stack overflow'
-    ? `${thrown}: it may use ${limits.stackBytes / 1000} kB`
+    ? `${thrown}: the limit is ${limits.stackBytes / 1000} kB`
     : thrown;
 }
 
@@ -98,7 +98,7 @@ function createMemory(): WebAssembly.Memory {
     return new WebAssembly.Memory({ initial: 256, maximum: limits.memoryPages });
   } catch (cause) {
     throw new HostMemoryError(
-      'The sandbox cannot reserve its memory. WebAssembly needs many GB of addresses, though it uses few of them. If virtual memory is limited (ulimit -v), lift that limit, or set NODE_OPTIONS=--disable-wasm-trap-handler.',
+      'The sandbox could not reserve its memory. WebAssembly needs many GB of virtual address space, although it uses little of it. If `ulimit -v` shows a limit, remove the limit or set `NODE_OPTIONS=--disable-wasm-trap-handler`.',
       { cause },
     );
   }
@@ -106,7 +106,7 @@ function createMemory(): WebAssembly.Memory {
 
 /** What one call into the engine may use. */
 interface Budget {
-  /** Ends the message about an exceeded limit: "it takes too long … in one step". */
+  /** Ends the message about an exceeded limit: "the node takes too long … in one step". */
   readonly when: string;
   readonly interrupts: number;
   readonly bytes: number;
@@ -132,15 +132,15 @@ const loopsAtFullLimit = 3;
 
 const stepBudgetAfterLoops: Budget = {
   ...stepBudget,
-  when: `in one step, after ${loopsAtFullLimit} steps took more than ten times that`,
+  when: `in one step (the limit was cut to a tenth after ${loopsAtFullLimit} steps exceeded it)`,
   interrupts: limits.interruptsPerStep / 10,
 };
 
 function describeExceeded(limit: Limit, { interrupts, bytes }: Budget): string {
-  if (limit === 'memory') return `it needs too much memory: ${formatMemory(bytes)}`;
+  if (limit === 'memory') return `the node uses too much memory: ${formatMemory(bytes)}`;
 
   const amount = limit === 'work' ? formatWork(interrupts) : formatTime(maxMsPerCall);
-  return `it takes too long: ${amount}`;
+  return `the node takes too long: ${amount}`;
 }
 
 export class Sandbox extends JsonNode {
@@ -313,7 +313,7 @@ export class Sandbox extends JsonNode {
     } catch {
       // The program's errors come back in the result. If the engine itself throws, we take that for
       // an overflow of its stack.
-      const message = `it uses up the stack, which has ${limits.stackBytes / 1000} kB`;
+      const message = `the node overflows the stack, which is limited to ${limits.stackBytes / 1000} kB`;
       throw this.recordFatalError(message);
     }
 
@@ -324,7 +324,7 @@ export class Sandbox extends JsonNode {
     this.totalInterrupts += Math.max(0, this.currentCall.interrupts - 1);
     if (this.totalInterrupts <= limits.interruptsInAll) return result.value;
 
-    const message = `its steps take too long: ${formatWork(limits.interruptsInAll)} together`;
+    const message = `the node's steps take too long: ${formatWork(limits.interruptsInAll)} in total`;
     throw this.recordFatalError(message);
   }
 

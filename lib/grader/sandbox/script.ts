@@ -3,8 +3,8 @@
 // guest-runtime.ts that answers requests. The strings below are JavaScript that runs in the
 // sandbox.
 
-const clockAdvice = 'a node has no clock. Remove it; to wait for something, restart a timer';
-const timerAdvice = 'return the effect restartTimer, and handle the timeout as an event';
+const clockAdvice = 'a node has no clock. To wait for something, restart a timer instead';
+const timerAdvice = 'return a `restartTimer` effect instead, and handle the timeout as an event';
 
 /** The globals that a node must not use, with the message that the student gets for each. */
 export const forbiddenGlobals: ReadonlyMap<string, string> = new Map(
@@ -13,7 +13,8 @@ export const forbiddenGlobals: ReadonlyMap<string, string> = new Map(
     performance: clockAdvice,
     setTimeout: timerAdvice,
     setInterval: timerAdvice,
-    'Math.random': 'a node must not use random numbers; the cluster draws the timeouts',
+    'Math.random':
+      'a node must not use random numbers; the simulated cluster randomizes the timeouts for you',
   }).map(([name, advice]) => [name, `${name} cannot be used: ${advice}`]),
 );
 

@@ -140,7 +140,9 @@ const shareModulesPlugin: Plugin = {
     builder.onLoad({ filter: /\.[cmCM]?[jtJT][sS]$/ }, ({ path }) => {
       const contents = stripMarkdownFence(decodeSavedText(readFileSync(path)));
       if (contents === undefined) {
-        throw new ProgramError('it has several blocks of Markdown; save only the code');
+        throw new ProgramError(
+          'the file contains several Markdown code blocks; save only the code itself',
+        );
       }
 
       // esbuild has no loader for an uppercase ending such as .TS, so we name one.
