@@ -8,7 +8,7 @@ export const differentCommands = 'A node can apply an entry that is wrong or mis
 export const wrongAnswer = 'A client can get an answer that is not true.';
 export const staleRead = 'A client can read a stale value.';
 
-export const slowElections = 'The cluster is without a leader for longer than necessary.';
+export const slowElections = 'The cluster goes without a leader for longer than necessary.';
 export const needlessElections = 'A healthy leader can be deposed for no reason.';
 export const lingeringLeader = 'A leader whose term is over does not find out in time.';
 export const wastedMessages = 'The leader sends messages that achieve nothing.';

@@ -27,8 +27,8 @@ export const intersectsEveryQuorum = (groups: Configuration, nodes: ReadonlySet<
   groups.every((group) => 2 * countIn(group, nodes) >= group.length);
 
 /**
- * Says how many of the voters are among `nodes`: `of 3 nodes, 1`, or
- * `in the joint configuration, of the nodes A B C, 1, and of A D E, 2`.
+ * Says how many of the voters are among `nodes`: `only 1 of 3 nodes`, or
+ * `in the joint configuration, 1 of the nodes A B C and 2 of A D E`.
  */
 export function describeVoterCount(
   groups: Configuration,
@@ -39,12 +39,12 @@ export function describeVoterCount(
   const count = countIn(group, nodes);
   if (!newGroup) {
     const noun = group.length === 1 ? pluralNoun.replace(/s$/, '') : pluralNoun;
-    return `of ${group.length} ${noun}, ${count}`;
+    return `${count > 0 ? 'only ' : ''}${count} of ${group.length} ${noun}`;
   }
 
-  const ofOldGroup = `of the ${pluralNoun} ${formatVoters([group])}, ${count}`;
-  const ofNewGroup = `of ${formatVoters([newGroup])}, ${countIn(newGroup, nodes)}`;
-  return `in the joint configuration, ${ofOldGroup}, and ${ofNewGroup}`;
+  const ofOldGroup = `${count} of the ${pluralNoun} ${formatVoters([group])}`;
+  const ofNewGroup = `${countIn(newGroup, nodes)} of ${formatVoters([newGroup])}`;
+  return `in the joint configuration, ${ofOldGroup} and ${ofNewGroup}`;
 }
 
 export const isSameConfiguration = (one: Configuration, other: Configuration): boolean =>

@@ -71,10 +71,11 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
 }
 
 export const howLogsCompare =
-  'The term of the last entry decides first, and the length only if those terms are equal.';
+  'The log with the later last term is more up to date. If those terms are equal, the longer log is.';
 
-/** Formats the end of a log: `3 with term 2`. By index alone, different logs could read alike. */
-export const formatLogEnd = ({ lastIndex, lastTerm }: Log) => `${lastIndex} with term ${lastTerm}`;
+/** Formats the end of a log: `index 3 with term 2`. By index alone, logs could read alike. */
+export const formatLogEnd = ({ lastIndex, lastTerm }: Log) =>
+  `index ${lastIndex} with term ${lastTerm}`;
 
 export const describeNodeLogEnd = (state: NodeState) =>
   `the log of ${state.id} ends at ${formatLogEnd(logOf(state))}`;
@@ -116,7 +117,9 @@ export function describeSentVote(
 ): string {
   const says = `${voter.id} votes for ${candidate} in term ${termOf(voter)}`;
   const term = messageTermOf(message, voter);
-  return term === termOf(voter) ? says : `${says}, with a ${message.type} that says term ${term}`;
+  return term === termOf(voter)
+    ? says
+    : `${says}, with a ${message.type} that carries term ${term}`;
 }
 
 /**

@@ -43,7 +43,7 @@ export function explainNonlinearizability(
   const others = facts.filter(({ operation }) => operation !== unexplained);
   const answerText = describeAnswer(unexplained);
   if (others.length === 0) {
-    return `${answerText}, and no order of the commands on ${historyKeyOf(unexplained.command)} gives that.`;
+    return `${answerText}, and no order of the commands on ${historyKeyOf(unexplained.command)} gives that result.`;
   }
 
   const preceding = others.filter(
@@ -104,7 +104,7 @@ function describeOtherOperation(
     case 'invoked':
       return precedes(unexplained, operation)
         ? `${client} asked for ${label} only after that`
-        : `${client} asked for ${label} only at ${invoked}`;
+        : `${client} asked for ${label} only at time ${invoked}`;
     case 'answered':
     case 'result':
       return `${describeAnswer(operation)} meanwhile`;

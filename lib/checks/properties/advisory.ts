@@ -37,7 +37,7 @@ export function finishesAtOnce({ name, paper, conditions }: AnyEventRule): Prope
       const hasWork = (me: NodeState) => event && conditions.every((each) => each.holds(me, event));
       // A scripted run may begin with work left to do, so report only work that arose in this step.
       if (!hasWork(state) || hasWork(before)) return undefined;
-      return [`${name} has more to do on ${node}`, `${node} ends its step`];
+      return [`the rule ${name} has more to do on ${node}`, `${node} ends its step`];
     }),
   });
 }
@@ -52,7 +52,7 @@ function lastIndexSentIn(message: Message): number | undefined {
 export const leaderWritesBeforeSending = everyStep({
   name: 'A leader writes before it sends',
   paper: 'thesis §10.2.1 allows either order; our own addition',
-  says: 'A leader has an entry on its disk before it sends the entry to a follower.',
+  says: 'A leader writes an entry to its disk before it sends the entry to a follower.',
   isAboutDisks: true,
   // For each message, this gets the sender's state in memory, and what is durable at the send.
   breaks: watchWritesBeforeSends((message, memory, saved) => {
@@ -61,7 +61,7 @@ export const leaderWritesBeforeSending = everyStep({
     if (memory.role !== 'leader' || lastIndexSent === undefined) return undefined;
 
     // The text completes the sentence "A has … on its disk".
-    return lastIndexSent > lastIndex ? `a log that ends at ${lastIndex}` : undefined;
+    return lastIndexSent > lastIndex ? `a log that ends at index ${lastIndex}` : undefined;
   }),
 });
 
@@ -72,7 +72,7 @@ export const leaderWritesBeforeSending = everyStep({
 export const leaderSendsBeforeWriting = everyStep({
   name: 'A leader sends before it writes',
   paper: 'thesis §10.2.1 allows either order; our own addition',
-  says: "A leader that writes and sends a client's command in the same step sends it first.",
+  says: "A leader that writes and sends a client's command in the same step sends the command first.",
   isAboutDisks: true,
   breaks: unlessCrashed(({ node, event, state, effects = [], diskBefore }, before) => {
     if (event?.type !== 'ClientRequest' || !diskBefore) return undefined;
@@ -98,7 +98,7 @@ export const leaderSendsBeforeWriting = everyStep({
 export const staleVoteIsClearedOnDisk = everyStep({
   name: 'A new term is written without the old vote',
   paper: 'Fig. 2 Persistent state; our own addition',
-  says: 'A node that has not voted in its term has no vote after a restart, either.',
+  says: 'A node that has not voted in its current term still has no vote recorded after a restart.',
   isAboutDisks: true,
   watch() {
     /**
@@ -140,8 +140,8 @@ export const diskIsCompacted = everyStep({
     if (!isDiskBehind) return undefined;
 
     return [
-      `${node} discards its entries up to ${lastDiscardedIndex}`,
-      `the log on its disk begins at ${lastDiscardedOnDisk + 1}`,
+      `${node} discards its entries up to index ${lastDiscardedIndex}`,
+      `the log on its disk begins at index ${lastDiscardedOnDisk + 1}`,
     ];
   }),
 });

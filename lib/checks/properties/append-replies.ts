@@ -40,7 +40,7 @@ const progressOf = (leader: NodeState, follower: NodeState) => [
 export const replicationHasNoLivelock = everyStep({
   name: 'A leader does not repeat itself forever',
   paper: '§5.2, §5.3, Fig. 2 Leaders 1 and 3; our own addition',
-  says: 'A leader does not answer each reply of a follower with the same entries, or with no entries. Otherwise, the two would go on forever.',
+  says: 'A leader does not answer every reply from a follower with the same entries, or with no entries. Otherwise, the exchange would never end.',
   needsHistory: true,
   watch() {
     const followUps = new WeakMap<NodeEvent, FollowUp>();
@@ -81,7 +81,7 @@ export const replicationHasNoLivelock = everyStep({
       const { sinceStep } = previous;
       const fruitlessTrips = previous.fruitlessTrips + 1;
       followUps.set(nextRequest, { step, follower, fruitlessTrips, sinceStep });
-      const says = `${node} answers a reply of ${follower.id} with another AppendEntries`;
+      const says = `${node} answers a reply from ${follower.id} with another AppendEntries`;
 
       // Steps are deterministic, so a round trip that ends in the state in which it began can
       // repeat forever: a livelock.
@@ -93,14 +93,14 @@ export const replicationHasNoLivelock = everyStep({
       if (isCycle) {
         return [
           { step: previous.step, says },
-          `one round trip later, neither node has changed, and ${node} sends the same again`,
+          `one round trip later, neither node has changed, and ${node} sends the same request again`,
         ];
       }
 
       if (fruitlessTrips < livelockRoundTrips) return undefined;
       return [
         { step: sinceStep, says },
-        `${fruitlessTrips} round trips later, nothing more is stored or committed, and ${node} sends yet another`,
+        `${fruitlessTrips} round trips later, nothing more is stored or committed, and ${node} sends yet another request`,
       ];
     });
   },
@@ -126,7 +126,7 @@ interface Recovery {
 export const nextIndexIsInRange = everyStep({
   name: 'nextIndex is an index to send from',
   paper: '§5.3, Fig. 2 nextIndex',
-  says: 'nextIndex is at least 1, and at most one more than the last index of the leader.',
+  says: "nextIndex is at least 1, and at most one more than the leader's last log index.",
   needsHistory: true,
   watch() {
     /** The key is `leader follower`. */
@@ -138,7 +138,7 @@ export const nextIndexIsInRange = everyStep({
       peer: NodeId,
       nextIndex: number,
     ): Contradiction | undefined => {
-      const range = `the next entry of ${node} has index ${logOf(state).lastIndex + 1}, and the first has index 1`;
+      const range = `nextIndex on ${node} must be from 1 to ${logOf(state).lastIndex + 1}, the index of its next entry`;
       const has = `${node} has nextIndex ${nextIndex} for ${peer}`;
 
       // If this follower's reply has moved nextIndex out of range, the leader gets time to recover.
@@ -159,7 +159,7 @@ export const nextIndexIsInRange = everyStep({
       }
 
       if (recovery.trips < roundTripsToRecover) return undefined;
-      return [range, `${has}, and has had no valid one for ${recovery.trips} round trips`];
+      return [range, `${has}, and has had no valid value for ${recovery.trips} round trips`];
     };
 
     return unlessCrashed((now, before) => {
@@ -184,7 +184,7 @@ export const nextIndexIsInRange = everyStep({
 export const staleRejectionsDoNotDepose = everyStep({
   name: 'A leader survives a late rejection',
   paper: '§5.1, Fig. 2 All Servers 2, nextIndex',
-  says: 'A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term.',
+  says: 'A leader does not step down just because a node rejects a heartbeat that the leader sent in an earlier term.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }, before) => {
     const stepsDown = before.role === 'leader' && !isLeaderInSameTerm(state, before);
@@ -205,7 +205,7 @@ export const staleRejectionsDoNotDepose = everyStep({
     if (termOf(sender) > term) return undefined;
 
     return [
-      `${node} leads term ${term}, and ${sender.id} knew no newer one when it replied`,
+      `${node} leads term ${term}, and ${sender.id} knew of no newer term when it replied`,
       `${node} steps down when it receives ${sender.id}'s rejection of an AppendEntries that ${node} sent while it was in term ${termOf(requester)}`,
     ];
   }),

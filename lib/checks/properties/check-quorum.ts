@@ -40,7 +40,7 @@ interface Leadership {
 export const leadersHearQuorum = everyStep({
   name: 'A leader without a majority steps down',
   paper: 'thesis §6.2',
-  says: 'A leader steps down if it has not heard from a majority for an election timeout. We allow four.',
+  says: 'A leader steps down if it has not heard from a majority for an election timeout. This check allows four timeouts.',
   watch() {
     const leaders = new Map<NodeId, Leadership>();
 
@@ -110,7 +110,7 @@ function checkRecentQuorum(
   return [
     {
       step: dueStep,
-      says: `${node} has heard from no majority of the voters ${formatVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
+      says: `${node} has not heard from a majority of the voters ${formatVoters([silentGroup])}${joint} for ${timeoutLimits.election} election timeouts`,
     },
     `${node} has not stepped down in all that time`,
   ];

@@ -100,7 +100,7 @@ function describeStaleRound(
     Reflect.get(event, 'term') === termOf(stateBeforeReads) &&
     round <= Number(stateBeforeReads.round);
   if (!isStale) return '';
-  return `. ${node} answered on ${event.from}'s reply to round ${round}, which began before the read arrived`;
+  return `. ${node} answered on receiving ${event.from}'s reply to round ${round}, which began before the read arrived`;
 }
 
 /** The ID of an operation, such as `K2 #3`; undefined if it has no client ID. */
@@ -257,8 +257,8 @@ function compareWithModel(
   const duplicate = skipped.get(wrongKeys[0]);
   const give = duplicate ? `should give ${expected} (${duplicate})` : `give ${expected}`;
   return [
-    `${node} has lastApplied ${index}, and the entries up to there ${give}`,
-    `the machine of ${node} holds ${actual}`,
+    `${node} has lastApplied ${index}, and the entries up to that index ${give}`,
+    `the state machine of ${node} holds ${actual}`,
   ];
 }
 
@@ -295,7 +295,7 @@ export const answersMatchFirstExecution = everyStep({
         const result = model.executeNext(entry);
         const id = operationIdIn(entry);
         if (id === undefined || result === undefined || results.has(id)) continue;
-        const says = `${entry.command} of ${entry.client ?? ''} gives ${formatValue(result)}`;
+        const says = `${entry.command} from ${entry.client ?? ''} gives ${formatValue(result)}`;
         results.set(id, { result, fact: { step, says } });
       }
     };
@@ -378,7 +378,7 @@ export const readsAreFresh = everyStep({
 export const votersHonorLeases = everyStep({
   name: 'A node that hears from a leader does not vote',
   paper: 'thesis §4.2.3, §6.4.1; after a restart, our own addition',
-  says: 'A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate.',
+  says: 'After replying to a leader, a node does not vote until one of its timers runs out. The exception is a candidate that the leader has chosen as its successor.',
   needsHistory: true,
   watch() {
     /** Each node's latest reply to a leader, which is a promise not to vote for a while. */

@@ -22,7 +22,7 @@ import { hasResigned, isFromLeader, termOf } from '../steps.ts';
 export const followersNeverCommitAhead = everyStep({
   name: 'A follower commits only what its leader has committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
-  says: 'A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received.',
+  says: 'A node that is not the leader never raises its commitIndex above the highest commitIndex of the leaders that it has heard from.',
   needsHistory: true,
   watch() {
     /**
@@ -57,12 +57,12 @@ export const followersNeverCommitAhead = everyStep({
       if (received && commitsSnapshot) {
         const { id, commitIndex: committed = 0 } = received.sender;
         return [
-          `${id} had committed only up to ${committed} when it sent InstallSnapshot`,
-          `${node} ends up with a snapshot up to ${commitIndex}, and takes all of it as committed`,
+          `${id} had committed only up to index ${committed} when it sent InstallSnapshot`,
+          `${node} ends up with a snapshot up to index ${commitIndex}, and treats all of it as committed`,
         ];
       }
 
-      const hears = `${node} is ${role}, and no message has reached it from a node with a commitIndex above ${heardIndex}`;
+      const hears = `${node} is a ${role} and has received no message from a node with a commitIndex above ${heardIndex}`;
       return [hears, `${node} raises its commitIndex to ${commitIndex}`];
     });
   },
@@ -100,7 +100,7 @@ export const allowBufferedEntries = (check: Watch) => (): Watch => {
 export const onlyLeadersCreateEntries = everyStep({
   name: 'Only a leader creates entries',
   paper: '§5.3, Fig. 2 Leaders 2',
-  says: 'The log of a node that doesn’t lead grows only by what a leader sends.',
+  says: 'A node that is not the leader appends only entries that a leader has sent to it.',
   watch: allowBufferedEntries((now, before) => {
     const { node, state, event } = now;
     if (!before || !event) return undefined;
@@ -127,8 +127,8 @@ export const onlyLeadersCreateEntries = everyStep({
       ];
     }
     return [
-      `${node} is ${state.role} and handles ${event.type}`,
-      `the log of ${node} grows to ${lastIndex}`,
+      `${node} is a ${state.role} and handles ${event.type}`,
+      `the log of ${node} grows to index ${lastIndex}`,
     ];
   }),
 });
@@ -149,7 +149,7 @@ function describeBriefLeadership(
   if (role !== 'follower' || termOf(before) !== termOf(state)) return undefined;
 
   const although = configuration?.flat().includes(id) ? ', although it is a voter' : '';
-  return `${id} takes the lead in term ${termOf(state)} and steps down in the same step${although}`;
+  return `${id} becomes leader in term ${termOf(state)} and steps down in the same step${although}`;
 }
 
 /**
@@ -194,7 +194,7 @@ export const entriesComeFromLeaders = everyStep({
 export const onlyLeadersReplicate = everyStep({
   name: 'Only a leader sends entries',
   paper: '§5.1, §5.2',
-  says: 'Followers are passive. A node replicates its log and sends heartbeats only while it leads.',
+  says: 'Followers are passive. A node replicates its log and sends heartbeats only while it is the leader.',
   breaks({ node, state, event, effects = [] }, before) {
     const { role, currentTerm } = state;
     if (role === 'leader' || before?.state.role === 'leader' || !event) return undefined;
@@ -207,7 +207,7 @@ export const onlyLeadersReplicate = everyStep({
 
     const roleFact =
       describeBriefLeadership(before?.state, state, event) ??
-      `${node} is ${role} in term ${currentTerm}`;
+      `${node} is a ${role} in term ${currentTerm}`;
     return [roleFact, `${node} sends ${request.type} to ${request.to}`];
   },
 });
@@ -221,7 +221,7 @@ export const onlyLeadersReplicate = everyStep({
 export const onlyConflictsTruncate = everyStep({
   name: 'Only a conflict deletes entries',
   paper: '§5.3, Fig. 2 AppendEntries 3',
-  says: 'A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed.',
+  says: 'A node deletes entries only if its leader sends conflicting entries. Otherwise, the node could delete a committed entry.',
   needsHistory: true,
   watch: allowBufferedEntries((now, before) => {
     const { node, state, event, received } = now;
@@ -236,7 +236,7 @@ export const onlyConflictsTruncate = everyStep({
     if (!deletedEntry) return undefined;
 
     const stores = `${node} stores an entry of term ${deletedEntry.term} at index ${index}`;
-    const deletes = `${node} handles ${event.type} and deletes it`;
+    const deletes = `${node} handles ${event.type} and deletes that entry`;
     if (!isFromLeader(now)) return [stores, deletes];
 
     // An entry that a snapshot covers may be discarded.
@@ -268,7 +268,7 @@ export const commitIsInLog = everyStep({
 export const commitIndexOnlyGrows = everyStep({
   name: 'commitIndex only grows',
   paper: 'Fig. 2 commitIndex, AppendEntries 5',
-  says: 'A running node does not lower its commitIndex because a message has a lower one.',
+  says: 'A running node does not lower its commitIndex just because a message carries a lower value.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, received, restarted }, before) => {
     const { commitIndex = 0 } = state;

@@ -19,7 +19,7 @@ import { isFromLeader, termOf } from '../steps.ts';
 export const onlyMatchingEntriesCommit = everyStep({
   name: 'Only entries that match the leader count',
   paper: '§5.3, Fig. 2 AppendEntries 2 and 5',
-  says: 'After a message of its leader, a follower commits only entries that the leader has, too.',
+  says: "After a message from its leader, a follower commits only entries that are also in the leader's log.",
   needsHistory: true,
   breaks: unlessCrashed((now, before) => {
     const { node, state, received } = now;

@@ -26,7 +26,7 @@ import { commitsAsLeader, isLeaderInSameTerm, termOf } from '../steps.ts';
 export const matchIndexIsReplicated = everyStep({
   name: 'matchIndex is true',
   paper: '§5.3, Fig. 2 matchIndex',
-  says: 'A follower stores everything that its leader counts as stored by it.',
+  says: "A follower's log matches the leader's log up to the leader's matchIndex for that follower.",
   watch() {
     const latestSteps = new Map<NodeId, NodeStep>();
     /**
@@ -110,7 +110,7 @@ function reportFalseMatchIndex(
   follower: NodeStep,
   followerBefore: NodeState | undefined,
 ): Contradiction {
-  const counts = `${leader.state.id} counts ${follower.node} as storing its log up to ${matchIndex}`;
+  const counts = `${leader.state.id} counts ${follower.node} as storing its log up to index ${matchIndex}`;
 
   // If the follower has just truncated its log, the mistake is the follower's, although the
   // property is about the leader.
@@ -126,19 +126,19 @@ function reportFalseMatchIndex(
 
 function describeMismatch(index: number, leader: NodeState, follower: NodeStep): string {
   const log = logOf(follower.state);
-  if (index > log.lastIndex) return `the log of ${follower.node} ends at ${log.lastIndex}`;
+  if (index > log.lastIndex) return `the log of ${follower.node} ends at index ${log.lastIndex}`;
 
   const followerTerm = log.termAt(index);
   const leaderTerm = logOf(leader).termAt(index);
   const ofTerm = followerTerm === undefined ? '' : ` of term ${followerTerm}`;
   const instead = leaderTerm === undefined ? 'has none' : `has one of term ${leaderTerm}`;
-  return `${follower.node} stores an entry${ofTerm} at ${index}, where ${leader.id} ${instead}`;
+  return `${follower.node} stores an entry${ofTerm} at index ${index}, where ${leader.id} ${instead}`;
 }
 
 export const nextIndexAfterMatchIndex = everyStep({
   name: 'nextIndex is after matchIndex',
   paper: '§5.3, Fig. 2 nextIndex; our own addition',
-  says: 'A leader need not send again what it knows to be stored, so nextIndex stays above matchIndex, and above 0.',
+  says: 'A leader does not need to resend entries that it knows a follower stores, so nextIndex stays above matchIndex and above 0.',
   breaks({ node, state: { role, peers, nextIndex, matchIndex } }) {
     if (role !== 'leader' || !nextIndex || !matchIndex) return undefined;
 
@@ -154,7 +154,7 @@ export const nextIndexAfterMatchIndex = everyStep({
 export const acknowledgmentsAdvanceNextIndex = everyStep({
   name: 'An acknowledgment moves nextIndex on',
   paper: '§5.3, Fig. 2 Leaders 3',
-  says: 'When a leader learns that a follower stores more, it sends the entries after that next. Otherwise, it would send them forever.',
+  says: 'When a follower acknowledges entries, the leader moves nextIndex past them. Otherwise, the leader would resend those entries forever.',
   breaks({ node, state }, before) {
     const { role, peers, nextIndex = {}, matchIndex = {} } = state;
     if (role !== 'leader' || !before || !isLeaderInSameTerm(before.state, state)) return undefined;
@@ -229,7 +229,9 @@ function watchCommits(describeProblem: (commit: Commit) => string | undefined): 
     };
     const configurations = listStepConfigurations(now, before);
     const problem = describeProblem({ leader: state, commitIndex, configurations, findReplicas });
-    return problem === undefined ? undefined : [problem, `${node} commits up to ${commitIndex}`];
+    return problem === undefined
+      ? undefined
+      : [problem, `${node} commits up to index ${commitIndex}`];
   };
 }
 
@@ -248,7 +250,7 @@ function describeReplicaCount(
   // Prefer a joint configuration, because a leader may leave it in the step that commits it.
   const groups = configurations.find(({ length }) => length > 1) ?? groupsOf(leader);
   const share = describeVoterCount(groups, leader.configuration ? 'voters' : 'nodes', replicas);
-  return `${share} ever stored the entry that ${leader.id} has at ${leader.commitIndex}`;
+  return `${share} ever stored the entry that ${leader.id} has at index ${leader.commitIndex}`;
 }
 
 /** Objects to a commit unless more than half of each group of voters has stored the entry. */
@@ -317,7 +319,7 @@ const hasSameVoters = (before: NodeState, after: NodeState): boolean =>
 export const commitNeedsOwnTerm = everyStep({
   name: 'A leader commits by an entry of its own term',
   paper: '§5.4.2, Fig. 2 Leaders 4',
-  says: 'Entries of older terms are committed only together with one of the current term.',
+  says: 'A leader commits entries from older terms only by committing an entry from its current term.',
   watch() {
     /** The current commitIndex of each node. */
     const commitIndexes = new Map<NodeId, number>();
@@ -369,7 +371,7 @@ function describeUnsafeCommit(commit: Commit): string | undefined {
 
   const term = log.termAt(commitIndex);
   return term === undefined || term === currentTerm
-    ? `no entry of term ${currentTerm} at index ${commitIndex} or later is on a majority`
+    ? `no entry of term ${currentTerm} at index ${commitIndex} or later is stored on a majority`
     : `${id} leads term ${currentTerm}, and its entry at index ${commitIndex} is from term ${term}`;
 }
 
@@ -427,7 +429,7 @@ export const matchIndexStartsAtZero = everyStep({
 export const matchIndexIsReset = everyStep({
   name: 'matchIndex starts over in each term',
   paper: 'Fig. 2 Volatile state on leaders',
-  says: 'A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries.',
+  says: 'A leader does not reuse matchIndex values from an earlier term, because another leader may have replaced those entries.',
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
     if (role !== 'leader' || !before || isLeaderInSameTerm(before.state, state)) return undefined;

@@ -158,7 +158,7 @@ const describeConflictingConfiguration = (
   { lastCommit }: LeaderClaim,
 ): string =>
   configEntry && lastCommit && configEntry.index >= lastCommit.index
-    ? `, and with ${formatEntry(configEntry.entry)} at index ${configEntry.index}`
+    ? `, and has ${formatEntry(configEntry.entry)} at index ${configEntry.index}`
     : '';
 
 /** True when a leader was elected without an entry that was committed in an earlier term. */
@@ -261,7 +261,7 @@ function addClaimsForAppliedIndex(claims: Claim[], now: NodeStep, index: number)
 export const commitIndexNeverDecreases = everyStep({
   name: 'commitIndex never decreases',
   paper: '§5.3, Fig. 2 commitIndex',
-  says: 'A running node never forgets that an entry is committed, and its log reaches that far.',
+  says: 'A running node never lowers its commitIndex, and its commitIndex is never beyond the end of its log.',
   breaks({ node, state, restarted }, before) {
     const { commitIndex = 0 } = state;
     const { lastIndex } = logOf(state);

@@ -127,7 +127,10 @@ function checkAppendedConfigurations(
         findLatestConfiguration(log, state.snapshot, index - 1).configuration ?? oldConfiguration;
       const problem = describeProblem({ leader: state, index, next, previous });
       if (problem === undefined) continue;
-      return [problem, `${node} appends the voters ${formatVoters(next)} at ${index}`];
+      return [
+        problem,
+        `${node} appends a configuration with voters ${formatVoters(next)} at index ${index}`,
+      ];
     }
     return undefined;
   };
@@ -140,7 +143,7 @@ function checkAppendedConfigurations(
 export const oneChangeAtATime = everyStep({
   name: 'One change at a time',
   paper: '§6, thesis §4.1; the correction of 2015',
-  says: 'A leader appends a configuration only after the previous one is committed. To change one voter at once, it also needs a committed entry of its own term.',
+  says: 'A leader appends a configuration only after the previous one is committed. For a single-server change, the leader must also have committed an entry from its own term.',
   breaks: checkAppendedConfigurations(({ leader, index, next, previous }) => {
     const log = logOf(leader);
     const { id, commitIndex = 0, currentTerm, snapshot } = leader;
@@ -148,14 +151,14 @@ export const oneChangeAtATime = everyStep({
     const lastCommit = Math.min(commitIndex, index - 1);
     const previousChange = findLatestConfiguration(log, snapshot, index - 1);
     if (previousChange.index > lastCommit) {
-      return `${id} does not know that the configuration at ${previousChange.index} is committed`;
+      return `${id} does not know that the configuration at index ${previousChange.index} is committed`;
     }
 
     // Joint consensus needs no entry of the leader's term: two rival joint configurations both need
     // a majority of the old voters.
     const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
     if (isJoint || log.termAt(lastCommit) === currentTerm) return undefined;
-    return `${id} leads term ${currentTerm} and is at commitIndex ${lastCommit}, before any entry of that term`;
+    return `${id} leads term ${currentTerm} and has committed only up to index ${lastCommit}, before any entry of that term`;
   }),
 });
 
@@ -166,7 +169,7 @@ export const oneChangeAtATime = everyStep({
 export const changesOverlap = everyStep({
   name: 'Old and new voters overlap',
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
-  says: 'A configuration differs from the previous one by at most one voter, or is joint and has the previous one as its old voters. After a joint configuration come its new voters alone.',
+  says: 'A new configuration adds or removes at most one voter, or is a joint configuration whose old voters are the previous configuration. A joint configuration is followed by its new voters alone.',
   breaks: checkAppendedConfigurations(({ next, previous }) => {
     if (!previous || isSafeTransition(previous, next)) return undefined;
 
@@ -226,7 +229,7 @@ export const leaderStaysUntilRemoved = everyStep({
       if (latest.index <= commitIndex) return undefined;
 
       return [
-        `${node} stores the voters ${formatVoters(configuration)} at ${latest.index}`,
+        `${node} stores a configuration with voters ${formatVoters(configuration)} at index ${latest.index}`,
         `${node} steps down with commitIndex ${commitIndex}`,
       ];
     };
@@ -290,7 +293,7 @@ export const removedLeaderLeaves = everyStep({
 export const snapshotHoldsMembers = everyStep({
   name: 'A snapshot holds the members of the cluster',
   paper: '§7, thesis §5.1',
-  says: 'A snapshot holds the latest configuration up to its last index, and no later one.',
+  says: 'A snapshot holds the latest configuration as of its last included index, not a later configuration.',
   watch() {
     /**
      * The configuration at the end of each snapshot, by index and term, to check the nodes that
@@ -318,8 +321,8 @@ export const snapshotHoldsMembers = everyStep({
       if (configuration && isSameConfiguration(expected, configuration)) return undefined;
       const holds = configuration ? formatVoters(configuration) : formatValue(null);
       return [
-        `the voters up to ${upTo} are ${formatVoters(expected)}`,
-        `${node} has a snapshot up to ${upTo} with the voters ${holds}`,
+        `the voters as of index ${upTo} are ${formatVoters(expected)}`,
+        `${node} has a snapshot up to index ${upTo} with the voters ${holds}`,
       ];
     };
   },
@@ -337,7 +340,7 @@ interface AddRequest {
 export const newVotersHaveCaughtUp = everyStep({
   name: 'A new voter has caught up',
   paper: 'thesis §4.2.1',
-  says: 'A leader gives a node a vote only once that node stores what was in the log when the leader was asked to add it.',
+  says: 'A leader makes a node a voter only after that node stores all the entries that the leader had when it was asked to add the node.',
   watch() {
     const logs = new Map<NodeId, Log>();
     /** The key is `leader term voter`. */
@@ -388,7 +391,7 @@ export const newVotersHaveCaughtUp = everyStep({
 export const candidatesDoNotDisruptLeader = everyStep({
   name: 'A leader is not disturbed',
   paper: '§6, thesis §4.2.3',
-  says: 'A node that leads, or hears from a leader, adopts no newer term from a candidate, unless that leader asked for the election.',
+  says: "A node that is the leader, or hears from one, does not adopt a candidate's newer term, unless that leader asked for the election.",
   needsHistory: true,
   watch() {
     const successors = new TransferTargets();
@@ -478,8 +481,8 @@ function checkQuorumByMatchIndex(
     reportMissingQuorum(
       findReplicas(index),
       leader,
-      (others) => `does not count ${others} as storing the entry at ${index}`,
-      `commits up to ${commitIndex}`,
+      (others) => `does not count ${others} as storing the entry at index ${index}`,
+      `commits up to index ${commitIndex}`,
     );
 
   // The step that commits a joint configuration may also end it, but both groups have to store it

@@ -46,7 +46,7 @@ function recoverLog(saved: Saved): Log {
 export const persistedBeforePromised = everyStep({
   name: 'Nothing is promised before it is written',
   paper: '§5, Fig. 2 Persistent state',
-  says: 'A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
+  says: 'A node votes, acknowledges entries, or sends messages as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
   isAboutDisks: true,
   breaks: watchWritesBeforeSends((message, memory, saved, stateBefore) => {
     if (promisesNothing(message, memory, stateBefore ?? memory)) return undefined;
@@ -175,7 +175,7 @@ function describeMissingLog(message: Message, memory: NodeState, saved: Saved): 
 export const committedIsOnDisk = everyStep({
   name: 'A committed entry is on disk',
   paper: '§5.3, thesis §3.8, §10.2.1',
-  says: 'A leader commits only entries that are on enough disks that no crash can undo them.',
+  says: 'A leader commits an entry only when the entry is on enough disks that no crash can undo the commit.',
   isAboutDisks: true,
   watch() {
     const durableLogs = new Map<NodeId, Log>();
@@ -205,8 +205,8 @@ export const committedIsOnDisk = everyStep({
 
       const share = describeVoterCount(groupsOf(state), 'disks', durableReplicas);
       return [
-        `${share} would keep the entry at ${commitIndex} in a crash`,
-        `${node} commits up to ${commitIndex}`,
+        `${share} would keep the entry at index ${commitIndex} in a crash`,
+        `${node} commits up to index ${commitIndex}`,
       ];
     };
   },
@@ -257,7 +257,7 @@ function checkRecoveredLog(node: NodeId, log: Log, saved: Saved): Contradiction 
   }
 
   return [
-    `the disk of ${node} holds ${describeEntryAt(savedLog, index)} at ${index}`,
+    `the disk of ${node} holds ${describeEntryAt(savedLog, index)} at index ${index}`,
     `${node} restarts with ${describeEntryAt(log, index)} there`,
   ];
 }
@@ -270,9 +270,9 @@ function describeEntryAt(log: Log, index: number): string {
 export const restartsAsFollower = everyStep({
   name: 'A node restarts as a follower',
   paper: '§5.2, Fig. 4',
-  says: 'A node is a follower when it starts, also after a crash.',
+  says: 'A node is a follower when it starts, including after a crash.',
   breaks: ({ node, state: { role }, restarted }) =>
-    restarted && role !== 'follower' ? [`${node} restarts`, `${node} is ${role}`] : undefined,
+    restarted && role !== 'follower' ? [`${node} restarts`, `${node} is a ${role}`] : undefined,
 });
 
 /**
@@ -313,8 +313,8 @@ export const entriesStayOnDisk = everyStep({
       const { lastIndex } = logOf(disk);
       if (lastIndex >= lastKeptIndex) continue;
       return [
-        `${node} keeps its entries up to ${lastKeptIndex}`,
-        `if ${node} crashes between two writes, its log on disk ends at ${lastIndex}`,
+        `${node} keeps its entries up to index ${lastKeptIndex}`,
+        `if ${node} crashes between two writes, its log on disk ends at index ${lastIndex}`,
       ];
     }
     return undefined;
@@ -328,7 +328,7 @@ export const entriesStayOnDisk = everyStep({
 export const voteStaysOnDisk = everyStep({
   name: 'A vote stays on disk',
   paper: '§5.2, Fig. 2 Persistent state',
-  says: 'A node may crash after any write, so it writes the next term before it deletes its vote, or both at once.',
+  says: 'A node may crash after any write, so it writes the next term before it clears its vote, or does both in one write.',
   isAboutDisks: true,
   breaks(now, before) {
     const { votedFor, currentTerm } = before?.state ?? {};
@@ -344,7 +344,7 @@ export const voteStaysOnDisk = everyStep({
       if (disk.votedFor === votedFor) continue;
       return [
         `${now.node} has voted for ${votedFor} in term ${currentTerm}`,
-        `${now.node} deletes this vote on its disk before it writes the next term`,
+        `${now.node} deletes this vote from its disk before it writes the next term`,
       ];
     }
     return undefined;
@@ -358,7 +358,7 @@ export const voteStaysOnDisk = everyStep({
 export const commitIndexNeedsEntries = everyStep({
   name: 'commitIndex is not ahead of the disk',
   paper: '§5.3, Fig. 2 Persistent state; our own addition',
-  says: 'A node may crash after any write. If it writes its commitIndex, the entries up to there are already on disk.',
+  says: 'A node may crash after any write. If it writes its commitIndex to disk, the entries up to that index must already be there.',
   isAboutDisks: true,
   breaks(now) {
     const log = logOf(now.lost ?? now.state);
@@ -367,8 +367,8 @@ export const commitIndexNeedsEntries = everyStep({
       const lastMatchingIndex = recoverLog(disk).firstDifference(log) - 1;
       if (commitIndex <= lastMatchingIndex) continue;
       return [
-        `the disk of ${now.node} holds the right entries up to ${lastMatchingIndex}`,
-        `${now.node} writes the commitIndex ${commitIndex}`,
+        `the disk of ${now.node} holds the right entries only up to index ${lastMatchingIndex}`,
+        `${now.node} writes commitIndex ${commitIndex}`,
       ];
     }
     return undefined;
@@ -382,7 +382,7 @@ export const commitIndexNeedsEntries = everyStep({
 export const logOnDiskIsInOrder = everyStep({
   name: 'The log on disk is in order',
   paper: '§5.3, Fig. 2 Persistent state',
-  says: 'A node may crash after any write, so no write may leave an entry in front of one from an older term.',
+  says: 'A node may crash after any write, so no write may leave an entry on disk that is followed by an entry from an older term.',
   isAboutDisks: true,
   breaks(now) {
     for (const { fields, disk } of listSyncedWrites(now)) {
@@ -397,8 +397,8 @@ export const logOnDiskIsInOrder = everyStep({
       if (nextTerm >= term) continue;
 
       return [
-        `${now.node} writes an entry of term ${term} at ${lastWrittenIndex}`,
-        `the entry after it on the disk of ${now.node} is of term ${nextTerm}`,
+        `${now.node} writes an entry of term ${term} at index ${lastWrittenIndex}`,
+        `the next entry on the disk of ${now.node} has term ${nextTerm}`,
       ];
     }
     return undefined;

@@ -28,7 +28,7 @@ import {
 export const preVotesChangeNothing = everyStep({
   name: 'A pre-vote changes nothing',
   paper: 'thesis §9.6',
-  says: 'A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term.',
+  says: 'A node that is asked for a pre-vote keeps its term, its vote, its role, and its timers, unless the candidate is in a newer term.',
   needsHistory: true,
   breaks: unlessCrashed(({ event, effects, received, state }, before) => {
     if (!event || !isPreVote(event) || isReply(event)) return undefined;
@@ -62,7 +62,7 @@ function listChanges(before: NodeState, after: NodeState): string[] {
 export const preVotesPredictVotes = everyStep({
   name: 'A pre-vote says what a vote would be',
   paper: 'thesis §9.6, §4.2.3',
-  says: 'A node says yes to a pre-vote only if it neither leads nor hears from a leader, and the log of the candidate is up to date. If all of that holds, it may say no only if it is a candidate itself, or in a newer term.',
+  says: "A node grants a pre-vote only if it is not the leader, does not hear from a leader, and finds the candidate's log up to date. When all three hold, the node may refuse only if it is a candidate itself or is in a newer term.",
   needsHistory: true,
   watch() {
     const successors = new TransferTargets();
@@ -126,7 +126,7 @@ function checkRefusal(
 export const refusalsEndWithContactTimer = everyStep({
   name: 'A contact timer ends the refusal of pre-votes',
   paper: 'thesis §4.2.3, §9.6',
-  says: 'A follower refuses pre-votes for the shortest election timeout after it has heard from a leader, not for its own, random one.',
+  says: 'After hearing from a leader, a follower refuses pre-votes for the minimum election timeout, not for its own randomized timeout.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, event, received, effects, contact, isRunning }, before) => {
     if (!event || !isPreVote(event) || isReply(event)) return undefined;
@@ -145,7 +145,7 @@ export const refusalsEndWithContactTimer = everyStep({
 
     return [
       `only the election timer of ${node} is running`,
-      `${node} says no to the pre-vote of ${sender.id}, because it has heard from a leader`,
+      `${node} says no to the pre-vote of ${sender.id} because it has heard from a leader`,
     ];
   }),
 });
@@ -153,7 +153,7 @@ export const refusalsEndWithContactTimer = everyStep({
 export const stalePreVotesAreRefused = everyStep({
   name: 'A pre-vote from an older term is refused',
   paper: 'thesis §9.6; our own addition',
-  says: 'A node says no to a candidate whose next term is not newer than its own, and tells it that term, unless it hears from a leader.',
+  says: "A node refuses a pre-vote to a candidate whose next term is not newer than the node's term. Unless it hears from a leader, the node also replies with its own term.",
   needsHistory: true,
   breaks: unlessCrashed(({ event, received, effects, contact }, before) => {
     if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
@@ -283,7 +283,7 @@ function reportTooFewPreVotes(
   if (staleGrants.length > 0 && isMajority(groups, new Set([node, ...grants.keys()]))) {
     const sentences = staleGrants.map(
       ([id, requestTerm]) =>
-        `${id}'s yes is to a request from when ${node} was in term ${requestTerm}`,
+        `${id}'s pre-vote answers a request that ${node} sent in term ${requestTerm}`,
     );
     return [sentences.join(' and '), stands];
   }
@@ -298,7 +298,7 @@ function reportTooFewPreVotes(
   }
 
   const lacks = (others: string) =>
-    `since it last asked, it has received no yes from ${others} to what it sent while in term ${oldTerm}`;
+    `since it last asked, it has received no pre-vote from ${others} for a request sent in term ${oldTerm}`;
   return reportMissingQuorum(votersWithSelf, state, lacks, 'stands for election');
 }
 
@@ -310,7 +310,7 @@ function reportTooFewPreVotes(
 export const staleLeadersAreToldTheTerm = everyStep({
   name: 'A node in an older term is told the newer one',
   paper: '§5.1, Fig. 2 AppendEntries 1',
-  says: 'A node replies with its own term to a leader of an older one.',
+  says: 'When a node hears from the leader of an older term, the node replies with its own term.',
   needsHistory: true,
   breaks: unlessCrashed(({ event, received, effects }, before) => {
     if (!received || event?.type !== 'AppendEntries') return undefined;
@@ -320,7 +320,7 @@ export const staleLeadersAreToldTheTerm = everyStep({
     }
     return [
       `${before.id} is in term ${termOf(before)}`,
-      `${before.id} does not say so to ${sender.id}, the leader of term ${termOf(sender)}`,
+      `${before.id} does not send that term to ${sender.id}, the leader of term ${termOf(sender)}`,
     ];
   }),
 });

@@ -20,7 +20,7 @@ import { listStepConfigurations, isQuorumInStep, reportMissingQuorum } from '../
 export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
   paper: '§8, thesis §6.4',
-  says: 'A leader answers a read without the log or a lease only when it has the replies of a quorum to something that it sent after the read arrived. Only a leader has a lease.',
+  says: 'A leader that answers a read without using the log or a lease must first get replies from a quorum to messages that it sent after the read arrived. Only a leader has a lease.',
   watch() {
     /**
      * The reads that still wait for a quorum, and the step in which each arrived. The key is the
@@ -81,7 +81,7 @@ export const readsAreConfirmed = everyStep({
       // voter has a quorum without any reply. Its read is unconfirmed only if it was not leading.
       const confirmers = findConfirmers(read.since, now, before);
       if (isQuorumInStep(confirmers, now, before)) {
-        return [`${node} did not lead before this step`, `${node} answers ${answer.command}`];
+        return [`${node} was not the leader before this step`, `${node} answers ${answer.command}`];
       }
 
       // Nonvoters are included, so that the report can say that their replies don't count.
@@ -114,7 +114,7 @@ export const readsAreConfirmed = everyStep({
 
         const leads = state.role === 'leader' || before?.state.role === 'leader';
         if (readId === leaseReadId && !leads) {
-          return [`${node} is ${state.role}`, `${node} answers ${effect.command} by lease`];
+          return [`${node} is a ${state.role}`, `${node} answers ${effect.command} using a lease`];
         }
 
         const contradiction = checkAnswerIsConfirmed(effect, now, before);
@@ -180,7 +180,7 @@ type WaitingRead = Fact & { readonly id: string };
 export const waitingReadsAreRefused = everyStep({
   name: 'A former leader turns away its reads',
   paper: 'thesis §6.2, §6.4; our own addition',
-  says: 'A leader drops no read, whether on arrival or when it steps down. It answers or refuses each one.',
+  says: 'A leader answers or refuses every read. It never drops a read, either on arrival or when stepping down.',
   watch() {
     /** By node and client: the latest unanswered read that the node received as the leader. */
     const waiting = new Map<NodeId, Map<string | undefined, WaitingRead>>();
@@ -213,7 +213,7 @@ export const waitingReadsAreRefused = everyStep({
 
       return [
         { step: unansweredRead.step, says: unansweredRead.says },
-        `${node} no longer leads, and has not answered it`,
+        `${node} is no longer the leader and has not answered that read`,
       ];
     };
   },

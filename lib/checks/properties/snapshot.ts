@@ -18,7 +18,7 @@ import type { Fact, NodeStep } from '../property.ts';
 import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 
 const describeSnapshotEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
-  `${node} has a snapshot up to ${lastIncludedIndex} of term ${lastIncludedTerm}`;
+  `${node} has a snapshot up to index ${lastIncludedIndex} of term ${lastIncludedTerm}`;
 
 /**
  * Invariant: there is no gap between the snapshot and the log (§7), in memory or on stable storage.
@@ -37,7 +37,7 @@ export const snapshotCoversLog = everyStep({
     for (const effect of effects) {
       if (effect.type !== 'persist' || !disk) continue;
       disk = afterWrite(disk, effect);
-      copies.push(['on disk between two writes, where a crash may come', disk.synced]);
+      copies.push(['on disk between two writes, when a crash could occur', disk.synced]);
     }
 
     for (const [where, copy] of copies) {
@@ -47,12 +47,12 @@ export const snapshotCoversLog = everyStep({
 
       // The report names the storage twice, since the other copy may well have the snapshot.
       const storage = copy === state ? 'in memory' : 'on disk';
-      const begins = `${where}, the log of ${node} begins after ${lastIncludedIndex}`;
+      const begins = `${where}, the log of ${node} begins after index ${lastIncludedIndex}`;
       return [
         begins,
         snapshotIndex === 0
-          ? `it has no snapshot ${storage}`
-          : `its snapshot ${storage} ends at ${snapshotIndex}`,
+          ? `${node} has no snapshot ${storage}`
+          : `its snapshot ${storage} ends at index ${snapshotIndex}`,
       ];
     }
     return undefined;
@@ -195,7 +195,7 @@ function* listReplicatedState(holder: object): Generator<readonly [name: string,
 export const snapshotMatchesAppliedState = claimsAgree({
   name: 'A snapshot is the state after its last entry',
   paper: '§7, §8, thesis §6.3',
-  says: 'Nodes that have applied the same entries, one by one or with a snapshot, have the same state and the same sessions.',
+  says: 'Nodes that have applied the same entries, whether one by one or from a snapshot, have the same state and the same sessions.',
   shows({ node, state, lost }, before) {
     // `lost` is set if the node crashed during the step.
     if (lost) return [];
@@ -250,15 +250,18 @@ export const snapshotKeepsLogSuffix = everyStep({
     const isPrefix = oldLog.termAt(log.lastIndex) === log.lastTerm;
     if (!isPrefix) return undefined;
 
-    const ended = { step: before.step, says: `the log of ${node} ends at ${oldLog.lastIndex}` };
-    return [ended, `${node} has a snapshot, and its log ends at ${log.lastIndex}`];
+    const ended = {
+      step: before.step,
+      says: `the log of ${node} ends at index ${oldLog.lastIndex}`,
+    };
+    return [ended, `${node} has a snapshot, and its log ends at index ${log.lastIndex}`];
   },
 });
 
 export const chunkResetsElectionTimer = everyStep({
   name: 'A chunk is a sign of life',
   paper: '§7, Fig. 13, §5.2',
-  says: 'A node that receives a part of a snapshot from the leader of its term follows it and resets its election timer.',
+  says: 'A node that receives a snapshot chunk from the leader of its term follows that leader and resets its election timer.',
   breaks({ node, state: { role, currentTerm = 0 }, event, effects }) {
     if (event?.type !== 'InstallSnapshot' || !('term' in event)) return undefined;
     if (event.term !== currentTerm) return undefined;
@@ -267,7 +270,10 @@ export const chunkResetsElectionTimer = everyStep({
     if (resets && role === 'follower') return undefined;
 
     const receives = `${node} receives InstallSnapshot from the leader of term ${currentTerm}`;
-    return [receives, resets ? `${node} is ${role}` : `${node} does not reset its election timer`];
+    return [
+      receives,
+      resets ? `${node} is a ${role}` : `${node} does not reset its election timer`,
+    ];
   },
 });
 
@@ -302,8 +308,8 @@ export const snapshotsReplaceConflicts = everyStep({
     }
 
     return [
-      `${state.id} discards its log up to ${lastIncludedIndex} for a snapshot, and had another entry there, or none`,
-      `${state.id} keeps the entries up to ${lastIndex}`,
+      `${state.id} installs a snapshot up to index ${lastIncludedIndex}, where its log had a different entry or none`,
+      `${state.id} keeps the later entries, up to index ${lastIndex}`,
     ];
   }),
 });
@@ -311,7 +317,7 @@ export const snapshotsReplaceConflicts = everyStep({
 export const repliesDoNotMultiplyChunks = everyStep({
   name: 'Replies do not multiply chunks',
   paper: '§7, Fig. 13; our own addition',
-  says: 'A leader does not send a chunk once for each of two replies in a row that ask for it.',
+  says: 'When two replies in a row ask for the same chunk, a leader does not send that chunk twice.',
   watch() {
     /**
      * For each leader, follower, and term: the chunk that was sent in response to the latest reply.
@@ -355,7 +361,7 @@ export const repliesDoNotMultiplyChunks = everyStep({
 export const oldSnapshotsChangeNothing = everyStep({
   name: 'An old snapshot changes nothing',
   paper: '§7, Fig. 13 InstallSnapshot 6',
-  says: 'A node that has applied more than a snapshot holds keeps the state of its state machine if the snapshot arrives again.',
+  says: 'A node that has applied entries beyond a snapshot does not roll back its state machine if that snapshot arrives again.',
   watch() {
     /**
      * A design may keep its state machine in a field of any name. So these are the fields that were
@@ -393,7 +399,7 @@ export const oldSnapshotsChangeNothing = everyStep({
 
       return [
         `${node} has lastApplied ${lastApplied}`,
-        `${node} goes back to the state of a snapshot up to ${lastIncludedIndex}`,
+        `${node} goes back to the state of a snapshot up to index ${lastIncludedIndex}`,
       ];
     });
   },

@@ -36,7 +36,7 @@ export const committedEntriesAreKept = everyStep({
     if (index > commitIndex || index > log.lastIndex) return undefined;
 
     const knows = { step: before.step, says: `${node} knows that entry ${index} is committed` };
-    return [knows, `${node} no longer stores the same entry at ${index}`];
+    return [knows, `${node} no longer stores the same entry at index ${index}`];
   },
 });
 
@@ -55,7 +55,7 @@ interface MachinePosition {
 export const appliesInOrder = everyStep({
   name: 'Each entry is applied once, in order',
   paper: '§5.3, Fig. 2 All Servers 1',
-  says: 'A node applies the committed entries of its log one after the other, each once.',
+  says: 'A node applies the committed entries of its log in order, each only once.',
   watch() {
     const positions = new Map<NodeId, MachinePosition>();
 
@@ -133,8 +133,8 @@ function checkAppliedEntry(
   if (!isWrongCommand && !isUncommitted) return undefined;
 
   return [
-    `${node} stores ${entry?.command ?? 'nothing'} at ${index}, and commitIndex is ${commitIndex}`,
-    `${node} applies ${command} at ${index}`,
+    `${node} stores ${entry?.command ?? 'nothing'} at index ${index}, and commitIndex is ${commitIndex}`,
+    `${node} applies ${command} at index ${index}`,
   ];
 }
 
@@ -264,7 +264,7 @@ export const answersFollowCommit = everyStep({
 export const answersFollowApplying = everyStep({
   name: 'A command is applied before it is answered',
   paper: 'Fig. 2 Leaders 2',
-  says: 'A node tells a client that a command was applied only after it applied it.',
+  says: 'A node tells a client that a command was applied only after the node has applied that command.',
   watch: () => watchAnswersUpTo('lastApplied', 'applied'),
 });
 
@@ -319,7 +319,7 @@ export const machinesAgree = claimsAgree({
 export const onlyOwnClientsAreAnswered = everyStep({
   name: 'A node answers only its own clients',
   paper: '§8, Fig. 2 Leaders 2; our own addition',
-  says: 'A node tells a client what became of a command only if the client sent it to this node.',
+  says: 'A node reports the outcome of a command only if the client sent the command to that node.',
   watch() {
     /** By command: the nodes to which a client has sent it. */
     const receivers = new Map<string, Set<NodeId>>();
@@ -338,7 +338,7 @@ export const onlyOwnClientsAreAnswered = everyStep({
         const nodes = receivers.get(effect.command);
         if (!nodes || nodes.has(node)) continue;
         const others = [...nodes].sort().join(' and ');
-        return [`a client has sent ${effect.command} to ${others}`, `${node} answers it`];
+        return [`a client has sent ${effect.command} to ${others}`, `${node} answers that client`];
       }
       return undefined;
     });
@@ -348,7 +348,7 @@ export const onlyOwnClientsAreAnswered = everyStep({
 export const clientsAreSentToLeaders = everyStep({
   name: 'Clients are sent to a leader',
   paper: '§5.1, §8',
-  says: 'A node that is not the leader sends its clients to the leader that it hears from. Otherwise, it names an earlier leader, or none.',
+  says: 'A node that is not the leader redirects clients to the leader that it hears from. If it hears from no leader, it names an earlier leader or no leader.',
   needsHistory: true,
   watch() {
     /** The nodes that have led at any time in the run. */
@@ -381,15 +381,18 @@ export const clientsAreSentToLeaders = everyStep({
           if (!mustNameLeader) continue;
           return [
             `${node} hears from a leader`,
-            `${node} does not name it in the leaderId of its answer`,
+            `${node} does not name that leader in the leaderId of its answer`,
           ];
         }
 
         if (leaderId === node && !isLeader) {
-          return [`${node} is ${state.role}`, `${node} sends a client to itself`];
+          return [`${node} is a ${state.role}`, `${node} redirects a client to itself`];
         }
         if (!leaders.has(leaderId)) {
-          return [`${leaderId} has never been the leader`, `${node} sends a client to ${leaderId}`];
+          return [
+            `${leaderId} has never been the leader`,
+            `${node} redirects a client to ${leaderId}`,
+          ];
         }
       }
       return undefined;

@@ -24,7 +24,7 @@ import {
 export const successorHasCaughtUp = everyStep({
   name: 'A successor stores the whole log',
   paper: 'thesis §3.10',
-  says: 'A leader tells another node to start an election only when that node stores the whole log.',
+  says: "A leader tells another node to start an election only when that node stores the leader's whole log.",
   watch() {
     const latestStates = new Map<NodeId, NodeState>();
     /**
@@ -74,7 +74,7 @@ export const successorHasCaughtUp = everyStep({
 export const noLeaseAfterTransfer = everyStep({
   name: 'A lease ends with a transfer',
   paper: 'thesis §3.10, §6.4.1; its length is our own addition',
-  says: 'A leader that has told another node to start an election answers no read from a lease for the rest of its term, even if it gives the transfer up.',
+  says: 'After telling another node to start an election, a leader does not use its lease to answer reads for the rest of its term, even if it aborts the transfer.',
   watch() {
     const timeoutNowSent = new Map<NodeId, { step: number; term: number; to: NodeId }>();
     const updateLoggedIds = trackLoggedCommands();
@@ -116,7 +116,7 @@ export const noLeaseAfterTransfer = everyStep({
 export const staleTimeoutNowIsIgnored = everyStep({
   name: 'Nobody obeys a former leader',
   paper: '§5.1, thesis §3.10',
-  says: 'A node starts an election at once only when the leader of its own term asks for it.',
+  says: 'A TimeoutNow from the leader of an older term does not make a node start an election.',
   breaks({ node, state: { currentTerm = 0 }, event }, before) {
     if (!before || event?.type !== 'TimeoutNow' || !('term' in event)) return undefined;
 
@@ -135,7 +135,7 @@ export const staleTimeoutNowIsIgnored = everyStep({
 export const successorGetsVotes = everyStep({
   name: 'A successor gets votes',
   paper: 'thesis §3.10, §4.2.3',
-  says: 'A node votes for a candidate whom the leader has told to start an election, even while it leads or hears from that leader.',
+  says: 'When the leader has told a candidate to start an election, a node votes for that candidate even if the node is the leader or still hears from the leader.',
   needsHistory: true,
   watch() {
     const recordAndTestTransfer = trackTransferElections();
@@ -159,7 +159,7 @@ export const successorGetsVotes = everyStep({
       if (!deservesVote || !refuses) return undefined;
       return [
         `${sender.id} was told to start an election, and was in term ${termOf(sender)} when it asked`,
-        `${node} does not vote for it`,
+        `${node} does not vote for ${sender.id}`,
       ];
     };
   },
@@ -168,7 +168,7 @@ export const successorGetsVotes = everyStep({
 export const successorIsVoter = everyStep({
   name: 'A successor is a voter',
   paper: 'thesis §3.10, §4.2.1; our own addition',
-  says: 'A leader that is asked to hand over to a node that is not a voter does not tell it to start an election.',
+  says: 'A leader that is asked to transfer leadership to a non-voter does not tell that node to start an election.',
   watch() {
     /** For each `leader term target`, the first request to hand over to a nonvoter. */
     const requests = new Map<string, Fact>();
@@ -185,7 +185,7 @@ export const successorIsVoter = everyStep({
         if (voters.flat().includes(target)) {
           validTransfers.add(key);
         } else if (!requests.has(key)) {
-          const says = `${node} is asked to hand over to ${target}, and the voters are ${formatVoters(voters)}`;
+          const says = `${node} is asked to transfer leadership to ${target}, and the voters are ${formatVoters(voters)}`;
           requests.set(key, { step, says });
         }
       }
@@ -207,7 +207,7 @@ export const successorIsVoter = everyStep({
 export const transferKeepsDeadline = everyStep({
   name: 'A transfer keeps its deadline',
   paper: 'thesis §3.10, §6.2; our own addition',
-  says: 'A leader that is asked again to hand over does not put off the election timeout at which it would give up.',
+  says: 'A repeated request to transfer leadership does not postpone the election timeout at which the leader would abort the transfer.',
   watch() {
     /**
      * For each leader, the first request that restarted its election timer since that timer last
@@ -225,7 +225,7 @@ export const transferKeepsDeadline = everyStep({
       const first = firstRequests.get(node);
       if (first) return [first, `${node} is asked again, and restarts its election timer again`];
 
-      firstRequests.set(node, { step, says: `${node} is asked to hand over` });
+      firstRequests.set(node, { step, says: `${node} is asked to transfer leadership` });
       return undefined;
     };
   },
@@ -234,7 +234,7 @@ export const transferKeepsDeadline = everyStep({
 export const noChangeDuringTransfer = everyStep({
   name: 'Members stay during a transfer',
   paper: 'thesis §3.10',
-  says: 'A leader that has just told another node to start an election appends no configuration.',
+  says: 'A leader that has just told another node to start an election does not append a configuration entry.',
   watch() {
     const timeoutNowSent = new Map<NodeId, Fact>();
 

@@ -19,7 +19,7 @@ import { isLeaderInSameTerm, describeSentVote, messageTermOf, termOf } from '../
 export const leadersAreElected = everyStep({
   name: 'A leader has a majority',
   paper: '§5.2, §6, Fig. 2 Candidates 2',
-  says: 'A candidate leads only when it has received the votes of a quorum in its term.',
+  says: 'A candidate becomes leader only after it has received votes from a quorum in its term.',
   needsHistory: true,
   watch() {
     /** The nodes whose votes a candidate has received, itself included, by `candidate term`. */
@@ -54,7 +54,7 @@ export const leadersAreElected = everyStep({
       const voters = votersOf(node, term);
       if (isQuorumInStep(voters, now, before)) return undefined;
 
-      const lacks = (others: string) => `has received no vote of term ${term} from ${others}`;
+      const lacks = (others: string) => `has received no vote for term ${term} from ${others}`;
       return reportMissingQuorum(voters, state, lacks, `leads term ${term}`);
     };
   },
@@ -73,7 +73,7 @@ interface Vote {
 export const voteCountsOnce = everyStep({
   name: 'A vote counts for one candidate',
   paper: '§5.2, Fig. 2 RequestVote 2',
-  says: 'In each term, at most one candidate can count the vote of a node.',
+  says: "In each term, a node's vote counts for at most one candidate.",
   watch() {
     /** The vote that each node has cast, by `voter term`. */
     const votes = new Map<string, Vote>();

@@ -42,16 +42,16 @@ function describeUnpersistedChange(name: PersistentField, now: NodeStep, saved: 
     return `${change}, and writes it to disk only after sending`;
   }
   if (lost && effects.some(({ type }) => type === 'send')) {
-    return `${change}, and crashes after it has sent a message and before it has written that change`;
+    return `${change}, and crashes after sending a message but before writing that change`;
   }
   if (now.diskAfter && !persistentFieldDiffers(name, state, now.diskAfter.latest)) {
-    return `${change}, and does not wait for that write`;
+    return `${change}, and does not wait for the write to reach its disk`;
   }
 
   const index = logOf(state).firstDifference(logOf(saved));
   const isDiskLogLonger = name === 'log' && index > logOf(state).lastIndex;
   const deletedEntry = isDiskLogLonger ? logOf(saved).entryAt(index) : undefined;
-  if (!deletedEntry) return `${change}, and does not get that onto its disk`;
+  if (!deletedEntry) return `${change}, and that change does not reach its disk`;
 
   return `deletes ${deletedEntry.command ?? 'the entry'} (term ${deletedEntry.term}) at index ${index} only in memory, so a restart brings it back`;
 }
@@ -99,7 +99,7 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
         // unwritten ones. We can't tell from its reply, so the report states our reading.
         const mayMeanLess = name === 'log' && since.step < step && findReplySuccess(now);
         const meaning = mayMeanLess
-          ? ', and our protocol takes success to mean that the whole log is on disk'
+          ? ', and in our protocol, success means that the whole log is on disk'
           : '';
         const [, violatingAction] = contradiction;
         return [since, violatingAction + meaning];
@@ -134,7 +134,7 @@ export const writeMatchesMemory = (name: PersistentField, durability: Property):
   everyStep({
     name: 'A node writes what it holds',
     paper: 'Fig. 2 Persistent state',
-    says: `A node restarts from its disk, so the ${name} there must be the one on which it acts.`,
+    says: `A node restarts from its disk, so the ${name} on disk must match the ${name} that the node acts on.`,
     isAboutDisks: true,
     watch() {
       const checkDurability = durability.watch();

@@ -65,11 +65,11 @@ export function describeEntryAt(log: Log, index: number): string {
 export const mismatchIsRejected = everyStep({
   name: 'A request that does not match is rejected',
   paper: '§5.3, Fig. 2 AppendEntries 2',
-  says: 'A follower rejects a request unless it has an entry of prevLogTerm at prevLogIndex.',
+  says: 'A follower rejects a request unless its log has an entry at prevLogIndex whose term is prevLogTerm.',
   needsHistory: true,
   breaks: onRequest(({ success, prevLogMatches, oldLog, prevLogIndex }) => {
     if (success !== true || prevLogMatches) return undefined;
-    return `accepts it, although it has ${describeEntryAt(oldLog, prevLogIndex)}`;
+    return `accepts the request, although it has ${describeEntryAt(oldLog, prevLogIndex)}`;
   }),
 });
 
@@ -80,14 +80,14 @@ export const matchIsAccepted = everyStep({
   needsHistory: true,
   breaks: onRequest(({ success, prevLogMatches, prevLogIndex }) => {
     if (success !== false || !prevLogMatches) return undefined;
-    return `rejects it, although its log matches the leader's at index ${prevLogIndex}`;
+    return `rejects the request, although its log matches the leader's at index ${prevLogIndex}`;
   }),
 });
 
 export const conflictIsDeleted = everyStep({
   name: 'A conflicting entry is deleted',
   paper: '§5.3, Fig. 2 AppendEntries 3',
-  says: 'If a new entry has the same index as a stored one but another term, the follower deletes the stored entry and all after it.',
+  says: 'If an existing entry conflicts with a new one (same index but different terms), the follower deletes the existing entry and all that follow it.',
   needsHistory: true,
   breaks: onRequest(({ success, prevLogMatches, oldLog, log, prevLogIndex, entries, end }) => {
     if (!success || !prevLogMatches) return undefined;
@@ -96,7 +96,7 @@ export const conflictIsDeleted = everyStep({
 
     if (log.termAt(index) === oldLog.termAt(index)) {
       const leaderTerm = entries[index - prevLogIndex - 1]?.term;
-      return `accepts it and keeps ${describeEntryAt(oldLog, index)}, where the leader's log has term ${leaderTerm}`;
+      return `accepts the request and keeps ${describeEntryAt(oldLog, index)}, where the leader's log has term ${leaderTerm}`;
     }
 
     // The conflicting entry was replaced, but the old entries after the request must go, too.
@@ -109,7 +109,7 @@ export const conflictIsDeleted = everyStep({
 export const matchingEntriesAreKept = everyStep({
   name: 'An entry without a conflict is kept',
   paper: '§5.3, Fig. 2 AppendEntries 3',
-  says: 'A follower deletes entries only from a conflict on. A late request may end before entries that it has already acknowledged.',
+  says: 'A follower deletes only a conflicting entry and those that follow it. A delayed request may stop short of entries that the follower has already acknowledged.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }, before) => {
     if (event?.type !== 'AppendEntries' || !received) return undefined;
@@ -138,7 +138,7 @@ export const newEntriesAreAppended = everyStep({
     const offset = entries.findIndex(({ term }, i) => !log.mayHold(prevLogIndex + 1 + i, term));
     if (offset >= 0) {
       const stored = describeEntryAt(log, prevLogIndex + 1 + offset);
-      return `accepts it and then has ${stored}, where the leader's log has term ${entries[offset]?.term}`;
+      return `accepts the request and then has ${stored}, where the leader's log has term ${entries[offset]?.term}`;
     }
 
     // Look for entries that are appended twice. A follower may also append what it has buffered, so
@@ -146,7 +146,7 @@ export const newEntriesAreAppended = everyStep({
     const grewByAllEntries = log.lastIndex === oldLog.lastIndex + entries.length;
     const isTooLong = log.lastIndex > Math.max(end, oldLog.lastIndex);
     if (!grewByAllEntries || !isTooLong) return undefined;
-    return `extends its log from index ${oldLog.lastIndex} to ${log.lastIndex}, although those entries end at ${end} in the leader's log`;
+    return `extends its log from index ${oldLog.lastIndex} to ${log.lastIndex}, although the request's entries end at index ${end} in the leader's log`;
   }),
 });
 
@@ -204,7 +204,7 @@ const reportIfRepeated =
 export const requestsGetReplies = everyStep({
   name: 'A follower replies to its leader',
   paper: '§5.2, Fig. 2 Followers 1',
-  says: 'A follower replies to AppendEntries, whether it accepts or rejects it.',
+  says: 'A follower replies to AppendEntries, whether it accepts or rejects the request.',
   needsHistory: true,
   // Every request with entries counts as an omission, and any message from the follower resets the
   // count. So only a follower that stays silent reaches the limit.
@@ -217,7 +217,7 @@ export const requestsGetReplies = everyStep({
 export const commitsAreLearned = everyStep({
   name: 'A follower learns what is committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
-  says: 'A follower that accepts a request raises its commitIndex to leaderCommit, or to the end of the request if that is lower.',
+  says: 'A follower that accepts a request raises its commitIndex to leaderCommit, or to the index of the last new entry if that is lower.',
   needsHistory: true,
   watch: reportIfRepeated(
     onRequest(({ success, end }, { event, state: { commitIndex = 0 } }) => {
@@ -227,7 +227,7 @@ export const commitsAreLearned = everyStep({
       const leaderCommit = Number(messageField(event, 'leaderCommit'));
       const lagsBehind = commitIndex < Math.min(leaderCommit, end);
       if (!lagsBehind) return undefined;
-      return `accepts it and leaves its commitIndex at ${commitIndex}, although leaderCommit is ${leaderCommit}`;
+      return `accepts the request and leaves its commitIndex at ${commitIndex}, although leaderCommit is ${leaderCommit}`;
     }),
     ({ state }, before) => state.commitIndex !== before?.state.commitIndex,
   ),

@@ -36,8 +36,8 @@ export const newerTermDeposes = everyStep({
     if (!event || term <= termOf(before) || startedTermOf(event) !== term) return undefined;
     if (state.role !== 'leader' && state.role !== 'candidate') return undefined;
     return [
-      `${node} is ${before.role} in term ${termOf(before)}`,
-      `${node} adopts term ${term}, and is ${state.role} in it`,
+      `${node} is a ${before.role} in term ${termOf(before)}`,
+      `${node} adopts term ${term} and is a ${state.role} in that term`,
     ];
   }),
 });
@@ -66,7 +66,7 @@ export const refusedPreVoteTeachesTerm = everyStep({
 export const newerTermFreesVote = everyStep({
   name: 'A new term begins without a vote',
   paper: '§5.2, Fig. 2 votedFor',
-  says: 'votedFor is the vote of the current term, so a node clears it when it adopts a newer one.',
+  says: 'votedFor records the vote in the current term, so a node clears votedFor when it adopts a newer term.',
   breaks: unlessCrashed(({ node, state, event }, before) => {
     const { votedFor, role } = state;
     if (!event || !isMessage(event) || termOf(state) <= termOf(before)) return undefined;
@@ -118,7 +118,7 @@ export const votesCarryCurrentTerm: Property = {
  */
 export const upToDateLogsGetVotes: Property = {
   ...votesAreNotRefused,
-  says: `A node that is free to vote does so if the candidate's log is at least as up to date. ${howLogsCompare}`,
+  says: `A node that is free to vote does so if the candidate's log is at least as up to date as its own. ${howLogsCompare}`,
   watch() {
     const check = votesAreNotRefused.watch();
     return (now, before) => {
@@ -205,7 +205,7 @@ export const requestVoteDescribesLog = everyStep({
 export const appendEntriesDescribesLog = everyStep({
   name: "AppendEntries describes the leader's log",
   paper: '§5.3, Fig. 2 AppendEntries Arguments',
-  says: "prevLogTerm is the term of the leader's entry at prevLogIndex, the entries are those right after it, and leaderCommit is its commitIndex.",
+  says: "prevLogTerm is the term of the leader's entry at prevLogIndex, the entries start right after that index, and leaderCommit is the leader's commitIndex.",
   breaks({ node, state, lost, effects }) {
     for (const message of listSentMessages(effects)) {
       if (message.type !== 'AppendEntries') continue;
@@ -264,7 +264,7 @@ function findWrongArgument(
 export const prevLogIndexIsNotNegative = everyStep({
   name: 'A leader backs up no further than its first entry',
   paper: '§5.3, Fig. 2 nextIndex',
-  says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex at least 0.',
+  says: 'The first entry has index 1, so nextIndex is at least 1, and prevLogIndex is at least 0.',
   watch() {
     /** The step in which nextIndex fell below 1, by leader and follower. */
     const underflows = new Map<string, Fact>();
@@ -299,7 +299,7 @@ export const prevLogIndexIsNotNegative = everyStep({
 export const restartCommitsNothing = everyStep({
   name: 'A restart commits nothing',
   paper: 'Fig. 2 Volatile state on all servers',
-  says: 'A stored entry need not be committed, so a node that restarts waits to learn which are.',
+  says: 'A stored entry is not necessarily committed, so a restarted node waits to learn which entries are committed.',
   watch() {
     let highestCommitIndex = 0;
     return ({ step, node, state, lost, restarted }) => {
@@ -321,7 +321,7 @@ export const restartCommitsNothing = everyStep({
 export const logsFollowSnapshots = everyStep({
   name: 'The log continues after the snapshot',
   paper: '§7, Fig. 13 InstallSnapshot 7',
-  says: 'A node discards a log that ends before its snapshot. Its next entry is the one after the snapshot.',
+  says: "If a node's log ends before its snapshot does, the node discards the log. Its next entry comes right after the snapshot.",
   breaks(now) {
     const says = describeLogBehindSnapshot(now);
     // A violation shows a repeated sentence only once.

@@ -127,7 +127,7 @@ function recordArrival(
     ? `${node} has received all chunks, up to one marked done, of a snapshot from its leader ${message.from}`
     : `${node} receives a snapshot from its leader ${message.from}`;
   const followerEntry = describeEntryAt(logOf(state), lastIncludedIndex);
-  const says = `${arrives}. ${node} needs it: its log has ${followerEntry}, where the snapshot ends with term ${lastIncludedTerm}`;
+  const says = `${arrives}. ${node} needs the snapshot: its log has ${followerEntry}, where the snapshot ends with term ${lastIncludedTerm}`;
   return { snapshot, arrival: { step, says }, missedChances: 0, hasTimerFired: false };
 }
 
@@ -200,6 +200,6 @@ function countMissedChance(
 
   return [
     uninstalled.arrival,
-    `${node} receives InstallSnapshot yet again, and still has not installed it`,
+    `${node} receives InstallSnapshot yet again, and still has not installed the snapshot`,
   ];
 }
