@@ -60,7 +60,7 @@ export function sayPaper({ timeout, downtimesMs }: Result): string {
 /** What the chart does not tell about timeouts that fall short of the timing requirement (§5.6). */
 export function cautionAbout({ lowMs, highMs }: Range): string | undefined {
   if (highMs <= broadcastTimeMs)
-    return `A vote takes about ${sayDuration(broadcastTimeMs)} to come back, so most candidates time out before theirs arrive.`;
+    return `A vote takes about ${sayDuration(broadcastTimeMs)} to come back, so most candidates time out before their votes arrive.`;
   if (lowMs < 10 * broadcastTimeMs)
     return 'Short timeouts have a price that this experiment doesn’t measure: one late heartbeat can make followers depose a healthy leader.';
   return undefined;

@@ -94,7 +94,7 @@ export function withFeatures(wanted: readonly FeatureName[]): Assignment {
     // Plain Figure 2 is the capstone's last milestone, `restart`, so explanations quote its rules.
     ...(isPlainFigure2 && { quotedRules: plainRules.restart }),
     ...(names.includes('membership') && {
-      untested: 'Leadership transfers were not tested; only --chapter 11 tests them.',
+      untested: 'Leadership transfers were not tested; only `--chapter 11` tests them.',
     }),
     // This chapter is used wherever a real one is needed, such as to show a run.
     standsIn: chapter,

@@ -43,7 +43,7 @@ export type Need = (position: ChallengePosition) => string | undefined;
 export function running(node: NodeId): Need {
   return (position) => {
     if (isAvailable(position, node)) return undefined;
-    return `${node} is down for good, and the goal needs it.`;
+    return `${node} is down for good, and you can't reach the goal without it.`;
   };
 }
 
@@ -168,7 +168,7 @@ export const aConflict: Need = (position) => {
   const mayConflict = (entry: IndexedEntry) => !has(currentOrNextLeader, entry);
   if (listReachableEntries(position).some(mayConflict)) return undefined;
 
-  return `${describeDownNodes(position)}, and no conflict can arise among the rest, so no log will be cut short.`;
+  return `${describeDownNodes(position)}, and the logs of the other nodes can't conflict, so no log will be truncated.`;
 };
 
 /** A command has to vanish from every log, but the log of a node that is down never changes. */
@@ -238,7 +238,7 @@ export function aLeaderWith(command: string): Need {
       ({ index, term }) => index === entry.index && term === entry.term,
     );
     if (!isReachable) {
-      return `No running node has ${formatEntry(entry)}, and no message can bring it anymore.`;
+      return `No running node has ${formatEntry(entry)}, and no message in flight carries that entry.`;
     }
 
     const [rival] = listSettledRivals(position, entry);
@@ -294,7 +294,7 @@ export const everyLogInStep: Need = (position) => {
   );
   if (!leftBehind || !isSettled(position, first)) return undefined;
 
-  return `${leftBehind.id} has missed ${first.command}, and a new leader can't go back to send it an older entry yet.`;
+  return `${leftBehind.id} has missed ${first.command}, and in this chapter, a new leader can't go back and send older entries.`;
 };
 
 /** Whether a current leader or a message in flight can still fill a node's log from index 1. */
@@ -364,7 +364,7 @@ export function aLeaderBehind(command: string): Need {
     if (behind.length === 0) {
       return `Every node has applied ${command}, so nobody has the old value anymore.`;
     }
-    return `Only ${formatNodesWithVerb(nodeIdsOf(behind), 'has', 'have')} the old value, and can't lead without getting ${command} and applying it.`;
+    return `Only ${formatNodesWithVerb(nodeIdsOf(behind), 'has', 'have')} the old value, but no such node can become leader without getting ${command} and applying it.`;
   };
 }
 
@@ -379,7 +379,7 @@ export function anOldLeaderBehind(command: string): Need {
     if (index === undefined) return undefined;
     if (listNodesBehind(position, index).some(({ role }) => role === 'leader')) return undefined;
 
-    return `No leader has the old value anymore, and a new one applies ${command} before it answers a read.`;
+    return `No leader has the old value anymore, and a new leader applies ${command} before it answers a read.`;
   };
 }
 
@@ -399,7 +399,7 @@ export function anOldSnapshot(isNewer: (snapshot: Snapshot) => boolean): Need {
   return (position) => {
     if (listAvailableNodes(position).some(maySendOldSnapshot)) return undefined;
     if (isSnapshotInFlight(position)) return undefined;
-    return 'Every node has a newer snapshot by now, and no copy of the old one is on its way.';
+    return 'Every node has a newer snapshot by now, and no copy of the old snapshot is in flight.';
   };
 }
 

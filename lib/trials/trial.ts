@@ -165,7 +165,7 @@ const describeFlood = (when: string) =>
 export function findFloodReason({ steps, cluster }: Run): string | undefined {
   if (steps > maxTrialSteps) return describeTooManySteps();
   if (cluster.inFlight.length <= maxInFlight) return undefined;
-  return describeFlood(`with more than ${maxInFlight.toLocaleString('en-US')} in flight`);
+  return describeFlood(`with more than ${maxInFlight.toLocaleString('en-US')} messages in flight`);
 }
 
 export const describeTooManySteps = (limit = maxTrialSteps): string =>

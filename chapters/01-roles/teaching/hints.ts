@@ -7,7 +7,7 @@ export const hints: HintsByRule = {
   'start-election': [
     'A node has waited for a leader in vain. Which role does it take next? See §5.2 and Fig. 4.',
     'A condition only reads me.role. The action assigns it a new value, the one that become-leader waits for.',
-    "Write `me.role = 'candidate';`. The rest of the rule leaves out a 'leader', and restarts the election timer.",
+    "Write `me.role = 'candidate';`. The rest of the rule skips a node that is already 'leader', and restarts the election timer.",
   ],
   'become-leader': [
     'In this chapter, a candidate needs no permission. How do the others find out that it leads? See §5.2.',

@@ -41,7 +41,7 @@ const storing: HintsByRule = {
   ],
   'count-acknowledgment': [
     "A reply reaches the leader. When does it prove something new about the follower's log? See Fig. 2 Leaders 3.",
-    'Check reply.success, and compare reply.lastIndex with me.matchIndex[reply.from]. If nothing is known about that node yet, use 0. How long can a reply be under way, and what can happen to the leader meanwhile?',
+    'Check reply.success, and compare reply.lastIndex with me.matchIndex[reply.from]. If nothing is known about that node yet, use 0. How long can a reply be in flight, and what can happen to the leader meanwhile?',
     'A reply counts if `reply.term === me.currentTerm && reply.success && reply.lastIndex > (me.matchIndex[reply.from] ?? 0)`. Then `me.matchIndex[reply.from] = reply.lastIndex; me.nextIndex[reply.from] = reply.lastIndex + 1;`.',
   ],
 };

@@ -20,7 +20,7 @@ export const hints: HintsByRule = {
     'Add a condition: me.heardFrom must not contain reply.from yet. Then add the sender to it. Make a new list and sort it. It does not matter whether the follower accepted the entries.',
   ],
   'step-down': [
-    'The leader has a list of the followers that replied. When is it of no more use to its clients? And what does a node forget when it stops leading?',
+    'The leader has a list of the followers that replied. When is the leader no longer of any use to its clients? And what does a node forget when it stops leading?',
     'A leader steps down if it has not heard from a majority, of which it is a part (thesis §6.2). It becomes a follower and forgets who leads. It stays in its term, so it keeps its vote.',
     "The rule fires if `me.role === 'leader'` and `me.heardFrom.length + 1 < chapter3.majority(me)`. The action is `me.role = 'follower'; stopLeading(me);`.",
   ],

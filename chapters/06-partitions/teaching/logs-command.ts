@@ -46,7 +46,9 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
     (flag) => flags[flag] !== undefined,
   );
   if (conflictingFlag) {
-    throw new UsageError(`--logs has runs of its own; leave out --${conflictingFlag}.`);
+    throw new UsageError(
+      `\`--logs\` creates its own runs, so it can't be combined with \`--${conflictingFlag}\`. Remove \`--${conflictingFlag}\`.`,
+    );
   }
 
   const grid = parseLogsArgument(text);
@@ -54,7 +56,11 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
   const answers = buildPuzzleAnswers(grid, analysis);
   const asksForProofs = flags.list || flags.scenario !== undefined;
   if (asksForProofs) return openProofs(grid, answers, flags);
-  if (flags.step !== undefined) throw new UsageError('With --logs, --step needs --scenario.');
+  if (flags.step !== undefined) {
+    throw new UsageError(
+      'With `--logs`, `--step` needs a run to step through. Choose a run with `--scenario`.',
+    );
+  }
 
   // This is empty unless the reader may have meant other logs, such as "1 1" by "11".
   const ambiguityNote = describeAmbiguousLogs(text, analysis);
@@ -63,7 +69,11 @@ export async function openLogs(text: string, flags: StepperFlags): Promise<void>
     return;
   }
 
-  if (flags.print) throw new UsageError('--out writes the answers to a file; leave out --print.');
+  if (flags.print) {
+    throw new UsageError(
+      "`--out` writes the answers to a file, so it can't be combined with `--print`. Remove `--print`.",
+    );
+  }
   await saveWorksheet(grid, answers, flags.out, ambiguityNote);
 }
 
@@ -101,7 +111,7 @@ async function saveWorksheet(
 ): Promise<void> {
   if (!/\.md$/i.test(file)) {
     throw new UsageError(
-      `With --logs, --out needs a file whose name ends in .md, not ${quoteForShell(file)}. For the trace of one run, add --scenario.`,
+      `With \`--logs\`, \`--out\` writes a worksheet, so the file name must end in .md, and ${quoteForShell(file)} does not. To save the trace of one run instead, add \`--scenario\`.`,
     );
   }
 
@@ -169,7 +179,7 @@ function findSafeBoundary(grid: Grid, analysis: LogAnalysis, answers: PuzzleAnsw
 function describeHowToOpen(grid: Grid, proof: Proof): string[] {
   const command = `  ${formatCommand('run')} 6 --logs "${formatLogs(grid, '; ')}"`;
   return [
-    'Step through a run that shows an answer (--list names all):',
+    'Step through a run that shows an answer (`--list` shows all the runs):',
     `${command} --scenario ${nameOfProof(grid, proof)}`,
   ];
 }

@@ -18,12 +18,14 @@ export const withLogsFlag = (command: Command): Command =>
   command
     .option(
       '--logs <logs>',
-      'in chapter 6, say whether logs such as "1 2, 1, -" can occur, who can win, and what is safe; with --out FILE.md, write that as a worksheet',
+      'in chapter 6, say whether logs such as "1 2, 1, -" can occur, who can win, and what is safe; with `--out FILE.md`, write the answers as a worksheet',
     )
     .exitOverride((error) => {
       const hasLogs = command.opts<LogsFlags>().logs !== undefined;
       if (error.code === 'commander.excessArguments' && hasLogs) {
-        throw new UsageError('Put all the logs in quotes, as in --logs "1 2, 1, -".');
+        throw new UsageError(
+          'There are too many arguments. Put all the logs in one pair of quotes, as in `--logs "1 2, 1, -"`.',
+        );
       }
       throw error;
     });
@@ -39,7 +41,7 @@ export async function openWithLogs(
 ): Promise<void> {
   if (logs === undefined) return openStepper(chapter, flags, { book });
   if (chapter.name !== '06-partitions') {
-    throw new UsageError(`--logs belongs to chapter 6, not to ${chapter.name}.`);
+    throw new UsageError(`\`--logs\` works only in chapter 6, not in ${chapter.name}.`);
   }
 
   const { openLogs } = await import('./logs-command.ts');

@@ -93,7 +93,7 @@ function failToReplaceLeader(voter: NodeId, candidate: NodeId): never {
     risk: 'The rule is too strict, and the cluster has no leader.',
     hints: [
       `${voter} has voted in the old term, and is a pre-candidate itself. Which part of your rule turns ${candidate} down?`,
-      'A pre-vote is about the next term, and promises nothing (thesis §9.6). Neither an old vote nor a pre-vote of its own keeps a node from granting one, if the log is at least as up to date as its own.',
+      "A pre-vote is about the next term, and promises nothing (thesis §9.6). A node can grant a pre-vote even if it voted in the old term or is a pre-candidate itself, as long as the candidate's log is at least as up to date as its own.",
       "The condition is `me.role !== 'leader' && !me.hearsLeader && isUpToDate(request, me.log)`.",
     ],
   });
@@ -198,7 +198,7 @@ function replaceA(run: Run): void {
       risk: 'The rule is too strict or loses count, and the cluster has no leader.',
       hints: [
         "B's reply is a perfectly good yes. Does your condition hold for it, and who is in me.preVotesGranted afterward?",
-        'A pre-candidate starts an election once a majority, itself included, would vote for it (thesis §9.6). Until then it is no candidate, and stays in its old term.',
+        'A pre-candidate starts an election once a majority, itself included, would vote for it (thesis §9.6). Until then it is not a candidate, and stays in its old term.',
         "The condition must hold for a yes if `me.role === 'pre-candidate'` and `reply.nextTerm === me.currentTerm + 1`. The action is `me.preVotesGranted = [...me.preVotesGranted, reply.from]`.",
       ],
     });

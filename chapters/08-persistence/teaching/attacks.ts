@@ -294,7 +294,7 @@ function keepDeafLeaderBusy(run: Run): void {
       risk: 'It can commit nothing, and its heartbeats keep B and C from replacing it.',
       hints: [
         'Which timer makes a leader check for a quorum? When does it run out here?',
-        "A leader steps down after an election timeout without replies from a majority (thesis §6.2, and chapter 6). A client's command is no such reply, so it must not postpone that check.",
+        "A leader steps down after an election timeout without replies from a majority (thesis §6.2, and chapter 6). A client's command is not such a reply, so it must not postpone that check.",
         'Remove `act.restartElectionTimer()` from this rule.',
       ],
     });

@@ -81,7 +81,7 @@ export const hints: HintsByRule = {
   ],
   resign: [
     'Which configuration tells a leader whether it was removed? And how long does the cluster still need it then?',
-    'A node goes by its latest configuration, committed or not (§6). A leader that is no voter in it leads until it is committed. See isVoter, and the index from latestConfiguration(me).',
+    'A node goes by its latest configuration, committed or not (§6). A leader that is not a voter in that configuration keeps leading until the configuration is committed. See isVoter, and the index from latestConfiguration(me).',
     "It steps down if me.role === 'leader' && !isVoter(me.configuration, me.id) && latestConfiguration(me).index <= me.commitIndex. The action: me.role = 'follower'; stopLeading(me);",
   ],
   'start-pre-vote': [

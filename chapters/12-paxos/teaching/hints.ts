@@ -11,11 +11,11 @@ export const hints: HintsByRule = {
   ],
   prepare: [
     'The election timer of every node runs out now and then. Which nodes have a reason to start a term?',
-    'A node has a reason if me.wanted is not null and me.chosen still is. nextTerm(me) returns its next term.',
+    'A node has a reason if me.wanted is not null and me.chosen is still null. nextTerm(me) returns its next term.',
     'Become a candidate in nextTerm(me), with one promise: { [me.id]: me.accepted }. Persist currentTerm, restart the election timer, and broadcast a Prepare. Otherwise only restart the timer.',
   ],
   'adopt-newer-term': [
-    'In Raft, a node that sees a newer term adopts it. Which promise does it make by that here, and what if it crashes?',
+    'In Raft, a node that sees a newer term adopts it. What does a Paxos node promise by doing so, and what if it crashes?',
     'Two fields change, currentTerm and role. One of them must be on disk before any reply leaves.',
     'Set me.currentTerm to message.term and the role to follower. Persist currentTerm. You may also restart the election timer, which gives the candidate more time to get its value chosen.',
   ],

@@ -35,7 +35,7 @@ export const hints: HintsByRule = {
     'The condition is the same as in chapter 10, but with compactAfter of this chapter.',
   ],
   'send-more': [
-    'How many messages does a snapshot with a million keys take if each has two of them?',
+    'How many messages does a snapshot with a million keys take if each message carries only two keys?',
     'The last argument of sendNext says how much fits into a message.',
     'Do the same as in chapter 10, but call sendNext with large as the last argument.',
   ],

@@ -22,7 +22,7 @@ const replicate = chapter4.replication
   .edited('refuse-conflict', (rule) => ({
     ...rule,
     paper: '§5.3',
-    says: 'Do not acknowledge entries while others are in their place in the log.',
+    says: 'Do not acknowledge entries while the log has different entries at their indexes.',
   }));
 
 const repair = replacing(

@@ -116,7 +116,7 @@ export function describeNextChapterFailure(
   const visibleRules = rules.filter((name) => !hiddenRulesOf(check).includes(name));
   const involvesHiddenRule = visibleRules.length < rules.length;
   return {
-    says: `Not solved yet: your rules fail inside our chapter ${parseChapterNumber(check.next.name)}. ${says}`,
+    says: `Not solved yet: your rules fail when combined with our code for chapter ${parseChapterNumber(check.next.name)}. ${says}`,
     // The facts tell what a rule reads and changes, which would give a hidden rule away.
     facts: involvesHiddenRule ? [] : facts,
     rules: visibleRules,

@@ -145,7 +145,9 @@ function describeDeadEnd(
     }
   }
 
-  return listPossibleMoves(position.world, powers).length === 0 ? 'No move is left.' : undefined;
+  return listPossibleMoves(position.world, powers).length === 0
+    ? 'There are no moves left.'
+    : undefined;
 }
 
 const momentsCache = new WeakMap<Attempt, readonly Moment[]>();

@@ -104,7 +104,7 @@ function describeDecidingRule(
 
   // If the flaw is one missing condition, name it. Otherwise, name the first one that failed.
   const condition = flaw.condition ?? failedCondition;
-  return `The rule ${flaw.rule} has the condition “${condition}”, and here it is not met.`;
+  return `The rule ${flaw.rule} has the condition “${condition}”, which is not met here.`;
 }
 
 export function describeOutcomeWithRealRules(realAttempt: Attempt): string {
@@ -112,12 +112,12 @@ export function describeOutcomeWithRealRules(realAttempt: Attempt): string {
     return 'These moves reach the goal with the real rules, too.';
   }
 
-  const sentences = ['The real rules keep the same moves from reaching the goal.'];
+  const sentences = ['With the real rules, the same moves do not reach the goal.'];
 
   const skippedCount = realAttempt.moves.filter(({ isPossible }) => !isPossible).length;
   if (skippedCount > 0) {
     const verb = skippedCount === 1 ? 'is' : 'are';
-    sentences.push(`${skippedCount} of them ${verb} no longer possible.`);
+    sentences.push(`${skippedCount} of the moves ${verb} no longer possible.`);
   }
 
   const overwritten = listOverwrittenCommands(realAttempt);

@@ -50,8 +50,8 @@ function findDelivery({ lastStep, world }: Moment): Delivery | undefined {
 
 /** A node refuses either because a rule's condition fails, or because a rule fires and says no. */
 function describeDecidingRule({ rule, refused: failedCondition }: RuleOutcome): string {
-  if (failedCondition === undefined) return `That is the rule ${rule}.`;
-  return `The condition “${failedCondition}” of ${rule} is not met.`;
+  if (failedCondition === undefined) return `The rule ${rule} decides this.`;
+  return `The condition “${failedCondition}” of the rule ${rule} is not met.`;
 }
 
 /**

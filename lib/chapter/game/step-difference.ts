@@ -52,7 +52,7 @@ export function describeStepDifference(
 
   // No phrase captures the difference, so name the fields that differ, if any.
   const fields = Object.keys(changedFields(flawed.state, real.state));
-  if (fields.length > 0) return `${id} ends up with another ${list(fields)}.`;
+  if (fields.length > 0) return `${id} ends up with a different ${list(fields)}.`;
   return `${id} acts differently.`;
 }
 

@@ -127,7 +127,9 @@ export const waitForLeader = (
       leaderSinceMs = waitedMs;
     }
 
-    return missGoal(`after ${withinMs} ms without a new fault, ${describeRoles(run, among)}`);
+    return missGoal(
+      `after ${withinMs} ms without a new fault, no leader is established: ${describeRoles(run, among)}`,
+    );
   });
 
 /** The leader that the nodes follow now, or else the next one. */
@@ -142,7 +144,7 @@ export const expectStableLeader = (run: Run, forMs: number, load: Load = {}): El
       run.runFor(100, load);
       if (!stillLeads(run, leader)) {
         missGoal(
-          `without a new fault, ${leader.id} stopped leading, and now ${describeRoles(run)}`,
+          `the leader ${leader.id} stopped leading, although there was no new fault. Now ${describeRoles(run)}`,
         );
       }
     }
@@ -229,7 +231,7 @@ export class TrackedCommand {
     // the same command. So `index` may belong to another client, and can't explain this failure.
     if (this.retriesOnlyIfRefused && request.client !== undefined) {
       return missGoal(
-        `${subject} has not answered ${request.client}, who has sent ${request.command}`,
+        `${subject} has not answered the client ${request.client}, who sent ${request.command}`,
       );
     }
     if (index === undefined) {
@@ -252,7 +254,7 @@ export class TrackedCommand {
 
     const { command } = this.request;
     if (this.index === undefined) {
-      missGoal(`after ${waitedMs} ms, ${id} has not appended ${command}`);
+      missGoal(`after ${waitedMs} ms, the leader ${id} has not appended ${command} to its log`);
     }
     missGoal(
       `after ${waitedMs} ms, ${laggard.id} has not applied ${command} at index ${this.index}: ` +
@@ -271,7 +273,9 @@ export class TrackedCommand {
       if (isDone() || stillLeads(this.run, leader)) return { id: leader.id, waitedMs };
 
       if (leaderCount === 5) {
-        missGoal(`five leaders in a row are gone before they finish ${this.request.command}`);
+        missGoal(
+          `five leaders in a row stopped leading before they completed the command ${this.request.command}`,
+        );
       }
     }
   }

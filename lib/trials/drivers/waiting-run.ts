@@ -52,7 +52,7 @@ function warnOfUnknownOptions(options: object): void {
 
     reportedOptions.add(name);
     const known = Object.keys(optionsOfRunFor).join(', ');
-    console.warn(`runFor ignores the unknown option '${name}'. Its options are ${known}.`);
+    console.warn(`runFor() ignores the unknown option '${name}'. The valid options are ${known}.`);
   }
 }
 
@@ -81,7 +81,7 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
   override settle(...among: NodeId[]): void {
     if (among.some((each) => Array.isArray(each))) {
       throw new TypeError(
-        "settle takes each node as an argument of its own, as in settle('A', 'B').",
+        "settle() does not take an array. Pass each node as a separate argument, as in `settle('A', 'B')`.",
       );
     }
     super.settle(...among);
@@ -157,7 +157,8 @@ export class WaitingRun<State extends NodeState = NodeState> extends Run {
         throw new Error(describeViolation(this.violation), { cause: error });
       }
       if (error instanceof MissedGoalError && this.hasEqualTimeouts) {
-        error.message += '. Give the run a seed: without one, all election timeouts are equal.';
+        error.message +=
+          '. This run has no seed, so all election timeouts are equal. Give the run a seed.';
       }
       throw error;
     }

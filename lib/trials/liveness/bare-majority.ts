@@ -302,7 +302,7 @@ export const constantWrites: ShortRun = {
           highestCommit = Math.max(highestCommit, commitIndex());
           if (stalledMs < appliedWithinMs) continue;
           missGoal(
-            `for ${appliedWithinMs} ms, its commitIndex does not get past ${highestCommit}, and its log now ends at ${logAt(run, id).lastIndex}`,
+            `for ${appliedWithinMs} ms, ${id}'s commitIndex does not get past ${highestCommit}, although its log now ends at index ${logAt(run, id).lastIndex}`,
           );
         }
       });

@@ -31,9 +31,11 @@ export const exactlyOnce: Trial = {
       expectAnswered(run, appendRequest);
 
       const { result } = expectAnswered(run, { client: 'Ben', sequence: 1, command: 'x?' });
-      if (result === undefined) missGoal('the answer to x? has no result');
+      if (result === undefined) missGoal('the answer to the read x? has no result');
       if (result !== 'a') {
-        missGoal(`Ann sent x+=a twice with one number, and x? gives ${formatValue(result)}`);
+        missGoal(
+          `Ann sent x+=a twice with the same sequence number, so x should be ${formatValue('a')}, but a read returns ${formatValue(result)}`,
+        );
       }
     }),
 };

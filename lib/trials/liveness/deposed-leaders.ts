@@ -159,7 +159,7 @@ function expectRecovery(run: Run, operation: Operation, interruption: Interrupti
   missGoal(
     `A is asked to ${operation.request} in step ${askedInStep}, ` +
       `steps down in step ${steppedDownInStep}, and is elected again. Then, ${missed.message}. ` +
-      'Check that a leader that steps down resets all that such a request has set',
+      'Check that a leader that steps down resets all the state that this request set',
     symptoms.stuckAfterReelection,
   );
 }
@@ -223,7 +223,7 @@ function expectTransfer(run: Run): void {
     if (waitFor(run, appliedWithinMs / 2, hasHandedOver)) return;
   }
   missGoal(
-    `${leader.id} is asked ${maxTransferRequests} times to hand over to ${target}, but does not`,
+    `${leader.id} is asked ${maxTransferRequests} times to transfer leadership to ${target}, but never does`,
   );
 }
 

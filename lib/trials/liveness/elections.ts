@@ -77,7 +77,9 @@ export const oldLeader: Trial = {
       fireHeartbeat(run, old.id);
       waitForLeader(run);
       if (isContested && !stillLeads(run, next)) {
-        missGoal(`${next.id} led term ${next.term}, and gave way to ${old.id} of term ${old.term}`);
+        missGoal(
+          `${next.id} led term ${next.term}, but stepped down when ${old.id}, the leader of the older term ${old.term}, came back`,
+        );
       }
     }),
 };

@@ -79,7 +79,9 @@ const removeTwoInARow = (run: Run) =>
         // The check is about two changes under one leader, so it ends if that leader is deposed.
         if (!stillLeads(run, leader)) return;
         if (attempts === retries.max) {
-          missGoal(`${leader.id} is asked ${attempts} times to remove ${voter}, and does not`);
+          missGoal(
+            `the leader ${leader.id} is asked ${attempts} times to remove ${voter}, but never does`,
+          );
         }
         run.runFor(retries.pauseMs);
       }
@@ -106,7 +108,9 @@ const addWhileVoterIsDown = (run: Run) =>
     run.attempt({ type: 'restart', node: newNode });
     const outcome = requestVoters(run, leader.id, [...votersOf(run, leader.id), newNode]);
     if (outcome === 'unanswered' && stillLeads(run, leader)) {
-      missGoal(`while ${down} is down, ${leader.id} neither adds ${newNode} nor refuses`);
+      missGoal(
+        `while ${down} is down, the leader ${leader.id} is asked to add ${newNode}, but neither adds it nor refuses`,
+      );
     }
 
     run.restart(down);
@@ -131,7 +135,9 @@ const transferToCrashedNode = (run: Run) =>
       hasSteppedDown,
     );
     if (outcome === 'unanswered') {
-      missGoal(`${leader.id} is asked to hand over to ${target}, which is down, and never answers`);
+      missGoal(
+        `the leader ${leader.id} never answers a request to transfer leadership to ${target}, which is down`,
+      );
     }
 
     run.restart(target);
@@ -151,7 +157,7 @@ const administerAtFollower = (run: Run, transfers: boolean) =>
     const voters = votersOf(run, leader).filter((id) => id !== voter);
     if (requestVoters(run, node, voters) === 'unanswered') {
       missGoal(
-        `the follower ${node} is asked to remove ${voter}, and neither refuses nor has it done`,
+        `the follower ${node} is asked to remove ${voter}, but the request is neither refused nor carried out`,
       );
     }
 
@@ -160,7 +166,7 @@ const administerAtFollower = (run: Run, transfers: boolean) =>
     const outcome = submitAndWait(run, { type: 'transfer', node, target: node }, hasLeaderChanged);
     if (outcome === 'unanswered') {
       missGoal(
-        `the follower ${node} is asked for another leader, and neither refuses nor has it done`,
+        `the follower ${node} is asked for a leadership transfer, but the request is neither refused nor carried out`,
       );
     }
   });

@@ -145,7 +145,7 @@ const addDespiteLosses = (run: Run) =>
     const isOver = () => hasSettledOnVoters(run, voters) || isRefused || !stillLeads(run, leader);
     if (waitFor(run, 3 * appliedWithinMs, isOver)) return;
     missGoal(
-      `the first messages to ${newNode} were lost, and ${leader.id} neither adds it nor gives up`,
+      `the first messages to the new node ${newNode} were lost, and the leader ${leader.id} neither adds ${newNode} nor aborts the change`,
     );
   });
 
@@ -213,7 +213,7 @@ export const newMemberLeads: Trial = {
     expectGoal(run, symptoms.outsiderGetsNoVote, (run) => {
       if (waitFor(run, 6000, () => nodesExcept(run, leader).some((id) => leads(run, id)))) return;
       missGoal(
-        `only ${newNode} can win, and it needs the vote of ${staleVoter}, whose configuration lacks it`,
+        `only ${newNode} can win, and it needs the vote of ${staleVoter}, whose configuration does not include ${newNode}`,
       );
     });
     expectAnswered(run, 'x=3');

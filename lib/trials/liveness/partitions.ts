@@ -98,9 +98,9 @@ function expectDeafLeaderReplaced(
     if (waitFor(run, leaderWithinMs, isReplaced)) return id;
   }
 
-  const heard = withLearner ? 'a node that is not a voter' : 'one of four others';
+  const heard = withLearner ? 'a node that is not a voter' : 'one of the four other nodes';
   return missGoal(
-    `${id} has heard only from ${heard} for ${leaderWithinMs} ms, but nobody has replaced it`,
+    `for ${leaderWithinMs} ms, ${id} has heard only from ${heard}, but no new leader has replaced ${id}`,
   );
 }
 
@@ -155,7 +155,7 @@ export const rejoinWithoutDisruption: Trial = {
 
         const { currentTerm } = run.stateOf(leader.id);
         missGoal(
-          `${leader.id} led term ${leader.term} until ${follower} came back, and is now in term ${currentTerm}`,
+          `${leader.id} led term ${leader.term} until ${follower} came back; now ${leader.id} is in term ${currentTerm}`,
         );
       });
     }

@@ -88,7 +88,7 @@ function electNewerLog(run: Run): void {
     const isFirstLogOlder = lastTermOf(first) < lastTermOf(second);
     const { id } = waitForLeader(run, undefined, 2 * leaderWithinMs);
     if (isFirstLogOlder && id === first) {
-      missGoal(`${first} leads, although the log of ${second} was newer`);
+      missGoal(`${first} was elected, although ${second}'s log was more up to date`);
     }
   });
 }

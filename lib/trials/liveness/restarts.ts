@@ -95,8 +95,8 @@ export const followerRestarts: ShortRun = {
 
       const when = wasLeaderAtRestart ? 'after' : 'even before';
       missGoal(
-        `${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
-          `${leader.id} stops leading term ${leader.term} ${when} that`,
+        `the follower ${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
+          `${leader.id} stops leading term ${leader.term} ${when} the restart`,
       );
     }),
 };

@@ -196,7 +196,9 @@ function catchUpUnderWrites(run: Run): void {
     }
 
     if (applied() < targetIndex) {
-      missGoal(`${laggard} has missed ${targetIndex} entries, and is stuck at ${applied()}`);
+      missGoal(
+        `${laggard} has to catch up to index ${targetIndex}, but its lastApplied is stuck at ${applied()}`,
+      );
     }
   });
 }
@@ -344,7 +346,7 @@ export const logCompaction: Trial = {
       const id = findUncompacted();
       if (id) {
         missGoal(
-          `${id} has lastApplied ${run.stateOf(id).lastApplied}, and still keeps all of its entries`,
+          `${id} has applied entries up to index ${run.stateOf(id).lastApplied}, but has not compacted its log`,
         );
       }
     }),

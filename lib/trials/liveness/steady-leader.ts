@@ -140,8 +140,8 @@ const expectFollowersAnswer = (run: Run, requests: readonly ClientCommand[]) =>
         if (waitFor(run, appliedWithinMs, () => answers.some(matchesRequest))) continue;
 
         const problem = answers.some((answer) => answer.command === command)
-          ? `no answer has the client ${client} and the sequence ${sequence}`
-          : 'it has not been answered';
+          ? `no answer has the client ${client} and the sequence number ${sequence}`
+          : 'the client has no answer';
         missGoal(
           `the follower ${follower} receives ${command}, and after ${appliedWithinMs} ms, ${problem}`,
         );

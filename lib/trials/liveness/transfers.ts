@@ -88,7 +88,9 @@ const transferDuringWrites = (run: Run) =>
       sendWrites(100);
       if (waitForTakeover()) return;
     }
-    missGoal(`${leader.id} was asked to hand over to ${target}, but ${target} does not lead`);
+    missGoal(
+      `${leader.id} was asked to transfer leadership to ${target}, but ${target} is not the leader`,
+    );
   });
 
 /**

@@ -128,7 +128,9 @@ const expectJointEnds = (run: Run, among: readonly NodeId[]): void =>
     for (let leaderCount = 0; leaderCount < 3; leaderCount++) {
       const leader = findOrWaitForLeader(run, among);
       const isOver = () => !isJoint(run, leader.id) || !stillLeads(run, leader);
-      if (!waitFor(run, appliedWithinMs, isOver)) missGoal(`${leader.id} leads, but never ends it`);
+      if (!waitFor(run, appliedWithinMs, isOver)) {
+        missGoal(`the leader ${leader.id} never leaves the joint configuration`);
+      }
 
       // If the leader was deposed, this write lets its successor commit an entry of its own term.
       expectAnswered(run, `after-change=${run.steps}`, among);

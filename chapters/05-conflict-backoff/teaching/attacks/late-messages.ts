@@ -54,7 +54,7 @@ export const lateEntries: Attack = {
   },
   hints: [
     'Where did the deleted entries come from? Does anything in this message contradict them?',
-    'A follower deletes entries only from a conflict on: the same index, but different terms (Fig. 2 AppendEntries 3). A late message may end before entries that the follower has acknowledged since, and the leader counts on those.',
+    'A follower deletes entries only if there is a conflict, meaning the same index but different terms, and only from that index on (Fig. 2 AppendEntries 3). A late message may end before entries that the follower has acknowledged since, and the leader counts on those.',
     'The condition is `me.log.firstConflict(append.prevLogIndex + 1, append.entries) !== undefined`. In `then`: `const conflict = me.log.firstConflict(append.prevLogIndex + 1, append.entries); if (conflict !== undefined) me.log = me.log.upTo(conflict - 1)`.',
   ],
   jobHints: [
@@ -74,7 +74,7 @@ function expectSameLog(run: Run, network: string): void {
     failsJob({
       network,
       node: `Your B ends up with ${formatLogCommands(run, 'B')}, but A has ${formatLogCommands(run, 'A')}.`,
-      risk: 'B acknowledges the message, so A will take its log for repaired.',
+      risk: "B acknowledges the message, so A will believe that B's log is repaired.",
       harm: () => loseUnstoredWrite(run),
     });
   }

@@ -164,7 +164,7 @@ export const electionDuringLease: Attack = {
     'The condition is `!me.hearsLeader`.',
   ],
   jobHints: [
-    'Can any leader still have a lease that rests on B? Which of its fields tells?',
+    "Can any leader still have a lease that rests on B? Which of B's fields tells you?",
     'A node holds back its vote only for the minimum election timeout after it hears from a leader (thesis §4.2.3). After that, it has to help replace that leader.',
     'The condition is `!me.hearsLeader`.',
   ],

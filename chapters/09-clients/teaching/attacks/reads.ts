@@ -149,7 +149,7 @@ export const newLeader: Attack = {
         isOnlySlower: true,
         step: readStep,
         hints: [
-          'Your rule fires for this read. What becomes of the read then, and what would if the rule did not fire?',
+          'Your rule fires for this read. What becomes of the read then, and what would happen if the rule did not fire?',
           'A new leader may put off a read until its no-op is committed (thesis §6.4), but should still answer it. Once this rule fires, no later rule sees the request, even if `then` returns early. A read that the condition turns down goes through the log.',
           'Make `me.log.termAt(me.commitIndex) === me.currentTerm` the condition, and let `then` always add the read.',
         ],

@@ -131,7 +131,7 @@ function retryInNextTerm(run: Run): void {
       isOnlySlower: true,
       hints: [
         'A leader answers only for entries of its own term. What does executeOnce return for the second copy?',
-        'A command with the number of its session is not executed again, but its client may still be waiting. It gets the saved result (§8, thesis §6.3).',
+        "A command with the same number as the one in its client's session is not executed again, but its client may still be waiting. It gets the saved result (§8, thesis §6.3).",
         'Return undefined only for a lower number. For the same number, return `{ ...whose(command), result: session.result }`.',
       ],
     });

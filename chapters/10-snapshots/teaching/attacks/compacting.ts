@@ -43,14 +43,14 @@ function expectUnappliedKept(run: Run): void {
     beaten({
       network: "The network is slow, so A's newest entries are still waiting for a majority.",
       node: `Your A discards its log up to index ${end}, with a state machine that is at index ${lastApplied}.`,
-      risk: 'What lies between is in neither its log nor its snapshot.',
+      risk: 'The entries in between are in neither its log nor its snapshot.',
       harm() {
         reboot(run, 'A');
         const x = valueAt(run, 'A', 'x');
         const hasSkipped = run.stateOf('A').lastApplied === end && x !== xAt(end);
         return (
           hasSkipped &&
-          `After a restart, it holds ${x} for x, where those entries make ${xAt(end)}.`
+          `After a restart, it holds ${x} for x, but those entries should make it ${xAt(end)}.`
         );
       },
     });

@@ -104,7 +104,7 @@ export const wrongMajority: Attack = {
       beaten({
         network: afterRemoval,
         node: describeWin(),
-        risk: 'That is no quorum, and only a quorum rules out a second leader.',
+        risk: 'That is not a quorum, and only a quorum rules out a second leader.',
         hints: [
           'How many of these votes come from voters? Is that a majority of two?',
           'A majority is more than half of a group. A candidate that is not a voter does not count its own vote (thesis §4.2.2).',
@@ -212,7 +212,7 @@ export const disruptiveCandidate: Attack = {
   },
   hints: [
     'Whoever the candidate is, how can the node that it asks tell whether the cluster needs an election?',
-    'A node ignores candidates as long as it believes that there is a leader (§6, thesis §4.2.3), and the leader believes so, too. Membership is no test: a node that was just added may need the vote of one that has not heard of it (thesis §4.1).',
+    'A node ignores candidates as long as it believes that there is a leader (§6, thesis §4.2.3), and the leader believes so, too. Membership is the wrong thing to check: a node that was just added may need the vote of one that has not heard of it (thesis §4.1).',
     "The whole condition is `me.role === 'leader' || me.hearsLeader`.",
   ],
   jobHints: [

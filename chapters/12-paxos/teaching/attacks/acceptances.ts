@@ -138,7 +138,7 @@ function announceTwice(run: Run): void {
     run.deliver('Chosen', 'A', 'E');
   }
   beaten({
-    network: "E misses A's announcement, has x=1 chosen again, and announces that, too.",
+    network: "E misses A's announcement, gets x=1 chosen again, and announces that, too.",
     node: "Your A and E keep answering each other's Chosen with another one.",
     risk: 'The value is safe, but the network fills with needless messages.',
     isOnlySlower: true,
