@@ -40,11 +40,11 @@ export async function awaitFirstWrite({ recorder, leaderTracker }: StressContext
   const leaderCount = formatGroupedCount(elections.leaders.size, 'leader');
   const traffic =
     recorder.judge.messages === 0
-      ? 'The nodes sent each other nothing.'
+      ? 'The nodes sent no messages to each other.'
       : `The messages show ${electionCount} and ${leaderCount}.`;
   const lastAnswer = progress.error
-    ? `The last answer was ${progress.error}.`
-    : 'No write was answered.';
+    ? `The last reply to a client was ${progress.error}.`
+    : 'No write got a reply.';
   recorder.fail(
     `No write succeeded in ${firstWriteSeconds} s, even without faults. ${traffic} ${lastAnswer}`,
   );
@@ -71,7 +71,7 @@ export async function awaitService({
     const hasLeaderSinceFaults = () => leaderTracker.ledMs > faultsEndedAtMs;
     if (await recorder.until(hasLeaderSinceFaults, waitMs)) return;
     recorder.fail(
-      `No node led the latest term in the ${Math.round(waitMs / 1000)} s after the last fault.`,
+      `No node acted as the leader of the latest term in the ${Math.round(waitMs / 1000)} s after the last fault.`,
     );
   }
 
@@ -86,12 +86,12 @@ export async function awaitService({
     const isStuck = leaderTracker.advancedMs < recorder.ms - waitMs / 2;
     if (isStuck && areWeTooBusy()) {
       recorder.fail(
-        'No write has succeeded since the last fault, but this machine was too busy to deliver the messages in time. Try fewer nodes, or send less.',
+        'No write has succeeded since the last fault, but this machine was too busy to deliver the messages in time. Use fewer nodes, or make your nodes send less data.',
       );
     } else if (isStuck) recorder.end('no-service');
     else if (round === recovery.rounds) {
       recorder.fail(
-        `${Math.round((recorder.ms - faultsEndedAtMs) / 1000)} s after the last fault, the cluster is still catching up, and no write has succeeded.`,
+        `The cluster was still catching up ${Math.round((recorder.ms - faultsEndedAtMs) / 1000)} s after the last fault, and no write had succeeded since that fault.`,
       );
     }
   }
@@ -119,6 +119,6 @@ export async function awaitRecovery(context: StressContext): Promise<void> {
   const seconds = Math.round((recorder.ms - hung.spokeMs) / 1000);
   nodes.fail(
     hung,
-    `hangs: it gets requests, but has printed nothing for ${seconds} s. Look for a deadlock.`,
+    `is hanging: it receives requests, but has sent nothing for ${seconds} s. Look for a deadlock.`,
   );
 }

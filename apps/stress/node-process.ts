@@ -17,7 +17,7 @@ export interface NodeProcessListener {
   logged(line: string): void;
   /**
    * The process has ended by itself, or can't be read any more. `says` continues a sentence that
-   * begins with the node's name, such as "ended with exit code 1".
+   * begins with the node's name, such as "exited with code 1".
    */
   failed(says: string): void;
 }
@@ -57,7 +57,7 @@ export class NodeProcess {
       process.on('error', ({ message }) => failed(`could not be started: ${message}`));
     }
     this.child.on('exit', (code, signal) => {
-      const says = signal ? `was ended by ${signal}` : `ended with exit code ${code}`;
+      const says = signal ? `was terminated by ${signal}` : `exited with code ${code}`;
       if (!this.isKilled) setTimeout(() => failed(says), lateOutputMs);
     });
 

@@ -77,9 +77,11 @@ const maxBytesPerSecond = 50_000_000;
 const floodSeconds = 3;
 
 function describeBadLine(text: string, parsed: unknown): string {
-  if (text.includes('}{')) return 'two messages on one line, as threads do without a lock';
+  if (text.includes('}{')) {
+    return 'two messages on one line, which can happen when threads print without a lock';
+  }
   if (isRecord(parsed)) return 'a message without "dest" or "body"';
-  return 'a line that is no message';
+  return 'a line that is not a message';
 }
 
 export class StressNodes {
@@ -138,7 +140,7 @@ export class StressNodes {
     if (await this.recorder.until(() => node.state === 'up', startSeconds * 1000)) return;
     this.fail(
       node,
-      `did not answer init within ${startSeconds} s. It must print init_ok as a line of JSON, and flush its output.`,
+      `did not reply to the init message within ${startSeconds} s. A node must print init_ok as one line of JSON, and then flush its output.`,
     );
     // The run has ended, so this throws.
     await this.recorder.sleep(0);
@@ -170,7 +172,7 @@ export class StressNodes {
       ? log.slice(causeAt, causeAt + shownLogLines)
       : log.slice(-shownLogLines);
     const excerpt = lines.length === 0 ? '' : ` From its standard error:\n${lines.join('\n')}`;
-    this.recorder.fail(`${id} ${says}${excerpt}`);
+    this.recorder.fail(`Node ${id} ${says}${excerpt}`);
   }
 
   private handleOutputLine(node: StressNode, text: string): void {
@@ -183,9 +185,9 @@ export class StressNodes {
     if (!isRecord(message) || !isRecord(message.body) || typeof message.dest !== 'string') {
       const problem = describeBadLine(text, message);
       const advice =
-        'Only messages belong on standard output, one line of JSON each. Log to standard error.';
+        'Standard output must contain only messages, one line of JSON each. Write logs to standard error.';
       this.recorder.fail(
-        `${node.id} printed ${problem}:\n${text.slice(0, shownCharacters)}\n${advice}`,
+        `Node ${node.id} printed ${problem}:\n${text.slice(0, shownCharacters)}\n${advice}`,
       );
       return;
     }
@@ -207,15 +209,18 @@ export class StressNodes {
       const name = JSON.stringify(to.slice(0, shownCharacters));
       const advice =
         to === 'n0'
-          ? 'The names begin at n1 here. If your program counts from n0, add --first-node n0.'
-          : "Maelstrom's services are not available here.";
+          ? 'Node names start at n1 by default. If your program counts from n0, add `--first-node n0`.'
+          : "Maelstrom's built-in services are not available in `stress`.";
       this.recorder.fail(
-        `${node.id} sent a message to ${name}, which is neither a node nor a client. ${advice}`,
+        `Node ${node.id} sent a message to ${name}, which is neither a node nor a client. ${advice}`,
       );
     } else if (to !== initClient) {
       this.onMessage({ from: node.id, to, body, text, hasId: 'id' in message, code });
     } else if (body.type === 'error') {
-      this.fail(node, `answered init with ${text.slice(0, 2 * shownCharacters)}`);
+      this.fail(
+        node,
+        `replied to the init message with an error: ${text.slice(0, 2 * shownCharacters)}`,
+      );
     } else if (node.state === 'starting') {
       // Any other answer to `init` counts as `init_ok`.
       node.state = 'up';
@@ -247,7 +252,7 @@ export class StressNodes {
     this.floodedSeconds = isFlood ? this.floodedSeconds + 1 : 0;
     if (loudest && this.floodedSeconds >= floodSeconds) {
       this.recorder.fail(
-        `The nodes flood the network: ${messages} messages with ${Math.round(this.bytes / 1e6)} MB in one second, ${loudest.messages} of them from ${loudest.id}. Look for a loop that sends without waiting.`,
+        `The nodes are flooding the network: they sent ${messages} messages (${Math.round(this.bytes / 1e6)} MB) in one second, including ${loudest.messages} from ${loudest.id}. Look for a loop that sends without waiting.`,
       );
     }
 
@@ -258,7 +263,7 @@ export class StressNodes {
         this.recorder.record({
           type: 'stderr',
           node: node.id,
-          text: `(${lost} more lines are not recorded)`,
+          text: `(${lost} more lines were not recorded)`,
         });
       }
       node.messages = 0;

@@ -103,7 +103,7 @@ export async function runRealTimeStress(settings: StressSettings): Promise<Stres
     clearInterval(ticker);
     // Only the first ending of a run counts. So this failure is recorded only if an unexpected
     // error has brought us here.
-    recorder.fail('The run has ended with an error of raft-notebook.');
+    recorder.fail('The run ended because of an internal error in raft-notebook.');
     if (recorder.judge.finding) await setTimeout(lateLogsMs);
     await nodes.stop();
     await recorder.close();

@@ -109,7 +109,7 @@ export class ApplyChecker {
     if (takenAt === null) {
       return {
         rule: stressChecks.snapshotIsIntact,
-        says: `The snapshot in ${node}'s persister is not one that a service has passed to Snapshot.`,
+        says: `The snapshot in ${node}'s persister does not match any snapshot that a service passed to Snapshot().`,
         exhibits: [citeReport(report, 'its service cannot read the snapshot')],
         ...(!isStrict && { assumes: formatAssumption }),
       };
@@ -133,7 +133,7 @@ export class ApplyChecker {
     if (takenAt === null) {
       return {
         rule: stressChecks.snapshotIsIntact,
-        says: `${node} handed its service a snapshot that no service has passed to Snapshot.`,
+        says: `${node} gave its service a snapshot that does not match any snapshot that a service passed to Snapshot().`,
         exhibits: [citeReport(report, 'its service cannot read the snapshot')],
       };
     }
@@ -143,7 +143,7 @@ export class ApplyChecker {
     if (takenAt < index || (takenAt > index && service.isStrict)) {
       return {
         rule: stressChecks.snapshotIsIntact,
-        says: `${node} handed its service a snapshot with SnapshotIndex ${index}, but that snapshot was taken at index ${takenAt}.`,
+        says: `${node} gave its service a snapshot with SnapshotIndex ${index}, but that snapshot was taken at index ${takenAt}.`,
         exhibits: [citeReport(report, `it holds the state after entry ${takenAt}`)],
       };
     }
@@ -206,19 +206,19 @@ export class ApplyChecker {
 /** States what Raft owes the service at this point, which is true whatever the bug is. */
 function describeRequirement({ index, last, isRestarted }: Service): string {
   if (last.type === 'boot' && isRestarted) {
-    return `After a restart, the service has only what a snapshot holds, so Raft must begin with entry ${index + 1}.`;
+    return `After a restart, the service has only what a snapshot holds, so Raft must resume applying at entry ${index + 1}.`;
   }
   return last.type === 'install'
-    ? 'After a snapshot, even an old one, Raft must go on with the entry that follows it.'
-    : 'Send each entry once, from a single goroutine, and with CommandValid even if it is a no-op.';
+    ? 'After delivering a snapshot, even an old one, Raft must continue with the first entry after that snapshot.'
+    : 'Send each entry on applyCh exactly once, from a single goroutine, and set CommandValid even for a no-op.';
 }
 
 const replayAssumption =
-  "The service keeps nothing but snapshots, and gets the rest of its state back through applyCh, as in the course's key-value lab. If yours replays Raft's log by itself after a restart, this is no bug. To check the rest, run without restarts: leave restart out of --faults, or choose other tests with --tests.";
+  "This result assumes that the service keeps only snapshots and rebuilds the rest of its state from applyCh, as in the course's key-value lab. If your service replays Raft's log by itself after a restart, this is not a bug. To check everything else, run without restarts: leave `restart` out of `--faults`, or choose other tests with `--tests`.";
 
 /** Strict testers need no such caveat, because they read the saved snapshot themselves. */
 const formatAssumption =
-  'The service reads its snapshot straight from the persister. If your Raft saves it in a format of its own and unpacks it for the service, this is no bug. To check the rest, leave restart out of --faults.';
+  'This result assumes that the service reads its snapshot directly from the persister. If your Raft saves the snapshot in its own format and unpacks it for the service, this is not a bug. To check everything else, leave `restart` out of `--faults`.';
 
 function buildOutOfOrderProof(service: Service, report: RecordedReport<'apply'>): Proof {
   const { node } = report;
@@ -228,7 +228,7 @@ function buildOutOfOrderProof(service: Service, report: RecordedReport<'apply'>)
   const skipsReplay = isGap && last.type === 'boot' && service.isRestarted;
   return {
     rule: stressChecks.appliesInOrder,
-    says: `${node} applied entry ${report.index} when entry ${next} was next. ${describeRequirement(service)}`,
+    says: `${node} applied entry ${report.index}, but its service expected entry ${next}. ${describeRequirement(service)}`,
     exhibits: [
       citeReport(last, `its service now expects entry ${next}`),
       citeReport(

@@ -164,7 +164,7 @@ export const stressChecks = {
 
 /** The caveat for a livelock: a finite run cannot prove that the repetition never ends. */
 export const stuckAssumption =
-  'What has repeated for this long will not end by itself. Check whether your code gets out of it later. Even then, the follower stays behind in the meantime.';
+  'This result assumes that an exchange that has repeated for this long will never stop. Check whether your code breaks out of the loop later. Even if it does, the follower stays behind until then.';
 
 /** A message, and what it proves. */
 export type EvidenceItem = readonly [message: RecordedMessage, shows: string];

@@ -153,7 +153,7 @@ export class CommitChecker {
         known.sent,
         `${from} has the leader's entries at most up to ${known.index}`,
       ]),
-      [sent, `${node} calls entry ${index} committed`],
+      [sent, `${node} reports entry ${index} as committed`],
     ];
     const replicas = 1 + stored.filter(([, known]) => known.index >= index).length;
 
@@ -168,21 +168,21 @@ export class CommitChecker {
     const earlierTermNote =
       earlierLedTerm === undefined
         ? ''
-        : ` It also led term ${earlierLedTerm}, and may already have committed the entry too early in that term.`;
+        : ` ${node} was also the leader of term ${earlierLedTerm}, and may already have committed the entry too early in that term.`;
 
     // If a majority has the entry, then what was missing is an entry of the leader's own term.
     if (replicas > this.clusterSize / 2) {
       return {
         rule: stressChecks.commitOwnTerm,
         indexes: [index],
-        says: `${node}, the leader of term ${term}, committed entry ${index}, which is of an earlier term, before a majority had an entry of term ${term}.${earlierTermNote}`,
+        says: `${node}, the leader of term ${term}, committed entry ${index}, which is from an earlier term, before a majority had an entry from term ${term}.${earlierTermNote}`,
         exhibits,
       };
     }
     return {
       rule: stressChecks.commitMajority,
       indexes: [index],
-      says: `${node}, the leader of term ${term}, committed entry ${index} when it knew of only ${replicas} of ${this.clusterSize} nodes that had it, itself included.${earlierTermNote}`,
+      says: `${node}, the leader of term ${term}, committed entry ${index} when, as far as it knew, only ${replicas} of ${this.clusterSize} nodes had that entry (including itself).${earlierTermNote}`,
       exhibits,
     };
   }
@@ -235,8 +235,8 @@ export class CommitChecker {
     return {
       rule: stressChecks.completeness,
       indexes: [index],
-      says: `Entry ${index} of term ${committedTerm} was committed in term ${earlierTerm}, but ${leaderMessage.from} led term ${term} without it.`,
-      exhibits: [[sent, `${sent.from} calls entry ${index} committed`], ...evidence],
+      says: `Entry ${index} of term ${committedTerm} was committed in term ${earlierTerm}, but ${leaderMessage.from} was the leader of term ${term} without having that entry.`,
+      exhibits: [[sent, `${sent.from} reports entry ${index} as committed`], ...evidence],
     };
   }
 
@@ -268,7 +268,7 @@ export class CommitChecker {
     const mayHaveEntry = logEnd.high >= entry.index && logEnd.term >= entry.term;
     if (mayHaveEntry) return undefined;
     return [
-      [request, `the log of ${node} lacks it`],
+      [request, `${node}'s log lacks that entry`],
       [leaderMessage, `${node} leads term ${term}`],
     ];
   }

@@ -30,15 +30,15 @@ function describeAssumption(
   { reason, says, isFoundByGo }: EndEvent,
   { test }: RecordingHeader,
 ): string | undefined {
-  const onRealClock = test === undefined ? 'run stress with --real-time' : 'run go test';
+  const onRealClock = test === undefined ? 'run `stress` with `--real-time`' : 'run `go test`';
   if (reason === 'spin') {
-    return `The lab sleeps or blocks now and then, because the virtual clock needs that to move. A loop that polls can be correct on a real clock. Put a short time.Sleep into it, or ${onRealClock}.`;
+    return `The virtual clock advances only when your code sleeps or blocks, so this result assumes that your code does so regularly. A polling loop can still be correct on a real clock. Add a short time.Sleep to the loop, or ${onRealClock}.`;
   }
   if (reason === 'deadlock' && !isFoundByGo) {
-    return `A wait this long never ends. Follow the lines above to see whether anything can end it. If so, shorten the wait, or ${onRealClock}.`;
+    return `This result assumes that a wait this long will never end. Check the lines of code listed above to see whether anything can end the wait. If something can, shorten the wait, or ${onRealClock}.`;
   }
   if (says === stackOverflowMessage) {
-    return `No goroutine needs a stack of more than 16 MB, the limit in virtual time. If this recursion does end, ${onRealClock}.`;
+    return `This result assumes that no goroutine needs more than 16 MB of stack, which is the limit in virtual time. If your recursion is deep but finite, ${onRealClock}.`;
   }
   return undefined;
 }

@@ -233,7 +233,7 @@ export class ElectionChecker {
     ]);
     return {
       rule: stressChecks.majority,
-      says: `${node} acted as the leader of term ${term} with ${votes.size + 1} of ${this.clusterSize} votes, its own included.`,
+      says: `${node} acted as the leader of term ${term} with ${votes.size + 1} of ${this.clusterSize} votes, including its own.`,
       exhibits: [asks, ...receivedVotes, leads],
     };
   }

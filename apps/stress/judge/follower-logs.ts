@@ -230,7 +230,7 @@ export class FollowerLogChecker {
       const proof: Proof = {
         rule: stressChecks.previousEntry,
         indexes: [prev.index],
-        says: `${node} accepted ${what} ${describeEntry(prev)}, although it has never received that entry.`,
+        says: `${node} accepted ${what} ${describeEntry(prev)}, although it had never received that entry.`,
         exhibits: [
           ...(log.held ? citeHeldEntry(log.held) : []),
           [request, `this belongs after ${describeEntry(prev)}`],
@@ -310,11 +310,11 @@ export class FollowerLogChecker {
     return {
       rule: stressChecks.entriesAreKept,
       indexes: [held.index],
-      says: `${node} acknowledged ${describeEntry(held)}, and later no longer had it, although no leader had replaced it.`,
+      says: `${node} acknowledged ${describeEntry(held)}, but later lost that entry, although no leader had replaced it.`,
       exhibits: [
         ...citeHeldEntry(held),
         ...citeLateRequests(held, request),
-        [request, `${request.from} goes on after entry ${prev.index}`],
+        [request, `${request.from} continues after entry ${prev.index}`],
         [reply, `${node} refuses in the same term, so it lacks that entry`],
       ],
       promiser: node,
@@ -451,6 +451,6 @@ function citeLateRequests({ late = [] }: HeldEntry, refused?: RecordedMessage): 
   }
   return suspects.map((sent) => [
     sent,
-    'this is overtaken by later entries, and must not delete them',
+    'this request arrives after later entries, and must not delete them',
   ]);
 }

@@ -184,7 +184,7 @@ const maxValueLength = 40;
 function describeAnswer(request: MessageBody, answer: MessageBody): string {
   const outcome = classifyClientAnswer(request, answer);
   if (typeof outcome === 'string') {
-    return `error ${formatValue(answer.code)}, which promises that it has not happened`;
+    return `error ${formatValue(answer.code)}, which guarantees that the operation did not happen`;
   }
   if (request.type === 'read') return outcome.result?.slice(0, maxValueLength) ?? 'no value';
   if (answer.type !== 'error') return 'done';
@@ -220,7 +220,7 @@ function buildProof(
   const others = shown.filter((call) => call !== unexplained && call !== writer);
 
   const reason = writer?.isRefused
-    ? 'although the client that wrote this value was told that it had failed'
+    ? 'although the client that wrote this value was told that the write had failed'
     : describeContradiction(unexplained, others);
   const answerText = answer
     ? `"${describeAnswer(body, answer.body)}" by ${answer.message.from}`
@@ -240,7 +240,7 @@ const valueWrittenBy = ({ body }: Call) => body.value ?? body.to;
  * read began, and that call wrote or read a newer value.
  */
 function describeContradiction(unexplained: Call, others: readonly Call[]): string {
-  const general = 'and no order of the operations on that key explains this';
+  const general = 'but no ordering of the operations on that key explains this answer';
   if (unexplained.body.type !== 'read') return general;
 
   const finishedBefore = others.filter(

@@ -169,7 +169,7 @@ export class LeaderLogChecker {
       return {
         rule: chooseBrokenCheck(first.sent, second.sent),
         indexes: [first.index, second.index],
-        says: `${describeLeader(sent)} sent ${describeEntry(first)} and ${describeEntry(second)}, which no one log can hold.`,
+        says: `${describeLeader(sent)} sent ${describeEntry(first)} and ${describeEntry(second)}, which can't both be in the same log.`,
         exhibits: [first, second].map(citeEntry),
       };
     }
@@ -196,7 +196,7 @@ export class LeaderLogChecker {
       return {
         rule: chooseBrokenCheck(known.sent, before.sent),
         indexes: [before.index, first.index],
-        says: `Two logs have ${describeEntry(first)}, but one has term ${known.term} before it, and the other term ${before.term}.`,
+        says: `Two logs both have ${describeEntry(first)}, but the previous entry has term ${known.term} in one log and term ${before.term} in the other.`,
         exhibits: [known, before].map(citeEntry),
       };
     }
@@ -222,7 +222,7 @@ export class LeaderLogChecker {
     return {
       rule: stressChecks.appendOnly,
       indexes: [before.index + 1],
-      says: `${describeLeader(before.sent)} was elected with a log that ended at index ${claimed.index}, but put an entry of its own at ${before.index + 1}.`,
+      says: `${describeLeader(before.sent)} was elected with a log that ended at index ${claimed.index}, but then put one of its own entries at index ${before.index + 1}.`,
       exhibits: [
         [request, `the log of ${request.from} ends at ${claimed.index}`],
         citeEntry({ ...before, index: before.index + 1, term }),
@@ -269,7 +269,7 @@ function judgeNotBeforeStart(entry: SentEntry, before: SentEntry): Proof | undef
   return {
     rule: chooseBrokenCheck(entry.sent, before.sent),
     indexes: [entry.index, before.index + 1],
-    says: `In the log of ${before.sent.from}, ${begins}, but ${entry.sent.from} sent one at ${entry.index}.`,
+    says: `In the log of ${before.sent.from}, ${begins}, but ${entry.sent.from} sent an entry of that term at index ${entry.index}.`,
     exhibits: [[before.sent, begins], citeEntry(entry)],
   };
 }

@@ -247,7 +247,7 @@ function parseRequest(fields: MessageFields, finder: FieldFinder): ParsedMessage
   const term = asInteger(known.term);
   if (kind === undefined) {
     if (!('lastLogTerm' in known)) return buildUnknown(fields);
-    return buildUnknown(fields, 'its type does not say which message of Raft it is');
+    return buildUnknown(fields, 'its type does not identify a Raft message');
   }
   if (term === undefined) return buildUnknown(fields, 'it has no term');
 
@@ -261,7 +261,7 @@ function parseRequest(fields: MessageFields, finder: FieldFinder): ParsedMessage
 
   // A follower may pass on a client's request under much the same name as AppendEntries.
   if (!hasLeaderField(fields)) {
-    return buildUnknown(fields, 'it has no field that only a leader sends');
+    return buildUnknown(fields, 'it has none of the fields that only a leader sends');
   }
   return parseAppendEntries(term, fields, finder);
 }
@@ -416,7 +416,7 @@ function parseAppendEntries(
     const index = prev.index + 1 + position;
     const entryTerm = asInteger(finder.termOf(entry));
     if (entryTerm === undefined) {
-      return { ...withoutEntries, because: 'no field of an entry is known to be its term' };
+      return { ...withoutEntries, because: 'no field in its entries was recognized as the term' };
     }
     if (!mayBeAt(entry, index)) {
       return { ...withoutEntries, because: "an entry's own index does not follow prevLogIndex" };

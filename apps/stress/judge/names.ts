@@ -102,7 +102,7 @@ export function parseNameMapping(json: unknown = {}, file = 'The recording'): Na
   if (!isRecord(json)) throw buildError(file, 'expected an object with "types" and "fields".');
   const unknownKey = Object.keys(json).find((key) => key !== 'types' && key !== 'fields');
   if (unknownKey !== undefined) {
-    throw buildError(file, `expected "types" or "fields", found "${unknownKey}".`);
+    throw buildError(file, `expected the key "types" or "fields", but got "${unknownKey}".`);
   }
 
   return {
@@ -141,7 +141,7 @@ function parseSection<RaftName extends string>(
 
 const buildError = (file: string, problem: string) =>
   new UnusableLog(
-    `${file}: ${problem} See: npx raft-notebook notebook 'stress-reference#other-names'`,
+    `${file}: ${problem}\nTo read about the format, run:\n  npx raft-notebook notebook 'stress-reference#other-names'`,
   );
 
 /** Guesses what a message's type means. */

@@ -42,21 +42,21 @@ export class ProgressChecker {
   private describeActivity(lastMessagesOfHungNodes: readonly RecordedMessage[]): string {
     if (lastMessagesOfHungNodes.length > 0) {
       const nodes = lastMessagesOfHungNodes.map(({ from }) => from).join(' and ');
-      return `, and ${nodes} no longer answered any request, as in a deadlock`;
+      return `, and ${nodes} stopped answering requests, as if deadlocked`;
     }
 
     const voteRequest = this.latestRequests.get('RequestVote');
     const leaderMessage = this.latestRequests.get('AppendEntries');
     if (leaderMessage && leaderMessage.line > (voteRequest?.line ?? 0)) {
-      return `, although ${leaderMessage.from} led term ${leaderMessage.parsed.term}`;
+      return `, although ${leaderMessage.from} was the leader of term ${leaderMessage.parsed.term}`;
     }
 
     const elections = [...this.elections.terms].filter((term) => term > this.calmTerm).length;
-    if (elections === 1) return ', in which time there was 1 election';
-    if (elections > 1) return `, in which time there were ${elections} elections`;
+    if (elections === 1) return '. There was 1 election in that time';
+    if (elections > 1) return `. There were ${elections} elections in that time`;
 
     const recognizesElections = this.elections.terms.size > 0;
-    return recognizesElections ? ', and no node led or started an election' : '';
+    return recognizesElections ? ', and no node acted as leader or started an election' : '';
   }
 
   calm(ms: number): void {
@@ -109,7 +109,7 @@ export class ProgressChecker {
       says: `No write succeeded in the ${Math.round((ms - this.calmMs) / 1000)} s after the last fault${why}.`,
       exhibits: exhibits.filter((each) => each !== undefined),
       assumes:
-        'A cluster that has not served by now never will. If yours has a timeout or a pause that is this long, shorten it, and run again.',
+        'This result assumes that a cluster that has not recovered by now never will. If your code has a timeout or a pause this long, shorten it and run again.',
     };
   }
 }

@@ -176,7 +176,9 @@ class PackageCopier {
       return path;
     }
     if (isFolder(folder)) return this.copyPackage(folder);
-    throw new UsageError(`${importer.path} imports "${path}", but there is no folder ${folder}.`);
+    throw new UsageError(
+      `The file ${importer.path} imports "${path}", but the folder ${folder} does not exist.`,
+    );
   }
 }
 

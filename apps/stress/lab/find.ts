@@ -38,7 +38,7 @@ const signsOfParts = [
  * a service. Throws UsageError.
  */
 export function findLab(folder: string): Lab {
-  if (!isFolder(folder)) throw new UsageError(`There is no folder ${folder}.`);
+  if (!isFolder(folder)) throw new UsageError(`The folder ${folder} does not exist.`);
   const top = realpathSync(folder);
   const service = findService(top);
   if (service) return service;
@@ -48,7 +48,7 @@ export function findLab(folder: string): Lab {
     const enclosingService = findService(dirname(top));
     if (enclosingService) return enclosingService;
     throw new UsageError(
-      `There is no Raft for 6.5840 in ${folder}: no Go file has func Make(peers []*labrpc.ClientEnd, …). Name the folder with src/raft or src/raft1, or that of a later lab with the course's tests, such as src/kvraft.`,
+      `No 6.5840 Raft was found in ${folder}: no Go file there defines \`func Make(peers []*labrpc.ClientEnd, …)\`. Pass the folder that contains src/raft or src/raft1. To test a later lab, pass the folder with that lab's tests, such as src/kvraft.`,
     );
   }
   return { raft, others, ...findModule(raft) };
@@ -82,7 +82,7 @@ export function describeChosenLab({ raft, service, others }: Lab): string {
   if (others.length === 0) return `Testing the Raft in ${raft}`;
   return [
     `Testing the Raft in ${raft}`,
-    'To test one of the others, name its folder:',
+    'To test a different Raft, pass its folder as the argument:',
     ...others.map((other) => `  ${other}`),
   ].join('\n');
 }

@@ -18,7 +18,9 @@ export interface GoVersions {
 /** Throws UsageError. */
 export async function readGoVersions(lab: Lab, into: string): Promise<GoVersions> {
   const version = await runGo(into, 'version');
-  if (!version.ok) throw new UsageError(`Go does not run: ${version.output.trim()}`);
+  if (!version.ok) {
+    throw new UsageError(`The command \`go version\` failed: ${version.output.trim()}`);
+  }
   // If the output names no release, we assume Go 1.22.
   const installed = Number(/go1\.(\d+)/.exec(version.output)?.[1] ?? 22);
   // Without a go.mod, Go gives a program the language of 1.21.
@@ -40,7 +42,7 @@ export async function compileLab(
     refuseMissingModules(built.output, into);
     const advice =
       wanted > installed
-        ? `\nIts go.mod asks for Go 1.${wanted}, but this is Go 1.${installed}.`
+        ? `\nThe lab's go.mod requires Go 1.${wanted}, but you have Go 1.${installed}.`
         : '';
     const subject = lab.service ? `The service in ${lab.service}` : `The Raft in ${lab.raft}`;
     throw new UsageError(
@@ -74,7 +76,7 @@ function refuseMissingModules(output: string, into: string): void {
   const matches = named.length > 0 ? named : [...output.matchAll(/^go: downloading (\S+)/gm)];
   const modules = [...new Set(matches.map(([, name, versioned]) => name ?? versioned))];
   throw new UsageError(
-    `Go could not download ${modules.join(', ') || 'a module'}, which the lab needs:\n${formatGoErrors(failures, into)}\nCheck the network, \`go env GOPROXY\`, and the spelling of the import. After \`go mod download\` has worked once in your lab, no network is needed.`,
+    `Go could not download ${modules.join(', ') || 'a module'}, which the lab needs:\n${formatGoErrors(failures, into)}\nCheck your network connection, \`go env GOPROXY\`, and the spelling of the import. Once \`go mod download\` has succeeded in your lab, you no longer need the network.`,
   );
 }
 
@@ -93,7 +95,7 @@ async function refuseSharedLoopVariables(into: string, installed: number): Promi
     const code = existsSync(path) ? readFileSync(path, 'utf8').split('\n')[Number(line) - 1] : '';
     if (/^\s*for\b/.test(code ?? '')) {
       throw new UsageError(
-        `This lab needs Go 1.22 or later, but this is Go 1.${installed}, in which all rounds of the loop at ${path}:${line} would share the variable ${name}.`,
+        `This lab needs Go 1.22 or later, but you have Go 1.${installed}. In that version, all iterations of the loop at ${path}:${line} would share the variable ${name}.`,
       );
     }
   }
@@ -127,7 +129,9 @@ export function runGo(cwd: string, ...args: string[]): Promise<{ ok: boolean; ou
     execFile('go', args, { cwd, env, maxBuffer: 2 ** 26 }, (error, stdout, stderr) => {
       if (error?.code === 'ENOENT') {
         fail(
-          new UsageError('Building a lab needs Go, which is not on the PATH: https://go.dev/dl/'),
+          new UsageError(
+            'The lab cannot be built, because `go` is not on your PATH. Install Go from https://go.dev/dl/',
+          ),
         );
       } else done({ ok: error === null, output: stdout + stderr });
     });

@@ -29,7 +29,7 @@ const rulesByArea: Readonly<Record<string, readonly StressCheck[]>> = {
  */
 export function describeRuleCoverage(judge: StressJudge, claim: string): string {
   const checked = listCheckedRules(judge);
-  const all = `${messageRules.length} rules for messages`;
+  const all = `${messageRules.length} message rules`;
   if (checked.length === messageRules.length) return `${claim}, and all ${all} were checked`;
   if (checked.length === 0) return `None of the ${all} could be checked`;
 

@@ -28,11 +28,14 @@ export function buildElectionsOnlySection(judge: StressJudge): SummarySection {
     lines: [
       [
         '',
-        'It elects leaders, but no leader sent a command to a follower. If you have written that part, look at Start, and at the entries of your AppendEntries.',
+        'The lab elects leaders, but no leader sent a command to a follower. If you have already implemented log replication, check Start() and the entries in your AppendEntries requests.',
       ],
       ['checked', checked.join('; ')],
       ['unchecked', 'the rules for logs, and the answers to clients'],
-      ['restarts', 'They need persistence, so such a lab gets them only if you ask with --faults.'],
+      [
+        'restarts',
+        'Restarts require persistence, so a lab with only elections is restarted only if you ask for that with `--faults`.',
+      ],
     ],
   };
 }

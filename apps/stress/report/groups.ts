@@ -13,10 +13,10 @@ import { formatMsAsSeconds } from './format.ts';
 const maxListed = 6;
 
 export const raftNotClearedNote =
-  "The judge's silence doesn't clear your Raft. Here it sees only the messages between Rafts: not applyCh, the commands, or what a snapshot holds.";
+  "Your Raft may have a bug even if no broken rule is found. In these tests, the judge sees only the messages between Raft peers. It can't see applyCh, the commands, or the contents of snapshots.";
 
 const noGroupNote =
-  'No server was seen to start. The judge needs labrpc, the persister, and the tester as the course has them.';
+  "The judge did not see any server start. It needs the course's original versions of labrpc, the persister, and the tester.";
 
 /** What it means that the judge has found nothing in a test of a later lab. */
 export function buildNoFindingLines({ header: { group, nodes } }: StressJudge): LabeledLine[] {
@@ -47,7 +47,7 @@ function describeGroup(judge: StressJudge): string {
   const { messages } = judge;
   const broken = findBrokenRule(judge);
   if (broken) return `${broken.rule.wrong}, at ${formatMsAsSeconds(broken.ms)}`;
-  if (messages === 0) return 'no message of Raft was seen';
+  if (messages === 0) return 'no Raft messages were seen';
   const checked = listCheckedRules(judge);
   return `no broken rule in ${messages.toLocaleString('en-US')} messages; ${checked.length} of ${messageRules.length} rules could be checked`;
 }

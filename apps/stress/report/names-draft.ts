@@ -57,10 +57,10 @@ export function listUnreadMessageTypes({ messageCoverage }: StressJudge): Messag
 export function describeUnreadMessageType(stats: MessageTypeStats): string {
   const { type, means, because } = stats;
   const names = listUnreadFields(stats).map(([name]) => name);
-  const fault = means ? 'is read only in part' : 'is not understood';
+  const fault = means ? 'is only partly understood' : 'is not understood';
   const rest = names.length > 0 ? ` Fields not read: ${names.join(', ')}.` : '';
   const reason = because ? `, because ${because}` : '';
-  return `${type} ${fault}${reason}.${rest}`;
+  return `The message type ${type} ${fault}${reason}.${rest}`;
 }
 
 /** The first match counts, so `pre_vote` is not taken for a vote. */

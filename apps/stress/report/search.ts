@@ -22,7 +22,7 @@ export function formatCoarseDuration(ms: number): string {
 
 const uncheckedLine: LabeledLine = [
   'unchecked',
-  "Data races, and how much CPU time your code needs: virtual time can't show them. Run go test -race, too. Other seeds may still fail.",
+  "Virtual time can't reveal data races or how much CPU time your code needs, so also run `go test -race`. Other seeds may still fail.",
 ];
 
 /**
@@ -41,7 +41,7 @@ const buildInterruptionLines = ({ isInterrupted, runs, planned }: SeedSearchTall
     ? [
         [
           'stopped',
-          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${formatGroupedCount(planned, 'run')}, so the exit code is 2. With --runs, it makes fewer.`,
+          `The search was interrupted after ${runs.toLocaleString('en-US')} of ${formatGroupedCount(planned, 'run')}, so the exit code is 2. For a shorter search, use \`--runs\` to set the number of runs.`,
         ],
       ]
     : [];
@@ -108,7 +108,10 @@ function summarizeCleanSearch(
         `Nothing is broken in ${formatGroupedCount(tally.runs, 'run')}`,
       ),
       lines: [
-        ['', 'The answers are linearizable, and the cluster serves at the end of each run.'],
+        [
+          '',
+          'The answers to clients were linearizable, and the cluster was serving requests at the end of each run.',
+        ],
         ...buildInterruptionLines(tally),
         uncheckedLine,
       ],
@@ -134,7 +137,7 @@ export function buildAllRunsSection(tally: SeedSearchTally): SummarySection {
 
   if (undecided > 0) {
     const gaveUp = tally.isHopeless
-      ? '. The search has stopped, because several in a row could not go on'
+      ? '. The search stopped early, because several runs in a row could not be finished'
       : '';
     lines.push(['undecided', `${formatGroupedCount(undecided, 'run')}${gaveUp}`]);
   }
@@ -160,7 +163,7 @@ export function buildAllRunsSection(tally: SeedSearchTally): SummarySection {
   if (coverage.length > 1) {
     lines.push([
       'rules',
-      `checked of the ${messageRules.length} for messages: ${coverage.join(', ')}`,
+      `number checked, out of ${messageRules.length} message rules: ${coverage.join(', ')}`,
     ]);
   }
   return { heading: 'All runs', lines };
@@ -190,15 +193,15 @@ export function buildNondeterminismSections(
     ({ exitCode, ending }) => exitCode === null && ending?.reason === 'trouble',
   );
   const explanation = mayHaveHitLimit
-    ? 'Memory and CPU time vary a little, so a run that comes near their limits is not stopped each time.'
-    : 'A seed repeats only if the lab takes nothing from outside, such as files, its process ID, or crypto/rand.';
+    ? 'Memory use and CPU time vary slightly, so a run that comes close to either limit may be stopped one time but not the next.'
+    : 'A seed reproduces a run only if the lab uses no outside input, such as files, its process ID, or crypto/rand.';
   return [
     {
       heading: `Seed ${first.seed} did not give the same run twice`,
       isBad: true,
       lines: [
         ['first', `${describeOutcome(first)} ${firstDetails}`.trim()],
-        ['second', `${describeOutcome(second)} The rest of this result is about that run.`],
+        ['second', `${describeOutcome(second)} The rest of this report is about the second run.`],
         ['', explanation],
       ],
     },
@@ -220,6 +223,6 @@ function areOutcomesConsistent(first: ScenarioOutcome, second: ScenarioOutcome):
 }
 
 function describeOutcome({ wrong, verdict, ms, messages }: ScenarioOutcome): string {
-  const withoutFailure = verdict === 'holds' ? 'Nothing was broken' : 'It could not be judged';
+  const withoutFailure = verdict === 'holds' ? 'Nothing was broken' : 'The run could not be judged';
   return `${wrong ?? withoutFailure}, after ${formatMsAsSeconds(ms)} and ${formatGroupedCount(messages, 'message')}.`;
 }

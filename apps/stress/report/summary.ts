@@ -38,19 +38,19 @@ const fewLeaders = 10;
 /** Why the run can't be called clean, although nothing is proven. */
 function findInconclusiveReason({ header, ending, history }: StressJudge): string | undefined {
   if (!ending) return 'The recording stops before the end of the run.';
-  if (ending.reason === 'trouble') return ending.says ?? 'The run could not go on.';
+  if (ending.reason === 'trouble') return ending.says ?? 'The run could not continue.';
   // The judge of the live run stopped it with a proof, but this judge has found none in it.
   if (ending.reason === 'proof') {
-    return 'The run was stopped by an accusation that does not stand now. Run it again.';
+    return 'The run was stopped because a rule appeared to be broken, but the recording does not confirm that. Repeat the run.';
   }
 
   // A run that one of the course's tests has made (`header.test`) has no clients of ours.
   if (header.test !== undefined) return undefined;
   if (history.answered === 0) {
-    return 'No answer came before its client had given up, so linearizability is undecided.';
+    return 'No client got an answer before it timed out, so linearizability could not be checked.';
   }
   if (history.undecided > 0) {
-    return `Linearizability is undecided for ${formatGroupedCount(history.undecided, 'key')}, because too many operations overlapped.`;
+    return `Linearizability could not be decided for ${formatGroupedCount(history.undecided, 'key')}, because too many operations overlapped.`;
   }
   return undefined;
 }
@@ -104,7 +104,7 @@ function buildFindingSection(
   if (restartMs !== undefined) {
     lines.push([
       'restart',
-      `${promiser} was restarted in between, at ${formatMsAsSeconds(restartMs)}. Check that it writes its term, its vote, and its log before it replies, and reads them back (Fig. 2 Persistent state).`,
+      `${promiser} was restarted in between, at ${formatMsAsSeconds(restartMs)}. Check that a node persists its term, its vote, and its log before it replies, and restores them after a restart (Fig. 2 Persistent state).`,
     ]);
   }
   if (assumes !== undefined) lines.push(['assumes', assumes]);
@@ -123,7 +123,7 @@ function buildNoFindingSection(judge: StressJudge): SummarySection {
   const reason = findInconclusiveReason(judge);
   if (reason !== undefined) {
     const lines = [
-      ['', `${reason} ${describeRuleCoverage(judge, 'Up to there, nothing is broken')}.`],
+      ['', `${reason} ${describeRuleCoverage(judge, 'Nothing was broken up to that point')}.`],
     ] as const;
     return { heading: 'Could not judge', isBad: true, lines };
   }
@@ -131,14 +131,18 @@ function buildNoFindingSection(judge: StressJudge): SummarySection {
   if (judge.header.test !== undefined) {
     return {
       heading:
-        describeRuleCoverage(judge, 'The judge has found no broken rule') +
-        formatGroupSuffix(judge),
+        describeRuleCoverage(judge, 'The judge found no broken rule') + formatGroupSuffix(judge),
       lines: buildNoFindingLines(judge),
     };
   }
   return {
     heading: describeRuleCoverage(judge, 'Nothing is broken in this run'),
-    lines: [['', 'The answers are linearizable, and the cluster serves at the end.']],
+    lines: [
+      [
+        '',
+        'The answers to clients were linearizable, and the cluster was serving requests at the end.',
+      ],
+    ],
   };
 }
 
@@ -171,7 +175,7 @@ function describeElections(judge: StressJudge): string {
   const areFew = terms.size > 0 && leaders.size < fewLeaders;
   const isCourseTest = judge.header.test !== undefined;
   if (areFew && !isCourseTest && computeStressVerdict(judge) === 'holds') {
-    return `${counts}. That is few: run it longer, or shorten the election timeout.`;
+    return `${counts}. With so few leaders, bugs can go unnoticed. Run for longer, or shorten the election timeout.`;
   }
   return counts;
 }
@@ -205,7 +209,10 @@ function describeFaults({ faults }: StressJudge): string {
 
 /** A line of its own, so that the command is not wrapped. */
 const seeNames = ['', "See: npx raft-notebook notebook 'stress-reference#other-names'"] as const;
-const namesAdvice = [['', 'Say what these mean with --names.'], seeNames] as const;
+const namesAdvice = [
+  ['', 'Use `--names` to say what these message types and fields mean.'],
+  seeNames,
+] as const;
 
 /**
  * Programs name their messages freely, so these sections say how the judge has read them, and which
@@ -224,7 +231,10 @@ export function buildMessageSections(judge: StressJudge): SummarySection[] {
 
   const lines = buildMessageLines(judge, { listsUnusedFields: areAllRulesOn && !finding });
   if (findingRestsOnNames) {
-    lines.push(['', 'If one of these is read wrongly, say what it means with --names.'], seeNames);
+    lines.push(
+      ['', 'If a message type above was misinterpreted, use `--names` to say what it means.'],
+      seeNames,
+    );
   }
   const understood = { heading: 'Messages between nodes', lines };
 
@@ -256,13 +266,16 @@ function buildMessageLines(
 
   const passedOn = types.filter(({ isPassedOn }) => isPassedOn).map(({ type }) => type);
   if (passedOn.length > 0) {
-    lines.push(['clients', `passed on between nodes: ${passedOn.join(', ')}`]);
+    lines.push(['clients', `forwarded between nodes: ${passedOn.join(', ')}`]);
   }
   if (finder.oddEntryTerm !== undefined) {
     lines.push(['entries', `entries.${finder.oddEntryTerm} is read as the term of an entry`]);
   }
   if (finder.unused.size > 0) {
-    lines.push(['names', `in your file, but in no message: ${[...finder.unused].join(', ')}`]);
+    lines.push([
+      'names',
+      `in your names file, but not in any message: ${[...finder.unused].join(', ')}`,
+    ]);
   }
   return lines;
 }
@@ -276,7 +289,7 @@ function describeMessageType(
     // A reply is unpaired if we can't tell which request it answers. Up to a tenth go unmentioned.
     if (unpaired <= count / 10) return `${means} (${total})`;
     const percent = Math.round((100 * unpaired) / count);
-    return `${means} (${total}); ${percent}% prove little, because their request is not certain`;
+    return `${means} (${total}); ${percent}% are weak evidence, because it is unclear which request they answer`;
   }
 
   const reason = because ? `, because ${because}` : '';
@@ -293,7 +306,10 @@ function buildRulesOffSection(
 ): SummarySection {
   const lines: LabeledLine[] = [];
   for (const [feature, names] of rulesOff) {
-    lines.push(['', `No message showed ${feature}, which these need: ${names.join('; ')}.`]);
+    lines.push([
+      '',
+      `No message showed ${feature}, so these rules could not be checked: ${names.join('; ')}.`,
+    ]);
   }
 
   const suspects = listUnreadMessageTypes(judge);

@@ -6,10 +6,10 @@ import type { LabeledLine, SummarySection } from '../../../lib/terminal/section.
 import type { StressJudge } from '../judge/judge.ts';
 
 const findingNote =
-  'The finding below is from the same run. That does not show that it made the test fail.';
+  'The problem below was found in the same run, but it is not necessarily why the test failed.';
 
 const uncheckedHistoryNote =
-  'Porcupine ran out of time, which the tester counts as a pass. Linearizability was not shown.';
+  'The linearizability checker (Porcupine) timed out. The tester counts that as a pass, but linearizability was not verified.';
 
 const maxLines = 12;
 
@@ -40,7 +40,7 @@ export function buildTesterSections({
 
   const { failure } = ending;
   if (!failure) {
-    const heading = `${test} passed${finding ? ' in spite of this' : ''}`;
+    const heading = `${test} passed${finding ? ' despite the problem above' : ''}`;
     return [
       { heading, lines: ending.isHistoryUnchecked ? [['history', uncheckedHistoryNote]] : [] },
     ];

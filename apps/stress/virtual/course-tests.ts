@@ -48,8 +48,9 @@ export interface BuiltCourseTests {
   readonly sharedVariables: readonly string[] | undefined;
 }
 
-const laterLabAdvice = ' For the tests of a later lab, name its folder, such as src/kvraft.';
-const scenarioAdvice = 'Leave out --tests to run our own scenario.';
+const laterLabAdvice =
+  " To run the tests of a later lab, pass that lab's folder, such as src/kvraft.";
+const scenarioAdvice = 'Leave out `--tests` to run the built-in scenario instead.';
 
 /**
  * Builds in the empty folder `into`. `pattern` is a regular expression, as for `go test -run`.
@@ -68,7 +69,7 @@ export async function buildCourseTests(
   const allTests =
     joinWithoutComments(testFiles).match(/(?<=^func )Test\w*(?=\(\w+ \*testing\.T\))/gm) ?? [];
   if (tester.length === 0 || allTests.length === 0) {
-    throw new UsageError(`The course's tests are not in ${folder}.${advice}`);
+    throw new UsageError(`The course's tests were not found in ${folder}.${advice}`);
   }
   const tests = selectTests(allTests, pattern, service === undefined ? laterLabAdvice : '');
 
@@ -80,7 +81,7 @@ export async function buildCourseTests(
       ? findRaftTesterFiles(lab, tester)
       : findServiceTesterFiles(lab, service, [...testFiles, ...programs]);
   if (network.length === 0) {
-    throw new UsageError(`The course's labrpc is not beside ${folder}.${advice}`);
+    throw new UsageError(`The course's labrpc package was not found next to ${folder}.${advice}`);
   }
 
   const isService = service !== undefined;
@@ -138,11 +139,15 @@ function selectTests(all: readonly string[], pattern: string, advice: string): s
   try {
     expression = new RegExp(pattern);
   } catch {
-    throw new UsageError(`--tests expects a regular expression, such as 3C, found '${pattern}'.`);
+    throw new UsageError(
+      `\`--tests\` expects a regular expression, such as 3C, but got '${pattern}'.`,
+    );
   }
   const tests = all.filter((name) => expression.test(name));
   if (tests.length > 0) return tests;
-  throw new UsageError(`No test matches '${pattern}'. The lab has ${all.join(', ')}.${advice}`);
+  throw new UsageError(
+    `No test matches '${pattern}'. The lab's tests are ${all.join(', ')}.${advice}`,
+  );
 }
 
 /** The files of the package with that name, or none if it isn't imported or isn't there. */

@@ -66,7 +66,7 @@ export function diagnoseLabCrash(traceback: Traceback): EndEvent {
   const { message = 'Go gave no reason.', goroutines, isComplete } = traceback;
   if (message.startsWith(allAsleep) && goroutines.some(runsStudentCode)) {
     const stacks = listWaitingStacks(goroutines, isComplete);
-    const says = 'Every goroutine waits, and no timer is set that could wake one.';
+    const says = 'All goroutines are blocked, and no timer is set that could wake any of them.';
     return { type: 'end', reason: 'deadlock', says, isFoundByGo: true, stacks };
   }
 
@@ -87,7 +87,7 @@ export function diagnoseLabCrash(traceback: Traceback): EndEvent {
   const where = frame ? ` in ${frame.name}, line ${frame.line}` : '';
   return {
     ...buildTroubleEvent(
-      `The run has crashed outside of your code${where}: ${message}\nPlease report this as an error of raft-notebook.`,
+      `The run crashed outside your code${where}: ${message}\nPlease report this as a bug in raft-notebook.`,
     ),
     stacks: involvesStudent ? [buildGoroutineStack(crashed, 'the call came from here')] : [],
   };
@@ -126,21 +126,21 @@ export function diagnoseWatchdogAlarm(
   if (hasGrownGradually) {
     const advice =
       sinceMs < longRunMs
-        ? 'Look for goroutines that never end, and for data that only grows.'
-        : "A killed server's memory is not all freed, so even a correct lab gets there in a long run. Try a shorter one.";
-    const says = `The run was stopped because it needed more than ${megabytes} MB. ${advice}`;
+        ? 'Look for goroutines that never exit, and for data that keeps growing.'
+        : "A killed server's memory is not completely freed, so even a correct lab reaches this limit in a long run. Try a shorter run.";
+    const says = `The run was stopped because it needed more than ${megabytes} MB of memory. ${advice}`;
     return { ...buildTroubleEvent(says), stacks: hasManyGoroutines ? commonestStacks : [] };
   }
 
   const used =
     cause === 'cpu'
       ? `used ${maxCpuPerStepMs / 1000} s of CPU time`
-      : `grew to more than ${megabytes} MB`;
+      : `used more than ${megabytes} MB of memory`;
   const hasSuspect = running !== undefined || hasManyGoroutines;
   if (hasClockMoved || !hasSuspect) {
     return {
       ...buildTroubleEvent(
-        `The run was stopped because it ${used} and reported almost nothing. If a loop polls, put a short time.Sleep into it. Or use a real clock: --real-time, or go test for the course's tests.`,
+        `The run was stopped because it ${used} while reporting almost no activity. If your code has a polling loop, add a short time.Sleep to it. To use a real clock instead, pass \`--real-time\` (for the course's tests, run \`go test\`).`,
       ),
       stacks,
     };

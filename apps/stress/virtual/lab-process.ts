@@ -86,8 +86,8 @@ export class LabProcess {
       const wasKilledForIdling = this.idle.polls > maxIdlePolls;
       if (!wasKilledForIdling) {
         this.exitReason = signal
-          ? `was ended by ${signal}`
-          : `has ended by itself, with exit code ${code}`;
+          ? `was terminated by ${signal}`
+          : `exited on its own with code ${code}`;
       }
       // What it has started would keep the pipes open.
       this.kill();
@@ -136,7 +136,7 @@ export class LabProcess {
     this.idle = { cpuMs: usage.cpuMs, ms, polls: isIdle ? this.idle.polls + 1 : 0 };
     if (this.idle.polls > maxIdlePolls) {
       this.exitReason =
-        'was stopped after a minute in which it did nothing. It may wait for something outside of virtual time, such as a socket';
+        'was stopped after doing nothing for a minute. It may have been waiting for something outside virtual time, such as a socket';
       this.kill();
     }
 

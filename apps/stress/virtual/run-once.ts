@@ -172,7 +172,7 @@ export async function runInVirtualTime(
     if (!isTimedEvent(event)) {
       stop(
         buildTroubleEvent(
-          `Line ${lineNumber + 1} of the run is damaged. That is an error of raft-notebook.`,
+          `Line ${lineNumber + 1} of the run's recording is corrupted. This is a bug in raft-notebook.`,
         ),
       );
       return 'skip';
@@ -191,7 +191,7 @@ export async function runInVirtualTime(
     if (groups.messagesInLivelocks > maxMessagesInLivelocks) {
       stop(
         buildTroubleEvent(
-          'The run was stopped before its end, because the circle floods the network.',
+          'The run was stopped early, because a leader and a follower were stuck in a loop that flooded the network.',
         ),
       );
       return 'skip';

@@ -74,16 +74,19 @@ export function buildSharedVariablesSection(variables: readonly string[]): Summa
     variables.slice(0, shownVariables).join(', ') + (rest > 0 ? `, and ${rest} more` : '');
   const advice =
     variables.length > 0
-      ? `Yours are ${listed}. If one holds the state of a server, a correct lab can fail here: move it into the struct, or confirm the failure with go test.`
-      : 'Your servers have none.';
+      ? `Your code declares ${listed}. If such a variable holds a server's state, even a correct lab can fail here. Move that state into the server's struct, or confirm the failure with \`go test\`.`
+      : 'Your servers have no package variables.';
 
   return {
-    heading: 'Unlike in go test, all servers run in one process',
+    heading: 'Unlike in `go test`, all servers run in one process',
     lines: [
-      ['variables', `They share package variables, and a restart doesn't reset them. ${advice}`],
+      [
+        'variables',
+        `The servers share package variables, and a restart doesn't reset those variables. ${advice}`,
+      ],
       [
         'labgob',
-        'A type that one of them registers is known to all, so a missing Register can go unnoticed.',
+        'A type that one server registers is known to all servers, so a missing call to labgob.Register can go unnoticed.',
       ],
     ],
   };

@@ -92,7 +92,7 @@ export function readTesterPrograms(tester: readonly GoFile[], lab: Lab): GoFile[
     const source = sources.find((each) => each.path === path);
     if (!source) {
       throw new UsageError(
-        `The tests start the program ${name}, but there is no ${path}. Restore the course's version.`,
+        `The tests start the program ${name}, but its source file ${path} is missing. Restore the course's version of that file.`,
       );
     }
     const text = source.text.replace(/^package main\b/m, `package program; import ${ourExec}`);

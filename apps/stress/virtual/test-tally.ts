@@ -161,9 +161,9 @@ export class CourseTestTally {
 
     const applies = watchesApplyCh
       ? 'checked'
-      : "not checked, because your tester doesn't read it as the course's does";
+      : "not checked, because your tester doesn't read applyCh the way the course's tester does";
     const watched: SummarySection = {
-      heading: 'What the judge has watched',
+      heading: 'What the judge checked',
       lines: [
         [
           'messages',
@@ -204,7 +204,7 @@ function describeCounts(groups: readonly Group[]): string {
   if (passed > 0 && countRuns(groups, isFailed) === 0) {
     phrases.push(phrases.length > 0 ? `the tester passed ${passed}` : `${allRuns} passed`);
   }
-  if (unchecked > 0) phrases.push(`Porcupine ran out of time in ${unchecked}`);
+  if (unchecked > 0) phrases.push(`Porcupine timed out in ${unchecked}`);
   return phrases.join('; ');
 }
 

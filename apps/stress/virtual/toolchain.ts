@@ -52,17 +52,21 @@ export async function prepareVirtualToolchain(
   const name = `Go 1.${versions.installed}`;
   if (versions.installed < minGoMinorVersion) {
     throw new NoVirtualTimeError(
-      `Virtual time needs Go 1.${minGoMinorVersion} or later, but this is ${name}.`,
+      `Virtual time needs Go 1.${minGoMinorVersion} or later, but you have ${name}.`,
     );
   }
 
   const cannotPatch = (why: string) =>
-    new NoVirtualTimeError(`Our patch for virtual time does not fit ${name}: ${why}.`);
+    new NoVirtualTimeError(
+      `Virtual time needs a patch to Go's runtime, and that patch does not work with ${name}: ${why}.`,
+    );
   // Go skips a folder whose name begins with an underscore when it looks for packages.
   const folder = resolve(into, '_patch');
   const goRoot = (await runGo(into, 'env', 'GOROOT')).output.trim();
   const patch = writeGoRuntimePatch(goRoot, folder);
-  if ('unexpected' in patch) throw cannotPatch(`its ${patch.unexpected} is not as expected`);
+  if ('unexpected' in patch) {
+    throw cannotPatch(`Go's file ${patch.unexpected} has unexpected contents`);
+  }
   const flags = ['-tags=faketime', `-overlay=${patch.overlay}`];
 
   const check = join(folder, 'check');
@@ -71,10 +75,12 @@ export async function prepareVirtualToolchain(
   if (!built.ok) {
     // A line that begins with # only names a package.
     const firstError = /^[^#\n].*/m.exec(built.output)?.[0];
-    throw cannotPatch(firstError ?? 'it does not compile');
+    throw cannotPatch(firstError ?? 'the patched runtime does not compile');
   }
   if (!(await isDeterministic(check))) {
-    throw new NoVirtualTimeError(`With ${name}, the seed does not decide a run in virtual time.`);
+    throw new NoVirtualTimeError(
+      `Virtual time does not work with ${name}: the same seed does not always produce the same run.`,
+    );
   }
   return { versions, flags };
 }

@@ -19,7 +19,7 @@ func MethodIn(name string) string {
 func HandlerOf(raft reflect.Value, method string) reflect.Value {
 	handler := raft.MethodByName(method)
 	if !handler.IsValid() || handler.Type().NumIn() != 2 || handler.Type().In(1).Kind() != reflect.Ptr {
-		wire.Fail("Raft called %s on a peer, but has no handler %[1]s(args, *reply).", method)
+		wire.Fail("Raft called %s on a peer, but your Raft has no handler of the form %[1]s(args, *reply).", method)
 	}
 	return handler
 }

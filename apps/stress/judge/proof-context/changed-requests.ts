@@ -99,7 +99,7 @@ function explainChange(proof: Proof, change: Change, index: number): Proof {
   const { sent, changed } = change;
   const location = `${changed.place.file}:${changed.place.line}`;
   const description = describeChange(change, index);
-  const remedy = `Copy the entries at ${location}, while you hold the lock. A slice shares its memory with the one that it is cut from, and Call reads it later.`;
+  const remedy = `A subslice shares memory with the original slice, so the entries can change before Call() reads them. Copy the entries at ${location} while you hold the lock.`;
   const changeEvidence: EvidenceItem = [
     sent,
     `entry ${index} is no longer what ${sent.from} put into this request at ${location}`,

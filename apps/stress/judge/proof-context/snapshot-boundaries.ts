@@ -121,7 +121,7 @@ export class SnapshotBoundaries {
     const misquote = this.findMisquote(cited);
     if (misquote) {
       const { node, index, term } = misquote.boundary;
-      const sentence = `Entry ${index} is the last one in a snapshot of ${node}. Its term was ${term}, but after the snapshot, ${node} gave it as ${misquote.wrongTerm}.`;
+      const sentence = `Entry ${index} is the last entry in a snapshot on ${node}. The entry's term was ${term}, but after the snapshot, ${node} reported its term as ${misquote.wrongTerm}.`;
       return extendProof(proof, misquote.boundary, sentence, citeMisquote(misquote));
     }
 
@@ -135,7 +135,7 @@ export class SnapshotBoundaries {
         proof.rule === stressChecks.upToDate && proof.indexes?.[0] === boundary.index;
       if (isVote && !isVoteRelevant) continue;
 
-      const sentence = `Entry ${boundary.index} is the last one in a snapshot of ${boundary.node}.`;
+      const sentence = `Entry ${boundary.index} is the last entry in a snapshot on ${boundary.node}.`;
       return extendProof(proof, boundary, sentence);
     }
     return undefined;

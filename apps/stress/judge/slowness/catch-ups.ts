@@ -151,17 +151,17 @@ function buildAdvice(search: Search): SlownessAdvice {
 
   const observations = [
     accepted
-      ? `${leader} needed ${refusals + 1} round trips to find where the log of ${follower} matches its own.`
-      : `After ${refusals} round trips, ${leader} had still not found where the log of ${follower} matches its own.`,
+      ? `The leader ${leader} needed ${refusals + 1} round trips to find where ${follower}'s log matches its own.`
+      : `After ${refusals} round trips, the leader ${leader} still had not found where ${follower}'s log matches its own.`,
   ];
   const remedies: string[] = [];
   if (singleSteps >= manySingleSteps) {
-    observations.push(`It went back by a single entry ${singleSteps} times within a term.`);
+    observations.push(`The leader backed up by just one entry ${singleSteps} times within a term.`);
     remedies.push(
-      'Figure 2 allows that, but it is slow. Let a refusal say where the conflicting term begins, or where the log ends, and go back there in one step (§5.3).',
+      "Figure 2 allows backing up one entry at a time, but that is slow. Have the follower's refusal say where the conflicting term begins or where its log ends, so that the leader can back up to that point in one step (§5.3).",
     );
   } else {
-    const alsoRaises = hasRisen ? ', and what raises it again' : '';
+    const alsoRaises = hasRisen ? ', and what raises nextIndex again' : '';
     remedies.push(
       `One round trip for each conflicting term is enough (§5.3). Check how a refusal changes nextIndex${alsoRaises}.`,
     );
@@ -170,9 +170,9 @@ function buildAdvice(search: Search): SlownessAdvice {
   const medianPauseMs = pauses.quantileMs(0.5);
   if (medianPauseMs > promptMs) {
     observations.push(
-      `After a refusal, it typically waited ${formatRoundedMs(medianPauseMs)} to try again.`,
+      `After a refusal, the leader typically waited ${formatRoundedMs(medianPauseMs)} before retrying.`,
     );
-    remedies.push('Retry at once, without waiting for the next heartbeat.');
+    remedies.push('Retry immediately, without waiting for the next heartbeat.');
   }
 
   const exhibits: EvidenceItem[] = [
@@ -181,7 +181,9 @@ function buildAdvice(search: Search): SlownessAdvice {
   ];
   if (second) exhibits.push([second, 'the second try']);
   exhibits.push(
-    accepted ? [accepted, `${follower} accepts this one`] : [last, 'the last one refused'],
+    accepted
+      ? [accepted, `${follower} accepts this one`]
+      : [last, 'the last request that was refused'],
   );
 
   return { topic: 'catch-up', says: observations.join(' '), exhibits, remedy: remedies.join(' ') };

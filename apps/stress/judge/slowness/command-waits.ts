@@ -150,7 +150,7 @@ export class CommandWaitDetector {
     const { heartbeat, entries } = this.gaps;
     const areEntriesOffBeat = entries.quantileMs(0.5) < offBeatShare * heartbeat.quantileMs(0.5);
     const cause = areEntriesOffBeat
-      ? "The entries don't wait for the next heartbeat, so look for a sleep or a batch that holds them back."
+      ? 'The entries are not waiting for the next heartbeat, so look for a sleep or for batching that delays them.'
       : 'The usual cause is that entries go out only with the next heartbeat.';
     return {
       topic: 'commands',
@@ -159,7 +159,7 @@ export class CommandWaitDetector {
         [write, `a write for the leader, ${write.to}`],
         [next, `its first new entry, ${formatRoundedMs(waitMs)} after the write arrived`],
       ],
-      remedy: `${cause} Send AppendEntries as soon as a command is in the log; in a lab, let Start trigger it.`,
+      remedy: `${cause} Send AppendEntries as soon as a command is in the log (in a 6.5840 lab, trigger it from Start).`,
     };
   }
 }

@@ -24,9 +24,9 @@ const reasons = {
   late: 'delayed messages',
   lost: 'lost messages',
   split: 'a split vote',
-  behind: "a candidate's log that was behind",
-  unreachable: 'no majority reachable',
-  unknown: 'no reason that the messages show',
+  behind: 'a candidate whose log was behind',
+  unreachable: 'no reachable majority',
+  unknown: 'no cause visible in the messages',
 };
 type Reason = keyof typeof reasons;
 const reasonsByPriority = Object.keys(reasons);
@@ -205,9 +205,9 @@ export class FailedElectionDetector {
     // may round them.
     const advice =
       longMs - shortMs > jitterMs
-        ? `The timeouts of ${node} already vary, typically from ${formatRoundedMs(shortMs)} to ${formatRoundedMs(longMs)}. Check that the nodes don't draw the same numbers, as with a fixed seed, that they look at their timers often, and that the range is much wider than a round trip`
+        ? `${node}'s election timeouts already vary, typically from ${formatRoundedMs(shortMs)} to ${formatRoundedMs(longMs)}. Make sure that the nodes draw different random numbers (no shared fixed seed), that they check their timers often, and that the range of timeouts is much wider than a round trip`
         : 'Check that each election gets a new random timeout, from a range that is much wider than a round trip';
-    return `Votes split again and again when nodes time out together. ${advice} (§5.2).`;
+    return `Split votes keep happening when nodes time out at the same time. ${advice} (§5.2).`;
   }
 
   private recordCandidacy(request: RecordedMessage<ParsedRequestVote>): void {
@@ -335,11 +335,11 @@ function describeSeries(series: Series, tally: string): string {
   const { winner } = series;
   const count = countFailures(series);
   if (winner) {
-    return `It took ${count + 1} elections until ${winner.from} led term ${winner.parsed.term}. The others had no winner: ${tally}.`;
+    return `It took ${count + 1} elections for ${winner.from} to become the leader of term ${winner.parsed.term}. The earlier elections had no winner: ${tally}.`;
   }
   const elections = count === 1 ? '1 election' : `${count} elections in a row`;
   return `${elections} had no winner, and no new leader followed: ${tally}.`;
 }
 
 const timerRemedy =
-  'It is right to refuse such a candidate (§5.4.1), but a node with a better log must then time out. Check that refusing a vote does not reset the election timer.';
+  'Refusing a candidate whose log is behind is correct (§5.4.1), but a node with a more up-to-date log must then time out and start its own election. Check that refusing a vote does not reset the election timer.';

@@ -24,13 +24,14 @@ const maxShownSteps = 3;
 
 const remedies = {
   discarded:
-    "Check what AppendEntries does with a prevLogIndex that the follower's own snapshot covers. Those entries are committed, so they match the leader's, and the answer must not send the leader further back.",
-  notPastSnapshot: 'Check that the answer to a snapshot moves nextIndex and matchIndex past it.',
+    "Check how AppendEntries handles a prevLogIndex that is inside the follower's own snapshot. The entries in a snapshot are committed, so they match the leader's, and the reply must not make the leader back up further.",
+  notPastSnapshot:
+    'Check that the reply to InstallSnapshot makes the leader advance nextIndex and matchIndex past the entries in the snapshot.',
   refusesEnd:
-    'Check that the follower accepts a prevLogIndex at the end of its snapshot, where the term is lastIncludedTerm, and does not send the leader further back for one inside it.',
+    'Check that the follower accepts a prevLogIndex at the end of its snapshot, where the term is lastIncludedTerm. For a prevLogIndex inside the snapshot, the follower must not make the leader back up further.',
   notLowered: "Check that each refusal lowers nextIndex, whatever the follower's hint says.",
   raised:
-    'Check that nextIndex goes up again only as far as the entries that the follower has accepted.',
+    'Check that the leader advances nextIndex only past entries that the follower has accepted.',
 } as const;
 
 /**
@@ -80,7 +81,7 @@ function citeStep(step: RepairStep, position: number): EvidenceItem[] {
     'nothing-new': 'accepts, but no more than it had accepted before',
   }[answer];
   return [
-    [request, `${position === 0 ? 'a turn begins:' : 'then'} ${leader} ${asks}`],
+    [request, `${position === 0 ? 'the cycle begins:' : 'then'} ${leader} ${asks}`],
     [reply, `${follower} ${answers}, and this reaches ${leader}`],
   ];
 }
@@ -105,7 +106,9 @@ export function describeLivelock(
   const covered = snapshot && findCoveredRefusal(steps, snapshot);
   const exhibits: EvidenceItem[] = [];
   if (covered) {
-    const where = covered.isInside ? 'is inside this snapshot' : 'is the last of this snapshot';
+    const where = covered.isInside
+      ? 'is inside this snapshot'
+      : 'is the last entry in this snapshot';
     exhibits.push([
       covered.report,
       `entry ${covered.probePoint}, at which ${follower} refuses below, ${where}`,
@@ -120,8 +123,8 @@ export function describeLivelock(
   const seconds = ((lastMs - firstMs) / 1000).toFixed(1);
   return {
     says:
-      `In term ${parsed.term}, ${leader} came back to the same request at least ${turns.toLocaleString('en-US')} times in ${seconds} s, and got no further with ${follower}. ` +
-      `In the last turn, ${follower} ${answers.join(', and then ')}.`,
+      `In term ${parsed.term}, the leader ${leader} returned to the same request at least ${turns.toLocaleString('en-US')} times in ${seconds} s, and made no progress with ${follower}. ` +
+      `In the last cycle, ${follower} ${answers.join(', and then ')}.`,
     exhibits,
     remedy: chooseRemedies(lesson, steps),
     lesson,

@@ -94,7 +94,7 @@ func Fatalf(format string, args ...any) {
 func MoveClock() { runtime.SimSpendTurn() }
 
 // Skip ends the run without a verdict.
-func Skip(why string) { sim.End("trouble", strings.TrimSpace("The test has skipped itself. "+why)) }
+func Skip(why string) { sim.End("trouble", strings.TrimSpace("The test skipped itself. "+why)) }
 
 // end records the last event, with these alternating names and values, and exits. The reason "done"
 // means that the test has reached a verdict, which may be a failure.

@@ -50,7 +50,7 @@ func endStuck(limit time.Duration) {
 	// A server may hold its lock during an RPC, so a short wait for a lock proves nothing. A wait of
 	// half the test's limit is taken to be longer than any fault could explain.
 	sim.EndIfDeadlocked(limit / 2)
-	message := fmt.Sprintf("The test had not ended after %v s of virtual time, and may take only %v s.", (limit + grace).Seconds(), limit.Seconds())
+	message := fmt.Sprintf("The test was still running after %v s of virtual time, but its time limit is %v s.", (limit + grace).Seconds(), limit.Seconds())
 	sim.PrintLivingStacks()
 	// Names and values alternate, here and in sim.Object. "says" is our own explanation. "failure"
 	// has the form of a tester's failure: "words" is its message, and "lines" is empty because no
@@ -117,7 +117,7 @@ func describeLateCalls() string {
 		text += fmt.Sprintf("\n  %d × %s", lateCalls[kind], kind)
 	}
 	if omitted := len(kinds) - shownCalls; omitted > 0 {
-		text += fmt.Sprintf("\n  and %d rarer kinds", omitted)
+		text += fmt.Sprintf("\n  and %d less common kinds", omitted)
 	}
 	return text
 }

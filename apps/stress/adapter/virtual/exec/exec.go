@@ -41,7 +41,7 @@ func (c *Cmd) Start() error {
 	name := filepath.Base(c.args[0])
 	main, isKnown := Programs[name]
 	if !isKnown {
-		sim.End("trouble", fmt.Sprintf("The tester starts %s, but we have not found its source in src/main.", name))
+		sim.End("trouble", fmt.Sprintf("The tester starts the program %s, but its source was not found in src/main.", name))
 	}
 
 	c.Process.life.Go(func() {

@@ -60,12 +60,12 @@ func (r *run) awaitFirstWrite() {
 		return
 	}
 
-	lastLeader, lastAnswer := "No server sent a leader's message.", "No write was answered."
+	lastLeader, lastAnswer := "No server acted as a leader.", "No write got a reply."
 	if leader := r.tracker.leader; leader != nil {
-		lastLeader = fmt.Sprintf("The last to send a leader's message was %s.", leader.name)
+		lastLeader = fmt.Sprintf("The last server to act as a leader was %s.", leader.name)
 	}
 	if r.clients.lastError != "" {
-		lastAnswer = fmt.Sprintf("The last answer was %s.", r.clients.lastError)
+		lastAnswer = fmt.Sprintf("The last reply to a client was %s.", r.clients.lastError)
 	}
 	r.failIfHung()
 	sim.EndIfDeadlocked(deadlockWait)
@@ -92,7 +92,7 @@ func (r *run) awaitService() {
 		if !r.waitUntil(func() bool { return r.tracker.ledAt > calmAt }, limit) {
 			r.failIfHung()
 			sim.EndIfDeadlocked(deadlockWait)
-			wire.Fail("No node led the latest term in the %.0f s after the last fault.", limit.Seconds())
+			wire.Fail("No node acted as the leader of the latest term in the %.0f s after the last fault.", limit.Seconds())
 		}
 		return
 	}
@@ -111,7 +111,7 @@ func (r *run) awaitService() {
 			sim.End("no-service", "")
 		}
 		if round == recoveryRounds {
-			wire.Fail("%.0f s after the last fault, the cluster is still catching up, and no write has succeeded.",
+			wire.Fail("The cluster was still catching up %.0f s after the last fault, and no write had succeeded since that fault.",
 				(sim.Now() - calmAt).Seconds())
 		}
 	}

@@ -73,8 +73,8 @@ func (p *prints) recordLast(life *Life) {
 	bytesInRun += eventBytes + len(p.last)
 
 	if bytesInRun > maxBytesPerRun {
-		life.Record("stderr", "node", life.Node, "text", "(Too many prints. The rest of this run's are left out.)")
+		life.Record("stderr", "node", life.Node, "text", "(Too many prints. Output is omitted for the rest of this run.)")
 	} else if p.bytesInSecond > maxBytesPerSecond {
-		life.Record("stderr", "node", life.Node, "text", "(Too many prints. The rest of this second's are left out.)")
+		life.Record("stderr", "node", life.Node, "text", "(Too many prints. Output is omitted for the rest of this second.)")
 	}
 }
