@@ -66,4 +66,4 @@ export const supportsMembershipChanges = (state: NodeState): boolean =>
   state.configuration !== undefined && !isAdapted(state);
 
 export const fixedMembersMessage =
-  'This node cannot change the members or transfer leadership. That takes the rules of chapter 11.';
+  'This node cannot change the cluster membership or transfer leadership, because those features require the rules of chapter 11.';

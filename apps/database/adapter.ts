@@ -154,6 +154,8 @@ function expectReadableDisk(state: NodeState, saved: Saved): void {
   const hasExtendedEntries = () =>
     log.entriesFrom(1).some((entry) => clientOf(entry) ?? configurationOf(entry));
   if (hasIgnoredSnapshot || hasExtendedEntries()) {
-    throw new UsageError('Its disk is from a node with more than Figure 2. Choose another --data.');
+    throw new UsageError(
+      "The saved data was written by a node with features beyond Figure 2, so this node can't use it. Use `--data` to choose a different folder.",
+    );
   }
 }

@@ -44,7 +44,11 @@ export class Client {
   }
 
   async set(key: string, value: string): Promise<void> {
-    if (/\p{Surrogate}/u.test(value)) throw new Error('Expected text that UTF-8 can encode.');
+    if (/\p{Surrogate}/u.test(value)) {
+      throw new Error(
+        'The value contains an unpaired surrogate, so it cannot be encoded as UTF-8.',
+      );
+    }
     await this.enqueue(key, { method: 'PUT', body: value });
   }
 
@@ -77,11 +81,12 @@ export class Client {
     if (reply.status === sessionGone) {
       this.sessionName = undefined;
       throw new OutcomeUnknown(
-        'The session has expired, so the outcome of this write is unknown. Read the key to find out.',
+        'The session has expired, so the outcome of this write is unknown. Read the key to see whether the write took effect.',
       );
     }
 
-    const reason = reply.text.trimEnd() || `Refused with status ${reply.status}.`;
+    const reason =
+      reply.text.trimEnd() || `The request was refused with HTTP status ${reply.status}.`;
     // A full store is the write's result, which the session repeats for every attempt.
     const isResult = reply.status === storeFull;
     if (request.method !== 'GET' && reply.hasOpenAttempt && !isResult) {

@@ -33,16 +33,22 @@ export function writeClusterFile(path: string, cluster: ClusterFile): void {
 export function readClusterFile(path: string): ClusterFile {
   const { voters, nodes, secret } = (readLenientJson(path) ?? {}) as Partial<ClusterFile>;
   if (!voters || !nodes || secret === undefined) {
-    throw new UsageError(`${path}: expected the fields voters, nodes, and secret`);
+    throw new UsageError(
+      `The cluster file ${path} is incomplete. It must have the fields "voters", "nodes", and "secret".`,
+    );
   }
 
   const missing = voters.find((id) => !nodes[id]);
-  if (missing !== undefined) throw new UsageError(`${path}: expected the addresses of ${missing}`);
+  if (missing !== undefined) {
+    throw new UsageError(
+      `The cluster file ${path} lists ${missing} as a voter, but has no addresses for it. Add them under "nodes".`,
+    );
+  }
 
   const isOnOneComputer = () => Object.values(nodes).every(({ peers }) => isLocal(peers));
   if (secret.length < 16 && !isOnOneComputer()) {
     throw new UsageError(
-      `${path}: expected a secret of at least 16 characters for other computers`,
+      `The secret in ${path} is too short. It must have at least 16 characters when a node's peer address is not localhost.`,
     );
   }
   return { voters, nodes, secret };

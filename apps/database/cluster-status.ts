@@ -13,12 +13,12 @@ export function describeClusterAvailability(statuses: readonly DatabaseNodeStatu
   // Without a leader, the node that has committed the most is trusted to know the voters.
   const [mostCommitted] = statuses.toSorted((a, b) => b.commitIndex - a.commitIndex);
   const voters = (leader ?? mostCommitted)?.voters;
-  if (!voters) return 'No node answers.';
+  if (!voters) return 'No node is responding.';
 
   const silent = voters.filter((voter) => !statuses.some(({ id }) => id === voter));
   const lacksMajority = 2 * silent.length >= voters.length;
   if (lacksMajority) {
-    return `A majority of the voters has to be running, but there is no answer from ${list(silent)}.`;
+    return `A majority of the voters must be running, but there is no response from ${list(silent)}.`;
   }
   if (!leader) return 'A majority of the voters is running, but there is no leader.';
 
@@ -26,6 +26,6 @@ export function describeClusterAvailability(statuses: readonly DatabaseNodeStatu
   const { id, commitIndex } = leader;
   const lastApplied = leader.lastApplied === undefined ? commitIndex : leader.lastApplied;
   return lastApplied < commitIndex
-    ? `${id} leads, but has applied only ${lastApplied} of ${commitIndex} committed entries.`
-    : `${id} leads, and a majority of the voters is running.`;
+    ? `Node ${id} is the leader, but has applied only ${lastApplied} of ${commitIndex} committed entries.`
+    : `Node ${id} is the leader, and a majority of the voters is running.`;
 }

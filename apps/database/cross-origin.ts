@@ -19,7 +19,7 @@ export function findCrossOriginProblem(
   { nodes }: ClusterFile,
 ): string | undefined {
   if (origin !== undefined && !isLocal(parseHostname(origin))) {
-    return 'Other websites may not use this database.';
+    return 'This database does not accept requests from other websites.';
   }
 
   // A request without a Host header is not from a browser.
@@ -33,7 +33,7 @@ export function findCrossOriginProblem(
 
   const knownHosts = [hostname(), ...Object.values(nodes).map(({ clients }) => clients.host)];
   if (knownHosts.some((each) => each.toLowerCase() === name)) return undefined;
-  return 'Expected localhost, an IP address, or a host from the file of the cluster.';
+  return 'The host name in this request is not allowed. Use localhost, an IP address, or a host listed in cluster.json.';
 }
 
 /** Keeps a browser from loading a reply as a script or a picture of another website. */

@@ -80,7 +80,7 @@ function parseLine(line: Buffer): WriteBatch | Header | undefined {
 export function expectKnownFormatVersion(found: number | undefined, path: string): void {
   if (found === undefined || found <= diskFormatVersion) return;
   throw new UsageError(
-    `${path} has format version ${found}, but this program reads only up to ${diskFormatVersion}. Update raft-notebook.`,
+    `The file ${path} has format version ${found}, but this program can only read versions up to ${diskFormatVersion}. Upgrade raft-notebook.`,
   );
 }
 
@@ -117,7 +117,7 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
 
   for (let row = 1; offset < bytes.length; row++) {
     const damage = (what: string) =>
-      new DiskDamaged(`${path}:${row}: ${what}, so the disk is damaged.`);
+      new DiskDamaged(`${path}:${row}: ${what}, so this file is damaged.`);
 
     const { line, nextOffset } = readLineAt(bytes, offset);
     // A last line that a crash has left unfinished is ignored. That can't be the first line, which
@@ -142,7 +142,9 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
       first = number;
       last = first - 1;
     }
-    if (number !== last + 1) throw damage(`expected write ${last + 1}, found ${number}`);
+    if (number !== last + 1) {
+      throw damage(`expected write number ${last + 1}, but found number ${number}`);
+    }
 
     for (const stored of writes) {
       const fields = fromStoredWrite(stored, disk.synced.snapshot);
@@ -155,7 +157,7 @@ export function parseDiskFile(file: Buffer, path: string): DiskContents {
   // `last < first` means that no batch was read.
   const wasCompacted = first > 1;
   if (wasCompacted && last < first) {
-    throw new DiskDamaged(`${path} was cut short, so the disk is damaged.`);
+    throw new DiskDamaged(`The file ${path} is damaged: it has been truncated.`);
   }
 
   const saved = last === 0 ? undefined : { ...disk.synced, log: logOf(disk.synced) };

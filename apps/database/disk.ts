@@ -203,7 +203,7 @@ export class DiskFile {
     // Copy the lines that were appended during the pauses, and fill in the checksum.
     const added = Buffer.alloc(this.usedBytes - usedBytesAtStart);
     if (fs.readSync(this.file, added, 0, added.length, usedBytesAtStart) < added.length) {
-      throw new Error(`${this.path} was cut short`);
+      throw new Error(`The file ${this.path} was truncated while the node was using it`);
     }
     writeAllBytes(file, Buffer.concat([Buffer.from(`${slice}\n`), added]));
     writeAllBytes(file, Buffer.from(formatChecksum(crc32(slice, checksum))), header.length);

@@ -52,7 +52,7 @@ export async function lockNodeFolder(data: string, node: NodeId): Promise<Unlock
   const unlock = await tryLock(folder);
   if (!unlock) {
     throw new UsageError(
-      `${folder} is in use by a node that is already running, or paused. Nothing was changed. Use that node, or stop it first.`,
+      `The folder ${folder} is in use by a node that is already running (or paused). Nothing was changed. Use that node, or stop it first.`,
     );
   }
 
@@ -84,7 +84,7 @@ export function openNodeFolder(
   } catch (error) {
     if (!(error instanceof DiskDamaged)) throw error;
     throw new UsageError(
-      `${error.message} Nothing was changed. If you have the right file, put it back. Otherwise, ${describeNodeReplacement(node)}.`,
+      `${error.message} Nothing was changed. If you have the up-to-date, undamaged file, put it back. Otherwise, ${describeNodeReplacement(node)}.`,
     );
   }
 }
@@ -103,14 +103,16 @@ function readVerifiedDisk(data: string, owner: DiskOwner): DiskContents {
   if (lastSafeLine === undefined) return contents;
 
   if (bytes.length === 0) {
-    throw new DiskDamaged(`${disk} is missing or empty, but ${node} has run before.`);
+    throw new DiskDamaged(`The file ${disk} is missing or empty, but node ${node} has run before.`);
   }
   if (!header) {
-    throw new DiskDamaged(`${disk} has no header, so it is not the file that ${node} wrote last.`);
+    throw new DiskDamaged(
+      `The file ${disk} has no header, so it is not the file that node ${node} last wrote.`,
+    );
   }
   if (last < lastSafeLine) {
     throw new DiskDamaged(
-      `${disk} ends at write ${last}, but ${node} has made ${lastSafeLine}, so it was cut short or is an old copy.`,
+      `The file ${disk} ends at write number ${last}, but node ${node} had reached write number ${lastSafeLine}, so the file was truncated or is an old copy.`,
     );
   }
   return contents;
@@ -124,9 +126,9 @@ function expectSameCluster(data: string, owner: DiskOwner, clusterOnDisk: string
   if (formerHashes.includes(clusterOnDisk)) return;
 
   throw new UsageError(
-    `${folder} belongs to another cluster: it was written with another secret than the one in cluster.json. Nothing was ` +
-      `changed. Put back the right folder or the right cluster.json. If you have only changed the secret, add the line ` +
-      `${clusterOnDisk} to ${formerClusters}.`,
+    `The folder ${folder} belongs to another cluster: it was written with a different secret from the one in cluster.json. Nothing was ` +
+      `changed. Restore the correct folder or the correct cluster.json.\nIf this is the same cluster and you only changed its secret, ` +
+      `add this line to the file ${formerClusters} instead:\n  ${clusterOnDisk}`,
   );
 }
 
@@ -137,8 +139,8 @@ function expectSameNode(data: string, node: NodeId, nodeInHeader: NodeId | undef
   if (writer === undefined || writer === node) return;
 
   throw new UsageError(
-    `${folder} belongs to node ${writer}, not to ${node}. Nothing was changed. Move it back to ${join(data, writer)}, and ` +
-      `put the folder of ${node} in its place.`,
+    `The folder ${folder} belongs to node ${writer}, not to node ${node}. Nothing was changed. Move the folder back to ${join(data, writer)}, and ` +
+      `put node ${node}'s own folder in its place.`,
   );
 }
 
@@ -153,7 +155,7 @@ function readReceipt(path: string): number | undefined {
   if (version !== undefined) expectKnownFormatVersion(Number(version), path);
   if (line !== undefined) return Number(line);
   throw new UsageError(
-    `${path} is damaged. Nothing was changed. If you are sure that nobody has touched the node's folder, delete this file.`,
+    `The file ${path} is damaged, so the node cannot check that its saved data is complete. Nothing was changed. If you are sure that nobody has modified the node's folder, delete this file.`,
   );
 }
 

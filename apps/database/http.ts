@@ -42,9 +42,10 @@ import { maxStoreBytes, usesLimits } from './store.ts';
 import { findCrossOriginProblem, plainTextHeaders } from './cross-origin.ts';
 
 // No node knows the logs of the others, so a refusal can speak only for its own attempt.
-const writeRefused = 'This attempt changed nothing, but an earlier one may have, or still can.';
+const writeRefused =
+  'This attempt changed nothing, but an earlier attempt may have taken effect, or may still do so.';
 const changeRefused =
-  'This attempt did not change the voters, but an earlier one may have, or still can.';
+  'This attempt did not change the voters, but an earlier attempt may have taken effect, or may still do so.';
 
 interface Reply {
   readonly status: number;
@@ -140,7 +141,10 @@ export class HttpApi {
     allowOnlyParameters(parameters, method === 'GET' ? ['all'] : []);
     if (method === 'POST') return this.administer(body, request);
     if (method !== 'GET') {
-      throw new HttpRefusal(405, 'Expected GET, or POST from an administrator.');
+      throw new HttpRefusal(
+        405,
+        'A request without a key must use GET (for the status) or POST (for sessions and administration).',
+      );
     }
 
     const text = parameters.has('all') ? JSON.stringify(this.host.state) : this.formatStatus();
@@ -153,13 +157,15 @@ export class HttpApi {
     if (!this.isBuiltIn) {
       throw new HttpRefusal(
         400,
-        'This node registers no sessions. Choose a name: ?client=ann&sequence=1.',
+        'This node does not support registering sessions. Choose your own client name, and send it with each command, as in `?client=ann&sequence=1`.',
       );
     }
 
     const client = `session-${randomBytes(16).toString('hex')}`;
     const answer = await this.executeAnonymously(buildRegisterCommand(client));
-    if (!answer) return { status: 504, text: 'No answer yet. Ask for another session.' };
+    if (!answer) {
+      return { status: 504, text: 'The request for a session timed out. Request a new session.' };
+    }
     if (!answer.applied) return this.redirectOrRefuse(answer.leaderId, '/?session');
     return { status: 200, text: client };
   }
@@ -181,7 +187,10 @@ export class HttpApi {
   private expectUsableNumber(command: Required<Omit<ClientCommand, 'read'>>): void {
     const latest = latestSequenceOf(this.host.state, command.client);
     if (latest > command.sequence) {
-      throw new HttpRefusal(409, `This client is already at number ${latest}. ${writeRefused}`);
+      throw new HttpRefusal(
+        409,
+        `The sequence number is out of date: this client has already reached number ${latest}. ${writeRefused}`,
+      );
     }
     if (
       this.usedSequenceNumbers.isHeldByAnother(command) ||
@@ -236,7 +245,7 @@ export class HttpApi {
     if (!answer) {
       return {
         status: 504,
-        text: 'No answer yet. The command may have been executed, or may still be.',
+        text: 'The request timed out. The command may have been executed already, or may still be executed later.',
       };
     }
 
@@ -250,12 +259,12 @@ export class HttpApi {
     }
 
     if (result === storeFullResult) {
-      const text = `The store is full: it holds at most ${maxStoreBytes / 1e6} MB. This attempt changed nothing. Delete some keys.`;
+      const text = `The store is full: it holds at most ${maxStoreBytes / 1e6} MB. This attempt changed nothing. Delete some keys to make room.`;
       return { status: 507, text };
     }
     if (result === noSessionResult) {
       const text =
-        'This session has expired, or never existed. If this command was sent before, it may have been executed then. Find out with GET, and register a new session.';
+        'This session has expired, or never existed. If this command was sent before, it may have been executed then. Read the key with GET to check, and then register a new session.';
       return { status: 410, text };
     }
 
@@ -265,7 +274,7 @@ export class HttpApi {
     // The result of a compare and set, such as `x=2 if x=1`, is `yes` or `no`.
     const isConditional = command.includes(' if ');
     if (isConditional && result === 'no') {
-      return { status: 412, text: 'The key does not have that value.' };
+      return { status: 412, text: 'The key does not have the value given in `if`.' };
     }
     // A deletion and a successful compare and set have no value to show.
     if (!hasValue || isConditional) return { status: 200, text: 'OK' };
@@ -282,14 +291,14 @@ export class HttpApi {
     if (!address || !isUsableLeader) {
       const reason =
         this.host.state.role === 'leader'
-          ? 'This node leads, but is busy with a new term, a change of members, or a transfer.'
-          : 'This node does not know who leads at the moment.';
+          ? 'This node is the leader, but it is busy with a new term, a membership change, or a leadership transfer.'
+          : 'This node does not currently know who the leader is.';
       const text = [reason, outcome, 'Try again.'].filter(Boolean).join(' ');
       return { status: 503, text: [text, ...refusals.values()].join('\n') };
     }
 
     const location = `http://${address.host}:${address.port}${url}`;
-    return { status: 307, text: `${leader} leads: ${location}`, location };
+    return { status: 307, text: `The leader is ${leader}: ${location}`, location };
   }
 
   /** Gives an event to the node, and waits for the answer with this key. */
@@ -333,7 +342,10 @@ export class HttpApi {
     // This matches ::1, 127.0.0.1, and ::ffff:127.0.0.1.
     const isLoopback = /^(::1|(::ffff:)?127\..*)$/.test(socket.remoteAddress ?? '');
     if (!isLoopback || headers.origin !== undefined) {
-      throw new HttpRefusal(403, 'Expected an administrator on the same computer.');
+      throw new HttpRefusal(
+        403,
+        'Administrative requests must come from the computer that this node runs on, and not from a web page.',
+      );
     }
 
     const { voters, leader, cut, isFull } = parseAdminRequest(body, this.cluster);
@@ -349,7 +361,12 @@ export class HttpApi {
     const sorted = [...voters].sort();
     const command = `voters ${sorted.join(' ')}`;
     const answer = await this.submitEvent({ type: 'ChangeConfiguration', voters: sorted }, command);
-    if (!answer) return { status: 504, text: 'No answer yet. The change may still happen.' };
+    if (!answer) {
+      return {
+        status: 504,
+        text: 'The request timed out. The membership change may still take effect.',
+      };
+    }
     if (!answer.applied) return this.redirectOrRefuse(answer.leaderId, '/', changeRefused);
     return { status: 200, text: command };
   }
@@ -358,7 +375,7 @@ export class HttpApi {
 const buildReusedNumberRefusal = () =>
   new HttpRefusal(
     409,
-    'This client has used this number for another command. This attempt changed nothing.',
+    'This client has already used this sequence number for a different command. This attempt changed nothing.',
   );
 
 function send(response: ServerResponse, { status, text, location, isExact }: Reply): void {

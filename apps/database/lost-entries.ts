@@ -22,7 +22,7 @@ const isAppendReply = (message: Message): message is MessageOf<Membership, 'Appe
 
 /** What to do about a node that has lost its disk, or a part of it (thesis §3.8). */
 export const describeNodeReplacement = (node: NodeId): string =>
-  `remove ${node} from the running cluster, and then add an empty node with a name that was never used`;
+  `remove ${node} from the running cluster, and then add a new, empty node under a name that has never been used`;
 
 export class LostEntryDetector {
   private readonly suspicions = new Map<NodeId, Suspicion>();
@@ -98,5 +98,5 @@ const matchIndexOf = (me: Leader, node: NodeId) =>
   me.role === 'leader' && me.peers.includes(node) ? me.matchIndex[node] : undefined;
 
 const describeLoss = (node: NodeId, { matchIndex }: Suspicion) =>
-  `${node} has lost entries: it acknowledged the log up to index ${matchIndex}, and no longer has all of that. ` +
-  `Its vote could now cost acknowledged writes. Stop ${node}, ${describeNodeReplacement(node)}.`;
+  `Node ${node} has lost log entries: it acknowledged entries up to index ${matchIndex}, but no longer has all of them. ` +
+  `If it votes in an election, acknowledged writes could be lost. Stop ${node}, ${describeNodeReplacement(node)}.`;

@@ -40,8 +40,8 @@ export class ClusterProcesses {
   }
 
   start(id: NodeId): void {
-    if (this.running.has(id)) throw new Error(`${id} is already running`);
-    if (!this.cluster.nodes[id]) throw new Error(`There is no node ${id}`);
+    if (this.running.has(id)) throw new Error(`Node ${id} is already running.`);
+    if (!this.cluster.nodes[id]) throw new Error(`There is no node ${id} in this cluster.`);
 
     const [file = '', ...args] = this.program;
     const child = fork(file, [...args, id], {
@@ -67,7 +67,9 @@ export class ClusterProcesses {
 
   pause(id: NodeId): void {
     if (process.platform === 'win32') {
-      throw new Error('Windows cannot pause a process. Use crash or cut, or run this in WSL.');
+      throw new Error(
+        'Pausing a node is not supported on Windows. Use `crash` or `cut` instead, or run the cluster in WSL.',
+      );
     }
     this.processOf(id).kill('SIGSTOP');
   }
@@ -102,7 +104,7 @@ export class ClusterProcesses {
       const deadline = performance.now() + 30_000;
       while (!(await this.statusOf(id))) {
         this.expectRunning(id);
-        if (performance.now() > deadline) throw new Error(`${id} does not answer.`);
+        if (performance.now() > deadline) throw new Error(`Node ${id} is not responding.`);
         await setTimeout(50);
       }
       await this.changeVoters((voters) => [...voters.filter((voter) => voter !== id), id]);
@@ -169,7 +171,7 @@ export class ClusterProcesses {
   private async expectMajority(remaining: readonly NodeId[], removed: NodeId): Promise<void> {
     if (remaining.length === 0) {
       throw new Error(
-        `${removed} is the only voter, so it was not removed. Add another one first.`,
+        `Node ${removed} is the only voter, so it was not removed. Add another node first.`,
       );
     }
 
@@ -182,9 +184,9 @@ export class ClusterProcesses {
 
       if (performance.now() > deadline) {
         throw new Error(
-          `No answer from ${list(silent)} within ${majorityWaitMs / 1000} seconds. ` +
-            `The remaining voters (${list(remaining)}) would have no majority, so ${removed} was not removed. ` +
-            `Bring back or remove ${list(silent)} first.`,
+          `There was no response from ${list(silent)} within ${majorityWaitMs / 1000} seconds. ` +
+            `Node ${removed} was not removed, because the remaining voters (${list(remaining)}) would not have a responding majority. ` +
+            `First bring ${list(silent)} back online, or remove ${silent.length === 1 ? 'that node' : 'those nodes'}.`,
         );
       }
       await setTimeout(50);
@@ -210,7 +212,7 @@ export class ClusterProcesses {
     };
     const response = await fetch(this.urlOf(id), request).catch(() => {
       // The order may have arrived, or may wait in the socket of a paused node.
-      throw new Error(`${id} does not answer. The order may still take effect.`);
+      throw new Error(`Node ${id} did not respond. The command may still take effect.`);
     });
     if (!response.ok) throw new Error((await response.text()).trim());
   }
@@ -237,12 +239,12 @@ export class ClusterProcesses {
   }
 
   private expectRunning(id: NodeId): void {
-    if (!this.running.has(id)) throw new Error(`${id} is not running`);
+    if (!this.running.has(id)) throw new Error(`Node ${id} is not running.`);
   }
 
   private processOf(id: NodeId): ChildProcess {
     const child = this.running.get(id);
     if (child) return child;
-    throw new Error(`${id} is not running`);
+    throw new Error(`Node ${id} is not running.`);
   }
 }

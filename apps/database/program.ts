@@ -58,9 +58,11 @@ export class ProgramNode implements RaftNode {
       const reason = error instanceof Error ? error.message : String(error);
       const advice =
         error instanceof AnswerTooLong
-          ? '. Each answer has the whole log, so that may have grown too long. For a new cluster, choose another --data.'
+          ? '. Each answer includes the whole log, which may have grown too long. To start a new cluster, use `--data` to choose a different folder.'
           : '';
-      throw new ProgramFailed(`'${this.command}' failed on ${requestType}: ${reason}${advice}`);
+      throw new ProgramFailed(
+        `The program '${this.command}' failed on ${requestType}: ${reason}${advice}`,
+      );
     }
   }
 }
@@ -75,14 +77,16 @@ function validateAnswer(answer: unknown, line: string): StepResult<NodeState> {
     );
   }
   if (typeof state.id !== 'string' || typeof state.role !== 'string') {
-    throw new Error(`expected a state with id and role, but it printed: ${truncateOutput(line)}`);
+    throw new Error(
+      `expected a state with the string fields "id" and "role", but it printed: ${truncateOutput(line)}`,
+    );
   }
 
   for (const effect of effects) {
     if (isEffect(effect)) continue;
     const found = truncateOutput(JSON.stringify(effect));
     throw new Error(
-      `expected an effect of the protocol (${formatPageCommand('protocol')}), but it printed: ${found}`,
+      `expected an effect that the protocol defines (see \`${formatPageCommand('protocol')}\`), but it printed: ${found}`,
     );
   }
   // The spread keeps all fields of the answer, and `effects` is the default if it has none.

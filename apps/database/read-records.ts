@@ -119,7 +119,9 @@ function scanRecordFile(node: NodeId, path: string, clocks: Map<string, number>)
     // The earliest records don't name their node.
     const writer = start.node ?? node;
     if (writer !== node) {
-      throw new UsageError(`${path} belongs to node ${start.node}. Move its folder back.`);
+      throw new UsageError(
+        `The record ${path} was written by node ${start.node}, but is in node ${node}'s folder. Move that folder back to where it belongs.`,
+      );
     }
     starts.push({ ...start, clockMs: unifyClock(start, clocks) });
   }
@@ -153,7 +155,7 @@ function* readEvents(source: RecordFile): Generator<RecordedNodeEvent, void> {
       at = record.timeMs + clockMs;
       const gap = describeGapBefore(record, isBeforeFirstStart, lastWrittenLine);
       if (gap !== undefined) {
-        yield { node, at, end: `${node} ${gap}` };
+        yield { node, at, end: `node ${node} ${gap}` };
         return;
       }
       yield { node, at, start: record, lost: Math.max(0, lastSafeLine - record.line) };
@@ -178,7 +180,7 @@ function* readEvents(source: RecordFile): Generator<RecordedNodeEvent, void> {
     yield { node, at, step: record, ...(hasCrashed && { isUnfinished: true }) };
   }
 
-  if (isFull) yield { node, at, end: `the record of ${node} is full` };
+  if (isFull) yield { node, at, end: `node ${node}'s record reached its size limit` };
 }
 
 /** True if the step needed a line that was not on the same disk at the node's next start. */
@@ -189,8 +191,10 @@ function wasCutOffByCrash(step: StepRecord, nextStart: StartRecord | undefined):
 
 /** Says why the steps before a start don't explain the node's disk. Undefined if they do. */
 function describeGapBefore(start: StartRecord, isFirstStart: boolean, lastWrittenLine: number) {
-  if (start.isNew && !isFirstStart) return 'started again with a new disk';
-  return start.line > lastWrittenLine ? 'has done more than its record says' : undefined;
+  if (start.isNew && !isFirstStart) return 'restarted with a new disk';
+  return start.line > lastWrittenLine
+    ? 'has writes on its disk that are missing from its record'
+    : undefined;
 }
 
 /** Undefined for a line that a crash has cut off. */

@@ -117,7 +117,7 @@ export class ClusterReplay {
     const differs = error instanceof Difference || error instanceof ImpossibleAct;
     if (differs && this.hasOutdatedRules) {
       return {
-        gap: `an earlier version wrote the record, and its rules, or those given with --node, acted differently (${error.message})`,
+        gap: `the record was written by an earlier version of raft-notebook, in which the rules (built in, or given with \`--node\`) behaved differently (${error.message})`,
       };
     }
     if (differs || error instanceof LostWrite) {
@@ -162,13 +162,15 @@ export class ClusterReplay {
       const [senderStartTime] = step.sent;
       const isSenderRecorded = this.records.incarnations.get(sender)?.includes(senderStartTime);
       if (!isSenderRecorded) {
-        throw new Gap(`the record of what ${sender} did then is missing`);
+        throw new Gap(`node ${sender}'s record for that time is missing`);
       }
     }
 
     if (!waiting[0]) return;
     const { node, step } = waiting[0];
-    throw new Difference(`${node} received what nobody has sent: ${canonical(step.event)}`);
+    throw new Difference(
+      `node ${node} received a message that no node had sent: ${canonical(step.event)}`,
+    );
   }
 
   private replayEvent(recorded: RecordedNodeEvent): void {
@@ -186,7 +188,7 @@ export class ClusterReplay {
     if (lost > 0) {
       const writes = lost === 1 ? 'write' : `${lost} writes`;
       throw new LostWrite(
-        `${node} restarted without the last ${writes} that its disk had called safe`,
+        `node ${node} restarted without the last ${writes} that its disk had reported as durable`,
       );
     }
 
@@ -194,11 +196,13 @@ export class ClusterReplay {
     const ranCustomNode = start.isOwn ?? this.runsCustomNode;
     if (ranCustomNode && !this.runsCustomNode) {
       throw new Gap(
-        `${node} ran your own node, so replay needs --node or --exec with the same program`,
+        `node ${node} ran your own code. To replay it, pass the same program with \`--node\` or \`--exec\``,
       );
     }
     if (!ranCustomNode && this.runsCustomNode) {
-      throw new Gap(`${node} ran without --node or --exec`);
+      throw new Gap(
+        `node ${node} ran without \`--node\` or \`--exec\`, but this replay uses one of those flags`,
+      );
     }
 
     // A record that names no version or revision is older than all that do.
@@ -218,7 +222,7 @@ export class ClusterReplay {
     // With line 0, the disk was still empty, so there is nothing to compare.
     if (line > 0 && !sameContent(expected, found)) {
       throw new Difference(
-        `${node} restarted with ${canonical(found)}, but ${canonical(expected)} was safe on its disk`,
+        `node ${node} restarted with ${canonical(found)}, but it had durably stored ${canonical(expected)}`,
       );
     }
   }
@@ -236,7 +240,9 @@ export class ClusterReplay {
 
     const step = this.run.act(act);
     if (step.effects?.length !== record.effects) {
-      throw new Difference(`${node} had ${record.effects} effects, but the rules have others`);
+      throw new Difference(
+        `node ${node} recorded ${record.effects} ${record.effects === 1 ? 'effect' : 'effects'}, but the rules produce a different number in the replay`,
+      );
     }
     this.trackSentMessages(step);
   }
@@ -250,7 +256,7 @@ export class ClusterReplay {
       this.inFlight.delete(key);
       if (!sameContent(envelope.message, event)) {
         throw new Difference(
-          `${node} received ${canonical(event)}, not ${canonical(envelope.message)}`,
+          `node ${node} received ${canonical(event)}, but the message sent in the replay was ${canonical(envelope.message)}`,
         );
       }
       return { type: 'deliver', message: this.run.cluster.addressOf(envelope) };
@@ -267,7 +273,7 @@ export class ClusterReplay {
     if (event.type === 'TransferLeadership' && 'target' in event) {
       return { type: 'transfer', node, target: event.target };
     }
-    throw new Difference(`${node} handled an unknown event: ${canonical(event)}`);
+    throw new Difference(`node ${node} handled an unknown event: ${canonical(event)}`);
   }
 
   /** Numbers a step's messages as the real node did, and drops those that never arrived. */

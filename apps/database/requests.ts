@@ -33,7 +33,7 @@ export function parseRequestTarget(url: string): RequestTarget {
   const ascii = url.replace(/[\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`);
   // Both `/x?if=1` and `http://host/x?if=1` have the path `x` and the query `if=1`.
   const [, path, query = ''] = /^(?:http:\/\/[^/]*)?\/([^?]*)\??(.*)$/.exec(ascii) ?? [];
-  if (path === undefined) throw new HttpRefusal(400, 'Expected a path, such as /x.');
+  if (path === undefined) throw new HttpRefusal(400, 'The request must have a path, such as `/x`.');
 
   // URLSearchParams would silently replace invalid UTF-8, so the query is decoded once as a check.
   // A `%` that begins no escape is allowed.
@@ -44,7 +44,9 @@ export function parseRequestTarget(url: string): RequestTarget {
 
   // The key may also be given as `/?key=x`.
   const [key, ...others] = parameters.getAll('key');
-  if (key === '' || others.length > 0) throw new HttpRefusal(400, 'Expected one key, not empty.');
+  if (key === '' || others.length > 0) {
+    throw new HttpRefusal(400, 'The `key` parameter must appear only once, and must not be empty.');
+  }
   parameters.delete('key');
   return { key, parameters };
 }
@@ -63,7 +65,7 @@ function decodeOrRefuse(text: string): string {
   try {
     return decodeURIComponent(text);
   } catch {
-    throw new HttpRefusal(400, 'Expected a URL in UTF-8.');
+    throw new HttpRefusal(400, 'The URL is not valid percent-encoded UTF-8.');
   }
 }
 
@@ -72,10 +74,13 @@ export function allowOnlyParameters(parameters: URLSearchParams, allowed: readon
   for (const name of parameters.keys()) {
     if (!allowed.includes(name)) {
       const others = allowed.join(', ') || 'none';
-      throw new HttpRefusal(400, `Unknown parameter '${name}'. This request takes: ${others}.`);
+      throw new HttpRefusal(
+        400,
+        `Unknown parameter '${name}'. Parameters allowed for this request: ${others}.`,
+      );
     }
     if (parameters.getAll(name).length > 1) {
-      throw new HttpRefusal(400, `Expected '${name}' only once.`);
+      throw new HttpRefusal(400, `The parameter '${name}' must appear only once.`);
     }
   }
 }
@@ -88,7 +93,7 @@ export function buildStoreCommand(
   parameters: URLSearchParams,
 ) {
   if (!['GET', 'PUT', 'DELETE'].includes(method)) {
-    throw new HttpRefusal(405, 'Expected GET, PUT, or DELETE.');
+    throw new HttpRefusal(405, 'A request for a key must use GET, PUT, or DELETE.');
   }
   allowOnlyParameters(parameters, [
     'client',
@@ -118,7 +123,7 @@ export function parseClientSequence(parameters: URLSearchParams) {
   }
   throw new HttpRefusal(
     400,
-    'Expected ?client=ann&sequence=1, with a name in small letters and a number from 1.',
+    'The `client` or `sequence` parameter is missing or invalid. The client name must be up to 64 letters and digits, starting with a lowercase letter, and the sequence number must be a positive integer, as in `?client=ann&sequence=1`.',
   );
 }
 
@@ -130,12 +135,12 @@ export function readRequestBody(request: IncomingMessage): Promise<string> {
     request.on('data', (part: Buffer) => {
       length += part.length;
       if (length <= maxBodyBytes) parts.push(part);
-      else reject(new HttpRefusal(413, `Expected at most ${maxBodyBytes} bytes.`));
+      else reject(new HttpRefusal(413, `The request body must be at most ${maxBodyBytes} bytes.`));
     });
     request.on('end', () => {
       const body = Buffer.concat(parts);
       if (isUtf8(body)) resolve(body.toString());
-      else reject(new HttpRefusal(400, 'Expected text in UTF-8.'));
+      else reject(new HttpRefusal(400, 'The request body must be valid UTF-8 text.'));
     });
   });
 }
@@ -160,14 +165,20 @@ export function parseAdminRequest(body: string, { nodes }: ClusterFile): Order {
   const fields = new Map<string, { isValid: (value: unknown) => boolean; expected: string }>([
     [
       'voters',
-      { isValid: areVoters, expected: 'a list of different nodes from the file of the cluster' },
+      {
+        isValid: areVoters,
+        expected: 'a non-empty array of distinct node names from cluster.json',
+      },
     ],
-    ['leader', { isValid: isNode, expected: 'a node from the file of the cluster' }],
-    ['cut', { isValid: areNodes, expected: 'a list of nodes from the file of the cluster' }],
+    ['leader', { isValid: isNode, expected: 'a node name from cluster.json' }],
+    ['cut', { isValid: areNodes, expected: 'an array of node names from cluster.json' }],
     ['isFull', { isValid: isBoolean, expected: 'true or false' }],
   ]);
 
-  const unknownOrder = new HttpRefusal(400, 'Expected JSON with voters, leader, cut, or isFull.');
+  const unknownOrder = new HttpRefusal(
+    400,
+    'The request body must be a JSON object with one or more of these fields, and no others: "voters", "leader", "cut", "isFull".',
+  );
   const order = tryParseJson(body);
   if (!isRecord(order) || Object.keys(order).length === 0) throw unknownOrder;
 
@@ -175,7 +186,7 @@ export function parseAdminRequest(body: string, { nodes }: ClusterFile): Order {
     const field = fields.get(name);
     if (!field) throw unknownOrder;
     if (!field.isValid(value)) {
-      throw new HttpRefusal(400, `Expected ${name} to be ${field.expected}.`);
+      throw new HttpRefusal(400, `The field "${name}" must be ${field.expected}.`);
     }
   }
   return order;

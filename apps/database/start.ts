@@ -50,7 +50,7 @@ export async function startDatabaseNode(
 ): Promise<void> {
   const { cluster, data, start, changed, warn, losesUnsynced } = settings;
   const addresses = cluster.nodes[id];
-  if (!addresses) throw new Error(`There is no node ${id} in the file of the cluster`);
+  if (!addresses) throw new Error(`There is no node ${id} in cluster.json`);
 
   // The start time tells this process from earlier and later runs of the same node.
   const incarnation = Date.now();

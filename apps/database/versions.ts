@@ -33,25 +33,25 @@ export function describeVersionMismatch(
   peer: NodeId,
   remote: PeerVersion | undefined,
 ) {
-  const refuses = `${id} refuses ${peer}`;
+  const refuses = `Node ${id} refuses messages from node ${peer}`;
   if (!remote) {
     return (
-      `${refuses}, which doesn't say how it applies entries. Upgrade raft-notebook on ${peer}, and restart ${peer}. ` +
-      `If it is up to date, check that both have the same cluster.json.`
+      `${refuses}, which did not report how it applies log entries. Upgrade raft-notebook on ${peer}, and restart ${peer}. ` +
+      `If ${peer} is already up to date, check that both nodes have the same cluster.json.`
     );
   }
 
   if (remote.applyVersion !== local.applyVersion) {
     const older = remote.applyVersion < local.applyVersion ? peer : id;
     return (
-      `${refuses}, which applies entries by version ${remote.applyVersion}, not ${local.applyVersion}. ` +
+      `${refuses}, because they apply log entries differently: ${peer} uses version ${remote.applyVersion}, and ${id} uses version ${local.applyVersion}. ` +
       `Upgrade raft-notebook on ${older}, and restart ${older}.`
     );
   }
 
   if (remote.isOwn === local.isOwn) return undefined;
   return (
-    `${refuses}: only ${local.isOwn ? id : peer} runs with --node or --exec, so they may apply entries differently. ` +
-    `Start all nodes with the same one.`
+    `${refuses}: only ${local.isOwn ? id : peer} runs with \`--node\` or \`--exec\`, so the two nodes may apply log entries differently. ` +
+    `Start all nodes with the same implementation.`
   );
 }

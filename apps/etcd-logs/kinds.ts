@@ -101,20 +101,22 @@ function collectClues(clues: Clues, text: string): void {
 
 function explainUnusableLog(clues: Clues): LogFileKind {
   if (clues.otherSystem !== undefined) return rejectSystem(clues.otherSystem);
-  if (clues.isClient && !clues.isMember) return rejectSystem('a client of etcd, not of a member');
+  if (clues.isClient && !clues.isMember) {
+    return rejectSystem('an etcd client, not from a cluster member');
+  }
   if (clues.mentionsEtcd || clues.isMember) {
     return {
       is: 'quiet',
-      says: 'this seems to be a log of etcd, but it has no line about an election. etcd logs those at the level "info", and only when something changes.',
+      says: 'this looks like an etcd log, but it has no lines about elections. etcd logs elections at the "info" level, and only when something changes.',
     };
   }
 
-  const expected = "expected events of etcd's Raft library, or a log of etcd";
-  const actual = clues.isEmpty ? 'it is empty' : 'found neither';
+  const expected = "expected an etcd log or trace events from etcd's Raft library";
+  const actual = clues.isEmpty ? 'the input is empty' : 'found neither';
   return { is: 'other', says: `${expected}, but ${actual}.${clues.parseError}` };
 }
 
 const rejectSystem = (system: string): LogFileKind => ({
   is: 'other',
-  says: `this seems to be a log of ${system}. Only the logs of etcd and the traces of its Raft library can be read.`,
+  says: `this looks like a log from ${system}. Only etcd server logs and traces from etcd's Raft library are supported.`,
 });

@@ -146,7 +146,7 @@ function refuseOverlaps(segments: readonly Segment[], hasTimes: boolean): void {
       const isContinuation = hasTimes && endMsOf(earlier) <= startMsOf(later);
       if (isContinuation) continue;
       throw new UnusableLog(
-        `${earlier.fileName} and ${later.fileName} both have events of ${sharedNode}, and no times show that one continues the other. Check them one by one, or join them in their order.`,
+        `The files ${earlier.fileName} and ${later.fileName} both have events from node ${sharedNode}, and no timestamps show that one file continues the other, so they can't be merged. Check each file separately, or concatenate them in chronological order.`,
       );
     }
   }

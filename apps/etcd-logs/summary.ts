@@ -46,9 +46,14 @@ function buildLeftOutSections(report: LogCheckReport): SummarySection[] {
 
   const unlistedCount = unreadableCount - unreadable.length;
   if (unlistedCount > 0) lines.push(['', `and ${unlistedCount} more such lines`]);
-  if (gaps > 0) lines.push(['', `Lines are missing in ${gaps} places.`]);
+  if (gaps > 0) {
+    lines.push(['', `Lines are missing in ${gaps} ${gaps === 1 ? 'place' : 'places'}.`]);
+  }
   if (missing.length > 0) {
-    lines.push(['', `There are no events of ${missing.join(' ')}, so less is known of them.`]);
+    lines.push([
+      '',
+      `The log has no events from ${missing.join(' ')}, so less is known about ${missing.length === 1 ? 'that node' : 'those nodes'}.`,
+    ]);
   }
   return lines.length === 0 ? [] : [{ heading: 'Left out', lines }];
 }
@@ -84,7 +89,8 @@ function describeLeadership(
   return lines;
 }
 
-const twoLeadersNote = 'With two leaders in one term, terms no longer tell entries apart.';
+const twoLeadersNote =
+  'With two leaders in one term, an index and a term no longer identify an entry.';
 
 /** Lists the properties that are not violated, grouped by what their checks cannot see. */
 function buildPropertySection({ violations }: LogCheckReport): SummarySection {

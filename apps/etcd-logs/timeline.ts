@@ -255,10 +255,10 @@ export class LeadershipTimeline {
     // The remaining explanations need the former leader's events, in their true order.
     const heard = `${node} last heard from ${former} at ${at(heardAt)}`;
     if (formerLastLine === undefined) {
-      return `unknown, because the log has no events of ${former} from that time. ${heard}`;
+      return `unknown, because the log has no events from ${former} at that time. ${heard}`;
     }
     if (!this.isOrdered) {
-      return `unknown, because no times show what ${former} did meanwhile. ${heard}`;
+      return `unknown, because no timestamps show what ${former} did in the meantime. ${heard}`;
     }
 
     if (formerEnd && formerEnd.line > heardAt) {
@@ -271,16 +271,16 @@ export class LeadershipTimeline {
       return `${former} was cut off from ${node}: ${undeliveredCount} of its messages did not arrive after ${at(heardAt)}`;
     }
     if (!formerNextEvent) {
-      return `${former} was silent: the log has no event of it after ${at(formerLastLine)}`;
+      return `${former} was silent: the log has no events from it after ${at(formerLastLine)}`;
     }
     const wasSilentUntilElected = formerNextEvent.line > leader.line;
     if (wasSilentUntilElected) {
-      return `${former} was silent: the log has no event of it between ${at(formerLastLine)} and ${at(formerNextEvent.line)}`;
+      return `${former} was silent: the log has no events from it between ${at(formerLastLine)} and ${at(formerNextEvent.line)}`;
     }
 
-    const stood = `${node} stood for election while ${former} was running`;
+    const stood = `${node} started an election while ${former} was running`;
     return cause.hasVoteOfFormer
-      ? `${stood}, and ${former} voted for it. That fits a leadership transfer or a timeout; such a log records neither`
+      ? `${stood}, and ${former} voted for it. The cause could be a leadership transfer or a timeout; this kind of log records neither`
       : `${stood}. The log does not show what made it do so`;
   }
 }
@@ -293,7 +293,7 @@ function describeStepDown(
 ): string {
   const { node, event, currentTerm = 0, configuration } = now;
   if (event === 'start') {
-    return `${node} restarted, after it had done nothing since ${lastLocation}`;
+    return `${node} restarted, with no activity since ${lastLocation}`;
   }
 
   const message = before?.event === 'receive' ? before.message : undefined;

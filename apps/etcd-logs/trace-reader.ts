@@ -67,15 +67,18 @@ export function createEtcdTraceReader(nameOf = createEtcdNodeNamer()): Observati
       // The damaged line is reported here, so its number should not count as missing, too.
       if (lastSequence !== undefined) lastSequence++;
       const expected = text.startsWith('{')
-        ? `expected a whole line, but it is cut off: ${excerpt(text)}`
-        : `expected a line of JSON, found ${excerpt(text)}`;
+        ? `expected a complete line of JSON, but it is cut off: ${excerpt(text)}`
+        : `expected a line of JSON, but found ${excerpt(text)}`;
       return { line, expected };
     }
 
     const event = 'event' in record ? record.event : record;
     if (!isObject(event) || !('nid' in event)) return undefined;
     if (!isEvent(event)) {
-      return { line, expected: 'expected an event with name, nid, role, log and state' };
+      return {
+        line,
+        expected: 'expected an event with the fields name, nid, role, log, and state',
+      };
     }
 
     const sequence = 'n' in record && typeof record.n === 'number' ? record.n : undefined;
@@ -88,9 +91,11 @@ export function createEtcdTraceReader(nameOf = createEtcdNodeNamer()): Observati
   function toObservation(event: TracingEvent, line: number, skipsNumber: boolean) {
     const { name, nid, state, log, conf, msg } = event;
     const role = roles[event.role];
-    if (!role) return { line, expected: `expected a role, found ${event.role}` };
+    if (!role) return { line, expected: `expected a Raft role, but found ${event.role}` };
     const kind = kindOf(name);
-    if (!kind) return { line, expected: `expected an event of the library, found ${name}` };
+    if (!kind) {
+      return { line, expected: `expected an event from etcd's Raft library, but found ${name}` };
+    }
 
     const node = nameOf(nid);
     // The library writes InitState before it has loaded the term, the vote, and the voters.

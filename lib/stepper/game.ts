@@ -46,7 +46,9 @@ export function buildChallengeRun(
     const keptMoves = played.moves.filter(({ ends }) => ends <= stepInView);
     const step = keptMoves.at(-1)?.ends ?? played.setupStepCount;
     const world = played.worlds[step];
-    if (!world || step >= (played.wonAt ?? Infinity)) return 'You have won. u undoes a move.';
+    if (!world || step >= (played.wonAt ?? Infinity)) {
+      return 'You have won. Press u to undo a move.';
+    }
 
     const make = (name: string) =>
       buildChallengeRun(chapter, challenge, [...namesOf(keptMoves), name]);
@@ -65,7 +67,8 @@ export function buildRealRulesRun(chapter: Chapter, playerGame: StepperGame): In
   const prevention = findPrevention(chapter, challenge, played);
 
   const game: StepperGame = { challenge, played, shows: 'real rules', prevention };
-  const turnAt = () => 'These are your moves against the real rules. r goes back to your run.';
+  const turnAt = () =>
+    'These are your moves against the real rules. Press r to return to your run.';
   return { loaded: loadChallengeTrace(chapter, played.trace), turnAt, game };
 }
 
@@ -81,7 +84,7 @@ export function buildSolutionRun(chapter: Chapter, challenge: Challenge): Intera
   const start = { step: played.setupStepCount, title: 'At the start', says: challenge.about };
 
   const game: StepperGame = { challenge, played, shows: 'solution' };
-  const turnAt = () => 'This is a solution to watch. v goes back to your run.';
+  const turnAt = () => "You can't move while watching a solution. Press v to return to your run.";
   return { loaded: loadChallengeTrace(chapter, played.trace, [start, ...points]), turnAt, game };
 }
 
@@ -139,7 +142,7 @@ export function goalLines(
   if (notices.length === 0) notices.push(describeFlaw(game));
   const refusals = describeRefusalsInTalk(game.played, step);
   if (refusals) notices.push(['Refused', refusals]);
-  if (edits) notices.push(['Edited', 'Your edit applies here, also to the “real” rules.']);
+  if (edits) notices.push(['Edited', 'Your edit applies here, even to the “real” rules.']);
 
   return [
     ...labelLines('Goal', checklist),
@@ -220,7 +223,7 @@ export function lessonLines(
   game: StepperGame,
   width: number,
   describeHowToOpen: (next: Challenge) => string,
-  adviceAfterLast = 'For more, open another chapter with --challenge.',
+  adviceAfterLast = 'For more, open another chapter with `--challenge`.',
 ): string[] {
   const { challenge } = game;
   const { challenges = [], node } = chapter;

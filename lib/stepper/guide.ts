@@ -128,5 +128,5 @@ export function describeExerciseToDo(chapter: Chapter): string {
   if (chapter.rulesFrom) return 'This chapter adds no rules, so it has no exercise.';
 
   const command = `${formatCommand('watch')} ${parseChapterNumber(chapter.name)}`;
-  return `Now write the rules yourself, in ${exerciseFile(chapter)}. This checks each save:\n${command}`;
+  return `Now write the rules yourself, in ${exerciseFile(chapter)}. This command checks your code each time you save:\n${command}`;
 }

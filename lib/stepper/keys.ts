@@ -66,13 +66,13 @@ export const forwardKeys: readonly string[] = ['right', 'n', ' ', 'return'];
 export const navigationBindings: readonly Binding[] = [
   {
     keys: forwardKeys,
-    help: ['→ n Enter', 'forward, as does space; a question comes before its answer'],
+    help: ['→ n Enter', 'step forward (Space, too); a question comes before its answer'],
     hint: ['→', 'step'],
     press: (view, bounds) => goToStop(view, bounds, currentStopPosition(view, bounds.stops) + 1),
   },
   {
     keys: ['left', 'p'],
-    help: ['← p', 'back'],
+    help: ['← p', 'step back'],
     hint: ['←', 'back'],
     press: (view, bounds) => {
       // The summary has the position of the last stop, so going back from it only closes it.
@@ -82,14 +82,14 @@ export const navigationBindings: readonly Binding[] = [
   },
   {
     keys: ['N'],
-    help: ['N P', 'to the next turning point or question, and to the previous one'],
+    help: ['N P', 'go to the next (N) or previous (P) turning point or question'],
     hint: ['N', 'next ★'],
     press: (view, bounds) => goToPoint(view, bounds, 1),
   },
   { keys: ['P'], press: (view, bounds) => goToPoint(view, bounds, -1) },
   {
     keys: ['home'],
-    help: ['Home End', 'to where the run opens, and to its last step'],
+    help: ['Home End', 'go to the step where the run opens (Home), or to the last step (End)'],
     press: (view, bounds) => jumpToStop(view, bounds, findOpeningStop(bounds.stops)),
   },
   { keys: ['end'], press: (view, bounds) => jumpToStop(view, bounds, bounds.stops.length - 1) },
@@ -97,53 +97,53 @@ export const navigationBindings: readonly Binding[] = [
     keys: ['w'],
     help: [
       'w',
-      'why? The code of the rules that handled this step, with the result of each condition',
+      'why? Show the code of the rules that handled this step, with the result of each condition',
     ],
     hint: ['w', 'why?'],
     press: (view, { stops }) =>
       stops[currentStopPosition(view, stops)]?.kind === 'question'
-        ? { ...view, notice: '→ takes the step that answers the question, and then w explains it.' }
+        ? { ...view, notice: 'Press → to see the answer first, and then w to see why.' }
         : togglePanel(view, 'why'),
   },
   {
     keys: ['f'],
-    help: ['f', 'every field of every node and message, and all that the step did'],
+    help: ['f', 'show all node and message fields, and everything the step did'],
     hint: ['f', 'fields'],
     press: (view) => togglePanel(view, 'fields'),
   },
   {
     keys: ['g'],
-    help: ['g', 'go to a step: g, its number, Enter'],
+    help: ['g', 'go to a step: press g, type the step number, and press Enter'],
     hint: ['g', 'go to'],
     press: (view) => ({ ...view, stepDigits: '' }),
   },
   {
     keys: ['s'],
-    help: ['s S', 'to the next run, challenge, or chapter, and back within a chapter'],
+    help: ['s S', 'next run, challenge, or chapter (s); previous one in this chapter (S)'],
     hint: ['s', 'next run'],
     press: (view, bounds) => goToRun(view, bounds, view.runPosition + 1),
   },
   { keys: ['S'], press: (view, bounds) => goToRun(view, bounds, view.runPosition - 1) },
   {
     keys: ['down', 'j'],
-    help: ['↓ ↑ j k', 'scroll down and up when there is more than fits'],
+    help: ['↓ ↑ j k', "scroll down or up when the text doesn't fit on the screen"],
     press: (view, bounds) => scrollBy(view, bounds, 1),
   },
   { keys: ['up', 'k'], press: (view, bounds) => scrollBy(view, bounds, -1) },
   {
     keys: ['pagedown'],
-    help: ['PgDn PgUp', 'the same, a page at a time'],
+    help: ['PgDn PgUp', 'scroll a page at a time'],
     press: (view, bounds) => scrollBy(view, bounds, bounds.pageLines ?? 1),
   },
   { keys: ['pageup'], press: (view, bounds) => scrollBy(view, bounds, -(bounds.pageLines ?? 1)) },
   {
     keys: ['?', 'h'],
-    help: ['?', 'this help, and back'],
+    help: ['?', 'show or hide this help'],
     press: (view) => togglePanel(view, 'help'),
   },
   {
     keys: ['escape'],
-    help: ['Esc', 'back to the step'],
+    help: ['Esc', 'return to the step'],
     press: (view) => ({ ...view, panel: 'step', scroll: 0 }),
   },
 ];
@@ -196,8 +196,8 @@ function goToStop(view: StepperView, bounds: NavigationBounds, position: number)
   if (bounds.hasEnd) return { ...view, stopPosition: stopCount - 1, panel: 'end', scroll: 0 };
 
   const advice =
-    view.runPosition + 1 < bounds.runCount ? 's skips to what comes next.' : 'q quits.';
-  return { ...view, notice: `This is the end of the run. m makes a move, and ${advice}` };
+    view.runPosition + 1 < bounds.runCount ? 's to skip to what comes next.' : 'q to quit.';
+  return { ...view, notice: `The run ends here. Press m to make a move, or ${advice}` };
 }
 
 /** Moves to another stop of the same run. The panels that explain a step stay open. */

@@ -127,7 +127,7 @@ export function moveChoiceLines(choices: readonly MoveChoice[]): string[] {
 export function moveMenuLines(menu: StepperMoveMenu, rows: number): string[] {
   const choices = listMatchingMoves(menu);
   if (choices.length === 0) {
-    return ['No move that is possible now matches that. Backspace deletes a letter.'];
+    return ['No available move matches what you typed. Press Backspace to edit it.'];
   }
 
   const counter = applyStyle('quiet', `${menu.chosen + 1} of ${choices.length}`);

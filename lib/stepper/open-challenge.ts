@@ -76,7 +76,9 @@ function makeNamedMove(session: StepperSession, input: string, moveNumber: numbe
   const subject = `Move ${moveNumber}, '${input}',`;
   const turn = lastTurnOf(session.interactive);
   if (typeof turn === 'string') {
-    throw new UsageError(`${subject} comes after the win. Leave it out.`);
+    throw new UsageError(
+      `${subject} comes after the challenge is already won. Remove it from \`--moves\`.`,
+    );
   }
 
   // `matchesMoveName` ignores `to` and `from`, so it takes `deliver RequestVote to A from B` for
@@ -92,7 +94,7 @@ function makeNamedMove(session: StepperSession, input: string, moveNumber: numbe
   const hint =
     names.length > 0
       ? `Did you mean '${searchResults[0] ?? findNearestName(input, names)}'?`
-      : 'No move is.';
+      : 'There are no possible moves.';
   throw new UsageError(`${subject} is not possible at that point. ${hint}`);
 }
 
@@ -163,7 +165,7 @@ function nextMoveParagraphs(game: StepperGame, turn: PlayerTurn): string[][] {
       `What happens next? (${formatChallengeScore(game)})`,
       ...moveChoiceLines(listMoveChoices(turn)),
     ],
-    [`To go on: --challenge ${game.challenge.name} --moves '${moves}'`],
+    [`To continue: --challenge ${game.challenge.name} --moves '${moves}'`],
   ];
 }
 

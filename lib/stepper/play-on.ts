@@ -35,7 +35,7 @@ export function playOn(
   const stepsLeft = movedAt + maxStepsAfterMove - currentStep;
   if (stepsLeft <= 0) {
     return {
-      notice: `The cluster pauses ${maxStepsAfterMove} steps after your last move. m makes another.`,
+      notice: `The cluster pauses ${maxStepsAfterMove} steps after your last move. Press m to move again.`,
     };
   }
 
@@ -47,7 +47,7 @@ export function playOn(
   if (previewEnd === currentStep) {
     return {
       interactive: addClusterStatus(preview.interactive, 0),
-      notice: 'No message or timer is due. m makes a move.',
+      notice: 'No message or timer is due. Press m to make a move.',
     };
   }
 
@@ -57,7 +57,7 @@ export function playOn(
     const unchanged = play(0).interactive;
     return {
       interactive: addClusterStatus(unchanged, previewEnd - currentStep),
-      notice: 'Nothing new happens. m makes a move.',
+      notice: 'Nothing new happens. Press m to make a move.',
     };
   }
 
@@ -129,7 +129,7 @@ function addClusterStatus(interactive: InteractiveRun, stepsAhead: number): Inte
 function describeEndedStall({ momentsByStep }: LoadedRun, sinceStep: number): string | undefined {
   for (const [node, { type }] of Object.entries(momentsByStep[sinceStep]?.diskFaults ?? {})) {
     if (type === 'stalls' && !momentsByStep.at(-1)?.diskFaults[node]) {
-      return `${node}'s slow write has finished. Only the recorded run keeps its disk stalled.`;
+      return `${node}'s slow write has finished. Its disk stalls only in the recorded run.`;
     }
   }
   return undefined;

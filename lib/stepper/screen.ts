@@ -91,7 +91,7 @@ export function drawStepperScreen(
 
 function drawTooSmallNotice({ columns, rows }: TerminalSize): StepperScreen {
   const requirement = `The stepper needs ${minSize.columns} columns and ${minSize.rows} rows.`;
-  const text = `${requirement} This terminal has ${columns} and ${rows}. q quits.`;
+  const text = `${requirement} This terminal has ${columns} columns and ${rows} rows. Enlarge it, or press q to quit.`;
   return { lines: wrapToColumns(text, columns).slice(0, rows), maxScroll: 0 };
 }
 
@@ -250,7 +250,7 @@ function browserLines(
   return [
     applyStyle('strong', 'In the browser'),
     ...wrapToColumns(
-      'Run npx raft-notebook notebook in another terminal. This moment is then at:',
+      'To see this step, run `npx raft-notebook notebook` in another terminal and open:',
       width,
     ),
     applyStyle('accent', address),

@@ -20,7 +20,7 @@ import type { LogMessage, Observation } from '../observation.ts';
 
 const leaderAppendOnlyCheck: LogCheck = {
   property: leaderAppendOnly,
-  limitation: 'It sees only how long the log of a leader is.',
+  limitation: "Only the length of a leader's log can be checked.",
   watch: () => (now, before) => {
     const { node, role, currentTerm: term, lastIndex } = now;
     const stillLeads =
@@ -174,7 +174,7 @@ const electionRestrictionCheck: LogCheck = {
 
 const startsFromDiskCheck: LogCheck = {
   property: startsFromDisk,
-  limitation: 'It sees only what the node has told others before the crash.',
+  limitation: 'Only what a node told others before it crashed can be checked.',
   watch() {
     const checker = new PersistenceChecker();
     return (now, before) => checker.observe(now, before);

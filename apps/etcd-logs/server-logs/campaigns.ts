@@ -118,13 +118,14 @@ function findMinority(failed: readonly Election[], candidate: string): FailedCam
 
 export function describeFailedCampaign(campaign: FailedCampaign): string {
   const { first, failed, minority } = campaign;
-  const elections = failed === 1 ? 'an election in vain at' : `${failed} elections in vain from`;
+  const elections =
+    failed === 1 ? 'an unsuccessful election at' : `${failed} unsuccessful elections, the first at`;
   const answerCount =
     minority?.answers === 1
       ? 'only its own vote'
-      : `at most ${minority?.answers} answers, with its own`;
+      : `at most ${minority?.answers} responses, including its own`;
   const answers = minority
-    ? ` No majority of the ${minority.voters} voters answered: its log has ${answerCount}.`
+    ? ` It did not hear from a majority of the ${minority.voters} voters: its log shows ${answerCount}.`
     : '';
   return `${first.node} started ${elections} ${formatTimeOrLine(first)}.${answers} ${describeEnd(campaign)}`;
 }
@@ -132,13 +133,15 @@ export function describeFailedCampaign(campaign: FailedCampaign): string {
 function describeEnd({ first, last, end, rejected, gaveUp, isBack }: FailedCampaign): string {
   const rejecters = rejected.join(' ');
   if (!end && gaveUp) {
-    const rejection = rejected.length > 0 ? `, rejected by ${rejecters}` : '';
-    return `It gave up the last one at ${formatTimeOrLine(gaveUp)}${rejection}.`;
+    const rejection = rejected.length > 0 ? `, after being rejected by ${rejecters}` : '';
+    return `It gave up on the last election at ${formatTimeOrLine(gaveUp)}${rejection}.`;
   }
   if (!end && rejected.length > 0) {
-    return `In the next one, at ${formatTimeOrLine(last)}, it was rejected by ${rejecters}, and its log shows no more.`;
+    return `In the next election, at ${formatTimeOrLine(last)}, it was rejected by ${rejecters}, and its log shows nothing further.`;
   }
-  if (!end) return `Its log doesn't show how the next one, at ${formatTimeOrLine(last)}, ended.`;
+  if (!end) {
+    return `Its log doesn't show how the next election, at ${formatTimeOrLine(last)}, ended.`;
+  }
 
   const ms = msBetween(first.time, end.time);
   // `ms` is NaN if the times can't be compared.
@@ -147,7 +150,7 @@ function describeEnd({ first, last, end, rejected, gaveUp, isBack }: FailedCampa
     ? `, after ${formatApproximateDuration(ms, end.time?.isWholeSeconds === true)}`
     : '';
   const when = `at ${formatTimeOrLine(end)}${after}`;
-  if (end.kind === 'starts') return `It started again at ${formatTimeOrLine(end)}.`;
+  if (end.kind === 'starts') return `It restarted at ${formatTimeOrLine(end)}.`;
   if (end.kind === 'shuts down') return `It began to shut down ${when}.`;
   if (end.kind === 'leads' || end.other === end.node) return `It won term ${end.term} ${when}.`;
   return `It followed ${end.other}${isBack ? ' again' : ''} in term ${end.term} ${when}.`;

@@ -173,7 +173,7 @@ function refuseSeveralClusters(lines: readonly LoggedPhrase[]): void {
   if (!first || !other) return;
   const describe = ({ detail, line, file }: LoggedPhrase) => `${detail} (line ${line} of ${file})`;
   throw new UnusableLog(
-    `These logs are from two clusters, ${describe(first)} and ${describe(other)}. Their terms can't be compared, so check each cluster by itself.`,
+    `These logs are from two clusters, ${describe(first)} and ${describe(other)}. Their terms can't be compared, so check each cluster's logs separately.`,
   );
 }
 

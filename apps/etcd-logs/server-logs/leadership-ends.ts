@@ -153,7 +153,7 @@ function explainByLoggedCause(evidence: Evidence): LeadershipEnd | undefined {
   if (precedesSuccessor(restart, next) && !isKnownBefore(timeout?.time, restart.time)) {
     // The sentence gives the time of the restart, but the leadership ended earlier, when the leader
     // went down. That is not logged, so `at` is a follower's timeout, or undefined without one.
-    return { ...endBy('restart', restart, 'started again'), at: timeout, isNoticed: true };
+    return { ...endBy('restart', restart, 'restarted'), at: timeout, isNoticed: true };
   }
   return undefined;
 }
@@ -167,7 +167,7 @@ function listLaterSigns(evidence: Evidence, inLaterTerm: ServerLogFact | undefin
   else if (newerTerm) {
     signs.push(`${leader} ${describeNewerTerm(newerTerm)} at ${formatTimeOrLine(newerTerm)}.`);
   }
-  if (restart) signs.push(`${leader} started again at ${formatTimeOrLine(restart)}.`);
+  if (restart) signs.push(`${leader} restarted at ${formatTimeOrLine(restart)}.`);
   if (next || signs.length > 0) return signs;
 
   // A leader neither follows nor stands for election in its own term.
@@ -205,7 +205,7 @@ function explainByOtherMembers(
 
   const request = facts.find((fact) => fact.previousTerm === term && fact.detail === 'MsgVote');
   const says = request
-    ? `${request.other} stood for election in term ${request.term}. These logs don't show what made it do so.`
+    ? `${request.other} started an election in term ${request.term}. These logs don't show why.`
     : `These logs don't show why ${leader} stopped leading.`;
   return { trigger: 'unknown', says: [says, ...laterSigns].join(' '), at: loss, isNoticed: true };
 }

@@ -188,6 +188,6 @@ function refuseRebuiltCluster(
     isKnownBefore(resetTime, start?.time) && term < termReached;
   if (!leaderships.some(isWonTwice) && !leaderships.some(reusesOldTerm)) return;
   throw new UnusableLog(
-    `${reset.node} begins again with term ${reset.term} at ${formatTimeOrLine(reset)}, as when a cluster is restored or set up anew. Check the lines before and after that separately.`,
+    `Member ${reset.node} starts over with term ${reset.term} at ${formatTimeOrLine(reset)}, as happens when a cluster is restored or recreated. Terms before and after that point can't be compared, so split the logs there and check each part separately.`,
   );
 }

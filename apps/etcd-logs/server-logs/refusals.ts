@@ -97,11 +97,11 @@ function inferReason(fact: ServerLogFact): Refusal['reason'] {
 
 function describeReason({ fact: { refusal, term }, voter, candidate, reason }: Refusal): string {
   // Only the voter's line has `refusal`, so this line is the candidate's.
-  if (!refusal) return `, says ${candidate}. Only the log of ${voter} can show why`;
+  if (!refusal) return `, according to ${candidate}. Only the log of ${voter} can show why`;
   const { votedFor, candidateLog, voterLog } = refusal;
   const formatEnd = ([lastTerm, index]: LogEnd) => `term ${lastTerm} at index ${index}`;
   if (reason === 'outdated log') {
-    return `: the Raft log of ${candidate} was less up-to-date (§5.4.1). It ended with ${formatEnd(candidateLog)}, and that of ${voter} with ${formatEnd(voterLog)}`;
+    return `: the Raft log of ${candidate} was less up-to-date (§5.4.1). It ended with ${formatEnd(candidateLog)}, while ${voter}'s ended with ${formatEnd(voterLog)}`;
   }
   if (reason === 'has leader') {
     return `: ${voter} was the leader, or had recently heard from one (thesis §4.2.3)`;
@@ -110,6 +110,6 @@ function describeReason({ fact: { refusal, term }, voter, candidate, reason }: R
     return `: ${voter} had already voted for ${votedFor === voter ? 'itself' : votedFor} in that term`;
   }
   return reason === 'stale term'
-    ? `: ${voter} was already in term ${term}, and the request was for no later one`
+    ? `: ${voter} was already in term ${term}, and the request was not for a later term`
     : '';
 }

@@ -155,7 +155,9 @@ function describeWarningsAndLessons(
   if (end?.trigger === 'lost majority') about.add('lost majority');
   if (about.size === 0) about.add('reading logs');
   const quotes = describeEtcdWarnings(warnings).map((says): LabeledLine => ['', says]);
-  const intro = end ? 'From about that time; they may or may not be the cause:' : 'In these logs:';
+  const intro = end
+    ? 'These were logged around that time, and may or may not be the cause:'
+    : 'In these logs:';
   return [
     ...(quotes.length > 0 ? [['warnings', intro] as const, ...quotes] : []),
     ...[...about].map(lessonLine),
@@ -181,7 +183,7 @@ function campaignSection(
     lines.push(lessonLine('lost majority'));
   }
   if (campaigns.some(({ isBack }) => isBack)) lines.push(lessonLine('broken link'));
-  return { heading: 'Elections in vain', lines };
+  return { heading: 'Unsuccessful elections', lines };
 }
 
 function temporarySection({ temporary }: ServerLogs): SummarySection[] {
@@ -192,7 +194,7 @@ function temporarySection({ temporary }: ServerLogs): SummarySection[] {
   });
   if (lines.length === 0) return [];
   const why =
-    'When k3s or RKE2 starts, it runs one member alone on a copy of its data. That is not your cluster.';
+    'When k3s or RKE2 starts, it runs one member alone on a copy of its data. That temporary member is not your cluster.';
   return [{ heading: 'Left out: a temporary etcd', lines: [['', why], ...lines] }];
 }
 
@@ -203,7 +205,7 @@ function conflictSection(
   if (!conflict) return [];
   const lines = conflict.map((fact): LabeledLine => [
     `line ${fact.line}`,
-    `${findProvenLeader(fact)} leads term ${fact.term}, says ${fact.file}`,
+    `${findProvenLeader(fact)} leads term ${fact.term}, according to ${fact.file}`,
   ]);
   const heading = `Broken: ${electionSafety.name} (${electionSafety.paper})`;
   return [
@@ -231,16 +233,16 @@ function describeConflictCause(
   );
   // A forced start of one of the two leaders is the likeliest cause. Otherwise, take the last one.
   const cause = ofLeader ?? before.at(-1);
-  if (!cause) return [['', 'Unless these logs are from different clusters.']];
+  if (!cause) return [['', 'This is a violation only if these logs are from the same cluster.']];
   const { node = 'A member', time, line, file } = cause;
   return [
     [
       `line ${line}`,
-      `${node} was forced to start a new cluster (--force-new-cluster)${time ? ` at ${time.text}` : ''}, says ${file}`,
+      `${node} was forced to start a new cluster (--force-new-cluster)${time ? ` at ${time.text}` : ''}, according to ${file}`,
     ],
     [
       '',
-      `That made it the only voter, without asking the others. If they kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data may differ.`,
+      `The forced restart made that member the only voter, without asking the other members. If they kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data may differ.`,
     ],
   ];
 }
@@ -278,7 +280,7 @@ function describeNoLeader(facts: readonly ServerLogFact[]): LabeledLine {
 }
 
 function describeStart(start: ServerLogFact | undefined): string {
-  if (!start) return "led; the logs don't show since when";
+  if (!start) return "led; the logs don't show when it was elected";
   if (start.kind === 'leads') return `leads from ${formatTimeOrLine(start)}`;
   return `leads, as ${start.node} learns at ${formatTimeOrLine(start)}`;
 }
@@ -294,7 +296,7 @@ function describeLeadership(
     return [
       [
         label,
-        `${leader} won at ${formatTimeOrLine(start)}, but gave way: ${end?.at?.other} was already in term ${end?.at?.term}.`,
+        `${leader} won at ${formatTimeOrLine(start)}, but stepped down: ${end?.at?.other} was already in term ${end?.at?.term}.`,
       ],
     ];
   }
@@ -305,7 +307,7 @@ function describeLeadership(
     const but = later
       ? `, but ${later.node} was in term ${later.term} by ${formatTimeOrLine(later)}`
       : '';
-    return [first, ['', `The logs show no end of this leadership${but}.`]];
+    return [first, ['', `The logs don't show this leadership ending${but}.`]];
   }
   if (end.isUnsure) {
     return [
@@ -334,11 +336,11 @@ function describeTimeWithoutLeader(
   const to = next.start?.time;
   const ms = msBetween(from, to);
   const isRough = from?.isWholeSeconds === true || to?.isWholeSeconds === true;
-  if (Number.isNaN(ms)) return "The logs don't show how long nobody led.";
+  if (Number.isNaN(ms)) return "The logs don't show how long there was no leader.";
   // A slightly negative gap is put down to rounding or to a small difference between clocks.
   const toleranceMs = isRough ? 1000 : 100;
   if (ms <= -toleranceMs) {
-    return "The clocks disagree, so the logs don't show how long nobody led.";
+    return "The clocks disagree, so the logs don't show how long there was no leader.";
   }
   // A member whose log is missing may have led a term in between, or long before another one heard
   // of it.
@@ -346,7 +348,7 @@ function describeTimeWithoutLeader(
   const isNoLeaderMissed = hasAllLogs || next.term === leadership.term + 1;
   const isSure = isWinLogged && isNoLeaderMissed;
   const noticed = isNoticed ? ', plus the time that it took to notice' : '';
-  return `${isSure ? 'Nobody led' : 'No leader is known'} for ${formatApproximateDuration(ms, isRough)}${noticed}.`;
+  return `${isSure ? 'There was no leader' : 'No leader is known'} for ${formatApproximateDuration(ms, isRough)}${noticed}.`;
 }
 
 function lossSection(analyses: readonly LeadershipAnalysis[]): SummarySection[] {
@@ -369,11 +371,11 @@ function lossSection(analyses: readonly LeadershipAnalysis[]): SummarySection[] 
 }
 
 const limitsSection = (isBroken: boolean): SummarySection => ({
-  heading: 'What such logs cannot show',
+  heading: 'What these logs cannot show',
   lines: [
     [
       'silence',
-      'Why a leader was not heard. Heartbeats are not logged. A warning from that time is a hint, not proof, and trouble may leave no warning.',
+      'Why members stopped hearing from a leader. Heartbeats are not logged. A warning from that time is a hint, not proof, and a problem may leave no warning.',
     ],
     [
       'safety',
@@ -381,7 +383,7 @@ const limitsSection = (isBroken: boolean): SummarySection => ({
     ],
     [
       'times',
-      'Exact durations. Times come from the clock of each member and may be whole seconds, so leaders are ordered by term.',
+      'Exact durations. Times come from the clock of each member and may have a precision of only one second, so leaders are ordered by term.',
     ],
   ],
 });

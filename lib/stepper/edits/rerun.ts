@@ -187,16 +187,16 @@ function describeBrokenChecks(
   const wrong = listTraceMoments(normalizeTrace(trace)).find(({ contradiction }) => contradiction);
   return wrong?.contradiction
     ? `At step ${wrong.step}: ${wrong.contradiction.says}`
-    : "None of the chapter's checks fails in this run. The difference may be harmless, or do harm in another run.";
+    : "None of the chapter's checks fail in this run. The difference may be harmless, or it may cause a failure in another run.";
 }
 
 /** Names the chapter's runs that an edit changes. Most stay the same, so readers need the hint. */
 export function describeChangedRuns(reruns: readonly RerunResult[]): string {
   const runs = reruns.flatMap(({ departsAt }, at) => (departsAt === undefined ? [] : at + 1));
-  if (runs.length === 0) return 'Your rules change no run of this chapter.';
+  if (runs.length === 0) return "Your rules don't change any run in this chapter.";
   const changes = `Your rules change ${runs.length > 1 ? 'runs' : 'run'} ${formatNumberList(runs)}`;
   const passes = reruns.every(
     ({ departsAt, passesChecks }) => departsAt === undefined || passesChecks,
   );
-  return passes ? `${changes}, but break no check there.` : `${changes}.`;
+  return passes ? `${changes}, but no check fails there.` : `${changes}.`;
 }
