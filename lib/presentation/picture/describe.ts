@@ -86,6 +86,7 @@ function describeClients(scene: Scene): string[] {
   return exchanges.map((exchange) => {
     const client = exchange.client ?? 'A client';
     const request = formatClientRequest(exchange);
+    if (exchange.status === 'planned') return `${client} has not sent “${request}” yet.`;
     return `${client} asked ${exchange.node}, “${request}”: ${formatClientAnswer(exchange)}.`;
   });
 }
