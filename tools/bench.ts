@@ -105,7 +105,9 @@ async function benchSimulation(rounds: number, workFraction = 1): Promise<void> 
 
 function resolveCheckout(path: string): string {
   if (existsSync(join(path, 'dist/apps/cli/main.js'))) return resolve(path);
-  throw new UsageError(`${path} is not a checkout in which npm ci has run.`);
+  throw new UsageError(
+    `The folder ${path} is not a built checkout of this project. Pass a checkout in which you have run \`npm ci\`.`,
+  );
 }
 
 interface Flags extends Partial<
@@ -133,24 +135,27 @@ export const bench = createCommand(
   )
   .option(
     '--capstones <number>',
-    'measure only grading a class of so many capstones',
+    'measure only the grading of a class with this many capstone submissions',
     positiveIntegerUpTo(1000),
   )
   .option('--stress', 'measure only how fast the messages of a stress run are judged')
-  .option('--virtual-time', 'measure only how fast a lab runs in virtual time, and its memory')
+  .option('--virtual-time', 'measure only the speed and memory use of a lab in virtual time')
   .option(
     '--waits [checkout]',
-    "measure only a student's longest waits, and compare them with another checkout's",
+    "measure only a student's longest waits, and compare them with another checkout if you pass one",
   )
-  .option('--watch', 'measure only how soon watch answers after a save')
-  .option('--stepper', 'measure only how fast the stepper answers a key')
+  .option('--watch', 'measure only how soon `watch` responds after a save')
+  .option('--stepper', 'measure only how fast the stepper responds to a keypress')
   .option('--logs', 'measure only how fast questions about logs are answered')
   .option(
     '--rounds <number>',
-    'how often grading and the simulation are measured',
+    'how many times to measure grading and the simulation',
     positiveIntegerUpTo(99),
   )
-  .option('--quick', 'only show, in seconds, that measuring works; the figures mean little')
+  .option(
+    '--quick',
+    'just check that the benchmarks work; takes seconds, but the numbers are unreliable',
+  )
   .action(runBenchmarks);
 
 async function runBenchmarks(flags: Flags): Promise<void> {

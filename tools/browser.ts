@@ -18,7 +18,9 @@ export const hasBrowser = (): boolean => browserPaths.some(existsSync);
 export async function startBrowser(): Promise<Browser> {
   const executablePath = browserPaths.find(existsSync);
   if (executablePath === undefined) {
-    throw new Error('There is no Chromium here; set CHROMIUM to the path of one.');
+    throw new Error(
+      'Chromium was not found. Set the environment variable `CHROMIUM` to the path of its executable.',
+    );
   }
 
   // Playwright takes half a second to load, which importers that start no browser should not pay.

@@ -30,7 +30,7 @@ export async function generateExerciseFiles(): Promise<GeneratedFiles> {
     );
     if (existsInPackage(file) && isExerciseBegun(chapter, readPackageFile(file))) {
       console.log(
-        `${file} has been worked on, so it stays as it is. To start over, delete it first.`,
+        `The file ${file} has been edited, so it was not regenerated. To start over, delete it and run this command again.`,
       );
     } else {
       files.set(file, text);
@@ -47,7 +47,9 @@ export async function generateExerciseFiles(): Promise<GeneratedFiles> {
     const bugPath = bugFile(chapter);
     const bugHuntSource = await formatSource(bugPath, generateBugHuntSource(chapter));
     if (existsInPackage(bugPath) && readPackageFile(bugPath) !== bugHuntSource) {
-      console.log(`${bugPath} has changed, so it stays as it is. To start over, delete it first.`);
+      console.log(
+        `The file ${bugPath} differs from the generated version, so it was not overwritten. To start over, delete it and run this command again.`,
+      );
     } else {
       files.set(bugPath, bugHuntSource);
     }

@@ -35,9 +35,9 @@ export const kinds = {
   samples: async () => (await import('./samples.ts')).generateSampleFiles(),
 } satisfies Record<string, () => Promise<GeneratedFiles>>;
 
-export const generate = createCommand('npm run generate --', 'Writes the generated files again.')
+export const generate = createCommand('npm run generate --', 'Rebuilds the generated files.')
   .addArgument(
-    new Argument('[kinds...]', 'the kinds of files; all kinds if you name none').choices(
+    new Argument('[kinds...]', 'which kinds of files to rebuild; all kinds if omitted').choices(
       Object.keys(kinds),
     ),
   )

@@ -89,7 +89,11 @@ function recordHarmRun(harm: Harm): HarmRun {
   const breaches = [...violations].map(([property, violation]) => ({ property, violation }));
   const check = breaches.find((each) => each.property === property);
   const guarantee = breaches.find((each) => each !== check);
-  if (!check || !guarantee) throw new Error(`the run for “${property.name}” shows no harm`);
+  if (!check || !guarantee) {
+    throw new Error(
+      `the run for “${property.name}” must violate both that check and a guarantee, but it does not`,
+    );
+  }
 
   // The trace ends with the harm, unless the script has a later turning point.
   const lastStep = Math.max(stepOf(guarantee), header.turningPoints?.at(-1)?.step ?? 0);
@@ -140,7 +144,9 @@ function deriveHarmTurningPoints(
   const step = stepOf(check);
   const { node, note } = steps[step - 1] ?? {};
   if (note === undefined) {
-    throw new Error(`${header.scenario} needs a note on its mistake, in step ${step}`);
+    throw new Error(
+      `step ${step} of the run ${header.scenario} needs a note that explains the mistake`,
+    );
   }
 
   // `deriveTurningPoints` makes a point for the violation in the header, and for each "finding" (a
@@ -213,7 +219,11 @@ function renderRepairSection({ property, chapter, repair }: Harm): string[] {
   const page = harmPagePathOf(property);
   const links = repair.rules.map((name) => {
     const rule = chapter.node.rules.find((each) => each.name === name);
-    if (!rule) throw new Error(`${chapter.name} has no rule ${name}, which ${page} names`);
+    if (!rule) {
+      throw new Error(
+        `the page ${page} refers to the rule ${name}, but chapter ${chapter.name} has no such rule`,
+      );
+    }
     return ruleLink(page, chapter, rule);
   });
   return joinLineBlocks(

@@ -139,7 +139,7 @@ function runInShell(command: string, cwd: string, expectedExitCode: number): str
   });
   if (status !== expectedExitCode) {
     throw new Error(
-      `${command} ended with ${status}, not ${expectedExitCode}:\n${stdout}${stderr}`,
+      `Expected \`${command}\` to exit with code ${expectedExitCode}, but got ${status}:\n${stdout}${stderr}`,
     );
   }
   return stdout.trimEnd();
@@ -147,7 +147,9 @@ function runInShell(command: string, cwd: string, expectedExitCode: number): str
 
 function matchOrThrow(pattern: RegExp, text: string): RegExpExecArray {
   const match = pattern.exec(text);
-  if (!match) throw new Error(`A sample needs ${pattern}, which is not in:\n${text}`);
+  if (!match) {
+    throw new Error(`A sample needs a match for ${pattern}, but this text has none:\n${text}`);
+  }
   return match;
 }
 
@@ -176,7 +178,7 @@ function fillSamples(page: string, samples: readonly (readonly string[])[]): str
   const blocks = /(?<=^```(?:text|console)\n)[^]*?(?=^```)/gm;
   if (page.match(blocks)?.length !== samples.length) {
     throw new Error(
-      `tools/samples.ts expects ${samples.length} samples in "${page.split('\n')[0]}".`,
+      `The page "${page.split('\n')[0]}" must have exactly ${samples.length} text or console code blocks, one for each sample in tools/samples.ts.`,
     );
   }
 

@@ -93,5 +93,7 @@ export function parseShard(text: string): Shard {
     const count = Number(match[2]);
     if (number >= 1 && number <= count) return { number, count };
   }
-  throw new InvalidArgumentError('Expected a part and the number of parts, such as 2/4.');
+  throw new InvalidArgumentError(
+    'Expected a shard number and the total number of shards, such as 2/4.',
+  );
 }

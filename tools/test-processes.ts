@@ -126,15 +126,15 @@ const runWorker = (waiting: TestJob[], options: RunOptions): Promise<void> =>
       if (killReason !== undefined) return killReason;
 
       const cause = signal ?? `exit code ${code}`;
-      const ended = `Its process ended (${cause})`;
+      const ended = `The test process exited (${cause})`;
       if (!hasFinishedLastJob) return `${ended} before all tests had run.`;
       if (code === 0 || code === expectedExitCode) return undefined;
-      return `${ended}. The cause may also be in a file that the process ran earlier.`;
+      return `${ended}. The cause may be in this file or in one that the same process ran earlier.`;
     }
 
     // The timer restarts whenever a test begins.
     const testTimer = setTimeout(
-      () => kill(`It did not end within ${testLimitSeconds} s.`),
+      () => kill(`The test timed out after ${testLimitSeconds} s.`),
       testLimitSeconds * 1000,
     );
     const stop = () => kill('The run was stopped.');

@@ -72,7 +72,7 @@ export function formatFailures(
   if (output.trim() !== '') lines.push(`  It printed:\n${indent(output)}`);
 
   const hiddenCount = failures.length - shown.length;
-  const seeMore = hiddenCount > 0 ? `, and see ${hiddenCount} more` : '';
+  const seeMore = hiddenCount > 0 ? ` to see ${hiddenCount} more` : '';
   lines.push(`  Run it again${seeMore}: ${rerunCommand}`);
   return lines.join('\n');
 }

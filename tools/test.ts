@@ -29,15 +29,12 @@ const testLimitSecondsByTier = { nightly: 3600, long: 900, test: 300 };
 
 export const test = createCommand(
   'npm test --',
-  'Runs the tests. Prints a line for each chapter and each other area, and then what failed.',
+  'Runs the tests. Prints a summary line for each chapter or area of the code, followed by any failures.',
 )
-  .argument(
-    '[paths...]',
-    'run only these chapters, such as 7, and the test files whose path contains one of these',
-  )
+  .argument('[paths...]', 'what to run: chapter numbers, such as 7, or parts of test file paths')
   .option('--long', 'also run the slow tests, as CI does')
   .option('--nightly', 'run all tests, with more seeds, bugs, and languages')
-  .option('--except <paths...>', 'leave out test files whose path contains one of these')
+  .option('--except <paths...>', 'skip test files whose path contains any of these strings')
   .option('--shard <part>', 'run only one part of the tests, such as 2/4', parseShard)
   .option('--times', 'print the wall time of each file')
   .action(runTests);
@@ -48,9 +45,11 @@ async function runTests(paths: readonly string[], flags: Flags): Promise<void> {
 
   const tier = chooseTier(flags);
   const files = listTestFiles(tier, paths, flags.except ?? []);
-  if (files.length === 0) throw new UsageError(`There is no test file like ${paths.join(' ')}.`);
+  if (files.length === 0) throw new UsageError(`No test file to run matches "${paths.join(' ')}".`);
   const jobs = inShard(jobsFor(files, tier), flags.shard ?? { number: 1, count: 1 });
-  if (jobs.length === 0) throw new UsageError('There are too few test files for that shard.');
+  if (jobs.length === 0) {
+    throw new UsageError('That shard is empty, because there are too few test files.');
+  }
 
   prepareEnvironment(tier);
   const results = await runAndShowProgress(jobs, testLimitSecondsByTier[tier], flags);
@@ -58,7 +57,7 @@ async function runTests(paths: readonly string[], flags: Flags): Promise<void> {
 
   // Jobs without a result count as failed, so that a run that was stopped between files can't pass.
   const notRun = jobs.length - results.length;
-  if (notRun > 0) print(`\n${notRun} test files did not run, and count as failed.`);
+  if (notRun > 0) print(`\n${notRun} test files did not run, so they count as failed.`);
   const { passed, failed } = sumResults(results);
   print(`\n${passed} passed, ${failed + notRun} failed`);
   process.exitCode = failed + notRun === 0 ? 0 : 1;

@@ -47,7 +47,9 @@ export function schemas(): Ajv2020 {
 
   for (const file of schemaFiles) {
     const schema: unknown = JSON.parse(readFileSync(join(packageRoot, 'traces', file), 'utf8'));
-    if (typeof schema !== 'object' || schema === null) throw new Error(`${file} is no schema`);
+    if (typeof schema !== 'object' || schema === null) {
+      throw new Error(`the schema traces/${file} is not a JSON object`);
+    }
     ajv.addSchema(schema);
   }
   return ajv;

@@ -19,7 +19,7 @@ export function describeAmbiguousLogs(text: string, { logs, possible }: LogAnaly
   const twoDigitTerm = logs.flat().find((term) => /^[1-9]{2}$/.test(String(term)));
   if (twoDigitTerm && logs.every(({ length }) => length <= 1)) {
     const spaced = String(twoDigitTerm).split('').join(' ');
-    return `If ${twoDigitTerm} means two entries, write "${spaced}".`;
+    return `"${twoDigitTerm}" was read as a single term. If you meant two entries, write "${spaced}".`;
   }
 
   // The other hints are about numbers that may be labels, so they apply only if no row has a name.
@@ -32,11 +32,13 @@ export function describeAmbiguousLogs(text: string, { logs, possible }: LogAnaly
     // usually has an odd size, so a row of indexes makes the number of lines even.
     const hasSpareLine = logs.length % 2 === 0 && text.trim().includes('\n');
     const isSuspicious = possible.answer === 'impossible' || hasSpareLine;
-    return isSuspicious ? 'If the first row has the indexes, begin it with the word "index".' : '';
+    return isSuspicious
+      ? 'The first row was read as a log. If it lists the indexes, start it with the word "index".'
+      : '';
   }
 
   const firstColumn = logs.map((log) => log[0] ?? 0);
   return countsUp(firstColumn)
-    ? 'If the first column numbers the nodes, put a colon after each number.'
+    ? 'The first column was read as terms. If those are node numbers, put a colon after each one.'
     : '';
 }

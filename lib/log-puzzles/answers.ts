@@ -67,7 +67,8 @@ export const safeVersusCommitted =
 
 export const sayEntry = ({ index, term }: EntryId): string => `entry ${index} (term ${term})`;
 
-const undecidedReason = 'The search found neither a run nor a proof that there is none.';
+const undecidedReason =
+  'The search found neither an example run nor a proof that no such run exists.';
 
 function explainImpossibility(grid: Grid, why: ImpossibilityReason): string {
   const { logs } = grid;
@@ -75,16 +76,16 @@ function explainImpossibility(grid: Grid, why: ImpossibilityReason): string {
     // Log indexes start at 1, so the entry at `why.index` is at array position `why.index - 1`.
     const earlier = logs[why.node]?.[why.index - 2];
     const later = logs[why.node]?.[why.index - 1];
-    return `${nameIn(grid, why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has none of a later one.`;
+    return `${nameIn(grid, why.node)} has term ${later} at index ${why.index}, after term ${earlier}. But the terms in a log never decrease: a leader appends entries of its own term, and has no entries from a later term.`;
   }
   if (why.kind === 'log-matching') {
-    return `${sayNodes(grid, why.nodes)} both have ${sayEntry(why)}, but they differ at index ${why.differAt}. By Log Matching, two logs with the same term at an index are identical up to there (§5.3).`;
+    return `${sayNodes(grid, why.nodes)} both have ${sayEntry(why)}, but they differ at index ${why.differAt}. By Log Matching, two logs with the same term at an index are identical up through that index (§5.3).`;
   }
   if (why.kind === 'term-starts-twice') {
     const starts = why.nodes.map(
       (node, i) => `at index ${why.indexes[i]} on ${nameIn(grid, node)}`,
     );
-    return `The entries of term ${why.term} start ${starts.join(', but ')}. A term has at most one leader, and every log with its entries matches that leader's log up to them. So they start at the same index everywhere.`;
+    return `The entries of term ${why.term} start ${starts.join(', but ')}. A term has at most one leader, and any log with entries from that term matches the leader's log up through those entries. So the term's entries must start at the same index in every log that has them.`;
   }
 
   // The two remaining reasons are about an election that the leader of a term can't have won.
@@ -93,16 +94,16 @@ function explainImpossibility(grid: Grid, why: ImpossibilityReason): string {
     why.candidate.length > 0 ? `the log ${formatGridLog(grid, why.candidate)}` : 'an empty log';
   const elected = `The entries of term ${why.term} start at index ${why.candidate.length + 1}, so its leader was elected with ${log}.`;
   if (why.kind === 'no-history') {
-    return `${elected} A search through every choice of later leaders and voters finds no run in which it wins that election, and the logs still end up like this.`;
+    return `${elected} A search through every choice of later leaders and voters finds no run in which that leader wins its election and the logs still end up like this.`;
   }
 
   // The `rivals` are logs that were more up to date than the candidate's at that time.
   const survivors = list(why.rivals.map((rival) => formatGridLog(grid, rival)));
   const holders =
     why.rivals.length === 1
-      ? `${survivors} is from before that term and has survived, so another node had it. That node`
-      : `${survivors} are from before that term and have survived, so ${why.rivals.length} different nodes had them. Those nodes`;
-  return `${elected} But ${holders} can't have voted for it: a node with a more up-to-date log refuses, and a node that has voted takes nothing more from an earlier term. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
+      ? `the log ${survivors} is from before that term and has survived, so another node had it at the time. That node`
+      : `the logs ${survivors} are from before that term and have survived, so ${why.rivals.length} different nodes had them at the time. Those nodes`;
+  return `${elected} But ${holders} can't have voted for that leader: a node with a more up-to-date log refuses, and a node that has voted accepts no more entries from an earlier term's leader. That leaves at most ${logs.length - why.rivals.length} of ${logs.length} votes, which is not a majority.`;
 }
 
 function answerWhetherPossible(grid: Grid, { possible }: LogAnalysis): PuzzleAnswer {
@@ -115,7 +116,7 @@ function answerWhetherPossible(grid: Grid, { possible }: LogAnalysis): PuzzleAns
   if (possible.answer === 'undecided') {
     return {
       verdict: 'Whether these logs can occur is not decided.',
-      reason: `${undecidedReason} The other answers take the logs as given.`,
+      reason: `${undecidedReason} The other answers assume that the logs are as shown.`,
     };
   }
 
@@ -180,12 +181,12 @@ function explainSafety(
 ): string {
   const { logs } = grid;
   if (holders.length === logs.length) {
-    return 'Every node has it, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
+    return 'Every node has this entry, so the next leader does, too. And a leader never overwrites an entry that is in its own log.';
   }
   if (keepers.length === 1) {
-    return `Only ${sayNodes(grid, keepers)} has it, and nobody can win without that vote. To get the vote, a node must first copy the entry.`;
+    return `Only ${sayNodes(grid, keepers)} has this entry, and nobody can win an election without that node's vote. To get the vote, a node must first copy the entry.`;
   }
-  return `${sayNodes(grid, keepers)} have it, and every majority includes one of them. Only their logs are at least as up to date as ${formatGridLog(grid, floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
+  return `${sayNodes(grid, keepers)} have this entry, and every majority includes one of them. Only their logs are at least as up to date as ${formatGridLog(grid, floor)}, so nobody else can win. Whatever the winner sends, these nodes' logs stay at least that up to date, and another node can catch up only by copying the entry. So the same holds in every later election.`;
 }
 
 function explainLoss(grid: Grid, holders: readonly number[], history: MoveHistory): string {
@@ -195,10 +196,12 @@ function explainLoss(grid: Grid, holders: readonly number[], history: MoveHistor
   const wins = `${nameIn(grid, lastElection.node)}, which lacks the entry, can win with the votes of ${sayNodes(grid, lastElection.voters)}, and overwrite it. None of these voters has a more up-to-date log.`;
 
   const detour = describeDetour(grid, history.slice(0, history.indexOf(lastElection)));
-  if (detour !== '') return `Every node that can win now has it.${detour} Then ${wins}`;
+  if (detour !== '') {
+    return `Every node that can win the next election has this entry.${detour} Then ${wins}`;
+  }
 
   return holders.length >= majoritySize(logs.length)
-    ? `A majority has it, but that is not enough. ${wins}`
+    ? `A majority of the nodes has this entry, but that is not enough. ${wins}`
     : wins;
 }
 
@@ -218,7 +221,7 @@ function describeDetour(grid: Grid, moves: MoveHistory): string {
       text += ` It also leaves ${follower} with ${log}.`;
     } else {
       const opening = previousLeader === undefined ? 'But' : 'Next,';
-      text += ` ${opening} ${nameIn(grid, move.node)} can win, and overwrite ${follower}'s log with a part of its own, so that ${follower} has just ${log}.`;
+      text += ` ${opening} ${nameIn(grid, move.node)} can win, and overwrite ${follower}'s log with part of its own log, so that ${follower} has just ${log}.`;
     }
     previousLeader = move.node;
   }
@@ -296,7 +299,7 @@ export function buildPuzzleAnswers(grid: Grid, analysis: LogAnalysis): PuzzleAns
   const { votes, entries } = analysis;
   const possible = answerWhetherPossible(grid, analysis);
   if (analysis.possible.answer === 'impossible') {
-    const moot = "The question doesn't arise, because these logs can't occur.";
+    const moot = "This question doesn't apply, because these logs can't occur.";
     return { possible, elections: [], entries: [], groups: [], winners: moot, safety: moot };
   }
 

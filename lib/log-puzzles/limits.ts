@@ -17,9 +17,9 @@ export const logPuzzleLimits = {
 export class UnclearLogsError extends Error {}
 
 export const logFormatHint =
-  'Write the term of each entry, as in "1 2 4, 1 2, -", or a line for each node.';
+  'Write the term of each entry, with a comma or a line break between logs, as in "1 2 4, 1 2, -".';
 export const onlyTermsHint =
-  'Write only the term of each entry, without its index or command, and with spaces in between, as in "1 1 2, 1 1, -".';
+  'Write only the term of each entry, without its index or command. Separate the terms with spaces, as in "1 1 2, 1 1, -".';
 
 /** Throws unless these are lists of terms within the limits. They may still be impossible. */
 export function assertValidLogs(
@@ -30,7 +30,7 @@ export function assertValidLogs(
   if (!isList(logs) || !logs.every(isList)) {
     throw new UnclearLogsError('Expected a list of terms for each node, as in [[1, 2], [1], []].');
   }
-  if (logs.length === 0) throw new UnclearLogsError(`There are no logs. ${logFormatHint}`);
+  if (logs.length === 0) throw new UnclearLogsError(`No logs were found. ${logFormatHint}`);
   if (logs.length > logPuzzleLimits.nodes) {
     throw new UnclearLogsError(
       `There are ${logs.length} logs, but the limit is ${logPuzzleLimits.nodes} nodes.`,
@@ -45,7 +45,7 @@ export function assertValidLogs(
 function assertValidLog(log: readonly unknown[], name: string, firstIndex: number): void {
   if (log.length > logPuzzleLimits.entries) {
     throw new UnclearLogsError(
-      `The log of ${name} has ${log.length} entries, but the limit is ${logPuzzleLimits.entries}.`,
+      `Node ${name}'s log has ${log.length} entries, but the limit is ${logPuzzleLimits.entries}.`,
     );
   }
 
@@ -55,7 +55,7 @@ function assertValidLog(log: readonly unknown[], name: string, firstIndex: numbe
   const value = log[position];
   const badTerm = typeof value === 'string' ? `"${value}"` : String(value);
   throw new UnclearLogsError(
-    `The log of ${name} has ${badTerm} at index ${firstIndex + position}, but a term must be a whole number from 1 to ${logPuzzleLimits.term}.${hintFor(badTerm)}`,
+    `Node ${name}'s log has ${badTerm} at index ${firstIndex + position}, but a term must be a whole number from 1 to ${logPuzzleLimits.term}.${hintFor(badTerm)}`,
   );
 }
 
@@ -64,7 +64,7 @@ function hintFor(badTerm: string): string {
 
   // "112" is probably "1 1 2" without its spaces.
   return /^[1-9]{2,}$/.test(badTerm)
-    ? ` If you mean several entries, write "${badTerm.split('').join(' ')}".`
+    ? ` If you meant several entries, write "${badTerm.split('').join(' ')}".`
     : '';
 }
 

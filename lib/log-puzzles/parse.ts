@@ -20,14 +20,14 @@ const blankLineBetweenLogs = /[\d-][ \t\r]*\n\s*\n\s*[\d-]/;
  */
 export function parseLogs(text: string): Grid {
   if (text.length > maxTextLength) {
-    throw new UnclearLogsError(`This text is too long to be logs. ${logFormatHint}`);
+    throw new UnclearLogsError(`This text is too long to read as logs. ${logFormatHint}`);
   }
 
   const { indexes, rows } = parsePastedRows(text);
   // Among rows without names, a blank line could be a node with an empty log.
   if (rows[0]?.name === undefined && blankLineBetweenLogs.test(text)) {
     throw new UnclearLogsError(
-      'Is the blank line a node? Write - for an empty log, or remove the line.',
+      'A blank line between logs is ambiguous. Remove it, or write "-" if you meant an empty log.',
     );
   }
 
@@ -53,21 +53,21 @@ function assertClearNames(rows: readonly PastedRow[]): void {
   const unnamed = rows.find(({ name }) => name === undefined);
   if (unnamed) {
     throw new UnclearLogsError(
-      `Whose log is "${unnamed.text}"? Give a name to every log, or to none.`,
+      `The log "${unnamed.text}" has no node name, but other logs do. Name either all of the logs or none of them.`,
     );
   }
 
   const findFirstNamed = (name: string | undefined) =>
     rows.find((row) => row.name?.toLowerCase() === name?.toLowerCase());
   const duplicate = rows.find((row) => row !== findFirstNamed(row.name));
-  if (duplicate) throw new UnclearLogsError(`There are two logs for ${duplicate.name}.`);
+  if (duplicate) throw new UnclearLogsError(`There are two logs for node ${duplicate.name}.`);
 
   // A title, such as "Logs:", would pass for a node with an empty log. A name of up to two
   // characters, such as "A" or "S1", is taken for a node.
   const title = rows.find(({ name = '', entries }) => !entries && name.length > 2);
   if (title) {
     throw new UnclearLogsError(
-      `Is "${title.text}" a node? Write - for its empty log, or remove it.`,
+      `"${title.text}" could be a heading or a node with an empty log. Remove it, or write "-" after it if it is a node.`,
     );
   }
 }
@@ -88,7 +88,7 @@ function parseTerms(row: PastedRow, hasIndexes: boolean): number[] {
   const startsLate = hasIndexes && /^ *([,;|\t] *){2,}\d/.test(entries);
   const skipsCell = /\d *([,;|\t] *){2,}\d/.test(entries);
   if (startsLate || skipsCell || terms.some(isBlank)) {
-    throw new UnclearLogsError(`"${text}" has a gap, but a log never skips an index.`);
+    throw new UnclearLogsError(`The log "${text}" has a gap, but a log never skips an index.`);
   }
 
   return terms.map((word) => parseTerm(word, text));
@@ -97,14 +97,16 @@ function parseTerms(row: PastedRow, hasIndexes: boolean): number[] {
 function assertOneListOfTerms({ text, entries }: PastedRow): void {
   // This matches entries with several fields: "(1,1) (1,2)", "[{1 5}]", or "{1 5} {1 6}".
   if (/(\(\s*\w+\s*,[^,()]+\)[\s,]*){2}|\[\s*\{|\}[\s,]*\{/.test(entries)) {
-    throw new UnclearLogsError(`"${text}" has pairs. ${onlyTermsHint}`);
+    throw new UnclearLogsError(
+      `The entries in "${text}" seem to have more than one value each. ${onlyTermsHint}`,
+    );
   }
 
   // In "1 2, 1 2" or "[1], [2]", spaces or brackets form groups, and a comma divides them.
   const hasGroups = /\d\s+\d/.test(entries) || /[\])}].*[[({]/.test(entries);
   const hasDivider = /[\d\])}]\s*[,;]\s*[-\d[({]/.test(entries);
   if (hasGroups && hasDivider) {
-    throw new UnclearLogsError(`Is "${text}" one log, or several? ${logFormatHint}`);
+    throw new UnclearLogsError(`"${text}" could be one log or several. ${logFormatHint}`);
   }
 }
 

@@ -170,7 +170,11 @@ function askWhoWins({ logs }: LogAnalysis): Question {
     const trap = findElectionTrap(logs, log);
     return { label: nodeLetter(node), isRight, subject: { node }, ...(trap && { trap }) };
   });
-  return { question: `${puzzleQuestions.winners} Pick all who can.`, isMultiple: true, choices };
+  return {
+    question: `${puzzleQuestions.winners} Select all that apply.`,
+    isMultiple: true,
+    choices,
+  };
 }
 
 /**
@@ -179,10 +183,12 @@ function askWhoWins({ logs }: LogAnalysis): Question {
 function findElectionTrap(logs: Logs, log: Terms): string | undefined {
   if (canWin(logs, log)) {
     const isBehind = compareUpToDate(log, findMostUpToDateLog(logs)) < 0;
-    return isBehind ? 'Winning takes a majority, not the most up-to-date log.' : undefined;
+    return isBehind
+      ? 'A candidate needs a majority of the votes, not the most up-to-date log.'
+      : undefined;
   }
   return isLongest(logs, log)
-    ? 'Length counts only between logs that end in the same term.'
+    ? 'Length matters only when two logs end in the same term.'
     : undefined;
 }
 

@@ -77,7 +77,7 @@ function refuseIfAmbiguous(line: string): void {
     const bySpaces = groups.map((log) => log.join(' ')).join(', ');
     const byCommas = line.replaceAll(',', ', ');
     throw new UnclearLogsError(
-      `Are the spaces between the logs, or the commas? Write "${bySpaces}" or "${byCommas}".`,
+      `It is unclear whether the spaces or the commas separate the logs. Write either "${bySpaces}" or "${byCommas}".`,
     );
   }
 
@@ -118,7 +118,7 @@ const namePatterns = [
 function parseRow(piece: string): PastedRow {
   const text = piece.trim();
   if (text === '') {
-    throw new UnclearLogsError('One of the logs is blank. Write - for an empty log.');
+    throw new UnclearLogsError('One of the logs is blank. Write "-" for an empty log.');
   }
 
   // Drop the left border of a table, or the bullet of a list item.
@@ -144,7 +144,7 @@ function normalizeName(input: string): string {
     .replace(/^(?=\d)/, 'S');
   if (name === '' || name.length > logPuzzleLimits.nameLetters) {
     throw new UnclearLogsError(
-      `Is "${input}" a node? Its name must have 1 to ${logPuzzleLimits.nameLetters} letters and digits.`,
+      `"${input}" is not a valid node name. A name must have 1 to ${logPuzzleLimits.nameLetters} letters or digits.`,
     );
   }
   return name.charAt(0).toUpperCase() + name.slice(1);
@@ -199,7 +199,7 @@ function parseIndexes(header: string): number[] {
   const hasBadCell = /[a-z]|^[^,\t]*(,,|\t\t)/i.test(header.replace(indexLabel, ''));
   if (!countsFrom(firstIndex, indexes) || hasBadCell) {
     throw new UnclearLogsError(
-      `The indexes in "${header.trim()}" must be whole numbers that count up by one. Each node needs a row below them, not a column.`,
+      `The indexes in "${header.trim()}" must be whole numbers that count up by one. Put each node's log in a row below the indexes, not in a column.`,
     );
   }
   if (firstIndex === 0) {
@@ -209,7 +209,7 @@ function parseIndexes(header: string): number[] {
   }
   if (firstIndex > logPuzzleLimits.firstIndex) {
     throw new UnclearLogsError(
-      `The indexes start at ${firstIndex}, but the limit is ${logPuzzleLimits.firstIndex}. Subtract the same number from each.`,
+      `The indexes start at ${firstIndex}, but the first index can be at most ${logPuzzleLimits.firstIndex}. Subtract the same number from every index.`,
     );
   }
   return indexes;

@@ -46,7 +46,11 @@ async function measureWrites({ put, port }: WriteTarget, clients: number): Promi
       });
       httpRequest.on('error', reject).on('response', (response) => {
         if (response.statusCode !== 200) {
-          reject(new Error(`A write got status ${response.statusCode}. Was there an election?`));
+          reject(
+            new Error(
+              `A write failed with HTTP status ${response.statusCode}. There may have been an election.`,
+            ),
+          );
         }
         response.resume().on('end', resolve);
       });
@@ -209,7 +213,7 @@ const benchFullStore = (valueBytes: number): Promise<void> =>
         }
         await setTimeout(100);
       }
-      throw new Error(`${id} has not caught up after two minutes.`);
+      throw new Error(`Node ${id} did not catch up within two minutes.`);
     };
 
     const follower = leader === 'A' ? 'B' : 'A';

@@ -41,7 +41,9 @@ export async function measureProcess(
   ]).finally(() => clearInterval(sampling));
 
   if (child.exitCode !== expectedExitCode) {
-    throw new Error(`${args.join(' ')} exits with ${child.exitCode}: ${stdout}${stderr}`);
+    throw new Error(
+      `The command \`node ${args.join(' ')}\` exited with code ${child.exitCode}: ${stdout}${stderr}`,
+    );
   }
   return {
     seconds: (performance.now() - startMs) / 1000,

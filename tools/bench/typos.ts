@@ -76,7 +76,9 @@ export async function benchTypos(rounds: number): Promise<void> {
       !isCommandInstalled('python3') ||
       !isCommandInstalled(tool)
     ) {
-      console.log(`  raft.${extension}: not measured; that takes Linux, Python, and its language`);
+      console.log(
+        `  raft.${extension}: not measured, because this benchmark needs Linux, python3, and ${tool}`,
+      );
       continue;
     }
 

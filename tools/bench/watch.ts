@@ -126,7 +126,7 @@ async function measureSecondsAfterSave(
   const waitForOutput = async (pattern: RegExp) => {
     while (!pattern.test(output)) {
       if (outputPatterns.end.test(output)) {
-        throw new Error(`watch never said ${pattern.source}:\n${output}`);
+        throw new Error(`The output of \`watch\` never matched ${pattern.source}:\n${output}`);
       }
       await once(child.stdout, 'data', { signal: ended.signal });
     }

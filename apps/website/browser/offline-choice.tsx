@@ -7,7 +7,7 @@ const statusTexts = {
   absent: 'This stores the whole website in this browser: about 30 MB.',
   storing: 'Storing the website…',
   stored: 'The website now works without a network.',
-  failed: 'The website could not be stored. Check the network and the free space.',
+  failed: 'The website could not be stored. Check your connection and your free disk space.',
 };
 
 export function OfflineChoice({ isStored }: { readonly isStored: boolean }) {

@@ -22,7 +22,7 @@ const root = script instanceof HTMLScriptElement ? script.src : location.href;
 async function readExcerpt(file: File): Promise<RecordingExcerpt> {
   const source = await openFileAsSource(file);
   const header = await readRecordingHeader(source);
-  if (!header) throw new Error(`${file.name} is no recording of a stress run.`);
+  if (!header) throw new Error(`The file ${file.name} is not a recording of a stress run.`);
   const judge = await judgeRecording(source, header);
   return readRecordingExcerpt(
     source,
@@ -34,7 +34,9 @@ async function readExcerpt(file: File): Promise<RecordingExcerpt> {
 async function fetchServedExcerpt(): Promise<RecordingExcerpt> {
   const response = await fetch('moment.json').catch(() => undefined);
   if (response?.ok) return (await response.json()) as RecordingExcerpt;
-  throw new Error('No recording is being served. Drop one on this page.');
+  throw new Error(
+    'No recording could be loaded from the server. Drop a recording file on this page to view it.',
+  );
 }
 
 /** `close` brings back the figure that the recording has replaced, if there is such a figure. */

@@ -44,7 +44,9 @@ function drawForPhone(page: string, traceFile: string) {
   // A run belongs to a chapter, or to a myth (a misconception) that varies a chapter's rules.
   const myth = variantMyths.find(({ name }) => name === header.myth);
   const chapter = myth ? chapterOf(myth) : chapters.find(({ name }) => name === header.chapter);
-  if (!chapter) throw new Error(`${page} names no chapter`);
+  if (!chapter) {
+    throw new Error(`the trace for the page ${page} does not name a known chapter or myth`);
+  }
 
   // `buildWalkthroughOptions` replays the run. A trace whose header records a violated property
   // may come from rules that no chapter has, so it gets minimal options that need no replay.

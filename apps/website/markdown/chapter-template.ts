@@ -38,11 +38,11 @@ export function extractChapterProgram(template: string, chapter: number): Chapte
     if (marker === '>') {
       openBlocks.push({ isKept: includesChapter(argument, chapter, lineIndex), lineIndex });
     } else if (marker === '<') {
-      if (openBlocks.length === 0) fail(lineIndex, 'no block is open');
+      if (openBlocks.length === 0) fail(lineIndex, 'this //< has no open block to close');
       openBlocks.pop();
     } else if (isKept && marker === '=') {
       if (ruleLines.has(argument)) {
-        fail(lineIndex, `${argument} starts twice in chapter ${chapter}`);
+        fail(lineIndex, `the rule ${argument} starts twice in chapter ${chapter}`);
       }
       ruleLines.set(argument, lines.length + 1);
     } else if (isKept) {
@@ -66,7 +66,7 @@ function addLine(lines: string[], line: string): void {
 
 function includesChapter(range: string, chapter: number, lineIndex: number): boolean {
   const match = /^(\d+)(?:(\+)|-(\d+))?$/.exec(range);
-  if (!match) fail(lineIndex, `expected chapters such as 3, 3+, or 3-5, not "${range}"`);
+  if (!match) fail(lineIndex, `expected chapters such as 3, 3+, or 3-5, but got "${range}"`);
 
   const [, first, plusSign, last] = match;
   const lastChapter = plusSign ? Infinity : Number(last ?? first);
@@ -74,5 +74,5 @@ function includesChapter(range: string, chapter: number, lineIndex: number): boo
 }
 
 function fail(lineIndex: number, problem: string): never {
-  throw new Error(`line ${lineIndex + 1} of the source: ${problem}`);
+  throw new Error(`line ${lineIndex + 1} of the template: ${problem}`);
 }

@@ -22,7 +22,9 @@ export function generateEtcdWalkthroughFiles(chapters: readonly Chapter[]): Page
   const trace = readTrace(join(packageRoot, etcdTraceFile));
   const { title, scenario, violation } = trace.header;
   const chapter = chapters.find(({ name }) => name === trace.header.chapter);
-  if (!chapter || !violation) throw new Error(`${etcdTraceFile} needs a chapter and a violation`);
+  if (!chapter || !violation) {
+    throw new Error(`the trace ${etcdTraceFile} must name a known chapter and contain a violation`);
+  }
 
   const walkthrough = buildWalkthrough(trace, {
     node: chapter.node,

@@ -149,7 +149,7 @@ function createLessonFillers(
 function getDeclarations(file: string, names: readonly string[]): SourceDeclaration[] {
   return names.map((name) => {
     const declaration = resolveDeclaration(file, name);
-    if (!declaration) throw new Error(`${file} has no ${name}`);
+    if (!declaration) throw new Error(`the file ${file} has no declaration named ${name}`);
     return declaration;
   });
 }

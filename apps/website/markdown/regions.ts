@@ -41,7 +41,9 @@ export function fillRegions(
     const [, closingSlash, kind = '', argument] = marker;
     const fill = Object.hasOwn(fillers, kind) ? fillers[kind] : undefined;
     if (!fill) fail(file, index, `there is no marker named ${kind}`);
-    if (closingSlash) fail(file, index, `nothing is open that ${line} could close`);
+    if (closingSlash) {
+      fail(file, index, `the closing marker ${line} has no matching opening marker`);
+    }
 
     // Regions don't nest, so the next marker must close this one.
     const closingMarker = `<!-- /${kind} -->`;

@@ -31,7 +31,7 @@ export function renderRunIndexPage(chapter: Chapter): string {
     const original = mainScenarios.find(({ name }) => name === scenario.repeats);
     if (!original) {
       throw new Error(
-        `${scenario.name} repeats ${scenario.repeats}, which is no run of ${chapter.name} with a point of its own`,
+        `the run ${scenario.name} says that it repeats ${scenario.repeats}, which is not one of the main runs of chapter ${chapter.name}`,
       );
     }
     return `- ${renderEntry(scenario)} Read it after ${runLink(page, chapter, original)}.`;

@@ -170,7 +170,11 @@ function replayFinding(chapter: Chapter, finding: MissingPartResult & ViolatingR
   for (const act of acts) run.act(act);
 
   const { violation } = run;
-  if (violation?.property !== violates) throw new Error(`${finding.rule}: ${violates} holds`);
+  if (violation?.property !== violates) {
+    throw new Error(
+      `expected the run for the rule ${finding.rule} to violate ${violates}, but it violated ${violation?.property ?? 'nothing'}`,
+    );
+  }
 
   // There is no property if the violation is an exception that a node threw.
   const property = properties.find(({ name }) => name === violates);

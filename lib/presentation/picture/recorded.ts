@@ -86,7 +86,7 @@ export function buildSceneAtStep(
   step: number,
 ): Scene {
   const moment = moments[step];
-  if (!moment) throw new Error(`expected a step from 0 to ${moments.length - 1}, found ${step}`);
+  if (!moment) throw new Error(`expected a step from 0 to ${moments.length - 1}, but got ${step}`);
 
   const pointIndex = points.findIndex((point) => point.step === step);
   const point = points[pointIndex];

@@ -46,7 +46,7 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
   if (!flaw || !rule) {
     return (
       <p class="flaw quiet">
-        Nothing is switched off. These nodes know as much of Raft as this chapter does.
+        Nothing is switched off. These nodes follow all the rules of this chapter.
       </p>
     );
   }

@@ -231,7 +231,10 @@ function PlayerCaption(props: Props & { readonly step: number; readonly world: W
       {isAtStart && <b>Click a node{world.inFlight.length > 0 && ' or a message'}.</b>}
       {isFirst && isUnderway && <b> Now click a message, and deliver it.</b>}
       {isLinkDamaged && (
-        <span class="wrong"> Some moves in this link are not possible. Was it cut off?</span>
+        <span class="wrong">
+          {' '}
+          Some moves in this link can’t be played. The link may have been cut off.
+        </span>
       )}
     </>
   );

@@ -40,7 +40,7 @@ export function TalkControls({ world, makeMove, isDisabled = false }: Props) {
       ))}
       <button
         type="button"
-        title="One move: deliver all messages between the checked nodes, until they are quiet"
+        title="Deliver messages between the checked nodes until none are left. This counts as one move."
         aria-disabled={!isPossible}
         onClick={() => isPossible && makeMove(formatTalkMove(checkedNodes))}
       >

@@ -64,7 +64,7 @@ export function FigureCaption({ player, correction, answer }: Props) {
         {correction && <p class="note">{correction}</p>}
         {player.position.hasLeftMoves && (
           <p class="note">
-            The switch goes back to the story, without your moves. Undo brings them back.
+            The switch took you back to the story, without your moves. Press Undo to get them back.
           </p>
         )}
         {asking === 'asked' ? (

@@ -26,6 +26,10 @@ export interface Figure {
 /** Parses the text after `picture:`, such as `late-vote | try: Press Next.`, or throws. */
 export function parseFigureMarker(argument: string): FigureMarker {
   const [, run, watchFor] = /^(\S+)(?: \| try: ([^|]+))?$/.exec(argument.trim()) ?? [];
-  if (!run) throw new Error(`expected a run, and at most “ | try: …”, but got ${argument}`);
+  if (!run) {
+    throw new Error(
+      `expected the name of a run, optionally followed by “ | try: …”, but got “${argument}”`,
+    );
+  }
   return { run, watchFor };
 }

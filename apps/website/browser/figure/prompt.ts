@@ -39,7 +39,7 @@ const hints = {
   off: 'The rule is off. Press Next, or switch it on again to compare.',
   later: 'At any step, click a node or a message to change the run.',
   asked: 'What do you think? Choose an answer below.',
-  changed: 'This is your run now. Next lets it go on.',
+  changed: 'This is your run now. Press Next to continue it.',
 };
 
 const hint = (says: string): FigurePrompt => ({ kind: 'hint', says });

@@ -133,7 +133,7 @@ export function ShareMenu(props: ShareMenuProps & { readonly canEmbed: boolean }
           </button>
           {uncopiedText && (
             <label>
-              The browser won’t let us copy. Please copy this:
+              This page can’t use your clipboard. Copy this text yourself:
               <input readOnly value={uncopiedText} />
             </label>
           )}

@@ -17,7 +17,7 @@ export function LectureTools({
     <div class="tools">
       <button
         type="button"
-        title={isPresenting ? 'Or press Escape' : 'Fill the screen, and go on with the arrow keys'}
+        title={isPresenting ? 'Or press Escape' : 'Fill the screen, and use the arrow keys to step'}
         onClick={() => present(!isPresenting)}
       >
         {isPresenting ? 'Exit' : 'Present'}

@@ -86,7 +86,7 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
           {solution ? (
             <AnswerSummary {...solution} pick={pick} />
           ) : (
-            !isWorking && 'This browser could not work out the answers.'
+            !isWorking && 'This browser could not compute the answers.'
           )}
         </div>
       </LogGridEditor>
@@ -94,7 +94,7 @@ export function CustomLogsPanel({ container }: { readonly container: Element }) 
         {solution && <AnswerExplanation {...solution} picked={picked} />}
       </div>
       <label>
-        <span class="log-note">Or type or paste logs, with - for an empty one</span>
+        <span class="log-note">Or type or paste logs, using - for an empty log</span>
         <textarea
           value={text}
           spellcheck={false}

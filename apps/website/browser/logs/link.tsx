@@ -13,7 +13,8 @@ import { UnclearLogsError } from '../../../../lib/log-puzzles/limits.ts';
 import { parseLogs } from '../../../../lib/log-puzzles/parse.ts';
 import { buildPageLink } from '../lecture/embed.ts';
 
-export const damagedLogsLinkWarning = 'This link is incomplete or damaged. Ask for the whole link.';
+export const damagedLogsLinkWarning =
+  'This link is incomplete or damaged. Ask the sender for the full link.';
 
 export function formatLogsAddress(grid: Grid): string {
   const logs = listShownLogs(grid).map((log) => log.join('.') || '-');
@@ -77,7 +78,7 @@ export function CopyLinkButton({ address }: { readonly address: string }) {
     } catch {
       setLastCopy({
         address,
-        message: `The browser won’t let us copy. Please copy this: ${buildPageLink(address)}`,
+        message: `This page can’t use your clipboard. Copy this link yourself: ${buildPageLink(address)}`,
       });
     }
   };

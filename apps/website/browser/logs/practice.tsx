@@ -134,7 +134,7 @@ export function PracticePanel({ container }: { readonly container: Element }) {
 
   const waitingMessage = isWorking
     ? 'Making a problem…'
-    : 'This browser could not make this problem.';
+    : 'This browser could not generate this problem.';
   return (
     <section class="log-panel" aria-label="Practice">
       <p>

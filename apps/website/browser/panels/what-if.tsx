@@ -47,8 +47,9 @@ export function WhatIf({ chapter, without, toggle, show }: Props) {
     if (isFromDisk()) {
       return (
         <p class="quiet">
-          To search for the shortest run that breaks something, open the notebook from a server,
-          such as npx raft-notebook notebook.
+          This page was opened as a file, so it can’t search for the shortest run that breaks
+          something. Run <code>npx raft-notebook notebook</code> and open the address that it
+          prints.
         </p>
       );
     }
@@ -75,7 +76,9 @@ export function WhatIf({ chapter, without, toggle, show }: Props) {
 
     const { found } = update;
     if (!found) {
-      return <p>Nothing breaks in a cluster of three within three terms, as far as we searched.</p>;
+      return (
+        <p>As far as the search went, nothing breaks in a three-node cluster within three terms.</p>
+      );
     }
     return (
       <p>

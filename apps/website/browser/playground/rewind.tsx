@@ -86,7 +86,7 @@ export function RewindControls({ simulation, isRunning, show, hash }: Props) {
       <p class="quiet" aria-live={isRunning ? 'off' : 'polite'}>
         Step {steps}
         {steps < lastStep && ` of ${lastStep}`}. {!isRunning && latestStepText}{' '}
-        {isFull && <b>The playground can't keep a bigger run. Rewind it, or start over. </b>}
+        {isFull && <b>This run has reached the playground’s size limit. Rewind or start over. </b>}
         {cutLinks.length > 0 && <span class="wrong">Cut: {list(cutLinks)}.</span>}
       </p>
     </div>

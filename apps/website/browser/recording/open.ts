@@ -23,7 +23,9 @@ export function openRecording(file: File, figure: HTMLElement): Promise<boolean>
   return new Promise((resolve, reject) => {
     const loader = document.createElement('script');
     loader.src = siteUrl('recording.js');
-    loader.addEventListener('error', () => reject(new Error(`${loader.src} could not be loaded.`)));
+    loader.addEventListener('error', () =>
+      reject(new Error(`The script ${loader.src} could not be loaded.`)),
+    );
     loader.addEventListener('load', () => {
       // Each call loads the script anew. We send the event to its element, not to the document, so
       // that the copies from earlier calls don't receive it.

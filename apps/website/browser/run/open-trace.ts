@@ -26,7 +26,9 @@ export async function readLiveRunFromFile(
   try {
     for await (const lines of (await openFileAsSource(file)).lines()) batches.push(lines);
   } catch (error) {
-    throw new Error(`${file.name} is damaged, or too large for a trace.`, { cause: error });
+    throw new Error(`The file ${file.name} is damaged or is too large to open as a trace.`, {
+      cause: error,
+    });
   }
   return parseLiveRun(batches.flat().join('\n'), file.name, chapters);
 }
@@ -36,7 +38,9 @@ export function parseLiveRun(text: string, name: string, chapters: readonly Chap
   const trace = normalizeTrace(parseTrace(text, name));
   const { header } = trace;
   const chapter = chapters.find((each) => each.name === header.chapter);
-  if (!chapter) throw new Error(`${name}: there is no chapter ${header.chapter}`);
+  if (!chapter) {
+    throw new Error(`The trace ${name} refers to chapter ${header.chapter}, which does not exist.`);
+  }
 
   const live = {
     ...createLiveRun(chapter, buildScenario(trace)),

@@ -17,7 +17,9 @@ export const runsOnRealCluster = ({ name }: Chapter): boolean => name === chapte
 export async function fetchRealClusterRun(): Promise<LiveRun> {
   const response = await fetch(address).catch(() => {
     throw new Error(
-      'No cluster answers. Start one with npx raft-notebook cluster, and watch it from npx raft-notebook notebook. Other websites cannot see it.',
+      'No cluster responded. Only a notebook that runs on your own computer can watch a cluster.\n' +
+        '1. Start a cluster with `npx raft-notebook cluster`.\n' +
+        '2. Run `npx raft-notebook notebook`, and watch from the address that it prints.',
     );
   });
 
@@ -31,7 +33,7 @@ export async function fetchRealClusterRun(): Promise<LiveRun> {
     name: 'real-cluster',
     title: 'A real cluster at this moment',
     about:
-      'The notebook only watches it. If you do something here, a simulation continues from this moment.',
+      'The notebook only watches the cluster. If you do something here, a simulation continues from this moment.',
     nodes,
     start: Object.fromEntries(nodes.map((id) => [id, states[id] ?? {}])),
     script(run) {

@@ -67,6 +67,7 @@ export class RecordedNode implements RaftNode {
   }
 }
 
-const notRecorded = 'this run was recorded, and the program that did it is not here';
+const notRecorded =
+  'this run is a recording, and the program that produced it is not available here';
 
 const keyOf = (...inputs: readonly unknown[]): string => canonical(inputs);

@@ -13,20 +13,29 @@ interface Props {
 export function EarlierExercisesView({ result, goToLine }: Props) {
   if (result.kind === 'checking') return null;
   if (result.kind === 'error') {
-    return <p class="quiet">Your earlier chapters could not be tried. {result.message}</p>;
+    return (
+      <p class="quiet">
+        Your code could not be checked with your earlier chapters. {result.message}
+      </p>
+    );
   }
 
   const { authorship, usesEarlierExercises, problem } = result;
   return (
     <div role="group" aria-label="Your Raft">
       <p>
-        {usesEarlierExercises && !problem && <b>It also passes with your earlier chapters. </b>}
+        {usesEarlierExercises && !problem && (
+          <b>Your code also passes with your earlier chapters. </b>
+        )}
         {describeAuthorship(authorship).join(' ')}
       </p>
       {problem && (
         <>
           <p>
-            <b>This chapter stays solved, but with your earlier rules, a run fails.</b>{' '}
+            <b>
+              This chapter still counts as solved, but a run fails when your rules from earlier
+              chapters are used too.
+            </b>{' '}
             {problem.says}
           </p>
           <ProblemView problem={problem} linkSteps={(text) => text} goToLine={goToLine} />

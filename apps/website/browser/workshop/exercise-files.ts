@@ -63,7 +63,7 @@ export async function readExerciseCode(
   bytes: number,
   read: () => Promise<ArrayBuffer>,
 ) {
-  const tooLong = new UnloadableFileError(`${name} is too long: ${sourceLimitText}.`);
+  const tooLong = new UnloadableFileError(`The file ${name} is too long: ${sourceLimitText}.`);
   if (bytes > maxSourceBytes) throw tooLong;
 
   const text = decodeSavedText(new Uint8Array(await read()));
@@ -72,14 +72,14 @@ export async function readExerciseCode(
   // RTF and PDF have a signature at the start, and a NUL character means a binary file.
   if (/^(\{\\rtf|%PDF)|\0/.test(text)) {
     throw new UnloadableFileError(
-      `${name} is not plain text. Save the code as plain text, and try again.`,
+      `The file ${name} is not plain text. Save the code as plain text, and try again.`,
     );
   }
 
   const code = stripMarkdownFence(text);
   if (code === undefined) {
     throw new UnloadableFileError(
-      `${name} has several blocks of Markdown. Save only the code, and try again.`,
+      `The file ${name} contains several Markdown code blocks. Save just the code, without the Markdown, and try again.`,
     );
   }
 

@@ -47,13 +47,13 @@ export async function unzipExercises(zip: File): Promise<WorkshopTexts> {
     files = await readExercises(await listEntries(reader, zip.name), zip.name);
   } catch (error) {
     if (error instanceof UnloadableFileError) throw error;
-    throw new UnloadableFileError(`${zip.name} is damaged, or is not a zip file.`, {
+    throw new UnloadableFileError(`The file ${zip.name} is damaged or is not a zip file.`, {
       cause: error,
     });
   }
   if (files.size === 0) {
     throw new UnloadableFileError(
-      `${zip.name} has no exercise, such as chapters/03-voting/exercise.ts.`,
+      `No exercise was found in ${zip.name}. Expected a file such as chapters/03-voting/exercise.ts.`,
     );
   }
 
@@ -73,7 +73,7 @@ async function listEntries(reader: ZipReader<unknown>, zipName: string): Promise
     count += 1;
     if (count > maxFiles) {
       throw new UnloadableFileError(
-        `${zipName} has more than 30,000 files. Zip only the folder with the exercises.`,
+        `The zip file ${zipName} contains more than 30,000 files, which is too many to load. Zip only the folder that contains your exercises.`,
       );
     }
 
@@ -102,7 +102,7 @@ async function readExercises(entries: readonly Entry[], zipName: string) {
 
     if (entry.encrypted) {
       throw new UnloadableFileError(
-        `${zipName} is protected by a password. Zip the folder without one.`,
+        `The zip file ${zipName} is password-protected, so it can’t be loaded. Zip the folder again without a password.`,
       );
     }
     const text = await readExerciseCode(path, uncompressedSize, () => entry.arrayBuffer());
@@ -111,7 +111,7 @@ async function readExercises(entries: readonly Entry[], zipName: string) {
     const other = files.get(exercise);
     if (other && other.text !== text) {
       throw new UnloadableFileError(
-        `${zipName} has two versions of ${formatExerciseTitle(exercise)}: ${other.path} and ${path}. Remove one, or load it by itself.`,
+        `The zip file ${zipName} contains two versions of ${formatExerciseTitle(exercise)}: ${other.path} and ${path}. Remove one of them from the zip file, or load the version you want as a single file.`,
       );
     }
     files.set(exercise, { path, text });

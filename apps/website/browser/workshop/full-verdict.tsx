@@ -24,7 +24,9 @@ export function FullVerdict({ failed: { fullText, harmPage }, worst }: Props) {
           {worst !== undefined && <p>Another run fails, too: {worst}</p>}
           {harmPage !== undefined && (
             <p>
-              <a href={siteUrl(harmPage)}>See the harm in another faulty node</a>
+              <a href={siteUrl(harmPage)}>
+                See what this kind of mistake can lead to, in another faulty node
+              </a>
             </p>
           )}
         </>

@@ -20,7 +20,9 @@ export async function readExercisesFromFile(
     return unzipExercises(file);
   }
 
-  const notAnExercise = new UnloadableFileError(`${name} is neither a zip file nor an exercise.`);
+  const notAnExercise = new UnloadableFileError(
+    `The file ${name} is neither a zip file nor an exercise.`,
+  );
   if (!/\.(ts|js|txt)$/i.test(name)) throw notAnExercise;
 
   const text = await readExerciseCode(name, size, () => file.arrayBuffer());

@@ -29,7 +29,7 @@ export function MilestonesPanel({ stages, show }: Props) {
     return (
       <span>
         {stage.assignment.title}
-        {stage.isReached ? ' is reached, but a test fails: ' : ': '}
+        {stage.isReached ? ' has been reached, but a test fails: ' : ': '}
         <button type="button" class="link" onClick={() => show(stage)}>
           {stage.failed?.run?.title ?? stage.failed?.problem.says}
         </button>

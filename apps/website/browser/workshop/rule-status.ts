@@ -86,13 +86,15 @@ export function computeRuleStatus(
     // Code with a syntax error never gets here. With no failing run, only two kinds of compiler
     // error keep an exercise from being solved, and the two reasons below name them.
     const isMisspelled = grading.typeErrors?.some((error) => error.kind === 'misspelling');
-    const reason = isMisspelled ? 'a name is misspelled' : 'a field is only written, or only read';
+    const reason = isMisspelled
+      ? 'a name is misspelled'
+      : 'a field is written but never read, or read but never written';
     return { status: 'fails', says: `Not solved yet: ${reason}.` };
   }
   if (kind === 'checking') {
     return {
       status: 'open',
-      says: `The tests pass. Trying your rules inside our chapter ${nextChapter}…`,
+      says: `The tests pass. Testing your rules in our solution to chapter ${nextChapter}…`,
     };
   }
 
@@ -100,7 +102,7 @@ export function computeRuleStatus(
   const todos = findTodoLines(text, chapter);
   const todoLine = todos.get(rule ?? '');
   if (todoLine !== undefined) {
-    return { status: 'open', says: `${rule} is not checked yet.`, todoLine };
+    return { status: 'open', says: `The rule ${rule} has not been checked yet.`, todoLine };
   }
 
   const [next] = todos.keys();

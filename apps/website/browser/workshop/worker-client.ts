@@ -17,7 +17,7 @@ export class WorkerClient<Question> {
     this.worker = worker;
     this.broken = new Promise((_, reject) => {
       worker.addEventListener('error', () =>
-        reject(new Error('The checker has stopped or could not be loaded. Reload the page.')),
+        reject(new Error('The checker crashed or could not be loaded. Reload the page.')),
       );
     });
     // This avoids an unhandled rejection. `ask` reports the error.
@@ -27,7 +27,7 @@ export class WorkerClient<Question> {
   /** Ends the worker, and all questions with it. */
   stop(): void {
     this.worker.terminate();
-    for (const reject of this.pending.values()) reject(new Error('The check was cancelled.'));
+    for (const reject of this.pending.values()) reject(new Error('The check was canceled.'));
   }
 
   ask<Answer>(question: Question): Promise<Answer> {
