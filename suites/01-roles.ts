@@ -59,7 +59,7 @@ test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
-// A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
+// A leader keeps its heartbeat timer running, and every other node keeps its election timer running. (§5.2, Fig. 2 Followers 2, Leaders 1)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');

@@ -76,7 +76,7 @@ test("Goal: Another node replaces a leader that crashes", async (t) => {
   reaches(t, 'leader-crashes');
 });
 
-// A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
+// A leader keeps its heartbeat timer running, and every other node keeps its election timer running. (§5.2, Fig. 2 Followers 2, Leaders 1)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
@@ -100,37 +100,37 @@ test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
 });
 
-// A node that stands for election starts a new term. A rejected message is no reason to stand. (§5.2, Fig. 2 Followers 2, Candidates 1)
+// A node that starts an election increments its term. A rejected message is not a reason to start an election. (§5.2, Fig. 2 Followers 2, Candidates 1)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
-// A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader. (§5.1, §6, Fig. 2 All Servers 2)
+// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a candidate. (§5.1, §6, Fig. 2 All Servers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
 });
 
-// A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
+// A leader does not step down just because a node rejects a heartbeat that the leader sent in an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
 // Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   keeps(t, 'A leader survives a late rejection');
 });
 
-// A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one. (§5.1, Fig. 2 Results)
+// A node puts its current term in its replies, so that a leader or candidate from an older term learns of the newer term. (§5.1, Fig. 2 Results)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
-// A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
+// A node rejects a leader's message if the message's term is older than the node's current term. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');
 });
 
-// A node replies with its own term to a leader of an older one. (§5.1, Fig. 2 AppendEntries 1)
+// When a node hears from the leader of an older term, the node replies with its own term. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/properties/pre-vote.ts.
 test("Paper: A node in an older term is told the newer one", async (t) => {
   keeps(t, 'A node in an older term is told the newer one');

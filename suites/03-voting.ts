@@ -83,7 +83,7 @@ test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
-// A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
+// A leader keeps its heartbeat timer running, and every other node keeps its election timer running. (§5.2, Fig. 2 Followers 2, Leaders 1)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
@@ -107,31 +107,31 @@ test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
 });
 
-// A node that stands for election starts a new term. A rejected message is no reason to stand. (§5.2, Fig. 2 Followers 2, Candidates 1)
+// A node that starts an election increments its term. A rejected message is not a reason to start an election. (§5.2, Fig. 2 Followers 2, Candidates 1)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
-// A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader. (§5.1, §6, Fig. 2 All Servers 2)
+// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a candidate. (§5.1, §6, Fig. 2 All Servers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
 });
 
-// A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
+// A leader does not step down just because a node rejects a heartbeat that the leader sent in an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
 // Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   keeps(t, 'A leader survives a late rejection');
 });
 
-// A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one. (§5.1, Fig. 2 Results)
+// A node puts its current term in its replies, so that a leader or candidate from an older term learns of the newer term. (§5.1, Fig. 2 Results)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
-// A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
+// A node rejects a leader's message if the message's term is older than the node's current term. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');
@@ -143,13 +143,13 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate becomes leader only after it has received votes from a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');
 });
 
-// In each term, at most one candidate can count the vote of a node. (§5.2, Fig. 2 RequestVote 2)
+// In each term, a node's vote counts for at most one candidate. (§5.2, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A vote counts for one candidate", async (t) => {
   keeps(t, 'A vote counts for one candidate');
@@ -173,25 +173,25 @@ test("Paper: A vote is kept", async (t) => {
   keeps(t, 'A vote is kept');
 });
 
-// A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
+// A candidate remains a candidate until it wins, another node wins, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A candidate waits while it can still win", async (t) => {
   keeps(t, 'A candidate waits while it can still win');
 });
 
-// A node that votes for another gives it a whole election timeout to win. (§5.2, Fig. 2 Followers 2)
+// A node that votes for another node resets its election timer, which gives the candidate a full election timeout to win. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A voter resets its election timer", async (t) => {
   keeps(t, 'A voter resets its election timer');
 });
 
-// A node that says no to a candidate keeps waiting as before. (§5.2, Fig. 2 Followers 2)
+// A node that refuses to vote for a candidate does not reset its election timer. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their support. If it starts an election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
@@ -203,7 +203,7 @@ test("Paper: A vote is refused only for a reason", async (t) => {
   keeps(t, 'A vote is refused only for a reason');
 });
 
-// A node rejects a request for a vote if its term is older than its own. (§5.1, Fig. 2 RequestVote 1)
+// A node rejects a vote request whose term is older than the node's current term. (§5.1, Fig. 2 RequestVote 1)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A candidate of an older term gets no vote", async (t) => {
   keeps(t, 'A candidate of an older term gets no vote');

@@ -91,7 +91,7 @@ test("Goal: Serves its clients through storms and restarts", async (t) => {
   reaches(t, 'storms-with-clients');
 });
 
-// A leader has its heartbeat timer running, and every other node its election timer. (§5.2, Fig. 2 Followers 2, Leaders 1)
+// A leader keeps its heartbeat timer running, and every other node keeps its election timer running. (§5.2, Fig. 2 Followers 2, Leaders 1)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
@@ -115,31 +115,31 @@ test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
 });
 
-// A node that stands for election starts a new term. A rejected message is no reason to stand. (§5.2, Fig. 2 Followers 2, Candidates 1)
+// A node that starts an election increments its term. A rejected message is not a reason to start an election. (§5.2, Fig. 2 Followers 2, Candidates 1)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
-// A node that receives a message from a newer term adopts that term. Only a candidate may be ignored, by a node that hears from a leader. (§5.1, §6, Fig. 2 All Servers 2)
+// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a candidate. (§5.1, §6, Fig. 2 All Servers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
 });
 
-// A leader goes on if somebody rejects a heartbeat that it sent when it led an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
+// A leader does not step down just because a node rejects a heartbeat that the leader sent in an earlier term. (§5.1, Fig. 2 All Servers 2, nextIndex)
 // Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: A leader survives a late rejection", async (t) => {
   keeps(t, 'A leader survives a late rejection');
 });
 
-// A node replies with its own term, so that a leader or a candidate of an older term learns of the newer one. (§5.1, Fig. 2 Results)
+// A node puts its current term in its replies, so that a leader or candidate from an older term learns of the newer term. (§5.1, Fig. 2 Results)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A reply tells the current term", async (t) => {
   keeps(t, 'A reply tells the current term');
 });
 
-// A node rejects what a leader sends if the term of that message is older than its own. (§5.1, Fig. 2 AppendEntries 1)
+// A node rejects a leader's message if the message's term is older than the node's current term. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A leader of an older term changes nothing", async (t) => {
   keeps(t, 'A leader of an older term changes nothing');
@@ -151,13 +151,13 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A candidate leads only when it has received the votes of a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
+// A candidate becomes leader only after it has received votes from a quorum in its term. (§5.2, §6, Fig. 2 Candidates 2)
 // Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A leader has a majority", async (t) => {
   keeps(t, 'A leader has a majority');
 });
 
-// In each term, at most one candidate can count the vote of a node. (§5.2, Fig. 2 RequestVote 2)
+// In each term, a node's vote counts for at most one candidate. (§5.2, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/properties/vote-counting.ts.
 test("Safety: A vote counts for one candidate", async (t) => {
   keeps(t, 'A vote counts for one candidate');
@@ -181,25 +181,25 @@ test("Paper: A vote is kept", async (t) => {
   keeps(t, 'A vote is kept');
 });
 
-// A candidate goes on until it wins, somebody else does, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
+// A candidate remains a candidate until it wins, another node wins, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A candidate waits while it can still win", async (t) => {
   keeps(t, 'A candidate waits while it can still win');
 });
 
-// A node that votes for another gives it a whole election timeout to win. (§5.2, Fig. 2 Followers 2)
+// A node that votes for another node resets its election timer, which gives the candidate a full election timeout to win. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A voter resets its election timer", async (t) => {
   keeps(t, 'A voter resets its election timer');
 });
 
-// A node that says no to a candidate keeps waiting as before. (§5.2, Fig. 2 Followers 2)
+// A node that refuses to vote for a candidate does not reset its election timer. (§5.2, Fig. 2 Followers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// A node whose election timer runs out restarts it, and asks all other voters for their support, unless it has no vote itself. If it stands for election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their support. If it starts an election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
@@ -211,7 +211,7 @@ test("Paper: A vote is refused only for a reason", async (t) => {
   keeps(t, 'A vote is refused only for a reason');
 });
 
-// A node rejects a request for a vote if its term is older than its own. (§5.1, Fig. 2 RequestVote 1)
+// A node rejects a vote request whose term is older than the node's current term. (§5.1, Fig. 2 RequestVote 1)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A candidate of an older term gets no vote", async (t) => {
   keeps(t, 'A candidate of an older term gets no vote');
@@ -241,7 +241,7 @@ test("Safety: State Machine Safety", async (t) => {
   keeps(t, 'State Machine Safety');
 });
 
-// A node votes only for a candidate whose log is at least as up to date as its own. The term of the last entry decides first, and the length only if those terms are equal. (§5.4.1, Fig. 2 RequestVote 2)
+// A node votes only for a candidate whose log is at least as up to date as its own. The log with the later last term is more up to date. If those terms are equal, the longer log is. (§5.4.1, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Safety: Only an up-to-date candidate gets a vote", async (t) => {
   keeps(t, 'Only an up-to-date candidate gets a vote');
@@ -253,13 +253,13 @@ test("Safety: Entries from an older term are rejected", async (t) => {
   keeps(t, 'Entries from an older term are rejected');
 });
 
-// A leader does not trust what it knew in an earlier term, because another leader may have replaced those entries. (Fig. 2 Volatile state on leaders)
+// A leader does not reuse matchIndex values from an earlier term, because another leader may have replaced those entries. (Fig. 2 Volatile state on leaders)
 // Its code is in lib/checks/properties/leader.ts.
 test("Safety: matchIndex starts over in each term", async (t) => {
   keeps(t, 'matchIndex starts over in each term');
 });
 
-// A follower stores everything that its leader counts as stored by it. (§5.3, Fig. 2 matchIndex)
+// A follower's log matches the leader's log up to the leader's matchIndex for that follower. (§5.3, Fig. 2 matchIndex)
 // Its code is in lib/checks/properties/leader.ts.
 test("Safety: matchIndex is true", async (t) => {
   keeps(t, 'matchIndex is true');
@@ -277,7 +277,7 @@ test("Safety: A committed entry is stored", async (t) => {
   keeps(t, 'A committed entry is stored');
 });
 
-// A node deletes entries only if its leader sends others. Otherwise, it could delete one that is committed. (§5.3, Fig. 2 AppendEntries 3)
+// A node deletes entries only if its leader sends conflicting entries. Otherwise, the node could delete a committed entry. (§5.3, Fig. 2 AppendEntries 3)
 // Its code is in lib/checks/properties/follower.ts.
 test("Safety: Only a conflict deletes entries", async (t) => {
   keeps(t, 'Only a conflict deletes entries');
@@ -289,7 +289,7 @@ test("Safety: A committed entry stays", async (t) => {
   keeps(t, 'A committed entry stays');
 });
 
-// The log of a node that doesn’t lead grows only by what a leader sends. (§5.3, Fig. 2 Leaders 2)
+// A node that is not the leader appends only entries that a leader has sent to it. (§5.3, Fig. 2 Leaders 2)
 // Its code is in lib/checks/properties/follower.ts.
 test("Safety: Only a leader creates entries", async (t) => {
   keeps(t, 'Only a leader creates entries');
@@ -301,7 +301,7 @@ test("Safety: Entries come from the leader of their term", async (t) => {
   keeps(t, 'Entries come from the leader of their term');
 });
 
-// A node that does not lead raises its commitIndex no further than the commitIndex of a leader whose message it has received. (§5.3, Fig. 2 AppendEntries 5)
+// A node that is not the leader never raises its commitIndex above the highest commitIndex of the leaders that it has heard from. (§5.3, Fig. 2 AppendEntries 5)
 // Its code is in lib/checks/properties/follower.ts.
 test("Safety: A follower commits only what its leader has committed", async (t) => {
   keeps(t, 'A follower commits only what its leader has committed');
@@ -313,13 +313,13 @@ test("Safety: A committed entry is in the log", async (t) => {
   keeps(t, 'A committed entry is in the log');
 });
 
-// After a message of its leader, a follower commits only entries that the leader has, too. (§5.3, Fig. 2 AppendEntries 2 and 5)
+// After a message from its leader, a follower commits only entries that are also in the leader's log. (§5.3, Fig. 2 AppendEntries 2 and 5)
 // Its code is in lib/checks/properties/heartbeat.ts.
 test("Safety: Only entries that match the leader count", async (t) => {
   keeps(t, 'Only entries that match the leader count');
 });
 
-// A node applies the committed entries of its log one after the other, each once. (§5.3, Fig. 2 All Servers 1)
+// A node applies the committed entries of its log in order, each only once. (§5.3, Fig. 2 All Servers 1)
 // Its code is in lib/checks/properties/state-machine.ts.
 test("Safety: Each entry is applied once, in order", async (t) => {
   keeps(t, 'Each entry is applied once, in order');
@@ -349,7 +349,7 @@ test("Paper: A heartbeat is checked like entries", async (t) => {
   keeps(t, 'A heartbeat is checked like entries');
 });
 
-// Followers are passive. A node replicates its log and sends heartbeats only while it leads. (§5.1, §5.2)
+// Followers are passive. A node replicates its log and sends heartbeats only while it is the leader. (§5.1, §5.2)
 // Its code is in lib/checks/properties/follower.ts.
 test("Paper: Only a leader sends entries", async (t) => {
   keeps(t, 'Only a leader sends entries');
@@ -367,55 +367,55 @@ test("Paper: matchIndex only grows", async (t) => {
   keeps(t, 'matchIndex only grows');
 });
 
-// When a leader learns that a follower stores more, it sends the entries after that next. Otherwise, it would send them forever. (§5.3, Fig. 2 Leaders 3)
+// When a follower acknowledges entries, the leader moves nextIndex past them. Otherwise, the leader would resend those entries forever. (§5.3, Fig. 2 Leaders 3)
 // Its code is in lib/checks/properties/leader.ts.
 test("Paper: An acknowledgment moves nextIndex on", async (t) => {
   keeps(t, 'An acknowledgment moves nextIndex on');
 });
 
-// nextIndex is at least 1, and at most one more than the last index of the leader. (§5.3, Fig. 2 nextIndex)
+// nextIndex is at least 1, and at most one more than the leader's last log index. (§5.3, Fig. 2 nextIndex)
 // Its code is in lib/checks/properties/append-replies.ts.
 test("Paper: nextIndex is an index to send from", async (t) => {
   keeps(t, 'nextIndex is an index to send from');
 });
 
-// A running node does not lower its commitIndex because a message has a lower one. (Fig. 2 commitIndex, AppendEntries 5)
+// A running node does not lower its commitIndex just because a message carries a lower value. (Fig. 2 commitIndex, AppendEntries 5)
 // Its code is in lib/checks/properties/follower.ts.
 test("Paper: commitIndex only grows", async (t) => {
   keeps(t, 'commitIndex only grows');
 });
 
-// A node tells a client that a command was applied only after it applied it. (Fig. 2 Leaders 2)
+// A node tells a client that a command was applied only after the node has applied that command. (Fig. 2 Leaders 2)
 // Its code is in lib/checks/properties/state-machine.ts.
 test("Paper: A command is applied before it is answered", async (t) => {
   keeps(t, 'A command is applied before it is answered');
 });
 
-// A node that is not the leader sends its clients to the leader that it hears from. Otherwise, it names an earlier leader, or none. (§5.1, §8)
+// A node that is not the leader redirects clients to the leader that it hears from. If it hears from no leader, it names an earlier leader or no leader. (§5.1, §8)
 // Its code is in lib/checks/properties/state-machine.ts.
 test("Paper: Clients are sent to a leader", async (t) => {
   keeps(t, 'Clients are sent to a leader');
 });
 
-// Entries of older terms are committed only together with one of the current term. (§5.4.2, Fig. 2 Leaders 4)
+// A leader commits entries from older terms only by committing an entry from its current term. (§5.4.2, Fig. 2 Leaders 4)
 // Its code is in lib/checks/properties/leader.ts.
 test("Safety: A leader commits by an entry of its own term", async (t) => {
   keeps(t, 'A leader commits by an entry of its own term');
 });
 
-// A leader steps down if it has not heard from a majority for an election timeout. We allow four. (thesis §6.2)
+// A leader steps down if it has not heard from a majority for an election timeout. This check allows four timeouts. (thesis §6.2)
 // Its code is in lib/checks/properties/check-quorum.ts.
 test("Paper: A leader without a majority steps down", async (t) => {
   keeps(t, 'A leader without a majority steps down');
 });
 
-// A node that is asked for a pre-vote keeps its term, its vote, its role and its timers, unless the candidate is in a newer term. (thesis §9.6)
+// A node that is asked for a pre-vote keeps its term, its vote, its role, and its timers, unless the candidate is in a newer term. (thesis §9.6)
 // Its code is in lib/checks/properties/pre-vote.ts.
 test("Paper: A pre-vote changes nothing", async (t) => {
   keeps(t, 'A pre-vote changes nothing');
 });
 
-// A node says yes to a pre-vote only if it neither leads nor hears from a leader, and the log of the candidate is up to date. If all of that holds, it may say no only if it is a candidate itself, or in a newer term. (thesis §9.6, §4.2.3)
+// A node grants a pre-vote only if it is not the leader, does not hear from a leader, and finds the candidate's log up to date. When all three hold, the node may refuse only if it is a candidate itself or is in a newer term. (thesis §9.6, §4.2.3)
 // Its code is in lib/checks/properties/pre-vote.ts.
 test("Paper: A pre-vote says what a vote would be", async (t) => {
   keeps(t, 'A pre-vote says what a vote would be');
@@ -427,13 +427,13 @@ test("Paper: An election needs pre-votes from a majority", async (t) => {
   keeps(t, 'An election needs pre-votes from a majority');
 });
 
-// A node replies with its own term to a leader of an older one. (§5.1, Fig. 2 AppendEntries 1)
+// When a node hears from the leader of an older term, the node replies with its own term. (§5.1, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/properties/pre-vote.ts.
 test("Paper: A node in an older term is told the newer one", async (t) => {
   keeps(t, 'A node in an older term is told the newer one');
 });
 
-// A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
+// A node votes, acknowledges entries, or sends messages as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Safety: Nothing is promised before it is written", async (t) => {
   keeps(t, 'Nothing is promised before it is written');
@@ -451,13 +451,13 @@ test("Paper: A term is written before it is sent", async (t) => {
   keeps(t, 'A term is written before it is sent');
 });
 
-// A node is a follower when it starts, also after a crash. (§5.2, Fig. 4)
+// A node is a follower when it starts, including after a crash. (§5.2, Fig. 4)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Paper: A node restarts as a follower", async (t) => {
   keeps(t, 'A node restarts as a follower');
 });
 
-// A leader commits only entries that are on enough disks that no crash can undo them. (§5.3, thesis §3.8, §10.2.1)
+// A leader commits an entry only when the entry is on enough disks that no crash can undo the commit. (§5.3, thesis §3.8, §10.2.1)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Safety: A committed entry is on disk", async (t) => {
   keeps(t, 'A committed entry is on disk');
@@ -469,19 +469,19 @@ test("Safety: An entry stays on disk", async (t) => {
   keeps(t, 'An entry stays on disk');
 });
 
-// A node may crash after any write, so it writes the next term before it deletes its vote, or both at once. (§5.2, Fig. 2 Persistent state)
+// A node may crash after any write, so it writes the next term before it clears its vote, or does both in one write. (§5.2, Fig. 2 Persistent state)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Safety: A vote stays on disk", async (t) => {
   keeps(t, 'A vote stays on disk');
 });
 
-// A node may crash after any write. If it writes its commitIndex, the entries up to there are already on disk. (§5.3, Fig. 2 Persistent state; our own addition)
+// A node may crash after any write. If it writes its commitIndex to disk, the entries up to that index must already be there. (§5.3, Fig. 2 Persistent state; our own addition)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Safety: commitIndex is not ahead of the disk", async (t) => {
   keeps(t, 'commitIndex is not ahead of the disk');
 });
 
-// A node may crash after any write, so no write may leave an entry in front of one from an older term. (§5.3, Fig. 2 Persistent state)
+// A node may crash after any write, so no write may leave an entry on disk that is followed by an entry from an older term. (§5.3, Fig. 2 Persistent state)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Safety: The log on disk is in order", async (t) => {
   keeps(t, 'The log on disk is in order');
@@ -505,13 +505,13 @@ test("Safety: A read sees what was committed before it", async (t) => {
   keeps(t, 'A read sees what was committed before it');
 });
 
-// A leader answers a read without the log or a lease only when it has the replies of a quorum to something that it sent after the read arrived. Only a leader has a lease. (§8, thesis §6.4)
+// A leader that answers a read without using the log or a lease must first get replies from a quorum to messages that it sent after the read arrived. Only a leader has a lease. (§8, thesis §6.4)
 // Its code is in lib/checks/properties/read.ts.
 test("Safety: A majority confirms a read", async (t) => {
   keeps(t, 'A majority confirms a read');
 });
 
-// A node that has replied to a leader does not vote until one of its timers says that it has waited long enough, unless the leader has handed over to that candidate. (thesis §4.2.3, §6.4.1; after a restart, our own addition)
+// After replying to a leader, a node does not vote until one of its timers runs out. The exception is a candidate that the leader has chosen as its successor. (thesis §4.2.3, §6.4.1; after a restart, our own addition)
 // Its code is in lib/checks/properties/client.ts.
 test("Safety: A node that hears from a leader does not vote", async (t) => {
   keeps(t, 'A node that hears from a leader does not vote');
@@ -529,7 +529,7 @@ test("Safety: A snapshot has the term of its last entry", async (t) => {
   keeps(t, 'A snapshot has the term of its last entry');
 });
 
-// Nodes that have applied the same entries, one by one or with a snapshot, have the same state and the same sessions. (§7, §8, thesis §6.3)
+// Nodes that have applied the same entries, whether one by one or from a snapshot, have the same state and the same sessions. (§7, §8, thesis §6.3)
 // Its code is in lib/checks/properties/snapshot.ts.
 test("Safety: A snapshot is the state after its last entry", async (t) => {
   keeps(t, 'A snapshot is the state after its last entry');
@@ -547,7 +547,7 @@ test("Safety: A snapshot replaces a log that conflicts with it", async (t) => {
   keeps(t, 'A snapshot replaces a log that conflicts with it');
 });
 
-// A node that has applied more than a snapshot holds keeps the state of its state machine if the snapshot arrives again. (§7, Fig. 13 InstallSnapshot 6)
+// A node that has applied entries beyond a snapshot does not roll back its state machine if that snapshot arrives again. (§7, Fig. 13 InstallSnapshot 6)
 // Its code is in lib/checks/properties/snapshot.ts.
 test("Safety: An old snapshot changes nothing", async (t) => {
   keeps(t, 'An old snapshot changes nothing');
@@ -559,7 +559,7 @@ test("Paper: A snapshot is applied", async (t) => {
   keeps(t, 'A snapshot is applied');
 });
 
-// A node that receives a part of a snapshot from the leader of its term follows it and resets its election timer. (§7, Fig. 13, §5.2)
+// A node that receives a snapshot chunk from the leader of its term follows that leader and resets its election timer. (§7, Fig. 13, §5.2)
 // Its code is in lib/checks/properties/snapshot.ts.
 test("Paper: A chunk is a sign of life", async (t) => {
   keeps(t, 'A chunk is a sign of life');

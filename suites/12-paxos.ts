@@ -43,7 +43,7 @@ test("Safety: An accepted value is on disk", async (t) => {
   keeps(t, 'An accepted value is on disk');
 });
 
-// A node votes, acknowledges entries, or speaks as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
+// A node votes, acknowledges entries, or sends messages as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Safety: Nothing is promised before it is written", async (t) => {
   keeps(t, 'Nothing is promised before it is written');
@@ -61,7 +61,7 @@ test("Paper: A term is written before it is sent", async (t) => {
   keeps(t, 'A term is written before it is sent');
 });
 
-// A node is a follower when it starts, also after a crash. (§5.2, Fig. 4)
+// A node is a follower when it starts, including after a crash. (§5.2, Fig. 4)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Paper: A node restarts as a follower", async (t) => {
   keeps(t, 'A node restarts as a follower');
