@@ -6,7 +6,7 @@ const isNewEnough = major > 22 || (major === 22 && minor >= 12) || (major === 20
 
 if (!isNewEnough) {
   console.error(
-    `raft-notebook needs Node.js 22.12 or newer (or 20.19 or a later 20.x), but you are running ${process.versions.node}. Download a newer version from https://nodejs.org`,
+    `raft-notebook does not support Node.js ${process.versions.node}. It needs Node.js 22.12 or newer, or Node.js 20.x starting at 20.19. Download a newer version from https://nodejs.org`,
   );
   process.exit(2);
 }

@@ -21,7 +21,7 @@ require('./refresh.js');
 if (!existsSync(join(__dirname, '../dist'))) {
   console.error(
     `raft-notebook was installed without being built, because npm blocked or ignored its prepare script.
-Install it from a tarball instead, which needs no script:
+Install it from a tarball instead, because a tarball is already built:
 1. In a clone of raft-notebook, run:
      npm ci
      npm pack --ignore-scripts=false

@@ -59,7 +59,7 @@ export const command = createSubcommand(
     '[files...]',
     'the log files of one cluster, plain or gzipped; pass `-` or no files to read standard input',
   )
-  .option('--steps', 'step through what happened')
+  .option('--steps', 'step through what happened in the cluster')
   .option('--page <file>', 'write an HTML page with a diagram of what happened')
   .action(async (args: readonly string[], flags: Flags) => {
     if (args.length === 0 && process.stdin.isTTY) {
@@ -77,7 +77,7 @@ export const command = createSubcommand(
     const { title, summary, trace, formatLocation } = result;
     if (steps && !trace) {
       throw new UsageError(
-        "Ordinary server logs don't have enough detail to step through. `--steps` needs a trace from etcd's Raft library.",
+        "`--steps` needs a trace from etcd's Raft library, because ordinary server logs don't have enough detail to step through.",
       );
     }
 

@@ -33,7 +33,11 @@ export const command = createSubcommand(
     '[rule]',
     'the rule to get a hint for; omit it to list the rules that are left to write',
   )
-  .addArgument(new Argument('[level]', 'a higher level reveals more').choices(levels).default('1'))
+  .addArgument(
+    new Argument('[level]', 'which hint to show; a higher level reveals more')
+      .choices(levels)
+      .default('1'),
+  )
   .action((chapter: Chapter, rule: string | undefined, level: string) => {
     const file = resolveInProject(exerciseFile(chapter));
     process.stdout.write(
@@ -62,7 +66,7 @@ export function formatGapList(chapter: Chapter, file = ''): string {
       `To check your work: ${formatCommand('watch')} ${number}`,
       '',
       ...wrapToColumns(
-        `If a test fails, there are general hints for ${names.join(', ')}.`,
+        `If a test fails, you can still get general hints for ${names.join(', ')}.`,
         textWidth,
       ),
       `For a hint: ${formatCommand('hint')} ${number} ${names[0]}`,

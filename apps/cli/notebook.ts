@@ -55,7 +55,7 @@ export const command = createSubcommand(
   )
   .option(
     '--port <number>',
-    'the port to listen on (default: 8000 if it is free, otherwise the first free port from 8200)',
+    'the port to listen on (default: 8000 if it is free, otherwise the first free port starting at 8200)',
     positiveIntegerUpTo(65_535),
   )
   .action(async (target: string | undefined, flags: Flags) => {

@@ -44,7 +44,7 @@ type ExerciseProgress = Awaited<ReturnType<typeof gradeExercise>>;
 
 export const command = createSubcommand(
   'progress',
-  'Shows your progress on each exercise (rules written, attacks survived, and tests passed), and what to do next.',
+  'Shows your progress on each exercise, and what to do next. It counts the rules that you have written, the attacks that your node survives, and the tests that pass. An attack is a run that is designed to expose a mistake in one rule.',
 )
   .argument('[folder]', 'the folder with your exercises')
   .action(async (folder: string = requireProjectPath('chapters')) => {

@@ -25,10 +25,10 @@ const namedTraceFolders = ['myths', 'harm', 'etcd'];
 const stepperCommand = withStepperFlags(
   createSubcommand(
     'run',
-    'Steps through the scenarios of a chapter or through a recorded run. It can also start a challenge. Press ? to see the keyboard shortcuts.',
+    'Steps through the scenarios of a chapter or through a recorded run. It can also start a challenge, in which you control the network. Press ? to see the keyboard shortcuts.',
   ).argument(
     '<what>',
-    'a chapter, such as 3 or voting; a trace file; the name of a myth; or the name of a run that the grader mentions',
+    'a chapter, such as 3 or voting; a trace file; the name of a myth (a run that disproves a misconception); or the name of a run that the grader mentions',
   ),
 );
 

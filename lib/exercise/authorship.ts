@@ -183,7 +183,7 @@ export function describeAuthorship(authorship: Authorship): string[] {
   if (unfit.length > 0) {
     const chapters = formatChapterNumbers(unfit);
     sentences.push(
-      `Our code is used for ${chapters}, because this chapter can't build on your version.`,
+      `Our code is used for ${chapters}, because the current chapter can't build on your code there.`,
     );
   }
   return sentences;

@@ -101,10 +101,10 @@ export function blameExercise(
 
   const codeInExercise = problem.code.filter(({ file }) => file === name);
   // An excerpt comes with its file's name. Without an excerpt, the sentence has to name the file.
-  const fileSuffix = codeInExercise.length > 0 ? '' : `, ${name}`;
+  const fileSuffix = codeInExercise.length > 0 ? '' : ` in ${name}`;
   return {
     ...problem,
-    says: `Your node fails when built on your chapter ${parseChapterNumber(chapter)}${fileSuffix}. ${problem.says}`,
+    says: `Your node fails with your chapter ${parseChapterNumber(chapter)} code${fileSuffix}. ${problem.says}`,
     code: [...new Set([...codeInExercise, ...problem.code])],
   };
 }

@@ -49,7 +49,7 @@ export function explainLostGuard(problem: Problem, source: StudentSource, file: 
 
       return {
         ...problem,
-        says: `${problem.says} A later chapter replaces the \`then\` of ${name}, so your \`if\` on line ${markedLine} no longer runs. Move the condition to \`when\`.`,
+        says: `${problem.says} A later chapter replaces the \`then\` of ${name}, so your \`if\` on line ${markedLine} no longer runs. Do that check in \`when\` instead.`,
         code: [{ ...action, label: `in ${name}, replaced`, markedLine }, ...problem.code],
       };
     }

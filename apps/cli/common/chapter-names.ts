@@ -47,7 +47,7 @@ export function parseChapterName(input: string): ChapterName {
   // The capstone, the final project, is in chapters/, but most commands don't take it as a chapter.
   if (/^caps/i.test(input)) {
     throw new UsageError(
-      `There is no chapter '${input}'. To work on the capstone, use \`watch capstone\` or \`grade capstone\`. The \`grade\` and \`test\` commands also accept \`--chapter capstone\`.`,
+      `There is no chapter '${input}'. The capstone is a separate project. To work on it, use \`watch capstone\` or \`grade capstone\`. The \`grade\` and \`test\` commands also accept \`--chapter capstone\`.`,
     );
   }
 

@@ -26,7 +26,7 @@ export const withChapterFlags = (stepper: Command): Command =>
     .option('--exercise [file]', "run the chapter's scenarios with your own node")
     .option(
       '--own',
-      'like `--exercise`, but build on your earlier exercises instead of our solutions',
+      'like `--exercise`, but use your code for the earlier chapters instead of our solutions',
     );
 
 /**

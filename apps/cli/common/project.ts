@@ -20,7 +20,7 @@ export function requireProjectPath(path: string): string {
   if (findProjectFolder() !== undefined) return resolveInProject(path) || '.';
 
   throw new UsageError(
-    `There are no exercises in this folder. Pass the path of your work as an argument, or create the exercises with:\n  ${formatCommand('init')} my-raft`,
+    `There are no exercises in this folder. Change to the folder with your exercises, or pass their path if the command takes one. If you have no exercises yet, create them with:\n  ${formatCommand('init')} my-raft`,
   );
 }
 

@@ -49,8 +49,8 @@ const help = `Type a command, or press Ctrl-C to stop the cluster:
   crash B     kills node B, like \`kill -9\`; \`start B\` restarts it
   pause B     freezes B; \`resume B\` lets it continue
   fill B      fills B's disk, so that B crashes on its next write
-  cut B       cuts B off from all others; \`cut B C\` drops only B's messages to C
-  heal        restores all links
+  cut B       disconnects B; \`cut B C\` drops only messages from B to C
+  heal        undoes all cuts
 `;
 
 const helpWithMembers = `${help}  add D       starts D and makes it a voter; \`remove D\` removes it\n`;
@@ -231,7 +231,7 @@ export const createClusterConfig = (voterCount: number, basePort: number): Clust
 async function lockCluster(data: string): Promise<void> {
   if (await tryLock(data)) return;
   throw new UsageError(
-    `The cluster in ${data} is already running. To restart it, stop it first. To run a second cluster, choose a different \`--data\` folder and \`--port\`.`,
+    `The cluster in the folder ${data} is already running. Use that cluster, or stop it before you start it again. To run a second cluster, choose a different \`--data\` folder and \`--port\`.`,
   );
 }
 

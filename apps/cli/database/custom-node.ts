@@ -23,7 +23,7 @@ export const nodeOption = (): Option =>
 export const execOption = (): Option =>
   new Option(
     '--exec <command>',
-    'use your own node, in any language, started by this command',
+    'use your own node, written in any language; <command> starts the node',
   ).conflicts('node');
 
 interface ChosenNode {

@@ -21,7 +21,7 @@ export const command = createSubcommand('node', 'Runs a single node of a cluster
   .argument('<name>', 'the name of the node in cluster.json, such as A')
   .option(
     '--data <folder>',
-    'the folder that contains cluster.json and the data of the nodes',
+    "the folder that contains cluster.json and each node's data",
     resolveInProject('data'),
   )
   .addOption(nodeOption())
@@ -38,7 +38,7 @@ async function runNode(name: string, flags: NodeFlags): Promise<void> {
   const isFirstVoter = cluster.voters.includes(name);
   if (!isFirstVoter && !canChangeMembers) {
     throw new UsageError(
-      `Node ${name} is not one of the cluster's initial voters, so it cannot start. ${fixedMembersMessage}`,
+      `Node ${name} cannot start, because it is not one of the cluster's initial voters and could join only through a membership change. ${fixedMembersMessage}`,
     );
   }
 

@@ -49,7 +49,7 @@ interface Flags extends CustomNodeFlags {
 
 export const command = createSubcommand(
   'replay',
-  "Replays a real cluster's recorded run in the simulator, and checks that the rules reproduce it.",
+  "Replays a real cluster's recorded run in the simulator, and checks that the rules reproduce what the real nodes did.",
 )
   .option('--data <folder>', "the cluster's data folder", resolveInProject('data'))
   .option(

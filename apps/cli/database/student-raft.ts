@@ -59,9 +59,9 @@ export async function prepareStudentRaft(dataFolder: string): Promise<() => stri
   if (hasCluster && !bundle.equals(readBytesOrEmpty(file))) {
     throw new UsageError(
       existsSync(file)
-        ? `The rules have changed since the cluster in ${dataFolder} first ran, and the new rules may misread its data. To run the new rules, use \`--data\` to choose a different folder, or delete ${dataFolder}, which erases all stored keys.\n` +
+        ? `The rules have changed since the cluster in the folder ${dataFolder} first ran, so they might misread the stored data.\nTo run the new rules, use \`--data\` to choose a different folder. You can also delete the old folder, but that erases all stored keys.\n` +
             `To continue with the old rules, run:\n  ${formatCommand('cluster')} ${flags}`
-        : `The cluster in ${dataFolder} was created without \`--own\`, so it cannot run your exercises. Use \`--data\` to choose a different folder.`,
+        : `The cluster in the folder ${dataFolder} was created without \`--own\`, so it cannot run your exercises. Use \`--data\` to choose a different folder.`,
     );
   }
 
@@ -135,7 +135,7 @@ async function checkChapter(
   // The exercise passes on the reference solutions, so the chapter counts as solved. The cluster
   // runs with a warning, unless it could not even start.
   const warning =
-    `Chapter ${number} is solved, but a test fails when it builds on your earlier exercises: ${failure}\n` +
+    `Chapter ${number} is solved, but a test fails when your earlier exercises are used instead of our solutions: ${failure}\n` +
     `To see why, run:\n  ${formatCommand('watch')} ${number} --own`;
   if (await throwsAtStartup(program)) throw new UsageError(warning);
   return { program, notes: [...notes, warning] };

@@ -246,14 +246,14 @@ export async function checkCapstoneProgress(path: string, workers: Workers): Pro
   const count = `${reached.length} of ${milestones.length} milestones`;
   const next = nextOf(milestones, tests);
   if (next && reached.includes(next)) {
-    return `Capstone: ${count} reached, but a test in "${next.title}" fails. Run: ${watchCommand}\n`;
+    return `Capstone: ${count} reached, but a test in "${next.title}" fails. To see why, run:\n  ${watchCommand}\n`;
   }
-  if (next) return `Capstone: ${count}. To work on "${next.title}", run: ${watchCommand}\n`;
+  if (next) return `Capstone: ${count}. To work on "${next.title}", run:\n  ${watchCommand}\n`;
 
   // All tests pass, but a serious ("blocking") type error keeps the capstone from being solved.
   const [typeError] = triageTypeErrors(typeErrors).blocking;
   if (typeError) {
-    return `Capstone: ${count}, but ${typeError.file}:${typeError.line} has a type error. Run: ${watchCommand}\n`;
+    return `Capstone: ${count}, but ${typeError.file}:${typeError.line} has a type error. To see it, run:\n  ${watchCommand}\n`;
   }
   return `Capstone: ${count} ✓ solved\n`;
 }

@@ -34,22 +34,22 @@ export const createGradeCommand = (
   )
     .argument(
       '[path]',
-      'what to grade: a chapter or `capstone` in your own project, an exercise file, a folder, or a zip file; with `--all`, a folder or zip file of submissions (default: all of your exercises)',
+      'what to grade: a chapter or `capstone` in your own project, an exercise file, a folder, or a zip file (default: all of your exercises); with `--all`, a folder or zip file of submissions',
     )
     .argument(
       '[more...]',
-      'with `--all`: later downloads of submissions, oldest first; after `capstone`: the file to grade, or one milestone',
+      'with `--all`: more folders or zip files of submissions that you downloaded later, oldest first; after `capstone`: the file to grade, or one milestone',
     )
     .option(
       '--chapter <chapter>',
-      `grade only this chapter, the capstone, or this capstone milestone (${milestoneNames.join(', ')}); may be repeated`,
+      `grade only the given chapter, \`capstone\`, or capstone milestone (${milestoneNames.join(', ')}); can be repeated`,
       (text, others: RawGradeFlags['chapter'] = []) => [...others, text],
     )
     .option(
       '--features <names>',
-      `grade against these features instead of a chapter, or add them to the capstone; any of ${featureNames.join(',')}`,
+      `grade the given Raft features instead of a chapter, or in addition to the capstone; a comma-separated list (${featureNames.join(', ')})`,
     )
-    .option('--course <folder>', "use a course's own seed, points, and tests")
+    .option('--course <folder>', 'use the seed, points, and tests of the course in <folder>')
     .addOption(
       new Option(
         '--solution',
@@ -59,9 +59,9 @@ export const createGradeCommand = (
     .option('--allow-unsandboxed', allowUnsandboxedHelp)
     .option(
       '--exec <command>',
-      'grade a program in any language, started by this command in its folder',
+      "grade a program written in any language; <command> starts the program, and runs in the program's folder",
     )
-    .option('--build <command>', 'run this command first to compile the program')
+    .option('--build <command>', 'run <command> first to compile the program')
     .addOption(
       new Option('--format <name>', 'the format of the result')
         .choices(reportFormatNames)
@@ -69,9 +69,9 @@ export const createGradeCommand = (
     )
     .option(
       '--out <file>',
-      'write the result to this file; with `--all`, write all results to this folder',
+      'write the result to <file>; with `--all`, pass a folder for all results instead',
     )
-    .option('--runs <folder>', 'write failing runs to this folder instead of next to the result')
+    .option('--runs <folder>', 'write failing runs to <folder> instead of next to the result')
     .option(
       '--all',
       'grade a whole class; each student is graded on the last download that contains their work',
@@ -82,7 +82,7 @@ export const createGradeCommand = (
     )
     .option(
       '--seed <number>',
-      'use this seed to reproduce an earlier result (each result shows its seed)',
+      'reproduce an earlier result by passing the seed that it shows',
       parseSeedFlag,
     )
     .option('--skip-types', 'do not type-check')

@@ -78,7 +78,7 @@ export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultRe
   const notes = [
     ...describeReplayMismatch(trace, mismatch).split('\n'),
     `See the recorded step: ${formatCommand('run')} ${quoteForShell(file)} --step ${mismatch.step}`,
-    'A correct node with a different design may also differ from the recording.',
+    'This does not prove a bug, because a correct node with another design can also differ from the recording.',
     replayer.node === defaultReplayer.node
       ? suggestOtherNode(stored)
       : `To find out whether a node is correct, use \`${formatCommand('grade')}\`.`,
@@ -92,7 +92,7 @@ export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultRe
 function describeSuccess(trace: Trace): string[] {
   const { steps, violation, outcome } = trace.header;
   const notes = [
-    `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects. A replay doesn't check safety. To check safety, run a test suite.`,
+    `${steps} ${steps === 1 ? 'step' : 'steps'} replayed, with the same states and effects as in the recording. A replay doesn't check safety. To check safety, run a test suite.`,
   ];
 
   const brokenProperty = violation?.property ?? outcome.violates;

@@ -65,7 +65,7 @@ export async function runCourseTests(
   const progress = new ProgressLine();
 
   try {
-    progress.show('Building for virtual time. The first time takes about half a minute.');
+    progress.show('Building for virtual time. The first build takes about half a minute.');
     const built = await buildCourseTests(lab, buildFolder.path, flags.tests ?? '');
     const title = `${lab.service ?? lab.raft} (in virtual time)`;
     const session = { lab, built, title, flags, signal, progress };
@@ -188,7 +188,7 @@ async function recordAndSummarize(
   // earlier run would be mistaken for this run's.
   if (lab.service) rmSync(porcupinePagePath(recording), { force: true });
 
-  progress.show(`Recording ${job.test} with seed ${job.seed}, including your output`);
+  progress.show(`Recording ${job.test} with seed ${job.seed}, with your program's output`);
   const { judge } = await runCourseTest(job, signal, recording);
   progress.clear();
 

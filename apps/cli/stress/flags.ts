@@ -81,7 +81,7 @@ export function checkFlagsOfRun(flags: StressFlags): void {
     refuseStressFlags(
       flags,
       virtualTimeFlags,
-      'needs virtual time, where node names always start at n1. Leave out `--first-node`.',
+      'needs virtual time, so it cannot be used with `--first-node n0`. In virtual time, the first node is always n1.',
     );
   }
 
@@ -102,6 +102,6 @@ export function checkFlagsOfService(flags: StressFlags, raftFolder: string): voi
   refuseStressFlags(
     flags,
     ['nodes', 'seconds', 'faults', 'realTime', 'firstNode'],
-    `applies only to our own fault scenario, which tests Raft but not the later labs. To run that scenario, pass the folder ${raftFolder} instead.`,
+    `applies only to the Raft lab, because a later lab is tested with the course's own tests. To test the Raft lab, pass the folder ${raftFolder} instead.`,
   );
 }

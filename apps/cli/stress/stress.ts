@@ -42,13 +42,13 @@ const duplicateSignalMs = 500;
 
 export const command = createSubcommand(
   'stress',
-  "Injects faults into a program written for Maelstrom's lin-kv workload, or into an MIT 6.5840 lab, and reports the first rule of Raft that it breaks. " +
+  "Injects faults into a program written for Maelstrom's lin-kv workload, or into an MIT 6.5840 lab, and reports the first rule of Raft that the program breaks. " +
     'A lab runs in virtual time (on a simulated clock) with many seeds, so each failure can be reproduced. ' +
     'The program runs with your permissions. The exit code is 0 if no rule was broken, 1 if a rule was broken, and 2 if no verdict could be reached.',
 )
   .argument(
     '[path]',
-    'the folder of a 6.5840 Raft lab or of a later lab such as src/kvraft, or a recording to check again',
+    'the folder of a 6.5840 Raft lab; the folder of a later lab, such as src/kvraft; or the recording of an earlier run, to check it again',
   )
   .option('--exec <command>', "the command that starts one node, such as 'ruby raft.rb'")
   .option(
@@ -73,13 +73,13 @@ export const command = createSubcommand(
   )
   .option(
     '--seed <number>',
-    'the first seed; a seed determines the whole run in virtual time, but only the faults in real time (default: random)',
+    'the seed of the first run (default: random); in virtual time, the seed determines the whole run; in real time, it determines only the faults',
   )
-  .option('--tests <names>', 'run these tests from the course in virtual time, such as 3C')
+  .option('--tests <names>', 'run the given 6.5840 tests, such as 3C, in virtual time')
   .option('--real-time', 'run a lab once, with a process for each node and a real clock')
   .option(
     '--faults <list>',
-    `the faults to inject: all, none, or any of ${allFaults.join(',')} (default: all for a lab, and otherwise all but restart)`,
+    `the faults to inject: all, none, or any of ${allFaults.join(',')} (default: all for a lab; all except restart with \`--exec\`)`,
   )
   .option(
     '--names <file>',

@@ -61,7 +61,7 @@ export async function stressInVirtualTime(
   const buildFolder = createGuardedFolder('raft-lab-');
   const progress = new ProgressLine();
   try {
-    progress.show('Building for virtual time. The first time takes about half a minute.');
+    progress.show('Building for virtual time. The first build takes about half a minute.');
     const program = await buildLabScenario(lab, buildFolder.path);
     const scenario = { program, title: `${lab.raft} (in virtual time)`, names };
     const session = { lab, scenario, flags, signal, progress };
@@ -138,7 +138,7 @@ async function reportRun(
   const { scenario, flags, progress } = session;
   const { plan } = original;
   const recording = prepareRecordingPath(flags.out, { isLab: true });
-  progress.show(`Recording seed ${plan.seed}, including your output`);
+  progress.show(`Recording seed ${plan.seed}, with your program's output`);
   // This run gets no abort signal, so that one Ctrl-C doesn't lose what the search has found. A
   // second Ctrl-C ends the command.
   const run = await runLabScenario({ scenario, plan }, undefined, recording);

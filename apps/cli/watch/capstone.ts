@@ -111,7 +111,7 @@ export async function createCapstoneWatchTarget(
     const announcement: WatchAnswer = {
       progress: `${applyStyle('strong', 'Capstone')} · ${formatProgressDots(passedCount, stages.length)} reached`,
       ...announcePassedStage(newlyPassed, next, checked.report),
-      commands: ['Save again to see what is still missing.'],
+      commands: ['Save again to see what the next milestone still needs.'],
       nextMilestone: answer,
     };
     return withTypeNotes(announcement, checked);

@@ -99,7 +99,7 @@ export async function checkWithEarlierExercises(
   if (!findFailure(report)) {
     const chapters = formatChapterNumbers(earlierExercises.map((each) => each.chapter));
     const problem = buildPlainProblem(
-      `Your node also works when built on your ${chapters}.`,
+      `Your node also works with your code from ${chapters}.`,
       ...whoseRules,
     );
     return { kind: 'solved', problem };
