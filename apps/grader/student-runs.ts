@@ -181,7 +181,7 @@ async function adviseOnExternalProgram(
   const buildFlag = build === undefined ? '' : `--build ${quoteForShell(build)} `;
   const flags = `${buildFlag}--exec ${quoteForShell(exec)}`;
   return new UsageError(
-    `\`--exercise\` accepts only TypeScript or JavaScript, so it can't run ${file}. Grade the program instead; if a run fails, the report shows a command that opens that run. To grade the program, run:\n` +
+    `\`--exercise\` accepts only TypeScript or JavaScript, so it can't run ${file}. To see a run of this program, grade it with the command below. If a run fails, the report will show how to open that run.\n` +
       `  ${formatCommand('grade')} ${quoteForShell(dirname(file))} ${flags} --chapter ${name}`,
   );
 }

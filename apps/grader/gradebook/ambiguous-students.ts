@@ -18,7 +18,7 @@ export function describeStudentAmbiguities(
 ): string[] {
   if (!student && isWorkFolder(name)) {
     return [
-      'This was treated as a student, but its name suggests that it is part of a project. Make sure that each download has a separate file or folder for each student.',
+      "This file or folder was treated as one student's submission, but its name suggests that it is only part of a project. Make sure that each download has a separate file or folder for each student.",
     ];
   }
   if (!student) return describeNamesakes(name, rows);
@@ -30,8 +30,8 @@ export function describeStudentAmbiguities(
   const names = list(overlapping.map((row) => row.name));
   return [
     student.platform === 'canvas'
-      ? `This submission has the same name in Canvas as ${names}, but a different ID, so they may be from the same group. If they are, delete the row that shouldn't count from canvas.csv before you upload the file.`
-      : `A student on this submission is also on ${names}. Decide which submission counts, and enter its points on your course platform.`,
+      ? `This submission has the same name in Canvas as ${names}, but a different ID, so these submissions might be from the same group. If they are, open canvas.csv before you upload it, and delete each row that shouldn't count.`
+      : `An author of this submission is also an author of ${names}. Decide which submission counts, and enter its points on your course platform.`,
   ];
 }
 
@@ -60,7 +60,7 @@ function describeNamesakes(rowName: string, rows: readonly StoredRow[]): string[
 
   const names = list(namesakes.map((row) => row.name));
   return [
-    `The name of this submission matches the student who submitted ${names}, but it was treated as a different student's work. If it should replace that student's work, enter its points by hand after you upload any grades.`,
+    `This submission is named like the student who submitted ${names}, but it was treated as a different student's work. If this submission should count instead, upload any other grades first, and then enter its points by hand.`,
   ];
 }
 

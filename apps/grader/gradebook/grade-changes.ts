@@ -120,7 +120,7 @@ function kindOf(old: StoredRow | undefined, { points, maxPoints }: StoredRow): G
 function describeCause(old: StoredRow, row: StoredRow): string {
   // A row without this hash is from an earlier release, and the release is part of the settings.
   if (old.contentHash === undefined) {
-    return 'because the settings changed (the work may have changed, too)';
+    return 'because the settings changed, and possibly the work, too';
   }
 
   const haveSettingsChanged = old.gradingHash !== row.gradingHash;

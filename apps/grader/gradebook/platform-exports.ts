@@ -80,7 +80,7 @@ const moodle: Platform = {
   feedbackPrefix: '',
   whereToEnterPoints: "on the assignment's page in Moodle",
   describeUpload: () =>
-    'Upload the grading worksheet (the CSV file) first. Do not upload either file for a group assignment, because Moodle would mistake group IDs for student IDs.',
+    'If this is a group assignment, do not upload either file, because Moodle would mistake group IDs for student IDs. Otherwise, upload the CSV file first, as the grading worksheet.',
   // A name such as `Group A` or `Team 3` comes with a group's ID. But older versions of Moodle
   // write `Group A-Jane Doe`, with the student's ID, so a name with a hyphen passes.
   lacksStudentId: ({ name, id }) => id === '' || /^(group|team)(?!\p{L})[^-]*$/iu.test(name),

@@ -206,7 +206,7 @@ export class ResultsFolder {
   takeKeptFilesNotice(): string {
     const lines = this.#files.takeKeptLines();
     if (lines === '') return '';
-    return `\nYou may have edited the following files, so they were kept under new names. Your edits were not copied to the new results:\n${lines}`;
+    return `\nThe following files might contain your edits, so they were kept under new names. No edits were copied to the new results:\n${lines}`;
   }
 
   #reportFilesOf(name: string, formats = this.#formats): string[] {

@@ -67,7 +67,7 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
   // has run if it passes a test, has a main (first shown) failure, or reaches an unwritten rule.
   const hasNodeRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
   if (attacks.length === 0 && hasNodeRun) {
-    return `No attacks were run on this submission in ${chapter}, because its exported node doesn't expose any of the rules that the attacks test. Its score is therefore not comparable to other students' scores. ${attacksHelp}`;
+    return `No attacks were run on this submission in ${chapter}, because its exported node doesn't expose any of the rules that the attacks test. So this student's score is not comparable to the other students' scores. ${attacksHelp}`;
   }
 
   // The node "loses" an attack if it fails that test.
@@ -76,7 +76,7 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
   if (lost.length === 0 || points < maxPoints) return undefined;
 
   const rules = list([...new Set(lost.map(({ rule }) => rule))]);
-  return `This submission gets full credit in ${chapter}, even though it loses ${lost.length} of ${attacks.length} attacks (on ${rules}). ${attacksHelp}`;
+  return `This submission gets full credit in ${chapter}, even though it loses ${lost.length} of ${attacks.length} attacks. It loses when the grader attacks ${rules}. ${attacksHelp}`;
 }
 
 async function findReasonForNoGrade(
@@ -103,7 +103,10 @@ async function findReasonForNoGrade(
 
   // The real work may be in a part of the upload that could not be opened, such as an archive.
   const [openingProblem] = (await listSubmissionContents(folder)).problems;
-  return openingProblem && `${openingProblem} The rest of the submission would get 0 points.`;
+  return (
+    openingProblem &&
+    `${openingProblem} The rest of the submission would get 0 points, so no grade was recorded.`
+  );
 }
 
 /** Lists the notes on how the work was found, on copied solutions, and on unused files. */

@@ -227,13 +227,13 @@ export function describeSetAsideWork(rows: readonly StoredRow[]): string[] {
   );
   const advice = [
     "To make another version of a student's work count:",
-    '1. Copy the submission that contains that version into a new folder, keeping its name.',
-    '2. If the copy has two versions of the file, replace the unwanted version with the one that you want.',
+    '1. Copy the submission that contains that version into a new folder. Do not rename the submission.',
+    '2. If the copy has two versions of the file, move the version that you want over the other, so that it takes that file name.',
     '3. Add any missing chapters or imported files to the copy.',
     '4. Run this command again, with the new folder added after the other downloads.',
   ];
   const canvasAdvice =
-    "In the new folder, a student's file names must either all include LATE_ or all omit it.";
+    "Canvas marks late files with LATE_ in their names. In the new folder, either all of a student's files must have LATE_, or none of them.";
   return [...lines, ...advice, ...(concernsCanvas ? [canvasAdvice] : [])];
 }
 

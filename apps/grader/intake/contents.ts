@@ -118,7 +118,7 @@ class SubmissionWalker {
 
     if (unsupportedArchivePattern.test(file.name)) {
       this.problems.push(
-        `The archive ${path.join('/')} cannot be opened, because its format is not supported (zip and tar.gz are). Replace it with a zip file that has the same contents and the same name, but the extension .zip.`,
+        `The archive ${path.join('/')} cannot be opened, because the grader doesn't support its format. Archives must be zip or tar.gz files. Replace the archive with a zip file of the same contents. Keep the name, but use the extension .zip.`,
       );
     }
     if (archiveDepth > 0) this.used.unpackedBytes += file.bytes;

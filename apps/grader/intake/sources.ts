@@ -60,7 +60,7 @@ export async function readSubmittedFile(file: IntakeFile, name: string): Promise
     const code = stripMarkdownFence(text);
     return code === undefined
       ? unusable(
-          `${file.name} contains several Markdown code blocks; save only the code in the file`,
+          `${file.name} contains several Markdown code blocks; the file must contain only the code`,
         )
       : { name, text: code };
   } catch (error) {

@@ -54,7 +54,8 @@ export async function buildOnEarlierExercises(
   // A program with a `command` is in another language.
   if (!program || 'command' in program) {
     throw new UsageError(
-      submission.problem ?? '`--own` requires an exercise that is written in TypeScript.',
+      submission.problem ??
+        '`--own` requires an exercise that is written in TypeScript or JavaScript.',
     );
   }
 

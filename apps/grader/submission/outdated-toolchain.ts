@@ -50,7 +50,7 @@ export function describeOutdatedToolchain(
   failure: ProgramFailureInfo,
 ): string | undefined {
   if (version === undefined || !mayNeedNewerVersion(version, failure)) return undefined;
-  return `The program was graded with ${version}. If it works on another computer, this version may be too old.`;
+  return `The program was graded with ${version}. If the program works on another computer, ${version} might be too old for it.`;
 }
 
 function mayNeedNewerVersion(version: string, { during, says }: ProgramFailureInfo): boolean {

@@ -101,7 +101,9 @@ export async function openProgramAtPath(
   const title = formatSubmissionPath(path);
   const item = existsSync(path) ? openIntakeItem(path) : undefined;
   if (item?.kind === 'folder') return buildSubmission(title, path, scope, commands);
-  if (!item || !isSupportedArchive(item)) throw new UsageError(`There is no folder ${title}.`);
+  if (!item || !isSupportedArchive(item)) {
+    throw new UsageError(`No folder or supported archive was found at ${title}.`);
+  }
   return openProgramInFolder(title, createVirtualFolder('', [item]), scope, commands, scratch);
 }
 

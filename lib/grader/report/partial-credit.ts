@@ -14,7 +14,8 @@ import { isPassed } from './report.ts';
  */
 export function describePartialCredit(attacks: readonly AttackResult[]): string {
   const survived = countSurvived(attacks);
-  return `The node survives ${survived} of ${attacks.length} attacks. For partial credit, the safety test counts as one more attack. Until the safety test passes, every other built-in test earns ${survived}/${attacks.length + 1} of its points, whether it passes or fails.`;
+  const total = attacks.length + 1;
+  return `The node survives ${survived} of ${attacks.length} attacks. It does not pass the safety test yet, so it gets partial credit: every other built-in test earns ${survived}/${total} of its points, whether that test passes or fails. The ${total} stands for the ${attacks.length} attacks plus the safety test.`;
 }
 
 const isSafetyResult = ({ attacks }: TestResult) => Boolean(attacks);

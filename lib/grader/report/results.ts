@@ -114,7 +114,7 @@ export function buildTestResults(
   ];
 
   const goalResults = assignment.rubric.goals.map((goal) => {
-    const notes = goal === chargedGoal ? [notChargedTwice, ...departureNotes] : [];
+    const notes = goal === chargedGoal ? [introduceDepartures(goal), ...departureNotes] : [];
     return appendResultNotes(buildResult(goal, milliseconds.get(goal)), notes);
   });
   const paper = appendResultNotes(buildResult(paperTest), paperNotes);
@@ -180,10 +180,11 @@ function formatAsTapeCode({ rubric: { checks } }: Assignment, test: GradedTest):
     .join('\n');
 }
 
-const notChargedTwice = `The node also departs from the paper in the following ways. These cost no additional points in "${paperTest.title}", because the same mistake may be the reason that the node misses a goal.`;
+const introduceDepartures = ({ title }: GradedTest) =>
+  `The node also departs from the Raft paper, as described below. The same mistake might be why it fails the test "${title}", so you don't lose points a second time in the test "${paperTest.title}".`;
 
 const describeUncountedDepartures = ({ title }: GradedTest) =>
-  `This test doesn't count the departures listed under "${title}", so that no mistake is penalized twice. They still need to be fixed.`;
+  `The node departs from the Raft paper, as described under the test "${title}". To avoid penalizing one mistake twice, this test passes anyway, but you still need to fix the mistake.`;
 
 function reportFailure(
   assignment: Assignment,
@@ -225,7 +226,7 @@ export const markWaitingForTodo = (
 ): UnscoredResult => ({
   ...safety,
   status: 'failed',
-  verdict: `Not written yet: ${unwritten.join(', ')}. For now, our rules fill in for the missing ones.`,
+  verdict: `Not written yet: ${unwritten.join(', ')}. For now, the grader uses our version of each missing rule.`,
   details: '',
   waitsForTodo: true,
 });

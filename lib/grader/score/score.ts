@@ -51,14 +51,14 @@ export function scoreVerdict(
 const floodingReason = `Checking stopped early, because the nodes kept sending more and more messages in ${maxFloods} runs.`;
 
 const noGoalReachedReason =
-  'The node reaches none of the goals. It must reach at least one to pass this test, because even a node that does nothing would pass the checks.';
+  'The node fails all the tests that check for progress. This test requires passing at least one of them, because otherwise a node that does nothing would earn these points.';
 
 /**
  * A verdict has `noProgress` if the node stops working in random runs, and that `isTotal` if it
  * does next to nothing there. Such a node may have memorized the fixed runs, so they don't count.
  */
 const describeTotalStandstill = ({ says }: LivenessFailure) =>
-  `The fixed runs count only if the node also works in random runs. ${says}`;
+  `The node must work in random runs, too, not just in the runs that everyone gets. ${says}`;
 
 export function findGoalFailureReason(goal: Trial, { missed, noProgress }: Verdict): TestOutcome {
   const failure = missed.get(goal);
@@ -103,7 +103,7 @@ export function findSafetyFailureReason(
     (goal) => missed.has(goal) && !waivedGoals.includes(goal.name),
   );
   if (missedGoal) {
-    return `To earn these points, the node must also reach the goal "${missedGoal.title}".`;
+    return `To earn these points, the node must also pass the test "${missedGoal.title}".`;
   }
   if (noProgress) {
     return `To earn these points, the node must keep making progress. ${noProgress.says}`;

@@ -51,7 +51,7 @@ export async function runScoredTests(
         // Counting such a test would change the points of existing courses.
         if (isRequired) {
           onDifference(
-            `The test "${name}" has no body, so the grader ignores it. In plain tape, it would fail.`,
+            `The test "${name}" has no body, so the grader ignores it. If you ran the suite with tape itself, this test would fail.`,
           );
         }
         return;
