@@ -57,7 +57,7 @@ interface Assessment {
 }
 
 const mutationNote =
-  'Your `step` function modifies the state or the event that is passed to it. This is harmless in the grader, which passes copies, but the stepper passes the originals.';
+  'During a step, your node modifies the state or the event that it is given. The grader is not affected, because it passes copies. The stepper can be affected, because it passes the originals.';
 
 /** Judges a node, which settles its points. The caller then chooses how to report them. */
 export function assessNode(

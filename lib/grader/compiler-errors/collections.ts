@@ -18,7 +18,7 @@ import {
   matchMutation,
 } from './fix.ts';
 
-const listIsNoSet = 'This is an array, because the state cannot contain a `Set`.';
+const listIsNoSet = 'This field is an array, not a `Set`. The state cannot contain a `Set`.';
 const listIsNoNumber = 'This is an array of node names, not a number.';
 
 export const collectionFixers: readonly Fixer[] = [
@@ -316,7 +316,7 @@ function fixNullishInRecordWrite(node: ts.Node, code: CheckedFile): Fix | undefi
   const text = node.getText();
   const key = ts.isShorthandPropertyAssignment(node.parent) ? `${text}: ` : '';
   return {
-    why: `\`${text}\` may be ${formatNullishTypes(type, code)}. Check for that first. Use \`!\` only if you are sure that it can't happen here.`,
+    why: `\`${text}\` might be ${formatNullishTypes(type, code)}, so check for that first. Use the \`!\` in the following code only if you are sure that this can't happen.`,
     write: () => `${key}${text}!`,
   };
 }
@@ -420,5 +420,5 @@ function isDeclaredReadOnly(field: ts.Node, { checker }: CheckedFile): boolean {
 
 function explainReadOnly(node: ts.Node): string {
   const subject = ts.isNonNullExpression(node) ? node.expression : node;
-  return `\`${subject.getText()}\` is read-only, so replace it with a copy.`;
+  return `\`${subject.getText()}\` is read-only, so you cannot change it in place. Use a modified copy instead.`;
 }

@@ -115,7 +115,8 @@ function describeWrongShape(text: string): string | undefined {
 
   // "term, success, and 2 more." becomes "`term`, `success`, and 2 more".
   const list = missingFields.replace(/\b(?!and|more|\d)\w+/g, '`$&`').replace(/\.$/, '');
-  return `This value is missing required fields: ${list}.`;
+  const noun = list.includes(',') ? 'required fields' : 'a required field';
+  return `This value is missing ${noun}: ${list}.`;
 }
 
 // oxlint-disable-next-line complexity -- a flat list of error codes
@@ -136,7 +137,7 @@ function describeByCode(errorNumber: number, error: ParsedError, code: CheckedFi
       return describeUnknownField(error, code);
     case errorCode.readOnlyProperty: {
       if (error.isInCondition) {
-        return 'A condition cannot change anything. To compare, write `===`.';
+        return 'A condition must not change anything. If you meant to compare, write `===`.';
       }
       const owner = findOwner(node)?.getText() ?? '';
       return `\`${owner}.${node.getText()}\` is read-only.`;

@@ -56,7 +56,7 @@ function fixEntryWrite({ log, index }: EntryAccess, right: ts.Node): Fix {
   if (!index) return suggestReassignment(log, isImmutable, (print) => `append([${print(right)}])`);
   return suggestReassignment(
     log,
-    'A log entry cannot be overwritten. Truncate the log just before the entry, and then append. This also deletes all later entries, so do it only if the terms conflict or the index is new.',
+    'A log entry cannot be overwritten. To replace an entry, truncate the log just before it, and append the new entry. This also deletes all later entries, so do it only if the terms conflict or the index is new.',
     (print) => `upTo(${printAsOperand(index, print)} - 1).append([${print(right)}])`,
   );
 }
@@ -74,7 +74,7 @@ function fixNewValueOfLog(log: ts.Node, value: ts.Node, code: CheckedFile): Fix 
   const [first, ...newEntries] = value.elements;
   if (!first) {
     const why =
-      'The log is not an array. `upTo(0)` deletes all entries, and `compactedTo(index, term)` makes the log continue after a snapshot.';
+      'The log is a `Log` object, so you cannot assign an array to it. To delete all entries, use `upTo(0)`. To make the log start after a snapshot, use `compactedTo(index, term)`.';
     return suggestReassignment(log, why, () => 'upTo(0)');
   }
   if (!ts.isSpreadElement(first) || !isLogExpression(first.expression, code)) return undefined;
@@ -82,7 +82,7 @@ function fixNewValueOfLog(log: ts.Node, value: ts.Node, code: CheckedFile): Fix 
   // `print` would apply `fixIteration` to the spread log, so we take its text as it is.
   const oldLog = first.expression.getText();
   return {
-    why: 'The log is not an array.',
+    why: 'The log is a `Log` object, not an array, so add entries with `append`.',
     write: (print) => `${print(log)} = ${oldLog}.append(${formatAsList(newEntries, print)})`,
   };
 }
@@ -144,7 +144,11 @@ function matchUncheckedEntryAt(node: ts.Node, code: CheckedFile): EntryAccess | 
   if (!code.errorAt(node)) return undefined;
   const call = matchMethodCall(node);
   if (call?.name !== 'entryAt' || !isLogExpression(call.owner, code)) return undefined;
-  return { log: call.owner, index: call.args[0], why: 'The log may have no entry at that index.' };
+  return {
+    log: call.owner,
+    index: call.args[0],
+    why: '`entryAt` returns `undefined` if the log has no entry at that index.',
+  };
 }
 
 /** Matches `log[index]`, `log.at(index)`, or `log.get(index)`, and guesses the intended index. */
@@ -172,7 +176,7 @@ function matchEntryAccess(node: ts.Node, code: CheckedFile): EntryAccess | undef
   return {
     log,
     index,
-    why: `The log is not an array, and its indexes start at 1, as in the paper.${hint}`,
+    why: `The log is a \`Log\` object, not an array. Its indexes start at 1, as in the paper.${hint}`,
   };
 }
 
@@ -290,7 +294,7 @@ function fixTruncation(node: ts.Node, { owner: log, name, args }: MethodCall): F
   if (removesPrefix && count) return suggestCompaction(log, count, log);
 
   const why = count
-    ? `${meaningOfUpTo} It takes no count, because all later entries must be deleted, too.`
+    ? `${meaningOfUpTo} It has no parameter for a count, because all later entries must be deleted, too.`
     : meaningOfUpTo;
   return suggestCall(node, log, why, (print) => {
     const truncation = `upTo(${formatIndexBeforeCut(start, print)})`;
@@ -333,7 +337,7 @@ function fixIteration(node: ts.Node, code: CheckedFile): Fix | undefined {
   if (!isIterated(node)) return undefined;
   if (!ts.isPropertyAccessExpression(node) || !isLogExpression(node, code)) return undefined;
   return {
-    why: 'The log is not an array. `entriesFrom(1)` returns its entries as an array, but positions in that array start at 0, so they are not log indexes.',
+    why: 'The log is a `Log` object, not an array. `entriesFrom(1)` returns its entries as an array. Positions in that array start at 0, so they are not log indexes.',
     write: () => `${node.getText()}.entriesFrom(1)`,
   };
 }

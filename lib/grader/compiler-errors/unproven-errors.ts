@@ -54,7 +54,7 @@ function findAssignedValue(node: ts.Node): ts.Node {
 
 function describeMissingType(error: ts.Diagnostic, node: ts.Node, { typeOf }: CheckedFile) {
   if (untypedCodes.includes(error.code)) {
-    return `\`${node.getText()}\` has no type, so the compiler can't check how it is used.`;
+    return `\`${node.getText()}\` has no type annotation, so the compiler can't check how it is used.`;
   }
 
   // The remaining case is `counts[peer]` after `const counts = {}`.
@@ -63,7 +63,7 @@ function describeMissingType(error: ts.Diagnostic, node: ts.Node, { typeOf }: Ch
   const owner = node.expression;
   const ownerFlags = typeOf(owner).getSymbol()?.flags ?? 0;
   if (!(ownerFlags & ts.SymbolFlags.ObjectLiteral)) return undefined;
-  return `\`${owner.getText()}\` has no type that allows these keys. Declare it with a type such as \`Record<string, number>\`.`;
+  return `The type of \`${owner.getText()}\` does not allow these keys. Declare it with a type such as \`Record<string, number>\`.`;
 }
 
 /** Describes a value whose only fault is that it may be null, undefined, or not yet assigned. */
@@ -96,5 +96,5 @@ function describeMissingValue(error: ts.Diagnostic, value: ts.Node, code: Checke
   if (nullishTypes === '') return undefined;
   const text = value.getText().replace(/\s+/g, ' ');
   const key = ts.isShorthandPropertyAssignment(value.parent) ? `${text}: ` : '';
-  return `\`${text}\` may be ${nullishTypes}. Check for that first. If you are sure that it can't happen here, write \`${key}${text}!\`.`;
+  return `\`${text}\` might be ${nullishTypes}, so check for that first. If you are sure that this can't happen, write \`${key}${text}!\`.`;
 }

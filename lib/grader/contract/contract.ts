@@ -171,7 +171,7 @@ export class ValidatingNode implements RaftNode {
     if (unknownType === undefined || unsentTypes.length === 0) return;
 
     const nearest = closest(unknownType, unsentTypes);
-    this.broken ??= `the message type ${previewValue(unknownType)} is unknown; the closest known type is ${nearest}`;
+    this.broken ??= `the message type ${previewValue(unknownType)} is unknown; you might mean ${nearest}`;
   }
 
   /**

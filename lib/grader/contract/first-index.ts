@@ -8,7 +8,7 @@ import { logOf } from '../../node/log.ts';
 import { readLogEntries } from './shapes.ts';
 
 const dummyEntryAdvice =
-  'the log starts with a dummy entry, but a new log must be empty; remove the dummy, so that `log[0]` is the entry with index 1';
+  'the log starts with a dummy entry, which is not allowed; start with an empty log, so that `log[0]` is the entry with index 1';
 
 const adviseCountingFromOne = (evidence: string) =>
   `${evidence}, but log indexes must start at 1, as in Figure 2; use 0 to mean "no entry"`;

@@ -119,7 +119,7 @@ export class MissingFieldDetector {
       typeof value === 'bigint' ? String(value) : value,
     );
     const adviseOn = (name: string) =>
-      `the log entry for a client request needs the request's field \`${name}\`, but the entry is ${previewValue(entry)}`;
+      `the log entry for a client request must have the same \`${name}\` field as the request, but the entry is ${previewValue(entry)}`;
     // An entry that has some other command, such as a no-op, is not the entry for this request.
     const isForOtherCommand = entry.command !== undefined && !entryJson.includes(command);
     if (!isForOtherCommand) {
@@ -287,7 +287,7 @@ export class MissingFieldDetector {
       if (name in fields) {
         this.presentPaths.add(`persist.${name}`);
       } else if (hasValue && unknownField !== undefined) {
-        const advice = `a \`persist\` effect writes \`${unknownField}\`, which is not a field of the state; \`${name}\` must be saved under the name \`${name}\``;
+        const advice = `a \`persist\` effect writes \`${unknownField}\`, which is not a field of the state; to save \`${name}\`, use exactly that field name`;
         this.recordMissing(`persist.${name}`, advice);
       }
     }
@@ -303,9 +303,9 @@ export class MissingFieldDetector {
   }
 
   private recordLogWrite(log: unknown, hasSnapshot: boolean): void {
-    const advice = `in a \`persist\` effect, \`log\` must be an object that describes the change with the fields ${logWriteFields.join(', ')}`;
+    const advice = `in a \`persist\` effect, \`log\` must be an object that describes the change, using the fields ${logWriteFields.join(', ')}`;
     if (!isRecord(log)) {
-      this.recordMissing('write.entries', `${advice}; it cannot be an array`);
+      this.recordMissing('write.entries', `${advice}; \`log\` must not be an array`);
       return;
     }
 

@@ -35,7 +35,7 @@ const isAbsent = (value: unknown): boolean => value === undefined || value === n
  */
 const maxIndex = 50_000;
 
-const indexDescription = `the index of an entry (at most ${maxIndex.toLocaleString('en')}), or 0`;
+const indexDescription = `an integer from 0 to ${maxIndex.toLocaleString('en')}`;
 
 const isIndex = (value: unknown): boolean =>
   Number.isSafeInteger(value) && Number(value) >= 0 && Number(value) <= maxIndex;
@@ -234,7 +234,7 @@ function checkLastIncluded(
   { lastIncludedIndex, lastIncludedTerm }: Readonly<Record<string, unknown>>,
 ): Advice {
   if (!isIndex(lastIncludedIndex)) {
-    return mustBe(`lastIncludedIndex of the ${owner}`, indexDescription, lastIncludedIndex);
+    return mustBe(`the ${owner}'s \`lastIncludedIndex\``, indexDescription, lastIncludedIndex);
   }
-  return checkInteger(`lastIncludedTerm of the ${owner}`, lastIncludedTerm);
+  return checkInteger(`the ${owner}'s \`lastIncludedTerm\``, lastIncludedTerm);
 }

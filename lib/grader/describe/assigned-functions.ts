@@ -159,17 +159,17 @@ export function describeSuspectFunctions(
 export const describeFunctionUseBriefly = (
   use: FunctionUse,
   source: GradedSource | undefined,
-): string => `It uses ${formatFunctions(use, source)}, which may be wrong.`;
+): string => `It uses ${formatFunctions(use, source)}, which might be wrong.`;
 
 export function describeFunctionUse(use: FunctionUse, source?: GradedSource): string {
   const { rule, callers, functions } = use;
   const [caller] = callers;
   const names = formatFunctions(use, source);
-  if (!caller) return `The rule ${rule.name} uses ${names}, so the mistake may be there.`;
+  if (!caller) return `The rule ${rule.name} uses ${names}, so the mistake might be there.`;
 
   const location = formatSourceLocation(caller, source);
-  const suspects = functions.length > 1 ? 'any of them' : 'either';
-  return `The rule ${rule.name} (${location}) uses ${names}; the mistake may be in ${suspects}.`;
+  const suspects = functions.length > 1 ? 'any of them' : 'either one';
+  return `The rule ${rule.name} (${location}) uses ${names}; the mistake might be in ${suspects}.`;
 }
 
 /** Lists the functions with their locations, as in `majority (line 12)`. */

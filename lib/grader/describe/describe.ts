@@ -145,7 +145,7 @@ function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnos
 
   const harmCommand = formatHarmRunCommand(assignment, failure.check);
   const harmAdvice =
-    harmCommand && `See the harm this does in another faulty node:\n  ${harmCommand}`;
+    harmCommand && `To see what harm this can do, watch another faulty node:\n  ${harmCommand}`;
   const sharedVariable = describeSharedVariable(source);
   const misencodedValue = describeMisencodedValue(failure, subject.steps);
   const omission = describeOmission(subject);
@@ -217,7 +217,7 @@ function describeMissingCause({ shortest, cause, steps = [] }: DiagnosedFailure)
 
   const [step] = findSuspectSteps(shortest, cause);
   const text = step
-    ? `The mistake shows up in step ${step}, but may have been made earlier.`
+    ? `The mistake shows up in step ${step}, but might have been made earlier.`
     : 'The grader could not find the faulty step.';
   return [
     ...makeNotes({ kind: 'no cause', priority: 'required' }, text),
@@ -350,7 +350,7 @@ function describeSenderOrReceiver(cause: Cause | undefined): DiagnosticNote[] {
 
   const sendingStep = Math.min(cause.step, cause.line.otherStep);
   const receivingStep = Math.max(cause.step, cause.line.otherStep);
-  const text = `The fault may be in step ${sendingStep}, which sends the message, or in step ${receivingStep}, which receives it.`;
+  const text = `The mistake might be in step ${sendingStep}, which sends the message, or in step ${receivingStep}, which receives it.`;
   return [
     ...makeNotes({ kind: 'doubt', priority: 'required' }, text),
     ...makeNotes({ kind: 'summary', priority: 'notInFullText' }, text),
@@ -365,7 +365,7 @@ function describeWait(failure: Failure, inHeadline?: 'symptom' | 'stall'): Diagn
   // Without this remark, the clock of a run that is cut short would contradict the deadline.
   const cutRemark =
     failure.kind === 'miss' && failure.isCut
-      ? `The saved run ends at step ${failure.acts.length}, because later steps only repeat.`
+      ? `The saved run ends at step ${failure.acts.length}, because the same steps then keep repeating.`
       : undefined;
 
   return [
@@ -424,8 +424,6 @@ function describeEnding(failure: Failure, harmCommand: string | undefined): RunE
   const summary = `${harm} ${violation.property} (${violation.paper}): ${violation.later.says}.`;
 
   const { says, isAboutDisks } = check.property;
-  const harmAdvice = harmCommand
-    ? ` To see the harm that this can do, run \`${harmCommand}\`.`
-    : '';
+  const harmAdvice = harmCommand ? ` To see the harm that this can do, run “${harmCommand}”.` : '';
   return { harm, summary, lesson: `What must hold: ${says}${harmAdvice}`, violation, isAboutDisks };
 }

@@ -130,7 +130,9 @@ function contrastMessages(extra: readonly Effect[], missing: readonly Effect[]) 
   if (submittedText === referenceText) return undefined;
 
   const { type, to } = submitted;
-  return [`yours sends ${type} to ${to} with ${submittedText}; ours sends ${referenceText}`];
+  return [
+    `yours sends ${type} to ${to} with ${submittedText}; ours sends it with ${referenceText}`,
+  ];
 }
 
 /**
@@ -145,9 +147,7 @@ function contrastWrites(extra: readonly Effect[], missing: readonly Effect[]) {
   const listAllFields = (writes: string[][]) => [...new Set(writes.flat())].sort();
   if (!sameContent(listAllFields(submitted), listAllFields(reference))) return undefined;
 
-  return [
-    `yours writes to disk: ${formatWrites(submitted)}; ours writes ${formatWrites(reference)}`,
-  ];
+  return [`yours persists ${formatWrites(submitted)}; ours persists ${formatWrites(reference)}`];
 }
 
 const listFieldsOfEachWrite = (effects: readonly Effect[]): string[][] =>
@@ -169,5 +169,5 @@ function contrastLookalikes(extra: readonly Effect[], missing: readonly Effect[]
 
   const contrast = contrastNestedValues(submitted.type, submitted, reference);
   if (!contrast) return [];
-  return [`in yours, ${contrast.name} is ${contrast.first}; in ours, ${contrast.second}`];
+  return [`in yours, ${contrast.name} is ${contrast.first}; in ours, it is ${contrast.second}`];
 }

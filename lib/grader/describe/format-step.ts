@@ -161,7 +161,7 @@ export function formatSequenceGap(steps: readonly RecordedStep[], { act }: Recor
     ({ act: other }) =>
       other.type === 'request' && other.client === act.client && other.sequence === previous,
   );
-  return isPreviousSent ? '' : `(no request ${previous}: sequences may have gaps)`;
+  return isPreviousSent ? '' : `(no request ${previous}: sequence numbers can skip)`;
 }
 
 /**

@@ -58,7 +58,7 @@ function describeMissingApplied({ number, node, returned }: RecordedStep): strin
   );
 
   if (!lacksApplied) return undefined;
-  return `In step ${number}, ${node}'s answer has no \`applied\` field, so it counts as a refusal.`;
+  return `In step ${number}, ${node}'s answer has no \`applied\` field, so the client's request counts as refused.`;
 }
 
 /** Applies if the step delivers a RequestVote that doesn't fully describe the candidate's log. */

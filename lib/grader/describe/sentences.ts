@@ -83,7 +83,7 @@ export function describeUnchargedFailure(failure: Failure): string {
   // A `difference` only departs from our lesson, and not from the paper.
   return check.stake === 'difference'
     ? `${harm} We recommend, but don't require, the following (${violation.paper}): ${check.property.says}`
-    : `${harm} It breaks "${violation.property}" (${violation.paper}).`;
+    : `${harm} The node breaks "${violation.property}" (${violation.paper}).`;
 }
 
 /** Says where a node throws or is stopped, as in "The node throws at raft.ts:9." */

@@ -42,5 +42,5 @@ export function describeNextIndex(step: Step | undefined): string | undefined {
   if (before?.role !== 'leader') return undefined;
   if (!event || !isMessage(event) || successOf(event) !== false) return undefined;
   if (before.nextIndex?.[event.from] !== 1) return undefined;
-  return `Before this rejection, ${before.id} has nextIndex 1 for ${event.from}, the lowest valid value.`;
+  return `Before this rejection, ${before.id}'s nextIndex for ${event.from} is already 1, the lowest valid value.`;
 }

@@ -346,7 +346,7 @@ function classifyMistake(mixer: RuleMixer, difference: RuleDifference) {
     const hasSubstitute = listenersTo(event, submittedRules.rules).some(
       ({ name }) => !referenceRules.rules.some((each) => each.name === name),
     );
-    mistake = hasSubstitute ? {} : { says: 'It is missing from the list of rules.' };
+    mistake = hasSubstitute ? {} : { says: 'This rule is missing from your list of rules.' };
   } else if (!referenceRule) {
     mistake = { isAdded: true, says: 'Our node has no such rule, and the run passes without it.' };
   } else if (listenersTo(event, [submittedRule]).length === 0) {
@@ -385,7 +385,7 @@ function classifyFiring(mixer: RuleMixer, difference: RuleDifference): Mistake {
   if (submittedResult.isLast === referenceResult.isLast) return {};
   const says = submittedResult.isLast
     ? 'It stops later rules from seeing the event.'
-    : 'Later rules still see the event.';
+    : 'It does not stop later rules from seeing the event.';
   return { says };
 }
 

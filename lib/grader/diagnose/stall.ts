@@ -144,7 +144,7 @@ function describeUnelected(state: NodeState, lateSteps: readonly Step[]): string
     const quorum = list([...supporters].sort());
     return `${stuck}, although it gets a yes from ${list(otherSupporters)}, and ${quorum} form a quorum of ${voters}`;
   }
-  return state.configuration ? `${stuck}, which requires a quorum of ${voters}` : stuck;
+  return state.configuration ? `${stuck}; to win, it needs a quorum of ${voters}` : stuck;
 }
 
 /** Lists the replies that a candidate receives to its requests for votes or pre-votes. */

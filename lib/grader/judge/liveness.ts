@@ -119,7 +119,7 @@ function createTrial(play: Task): Trial {
 
 function describeFailure(problem: string, { isTotal }: { isTotal: boolean }): LivenessFailure {
   return {
-    says: `The node fails all ${attempts} random runs with a cluster of ${nodes.length}. In the last run, ${problem}.`,
+    says: `The node fails in all ${attempts} random runs of a ${nodes.length}-node cluster. In the last run, ${problem}.`,
     isTotal,
   };
 }

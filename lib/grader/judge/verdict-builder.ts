@@ -157,7 +157,7 @@ function findRunFailure(
     const { error, violation } = threw;
     const failure = cutAtViolation(violation, plan, outcome);
     return limitMessages.has(error)
-      ? { ...failure, kind: 'limit', harm: `The grader stopped a step because ${error}.` }
+      ? { ...failure, kind: 'limit', harm: `The grader stops a step because ${error}.` }
       : { ...failure, kind: 'throw', harm: `A node fails in a step: ${error}` };
   }
 

@@ -150,7 +150,8 @@ function assertPlain(value: unknown, where: string, depth = 0): void {
     foundType: string,
     advice = adviceByType[foundType] ?? 'use an object literal, { … }, instead of a class',
   ) => {
-    const error = new Error(`expected plain data in ${where}, but got a ${foundType}; ${advice}`);
+    const place = where.startsWith('the ') ? where : `the state's field ${where}`;
+    const error = new Error(`expected plain data in ${place}, but got a ${foundType}; ${advice}`);
     throw Object.assign(error, { breaksContract: true });
   };
 
@@ -158,7 +159,7 @@ function assertPlain(value: unknown, where: string, depth = 0): void {
   if (typeof value !== 'object' || value === null || value instanceof Log) return;
 
   const prototype: unknown = Object.getPrototypeOf(value);
-  if (depth > 20) refuse('value that is nested too deeply', 'it may contain a circular reference');
+  if (depth > 20) refuse('value that is nested too deeply', 'check for a circular reference');
   if (prototype !== Object.prototype && prototype !== Array.prototype && prototype !== null) {
     refuse(value.constructor.name);
   }

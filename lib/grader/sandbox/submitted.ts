@@ -158,7 +158,7 @@ export function resolveSubmissionImport(
   const modulePath = resolveImportPath(path, importer);
   if (modulePath === undefined) {
     throw new ProgramError(
-      `'${path}' cannot be imported: a node may not use outside packages or modules`,
+      `'${path}' cannot be imported: a node must not use outside packages or modules`,
     );
   }
 
@@ -178,7 +178,7 @@ export function resolveSubmissionImport(
   const isImportedByPackage = hasEarlierExercises && !findSubmittedFile(submitted, importer);
   if (!isImportAllowed(allowed, file) && !isImportedByPackage) {
     throw new ProgramError(
-      `${file} cannot be imported: an exercise may import only from lib/node/, lib/rules/, and earlier chapters`,
+      `${file} cannot be imported: an exercise can import only from lib/node/, lib/rules/, and earlier chapters`,
     );
   }
 
