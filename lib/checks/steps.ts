@@ -71,7 +71,7 @@ export function isUpToDate(candidate: NodeState, voter: NodeState): boolean {
 }
 
 export const howLogsCompare =
-  'The log with the later last term is more up to date. If those terms are equal, the longer log is.';
+  'The log whose last entry has the later term is more up to date. If those terms are equal, the longer log is more up to date.';
 
 /** Formats the end of a log: `index 3 with term 2`. By index alone, logs could read alike. */
 export const formatLogEnd = ({ lastIndex, lastTerm }: Log) =>
@@ -85,7 +85,7 @@ export const describeNodeLogEnd = (state: NodeState) =>
  * because its log may have changed since.
  */
 export const describeLogComparison = (candidate: NodeState, voter: NodeState): string =>
-  `the log of ${candidate.id} ended at ${formatLogEnd(logOf(candidate))} when it asked, and ${describeNodeLogEnd(voter)}`;
+  `the log of ${candidate.id} ended at ${formatLogEnd(logOf(candidate))} when ${candidate.id} asked, and ${describeNodeLogEnd(voter)}`;
 
 /** `describeLogComparison` in parentheses, or nothing for nodes that have no logs yet. */
 export const formatLogComparisonSuffix = (candidate: NodeState, voter: NodeState): string =>

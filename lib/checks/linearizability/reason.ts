@@ -100,11 +100,11 @@ function describeOtherOperation(
   const label = `${command} (${operationIdOf(operation)})`;
   switch (known) {
     case 'once':
-      return `${label} can have happened only once`;
+      return `${label} can take effect only once`;
     case 'invoked':
       return precedes(unexplained, operation)
         ? `${client} asked for ${label} only after that`
-        : `${client} asked for ${label} only at time ${invoked}`;
+        : `${client} asked for ${label} only in step ${invoked}`;
     case 'answered':
     case 'result':
       return `${describeAnswer(operation)} meanwhile`;

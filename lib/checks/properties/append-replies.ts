@@ -40,7 +40,7 @@ const progressOf = (leader: NodeState, follower: NodeState) => [
 export const replicationHasNoLivelock = everyStep({
   name: 'A leader does not repeat itself forever',
   paper: '§5.2, §5.3, Fig. 2 Leaders 1 and 3; our own addition',
-  says: 'A leader does not answer every reply from a follower with the same entries, or with no entries. Otherwise, the exchange would never end.',
+  says: "A leader does not keep answering a follower's replies with the same entries or with empty requests, because that exchange would never end.",
   needsHistory: true,
   watch() {
     const followUps = new WeakMap<NodeEvent, FollowUp>();
@@ -138,7 +138,7 @@ export const nextIndexIsInRange = everyStep({
       peer: NodeId,
       nextIndex: number,
     ): Contradiction | undefined => {
-      const range = `nextIndex on ${node} must be from 1 to ${logOf(state).lastIndex + 1}, the index of its next entry`;
+      const range = `nextIndex must be between 1 and ${logOf(state).lastIndex + 1} (the index of ${node}'s next entry)`;
       const has = `${node} has nextIndex ${nextIndex} for ${peer}`;
 
       // If this follower's reply has moved nextIndex out of range, the leader gets time to recover.
@@ -159,7 +159,10 @@ export const nextIndexIsInRange = everyStep({
       }
 
       if (recovery.trips < roundTripsToRecover) return undefined;
-      return [range, `${has}, and has had no valid value for ${recovery.trips} round trips`];
+      return [
+        range,
+        `${has}, and the value has been out of range for ${recovery.trips} round trips`,
+      ];
     };
 
     return unlessCrashed((now, before) => {

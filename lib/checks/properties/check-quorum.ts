@@ -40,7 +40,7 @@ interface Leadership {
 export const leadersHearQuorum = everyStep({
   name: 'A leader without a majority steps down',
   paper: 'thesis §6.2',
-  says: 'A leader steps down if it has not heard from a majority for an election timeout. This check allows four timeouts.',
+  says: 'A leader steps down if it has not heard from a majority for an election timeout. This check gives the leader four election timeouts to do so.',
   watch() {
     const leaders = new Map<NodeId, Leadership>();
 

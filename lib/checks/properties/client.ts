@@ -77,7 +77,7 @@ function describeDeposedLeader(
   newestLeader: NodeState | undefined,
 ): string {
   if (state.role !== 'leader' || !newestLeader || termOf(newestLeader) <= termOf(state)) return '';
-  const how = clientRequestIn(event)?.read === 'lease' ? ' by its lease' : '';
+  const how = clientRequestIn(event)?.read === 'lease' ? ' using its lease' : '';
   return `. ${node} answered${how} as the leader of term ${termOf(state)}, but ${newestLeader.id} had already won term ${termOf(newestLeader)}`;
 }
 
@@ -269,7 +269,7 @@ function compareWithModel(
 export const answersMatchFirstExecution = everyStep({
   name: 'An answer is the result of the command',
   paper: '§8, thesis §6.3',
-  says: 'A client gets the result that its command had when it was executed, no matter how late the answer is.',
+  says: 'A client gets the result that its command produced when the command was executed, no matter how late the answer is sent.',
   watch() {
     /** The first result of each operation, by its ID. */
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();
@@ -378,7 +378,7 @@ export const readsAreFresh = everyStep({
 export const votersHonorLeases = everyStep({
   name: 'A node that hears from a leader does not vote',
   paper: 'thesis §4.2.3, §6.4.1; after a restart, our own addition',
-  says: 'After replying to a leader, a node does not vote until one of its timers runs out. The exception is a candidate that the leader has chosen as its successor.',
+  says: "After replying to a leader, a node does not vote until one of the node's timers runs out. As an exception, the node may vote for the successor that the leader has chosen.",
   needsHistory: true,
   watch() {
     /** Each node's latest reply to a leader, which is a promise not to vote for a while. */

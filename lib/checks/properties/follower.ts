@@ -159,7 +159,7 @@ function describeBriefLeadership(
 export const entriesComeFromLeaders = everyStep({
   name: 'Entries come from the leader of their term',
   paper: '§5.1, §5.3',
-  says: 'A node sends entries only in a term in which it was elected.',
+  says: 'A node sends entries only in a term in which it was elected leader.',
   watch() {
     /** The elections that were won, as `leader term`. */
     const leaders = new Set<string>();
@@ -279,6 +279,9 @@ export const commitIndexOnlyGrows = everyStep({
     // has a higher leaderCommit, but its last entry is below commitIndex.
     if ((received?.sender.commitIndex ?? 0) > oldCommitIndex) return undefined;
 
-    return [`${node} has commitIndex ${oldCommitIndex}`, `${node} lowers it to ${commitIndex}`];
+    return [
+      `${node} has commitIndex ${oldCommitIndex}`,
+      `${node} lowers its commitIndex to ${commitIndex}`,
+    ];
   }),
 });

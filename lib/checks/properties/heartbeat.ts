@@ -59,7 +59,7 @@ const listExtraFields = (message: Message): string[] =>
 export const heartbeatsGetConsistencyCheck = everyStep({
   name: 'A heartbeat is checked like entries',
   paper: '§5.3, Fig. 2 AppendEntries 2',
-  says: 'A follower accepts a heartbeat only if its log matches at prevLogIndex.',
+  says: 'A follower accepts a heartbeat only if its log has an entry at prevLogIndex whose term is prevLogTerm.',
   watch() {
     /**
      * The extra fields, with their values, that have come with entries. Any other extra field, such

@@ -110,7 +110,7 @@ function reportFalseMatchIndex(
   follower: NodeStep,
   followerBefore: NodeState | undefined,
 ): Contradiction {
-  const counts = `${leader.state.id} counts ${follower.node} as storing its log up to index ${matchIndex}`;
+  const counts = `${leader.state.id} counts ${follower.node} as storing ${leader.state.id}'s log up to index ${matchIndex}`;
 
   // If the follower has just truncated its log, the mistake is the follower's, although the
   // property is about the leader.
@@ -378,7 +378,7 @@ function describeUnsafeCommit(commit: Commit): string | undefined {
 export const matchIndexOnlyGrows = everyStep({
   name: 'matchIndex only grows',
   paper: 'Fig. 2 matchIndex',
-  says: 'While it leads a term, a leader never forgets how much a follower stores.',
+  says: 'Within its term, a leader never lowers its matchIndex for a follower.',
   breaks(now, before) {
     const { node, state } = now;
     if (!before || state.role !== 'leader' || !isLeaderInSameTerm(before.state, state)) {
@@ -409,7 +409,7 @@ export const matchIndexOnlyGrows = everyStep({
 export const matchIndexStartsAtZero = everyStep({
   name: 'A new leader knows nothing yet',
   paper: 'Fig. 2 matchIndex',
-  says: 'A leader begins its term without knowing what any follower stores.',
+  says: 'A leader begins its term without knowing what any follower stores, so matchIndex starts at 0.',
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
     if (role !== 'leader' || !before || isLeaderInSameTerm(before.state, state)) return undefined;
@@ -429,7 +429,7 @@ export const matchIndexStartsAtZero = everyStep({
 export const matchIndexIsReset = everyStep({
   name: 'matchIndex starts over in each term',
   paper: 'Fig. 2 Volatile state on leaders',
-  says: 'A leader does not reuse matchIndex values from an earlier term, because another leader may have replaced those entries.',
+  says: 'A leader does not reuse matchIndex values from an earlier term, because another leader might have replaced entries since then.',
   breaks({ node, state }, before) {
     const { role, currentTerm, matchIndex = {}, peers } = state;
     if (role !== 'leader' || !before || isLeaderInSameTerm(before.state, state)) return undefined;
@@ -455,7 +455,7 @@ export const matchIndexIsReset = everyStep({
 export const staleRepliesAreIgnored = everyStep({
   name: 'A reply counts only in the term of its request',
   paper: '§5.1, §5.3, Fig. 2 matchIndex',
-  says: 'A leader learns nothing about a log from a reply to something that it sent in an earlier term.',
+  says: 'A reply to a request that the leader sent in an earlier term does not tell the leader what the follower stores now.',
   needsHistory: true,
   breaks: unlessCrashed(({ event, received, state }, before) => {
     if (event?.type !== 'AppendEntriesReply' || !received?.asked) return undefined;

@@ -46,7 +46,7 @@ export const leaderAppendOnly = everyStep({
 export const logMatching = claimsAgree({
   name: 'Log Matching',
   paper: '§5.3, Fig. 3',
-  says: 'If two logs have an entry with the same index and term, they are identical up to there.',
+  says: 'If two logs have an entry with the same index and term, the logs are identical up through that index.',
   // It suffices that an index and a term determine the command and the previous entry's term. The
   // rest follows by induction.
   shows({ node, state }, before) {
@@ -92,7 +92,7 @@ interface LeaderClaim extends Claim {
 export const leaderCompleteness = claimsAgree<LeaderClaim>({
   name: 'Leader Completeness',
   paper: '§5.4, Fig. 3',
-  says: 'If an entry is committed in a term, the leaders of all later terms have it.',
+  says: 'If an entry is committed in a term, the leaders of all later terms have that entry in their logs.',
   shows(now, before) {
     const { node, state, restarted } = now;
     const { currentTerm: term = 0, commitIndex: index = 0 } = state;
@@ -194,7 +194,7 @@ export function describeLogBehindSnapshot({
   let verb = 'has';
   if (restarted) verb = 'restarts with';
   else if (event?.type === 'InstallSnapshot') verb = 'installs';
-  return `${node} ${verb} a snapshot up to ${snapshotIndex}, but its log ends at index ${lastIndex}`;
+  return `${node} ${verb} a snapshot up to index ${snapshotIndex}, but its log ends at index ${lastIndex}`;
 }
 
 /**

@@ -85,7 +85,7 @@ export const configurationIsLatest = everyStep({
         findLatestConfiguration(logOf(state), snapshot).configuration ?? initialVoters.get(node);
       if (!expected || isSameConfiguration(expected, configuration)) return undefined;
       return [
-        `${node} stores the voters ${formatVoters(expected)}`,
+        `the latest configuration that ${node} stores has the voters ${formatVoters(expected)}`,
         `${node} uses the voters ${formatVoters(configuration)}`,
       ];
     };
@@ -158,7 +158,7 @@ export const oneChangeAtATime = everyStep({
     // a majority of the old voters.
     const isJoint = next.length > 1 || (previous?.length ?? 0) > 1;
     if (isJoint || log.termAt(lastCommit) === currentTerm) return undefined;
-    return `${id} leads term ${currentTerm} and has committed only up to index ${lastCommit}, before any entry of that term`;
+    return `${id} leads term ${currentTerm} and has not yet committed an entry from that term (commitIndex ${lastCommit})`;
   }),
 });
 
@@ -169,12 +169,12 @@ export const oneChangeAtATime = everyStep({
 export const changesOverlap = everyStep({
   name: 'Old and new voters overlap',
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
-  says: 'A new configuration adds or removes at most one voter, or is a joint configuration whose old voters are the previous configuration. A joint configuration is followed by its new voters alone.',
+  says: 'A leader can add or remove one voter directly. Any larger change needs a joint configuration, whose old voters are the current voters. The configuration after a joint one has only the new voters.',
   breaks: checkAppendedConfigurations(({ next, previous }) => {
     if (!previous || isSafeTransition(previous, next)) return undefined;
 
     const joint = previous.length > 1 ? 'the joint groups ' : '';
-    return `the voters were ${joint}${formatVoters(previous)}`;
+    return `the previous voters were ${joint}${formatVoters(previous)}`;
   }),
 });
 
@@ -187,7 +187,7 @@ interface RecentContacts {
 export const leaderStaysUntilRemoved = everyStep({
   name: 'A leader stays until its removal is committed',
   paper: '§6, thesis §4.2.2',
-  says: 'A leader that has removed itself leads until that configuration is committed.',
+  says: 'A leader that removes itself from the cluster keeps leading until the new configuration is committed.',
   watch() {
     const contactsByLeader = new Map<NodeId, RecentContacts>();
 
@@ -259,7 +259,7 @@ const heartbeatsToLeave = 12;
 export const removedLeaderLeaves = everyStep({
   name: 'A removed leader steps down',
   paper: '§6, thesis §4.2.2',
-  says: 'A leader steps down once a configuration without it is committed.',
+  says: 'A leader steps down once a configuration that does not include the leader is committed.',
   watch() {
     /** The heartbeats that a leader has sent since it applied its removal, by `leader term`. */
     const heartbeats = new Map<string, number>();
@@ -279,7 +279,7 @@ export const removedLeaderLeaves = everyStep({
       heartbeats.set(`${node} ${currentTerm}`, count);
       if (count < heartbeatsToLeave) return undefined;
       return [
-        `${node} committed the voters ${formatVoters(configuration)} at least ${count} heartbeats ago`,
+        `${node} committed a configuration with voters ${formatVoters(configuration)} at least ${count} heartbeats ago`,
         `${node} still leads`,
       ];
     });
@@ -359,7 +359,7 @@ export const newVotersHaveCaughtUp = everyStep({
         if (oldVoters.includes(voter) || voter === id) continue;
 
         const voterLog = logs.get(voter) ?? Log.empty;
-        return `the log of ${id} ended at ${formatLogEnd(request.goalLog)} when it was asked to add ${voter}, whose log now ends at ${formatLogEnd(voterLog)}`;
+        return `the log of ${id} ended at ${formatLogEnd(request.goalLog)} when ${id} was asked to add ${voter}, whose log now ends at ${formatLogEnd(voterLog)}`;
       }
       return undefined;
     });
@@ -391,7 +391,7 @@ export const newVotersHaveCaughtUp = everyStep({
 export const candidatesDoNotDisruptLeader = everyStep({
   name: 'A leader is not disturbed',
   paper: '§6, thesis §4.2.3',
-  says: "A node that is the leader, or hears from one, does not adopt a candidate's newer term, unless that leader asked for the election.",
+  says: "A node that is the leader, or hears from one, does not adopt a candidate's newer term. The exception is an election that the leader asked for.",
   needsHistory: true,
   watch() {
     const successors = new TransferTargets();
@@ -428,7 +428,9 @@ function describeLeaderContact(node: NodeId, state: NodeState): string {
 
   // After a restart, a node only assumes that there is a leader.
   const knowsNoLeader = 'leaderId' in state && !state.leaderId;
-  if (knowsNoLeader) return `${node} may have heard from a leader within the last election timeout`;
+  if (knowsNoLeader) {
+    return `${node} might have heard from a leader within the last election timeout`;
+  }
 
   return `${node} hears from the leader of term ${term}`;
 }
@@ -445,7 +447,7 @@ const hasReadableMatchIndex = ({ state }: NodeStep, before?: NodeStep): boolean 
 export const commitNeedsJointQuorum = everyStep({
   name: 'Every group of voters commits',
   paper: '§6, thesis §4.1, §4.3',
-  says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored it.',
+  says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored the entry.',
   watch() {
     // If we can't read the leader's matchIndex, we count the logs that have stored the entry. The
     // leader can't know of more replicas than exist.

@@ -57,7 +57,7 @@ export const persistedBeforePromised = everyStep({
 export const termIsWrittenFirst = everyStep({
   name: 'A term is written before it is sent',
   paper: 'Fig. 2 Persistent state, thesis §3.8',
-  says: 'A node persists its term before it replies to a request, even if it refuses.',
+  says: 'A node persists its term before it replies to a request, even if it rejects the request.',
   isAboutDisks: true,
   breaks: watchWritesBeforeSends((message, _, saved) =>
     isReply(message) ? describeMissingTerm(message, saved) : undefined,
@@ -298,7 +298,7 @@ function* listSyncedWrites({
 export const entriesStayOnDisk = everyStep({
   name: 'An entry stays on disk',
   paper: '§5.3, Fig. 2 Persistent state',
-  says: 'A node may crash after any write, so it never deletes an entry from its disk only to write it again.',
+  says: 'A node can crash after any write, so it never deletes an entry from its disk only to write it again.',
   isAboutDisks: true,
   breaks(now) {
     const { node, diskBefore, diskAfter } = now;
@@ -328,7 +328,7 @@ export const entriesStayOnDisk = everyStep({
 export const voteStaysOnDisk = everyStep({
   name: 'A vote stays on disk',
   paper: '§5.2, Fig. 2 Persistent state',
-  says: 'A node may crash after any write, so it writes the next term before it clears its vote, or does both in one write.',
+  says: 'A node can crash after any write, so it writes the next term before it clears its vote, or does both in one write.',
   isAboutDisks: true,
   breaks(now, before) {
     const { votedFor, currentTerm } = before?.state ?? {};
@@ -358,7 +358,7 @@ export const voteStaysOnDisk = everyStep({
 export const commitIndexNeedsEntries = everyStep({
   name: 'commitIndex is not ahead of the disk',
   paper: '§5.3, Fig. 2 Persistent state; our own addition',
-  says: 'A node may crash after any write. If it writes its commitIndex to disk, the entries up to that index must already be there.',
+  says: 'A node can crash after any write, so a commitIndex on its disk must never cover entries that are not yet on that disk.',
   isAboutDisks: true,
   breaks(now) {
     const log = logOf(now.lost ?? now.state);
@@ -382,7 +382,7 @@ export const commitIndexNeedsEntries = everyStep({
 export const logOnDiskIsInOrder = everyStep({
   name: 'The log on disk is in order',
   paper: '§5.3, Fig. 2 Persistent state',
-  says: 'A node may crash after any write, so no write may leave an entry on disk that is followed by an entry from an older term.',
+  says: 'A node can crash after any write, so a write must never leave the log on disk with an entry followed by one from an older term.',
   isAboutDisks: true,
   breaks(now) {
     for (const { fields, disk } of listSyncedWrites(now)) {

@@ -28,7 +28,7 @@ import {
 export const preVotesChangeNothing = everyStep({
   name: 'A pre-vote changes nothing',
   paper: 'thesis §9.6',
-  says: 'A node that is asked for a pre-vote keeps its term, its vote, its role, and its timers, unless the candidate is in a newer term.',
+  says: 'A node that is asked for a pre-vote keeps its term, its vote, its role, and its timers. The exception is a request from a candidate that is already in a newer term.',
   needsHistory: true,
   breaks: unlessCrashed(({ event, effects, received, state }, before) => {
     if (!event || !isPreVote(event) || isReply(event)) return undefined;
@@ -87,7 +87,7 @@ export const preVotesPredictVotes = everyStep({
         successors.has(candidate.id, termOf(candidate)) ||
         successors.has(voter.id, termOf(voter));
       const hasLeader = contact?.follows || voter.role === 'leader';
-      const saysYes = `${voter.id} says yes to the pre-vote of ${candidate.id}`;
+      const saysYes = `${voter.id} grants a pre-vote to ${candidate.id}`;
       if (hasLeader && !isLeaderOutgoing) {
         const verb = voter.role === 'leader' ? 'leads' : 'hears from the leader of';
         return [`${voter.id} ${verb} term ${termOf(voter)}`, saysYes];
@@ -119,7 +119,7 @@ function checkRefusal(
 
   return [
     `${voter.id} hears from no leader and could vote for ${candidate.id}${formatLogComparisonSuffix(candidate, voter)}`,
-    `${voter.id} says no to the pre-vote of ${candidate.id}`,
+    `${voter.id} refuses ${candidate.id}'s pre-vote request`,
   ];
 }
 
@@ -145,7 +145,7 @@ export const refusalsEndWithContactTimer = everyStep({
 
     return [
       `only the election timer of ${node} is running`,
-      `${node} says no to the pre-vote of ${sender.id} because it has heard from a leader`,
+      `${node} refuses ${sender.id}'s pre-vote request because ${node} has heard from a leader`,
     ];
   }),
 });
@@ -153,21 +153,23 @@ export const refusalsEndWithContactTimer = everyStep({
 export const stalePreVotesAreRefused = everyStep({
   name: 'A pre-vote from an older term is refused',
   paper: 'thesis §9.6; our own addition',
-  says: "A node refuses a pre-vote to a candidate whose next term is not newer than the node's term. Unless it hears from a leader, the node also replies with its own term.",
+  says: "A node refuses a pre-vote request if the candidate's next term is not newer than the node's current term. If the node hears from no leader, it also tells the candidate that current term.",
   needsHistory: true,
   breaks: unlessCrashed(({ event, received, effects, contact }, before) => {
     if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
     const { sender } = received;
     if (termOf(sender) >= termOf(before)) return undefined;
 
-    const asks = `${sender.id} was in term ${termOf(sender)} when it asked, and ${before.id} is in term ${termOf(before)}`;
-    if (findVoteGranted(effects, `${event.type}Reply`)) return [asks, `${before.id} says yes`];
+    const asks = `${sender.id} was in term ${termOf(sender)} when it asked for a pre-vote, and ${before.id} is in term ${termOf(before)}`;
+    if (findVoteGranted(effects, `${event.type}Reply`)) {
+      return [asks, `${before.id} grants the pre-vote`];
+    }
 
     // A node that leads or hears from a leader leaves it to the leader's messages to tell the term.
     if (contact?.hears || before.role === 'leader') return undefined;
 
     if (sendsCurrentTerm(before, sender, effects)) return undefined;
-    return [asks, `${before.id} does not tell ${sender.id} its term`];
+    return [asks, `${before.id} does not send its term to ${sender.id}`];
   }),
 });
 
@@ -185,7 +187,7 @@ type Grants = Map<NodeId, number>;
 export const electionsNeedPreVotes = everyStep({
   name: 'An election needs pre-votes from a majority',
   paper: 'thesis §9.6',
-  says: 'A node starts an election only after a quorum has granted it a pre-vote in this term.',
+  says: 'A node starts an election only after a quorum has granted pre-votes that the node requested in its current term.',
   needsHistory: true,
   watch() {
     /** Has an entry for each node that has begun a round of pre-votes, until a leader ends it. */
@@ -260,11 +262,11 @@ function isGrantedPreVote(event: NodeEvent | undefined): event is Message {
 
 function reportElectionWithoutRound(node: NodeId, roundEndStep: number | undefined): Contradiction {
   if (roundEndStep === undefined) {
-    return [`${node} is not asking for pre-votes`, `${node} stands for election`];
+    return [`${node} is not asking for pre-votes`, `${node} starts an election`];
   }
   return [
     { step: roundEndStep, says: `${node} hears from a leader, which ends any round of pre-votes` },
-    `${node} stands for election without a new round`,
+    `${node} starts an election without a new round of pre-votes`,
   ];
 }
 
@@ -276,7 +278,7 @@ function reportTooFewPreVotes(
   validVoters: ReadonlySet<NodeId>,
 ): Contradiction {
   const groups = groupsOf(state);
-  const stands = `${node} stands for election in term ${termOf(state)}`;
+  const stands = `${node} starts an election in term ${termOf(state)}`;
 
   // The node may have counted replies to requests from another term.
   const staleGrants = [...grants].filter(([id]) => id !== node && !validVoters.has(id));
@@ -299,7 +301,7 @@ function reportTooFewPreVotes(
 
   const lacks = (others: string) =>
     `since it last asked, it has received no pre-vote from ${others} for a request sent in term ${oldTerm}`;
-  return reportMissingQuorum(votersWithSelf, state, lacks, 'stands for election');
+  return reportMissingQuorum(votersWithSelf, state, lacks, 'starts an election');
 }
 
 /**

@@ -20,7 +20,7 @@ import { listStepConfigurations, isQuorumInStep, reportMissingQuorum } from '../
 export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
   paper: '§8, thesis §6.4',
-  says: 'A leader that answers a read without using the log or a lease must first get replies from a quorum to messages that it sent after the read arrived. Only a leader has a lease.',
+  says: 'Before a leader answers a read without the log or a lease, a quorum must reply to messages that the leader sent after the read arrived. Only a leader can use a lease.',
   watch() {
     /**
      * The reads that still wait for a quorum, and the step in which each arrived. The key is the

@@ -26,7 +26,7 @@ const describeSnapshotEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm
 export const snapshotCoversLog = everyStep({
   name: 'The snapshot covers what the log lacks',
   paper: '§7, Fig. 12',
-  says: 'A node discards only entries that its snapshot covers, in memory and on disk.',
+  says: 'A node discards only entries that its snapshot covers. This applies both in memory and on disk.',
   isAboutDisks: true,
   breaks({ node, state, diskBefore, diskAfter, effects = [] }) {
     const copies: [string, NodeState | Saved][] = [['in memory', state]];
@@ -52,7 +52,7 @@ export const snapshotCoversLog = everyStep({
         begins,
         snapshotIndex === 0
           ? `${node} has no snapshot ${storage}`
-          : `its snapshot ${storage} ends at index ${snapshotIndex}`,
+          : `${node}'s snapshot ${storage} ends at index ${snapshotIndex}`,
       ];
     }
     return undefined;
@@ -213,7 +213,7 @@ export const snapshotMatchesAppliedState = claimsAgree({
     const snapshot = snapshotOf(state);
     if (snapshot && before?.state.snapshot !== snapshot) {
       const { lastIncludedIndex, lastIncludedTerm } = snapshot;
-      const intro = `${node} has a snapshot up to ${lastIncludedIndex} whose`;
+      const intro = `${node} has a snapshot up to index ${lastIncludedIndex} whose`;
       addClaims(snapshot, lastIncludedIndex, lastIncludedTerm, intro);
     }
 
@@ -237,7 +237,7 @@ export const snapshotMatchesAppliedState = claimsAgree({
 export const snapshotKeepsLogSuffix = everyStep({
   name: 'A snapshot deletes no entry that follows it',
   paper: '§7, Fig. 13 InstallSnapshot 6',
-  says: 'A node that has the last entry of a snapshot keeps the entries after it.',
+  says: "If a node receives a snapshot whose last entry is already in the node's log, the node keeps the entries after that one.",
   breaks({ node, state, event }, before) {
     if (!before || event?.type !== 'InstallSnapshot') return undefined;
 
@@ -284,7 +284,7 @@ export const chunkResetsElectionTimer = everyStep({
 export const snapshotsReplaceConflicts = everyStep({
   name: 'A snapshot replaces a log that conflicts with it',
   paper: '§7, Fig. 13 InstallSnapshot 7',
-  says: 'A node that lacks the last entry of a snapshot discards its whole log when it gets the snapshot.',
+  says: "If a node installs a snapshot whose last entry is not in the node's log, the node discards its whole log.",
   needsHistory: true,
   breaks: unlessCrashed(({ event, state, received }, before) => {
     const log = logOf(state);
@@ -317,7 +317,7 @@ export const snapshotsReplaceConflicts = everyStep({
 export const repliesDoNotMultiplyChunks = everyStep({
   name: 'Replies do not multiply chunks',
   paper: '§7, Fig. 13; our own addition',
-  says: 'When two replies in a row ask for the same chunk, a leader does not send that chunk twice.',
+  says: 'When two replies in a row ask for the same chunk, a leader does not answer both replies with that chunk.',
   watch() {
     /**
      * For each leader, follower, and term: the chunk that was sent in response to the latest reply.
@@ -331,7 +331,7 @@ export const repliesDoNotMultiplyChunks = everyStep({
         if (!('offset' in message && 'lastIncludedIndex' in message)) continue;
 
         const link = `${node} ${message.to} ${state.currentTerm}`;
-        const chunk = `the chunk at offset ${formatValue(message.offset)} of its snapshot up to ${formatValue(message.lastIncludedIndex)}`;
+        const chunk = `the chunk at offset ${formatValue(message.offset)} of its snapshot up to index ${formatValue(message.lastIncludedIndex)}`;
         const previous = latestChunks.get(link);
         const isSameChunk = previous?.chunk === chunk;
 
@@ -345,7 +345,7 @@ export const repliesDoNotMultiplyChunks = everyStep({
         // The first chunk may repeat, because a follower that has lost the others starts over.
         if (isSameChunk && message.offset !== 0) {
           const sends = { step: previous.step, says: `${node} sends ${message.to} ${chunk}` };
-          return [sends, `after another reply, ${node} sends it again`];
+          return [sends, `after another reply, ${node} sends the same chunk again`];
         }
         latestChunks.set(link, { step, chunk });
       }

@@ -257,7 +257,7 @@ function watchAnswersUpTo(limit: 'commitIndex' | 'lastApplied', verb: string): W
 export const answersFollowCommit = everyStep({
   name: 'A client hears only of committed commands',
   paper: '§5.3, §8, Fig. 2 Leaders 2',
-  says: 'A node tells a client that a command was applied only if it is committed.',
+  says: 'A node tells a client that a command was applied only if the command is committed.',
   watch: () => watchAnswersUpTo('commitIndex', 'committed'),
 });
 

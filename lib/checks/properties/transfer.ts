@@ -106,7 +106,10 @@ export const noLeaseAfterTransfer = everyStep({
         if (isQuorumInStep(new Set([node]), now, before)) continue;
 
         const tells = `${node} tells ${transfer.to} to start an election`;
-        return [{ step: transfer.step, says: tells }, `${node} answers ${effect.command} at once`];
+        return [
+          { step: transfer.step, says: tells },
+          `${node} answers the lease read ${effect.command} immediately`,
+        ];
       }
       return undefined;
     };
@@ -135,7 +138,7 @@ export const staleTimeoutNowIsIgnored = everyStep({
 export const successorGetsVotes = everyStep({
   name: 'A successor gets votes',
   paper: 'thesis §3.10, §4.2.3',
-  says: 'When the leader has told a candidate to start an election, a node votes for that candidate even if the node is the leader or still hears from the leader.',
+  says: "A node does not refuse to vote for the leader's chosen successor just because the node still hears from the leader, or is the leader itself.",
   needsHistory: true,
   watch() {
     const recordAndTestTransfer = trackTransferElections();
@@ -158,7 +161,7 @@ export const successorGetsVotes = everyStep({
         termOf(state) < termOf(sender) || findVoteGranted(effects, 'RequestVoteReply') === false;
       if (!deservesVote || !refuses) return undefined;
       return [
-        `${sender.id} was told to start an election, and was in term ${termOf(sender)} when it asked`,
+        `${sender.id} was told to start an election, and was in term ${termOf(sender)} when it asked for votes`,
         `${node} does not vote for ${sender.id}`,
       ];
     };

@@ -39,7 +39,7 @@ function describeUnpersistedChange(name: PersistentField, now: NodeStep, saved: 
   const change = name === 'log' ? 'changes its log' : `sets ${name} to ${state[name]}`;
 
   if (!persistentFieldDiffers(name, state, saved)) {
-    return `${change}, and writes it to disk only after sending`;
+    return `${change}, and writes that change to disk only after sending a message`;
   }
   if (lost && effects.some(({ type }) => type === 'send')) {
     return `${change}, and crashes after sending a message but before writing that change`;
@@ -53,7 +53,7 @@ function describeUnpersistedChange(name: PersistentField, now: NodeStep, saved: 
   const deletedEntry = isDiskLogLonger ? logOf(saved).entryAt(index) : undefined;
   if (!deletedEntry) return `${change}, and that change does not reach its disk`;
 
-  return `deletes ${deletedEntry.command ?? 'the entry'} (term ${deletedEntry.term}) at index ${index} only in memory, so a restart brings it back`;
+  return `deletes ${deletedEntry.command ?? 'the entry'} (term ${deletedEntry.term}) at index ${index} only in memory, so a restart brings that entry back`;
 }
 
 /**
@@ -99,7 +99,7 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
         // unwritten ones. We can't tell from its reply, so the report states our reading.
         const mayMeanLess = name === 'log' && since.step < step && findReplySuccess(now);
         const meaning = mayMeanLess
-          ? ', and in our protocol, success means that the whole log is on disk'
+          ? ", and in our protocol, a successful reply means that the sender's whole log is on disk"
           : '';
         const [, violatingAction] = contradiction;
         return [since, violatingAction + meaning];

@@ -65,18 +65,18 @@ export function describeEntryAt(log: Log, index: number): string {
 export const mismatchIsRejected = everyStep({
   name: 'A request that does not match is rejected',
   paper: '§5.3, Fig. 2 AppendEntries 2',
-  says: 'A follower rejects a request unless its log has an entry at prevLogIndex whose term is prevLogTerm.',
+  says: 'A follower rejects a request if its log has no entry at prevLogIndex whose term is prevLogTerm.',
   needsHistory: true,
   breaks: onRequest(({ success, prevLogMatches, oldLog, prevLogIndex }) => {
     if (success !== true || prevLogMatches) return undefined;
-    return `accepts the request, although it has ${describeEntryAt(oldLog, prevLogIndex)}`;
+    return `accepts the request, although its log has ${describeEntryAt(oldLog, prevLogIndex)}`;
   }),
 });
 
 export const matchIsAccepted = everyStep({
   name: 'A request that matches is accepted',
   paper: '§5.3, Fig. 2 AppendEntries 2, Results',
-  says: 'A follower accepts a request from the current leader if its log matches at prevLogIndex.',
+  says: 'A follower accepts a request from the current leader if their logs match at prevLogIndex.',
   needsHistory: true,
   breaks: onRequest(({ success, prevLogMatches, prevLogIndex }) => {
     if (success !== false || !prevLogMatches) return undefined;
@@ -109,7 +109,7 @@ export const conflictIsDeleted = everyStep({
 export const matchingEntriesAreKept = everyStep({
   name: 'An entry without a conflict is kept',
   paper: '§5.3, Fig. 2 AppendEntries 3',
-  says: 'A follower deletes only a conflicting entry and those that follow it. A delayed request may stop short of entries that the follower has already acknowledged.',
+  says: 'A follower deletes only a conflicting entry and those that follow it. Being past the end of a request is not a conflict: a delayed request can end before entries that the follower has already acknowledged.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }, before) => {
     if (event?.type !== 'AppendEntries' || !received) return undefined;
@@ -157,7 +157,7 @@ export const newEntriesAreAppended = everyStep({
 export const entriesKeepTheirIndex = everyStep({
   name: 'An entry keeps its index',
   paper: '§5.3, §7, Fig. 2 AppendEntries 4',
-  says: "A request may begin before the end of the follower's snapshot. Its first entry still belongs at prevLogIndex + 1, so the entries that the snapshot covers must not be appended again.",
+  says: "A request can begin before the end of the follower's snapshot. The request's first entry still belongs at prevLogIndex + 1, so the entries that the snapshot covers must not be appended again.",
   needsHistory: true,
   // The wrapper excuses a follower that appends entries that it had buffered from earlier requests.
   watch: allowBufferedEntries(
@@ -217,7 +217,7 @@ export const requestsGetReplies = everyStep({
 export const commitsAreLearned = everyStep({
   name: 'A follower learns what is committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
-  says: 'A follower that accepts a request raises its commitIndex to leaderCommit, or to the index of the last new entry if that is lower.',
+  says: 'A follower that accepts a request raises its commitIndex to leaderCommit, or to the index at which the request ends (prevLogIndex plus the number of entries) if that is lower.',
   needsHistory: true,
   watch: reportIfRepeated(
     onRequest(({ success, end }, { event, state: { commitIndex = 0 } }) => {

@@ -50,7 +50,7 @@ export const newerTermDeposes = everyStep({
 export const refusedPreVoteTeachesTerm = everyStep({
   name: 'A refused pre-vote brings the newer term',
   paper: '§5.1, Fig. 2 All Servers 2, thesis §9.6',
-  says: 'A node whose pre-vote is refused by a node in a newer term adopts that term.',
+  says: "If a node's pre-vote request is refused by a node in a newer term, the requesting node adopts that newer term.",
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }) => {
     if (!event || !received) return undefined;
@@ -150,7 +150,7 @@ export const majoritiesElect = everyStep({
 
       if (!isMajority(groupsOf(state), voters)) return undefined;
       return [
-        `${node} has the votes of ${list([...voters].sort())} in term ${termOf(state)}, a majority`,
+        `${node} has votes from a majority (${list([...voters].sort())}) in term ${termOf(state)}`,
         `${node} stays a candidate`,
       ];
     });
@@ -321,7 +321,7 @@ export const restartCommitsNothing = everyStep({
 export const logsFollowSnapshots = everyStep({
   name: 'The log continues after the snapshot',
   paper: '§7, Fig. 13 InstallSnapshot 7',
-  says: "If a node's log ends before its snapshot does, the node discards the log. Its next entry comes right after the snapshot.",
+  says: "If a node's log ends before its snapshot does, the node discards the log. The next entry that the node appends comes right after the snapshot.",
   breaks(now) {
     const says = describeLogBehindSnapshot(now);
     // A violation shows a repeated sentence only once.

@@ -38,7 +38,7 @@ interface UninstalledSnapshot {
 export const neededSnapshotsAreInstalled = everyStep({
   name: 'A follower installs a snapshot that it needs',
   paper: '§7, Fig. 13 InstallSnapshot 5 to 8',
-  says: "A follower that lacks the last entry of its leader's snapshot discards its whole log, however long, and installs the snapshot.",
+  says: "A follower that lacks the last entry of its leader's snapshot installs the snapshot and discards its whole log, no matter how long that log is.",
   needsHistory: true,
   watch() {
     const receptions = new Map<NodeId, Reception>();
