@@ -142,7 +142,7 @@ export const aNodeLeftOut: Need = (position) => {
   const isMissingSomewhere = (entry: IndexedEntry) => available.some((state) => !has(state, entry));
   if (entriesOfDownNodes.some(isMissingSomewhere)) return undefined;
 
-  return `${describeDownNodes(position)}, so every entry that gets committed is on all the nodes that still run.`;
+  return `${describeDownNodes(position)}, so every entry that gets committed is on all the nodes that are still running.`;
 };
 
 /**
@@ -168,7 +168,7 @@ export const aConflict: Need = (position) => {
   const mayConflict = (entry: IndexedEntry) => !has(currentOrNextLeader, entry);
   if (listReachableEntries(position).some(mayConflict)) return undefined;
 
-  return `${describeDownNodes(position)}, and the logs of the other nodes can't conflict, so no log will be truncated.`;
+  return `${describeDownNodes(position)}, and the other nodes' logs can no longer conflict with a leader's, so no log will be truncated.`;
 };
 
 /** A command has to vanish from every log, but the log of a node that is down never changes. */
@@ -238,7 +238,7 @@ export function aLeaderWith(command: string): Need {
       ({ index, term }) => index === entry.index && term === entry.term,
     );
     if (!isReachable) {
-      return `No running node has ${formatEntry(entry)}, and no message in flight carries that entry.`;
+      return `No running node has ${formatEntry(entry)}, and no message can deliver that entry anymore.`;
     }
 
     const [rival] = listSettledRivals(position, entry);
@@ -331,7 +331,7 @@ export function aLeaderWithout(entry: IndexedEntry, forgetfulNode: NodeId): Need
     );
     if (isVoteInFlight) return undefined;
 
-    return `${list(nodeIdsOf(others))} both store ${entry.command} and keep their disks, so no node without it can win an election.`;
+    return `${list(nodeIdsOf(others))} both store ${entry.command} and keep their disks, so no node without that entry can win an election.`;
   };
 }
 
@@ -364,7 +364,7 @@ export function aLeaderBehind(command: string): Need {
     if (behind.length === 0) {
       return `Every node has applied ${command}, so nobody has the old value anymore.`;
     }
-    return `Only ${formatNodesWithVerb(nodeIdsOf(behind), 'has', 'have')} the old value, but no such node can become leader without getting ${command} and applying it.`;
+    return `Only ${formatNodesWithVerb(nodeIdsOf(behind), 'has', 'have')} the old value. To become leader, a node would first have to get ${command} and apply it.`;
   };
 }
 
@@ -557,5 +557,5 @@ function describeWhySettled(position: ChallengePosition, entry: IndexedEntry): s
 
   const dependsOnDownNodes = holderCount < majoritySizeOf(nodes) && down.size > 0;
   const condition = dependsOnDownNodes ? ` with ${list([...down].sort())} down,` : '';
-  return `${describeHolders(position, entry)}, and${condition} no node without it can win an election`;
+  return `${describeHolders(position, entry)}, and${condition} no node without that entry can win an election`;
 }

@@ -37,7 +37,9 @@ export const symptoms = {
     harm: 'No leader is elected: a node must also vote for a candidate outside its configuration.',
   },
   changeNeedsCommand: { harm: 'In an idle cluster, a membership change does not finish.' },
-  changeNeedsSpareNode: { harm: 'A membership change waits for a node that no majority needs.' },
+  changeNeedsSpareNode: {
+    harm: "A membership change waits for a node that isn't needed for a majority.",
+  },
   transferFailsSilently: {
     harm: 'An administrator is never told that a leadership transfer failed.',
   },

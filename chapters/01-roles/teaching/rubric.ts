@@ -30,7 +30,7 @@ const roles: Feature = {
     departure(leadersAreFollowed, needlessElections),
     departure(
       newLeaderSendsHeartbeats,
-      'Others may start an election before they hear of a new leader.',
+      'Other nodes might start an election before they hear of a new leader.',
     ),
   ],
   // Requirements cost no points. They explain a failed run by naming the rule to look at. Later

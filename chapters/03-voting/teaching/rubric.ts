@@ -42,7 +42,10 @@ const voting: Feature = {
     departure(candidateVotesForItself, forgottenVote),
     departure(voteIsKept, forgottenVote),
     departure(candidatesDoNotGiveUpEarly, slowElections),
-    departure(voterResetsTimer, 'A voter may start an election against its own candidate.'),
+    departure(
+      voterResetsTimer,
+      'A node might start an election against the candidate that it voted for.',
+    ),
     departure(refusalKeepsTimer, 'A candidate that cannot win keeps the others from trying.'),
     departure(timeoutsStartElections, slowElections),
     departure(votesAreNotRefused, slowElections),

@@ -112,10 +112,13 @@ const replication: Feature = {
     unsafe(answersFollowCommit, wrongAnswer),
     departure(
       heartbeatsGetConsistencyCheck,
-      'A follower tells its leader that their logs match, and they do not.',
+      'A follower tells its leader that their logs match, although they do not.',
     ),
     departure(onlyLeadersReplicate, 'A node that does not lead acts as if it did.'),
-    departure(matchIndexStartsAtZero, 'A new leader assumes what it cannot know.'),
+    departure(
+      matchIndexStartsAtZero,
+      'A new leader assumes, without proof, that a follower has some of its entries.',
+    ),
     departure(matchIndexOnlyGrows, wastedMessages),
     departure(acknowledgmentsAdvanceNextIndex, wastedMessages),
     departure(nextIndexIsInRange, 'A leader can lose its place in the log of a follower.'),
@@ -152,7 +155,7 @@ const replication: Feature = {
  */
 export const appliesAtOnce = difference(
   finishesAtOnce(applyCommitted),
-  'A node leaves committed entries for later events to apply, so it falls far behind after many writes.',
+  'A node does not apply all its committed entries at once, so it falls far behind after many writes.',
 );
 
 export const rubric = rubricOf([...previousRubric.features, replication], {
@@ -161,7 +164,7 @@ export const rubric = rubricOf([...previousRubric.features, replication], {
     appliesAtOnce,
     difference(
       finishesAtOnce(advanceCommitIndex),
-      'A leader commits less than a majority has stored, so its clients wait for later events.',
+      'A leader does not commit at once all the entries that a majority has stored, so its clients have to wait for a later event.',
     ),
   ],
   goals: [successorCommits],

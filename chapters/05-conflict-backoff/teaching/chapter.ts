@@ -18,7 +18,7 @@ export const chapter: Chapter = {
   name: '05-conflict-backoff',
   title: 'Conflict backoff',
   problem:
-    'A follower’s log can lack entries, or have others than the leader’s. Then it rejects new entries, and may never catch up.',
+    'A follower’s log can lack entries, or have entries that differ from the leader’s. Then it rejects new entries, and may never catch up.',
   adds: 'Repair a copy. The leader finds where a server’s writes differ from its own, and replaces the rest.',
   keywords: 'nextIndex, conflicting entries, truncation',
   node: conflictBackoff,

@@ -93,7 +93,7 @@ function failToReplaceLeader(voter: NodeId, candidate: NodeId): never {
     risk: 'The rule is too strict, and the cluster has no leader.',
     hints: [
       `${voter} has voted in the old term, and is a pre-candidate itself. Which part of your rule turns ${candidate} down?`,
-      "A pre-vote is about the next term, and promises nothing (thesis §9.6). A node can grant a pre-vote even if it voted in the old term or is a pre-candidate itself, as long as the candidate's log is at least as up to date as its own.",
+      "A pre-vote is about the next term, and promises nothing (thesis §9.6). So a node must not refuse a pre-vote just because it voted in the old term or is a pre-candidate itself. It still checks that the sender's log is at least as up to date as its own.",
       "The condition is `me.role !== 'leader' && !me.hearsLeader && isUpToDate(request, me.log)`.",
     ],
   });

@@ -30,7 +30,10 @@ export const preVote: Feature = {
       staleLeadersAreToldTheTerm,
       'A node in a newer term can be shut out for as long as the leader stays: it rejects the leader, and the others refuse its pre-votes.',
     ),
-    difference(stalePreVotesAreRefused, 'A node in an older term learns of the newer one later.'),
+    difference(
+      stalePreVotesAreRefused,
+      'A node in an older term takes longer to learn of the newer term.',
+    ),
   ],
   goals: [rejoinWithoutDisruption],
 };

@@ -40,7 +40,10 @@ export const promisesOnDisk = [
   unsafe(persistedBeforePromised, 'After a crash, a node can break a promise.'),
   unsafe(startsFromDisk, 'After a crash, a node can break a promise.'),
   departure(termIsWrittenFirst, 'After a crash, a node forgets a term that others have heard of.'),
-  departure(restartsAsFollower, 'A node goes on in a role that has ended with its crash.'),
+  departure(
+    restartsAsFollower,
+    'After a crash, a node resumes its old role instead of starting as a follower.',
+  ),
 ];
 
 export const persistence: Feature = {
@@ -69,7 +72,7 @@ export const rubric = rubricOf([...previousRubric.features, persistence], {
     ),
     difference(
       staleVoteIsClearedOnDisk,
-      'A node writes a new term beside its old vote, so after a crash it refuses votes that it could grant.',
+      'A node writes a new term to disk without clearing its old vote there, so after a crash it refuses votes that it could grant.',
     ),
   ],
   goals: [stormsWithRestarts],

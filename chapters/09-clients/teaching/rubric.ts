@@ -51,7 +51,7 @@ export const rubric = rubricOf([...previousRubric.features, sessions], {
     appliesAtOnce,
     difference(
       finishesAtOnce(answerReads),
-      'A leader leaves reads that it could answer for later events, so their clients wait.',
+      'A leader does not answer all the reads that are ready, so their clients have to wait for a later event.',
     ),
   ],
   goals: [stormsWithClients],

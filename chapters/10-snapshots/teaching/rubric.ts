@@ -48,7 +48,7 @@ export const snapshots: Feature = {
     departure(snapshotIsApplied, 'A node does not use the snapshot that it has.'),
     departure(
       chunkResetsElectionTimer,
-      'A node may start an election while it receives a snapshot.',
+      'A node might start an election while it receives a snapshot.',
     ),
     difference(repliesDoNotMultiplyChunks, 'Each heartbeat starts one more stream of chunks.'),
   ],

@@ -56,12 +56,12 @@ export const membership: Feature = {
     unsafe(changesOverlap, twoLeaders),
     unsafe(commitNeedsJointQuorum, lostEntry),
     unsafe(snapshotHoldsMembers, twoLeaders),
-    departure(leaderStaysUntilRemoved, 'A change of members is left unfinished.'),
+    departure(leaderStaysUntilRemoved, 'A membership change is left unfinished.'),
     departure(
       removedLeaderLeaves,
       'The machine of a removed leader cannot be shut down without an outage.',
     ),
-    departure(newVotersHaveCaughtUp, 'The cluster may have to wait for a new voter to catch up.'),
+    departure(newVotersHaveCaughtUp, 'The cluster might have to wait for a new voter to catch up.'),
     departure(candidatesDoNotDisruptLeader, needlessElections),
   ],
   goals: [
@@ -92,11 +92,17 @@ const transfer: Feature = {
     departure(staleTimeoutNowIsIgnored, needlessElections),
     departure(successorHasCaughtUp, failedTransfer),
     difference(successorIsVoter, failedTransfer),
-    departure(successorGetsVotes, 'The chosen node cannot win its election.'),
+    departure(successorGetsVotes, 'The target of a leadership transfer cannot win its election.'),
     // A version of the lesson (commit 140f19b3) allowed what the next two checks forbid, so they
     // cost no points.
-    difference(transferKeepsDeadline, 'An administrator who keeps asking stops the cluster.'),
-    difference(noChangeDuringTransfer, 'The successor may depose the leader, and then lose.'),
+    difference(
+      transferKeepsDeadline,
+      'Repeated requests for a leadership transfer stall the cluster.',
+    ),
+    difference(
+      noChangeDuringTransfer,
+      'The target of a transfer might depose the leader, and then lose the election.',
+    ),
   ],
   goals: [transferUnderLoad],
   furtherRuns: [{ goal: transferUnderLoad, script: deposedDuringTransfer }],

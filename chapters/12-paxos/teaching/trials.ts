@@ -44,8 +44,8 @@ export const paxosStorms: Trial = {
   title: 'Chooses one value in storms',
   paper: 'Paxos Made Simple §2.1, §2.4, §2.5',
   says:
-    'Messages are lost, late, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every node ' +
-    'learns which value is chosen.',
+    'Messages are lost, delayed, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every running node ' +
+    'must learn which value is chosen.',
   runs: 3,
   // The cluster has three, five, or seven nodes.
   nodes: (seed) => firstNodeIds(3 + 2 * (seed % 3)),
@@ -61,7 +61,11 @@ export const paxosStorms: Trial = {
       }
 
       const id = findUninformedNode(run);
-      if (id) missGoal(`after ${chosenWithinMs} ms without faults, ${id} still does not know`);
+      if (id) {
+        missGoal(
+          `after ${chosenWithinMs} ms without faults, ${id} still does not know which value is chosen`,
+        );
+      }
     });
   },
 };

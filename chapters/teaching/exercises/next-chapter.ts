@@ -121,7 +121,9 @@ export function describeNextChapterFailure(
     facts: involvesHiddenRule ? [] : facts,
     rules: visibleRules,
     code: studentCode,
-    background: ["This costs no points: this chapter's own tests all pass."],
+    background: [
+      "You lose no points for this failure, because your rules pass all of this chapter's own tests.",
+    ],
     ...(printed && { printed }),
   };
 }

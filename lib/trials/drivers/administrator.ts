@@ -172,12 +172,12 @@ function prepareForChange(run: Run, newVoters: readonly NodeId[]): readonly Node
   return oldVoters;
 }
 
-/** For example, `A leads with the voters A B C and A B D`. */
+/** For example, `the leader A has the voters A B C and A B D`. */
 function describeLeaderVoters(run: Run): string {
   const { id } = findOrWaitForLeader(run);
   // A faulty node may list a voter again with each change that it begins.
   const groups = run.stateOf(id).configuration?.map((group) => [...new Set(group)].join(' '));
-  return `${id} leads with the voters ${groups?.join(' and ') ?? 'unknown'}`;
+  return `the leader ${id} has the voters ${groups?.join(' and ') ?? 'unknown'}`;
 }
 
 /**

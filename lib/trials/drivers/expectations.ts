@@ -238,7 +238,7 @@ export class TrackedCommand {
       return missGoal(`${subject} has neither appended nor answered ${request.command}`);
     }
     if (index > commitIndex) return missGoal(`${subject} has not committed ${request.command}`);
-    return missGoal(`${subject} has committed ${request.command}, but has not answered it`);
+    return missGoal(`${subject} has committed ${request.command}, but has not answered the client`);
   }
 
   /** Waits until every running member has applied the command. */
@@ -258,7 +258,7 @@ export class TrackedCommand {
     }
     missGoal(
       `after ${waitedMs} ms, ${laggard.id} has not applied ${command} at index ${this.index}: ` +
-        `its log ends at ${logOf(laggard).lastIndex}, and its commitIndex is ${laggard.commitIndex}`,
+        `its log ends at index ${logOf(laggard).lastIndex}, and its commitIndex is ${laggard.commitIndex}`,
     );
   }
 

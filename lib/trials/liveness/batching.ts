@@ -62,7 +62,7 @@ export const batchedWrites: Trial = {
   name: 'batched-writes',
   title: 'Many writes share a message',
   paper: 'thesis §10.2.2',
-  says: `Clients send ${requestCount} writes, one each millisecond. The leader sends each follower at most half as many messages.`,
+  says: `Clients send ${requestCount} writes, one each millisecond. The leader must send each follower at most half as many messages as there are requests.`,
   runs: 1,
   nodes: () => firstNodeIds(3),
   play: (run) => expectBatching(run, 'write', (number) => ({ command: `x=${number}` })),
@@ -73,7 +73,7 @@ export const batchedReads: Trial = {
   name: 'batched-reads',
   title: 'Many reads share a round of messages',
   paper: 'thesis §6.4',
-  says: `Clients send ${requestCount} reads, one each millisecond. The leader sends each follower at most half as many messages.`,
+  says: `Clients send ${requestCount} reads, one each millisecond. The leader must send each follower at most half as many messages as there are requests.`,
   runs: 1,
   nodes: () => firstNodeIds(3),
   play: (run) =>
@@ -93,7 +93,7 @@ export const largeMessages: Trial = {
   name: 'large-messages',
   title: 'A follower catches up with few messages',
   paper: 'thesis §10.2.2',
-  says: `A follower misses ${missedEntries} entries. The leader needs at most ${maxCatchUpMessages} messages to send them.`,
+  says: `A follower misses ${missedEntries} entries. The leader must send those entries in at most ${maxCatchUpMessages} messages.`,
   runs: 1,
   nodes: () => firstNodeIds(3),
   play: (run) =>

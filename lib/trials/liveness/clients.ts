@@ -22,7 +22,7 @@ export const exactlyOnce: Trial = {
   name: 'exactly-once',
   title: 'A command that is sent twice is executed once',
   paper: '§8, thesis §6.3',
-  says: 'A client appends to a key, and sends the same command again. A read shows that it was executed once.',
+  says: 'A client appends to a key, and then sends the same command again. A read must show that the command was executed only once.',
   runs: 1,
   nodes: () => firstNodeIds(3),
   play: (run) =>
@@ -45,7 +45,10 @@ export const clientRetries: Trial = {
   name: 'retries',
   title: 'A new leader answers a client that asks again',
   paper: '§8, thesis §6.3, §6.4',
-  says: 'A leader crashes before it answers. The client asks only the next leader, before or after that has committed anything, and gets its answer. So does every kind of read, even if that node has led before.',
+  says:
+    'A leader crashes, and a client sends its command again, but only to the next leader. ' +
+    'That leader must answer, whether or not it has committed anything yet. ' +
+    'It must also answer every kind of read, even if it was the leader in an earlier term, too.',
   runs: 4,
   nodes: () => firstNodeIds(3),
   play(run, seed) {

@@ -28,8 +28,9 @@ export const constantChanges: Trial = {
   title: 'Members and leaders keep changing',
   paper: '§6, thesis §3.10, §4.1, §4.2, §4.3',
   says:
-    'One change follows another, and leaders hand over in the middle of them. Messages are late, and some leaders are hardly ' +
-    'heard. In the end, a bare majority of each group of voters finishes the last change and serves its clients.',
+    'One membership change follows another, with leadership transfers in the middle of them. ' +
+    'Messages are delayed, and some leaders can reach hardly any other node. ' +
+    'In the end, a bare majority of each group of voters must finish the last change and serve the clients.',
   runs: 3,
   nodes: () => firstNodeIds(5),
   // One message in ten is so slow that it may arrive under the next leader.

@@ -22,7 +22,7 @@ import { isolate, leads, missGoal, catchMissedGoal, firstNodeIds, nodesExcept } 
 /** What an administrator asks of A. */
 interface Operation {
   readonly name: string;
-  /** For messages, as in "A was asked to hand over to B". */
+  /** For messages, as in "A is asked to change the voters". */
   readonly request: string;
   readonly nodeCount: number;
   /** What happens between A's election and the request. */
@@ -62,7 +62,7 @@ const isTimeoutNowInFlight = ({ cluster }: Run) =>
 
 export const deposedDuringTransfer = interruptAtEachStage({
   name: 'deposed-during-transfer',
-  request: 'hand over to B',
+  request: 'transfer leadership to B',
   nodeCount: 3,
   prepare() {},
   begin(run) {
@@ -156,10 +156,11 @@ function expectRecovery(run: Run, operation: Operation, interruption: Interrupti
     operation.expectAnother(run);
   });
   if (!missed) return;
+  // The grader cuts this message at 360 characters, so keep it short enough for the advice to fit.
   missGoal(
     `A is asked to ${operation.request} in step ${askedInStep}, ` +
-      `steps down in step ${steppedDownInStep}, and is elected again. Then, ${missed.message}. ` +
-      'Check that a leader that steps down resets all the state that this request set',
+      `steps down in step ${steppedDownInStep}, and is reelected. Then, ${missed.message}. ` +
+      'Check that stepping down clears all state left by that request',
     symptoms.stuckAfterReelection,
   );
 }

@@ -29,7 +29,7 @@ export const leaderCrashes: Trial = {
   name: 'leader-crashes',
   title: 'Another node replaces a leader that crashes',
   paper: '§5.2',
-  says: 'The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays.',
+  says: 'The leader crashes, and so does the next leader. Each time, the other nodes must soon follow a new leader, which must remain the leader.',
   runs: 2,
   nodes: () => firstNodeIds(5),
   play(run) {
@@ -60,7 +60,7 @@ export const oldLeader: Trial = {
   name: 'old-leader',
   title: 'The leader of a newer term wins',
   paper: '§5.1',
-  says: 'A leader is cut off, and the others elect one in a newer term. When the old one comes back, it is the one that steps down.',
+  says: 'A leader is cut off, and the other nodes elect a new leader in a newer term. When the old leader comes back, it must step down, and the new leader must stay.',
   runs: 2,
   nodes: () => firstNodeIds(3),
   play: (run) =>
@@ -78,7 +78,7 @@ export const oldLeader: Trial = {
       waitForLeader(run);
       if (isContested && !stillLeads(run, next)) {
         missGoal(
-          `${next.id} led term ${next.term}, but stepped down when ${old.id}, the leader of the older term ${old.term}, came back`,
+          `${next.id} led term ${next.term}, but stepped down after ${old.id}, the leader of the older term ${old.term}, came back`,
         );
       }
     }),
@@ -96,7 +96,9 @@ const expectNoMinorityLeader = (run: Run, forMs: number, ...groups: NodeId[][]) 
 
     const group = groups.find((each) => each.includes(leader));
     if (group) {
-      missGoal(`${leader} leads, but it reaches only ${group.length} of ${nodes.length} nodes`);
+      missGoal(
+        `${leader} is the leader, although it can reach only ${group.length} of ${nodes.length} nodes`,
+      );
     }
   });
 
@@ -107,7 +109,7 @@ export const majorityElects: Trial = {
   name: 'majority-elects',
   title: 'A majority elects a leader, and a minority does not',
   paper: '§5.2',
-  says: 'Five nodes are split into three and two. The three elect a leader, and the two do not.',
+  says: 'Five nodes are split into a group of three and a group of two. The group of three must elect a leader, and the group of two must not.',
   runs: 1,
   ignoresAbilities: true,
   nodes: () => firstNodeIds(5),
@@ -124,7 +126,7 @@ export const evenSplit: Trial = {
   name: 'even-split',
   title: 'Half is not a majority',
   paper: '§5.2, Fig. 2 Candidates 2',
-  says: 'Four nodes are split into two halves, so nobody can win. When the network heals, somebody does.',
+  says: 'Four nodes are split into two halves, so no node can win an election. When the network heals, the nodes must elect a leader.',
   runs: 2,
   ignoresAbilities: true,
   nodes: () => firstNodeIds(4),
@@ -150,7 +152,7 @@ export const scatteredTerms: Trial = {
   name: 'scattered-terms',
   title: 'Nodes in different terms elect a leader',
   paper: '§5.1, §5.2',
-  says: 'Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader.',
+  says: 'In a cluster of five nodes, two leaders crash, one after the other. One of the three remaining nodes was cut off, so it has missed an election. These three nodes must elect a leader.',
   runs: 2,
   ignoresAbilities: true,
   nodes: () => firstNodeIds(5),

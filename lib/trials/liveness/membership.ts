@@ -49,7 +49,7 @@ export const removeAndAdd: Trial = {
   name: 'remove-and-add',
   title: 'A majority is one of the current members',
   paper: '§6, thesis §4.1',
-  says: 'Two of five nodes are removed, one after the other, so two nodes are enough to commit. Then one is added again, and catches up.',
+  says: 'Two of five nodes are removed, one after the other. After that, two of the three remaining voters must be enough to commit. Then one removed node is added again, and must catch up.',
   runs: 1,
   nodes: () => firstNodeIds(5),
   play(run) {
@@ -80,11 +80,12 @@ export const changesOfMembers: Trial = {
   title: 'Members come and go',
   paper: '§6, thesis §4.1, §4.2, §4.3',
   says:
-    'Members are removed, added, and replaced, even the leader, and the cluster keeps working. If the first messages of a change ' +
-    'are lost, the change is finished anyway. If nodes crash in the middle of it, a majority of each group of voters is enough. ' +
-    'Nodes are added and removed even while clients keep writing. With CheckQuorum, a leader that removes itself steps down if it hears from too few voters. ' +
-    'A leader that steps down during a change, and is elected again, serves its clients and can change the members. ' +
-    'A change needs no commands, and an administrator is told if a request is refused or given up.',
+    'The cluster must keep working while members, including the leader, are removed, added, and replaced. ' +
+    'A change must finish even if its first messages are lost, if clients keep writing, or if no client writes at all. ' +
+    'If nodes crash during a change, a majority of each group of voters must be enough to finish it. ' +
+    'With CheckQuorum, a leader that removes itself must step down if it hears from too few voters. ' +
+    'If a leader steps down during a change and is reelected, it must still serve clients and carry out changes. ' +
+    'The administrator must be told if a request is refused or aborted.',
   runs: 4,
   nodes: (seed) => firstNodeIds(hasConstantWrites(seed) ? 3 : 5),
   // Constant writes come as fast as messages arrive. Fixing the latency at 15 ms, the top of the
@@ -157,7 +158,7 @@ export const unreachableNode: Trial = {
   name: 'unreachable-node',
   title: 'A new node that never replies',
   paper: 'thesis §3.10, §4.2.1',
-  says: 'One of three members is down. The cluster keeps working, even if a new node or the chosen next leader never replies. Then the member that is down can still be removed.',
+  says: 'One of three members is down. The cluster must keep working, even if a new node or the target of a leadership transfer never replies. Afterward, it must still be possible to remove the member that is down.',
   runs: 1,
   nodes: () => firstNodeIds(4),
   play(run, seed, { transfers }) {
@@ -187,7 +188,7 @@ export const newMemberLeads: Trial = {
   name: 'new-member-leads',
   title: 'A new member gets votes from nodes that do not know it',
   paper: 'thesis §4.1',
-  says: 'One node misses that another one is added. Then the leader crashes, and only the new node has the whole log. It needs the vote of the node that does not know it.',
+  says: 'A new node is added while one member is down. Then the leader crashes, and only the new node has the whole log. The member that missed the change comes back, and must vote for the new node, which is not in its configuration.',
   runs: 1,
   nodes: () => firstNodeIds(4),
   play(run) {
@@ -236,7 +237,7 @@ export const twoNodeChanges: Trial = {
   name: 'last-of-two',
   title: 'Two nodes, and a change that only one of them stores',
   paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
-  says: 'A leader removes itself or adds the other node, and both crash after each entry of that change, before the other hears of it. When they are back, somebody leads.',
+  says: 'In a cluster of two nodes, the leader removes itself or adds the other node. Each time the leader appends an entry for that change, both nodes crash before the other node receives the entry. After they restart, they must elect a leader.',
   runs: 1,
   nodes: () => firstNodeIds(2),
   play(run) {

@@ -36,7 +36,7 @@ export const deafLeader: Trial = {
   name: 'deaf-leader',
   title: 'A leader that hears too few nodes steps down',
   paper: 'thesis §6.2',
-  says: 'A leader still reaches its followers, but hears back from too few voters. It steps down, and the others elect a new leader.',
+  says: 'A leader still reaches its followers, but hears back from too few voters. It must step down, and the other nodes must elect a new leader.',
   runs: 2,
   nodes: () => firstNodeIds(5),
   play(run, seed, { changes, clients }) {
@@ -129,7 +129,7 @@ export const rejoinWithoutDisruption: Trial = {
   name: 'quiet-return',
   title: 'A node that comes back disturbs nobody',
   paper: 'thesis §9.6',
-  says: 'A node comes back after it was cut off for a long time. The leader stays.',
+  says: 'A node comes back after it was cut off for a long time. Its return must not depose the leader.',
   runs: 3,
   nodes: (seed) => firstNodeIds(seed % 3 === 2 ? 5 : 3),
   play(run, seed) {

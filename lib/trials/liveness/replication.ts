@@ -33,7 +33,7 @@ export const replicates: Trial = {
   name: 'replicates',
   title: 'Every node applies a command',
   paper: '§5.3',
-  says: 'Nothing goes wrong. Clients send commands, one after the other, and every node applies them.',
+  says: 'There are no faults. Clients send commands, one after the other, and every node must apply them.',
   runs: 1,
   ignoresAbilities: true,
   nodes: () => firstNodeIds(3),
@@ -50,7 +50,9 @@ export const longerButOlder: Trial = {
   name: 'longer-but-older',
   title: 'A newer log wins over a longer one',
   paper: '§5.4.1',
-  says: 'One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term.',
+  says:
+    "One node has the longer log, but another node's log ends in a newer term, so it is more up to date. " +
+    'The node with the more up-to-date log must be elected, even if its rival has a higher currentTerm.',
   ...oneRunOfEach(
     // The first script is played with two seeds.
     { size: 3, play: electNewerLog },
@@ -140,7 +142,7 @@ export const successorCommits: Trial = {
   name: 'successor',
   title: 'A new leader goes on where the old one stopped',
   paper: '§5.3, §5.4.2',
-  says: 'The leader crashes after all others have stored an entry, but before they can tell it. The next leader commits that entry together with a new one.',
+  says: 'The leader crashes after all its followers have stored an entry, but before their replies reach it. The next leader must commit that entry together with a new entry.',
   runs: 2,
   ignoresAbilities: true,
   nodes: () => firstNodeIds(3),
@@ -173,7 +175,7 @@ export const repairsLogs: Trial = {
   name: 'repairs-logs',
   title: 'A log with wrong and missing entries is repaired',
   paper: '§5.3, Fig. 7',
-  says: 'A leader is cut off and appends entries that nobody else gets. Two leaders later, it comes back, and ends up with the same log as the others.',
+  says: 'A leader is cut off and appends entries that no other node gets. It comes back after two more leaders have been elected, and must end up with the same log as the other nodes.',
   ...oneRunOfEach(
     { size: 5, play: returnTwoLeadersLater },
     { size: 3, play: repeatRejections },
@@ -201,7 +203,7 @@ export const inheritedEntries: Trial = {
   name: 'inherited-entries',
   title: 'A new leader commits the entries that it finds',
   paper: '§5.4.2, §8',
-  says: 'The leader crashes after all others have stored an entry. The next leader commits it, although no client sends another command.',
+  says: 'The leader crashes after all its followers have stored an entry. The next leader must commit that entry, even though no client sends another command.',
   runs: 1,
   nodes: () => firstNodeIds(3),
   play(run) {
@@ -212,7 +214,7 @@ export const inheritedEntries: Trial = {
       const commitIndex = () => run.stateOf(id).commitIndex ?? 0;
       if (waitFor(run, appliedWithinMs, () => commitIndex() >= lastIndex)) return;
       missGoal(
-        `${id} leads with a log that ends at ${lastIndex}, but its commitIndex stays at ${commitIndex()}`,
+        `the leader ${id} has a log that ends at index ${lastIndex}, but its commitIndex stays at ${commitIndex()}`,
       );
     });
   },

@@ -22,7 +22,7 @@ export const powerFailure: Trial = {
   name: 'power-failure',
   title: 'Finished commands survive a power failure',
   paper: '§5.2, §5.4, Fig. 2 Persistent state, thesis §3.8',
-  says: 'All nodes crash at once and restart. They elect a leader, and still have every command that they had applied.',
+  says: 'All nodes crash at once and restart. They must elect a leader, and must still have every command that they had applied.',
   runs: 2,
   nodes: (seed) => firstNodeIds(3 + 2 * (seed % 2)),
   play(run) {
@@ -59,7 +59,7 @@ const survivePowerFailure = (run: Run, key: string) =>
       if (isInSnapshot || log.entryAt(index)?.command === request.command) continue;
 
       missGoal(
-        `every node had applied ${request.command} at index ${index}, but ${id} no longer has it`,
+        `every node had applied ${request.command} at index ${index}, but ${id} no longer has that entry`,
       );
     }
   });
@@ -95,8 +95,8 @@ export const followerRestarts: ShortRun = {
 
       const when = wasLeaderAtRestart ? 'after' : 'even before';
       missGoal(
-        `the follower ${follower} restarts after ${downtimeMs} ms, and no message is lost; ` +
-          `${leader.id} stops leading term ${leader.term} ${when} the restart`,
+        `the follower ${follower} is down for ${downtimeMs} ms and then restarts. No message is lost, ` +
+          `but ${leader.id} stops leading term ${leader.term} ${when} the restart`,
       );
     }),
 };

@@ -59,8 +59,8 @@ export const catchUpBySnapshot: Trial = {
   title: 'A node that was away for a long time catches up',
   paper: '§7, Fig. 13',
   says:
-    'A node is cut off until the others have discarded entries that it needs. It comes back while messages are lost and ' +
-    'clients keep sending commands, and ends up in the same state as the others.',
+    'A node is cut off until the other nodes have discarded entries that it needs. When it comes back, messages are being lost ' +
+    'and clients keep sending commands. The node must still end up in the same state as the others.',
   runs: 2,
   nodes: () => firstNodeIds(3),
   play(run, seed) {
@@ -247,8 +247,8 @@ export const interruptedSnapshots: Trial = {
   title: 'A snapshot arrives, whatever interrupts it',
   paper: '§7, Fig. 13, thesis §6.2',
   says:
-    'A node needs a snapshot. While it arrives, one of the three nodes crashes, the leader is cut off, a reply is lost, or ' +
-    'clients keep writing. The node catches up in the end. Nodes whose whole log is in a snapshot elect a leader.',
+    'A node needs a snapshot, and must catch up even if the transfer is disturbed: one of the three nodes crashes, the leader is cut off, ' +
+    'a reply is lost, or clients keep writing. Nodes must also be able to elect a leader when their whole log is in a snapshot.',
   runs: roundsByRun.length,
   nodes: () => firstNodeIds(3),
   timing: jitteryTiming,
@@ -266,8 +266,8 @@ export const lostAcknowledgments: Trial = {
   title: 'A follower whose replies were lost is counted again',
   paper: '§5.3, §7',
   says:
-    "A follower's replies are lost for a while. Then the other follower crashes, so the leader needs the first one to " +
-    'commit anything.',
+    "One follower's replies are lost for a while. Then the other follower crashes. The leader must still commit new entries, " +
+    'which now requires acknowledgments from the first follower.',
   runs: 1,
   nodes: () => firstNodeIds(3),
   play(run, seed) {
@@ -319,7 +319,7 @@ export const logCompaction: Trial = {
   name: 'short-logs',
   title: 'Logs do not grow forever',
   paper: '§7, Fig. 12',
-  says: `Clients send ${maxCommands} commands. By then, each node has replaced some of them with a snapshot.`,
+  says: `Clients send ${maxCommands} commands. By then, each node must have replaced some of its log entries with a snapshot.`,
   runs: 1,
   nodes: () => firstNodeIds(3),
   play: (run) =>

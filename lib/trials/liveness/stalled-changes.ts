@@ -118,9 +118,9 @@ const addUnderWrites = (run: Run): void =>
     if (!isPromotedOnceIdle) return;
 
     missGoal(
-      `in ${catchUpAllowance.waitMs} ms, ${learner} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made it a voter only when the writes stopped. ` +
-        `Each time, a new command arrived before ${learner}'s reply. A new node has caught up if it takes less than an election ` +
-        'timeout to get the entries that the leader had when the catch-up round began (thesis §4.2.1)',
+      `in ${catchUpAllowance.waitMs} ms, ${learner} reached the end of ${leader.id}'s log ${client.writes} times, but ${leader.id} made ${learner} a voter only when the writes stopped. ` +
+        `Each time, a new command arrived before ${learner}'s reply. Count a new node as caught up if, within an election timeout, ` +
+        'it gets the entries that the leader had when the catch-up round began (thesis §4.2.1)',
     );
   });
 
@@ -184,10 +184,10 @@ export const removalUnderWrites: ShortRun = {
       const groups = run.stateOf(leader.id).configuration?.map((group) => group.join(' '));
       const currentVoters = groups?.join(' and ') ?? 'unknown';
       // A correct leader that changes one voter at a time may refuse a request or two.
-      const refusalNote = refusals > 2 ? `it has refused ${refusals} times, and ` : '';
+      const refusalNote = refusals > 2 ? `${leader.id} has refused ${refusals} times, and ` : '';
       missGoal(
-        `${list(nodesExcept(run, ...finalVoters))} are down, and ${leader.id} is asked to remove them while a client keeps writing; ` +
-          `after ${removedWithinMs} ms, ${refusalNote}its voters are ${currentVoters}`,
+        `${list(nodesExcept(run, ...finalVoters))} are down, and ${leader.id} is asked to remove them while a client keeps writing. ` +
+          `After ${removedWithinMs} ms, ${refusalNote}the voters in ${leader.id}'s configuration are ${currentVoters}`,
       );
     }),
 };

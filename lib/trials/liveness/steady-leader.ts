@@ -20,7 +20,12 @@ export const steadyLeader: Trial = {
   name: 'steady-leader',
   title: 'A leader stays',
   paper: '§5.2, §5.3, §5.6',
-  says: 'A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Once nodes can restart, a follower that does so leaves the leader in place.',
+  says:
+    'The nodes must elect a leader and keep it. If it crashes, they must keep the next leader, too. ' +
+    'A bare majority must be enough, in clusters of up to seven nodes. ' +
+    'Every client must get an answer without retrying, even if many clients ask at once or a client asks a follower. ' +
+    'If the nodes have a log, the cluster must keep its leader and make progress despite constant writes, or a single lost, duplicated, or late message. ' +
+    "If the nodes can restart, a follower's restart must not depose the leader.",
   runs: 3,
   nodes: (seed) => firstNodeIds(3 + (seed % 3)),
   play(run, seed, { commands, clients }) {
@@ -140,8 +145,8 @@ const expectFollowersAnswer = (run: Run, requests: readonly ClientCommand[]) =>
         if (waitFor(run, appliedWithinMs, () => answers.some(matchesRequest))) continue;
 
         const problem = answers.some((answer) => answer.command === command)
-          ? `no answer has the client ${client} and the sequence number ${sequence}`
-          : 'the client has no answer';
+          ? `none of the answers includes both the client name ${client} and the sequence number ${sequence}`
+          : 'the client still has no answer';
         missGoal(
           `the follower ${follower} receives ${command}, and after ${appliedWithinMs} ms, ${problem}`,
         );

@@ -112,15 +112,15 @@ function withBigMoves(count: number, stormAbilities?: Abilities): Omit<ShortRun,
 
 const describeGoal = (lastDemand: string) =>
   'Clusters of one to five nodes go through combinations of load, slow links, lost messages, partitions, and crashes. ' +
-  `Then the load goes on, a bare majority serves its clients, ${lastDemand}. ` +
-  'A working majority also serves them if the faults of the other nodes last.';
+  `Afterward, while the load continues, a bare majority must serve the clients. ${lastDemand} ` +
+  'A healthy majority must also serve the clients if the other nodes never recover from their faults.';
 
 export const stormsWithRestarts: Trial = {
   ...withBigMoves(8, {}),
   name: 'storms-with-restarts',
   title: 'Survives storms and restarts',
   paper: '§5.2, §5.4.3, §5.6, thesis §3.8',
-  says: describeGoal('and every node catches up'),
+  says: describeGoal('Every node must catch up.'),
 };
 
 export const stormsWithClients: Trial = {
@@ -128,7 +128,7 @@ export const stormsWithClients: Trial = {
   name: 'storms-with-clients',
   title: 'Serves its clients through storms and restarts',
   paper: '§5.6, §8, thesis §6.3, §6.4',
-  says: describeGoal('every node catches up, and every kind of request gets its answer'),
+  says: describeGoal('Every node must catch up, and every kind of request must get an answer.'),
 };
 
 export const stormsWithChanges: Trial = {
@@ -136,5 +136,7 @@ export const stormsWithChanges: Trial = {
   name: 'storms-with-changes',
   title: 'Changes its members through storms and restarts',
   paper: '§6, §8, thesis §3.10, §4.1, §4.2, §4.3',
-  says: describeGoal('and members leave and join, even after a request to add a node that is down'),
+  says: describeGoal(
+    'Members must be able to leave and join, even after a request to add a node that is down.',
+  ),
 };

@@ -23,7 +23,11 @@ export const transferUnderLoad: Trial = {
   name: 'handing-over-under-load',
   title: 'Leadership is handed over under load',
   paper: 'thesis §3.10, §4.2.3, §6.4.1',
-  says: "The chosen node leads soon, no matter how many commands arrive in the meantime. If it is too far behind to catch up in time, the leader may give up, and is asked again later. If the node crashes instead, or never hears that it should start an election, the cluster serves its clients again. It also does after administrators have repeated their requests and got in each other's way. A leader that steps down during a transfer, and is elected again, serves its clients and can hand over.",
+  says:
+    'The target of a leadership transfer must become leader soon, no matter how many commands arrive in the meantime. ' +
+    'If the target is too far behind to catch up in time, the leader is allowed to abort the transfer, and is asked again later. ' +
+    'The cluster must serve clients again if the target crashes or never gets TimeoutNow, and also after repeated or conflicting requests from administrators. ' +
+    'If a leader steps down during a transfer and is reelected, it must still serve clients and carry out transfers.',
   runs: 2,
   nodes: (seed) => firstNodeIds(seed % 2 === 0 ? 3 : 5),
   play(run, seed, abilities) {

@@ -59,7 +59,9 @@ export const recovery: Trial = {
   name: 'recovery',
   title: 'Recovers after many leaders',
   paper: '§5.2, §5.3, §5.6',
-  says: 'Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up.',
+  says:
+    'Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. ' +
+    'If the nodes implement log repair, that leader must also serve clients, and every node must catch up.',
   runs: 12,
   nodes: () => firstNodeIds(3),
   play(run, seed, abilities) {

@@ -50,7 +50,7 @@ function expectUnappliedKept(run: Run): void {
         const hasSkipped = run.stateOf('A').lastApplied === end && x !== xAt(end);
         return (
           hasSkipped &&
-          `After a restart, it holds ${x} for x, but those entries should make it ${xAt(end)}.`
+          `After a restart, A holds ${x} for x, but after those entries, x should be ${xAt(end)}.`
         );
       },
     });
