@@ -43,7 +43,7 @@ export async function awaitFirstWrite({ recorder, leaderTracker }: StressContext
       ? 'The nodes sent no messages to each other.'
       : `The messages show ${electionCount} and ${leaderCount}.`;
   const lastAnswer = progress.error
-    ? `The last reply to a client was ${progress.error}.`
+    ? `The last error reply to a client was ${progress.error}.`
     : 'No write got a reply.';
   recorder.fail(
     `No write succeeded in ${firstWriteSeconds} s, even without faults. ${traffic} ${lastAnswer}`,
@@ -86,7 +86,7 @@ export async function awaitService({
     const isStuck = leaderTracker.advancedMs < recorder.ms - waitMs / 2;
     if (isStuck && areWeTooBusy()) {
       recorder.fail(
-        'No write has succeeded since the last fault, but this machine was too busy to deliver the messages in time. Use fewer nodes, or make your nodes send less data.',
+        'No write has succeeded since the last fault. That might not be a bug in your code, because this machine was too busy to deliver the messages in time. Use fewer nodes, or make your nodes send less data.',
       );
     } else if (isStuck) recorder.end('no-service');
     else if (round === recovery.rounds) {

@@ -133,7 +133,7 @@ export class ApplyChecker {
     if (takenAt === null) {
       return {
         rule: stressChecks.snapshotIsIntact,
-        says: `${node} gave its service a snapshot that does not match any snapshot that a service passed to Snapshot().`,
+        says: `${node} gave its service a snapshot, but no service ever passed that data to Snapshot().`,
         exhibits: [citeReport(report, 'its service cannot read the snapshot')],
       };
     }
@@ -210,7 +210,7 @@ function describeRequirement({ index, last, isRestarted }: Service): string {
   }
   return last.type === 'install'
     ? 'After delivering a snapshot, even an old one, Raft must continue with the first entry after that snapshot.'
-    : 'Send each entry on applyCh exactly once, from a single goroutine, and set CommandValid even for a no-op.';
+    : 'Send each entry on applyCh exactly once, from a single goroutine. Set CommandValid even for a no-op entry.';
 }
 
 const replayAssumption =
@@ -218,7 +218,7 @@ const replayAssumption =
 
 /** Strict testers need no such caveat, because they read the saved snapshot themselves. */
 const formatAssumption =
-  'This result assumes that the service reads its snapshot directly from the persister. If your Raft saves the snapshot in its own format and unpacks it for the service, this is not a bug. To check everything else, leave `restart` out of `--faults`.';
+  'This result assumes that the service reads its snapshot directly from the persister. If your Raft saves the snapshot in its own format and unpacks it for the service, this is not a bug. To check everything else, run without restarts: leave `restart` out of `--faults`.';
 
 function buildOutOfOrderProof(service: Service, report: RecordedReport<'apply'>): Proof {
   const { node } = report;

@@ -151,7 +151,7 @@ export class CommitChecker {
     const exhibits: EvidenceItem[] = [
       ...stored.map(([from, known]): EvidenceItem => [
         known.sent,
-        `${from} has the leader's entries at most up to ${known.index}`,
+        `${from} has the leader's entries at most up to index ${known.index}`,
       ]),
       [sent, `${node} reports entry ${index} as committed`],
     ];
@@ -168,7 +168,7 @@ export class CommitChecker {
     const earlierTermNote =
       earlierLedTerm === undefined
         ? ''
-        : ` ${node} was also the leader of term ${earlierLedTerm}, and may already have committed the entry too early in that term.`;
+        : ` ${node} was also the leader of term ${earlierLedTerm}, and might already have committed the entry too early in that term.`;
 
     // If a majority has the entry, then what was missing is an entry of the leader's own term.
     if (replicas > this.clusterSize / 2) {
@@ -182,7 +182,7 @@ export class CommitChecker {
     return {
       rule: stressChecks.commitMajority,
       indexes: [index],
-      says: `${node}, the leader of term ${term}, committed entry ${index} when, as far as it knew, only ${replicas} of ${this.clusterSize} nodes had that entry (including itself).${earlierTermNote}`,
+      says: `${node}, the leader of term ${term}, committed entry ${index} when, as far as it knew, only ${replicas} of ${this.clusterSize} nodes had that entry, counting ${node} itself.${earlierTermNote}`,
       exhibits,
     };
   }

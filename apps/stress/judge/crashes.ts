@@ -32,7 +32,7 @@ function describeAssumption(
 ): string | undefined {
   const onRealClock = test === undefined ? 'run `stress` with `--real-time`' : 'run `go test`';
   if (reason === 'spin') {
-    return `The virtual clock advances only when your code sleeps or blocks, so this result assumes that your code does so regularly. A polling loop can still be correct on a real clock. Add a short time.Sleep to the loop, or ${onRealClock}.`;
+    return `The virtual clock advances only when your code sleeps or blocks, so this result assumes that your code does so regularly. A loop that polls without sleeping might be correct on a real clock, but it stops the virtual clock. Add a short time.Sleep to the loop, or ${onRealClock}.`;
   }
   if (reason === 'deadlock' && !isFoundByGo) {
     return `This result assumes that a wait this long will never end. Check the lines of code listed above to see whether anything can end the wait. If something can, shorten the wait, or ${onRealClock}.`;

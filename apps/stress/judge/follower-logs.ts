@@ -451,6 +451,6 @@ function citeLateRequests({ late = [] }: HeldEntry, refused?: RecordedMessage): 
   }
   return suspects.map((sent) => [
     sent,
-    'this request arrives after later entries, and must not delete them',
+    'this request arrives late, and must not delete the newer entries',
   ]);
 }

@@ -253,7 +253,7 @@ function describeContradiction(unexplained: Call, others: readonly Call[]): stri
   const newerValue = valueWrittenBy(earlier) ?? earlier.answer?.body.value;
   if (newerValue === undefined) return general;
   const verb = earlier.body.type === 'read' ? 'read' : 'written';
-  return `although ${earlier.request.from} had already ${verb} ${formatValue(newerValue)}, and no write explains the change`;
+  return `although ${earlier.request.from} had already ${verb} ${formatValue(newerValue)}, and no write explains why the value changed`;
 }
 
 function citeCall({ request, body, answer }: Call): EvidenceItem[] {

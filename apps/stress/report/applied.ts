@@ -10,7 +10,7 @@ export function describeApplyCoverage({
   snapshots,
 }: Pick<ApplyChecker, 'isShown' | 'entries' | 'snapshots'>): string {
   if (!isShown) {
-    return 'not checked, because this run does not show what the nodes apply (State Machine Safety, the order of applying, and snapshots)';
+    return 'State Machine Safety, the order of applying, and snapshots were not checked, because this run does not show what the nodes apply';
   }
   return `${formatGroupedCount(entries, 'entry', 'entries')} checked for State Machine Safety and their order, and ${formatGroupedCount(snapshots, 'snapshot')}`;
 }

@@ -38,6 +38,6 @@ export function describeRuleCoverage(judge: StressJudge, claim: string): string 
     .map(([area]) => area);
   const count = `${checked.length} of the ${all} could be checked`;
   return uncheckedAreas.length > 0
-    ? `Only ${count}, and none for ${uncheckedAreas.join(' or ')}`
+    ? `Only ${count} (none about ${uncheckedAreas.join(' or ')})`
     : `${claim}, but only ${count}`;
 }

@@ -13,10 +13,10 @@ import { formatMsAsSeconds } from './format.ts';
 const maxListed = 6;
 
 export const raftNotClearedNote =
-  "Your Raft may have a bug even if no broken rule is found. In these tests, the judge sees only the messages between Raft peers. It can't see applyCh, the commands, or the contents of snapshots.";
+  "Your Raft might have a bug even if no broken rule is found, because in these tests the judge sees only the messages between Raft peers. The judge can't see applyCh, the commands, or the contents of snapshots.";
 
 const noGroupNote =
-  "The judge did not see any server start. It needs the course's original versions of labrpc, the persister, and the tester.";
+  "The judge did not see any server start. To see the servers, the judge needs the course's original versions of labrpc, the persister, and the tester.";
 
 /** What it means that the judge has found nothing in a test of a later lab. */
 export function buildNoFindingLines({ header: { group, nodes } }: StressJudge): LabeledLine[] {

@@ -59,8 +59,8 @@ ${rows.flatMap((_, position) => renderArrows(rows, position, layout)).join('\n')
 </div>
 </div>
 <p class="quiet key">Time runs down, but not to scale. ${proofNote}${dotNote}A folded row counts the messages left out since the previous one.
-A lane is thick while the node's latest messages are a leader's, dashed while it is paused, and dotted while it is down. Shades mark the sides of a partition.
-× is a lost message, and a dashed arrow is still on its way. ${hasStderr ? 'Standard error is read separately, so its lines may appear slightly early or late.' : 'No node wrote to standard error.'}</p>`;
+A lane is thick while the node's latest messages show it acting as a leader, dashed while the node is paused, and dotted while it is down. Shades mark the sides of a partition.
+× is a lost message, and a dashed arrow is a message that is still on its way. ${hasStderr ? 'Standard error is read separately, so its lines might appear slightly early or late.' : 'No node wrote to standard error.'}</p>`;
 }
 
 function renderLaneName(excerpt: RecordingExcerpt, lane: string): string {

@@ -34,7 +34,7 @@ export function renderExcerptLogs(excerpt: RecordingExcerpt): string {
 ${rows.join('\n')}
 </table></div>
 <p class="quiet key log-key">${renderLegend(logs)}</p>
-<p class="quiet key">The proof is about the framed ${marked.length === 1 ? 'index' : 'indexes'}. Each row shows the entries that a node sent as a leader, acknowledged as a follower, or reported as its last entry as a candidate. The node's log may have changed since, and an acknowledgment may not have reached the leader.</p>`;
+<p class="quiet key">The proof is about the framed ${marked.length === 1 ? 'index' : 'indexes'}. Each row shows the entries that a node sent as a leader, acknowledged as a follower, or reported as its last entry as a candidate. The node's log might have changed since then, and an acknowledgment might not have reached the leader.</p>`;
 }
 
 /** Renders a cell for each index, and an ellipsis where the table skips indexes. */

@@ -42,11 +42,15 @@ export function renderExcerptVerdict({ program, summary: [verdict] }: RecordingE
 ${sentences.join('\n')}${renderLabeledLines(labeled)}`;
 }
 
+/** A summary puts commands and flags between backticks, which become `<code>` in a page. */
+const renderProse = (text: string): string =>
+  escapeMarkup(text).replace(/`([^`]+)`/g, '<code>$1</code>');
+
 /** Any lines after the first are quoted from the program's output. */
 function renderSentence(text: string): string {
-  const [first = '', ...quoted] = text.split('\n').map(escapeMarkup);
-  const quote = quoted.map((line) => `<samp>${line}</samp>`).join('');
-  return `<p class="sentence">${first}</p>${quote}`;
+  const [first = '', ...quoted] = text.split('\n');
+  const quote = quoted.map((line) => `<samp>${escapeMarkup(line)}</samp>`).join('');
+  return `<p class="sentence">${renderProse(first)}</p>${quote}`;
 }
 
 export const renderRemainingSections = (
@@ -54,14 +58,14 @@ export const renderRemainingSections = (
   extraSections: readonly SummarySection[] = [],
 ): string =>
   [...summary.slice(1), ...extraSections]
-    .map(({ heading, lines }) => `<h2>${escapeMarkup(heading)}</h2>${renderLabeledLines(lines)}`)
+    .map(({ heading, lines }) => `<h2>${renderProse(heading)}</h2>${renderLabeledLines(lines)}`)
     .join('\n');
 
 function renderLabeledLines(lines: SummarySection['lines']): string {
   const items = lines.map(([label, text, { linkText } = {}]) => {
     const content = linkText
       ? `<a href="${escapeMarkup(text)}">${escapeMarkup(linkText)}</a>`
-      : text.split('\n').map(escapeMarkup).join('<br>');
+      : text.split('\n').map(renderProse).join('<br>');
     return `<dt>${escapeMarkup(label)}</dt><dd>${content}</dd>`;
   });
   return items.length === 0 ? '' : `\n<dl>\n${items.join('\n')}\n</dl>`;

@@ -22,7 +22,7 @@ export function formatCoarseDuration(ms: number): string {
 
 const uncheckedLine: LabeledLine = [
   'unchecked',
-  "Virtual time can't reveal data races or how much CPU time your code needs, so also run `go test -race`. Other seeds may still fail.",
+  "Virtual time can't reveal data races or how much CPU time your code needs, so also run `go test -race`. Other seeds might still fail.",
 ];
 
 /**
@@ -53,12 +53,12 @@ function buildUndecidedSections(tally: SeedSearchTally): SummarySection[] {
   const hasDecidedRuns = undecided !== runs;
   if (!hasDecidedRuns) return [];
 
-  const which = undecided === 1 ? 'that run' : 'the first of them';
+  const which = undecided === 1 ? 'that run' : 'the first of those runs';
   return [
     {
       heading: `${undecided.toLocaleString('en-US')} of ${formatGroupedCount(runs, 'run')} could not be judged to the end, and no broken rule was found`,
       lines: [
-        ['', `Below is ${which}, with seed ${firstUndecided.seed}.`],
+        ['', `The report below is about ${which}, which has seed ${firstUndecided.seed}.`],
         ...buildInterruptionLines(tally),
       ],
     },
@@ -193,8 +193,8 @@ export function buildNondeterminismSections(
     ({ exitCode, ending }) => exitCode === null && ending?.reason === 'trouble',
   );
   const explanation = mayHaveHitLimit
-    ? 'Memory use and CPU time vary slightly, so a run that comes close to either limit may be stopped one time but not the next.'
-    : 'A seed reproduces a run only if the lab uses no outside input, such as files, its process ID, or crypto/rand.';
+    ? 'Memory use and CPU time vary slightly, so a run that comes close to either limit might be stopped one time but not the next.'
+    : 'A seed reproduces a run only if the lab uses no outside input. Check whether your code uses files, its process ID, or crypto/rand, for example.';
   return [
     {
       heading: `Seed ${first.seed} did not give the same run twice`,

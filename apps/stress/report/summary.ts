@@ -47,7 +47,7 @@ function findInconclusiveReason({ header, ending, history }: StressJudge): strin
   // A run that one of the course's tests has made (`header.test`) has no clients of ours.
   if (header.test !== undefined) return undefined;
   if (history.answered === 0) {
-    return 'No client got an answer before it timed out, so linearizability could not be checked.';
+    return 'No client request was answered in time, so linearizability could not be checked.';
   }
   if (history.undecided > 0) {
     return `Linearizability could not be decided for ${formatGroupedCount(history.undecided, 'key')}, because too many operations overlapped.`;
@@ -104,7 +104,7 @@ function buildFindingSection(
   if (restartMs !== undefined) {
     lines.push([
       'restart',
-      `${promiser} was restarted in between, at ${formatMsAsSeconds(restartMs)}. Check that a node persists its term, its vote, and its log before it replies, and restores them after a restart (Fig. 2 Persistent state).`,
+      `${promiser} was restarted between these events, at ${formatMsAsSeconds(restartMs)}. Check that a node persists its term, its vote, and its log before it replies, and restores them after a restart (Fig. 2 Persistent state).`,
     ]);
   }
   if (assumes !== undefined) lines.push(['assumes', assumes]);
@@ -122,9 +122,10 @@ function buildFindingSection(
 function buildNoFindingSection(judge: StressJudge): SummarySection {
   const reason = findInconclusiveReason(judge);
   if (reason !== undefined) {
-    const lines = [
-      ['', `${reason} ${describeRuleCoverage(judge, 'Nothing was broken up to that point')}.`],
-    ] as const;
+    const coverage = describeRuleCoverage(judge, 'Nothing was broken up to that point');
+    // A reason of several lines can end with the program's output, which no sentence may join.
+    const separator = reason.includes('\n') ? '\n' : ' ';
+    const lines = [['', `${reason}${separator}${coverage}.`]] as const;
     return { heading: 'Could not judge', isBad: true, lines };
   }
 
@@ -300,15 +301,23 @@ function describeMessageType(
   return `not understood${reason} (${total})${fields}`;
 }
 
+/** How a sentence puts the features whose names alone would be unclear. */
+const featureDescriptions: Readonly<Record<string, string>> = {
+  'entries with their place and term': 'log entries with a recognizable index and term',
+  'the field voteGranted': 'the field voteGranted set to true',
+  'the field success': 'the field success set to true',
+};
+
 function buildRulesOffSection(
   judge: StressJudge,
   rulesOff: ReadonlyMap<string, readonly string[]>,
 ): SummarySection {
   const lines: LabeledLine[] = [];
   for (const [feature, names] of rulesOff) {
+    const rules = names.length === 1 ? 'this rule' : 'these rules';
     lines.push([
       '',
-      `No message showed ${feature}, so these rules could not be checked: ${names.join('; ')}.`,
+      `No message showed ${featureDescriptions[feature] ?? feature}, so ${rules} could not be checked: ${names.join('; ')}.`,
     ]);
   }
 

@@ -122,7 +122,7 @@ function requireHooks(hooks: readonly Hook[], files: readonly GoFile[]): readonl
   if (!missing) return hooks;
   const locations = new Set(files.map(({ path }) => (isTester1File(path) ? dirname(path) : path)));
   throw new UsageError(
-    `The course's tests can't be monitored, because code that \`stress\` relies on (${missing.what}) was not found in ${[...locations].join(' or ')}. Restore the course's version of that code. To run the built-in scenario instead, pass your Raft's folder and leave out \`--tests\`.`,
+    `The course's tests can't be monitored, because \`stress\` relies on a piece of code that is missing from ${[...locations].join(' or ')}: ${missing.what}. Restore the course's version of that code. To run the built-in scenario instead, pass your Raft's folder and leave out \`--tests\`.`,
   );
 }
 

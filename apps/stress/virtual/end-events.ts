@@ -140,7 +140,7 @@ export function diagnoseWatchdogAlarm(
   if (hasClockMoved || !hasSuspect) {
     return {
       ...buildTroubleEvent(
-        `The run was stopped because it ${used} while reporting almost no activity. If your code has a polling loop, add a short time.Sleep to it. To use a real clock instead, pass \`--real-time\` (for the course's tests, run \`go test\`).`,
+        `The run was stopped because it ${used} while reporting almost no activity. If your code has a polling loop, add a short time.Sleep to the loop. To use a real clock instead, pass \`--real-time\`. To run the course's tests on a real clock, use \`go test\`.`,
       ),
       stacks,
     };

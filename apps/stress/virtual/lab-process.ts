@@ -136,7 +136,7 @@ export class LabProcess {
     this.idle = { cpuMs: usage.cpuMs, ms, polls: isIdle ? this.idle.polls + 1 : 0 };
     if (this.idle.polls > maxIdlePolls) {
       this.exitReason =
-        'was stopped after doing nothing for a minute. It may have been waiting for something outside virtual time, such as a socket';
+        'was stopped after doing nothing for a minute. It might have been waiting for something outside virtual time, such as a socket';
       this.kill();
     }
 

@@ -74,15 +74,15 @@ export function buildSharedVariablesSection(variables: readonly string[]): Summa
     variables.slice(0, shownVariables).join(', ') + (rest > 0 ? `, and ${rest} more` : '');
   const advice =
     variables.length > 0
-      ? `Your code declares ${listed}. If such a variable holds a server's state, even a correct lab can fail here. Move that state into the server's struct, or confirm the failure with \`go test\`.`
-      : 'Your servers have no package variables.';
+      ? `Your code declares the following: ${listed}. If such a variable holds a server's state, even a correct lab can fail here. Move that state into the server's struct, or confirm the failure with \`go test\`.`
+      : "Your servers' code declares no such variables.";
 
   return {
     heading: 'Unlike in `go test`, all servers run in one process',
     lines: [
       [
         'variables',
-        `The servers share package variables, and a restart doesn't reset those variables. ${advice}`,
+        `The servers share any package-level variables, and a restart doesn't reset those variables. ${advice}`,
       ],
       [
         'labgob',

@@ -196,6 +196,9 @@ function buildHolderStacks(
   if (!holder || !runsStudentCode(holder)) return stacks;
   const isSelfDeadlock =
     holder.awaited?.holder === holder.id && holder.awaited.heldMs === lock.heldMs;
-  const does = isSelfDeadlock ? 'to take it again' : describeGoroutineWait(holder);
-  return [...stacks, buildGoroutineStack(holder, `the goroutine that took it now waits ${does}`)];
+  const does = isSelfDeadlock ? 'to take the same lock again' : describeGoroutineWait(holder);
+  return [
+    ...stacks,
+    buildGoroutineStack(holder, `the goroutine that took the lock now waits ${does}`),
+  ];
 }

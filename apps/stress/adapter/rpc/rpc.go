@@ -19,7 +19,7 @@ func MethodIn(name string) string {
 func HandlerOf(raft reflect.Value, method string) reflect.Value {
 	handler := raft.MethodByName(method)
 	if !handler.IsValid() || handler.Type().NumIn() != 2 || handler.Type().In(1).Kind() != reflect.Ptr {
-		wire.Fail("Raft called %s on a peer, but your Raft has no handler of the form %[1]s(args, *reply).", method)
+		wire.Fail("Your Raft called %s on a peer, but it does not define a handler of the form %[1]s(args, *reply).", method)
 	}
 	return handler
 }
@@ -35,5 +35,5 @@ func Handle(handler reflect.Value, fill func(args interface{})) (reply interface
 
 // CannotBe ends the run because of an error of gob. done is "encoded" or "decoded".
 func CannotBe(done, method string, err error) {
-	wire.Fail("The arguments or the reply of %s can't be %s: %v", method, done, err)
+	wire.Fail("The arguments or the reply of the RPC %s could not be %s: %v", method, done, err)
 }

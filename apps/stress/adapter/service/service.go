@@ -70,7 +70,7 @@ func (lab Lab) NewPersister() reflect.Value {
 		makeType.In(applyChParam).Kind() == reflect.Chan &&
 		makeType.In(persisterParam).Implements(persisterInterface)
 	if !matchesSkeleton {
-		wire.Fail("Make must take peers, me, persister, and applyCh, as in the course's skeleton.")
+		wire.Fail("Your function Make has the wrong signature. It must take peers, me, persister, and applyCh, as in the course's skeleton.")
 	}
 	return reflect.New(makeType.In(persisterParam).Elem())
 }
@@ -100,7 +100,7 @@ func (s *Service) propose(c Command) (isLeader bool) {
 	method := reflect.ValueOf(s.Raft()).MethodByName("Start")
 	if !method.IsValid() || method.Type().NumIn() != 1 || method.Type().NumOut() != 3 ||
 		!reflect.TypeOf(c).AssignableTo(method.Type().In(0)) {
-		wire.Fail("Raft must have Start(command interface{}) (int, int, bool), as in the course's skeleton.")
+		wire.Fail("Your Raft's method Start is missing or has the wrong signature. It must be Start(command interface{}) (int, int, bool), as in the course's skeleton.")
 	}
 	// The results are the index, the term, and isLeader.
 	return method.Call([]reflect.Value{reflect.ValueOf(c)})[2].Bool()

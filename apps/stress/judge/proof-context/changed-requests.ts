@@ -130,7 +130,7 @@ function describeChange({ sent, changed, originalTerms }: Change, index: number)
     ? `entry ${index} had changed from term ${before} to term ${after}`
     : `the contents of entry ${index} had changed`;
   const delayMs = Number((sent.ms - ms).toFixed(3));
-  return `${sent.from} took the ${field} of a request from a slice without copying them, at ${location.file}:${location.line} in ${location.name}. When it sent the request ${delayMs} ms later, ${difference}.`;
+  return `At ${location.file}:${location.line} in ${location.name}, ${sent.from} filled a request's ${field} from a slice without making a copy. When the request was sent ${delayMs} ms later, ${difference}.`;
 }
 
 /** Cites the request with which a newer leader overwrote the sender's entry, if there is one. */

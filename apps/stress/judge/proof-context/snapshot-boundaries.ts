@@ -121,7 +121,7 @@ export class SnapshotBoundaries {
     const misquote = this.findMisquote(cited);
     if (misquote) {
       const { node, index, term } = misquote.boundary;
-      const sentence = `Entry ${index} is the last entry in a snapshot on ${node}. The entry's term was ${term}, but after the snapshot, ${node} reported its term as ${misquote.wrongTerm}.`;
+      const sentence = `Entry ${index} is the last entry in a snapshot on ${node}. That entry had term ${term}, but after the snapshot, ${node} reported that entry's term as ${misquote.wrongTerm}.`;
       return extendProof(proof, misquote.boundary, sentence, citeMisquote(misquote));
     }
 

@@ -158,12 +158,12 @@ function buildAdvice(search: Search): SlownessAdvice {
   if (singleSteps >= manySingleSteps) {
     observations.push(`The leader backed up by just one entry ${singleSteps} times within a term.`);
     remedies.push(
-      "Figure 2 allows backing up one entry at a time, but that is slow. Have the follower's refusal say where the conflicting term begins or where its log ends, so that the leader can back up to that point in one step (§5.3).",
+      'Figure 2 allows backing up one entry at a time, but that is slow. When a follower refuses an AppendEntries, have it report where the conflicting term begins, or where its log ends. The leader can then back up to that point in one step (§5.3).',
     );
   } else {
     const alsoRaises = hasRisen ? ', and what raises nextIndex again' : '';
     remedies.push(
-      `One round trip for each conflicting term is enough (§5.3). Check how a refusal changes nextIndex${alsoRaises}.`,
+      `One round trip for each conflicting term is enough (§5.3). Check how the leader changes nextIndex when an AppendEntries is refused${alsoRaises}.`,
     );
   }
 

@@ -154,12 +154,12 @@ export class CommandWaitDetector {
       : 'The usual cause is that entries go out only with the next heartbeat.';
     return {
       topic: 'commands',
-      says: `A write typically waited ${formatRoundedMs(medianMs)} at the leader before any new entry was sent, although a follower was ready for it. That is the median of ${this.waits.count} writes.`,
+      says: `A write typically waited ${formatRoundedMs(medianMs)} at the leader before any new entry was sent, although a follower was ready to receive entries. That wait is the median of ${this.waits.count} writes.`,
       exhibits: [
         [write, `a write for the leader, ${write.to}`],
         [next, `its first new entry, ${formatRoundedMs(waitMs)} after the write arrived`],
       ],
-      remedy: `${cause} Send AppendEntries as soon as a command is in the log (in a 6.5840 lab, trigger it from Start).`,
+      remedy: `${cause} Send AppendEntries as soon as a command is in the log. In a 6.5840 lab, have Start() trigger the sending.`,
     };
   }
 }

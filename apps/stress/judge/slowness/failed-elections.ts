@@ -205,9 +205,9 @@ export class FailedElectionDetector {
     // may round them.
     const advice =
       longMs - shortMs > jitterMs
-        ? `${node}'s election timeouts already vary, typically from ${formatRoundedMs(shortMs)} to ${formatRoundedMs(longMs)}. Make sure that the nodes draw different random numbers (no shared fixed seed), that they check their timers often, and that the range of timeouts is much wider than a round trip`
+        ? `${node}'s election timeouts already vary, typically from ${formatRoundedMs(shortMs)} to ${formatRoundedMs(longMs)}. Make sure that the nodes don't all draw the same random numbers, as they would with a fixed seed. Also make sure that they check their timers often, and that the range of timeouts is much wider than a round trip`
         : 'Check that each election gets a new random timeout, from a range that is much wider than a round trip';
-    return `Split votes keep happening when nodes time out at the same time. ${advice} (§5.2).`;
+    return `Repeated split votes happen when nodes time out at the same time. ${advice} (§5.2).`;
   }
 
   private recordCandidacy(request: RecordedMessage<ParsedRequestVote>): void {
@@ -342,4 +342,4 @@ function describeSeries(series: Series, tally: string): string {
 }
 
 const timerRemedy =
-  'Refusing a candidate whose log is behind is correct (§5.4.1), but a node with a more up-to-date log must then time out and start its own election. Check that refusing a vote does not reset the election timer.';
+  'Refusing to vote for a candidate whose log is behind is correct (§5.4.1), but a node with a more up-to-date log must then time out and start its own election. Check that refusing a vote does not reset the election timer.';

@@ -24,12 +24,13 @@ const maxShownSteps = 3;
 
 const remedies = {
   discarded:
-    "Check how AppendEntries handles a prevLogIndex that is inside the follower's own snapshot. The entries in a snapshot are committed, so they match the leader's, and the reply must not make the leader back up further.",
+    "Check how AppendEntries handles a prevLogIndex that is inside the follower's own snapshot. The entries in a snapshot are committed, so they match the leader's entries. The follower's reply therefore must not make the leader back up further.",
   notPastSnapshot:
     'Check that the reply to InstallSnapshot makes the leader advance nextIndex and matchIndex past the entries in the snapshot.',
   refusesEnd:
     'Check that the follower accepts a prevLogIndex at the end of its snapshot, where the term is lastIncludedTerm. For a prevLogIndex inside the snapshot, the follower must not make the leader back up further.',
-  notLowered: "Check that each refusal lowers nextIndex, whatever the follower's hint says.",
+  notLowered:
+    "Check that the leader lowers nextIndex each time an AppendEntries is refused, whatever index the follower's reply suggests.",
   raised:
     'Check that the leader advances nextIndex only past entries that the follower has accepted.',
 } as const;

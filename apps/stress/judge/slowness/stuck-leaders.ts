@@ -182,14 +182,13 @@ export class StuckLeaderDetector {
     if (this.isExcused(link, streak, request.to, ms)) return undefined;
 
     const { from: leader, to: follower } = request;
-    const orHeartbeat =
-      request.parsed.count === 0 ? ' (including the refusal of a heartbeat),' : ',';
+    const orHeartbeat = request.parsed.count === 0 ? ', even if it was only a heartbeat' : '';
     return {
       rule: stressChecks.backsUp,
       indexes: [prevIndex],
       says:
         `In term ${link.term}, ${leader} sent ${follower} prevLogIndex ${prevIndex} and received a refusal ${streak.rounds} times in a row, over ${formatRoundedMs(ms - streak.request.ms)}. ` +
-        `In that time, the leader never tried an earlier entry, so ${follower} can't catch up. Check that every refusal lowers nextIndex${orHeartbeat} and that a follower's hint can't lead back to the same index.`,
+        `In that time, the leader never tried an earlier entry, so ${follower} can't catch up. Check that the leader lowers nextIndex whenever an AppendEntries is refused${orHeartbeat}. Also check that a hint in the follower's reply can't lead back to the same index.`,
       exhibits: [
         [streak.request, `${leader} asks whether ${follower} has entry ${prevIndex}`],
         [streak.refusal, `${follower} refuses in the same term, and this reaches ${leader}`],

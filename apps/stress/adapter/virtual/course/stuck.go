@@ -117,7 +117,7 @@ func describeLateCalls() string {
 		text += fmt.Sprintf("\n  %d × %s", lateCalls[kind], kind)
 	}
 	if omitted := len(kinds) - shownCalls; omitted > 0 {
-		text += fmt.Sprintf("\n  and %d less common kinds", omitted)
+		text += fmt.Sprintf("\n  and %d more (less frequent)", omitted)
 	}
 	return text
 }

@@ -62,10 +62,10 @@ func (r *run) awaitFirstWrite() {
 
 	lastLeader, lastAnswer := "No server acted as a leader.", "No write got a reply."
 	if leader := r.tracker.leader; leader != nil {
-		lastLeader = fmt.Sprintf("The last server to act as a leader was %s.", leader.name)
+		lastLeader = fmt.Sprintf("The leader with the highest term was %s.", leader.name)
 	}
 	if r.clients.lastError != "" {
-		lastAnswer = fmt.Sprintf("The last reply to a client was %s.", r.clients.lastError)
+		lastAnswer = fmt.Sprintf("The last error reply to a client was %s.", r.clients.lastError)
 	}
 	r.failIfHung()
 	sim.EndIfDeadlocked(deadlockWait)
