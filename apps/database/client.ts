@@ -91,7 +91,7 @@ export class Client {
     const isResult = reply.status === storeFull;
     if (request.method !== 'GET' && reply.hasOpenAttempt && !isResult) {
       throw new OutcomeUnknown(
-        `${reason} An earlier attempt got no result, so the outcome of this write is unknown.`,
+        `${reason} An earlier attempt at the same write got no result, so it is unknown whether the write took effect.`,
       );
     }
     throw new Error(reason);

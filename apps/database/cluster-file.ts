@@ -41,14 +41,14 @@ export function readClusterFile(path: string): ClusterFile {
   const missing = voters.find((id) => !nodes[id]);
   if (missing !== undefined) {
     throw new UsageError(
-      `The cluster file ${path} lists ${missing} as a voter, but has no addresses for it. Add them under "nodes".`,
+      `The cluster file ${path} lists node ${missing} as a voter, but has no addresses for that node. Add its addresses under "nodes".`,
     );
   }
 
   const isOnOneComputer = () => Object.values(nodes).every(({ peers }) => isLocal(peers));
   if (secret.length < 16 && !isOnOneComputer()) {
     throw new UsageError(
-      `The secret in ${path} is too short. It must have at least 16 characters when a node's peer address is not localhost.`,
+      `The secret in ${path} is too short. It must have 16 or more characters, because at least one node has a peer address other than localhost.`,
     );
   }
   return { voters, nodes, secret };

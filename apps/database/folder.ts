@@ -52,7 +52,7 @@ export async function lockNodeFolder(data: string, node: NodeId): Promise<Unlock
   const unlock = await tryLock(folder);
   if (!unlock) {
     throw new UsageError(
-      `The folder ${folder} is in use by a node that is already running (or paused). Nothing was changed. Use that node, or stop it first.`,
+      `The folder ${folder} is in use by a node that is running or paused. Nothing was changed. Keep using that node, or stop it and try again.`,
     );
   }
 
@@ -84,7 +84,7 @@ export function openNodeFolder(
   } catch (error) {
     if (!(error instanceof DiskDamaged)) throw error;
     throw new UsageError(
-      `${error.message} Nothing was changed. If you have the up-to-date, undamaged file, put it back. Otherwise, ${describeNodeReplacement(node)}.`,
+      `${error.message} Nothing was changed. If you have an up-to-date, undamaged copy of the file, restore it. Otherwise, ${describeNodeReplacement(node)}.`,
     );
   }
 }
@@ -155,7 +155,7 @@ function readReceipt(path: string): number | undefined {
   if (version !== undefined) expectKnownFormatVersion(Number(version), path);
   if (line !== undefined) return Number(line);
   throw new UsageError(
-    `The file ${path} is damaged, so the node cannot check that its saved data is complete. Nothing was changed. If you are sure that nobody has modified the node's folder, delete this file.`,
+    `The file ${path} is damaged, so the node cannot check that its saved data is complete. Nothing was changed. If you are sure that nobody has modified the node's folder, delete the damaged file.`,
   );
 }
 

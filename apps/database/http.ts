@@ -43,9 +43,9 @@ import { findCrossOriginProblem, plainTextHeaders } from './cross-origin.ts';
 
 // No node knows the logs of the others, so a refusal can speak only for its own attempt.
 const writeRefused =
-  'This attempt changed nothing, but an earlier attempt may have taken effect, or may still do so.';
+  'This attempt changed nothing, but an earlier attempt might have taken effect, or might still take effect.';
 const changeRefused =
-  'This attempt did not change the voters, but an earlier attempt may have taken effect, or may still do so.';
+  'This attempt did not change the voters, but an earlier attempt might have taken effect, or might still take effect.';
 
 interface Reply {
   readonly status: number;
@@ -245,7 +245,7 @@ export class HttpApi {
     if (!answer) {
       return {
         status: 504,
-        text: 'The request timed out. The command may have been executed already, or may still be executed later.',
+        text: 'The request timed out. The command might have been executed already, or might still be executed later.',
       };
     }
 
@@ -264,7 +264,7 @@ export class HttpApi {
     }
     if (result === noSessionResult) {
       const text =
-        'This session has expired, or never existed. If this command was sent before, it may have been executed then. Read the key with GET to check, and then register a new session.';
+        'This session has expired, or never existed. If this command was sent before, the earlier attempt might have been executed. Read the key with GET to check, and then register a new session.';
       return { status: 410, text };
     }
 
@@ -274,7 +274,7 @@ export class HttpApi {
     // The result of a compare and set, such as `x=2 if x=1`, is `yes` or `no`.
     const isConditional = command.includes(' if ');
     if (isConditional && result === 'no') {
-      return { status: 412, text: 'The key does not have the value given in `if`.' };
+      return { status: 412, text: "The key's current value does not match the `if` parameter." };
     }
     // A deletion and a successful compare and set have no value to show.
     if (!hasValue || isConditional) return { status: 200, text: 'OK' };
@@ -344,7 +344,7 @@ export class HttpApi {
     if (!isLoopback || headers.origin !== undefined) {
       throw new HttpRefusal(
         403,
-        'Administrative requests must come from the computer that this node runs on, and not from a web page.',
+        'Administrative requests must be sent to localhost, on the computer that this node runs on. They must not come from a web page.',
       );
     }
 
@@ -364,7 +364,7 @@ export class HttpApi {
     if (!answer) {
       return {
         status: 504,
-        text: 'The request timed out. The membership change may still take effect.',
+        text: 'The request timed out. The membership change might still take effect.',
       };
     }
     if (!answer.applied) return this.redirectOrRefuse(answer.leaderId, '/', changeRefused);

@@ -185,7 +185,7 @@ export class ClusterProcesses {
       if (performance.now() > deadline) {
         throw new Error(
           `There was no response from ${list(silent)} within ${majorityWaitMs / 1000} seconds. ` +
-            `Node ${removed} was not removed, because the remaining voters (${list(remaining)}) would not have a responding majority. ` +
+            `Node ${removed} was not removed, because too few of the remaining voters (${list(remaining)}) are responding to form a majority. ` +
             `First bring ${list(silent)} back online, or remove ${silent.length === 1 ? 'that node' : 'those nodes'}.`,
         );
       }
@@ -212,7 +212,7 @@ export class ClusterProcesses {
     };
     const response = await fetch(this.urlOf(id), request).catch(() => {
       // The order may have arrived, or may wait in the socket of a paused node.
-      throw new Error(`Node ${id} did not respond. The command may still take effect.`);
+      throw new Error(`Node ${id} did not respond. The command might still take effect.`);
     });
     if (!response.ok) throw new Error((await response.text()).trim());
   }

@@ -117,7 +117,7 @@ export class ClusterReplay {
     const differs = error instanceof Difference || error instanceof ImpossibleAct;
     if (differs && this.hasOutdatedRules) {
       return {
-        gap: `the record was written by an earlier version of raft-notebook, in which the rules (built in, or given with \`--node\`) behaved differently (${error.message})`,
+        gap: `the record was written by an earlier version of raft-notebook, and the built-in or \`--node\` rules behaved differently then: ${error.message}`,
       };
     }
     if (differs || error instanceof LostWrite) {
@@ -162,7 +162,9 @@ export class ClusterReplay {
       const [senderStartTime] = step.sent;
       const isSenderRecorded = this.records.incarnations.get(sender)?.includes(senderStartTime);
       if (!isSenderRecorded) {
-        throw new Gap(`node ${sender}'s record for that time is missing`);
+        throw new Gap(
+          `node ${sender} sent a message during a period that is missing from its record`,
+        );
       }
     }
 

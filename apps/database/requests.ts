@@ -123,7 +123,7 @@ export function parseClientSequence(parameters: URLSearchParams) {
   }
   throw new HttpRefusal(
     400,
-    'The `client` or `sequence` parameter is missing or invalid. The client name must be up to 64 letters and digits, starting with a lowercase letter, and the sequence number must be a positive integer, as in `?client=ann&sequence=1`.',
+    'The `client` or `sequence` parameter is missing or invalid. Send both, as in `?client=ann&sequence=1`. The sequence number must be a positive integer. The client must be a session name from `POST /?session`, or a name of your own: a lowercase letter, followed by up to 63 letters and digits.',
   );
 }
 

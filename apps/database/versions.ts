@@ -44,14 +44,14 @@ export function describeVersionMismatch(
   if (remote.applyVersion !== local.applyVersion) {
     const older = remote.applyVersion < local.applyVersion ? peer : id;
     return (
-      `${refuses}, because they apply log entries differently: ${peer} uses version ${remote.applyVersion}, and ${id} uses version ${local.applyVersion}. ` +
+      `${refuses}, because the two nodes apply log entries differently: ${peer} uses version ${remote.applyVersion}, and ${id} uses version ${local.applyVersion}. ` +
       `Upgrade raft-notebook on ${older}, and restart ${older}.`
     );
   }
 
   if (remote.isOwn === local.isOwn) return undefined;
   return (
-    `${refuses}: only ${local.isOwn ? id : peer} runs with \`--node\` or \`--exec\`, so the two nodes may apply log entries differently. ` +
+    `${refuses}: only ${local.isOwn ? id : peer} runs with \`--node\` or \`--exec\`, so the two nodes might apply log entries differently. ` +
     `Start all nodes with the same implementation.`
   );
 }

@@ -19,7 +19,7 @@ export interface LogCheck {
 }
 
 /** The limitation of the checks that compare entries. */
-export const onlyTermsLimitation = 'The log shows the terms of entries, but not their commands.';
+export const onlyTermsLimitation = 'Only the terms of entries can be checked, not their commands.';
 
 /** What has been inferred from all observations up to and including the current one. */
 export interface LogCheckContext {

@@ -45,7 +45,9 @@ function buildLeftOutSections(report: LogCheckReport): SummarySection[] {
   ]);
 
   const unlistedCount = unreadableCount - unreadable.length;
-  if (unlistedCount > 0) lines.push(['', `and ${unlistedCount} more such lines`]);
+  if (unlistedCount > 0) {
+    lines.push(['', `and ${unlistedCount} more such ${unlistedCount === 1 ? 'line' : 'lines'}`]);
+  }
   if (gaps > 0) {
     lines.push(['', `Lines are missing in ${gaps} ${gaps === 1 ? 'place' : 'places'}.`]);
   }

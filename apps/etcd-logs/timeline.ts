@@ -281,7 +281,7 @@ export class LeadershipTimeline {
     const stood = `${node} started an election while ${former} was running`;
     return cause.hasVoteOfFormer
       ? `${stood}, and ${former} voted for it. The cause could be a leadership transfer or a timeout; this kind of log records neither`
-      : `${stood}. The log does not show what made it do so`;
+      : `${stood}. The log does not show why`;
   }
 }
 

@@ -67,8 +67,7 @@ export function buildRealRulesRun(chapter: Chapter, playerGame: StepperGame): In
   const prevention = findPrevention(chapter, challenge, played);
 
   const game: StepperGame = { challenge, played, shows: 'real rules', prevention };
-  const turnAt = () =>
-    'These are your moves against the real rules. Press r to return to your run.';
+  const turnAt = () => "You can't move while watching a replay. Press r to return to your run.";
   return { loaded: loadChallengeTrace(chapter, played.trace), turnAt, game };
 }
 
@@ -115,7 +114,7 @@ export const describePrevention = ({ says, because }: Prevention): string => `${
 /** Returns a text such as `2 moves · par 3`. Par is the length of the known solution. */
 export function formatChallengeScore({ challenge, played, shows }: StepperGame): string {
   const count = played.moves.length;
-  if (shows === 'solution') return `a solution in ${count} moves`;
+  if (shows === 'solution') return `a solution in ${count} ${count === 1 ? 'move' : 'moves'}`;
   return `${count} ${count === 1 ? 'move' : 'moves'} · par ${challenge.solution.length}`;
 }
 

@@ -284,7 +284,7 @@ function buildTakenOverHeader(run: LoadedRun): TraceHeader {
   const wasTakenOverBefore = header.scenario === scenario;
   const about = wasTakenOverBefore
     ? header.about
-    : `It begins like “${header.title}”, and goes on with moves that were made in the stepper.`;
+    : `This run begins like “${header.title}”, and continues with moves made in the stepper.`;
 
   const outcome = { ...header.outcome, says: describeOutcome(run) };
   return { ...kept, scenario, title: 'My run', about, outcome };

@@ -66,7 +66,7 @@ export const forwardKeys: readonly string[] = ['right', 'n', ' ', 'return'];
 export const navigationBindings: readonly Binding[] = [
   {
     keys: forwardKeys,
-    help: ['→ n Enter', 'step forward (Space, too); a question comes before its answer'],
+    help: ['→ n Enter', 'step forward, pausing at each question; Space works, too'],
     hint: ['→', 'step'],
     press: (view, bounds) => goToStop(view, bounds, currentStopPosition(view, bounds.stops) + 1),
   },

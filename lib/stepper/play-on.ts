@@ -57,7 +57,7 @@ export function playOn(
     const unchanged = play(0).interactive;
     return {
       interactive: addClusterStatus(unchanged, previewEnd - currentStep),
-      notice: 'Nothing new happens. Press m to make a move.',
+      notice: 'Nothing new happens on its own. Press m to make a move.',
     };
   }
 
@@ -129,7 +129,7 @@ function addClusterStatus(interactive: InteractiveRun, stepsAhead: number): Inte
 function describeEndedStall({ momentsByStep }: LoadedRun, sinceStep: number): string | undefined {
   for (const [node, { type }] of Object.entries(momentsByStep[sinceStep]?.diskFaults ?? {})) {
     if (type === 'stalls' && !momentsByStep.at(-1)?.diskFaults[node]) {
-      return `${node}'s slow write has finished. Its disk stalls only in the recorded run.`;
+      return `${node}'s slow write finished, because its disk stalls only in the recorded run.`;
     }
   }
   return undefined;

@@ -98,7 +98,7 @@ function formatNextSteps(chapter: Chapter, nodeFlags: string): string {
   return joinPlainParagraphs([
     [
       ...underline('What to do next'),
-      'To step through a run in a terminal, give the name from its heading:',
+      'To step through a run in a terminal, pass the name from its heading to `--scenario`:',
       command.filter(Boolean).join(' '),
     ],
     hasStartedExercise ? [] : wrapToColumns(describeExerciseToDo(chapter), plainTextWidth),

@@ -91,7 +91,7 @@ export function drawStepperScreen(
 
 function drawTooSmallNotice({ columns, rows }: TerminalSize): StepperScreen {
   const requirement = `The stepper needs ${minSize.columns} columns and ${minSize.rows} rows.`;
-  const text = `${requirement} This terminal has ${columns} columns and ${rows} rows. Enlarge it, or press q to quit.`;
+  const text = `${requirement} This terminal is ${columns}x${rows}. Enlarge it, or press q to quit.`;
   return { lines: wrapToColumns(text, columns).slice(0, rows), maxScroll: 0 };
 }
 
@@ -194,7 +194,7 @@ function prefaceLines(run: LoadedRun, position: number, runCount: number, width:
 function formatFooter(view: StepperView, width: number, { hints }: ScreenAdditions): string {
   if (view.stepDigits !== undefined) {
     const prompt = applyStyle('accent', `Go to step: ${view.stepDigits}_`);
-    return `${prompt}  Enter goes there, Esc stays here`;
+    return `${prompt}  Enter to go, Esc to cancel`;
   }
   if (view.notice !== undefined) return applyStyle('accent', view.notice);
 
@@ -210,14 +210,14 @@ function formatFooter(view: StepperView, width: number, { hints }: ScreenAdditio
 }
 
 const marks: readonly HelpEntry[] = [
-  ['★', 'a turning point; its drawing marks what has changed since the one before'],
+  ['★', 'a turning point; the drawing marks what changed since the previous ★'],
   ['└─▶', 'the node that acts, and where its message comes from'],
   ['◁╌ ✗╌', 'a message that is on its way to this node, and one that was just lost'],
   ['2:x=1', 'an entry of term 2, under its index; in a long log, only the term'],
   ['[ ]', 'the entries that the node knows are committed'],
   ['+2 -2', 'an entry that was added, and one that was deleted'],
   ['░ …', 'entries that a snapshot has replaced, and entries that are left out'],
-  ['●A ○B', 'in a tally, A is counted and B is not'],
+  ['●A ○B', 'in a count, such as of votes, A is included and B is not'],
   ['* 1→2', 'something that has changed'],
   ['!', 'what breaks a guarantee'],
   ['✓', 'a rule that fired, a condition that held'],

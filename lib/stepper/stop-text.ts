@@ -69,7 +69,10 @@ export function formatStopHeadline({ trace, momentsByStep }: LoadedRun, stop: St
   const moment = momentsByStep[stop.step];
   if (stop.kind === 'start' || !moment) return trace.header.about;
   if (stop.kind === 'question') {
-    return applyStyle('accent', `What do you think? → shows the answer, step ${stop.step + 1}.`);
+    return applyStyle(
+      'accent',
+      `What do you think? Press → to see the answer in step ${stop.step + 1}.`,
+    );
   }
 
   const { what, outcome } = narrateStep(moment);
@@ -134,9 +137,9 @@ function describeOmission({
   condition,
   asBefore,
 }: NonNullable<TraceHeader['without']>): string {
-  if (asBefore) return `All, but with ${rule} as the chapter before had it.`;
-  if (condition === undefined) return `All, without ${rule}.`;
-  return `All, without ${rule}'s condition "${condition}".`;
+  if (asBefore) return `All, but ${rule} is as in the previous chapter.`;
+  if (condition === undefined) return `All except ${rule}.`;
+  return `All, but ${rule} lacks the condition "${condition}".`;
 }
 
 /** Returns the author's words: questions, answers, notes, and at the last step the outcome. */
@@ -159,8 +162,8 @@ function storyLines({ trace }: LoadedRun, stop: StepperStop, width: number): str
 }
 
 function describeSetupLength(stepCount: number): string {
-  const subject = stepCount === 1 ? 'One step has' : `${stepCount} steps have`;
-  return `${subject} led up to this. ← goes back through them.`;
+  const subject = stepCount === 1 ? 'One step' : `${stepCount} steps`;
+  return `${subject} led up to this. Press ← to go back.`;
 }
 
 export function outcomeLines(

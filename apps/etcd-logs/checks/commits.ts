@@ -36,7 +36,7 @@ function findCommittingLeader(
 }
 
 const describeCommit = ({ node, committed, term }: ObservedLeader) =>
-  `${node} commits up to ${committed} in term ${term}`;
+  `${node} commits up to index ${committed} in term ${term}`;
 
 const commitNeedsMajorityCheck: LogCheck = {
   property: commitNeedsMajority,
@@ -57,7 +57,7 @@ const commitNeedsMajorityCheck: LogCheck = {
     if (before?.configuration && isMajority(before.configuration, replicas)) return undefined;
 
     const count = describeVoterCount(configuration, 'nodes', replicas);
-    const says = `${count} have told ${node} that they store the entry at ${committed}`;
+    const says = `${count} had acknowledged the entry at index ${committed} to ${node}`;
     return [{ step: before?.line ?? now.line, says }, describeCommit(leader)];
   },
 };
@@ -69,7 +69,7 @@ const commitNeedsOwnTermCheck: LogCheck = {
     if (leader?.lastIndexAtElection === undefined) return undefined;
     if (leader.committed > leader.lastIndexAtElection) return undefined;
 
-    const says = `the entries of term ${leader.term} begin after ${leader.lastIndexAtElection}`;
+    const says = `the entries of term ${leader.term} begin after index ${leader.lastIndexAtElection}`;
     return [{ step: leader.line, says }, describeCommit(leader)];
   },
 };
@@ -96,8 +96,8 @@ function checkSentHeartbeat(
   const commitsTooMuch = leaderCommit > Math.max(acknowledged, leader.unsureUpToIndex);
   if (!commitsTooMuch) return undefined;
   return [
-    `${node} knows that ${to} stores its log up to ${acknowledged}`,
-    `${node} tells ${to} to commit up to ${leaderCommit}`,
+    `${node} knows that ${to} stores its log up to index ${acknowledged}`,
+    `${node} tells ${to} to commit up to index ${leaderCommit}`,
   ];
 }
 
@@ -117,8 +117,8 @@ function checkFollowerCommit(
   const allowed = commitLimitOf(received.message);
   if (commitIndex <= allowed) return undefined;
 
-  const says = `${node} learns that its log is committed up to ${Math.max(oldCommitIndex, allowed)}`;
-  return [{ step: received.line, says }, `${node} commits up to ${commitIndex}`];
+  const says = `${node} learns that its log is committed up to index ${Math.max(oldCommitIndex, allowed)}`;
+  return [{ step: received.line, says }, `${node} commits up to index ${commitIndex}`];
 }
 
 /** Returns the highest index that a message lets a follower commit. */
@@ -140,7 +140,7 @@ const commitIndexNeverDecreasesCheck: LogCheck = {
 
     const says = `${node} has commitIndex ${commitIndex}`;
     if (lastIndex !== undefined && commitIndex > lastIndex) {
-      return [`the log of ${node} ends at ${lastIndex}`, says];
+      return [`the log of ${node} ends at index ${lastIndex}`, says];
     }
 
     const oldCommitIndex = before?.commitIndex ?? 0;
@@ -195,14 +195,14 @@ function describeMissingCommit(
 
   const index = earlier.committed;
   const leads = `${leader.node} leads term ${leader.term}`;
-  if (lastIndex < index) return `${leads} with a log that ends at ${lastIndex}`;
+  if (lastIndex < index) return `${leads} with a log that ends at index ${lastIndex}`;
 
   // The entry must have the earlier leader's term only if that leader created it.
   if (earlier.lastIndexAtElection === undefined) return undefined;
   if (index <= earlier.lastIndexAtElection) return undefined;
   const entryTerm = knownTermAt({ ranges, lastIndex }, index);
   if (entryTerm === undefined || entryTerm === earlier.term) return undefined;
-  return `${leads} with an entry of term ${entryTerm} at ${index}`;
+  return `${leads} with an entry of term ${entryTerm} at index ${index}`;
 }
 
 /**
@@ -266,7 +266,7 @@ const stateMachineSafetyCheck: LogCheck = {
     if (!leader || entryTerm === undefined || leader.term === entryTerm) return undefined;
 
     const describe = (id: NodeId, term: number) =>
-      `${id} commits an entry of term ${term} at ${commitIndex}`;
+      `${id} commits an entry of term ${term} at index ${commitIndex}`;
     return [
       { step: leader.committedLine, says: describe(leader.node, leader.term) },
       describe(node, entryTerm),

@@ -28,10 +28,10 @@ const leaderAppendOnlyCheck: LogCheck = {
     if (!stillLeads) return undefined;
     if (lastIndex === undefined || lastIndex >= (before.lastIndex ?? 0)) return undefined;
 
-    const says = `${node} leads term ${term} with a log that ends at ${before.lastIndex}`;
+    const says = `${node} leads term ${term} with a log that ends at index ${before.lastIndex}`;
     return [
       { step: before.line, says },
-      `${node} still leads term ${term}, and its log ends at ${lastIndex}`,
+      `${node} still leads term ${term}, and its log ends at index ${lastIndex}`,
     ];
   },
 };
@@ -63,10 +63,10 @@ function checkClaim(
   const log = logs.of(node);
   if (!log) return undefined;
 
-  const claim = `${node} says that its entry at ${index} is of term ${term}`;
+  const claim = `${node} says that its entry at index ${index} has term ${term}`;
   const storedTerm = knownTermAt(log, index);
   if (storedTerm !== undefined && storedTerm !== term) {
-    return [`${node} stores an entry of term ${storedTerm} at ${index}`, claim];
+    return [`${node} stores an entry of term ${storedTerm} at index ${index}`, claim];
   }
 
   // An entry can only be where the leader of its term created it. That is unknown for entries from
@@ -74,7 +74,7 @@ function checkClaim(
   const creator = index > leaders.initialLastIndex ? leaders.of(term) : undefined;
   if (creator?.lastIndexAtElection === undefined) return undefined;
   if (index > creator.lastIndexAtElection) return undefined;
-  const says = `the entries of term ${term} begin after ${creator.lastIndexAtElection}`;
+  const says = `the entries of term ${term} begin after index ${creator.lastIndexAtElection}`;
   return [{ step: creator.line, says }, claim];
 }
 
@@ -95,11 +95,11 @@ function checkAcceptance(
   // success, with its commitIndex as the matchIndex.
   if (reply.matchIndex !== index + entries) return undefined;
 
-  const accepts = `${node} accepts entries that follow one of term ${term} at ${index}`;
-  if (index > log.lastIndex) return [`the log of ${node} ends at ${log.lastIndex}`, accepts];
+  const accepts = `${node} accepts entries that follow an entry of term ${term} at index ${index}`;
+  if (index > log.lastIndex) return [`the log of ${node} ends at index ${log.lastIndex}`, accepts];
   const storedTerm = knownTermAt(log, index);
   if (storedTerm === undefined || storedTerm === term) return undefined;
-  return [`${node} stores an entry of term ${storedTerm} at ${index}`, accepts];
+  return [`${node} stores an entry of term ${storedTerm} at index ${index}`, accepts];
 }
 
 /** A node has told the leader of `term` that it stores that leader's log up to the index `upTo`. */
@@ -110,7 +110,7 @@ interface Acknowledgment {
 }
 
 const describeAcknowledgment = (node: NodeId, upTo: number) =>
-  `${node} tells the leader that it stores its log up to ${upTo}`;
+  `${node} tells the leader that it stores its log up to index ${upTo}`;
 
 /** A node must have the entries that it acknowledges, and keep them for the rest of the term. */
 const matchIndexIsReplicatedCheck: LogCheck = {
@@ -125,7 +125,7 @@ const matchIndexIsReplicatedCheck: LogCheck = {
       if (highest?.term === term && lastIndex < highest.upTo) {
         return [
           { step: highest.line, says: describeAcknowledgment(node, highest.upTo) },
-          `the log of ${node} ends at ${lastIndex}`,
+          `the log of ${node} ends at index ${lastIndex}`,
         ];
       }
 
@@ -133,7 +133,10 @@ const matchIndexIsReplicatedCheck: LogCheck = {
       if (!message.success) return undefined;
       const upTo = message.matchIndex;
       if (upTo > lastIndex) {
-        return [`the log of ${node} ends at ${lastIndex}`, describeAcknowledgment(node, upTo)];
+        return [
+          `the log of ${node} ends at index ${lastIndex}`,
+          describeAcknowledgment(node, upTo),
+        ];
       }
       if (highest?.term !== term || upTo > highest.upTo) {
         highestAcknowledgments.set(node, { term, upTo, line });
@@ -163,8 +166,8 @@ const electionRestrictionCheck: LogCheck = {
     if (lastLogTerm > voterLastTerm) return undefined;
     if (lastLogTerm === voterLastTerm && lastLogIndex >= lastIndex) return undefined;
 
-    const candidateEnd = `the log of ${candidate} ends with term ${lastLogTerm} at ${lastLogIndex}`;
-    const voterEnd = `the log of ${node} ends with term ${voterLastTerm} at ${lastIndex}`;
+    const candidateEnd = `the log of ${candidate} ends with term ${lastLogTerm} at index ${lastLogIndex}`;
+    const voterEnd = `the log of ${node} ends with term ${voterLastTerm} at index ${lastIndex}`;
     return [
       { step: request.line, says: `${candidateEnd}, and ${voterEnd}` },
       `${node} votes for ${candidate}`,
@@ -205,10 +208,10 @@ class PersistenceChecker {
       // The leader of a later term may delete entries, but a crash must not.
       this.promises.set(node, { ...promised, upTo: lastIndex });
       if (event === 'start') {
-        const says = `${node} has told the leader that it stores its log up to ${promised.upTo}`;
+        const says = `${node} has told the leader that it stores its log up to index ${promised.upTo}`;
         return [
           { step: promised.line, says },
-          `${node} restarts with a log that ends at ${lastIndex}`,
+          `${node} restarts with a log that ends at index ${lastIndex}`,
         ];
       }
     }

@@ -123,7 +123,7 @@ export function describeFailedCampaign(campaign: FailedCampaign): string {
   const answerCount =
     minority?.answers === 1
       ? 'only its own vote'
-      : `at most ${minority?.answers} responses, including its own`;
+      : `at most ${minority?.answers} responses per election, including its own`;
   const answers = minority
     ? ` It did not hear from a majority of the ${minority.voters} voters: its log shows ${answerCount}.`
     : '';

@@ -68,7 +68,7 @@ function describeGroup({ first, last, count }: RefusalGroup): LabeledLine {
   const { fact, voter, candidate } = first;
   const verb = fact.kind === 'ignores' ? 'ignored' : 'rejected';
   const request = `${candidate}'s request for a ${isPreVote(fact) ? 'pre-vote' : 'vote'}`;
-  const times = count === 2 ? 'once more,' : `${count - 1} more times, the last`;
+  const times = count === 2 ? 'once more,' : `${count - 1} more times, most recently`;
   const repeats =
     count > 1 ? ` That happened ${times} at ${formatTimeOrLine(last)} in term ${last.term}.` : '';
   return [

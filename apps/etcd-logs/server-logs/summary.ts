@@ -176,7 +176,7 @@ function campaignSection(
   if (campaigns.some(({ minority }) => minority)) {
     lines.push([
       '',
-      "A member that doesn't answer may be down, slow, or cut off, or may still hear from a leader.",
+      "A member that doesn't respond might be down, slow, or cut off. It might also be ignoring the election because it still hears from a leader.",
     ]);
   }
   if (campaigns.some(({ minority, isBack }) => minority && !isBack)) {
@@ -194,7 +194,7 @@ function temporarySection({ temporary }: ServerLogs): SummarySection[] {
   });
   if (lines.length === 0) return [];
   const why =
-    'When k3s or RKE2 starts, it runs one member alone on a copy of its data. That temporary member is not your cluster.';
+    'When k3s or RKE2 starts, it runs one member alone on a copy of its data. That temporary member is not part of your cluster, so these lines were ignored:';
   return [{ heading: 'Left out: a temporary etcd', lines: [['', why], ...lines] }];
 }
 
@@ -242,7 +242,7 @@ function describeConflictCause(
     ],
     [
       '',
-      `The forced restart made that member the only voter, without asking the other members. If they kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data may differ.`,
+      `The forced restart made that member the only voter, without asking the other members. If they kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data might differ.`,
     ],
   ];
 }
@@ -275,7 +275,7 @@ function describeNoLeader(facts: readonly ServerLogFact[]): LabeledLine {
   const attempts =
     first === last
       ? `${first.node} started an election at ${formatTimeOrLine(first)}.`
-      : `Members started ${elections.length} elections, such as at ${formatTimeOrLine(first)} and at ${formatTimeOrLine(last)}.`;
+      : `Members started ${elections.length} elections, including one at ${formatTimeOrLine(first)} and one at ${formatTimeOrLine(last)}.`;
   return ['', `${says} ${attempts}`];
 }
 
@@ -296,7 +296,7 @@ function describeLeadership(
     return [
       [
         label,
-        `${leader} won at ${formatTimeOrLine(start)}, but stepped down: ${end?.at?.other} was already in term ${end?.at?.term}.`,
+        `${leader} won at ${formatTimeOrLine(start)}, but stepped down because ${end?.at?.other} was already in term ${end?.at?.term}.`,
       ],
     ];
   }
@@ -314,7 +314,7 @@ function describeLeadership(
       first,
       [
         '',
-        `${end.says} The logs name no later leader, and don't show whether ${leader} went on leading the others.`,
+        `${end.says} The logs name no later leader, and don't show whether ${leader} continued to lead the other members.`,
       ],
     ];
   }
@@ -347,7 +347,7 @@ function describeTimeWithoutLeader(
   const isWinLogged = next.start?.kind === 'leads';
   const isNoLeaderMissed = hasAllLogs || next.term === leadership.term + 1;
   const isSure = isWinLogged && isNoLeaderMissed;
-  const noticed = isNoticed ? ', plus the time that it took to notice' : '';
+  const noticed = isNoticed ? ', plus the time that it took to notice the loss' : '';
   return `${isSure ? 'There was no leader' : 'No leader is known'} for ${formatApproximateDuration(ms, isRough)}${noticed}.`;
 }
 
@@ -375,7 +375,7 @@ const limitsSection = (isBroken: boolean): SummarySection => ({
   lines: [
     [
       'silence',
-      'Why members stopped hearing from a leader. Heartbeats are not logged. A warning from that time is a hint, not proof, and a problem may leave no warning.',
+      'Why members stopped hearing from a leader. Heartbeats are not logged. A warning from that time is a hint, not proof, and some problems leave no warning.',
     ],
     [
       'safety',
@@ -383,7 +383,7 @@ const limitsSection = (isBroken: boolean): SummarySection => ({
     ],
     [
       'times',
-      'Exact durations. Times come from the clock of each member and may have a precision of only one second, so leaders are ordered by term.',
+      'Exact durations. Each member uses its own clock, and some logs show only whole seconds. That is why leaders are listed in order of term, not time.',
     ],
   ],
 });

@@ -208,14 +208,14 @@ export function describeEtcdWarnings(warnings: readonly EtcdWarning[]): string[]
   }
 
   return [...groups.values()].map(({ first, count }) => {
-    const more = count > 1 ? `, and ${count - 1} more of this kind` : '';
+    const more = count > 1 ? `, and ${count - 1} more like it` : '';
     return `${first.quote}, ${describeSource(first)}${more}.`;
   });
 }
 
 function describeSource({ node, time, line, file }: EtcdWarning): string {
   const location = `line ${line} of ${file}`;
-  if (node && time) return `says ${node} at ${time.text} (${location})`;
-  if (node) return `says ${node} (${location})`;
+  if (node && time) return `logged by ${node} at ${time.text} (${location})`;
+  if (node) return `logged by ${node} (${location})`;
   return time ? `at ${time.text} (${location})` : location;
 }

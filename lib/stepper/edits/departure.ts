@@ -83,7 +83,7 @@ function describeEffectDifference(
   if (added) return `${node} now ${describeEffect(added, node)}.`;
   if (missing) return `${node} no longer ${describeEffect(missing, node)}.`;
   const isSameCount = actualEffects.length === lessonEffects.length;
-  return `${node} does the same things, but ${isSameCount ? 'in another order' : 'another number of times'}.`;
+  return `${node} does the same things, but ${isSameCount ? 'in a different order' : 'a different number of times'}.`;
 }
 
 /** Both runs must have been given the same acts (deliveries, timeouts, crashes, and so on). */

@@ -114,7 +114,7 @@ export function rerunLesson(
   if (thrown) sentences.push(`It throws at step ${thrown.step}: ${thrown.says}`);
   const departsWithoutError = departure !== undefined && !thrown;
   sentences.push(describeBrokenChecks(broken, trace, departsWithoutError));
-  if (violates) sentences.push(`The lesson's own run breaks “${violates}”.`);
+  if (violates) sentences.push(`The original run in the lesson breaks “${violates}”.`);
 
   const outcome = { says: sentences.filter(Boolean).join(' '), nodes: {} };
   const header = { ...trace.header, outcome, ...(violation && { violation }) };
@@ -126,7 +126,7 @@ export function rerunLesson(
   const moments = listTraceMoments(withFindings);
   const turningPoints = deriveTurningPoints(withFindings, moments);
   const throwRemark = thrown ? ` Your code throws at step ${thrown.step}.` : '';
-  const about = `With your rules, this run first differs ${formatWhen(departure)}.${throwRemark}`;
+  const about = `With your rules, this run first differs from the original ${formatWhen(departure)}.${throwRemark}`;
   return {
     trace: { ...trace, header: { ...header, about, turningPoints } },
     departsAt: departure.step,
@@ -187,7 +187,7 @@ function describeBrokenChecks(
   const wrong = listTraceMoments(normalizeTrace(trace)).find(({ contradiction }) => contradiction);
   return wrong?.contradiction
     ? `At step ${wrong.step}: ${wrong.contradiction.says}`
-    : "None of the chapter's checks fail in this run. The difference may be harmless, or it may cause a failure in another run.";
+    : "None of the chapter's checks fail in this run. The difference might be harmless, or it might cause a failure in another run.";
 }
 
 /** Names the chapter's runs that an edit changes. Most stay the same, so readers need the hint. */
