@@ -129,7 +129,7 @@ const runWorker = (waiting: TestJob[], options: RunOptions): Promise<void> =>
       const ended = `The test process exited (${cause})`;
       if (!hasFinishedLastJob) return `${ended} before all tests had run.`;
       if (code === 0 || code === expectedExitCode) return undefined;
-      return `${ended}. The cause may be in this file or in one that the same process ran earlier.`;
+      return `${ended}. The cause might be in this file or in one that the same process ran earlier.`;
     }
 
     // The timer restarts whenever a test begins.

@@ -45,7 +45,9 @@ async function runTests(paths: readonly string[], flags: Flags): Promise<void> {
 
   const tier = chooseTier(flags);
   const files = listTestFiles(tier, paths, flags.except ?? []);
-  if (files.length === 0) throw new UsageError(`No test file to run matches "${paths.join(' ')}".`);
+  if (files.length === 0) {
+    throw new UsageError(`There are no test files to run that match "${paths.join(' ')}".`);
+  }
   const jobs = inShard(jobsFor(files, tier), flags.shard ?? { number: 1, count: 1 });
   if (jobs.length === 0) {
     throw new UsageError('That shard is empty, because there are too few test files.');
@@ -57,7 +59,8 @@ async function runTests(paths: readonly string[], flags: Flags): Promise<void> {
 
   // Jobs without a result count as failed, so that a run that was stopped between files can't pass.
   const notRun = jobs.length - results.length;
-  if (notRun > 0) print(`\n${notRun} test files did not run, so they count as failed.`);
+  if (notRun === 1) print('\n1 test file did not run, so it counts as failed.');
+  if (notRun > 1) print(`\n${notRun} test files did not run, so they count as failed.`);
   const { passed, failed } = sumResults(results);
   print(`\n${passed} passed, ${failed + notRun} failed`);
   process.exitCode = failed + notRun === 0 ? 0 : 1;

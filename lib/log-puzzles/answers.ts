@@ -116,7 +116,7 @@ function answerWhetherPossible(grid: Grid, { possible }: LogAnalysis): PuzzleAns
   if (possible.answer === 'undecided') {
     return {
       verdict: 'Whether these logs can occur is not decided.',
-      reason: `${undecidedReason} The other answers assume that the logs are as shown.`,
+      reason: `${undecidedReason} The other answers assume that these logs did occur.`,
     };
   }
 

@@ -211,7 +211,7 @@ function askWhatIsSafe({ logs, safeUpTo = 0 }: LogAnalysis): Question {
     subject: { node, index: findDecidingIndex(index, safeUpTo) },
   }));
   return {
-    question: `Which entries of ${nodeLetter(node)}'s log are safe? Pick the answer that has every safe entry, and no other.`,
+    question: `Which entries of ${nodeLetter(node)}'s log are safe? Pick the answer that includes all of the safe entries and no others.`,
     isMultiple: false,
     choices,
   };

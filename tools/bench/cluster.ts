@@ -48,7 +48,7 @@ async function measureWrites({ put, port }: WriteTarget, clients: number): Promi
         if (response.statusCode !== 200) {
           reject(
             new Error(
-              `A write failed with HTTP status ${response.statusCode}. There may have been an election.`,
+              `A write failed with HTTP status ${response.statusCode}. An election might have interrupted it.`,
             ),
           );
         }

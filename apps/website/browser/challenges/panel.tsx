@@ -59,7 +59,7 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
   if (isRepaired) {
     return (
       <p class="flaw">
-        The rule {name} stops it: <span class="right">{rule.says}</span>
+        The rule {name} prevents your win: <span class="right">{rule.says}</span>
       </p>
     );
   }
@@ -109,7 +109,7 @@ function SkippedCondition({ rule, skipped, isRepaired }: SkippedConditionProps) 
   return (
     <div class="flaw">
       {isRepaired ? (
-        <>This condition of {name} stops it:</>
+        <>This condition of {name} prevents your win:</>
       ) : (
         <>The rule {name} skips a condition:</>
       )}
@@ -121,7 +121,7 @@ function SkippedCondition({ rule, skipped, isRepaired }: SkippedConditionProps) 
 const goalStyles = {
   done: { sign: '☑', label: 'done', className: 'right' },
   open: { sign: '☐', label: 'open', className: '' },
-  inVain: { sign: '⊟', label: 'done, but in vain', className: 'later' },
+  inVain: { sign: '⊟', label: 'done, but you can no longer win', className: 'later' },
   outOfReach: { sign: '☒', label: 'not done', className: 'wrong' },
 };
 

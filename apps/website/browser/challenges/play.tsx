@@ -171,7 +171,7 @@ export function PlayerAttempt(props: Props) {
             {props.children}
             {findChallengeFlaw(challenge) && (
               <button type="button" onClick={() => watch('real rules')}>
-                Watch it fail against the real rules
+                Watch your moves fail against the real rules
               </button>
             )}
           </p>
@@ -233,7 +233,7 @@ function PlayerCaption(props: Props & { readonly step: number; readonly world: W
       {isLinkDamaged && (
         <span class="wrong">
           {' '}
-          Some moves in this link can’t be played. The link may have been cut off.
+          Some moves in this link can’t be played. The link might have been cut off.
         </span>
       )}
     </>

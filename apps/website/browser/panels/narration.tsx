@@ -6,6 +6,7 @@ import type { Violation } from '../../../../lib/checks/property.ts';
 import type { Moment } from '../../../../lib/presentation/moment/moment.ts';
 import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';
 import type { TraceStep, TurningPoint } from '../../../../lib/trace/trace.ts';
+import { renderInlineCode } from './inline-code.tsx';
 import { ViolationNote } from './properties.tsx';
 import type { AnswerOutcome } from './question.tsx';
 import { AnswerFeedback } from './question.tsx';
@@ -78,7 +79,7 @@ export function StepNarration(props: Props) {
       {shownViolations.map((violation) => (
         <ViolationNote key={violation.property} violation={violation} go={go} />
       ))}
-      {showsOutcome && outcome && <p class="note">{outcome}</p>}
+      {showsOutcome && outcome && <p class="note">{renderInlineCode(outcome)}</p>}
     </>
   );
 }

@@ -4,6 +4,7 @@
 
 import type { Violation } from '../../../../lib/checks/property.ts';
 import type { PlayedRun } from '../run/live-run.ts';
+import { renderInlineCode } from './inline-code.tsx';
 
 interface Props {
   /** The chapter's properties. Any other property is listed once it is violated. */
@@ -66,7 +67,7 @@ export function ViolationNote({
           <button type="button" class="link" onClick={() => go(step)}>
             step {step}
           </button>{' '}
-          {says}
+          {renderInlineCode(says)}
         </span>
       ))}
     </p>

@@ -5,6 +5,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
+import { renderInlineCode } from '../panels/inline-code.tsx';
 import { SpeedSelect } from '../panels/speed.tsx';
 import type { SimulationSetup } from './simulation.ts';
 import { Simulation } from './simulation.ts';
@@ -117,8 +118,8 @@ export function SimulationView({ shared, controls, isSimple = false, ...setup }:
         <p class="story">
           {violation ? (
             <span class="wrong">
-              <b>{violation.property} is violated.</b> {violation.earlier.says}, and{' '}
-              {violation.later.says}.
+              <b>{violation.property} is violated.</b> {renderInlineCode(violation.earlier.says)},
+              and {renderInlineCode(violation.later.says)}.
             </span>
           ) : (
             <>

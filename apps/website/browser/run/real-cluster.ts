@@ -16,10 +16,14 @@ export const runsOnRealCluster = ({ name }: Chapter): boolean => name === chapte
 /** Returns a run that begins in the nodes' current states. The reader's moves are simulated. */
 export async function fetchRealClusterRun(): Promise<LiveRun> {
   const response = await fetch(address).catch(() => {
+    // This is shown by `alert`, which keeps line breaks, but can't format code.
     throw new Error(
       'No cluster responded. Only a notebook that runs on your own computer can watch a cluster.\n' +
-        '1. Start a cluster with `npx raft-notebook cluster`.\n' +
-        '2. Run `npx raft-notebook notebook`, and watch from the address that it prints.',
+        '1. Start a cluster:\n' +
+        '      npx raft-notebook cluster\n' +
+        '2. In another terminal, start the notebook:\n' +
+        '      npx raft-notebook notebook\n' +
+        '3. Open the address that the notebook prints, and watch from there.',
     );
   });
 

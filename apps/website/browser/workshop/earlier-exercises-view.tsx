@@ -3,6 +3,7 @@
 
 import { describeAuthorship } from '../../../../lib/exercise/authorship.ts';
 import type { EarlierExercisesResult } from './workshop-verdict.ts';
+import { renderInlineCode } from '../panels/inline-code.tsx';
 import { ProblemView } from './problem.tsx';
 
 interface Props {
@@ -15,7 +16,8 @@ export function EarlierExercisesView({ result, goToLine }: Props) {
   if (result.kind === 'error') {
     return (
       <p class="quiet">
-        Your code could not be checked with your earlier chapters. {result.message}
+        Your code could not be checked with your earlier chapters.{' '}
+        {renderInlineCode(result.message)}
       </p>
     );
   }
@@ -36,9 +38,9 @@ export function EarlierExercisesView({ result, goToLine }: Props) {
               This chapter still counts as solved, but a run fails when your rules from earlier
               chapters are used too.
             </b>{' '}
-            {problem.says}
+            {renderInlineCode(problem.says)}
           </p>
-          <ProblemView problem={problem} linkSteps={(text) => text} goToLine={goToLine} />
+          <ProblemView problem={problem} linkSteps={renderInlineCode} goToLine={goToLine} />
         </>
       )}
     </div>

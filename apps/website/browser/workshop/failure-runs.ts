@@ -65,7 +65,7 @@ export function buildAttackLiveRun({ attack, loss }: LostAttack, chapter: Chapte
   const scenario: Scenario = {
     ...attack,
     name: 'attack',
-    title: `Your ${attack.rule} on ${list(attack.targets)}; the other rules are ours`,
+    title: `Your ${attack.rule} on ${list(attack.targets)}, plus our rules`,
     about: story.network,
     outcome: { says: '', nodes: {} },
     script(run) {

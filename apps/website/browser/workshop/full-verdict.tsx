@@ -2,6 +2,7 @@
 // another failure, and a link to a run in which the same mistake does harm.
 
 import { useState } from 'preact/hooks';
+import { renderInlineCode } from '../panels/inline-code.tsx';
 import { siteUrl } from '../platform/site-url.ts';
 import type { GradingFailure } from './grading-failure.ts';
 
@@ -20,12 +21,12 @@ export function FullVerdict({ failed: { fullText, harmPage }, worst }: Props) {
       <summary class="quiet">The full verdict, with the answer</summary>
       {isOpen && (
         <>
-          <p>{fullText}</p>
-          {worst !== undefined && <p>Another run fails, too: {worst}</p>}
+          <p>{renderInlineCode(fullText)}</p>
+          {worst !== undefined && <p>Another run fails, too: {renderInlineCode(worst)}</p>}
           {harmPage !== undefined && (
             <p>
               <a href={siteUrl(harmPage)}>
-                See what this kind of mistake can lead to, in another faulty node
+                See the harm that this kind of mistake does in another faulty node
               </a>
             </p>
           )}

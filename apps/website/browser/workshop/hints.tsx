@@ -6,7 +6,7 @@ import { chooseHints } from '../../../../lib/exercise/hints.ts';
 import type { WorkshopVerdict } from './workshop-verdict.ts';
 import { findShownProblem } from './rule-status.ts';
 import { groupVerdictTypeErrors } from './type-errors.ts';
-import { renderInlineCode } from './inline-code.tsx';
+import { renderInlineCode } from '../panels/inline-code.tsx';
 
 export function Hints({ verdict }: { readonly verdict: WorkshopVerdict }) {
   const [revealed, setRevealed] = useState({ problemKey: '', count: 0 });

@@ -3,6 +3,7 @@
 // its safety test, even if lesser tests fail.
 
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
+import { renderInlineCode } from '../panels/inline-code.tsx';
 import { siteUrl } from '../platform/site-url.ts';
 import { DownloadReminder } from './toolbar.tsx';
 import type { GradingState } from './grading-state.ts';
@@ -31,7 +32,7 @@ export function MilestonesPanel({ stages, show }: Props) {
         {stage.assignment.title}
         {stage.isReached ? ' has been reached, but a test fails: ' : ': '}
         <button type="button" class="link" onClick={() => show(stage)}>
-          {stage.failed?.run?.title ?? stage.failed?.problem.says}
+          {stage.failed?.run?.title ?? renderInlineCode(stage.failed?.problem.says ?? '')}
         </button>
       </span>
     );
