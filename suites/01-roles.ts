@@ -47,13 +47,13 @@ function addPaperTests() {
   });
 }
 
-// The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
+// The leader crashes, and so does the next leader. Each time, the other nodes must soon follow a new leader, which must remain the leader. (§5.2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Another node replaces a leader that crashes", async (t) => {
   reaches(t, 'leader-crashes');
 });
 
-// Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
+// Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
@@ -65,7 +65,7 @@ test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
-// A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
+// A node that hears from the current leader becomes or remains a follower, and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');

@@ -52,25 +52,25 @@ function addPaperTests() {
   });
 }
 
-// A leader is cut off, and the others elect one in a newer term. When the old one comes back, it is the one that steps down. (§5.1)
+// A leader is cut off, and the other nodes elect a new leader in a newer term. When the old leader comes back, it must step down, and the new leader must stay. (§5.1)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: The leader of a newer term wins", async (t) => {
   reaches(t, 'old-leader');
 });
 
-// Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
+// Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
-// Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader. (§5.1, §5.2)
+// In a cluster of five nodes, two leaders crash, one after the other. One of the three remaining nodes was cut off, so it has missed an election. These three nodes must elect a leader. (§5.1, §5.2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
-// The leader crashes, and so does the next one. Each time, the others soon follow a new leader, which stays. (§5.2)
+// The leader crashes, and so does the next leader. Each time, the other nodes must soon follow a new leader, which must remain the leader. (§5.2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Another node replaces a leader that crashes", async (t) => {
   reaches(t, 'leader-crashes');
@@ -82,7 +82,7 @@ test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
-// A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
+// A node that hears from the current leader becomes or remains a follower, and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');
@@ -94,7 +94,7 @@ test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
 });
 
-// A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
+// A node's currentTerm never decreases. (§5.1, Fig. 2 currentTerm)
 // Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
@@ -106,7 +106,7 @@ test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
-// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a candidate. (§5.1, §6, Fig. 2 All Servers 2)
+// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a vote request. (§5.1, §6, Fig. 2 All Servers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');

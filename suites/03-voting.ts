@@ -53,31 +53,31 @@ function addPaperTests() {
   });
 }
 
-// Five nodes are split into three and two. The three elect a leader, and the two do not. (§5.2)
+// Five nodes are split into a group of three and a group of two. The group of three must elect a leader, and the group of two must not. (§5.2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: A majority elects a leader, and a minority does not", async (t) => {
   reaches(t, 'majority-elects');
 });
 
-// Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
+// Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
-// Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader. (§5.1, §5.2)
+// In a cluster of five nodes, two leaders crash, one after the other. One of the three remaining nodes was cut off, so it has missed an election. These three nodes must elect a leader. (§5.1, §5.2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
-// A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Once nodes can restart, a follower that does so leaves the leader in place. (§5.2, §5.3, §5.6)
+// The nodes must elect a leader and keep it. If it crashes, they must keep the next leader, too. A bare majority must be enough, in clusters of up to seven nodes. Every client must get an answer without retrying, even if many clients ask at once or a client asks a follower. If the nodes have a log, the cluster must keep its leader and make progress despite constant writes, or a single lost, duplicated, or late message. If the nodes can restart, a follower's restart must not depose the leader. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/liveness/steady-leader.ts.
 test("Goal: A leader stays", async (t) => {
   reaches(t, 'steady-leader');
 });
 
-// Four nodes are split into two halves, so nobody can win. When the network heals, somebody does. (§5.2, Fig. 2 Candidates 2)
+// Four nodes are split into two halves, so no node can win an election. When the network heals, the nodes must elect a leader. (§5.2, Fig. 2 Candidates 2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
@@ -89,7 +89,7 @@ test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
-// A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
+// A node that hears from the current leader becomes or remains a follower, and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');
@@ -101,7 +101,7 @@ test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
 });
 
-// A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
+// A node's currentTerm never decreases. (§5.1, Fig. 2 currentTerm)
 // Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
@@ -113,7 +113,7 @@ test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
-// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a candidate. (§5.1, §6, Fig. 2 All Servers 2)
+// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a vote request. (§5.1, §6, Fig. 2 All Servers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
@@ -155,7 +155,7 @@ test("Safety: A vote counts for one candidate", async (t) => {
   keeps(t, 'A vote counts for one candidate');
 });
 
-// A node votes for at most one candidate in a term, itself included. (§5.2, Fig. 2 votedFor)
+// A node votes for at most one candidate in a term. A vote for itself counts as that one vote. (§5.2, Fig. 2 votedFor)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: One vote per term", async (t) => {
   keeps(t, 'One vote per term');
@@ -197,7 +197,7 @@ test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
 });
 
-// A node that can vote for a candidate does so, unless it hears from a leader. (§5.2, §5.4.1, §6, Fig. 2 RequestVote 2)
+// A node that hears from no leader grants its vote whenever the voting rules allow it. (§5.2, §5.4.1, §6, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A vote is refused only for a reason", async (t) => {
   keeps(t, 'A vote is refused only for a reason');

@@ -55,43 +55,43 @@ function addPaperTests() {
   });
 }
 
-// A leader still reaches its followers, but hears back from too few voters. It steps down, and the others elect a new leader. (thesis §6.2)
+// A leader still reaches its followers, but hears back from too few voters. It must step down, and the other nodes must elect a new leader. (thesis §6.2)
 // Its code is in lib/trials/liveness/partitions.ts.
 test("Goal: A leader that hears too few nodes steps down", async (t) => {
   reaches(t, 'deaf-leader');
 });
 
-// Leaders come and go, and each reaches only some of the others. When the faults stop, the nodes follow one leader. If they repair their logs, it serves its clients and every node catches up. (§5.2, §5.3, §5.6)
+// Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
 });
 
-// Two of five nodes crash while they lead. One of the other three was cut off and has missed an election. These three elect a leader. (§5.1, §5.2)
+// In a cluster of five nodes, two leaders crash, one after the other. One of the three remaining nodes was cut off, so it has missed an election. These three nodes must elect a leader. (§5.1, §5.2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
-// A leader is elected and stays. When it crashes, the next one stays, too. A bare majority is enough, in a cluster of up to seven nodes. Every client gets an answer without asking again, even if many ask at once, or ask a follower. Once there is a log, neither constant writes nor one lost, duplicated, or late message stalls the cluster or deposes the leader. Once nodes can restart, a follower that does so leaves the leader in place. (§5.2, §5.3, §5.6)
+// The nodes must elect a leader and keep it. If it crashes, they must keep the next leader, too. A bare majority must be enough, in clusters of up to seven nodes. Every client must get an answer without retrying, even if many clients ask at once or a client asks a follower. If the nodes have a log, the cluster must keep its leader and make progress despite constant writes, or a single lost, duplicated, or late message. If the nodes can restart, a follower's restart must not depose the leader. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/liveness/steady-leader.ts.
 test("Goal: A leader stays", async (t) => {
   reaches(t, 'steady-leader');
 });
 
-// Four nodes are split into two halves, so nobody can win. When the network heals, somebody does. (§5.2, Fig. 2 Candidates 2)
+// Four nodes are split into two halves, so no node can win an election. When the network heals, the nodes must elect a leader. (§5.2, Fig. 2 Candidates 2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
-// One node has the longer log, and the other the newer one. The node with the newer log is elected. The better log also wins if the other node is in a newer term. (§5.4.1)
+// One node has the longer log, but another node's log ends in a newer term, so it is more up to date. The node with the more up-to-date log must be elected, even if its rival has a higher currentTerm. (§5.4.1)
 // Its code is in lib/trials/liveness/replication.ts.
 test("Goal: A newer log wins over a longer one", async (t) => {
   reaches(t, 'longer-but-older');
 });
 
-// The leader crashes after all others have stored an entry. The next leader commits it, although no client sends another command. (§5.4.2, §8)
+// The leader crashes after all its followers have stored an entry. The next leader must commit that entry, even though no client sends another command. (§5.4.2, §8)
 // Its code is in lib/trials/liveness/replication.ts.
 test("Goal: A new leader commits the entries that it finds", async (t) => {
   reaches(t, 'inherited-entries');
@@ -103,7 +103,7 @@ test("Paper: Nobody waits forever", async (t) => {
   keeps(t, 'Nobody waits forever');
 });
 
-// A node that hears from the current leader is a follower and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
+// A node that hears from the current leader becomes or remains a follower, and restarts its election timer. (§5.2, Fig. 2 Followers 2, Candidates 3)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A node follows the leader", async (t) => {
   keeps(t, 'A node follows the leader');
@@ -115,7 +115,7 @@ test("Paper: A new leader speaks up", async (t) => {
   keeps(t, 'A new leader speaks up');
 });
 
-// A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
+// A node's currentTerm never decreases. (§5.1, Fig. 2 currentTerm)
 // Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
@@ -127,7 +127,7 @@ test("Paper: An election starts a new term", async (t) => {
   keeps(t, 'An election starts a new term');
 });
 
-// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a candidate. (§5.1, §6, Fig. 2 All Servers 2)
+// A node that receives a message from a newer term adopts that term. As an exception, a node that hears from a leader may ignore a vote request. (§5.1, §6, Fig. 2 All Servers 2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A newer term is adopted", async (t) => {
   keeps(t, 'A newer term is adopted');
@@ -169,7 +169,7 @@ test("Safety: A vote counts for one candidate", async (t) => {
   keeps(t, 'A vote counts for one candidate');
 });
 
-// A node votes for at most one candidate in a term, itself included. (§5.2, Fig. 2 votedFor)
+// A node votes for at most one candidate in a term. A vote for itself counts as that one vote. (§5.2, Fig. 2 votedFor)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: One vote per term", async (t) => {
   keeps(t, 'One vote per term');
@@ -211,7 +211,7 @@ test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
 });
 
-// A node that can vote for a candidate does so, unless it hears from a leader. (§5.2, §5.4.1, §6, Fig. 2 RequestVote 2)
+// A node that hears from no leader grants its vote whenever the voting rules allow it. (§5.2, §5.4.1, §6, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: A vote is refused only for a reason", async (t) => {
   keeps(t, 'A vote is refused only for a reason');
@@ -229,13 +229,13 @@ test("Safety: Leader Append-Only", async (t) => {
   keeps(t, 'Leader Append-Only');
 });
 
-// If two logs have an entry with the same index and term, they are identical up to there. (§5.3, Fig. 3)
+// If two logs have an entry with the same index and term, the logs are identical up through that index. (§5.3, Fig. 3)
 // Its code is in lib/checks/properties/log.ts.
 test("Safety: Log Matching", async (t) => {
   keeps(t, 'Log Matching');
 });
 
-// If an entry is committed in a term, the leaders of all later terms have it. (§5.4, Fig. 3)
+// If an entry is committed in a term, the leaders of all later terms have that entry in their logs. (§5.4, Fig. 3)
 // Its code is in lib/checks/properties/log.ts.
 test("Safety: Leader Completeness", async (t) => {
   keeps(t, 'Leader Completeness');
@@ -247,19 +247,19 @@ test("Safety: State Machine Safety", async (t) => {
   keeps(t, 'State Machine Safety');
 });
 
-// A node votes only for a candidate whose log is at least as up to date as its own. The log with the later last term is more up to date. If those terms are equal, the longer log is. (§5.4.1, Fig. 2 RequestVote 2)
+// A node votes only for a candidate whose log is at least as up to date as its own. The log whose last entry has the later term is more up to date. If those terms are equal, the longer log is more up to date. (§5.4.1, Fig. 2 RequestVote 2)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Safety: Only an up-to-date candidate gets a vote", async (t) => {
   keeps(t, 'Only an up-to-date candidate gets a vote');
 });
 
-// A leader whose term is over cannot change the log of a node that knows a newer term. (§5.1, §5.4.3, Fig. 2 AppendEntries 1)
+// A leader whose term is over cannot change the log of a node that is in a newer term. (§5.1, §5.4.3, Fig. 2 AppendEntries 1)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Safety: Entries from an older term are rejected", async (t) => {
   keeps(t, 'Entries from an older term are rejected');
 });
 
-// A leader does not reuse matchIndex values from an earlier term, because another leader may have replaced those entries. (Fig. 2 Volatile state on leaders)
+// A leader does not reuse matchIndex values from an earlier term, because another leader might have replaced entries since then. (Fig. 2 Volatile state on leaders)
 // Its code is in lib/checks/properties/leader.ts.
 test("Safety: matchIndex starts over in each term", async (t) => {
   keeps(t, 'matchIndex starts over in each term');
@@ -271,7 +271,7 @@ test("Safety: matchIndex is true", async (t) => {
   keeps(t, 'matchIndex is true');
 });
 
-// A leader learns nothing about a log from a reply to something that it sent in an earlier term. (§5.1, §5.3, Fig. 2 matchIndex)
+// A reply to a request that the leader sent in an earlier term does not tell the leader what the follower stores now. (§5.1, §5.3, Fig. 2 matchIndex)
 // Its code is in lib/checks/properties/leader.ts.
 test("Safety: A reply counts only in the term of its request", async (t) => {
   keeps(t, 'A reply counts only in the term of its request');
@@ -301,7 +301,7 @@ test("Safety: Only a leader creates entries", async (t) => {
   keeps(t, 'Only a leader creates entries');
 });
 
-// A node sends entries only in a term in which it was elected. (§5.1, §5.3)
+// A node sends entries only in a term in which it was elected leader. (§5.1, §5.3)
 // Its code is in lib/checks/properties/follower.ts.
 test("Safety: Entries come from the leader of their term", async (t) => {
   keeps(t, 'Entries come from the leader of their term');
@@ -343,13 +343,13 @@ test("Safety: State machines agree", async (t) => {
   keeps(t, 'State machines agree');
 });
 
-// A node tells a client that a command was applied only if it is committed. (§5.3, §8, Fig. 2 Leaders 2)
+// A node tells a client that a command was applied only if the command is committed. (§5.3, §8, Fig. 2 Leaders 2)
 // Its code is in lib/checks/properties/state-machine.ts.
 test("Safety: A client hears only of committed commands", async (t) => {
   keeps(t, 'A client hears only of committed commands');
 });
 
-// A follower accepts a heartbeat only if its log matches at prevLogIndex. (§5.3, Fig. 2 AppendEntries 2)
+// A follower accepts a heartbeat only if its log has an entry at prevLogIndex whose term is prevLogTerm. (§5.3, Fig. 2 AppendEntries 2)
 // Its code is in lib/checks/properties/heartbeat.ts.
 test("Paper: A heartbeat is checked like entries", async (t) => {
   keeps(t, 'A heartbeat is checked like entries');
@@ -361,13 +361,13 @@ test("Paper: Only a leader sends entries", async (t) => {
   keeps(t, 'Only a leader sends entries');
 });
 
-// A leader begins its term without knowing what any follower stores. (Fig. 2 matchIndex)
+// A leader begins its term without knowing what any follower stores, so matchIndex starts at 0. (Fig. 2 matchIndex)
 // Its code is in lib/checks/properties/leader.ts.
 test("Paper: A new leader knows nothing yet", async (t) => {
   keeps(t, 'A new leader knows nothing yet');
 });
 
-// While it leads a term, a leader never forgets how much a follower stores. (Fig. 2 matchIndex)
+// Within its term, a leader never lowers its matchIndex for a follower. (Fig. 2 matchIndex)
 // Its code is in lib/checks/properties/leader.ts.
 test("Paper: matchIndex only grows", async (t) => {
   keeps(t, 'matchIndex only grows');
@@ -409,7 +409,7 @@ test("Safety: A leader commits by an entry of its own term", async (t) => {
   keeps(t, 'A leader commits by an entry of its own term');
 });
 
-// A leader steps down if it has not heard from a majority for an election timeout. This check allows four timeouts. (thesis §6.2)
+// A leader steps down if it has not heard from a majority for an election timeout. This check gives the leader four election timeouts to do so. (thesis §6.2)
 // Its code is in lib/checks/properties/check-quorum.ts.
 test("Paper: A leader without a majority steps down", async (t) => {
   keeps(t, 'A leader without a majority steps down');

@@ -7,7 +7,7 @@ import { underTest } from 'raft-notebook';
 
 const { reaches, keeps, survives } = underTest(12);
 
-// Messages are lost, late, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every node learns which value is chosen. (Paxos Made Simple §2.1, §2.4, §2.5)
+// Messages are lost, delayed, and duplicated, links are cut, and nodes crash and restart. When the faults stop, every running node must learn which value is chosen. (Paxos Made Simple §2.1, §2.4, §2.5)
 // Its code is in chapters/12-paxos/teaching/trials.ts.
 test("Goal: Chooses one value in storms", async (t) => {
   reaches(t, 'paxos-storms');
@@ -31,7 +31,7 @@ test("Safety: Election Safety", async (t) => {
   keeps(t, 'Election Safety');
 });
 
-// A node's currentTerm never goes back. (§5.1, Fig. 2 currentTerm)
+// A node's currentTerm never decreases. (§5.1, Fig. 2 currentTerm)
 // Its code is in lib/checks/properties/election.ts.
 test("Safety: Terms never decrease", async (t) => {
   keeps(t, 'Terms never decrease');
@@ -55,7 +55,7 @@ test("Safety: A node restarts from its disk", async (t) => {
   keeps(t, 'A node restarts from its disk');
 });
 
-// A node persists its term before it replies to a request, even if it refuses. (Fig. 2 Persistent state, thesis §3.8)
+// A node persists its term before it replies to a request, even if it rejects the request. (Fig. 2 Persistent state, thesis §3.8)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Paper: A term is written before it is sent", async (t) => {
   keeps(t, 'A term is written before it is sent');
