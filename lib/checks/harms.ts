@@ -4,8 +4,9 @@
 export const twoLeaders = 'Two nodes can lead the same term.';
 export const lostEntry = 'A committed entry can be lost.';
 export const differentLogs = 'Two logs can differ without anybody noticing.';
-export const differentCommands = 'A node can apply an entry that is wrong or missing.';
-export const wrongAnswer = 'A client can get an answer that is not true.';
+export const differentCommands =
+  'A node can apply the wrong entry, or an entry that it does not have.';
+export const wrongAnswer = 'A client can get a wrong answer.';
 export const staleRead = 'A client can read a stale value.';
 
 export const slowElections = 'The cluster goes without a leader for longer than necessary.';

@@ -32,7 +32,7 @@ export function finishesAtOnce({ name, paper, conditions }: AnyEventRule): Prope
   return everyStep({
     name: `One step finishes ${name}`,
     paper: `${paper}; our own addition`,
-    says: `The rule ${name} does all that it can at once, and leaves nothing for the next event.`,
+    says: `The rule ${name} finishes all of its work in one step, and leaves none for the next event.`,
     breaks: unlessCrashed(({ node, event, state }, before) => {
       const hasWork = (me: NodeState) => event && conditions.every((each) => each.holds(me, event));
       // A scripted run may begin with work left to do, so report only work that arose in this step.
@@ -98,7 +98,7 @@ export const leaderSendsBeforeWriting = everyStep({
 export const staleVoteIsClearedOnDisk = everyStep({
   name: 'A new term is written without the old vote',
   paper: 'Fig. 2 Persistent state; our own addition',
-  says: 'A node that has not voted in its current term still has no vote recorded after a restart.',
+  says: 'If a node has not voted in its current term, its votedFor is still empty after a restart.',
   isAboutDisks: true,
   watch() {
     /**

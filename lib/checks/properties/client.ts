@@ -31,7 +31,7 @@ import { TransferTargets, describeSentVote, messageTermOf, termOf } from '../ste
 export const linearizability = everyStep({
   name: 'Linearizability',
   paper: '§8, thesis §6.3, §6.4',
-  says: 'Each command seems to take effect in a single instant between its request and its answer.',
+  says: 'Each command appears to take effect at a single instant between its request and its answer.',
   watch() {
     const monitor = new LinearizabilityMonitor();
     let newestLeader: NodeState | undefined;
@@ -100,7 +100,7 @@ function describeStaleRound(
     Reflect.get(event, 'term') === termOf(stateBeforeReads) &&
     round <= Number(stateBeforeReads.round);
   if (!isStale) return '';
-  return `. ${node} answered on receiving ${event.from}'s reply to round ${round}, which began before the read arrived`;
+  return `. ${node} answered on receiving ${event.from}'s reply to round ${round}, but that round began before the read arrived`;
 }
 
 /** The ID of an operation, such as `K2 #3`; undefined if it has no client ID. */
@@ -255,7 +255,7 @@ function compareWithModel(
 
   const [expected, actual] = formatDifferingKeys(wrongKeys, store, machine);
   const duplicate = skipped.get(wrongKeys[0]);
-  const give = duplicate ? `should give ${expected} (${duplicate})` : `give ${expected}`;
+  const give = duplicate ? `should produce ${expected} (${duplicate})` : `produce ${expected}`;
   return [
     `${node} has lastApplied ${index}, and the entries up to that index ${give}`,
     `the state machine of ${node} holds ${actual}`,
@@ -269,7 +269,7 @@ function compareWithModel(
 export const answersMatchFirstExecution = everyStep({
   name: 'An answer is the result of the command',
   paper: '§8, thesis §6.3',
-  says: 'A client gets the result that its command produced when the command was executed, no matter how late the answer is sent.',
+  says: 'A client gets the result from when its command was executed, no matter how much later the answer is sent.',
   watch() {
     /** The first result of each operation, by its ID. */
     const results = new Map<string, { readonly result: string | null; readonly fact: Fact }>();

@@ -110,7 +110,7 @@ function reportFalseMatchIndex(
   follower: NodeStep,
   followerBefore: NodeState | undefined,
 ): Contradiction {
-  const counts = `${leader.state.id} counts ${follower.node} as storing ${leader.state.id}'s log up to index ${matchIndex}`;
+  const counts = `${leader.state.id} believes that ${follower.node}'s log matches its own up to index ${matchIndex}`;
 
   // If the follower has just truncated its log, the mistake is the follower's, although the
   // property is about the leader.
@@ -268,7 +268,7 @@ export const watchMajorityOfLogs = (): Watch =>
 export const commitNeedsMajority = everyStep({
   name: 'A committed entry is stored',
   paper: '§5.3, Fig. 2 Leaders 4',
-  says: 'A leader commits an entry only when every quorum contains a node that has stored it.',
+  says: 'A leader commits an entry only when enough nodes have stored the entry that every quorum includes at least one of them.',
   watch: () =>
     watchCommits((commit) => {
       const replicas = commit.findReplicas(commit.commitIndex);

@@ -169,7 +169,7 @@ export const oneChangeAtATime = everyStep({
 export const changesOverlap = everyStep({
   name: 'Old and new voters overlap',
   paper: '§6, thesis §4.1, §4.3, Fig. 4.2, Fig. 4.3',
-  says: 'A leader can add or remove one voter directly. Any larger change needs a joint configuration, whose old voters are the current voters. The configuration after a joint one has only the new voters.',
+  says: 'A leader can add or remove one voter directly. Any larger change takes two steps: first a joint configuration of the current voters and the new voters, and then a configuration of only the new voters.',
   breaks: checkAppendedConfigurations(({ next, previous }) => {
     if (!previous || isSafeTransition(previous, next)) return undefined;
 
@@ -340,7 +340,7 @@ interface AddRequest {
 export const newVotersHaveCaughtUp = everyStep({
   name: 'A new voter has caught up',
   paper: 'thesis §4.2.1',
-  says: 'A leader makes a node a voter only after that node stores all the entries that the leader had when it was asked to add the node.',
+  says: 'A leader makes a node a voter only after that node has caught up. The node must store every entry that the leader had when the request to add the node arrived.',
   watch() {
     const logs = new Map<NodeId, Log>();
     /** The key is `leader term voter`. */
@@ -359,7 +359,7 @@ export const newVotersHaveCaughtUp = everyStep({
         if (oldVoters.includes(voter) || voter === id) continue;
 
         const voterLog = logs.get(voter) ?? Log.empty;
-        return `the log of ${id} ended at ${formatLogEnd(request.goalLog)} when ${id} was asked to add ${voter}, whose log now ends at ${formatLogEnd(voterLog)}`;
+        return `the log of ${id} ended at ${formatLogEnd(request.goalLog)} when ${id} was asked to add ${voter}, but the log of ${voter} now ends at ${formatLogEnd(voterLog)}`;
       }
       return undefined;
     });
@@ -447,7 +447,7 @@ const hasReadableMatchIndex = ({ state }: NodeStep, before?: NodeStep): boolean 
 export const commitNeedsJointQuorum = everyStep({
   name: 'Every group of voters commits',
   paper: '§6, thesis §4.1, §4.3',
-  says: 'A leader commits an entry only when it knows that a majority of each group of voters has stored the entry.',
+  says: 'A leader commits an entry only when it knows that a majority of the voters has stored the entry. During joint consensus, that takes separate majorities of the old and the new configuration.',
   watch() {
     // If we can't read the leader's matchIndex, we count the logs that have stored the entry. The
     // leader can't know of more replicas than exist.

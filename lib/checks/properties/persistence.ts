@@ -46,7 +46,7 @@ function recoverLog(saved: Saved): Log {
 export const persistedBeforePromised = everyStep({
   name: 'Nothing is promised before it is written',
   paper: '§5, Fig. 2 Persistent state',
-  says: 'A node votes, acknowledges entries, or sends messages as the leader only when the term, the vote, and the entries that it relies on are durable on its disk.',
+  says: 'Before a node votes, acknowledges entries, or sends a message as the leader, it persists the state that the action relies on (term, vote, and entries).',
   isAboutDisks: true,
   breaks: watchWritesBeforeSends((message, memory, saved, stateBefore) => {
     if (promisesNothing(message, memory, stateBefore ?? memory)) return undefined;
@@ -205,7 +205,7 @@ export const committedIsOnDisk = everyStep({
 
       const share = describeVoterCount(groupsOf(state), 'disks', durableReplicas);
       return [
-        `${share} would keep the entry at index ${commitIndex} in a crash`,
+        `${share} would still hold the entry at index ${commitIndex} after a crash`,
         `${node} commits up to index ${commitIndex}`,
       ];
     };
@@ -382,7 +382,7 @@ export const commitIndexNeedsEntries = everyStep({
 export const logOnDiskIsInOrder = everyStep({
   name: 'The log on disk is in order',
   paper: '§5.3, Fig. 2 Persistent state',
-  says: 'A node can crash after any write, so a write must never leave the log on disk with an entry followed by one from an older term.',
+  says: 'A node can crash after any write, so the log on its disk must always be in order: no entry may have an older term than the entry before it.',
   isAboutDisks: true,
   breaks(now) {
     for (const { fields, disk } of listSyncedWrites(now)) {

@@ -62,7 +62,7 @@ function listChanges(before: NodeState, after: NodeState): string[] {
 export const preVotesPredictVotes = everyStep({
   name: 'A pre-vote says what a vote would be',
   paper: 'thesis §9.6, §4.2.3',
-  says: "A node grants a pre-vote only if it is not the leader, does not hear from a leader, and finds the candidate's log up to date. When all three hold, the node may refuse only if it is a candidate itself or is in a newer term.",
+  says: "A node grants a pre-vote only if it is not the leader, does not hear from a leader, and finds the candidate's log up to date. If those conditions are met, the node must grant the pre-vote, unless the node is itself a candidate or is in a newer term.",
   needsHistory: true,
   watch() {
     const successors = new TransferTargets();
@@ -153,7 +153,7 @@ export const refusalsEndWithContactTimer = everyStep({
 export const stalePreVotesAreRefused = everyStep({
   name: 'A pre-vote from an older term is refused',
   paper: 'thesis §9.6; our own addition',
-  says: "A node refuses a pre-vote request if the candidate's next term is not newer than the node's current term. If the node hears from no leader, it also tells the candidate that current term.",
+  says: "A node refuses a pre-vote request if the candidate's next term is not newer than the node's current term. If the node hears from no leader, it also sends its current term to the candidate.",
   needsHistory: true,
   breaks: unlessCrashed(({ event, received, effects, contact }, before) => {
     if (!received || !event || !isPreVote(event) || isReply(event)) return undefined;
@@ -300,7 +300,7 @@ function reportTooFewPreVotes(
   }
 
   const lacks = (others: string) =>
-    `since it last asked, it has received no pre-vote from ${others} for a request sent in term ${oldTerm}`;
+    `since it last asked for pre-votes, it has received no pre-vote from ${others} for a request sent in term ${oldTerm}`;
   return reportMissingQuorum(votersWithSelf, state, lacks, 'starts an election');
 }
 

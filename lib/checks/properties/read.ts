@@ -20,7 +20,7 @@ import { listStepConfigurations, isQuorumInStep, reportMissingQuorum } from '../
 export const readsAreConfirmed = everyStep({
   name: 'A majority confirms a read',
   paper: '§8, thesis §6.4',
-  says: 'Before a leader answers a read without the log or a lease, a quorum must reply to messages that the leader sent after the read arrived. Only a leader can use a lease.',
+  says: 'Before a leader answers a read, a quorum must reply to messages that the leader sent after the read arrived, unless the read goes through the log or uses a lease. Only a leader can use a lease.',
   watch() {
     /**
      * The reads that still wait for a quorum, and the step in which each arrived. The key is the

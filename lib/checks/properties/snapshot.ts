@@ -18,7 +18,7 @@ import type { Fact, NodeStep } from '../property.ts';
 import { claimsAgree, everyStep, unlessCrashed } from '../property.ts';
 
 const describeSnapshotEnd = (node: NodeId, { lastIncludedIndex, lastIncludedTerm }: Snapshot) =>
-  `${node} has a snapshot up to index ${lastIncludedIndex} of term ${lastIncludedTerm}`;
+  `${node} has a snapshot up to index ${lastIncludedIndex} (term ${lastIncludedTerm})`;
 
 /**
  * Invariant: there is no gap between the snapshot and the log (§7), in memory or on stable storage.
@@ -112,7 +112,7 @@ interface PendingLoad {
 export const snapshotIsApplied = everyStep({
   name: 'A snapshot is applied',
   paper: '§7, Fig. 13 InstallSnapshot 8',
-  says: 'A node that has a snapshot goes on to apply everything in it.',
+  says: 'A node that has a snapshot goes on to load that snapshot into its state machine.',
   watch() {
     const pendingLoads = new Map<NodeId, PendingLoad>();
 
@@ -317,7 +317,7 @@ export const snapshotsReplaceConflicts = everyStep({
 export const repliesDoNotMultiplyChunks = everyStep({
   name: 'Replies do not multiply chunks',
   paper: '§7, Fig. 13; our own addition',
-  says: 'When two replies in a row ask for the same chunk, a leader does not answer both replies with that chunk.',
+  says: 'When two replies in a row ask for the same chunk, a leader does not send that chunk twice in response.',
   watch() {
     /**
      * For each leader, follower, and term: the chunk that was sent in response to the latest reply.

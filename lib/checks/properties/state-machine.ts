@@ -348,7 +348,7 @@ export const onlyOwnClientsAreAnswered = everyStep({
 export const clientsAreSentToLeaders = everyStep({
   name: 'Clients are sent to a leader',
   paper: '§5.1, §8',
-  says: 'A node that is not the leader redirects clients to the leader that it hears from. If it hears from no leader, it names an earlier leader or no leader.',
+  says: 'A node that is not the leader redirects clients to the leader that it hears from. If the node hears from no leader, its answer names either an earlier leader or none.',
   needsHistory: true,
   watch() {
     /** The nodes that have led at any time in the run. */

@@ -210,7 +210,7 @@ export const successorIsVoter = everyStep({
 export const transferKeepsDeadline = everyStep({
   name: 'A transfer keeps its deadline',
   paper: 'thesis §3.10, §6.2; our own addition',
-  says: 'A repeated request to transfer leadership does not postpone the election timeout at which the leader would abort the transfer.',
+  says: 'A leader aborts a leadership transfer after an election timeout. Repeating the transfer request does not extend that deadline.',
   watch() {
     /**
      * For each leader, the first request that restarted its election timer since that timer last

@@ -99,7 +99,7 @@ export const changeIsWritten = (name: PersistentField, durability: Property): Pr
         // unwritten ones. We can't tell from its reply, so the report states our reading.
         const mayMeanLess = name === 'log' && since.step < step && findReplySuccess(now);
         const meaning = mayMeanLess
-          ? ", and in our protocol, a successful reply means that the sender's whole log is on disk"
+          ? ", and in our protocol, a successful reply means that the follower's whole log is on disk"
           : '';
         const [, violatingAction] = contradiction;
         return [since, violatingAction + meaning];

@@ -109,7 +109,7 @@ export const conflictIsDeleted = everyStep({
 export const matchingEntriesAreKept = everyStep({
   name: 'An entry without a conflict is kept',
   paper: '§5.3, Fig. 2 AppendEntries 3',
-  says: 'A follower deletes only a conflicting entry and those that follow it. Being past the end of a request is not a conflict: a delayed request can end before entries that the follower has already acknowledged.',
+  says: 'A follower deletes only a conflicting entry and those that follow it. Entries beyond the end of a request do not conflict with it: the request may have been delayed, and the follower may already have acknowledged those entries.',
   needsHistory: true,
   breaks: unlessCrashed(({ node, state, event, received }, before) => {
     if (event?.type !== 'AppendEntries' || !received) return undefined;
@@ -217,7 +217,7 @@ export const requestsGetReplies = everyStep({
 export const commitsAreLearned = everyStep({
   name: 'A follower learns what is committed',
   paper: '§5.3, Fig. 2 AppendEntries 5',
-  says: 'A follower that accepts a request raises its commitIndex to leaderCommit, or to the index at which the request ends (prevLogIndex plus the number of entries) if that is lower.',
+  says: 'A follower that accepts a request raises its commitIndex to min(leaderCommit, prevLogIndex + the number of entries in the request).',
   needsHistory: true,
   watch: reportIfRepeated(
     onRequest(({ success, end }, { event, state: { commitIndex = 0 } }) => {

@@ -321,7 +321,7 @@ export const restartCommitsNothing = everyStep({
 export const logsFollowSnapshots = everyStep({
   name: 'The log continues after the snapshot',
   paper: '§7, Fig. 13 InstallSnapshot 7',
-  says: "If a node's log ends before its snapshot does, the node discards the log. The next entry that the node appends comes right after the snapshot.",
+  says: "If a node's snapshot extends past the end of its log, the node discards the log. The next entry that the node appends comes right after the snapshot.",
   breaks(now) {
     const says = describeLogBehindSnapshot(now);
     // A violation shows a repeated sentence only once.

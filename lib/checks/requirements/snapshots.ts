@@ -124,7 +124,7 @@ function recordArrival(
 
   // We can't look into chunks, so the sentence says only what their fields claim.
   const arrives = isLastChunk
-    ? `${node} has received all chunks, up to one marked done, of a snapshot from its leader ${message.from}`
+    ? `${node} has received every chunk of a snapshot from its leader ${message.from} (the last was marked done)`
     : `${node} receives a snapshot from its leader ${message.from}`;
   const followerEntry = describeEntryAt(logOf(state), lastIncludedIndex);
   const says = `${arrives}. ${node} needs the snapshot: its log has ${followerEntry}, where the snapshot ends with term ${lastIncludedTerm}`;
