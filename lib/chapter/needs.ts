@@ -286,7 +286,7 @@ export const everyLogInStep: Need = (position) => {
   const [first, rival] = listDistinctEntries(position).filter(({ index }) => index === 1);
   if (!first) return undefined;
   if (rival) {
-    return `At index 1, ${describeHolders(position, first)} and ${describeHolders(position, rival)}, and these nodes can't delete entries yet.`;
+    return `At index 1, ${describeHolders(position, first)} and ${describeHolders(position, rival)}, but in this chapter, nodes can't delete conflicting entries.`;
   }
 
   const leftBehind = listAvailableNodes(position).find(
@@ -415,7 +415,7 @@ export function aLeaderOfTheOldVoters(
     if (!anchor) return undefined;
 
     const holders = list(nodeIdsOf(holdersOf(position, anchor)));
-    return `Nobody can win with the old voters anymore: ${holders} store the change, and won't vote for a node that lacks it.`;
+    return `Nobody can be elected under the old configuration anymore: ${holders} store the change, and won't vote for a node that lacks it.`;
   };
 }
 
@@ -442,7 +442,7 @@ export function aWinAfterRemoval(node: NodeId, newVoters: readonly NodeId[]): Ne
       (entry) => !has(state, entry) && isSettled(position, entry, [newVoters]),
     );
     if (!missed) return undefined;
-    return `${describeHolders(position, missed)}, which ${node} needs to win, but no leader sends entries to a removed node.`;
+    return `${describeHolders(position, missed)}. ${node} can't win an election without that entry, but no leader sends entries to a removed node.`;
   };
 }
 

@@ -89,7 +89,7 @@ export const navigationBindings: readonly Binding[] = [
   { keys: ['P'], press: (view, bounds) => goToPoint(view, bounds, -1) },
   {
     keys: ['home'],
-    help: ['Home End', 'go to the step where the run opens (Home), or to the last step (End)'],
+    help: ['Home End', 'go to the step first shown (Home), or to the last step (End)'],
     press: (view, bounds) => jumpToStop(view, bounds, findOpeningStop(bounds.stops)),
   },
   { keys: ['end'], press: (view, bounds) => jumpToStop(view, bounds, bounds.stops.length - 1) },

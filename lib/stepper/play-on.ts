@@ -129,7 +129,7 @@ function addClusterStatus(interactive: InteractiveRun, stepsAhead: number): Inte
 function describeEndedStall({ momentsByStep }: LoadedRun, sinceStep: number): string | undefined {
   for (const [node, { type }] of Object.entries(momentsByStep[sinceStep]?.diskFaults ?? {})) {
     if (type === 'stalls' && !momentsByStep.at(-1)?.diskFaults[node]) {
-      return `${node}'s slow write finished, because its disk stalls only in the recorded run.`;
+      return `${node}'s stalled write has finished: the stall ends when you leave the recorded run.`;
     }
   }
   return undefined;

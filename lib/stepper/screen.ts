@@ -213,7 +213,7 @@ const marks: readonly HelpEntry[] = [
   ['★', 'a turning point; the drawing marks what changed since the previous ★'],
   ['└─▶', 'the node that acts, and where its message comes from'],
   ['◁╌ ✗╌', 'a message that is on its way to this node, and one that was just lost'],
-  ['2:x=1', 'an entry of term 2, under its index; in a long log, only the term'],
+  ['2:x=1', 'an entry of term 2, below its index; a long log shows only terms'],
   ['[ ]', 'the entries that the node knows are committed'],
   ['+2 -2', 'an entry that was added, and one that was deleted'],
   ['░ …', 'entries that a snapshot has replaced, and entries that are left out'],

@@ -34,7 +34,7 @@ export const symptoms = {
   commitNeedsCommand: { harm: 'A new leader does not commit the entries that it inherits.' },
   changeStuckAfterLoss: { harm: 'After a lost message, a membership change never finishes.' },
   outsiderGetsNoVote: {
-    harm: 'No leader is elected: a node must also vote for a candidate outside its configuration.',
+    harm: 'No leader is elected: a node must be willing to vote for a candidate outside its configuration.',
   },
   changeNeedsCommand: { harm: 'In an idle cluster, a membership change does not finish.' },
   changeNeedsSpareNode: {

@@ -46,9 +46,9 @@ export const clientRetries: Trial = {
   title: 'A new leader answers a client that asks again',
   paper: '§8, thesis §6.3, §6.4',
   says:
-    'A leader crashes, and a client sends its command again, but only to the next leader. ' +
-    'That leader must answer, whether or not it has committed anything yet. ' +
-    'It must also answer every kind of read, even if it was the leader in an earlier term, too.',
+    'A leader crashes, and a client retries its command, sending it only to the new leader. ' +
+    'The new leader must answer, whether or not it has committed anything yet. ' +
+    'A leader must also answer every kind of read, even after it has been deposed and reelected.',
   runs: 4,
   nodes: () => firstNodeIds(3),
   play(run, seed) {

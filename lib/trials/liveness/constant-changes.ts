@@ -28,9 +28,9 @@ export const constantChanges: Trial = {
   title: 'Members and leaders keep changing',
   paper: '§6, thesis §3.10, §4.1, §4.2, §4.3',
   says:
-    'One membership change follows another, with leadership transfers in the middle of them. ' +
+    'Membership changes follow one another, and leadership is transferred while they are in progress. ' +
     'Messages are delayed, and some leaders can reach hardly any other node. ' +
-    'In the end, a bare majority of each group of voters must finish the last change and serve the clients.',
+    'In the end, a bare majority (of both the old and the new configuration, during joint consensus) must be enough to finish the last change and serve the clients.',
   runs: 3,
   nodes: () => firstNodeIds(5),
   // One message in ten is so slow that it may arrive under the next leader.

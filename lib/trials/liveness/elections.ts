@@ -29,7 +29,7 @@ export const leaderCrashes: Trial = {
   name: 'leader-crashes',
   title: 'Another node replaces a leader that crashes',
   paper: '§5.2',
-  says: 'The leader crashes, and so does the next leader. Each time, the other nodes must soon follow a new leader, which must remain the leader.',
+  says: 'The leader crashes, and so does the next leader. Each time, the other nodes must soon agree on a new leader and keep that leader.',
   runs: 2,
   nodes: () => firstNodeIds(5),
   play(run) {
@@ -60,7 +60,7 @@ export const oldLeader: Trial = {
   name: 'old-leader',
   title: 'The leader of a newer term wins',
   paper: '§5.1',
-  says: 'A leader is cut off, and the other nodes elect a new leader in a newer term. When the old leader comes back, it must step down, and the new leader must stay.',
+  says: 'A leader is cut off, and the other nodes elect a new leader in a newer term. When the old leader comes back, it must step down, and the new leader must remain the leader.',
   runs: 2,
   nodes: () => firstNodeIds(3),
   play: (run) =>
@@ -68,7 +68,11 @@ export const oldLeader: Trial = {
       const old = waitForLeader(run);
       isolate(run, old.id);
       const next = waitForLeader(run, nodesExcept(run, old.id));
-      if (next.term <= old.term) missGoal(`${old.id} and ${next.id} both lead term ${next.term}`);
+      if (next.term <= old.term) {
+        missGoal(
+          `the new leader ${next.id} leads term ${next.term}, but its term must be higher than the old leader ${old.id}'s term ${old.term}`,
+        );
+      }
 
       // With CheckQuorum, the old leader may have stepped down already.
       const isContested = stillLeads(run, old);
@@ -78,7 +82,7 @@ export const oldLeader: Trial = {
       waitForLeader(run);
       if (isContested && !stillLeads(run, next)) {
         missGoal(
-          `${next.id} led term ${next.term}, but stepped down after ${old.id}, the leader of the older term ${old.term}, came back`,
+          `${next.id} led term ${next.term}, but stepped down after the old leader ${old.id} (term ${old.term}) came back`,
         );
       }
     }),

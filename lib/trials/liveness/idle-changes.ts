@@ -109,7 +109,7 @@ const addWhileVoterIsDown = (run: Run) =>
     const outcome = requestVoters(run, leader.id, [...votersOf(run, leader.id), newNode]);
     if (outcome === 'unanswered' && stillLeads(run, leader)) {
       missGoal(
-        `while ${down} is down, the leader ${leader.id} is asked to add ${newNode}, but neither adds it nor refuses`,
+        `while ${down} is down, the leader ${leader.id} is asked to add ${newNode}, but neither adds ${newNode} nor refuses`,
       );
     }
 

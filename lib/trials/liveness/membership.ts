@@ -49,7 +49,7 @@ export const removeAndAdd: Trial = {
   name: 'remove-and-add',
   title: 'A majority is one of the current members',
   paper: '§6, thesis §4.1',
-  says: 'Two of five nodes are removed, one after the other. After that, two of the three remaining voters must be enough to commit. Then one removed node is added again, and must catch up.',
+  says: 'Two of five nodes are removed, one after the other. After that, two of the three remaining voters must be enough to commit. Then one of the removed nodes is added back, and must catch up.',
   runs: 1,
   nodes: () => firstNodeIds(5),
   play(run) {
@@ -82,7 +82,7 @@ export const changesOfMembers: Trial = {
   says:
     'The cluster must keep working while members, including the leader, are removed, added, and replaced. ' +
     'A change must finish even if its first messages are lost, if clients keep writing, or if no client writes at all. ' +
-    'If nodes crash during a change, a majority of each group of voters must be enough to finish it. ' +
+    'If nodes crash during a change, a majority of the old configuration and a majority of the new one must be enough to finish it. ' +
     'With CheckQuorum, a leader that removes itself must step down if it hears from too few voters. ' +
     'If a leader steps down during a change and is reelected, it must still serve clients and carry out changes. ' +
     'The administrator must be told if a request is refused or aborted.',
@@ -188,7 +188,7 @@ export const newMemberLeads: Trial = {
   name: 'new-member-leads',
   title: 'A new member gets votes from nodes that do not know it',
   paper: 'thesis §4.1',
-  says: 'A new node is added while one member is down. Then the leader crashes, and only the new node has the whole log. The member that missed the change comes back, and must vote for the new node, which is not in its configuration.',
+  says: 'A new node is added while one member is down. Then the leader crashes, and only the new node has the whole log. The member that missed the change comes back. It must vote for the new node, even though its own configuration does not include that node.',
   runs: 1,
   nodes: () => firstNodeIds(4),
   play(run) {
@@ -237,7 +237,7 @@ export const twoNodeChanges: Trial = {
   name: 'last-of-two',
   title: 'Two nodes, and a change that only one of them stores',
   paper: 'thesis §4.1, §4.2.2, Fig. 4.6',
-  says: 'In a cluster of two nodes, the leader removes itself or adds the other node. Each time the leader appends an entry for that change, both nodes crash before the other node receives the entry. After they restart, they must elect a leader.',
+  says: 'In a cluster of two nodes, the leader removes itself. Later, a leader that is the only voter adds the other node. Each time the leader appends an entry for one of these changes, both nodes crash before the other node receives the entry. After they restart, they must elect a leader.',
   runs: 1,
   nodes: () => firstNodeIds(2),
   play(run) {

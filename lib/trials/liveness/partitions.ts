@@ -36,7 +36,7 @@ export const deafLeader: Trial = {
   name: 'deaf-leader',
   title: 'A leader that hears too few nodes steps down',
   paper: 'thesis §6.2',
-  says: 'A leader still reaches its followers, but hears back from too few voters. It must step down, and the other nodes must elect a new leader.',
+  says: 'In this test, a leader can still send to its followers, but gets replies from too few voters. The leader must step down, and the other nodes must elect a new leader.',
   runs: 2,
   nodes: () => firstNodeIds(5),
   play(run, seed, { changes, clients }) {

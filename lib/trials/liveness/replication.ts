@@ -51,7 +51,7 @@ export const longerButOlder: Trial = {
   title: 'A newer log wins over a longer one',
   paper: '§5.4.1',
   says:
-    "One node has the longer log, but another node's log ends in a newer term, so it is more up to date. " +
+    "One node has a longer log, but another node's last entry has a newer term, so the shorter log is more up to date. " +
     'The node with the more up-to-date log must be elected, even if its rival has a higher currentTerm.',
   ...oneRunOfEach(
     // The first script is played with two seeds.

@@ -22,7 +22,7 @@ export const powerFailure: Trial = {
   name: 'power-failure',
   title: 'Finished commands survive a power failure',
   paper: '§5.2, §5.4, Fig. 2 Persistent state, thesis §3.8',
-  says: 'All nodes crash at once and restart. They must elect a leader, and must still have every command that they had applied.',
+  says: 'In this test, all nodes crash at once and restart. They must elect a leader, and must still have every command that they had applied.',
   runs: 2,
   nodes: (seed) => firstNodeIds(3 + 2 * (seed % 2)),
   play(run) {

@@ -59,7 +59,7 @@ export const catchUpBySnapshot: Trial = {
   title: 'A node that was away for a long time catches up',
   paper: '§7, Fig. 13',
   says:
-    'A node is cut off until the other nodes have discarded entries that it needs. When it comes back, messages are being lost ' +
+    'A node is cut off until the other nodes have discarded entries that it needs. After it comes back, the network loses some messages, ' +
     'and clients keep sending commands. The node must still end up in the same state as the others.',
   runs: 2,
   nodes: () => firstNodeIds(3),
@@ -247,8 +247,8 @@ export const interruptedSnapshots: Trial = {
   title: 'A snapshot arrives, whatever interrupts it',
   paper: '§7, Fig. 13, thesis §6.2',
   says:
-    'A node needs a snapshot, and must catch up even if the transfer is disturbed: one of the three nodes crashes, the leader is cut off, ' +
-    'a reply is lost, or clients keep writing. Nodes must also be able to elect a leader when their whole log is in a snapshot.',
+    'A node needs a snapshot, and must catch up even if the transfer is disrupted: one of the three nodes crashes, the leader is cut off, ' +
+    'a reply is lost, or clients keep writing. Nodes must also be able to elect a leader when snapshots have replaced all their log entries.',
   runs: roundsByRun.length,
   nodes: () => firstNodeIds(3),
   timing: jitteryTiming,

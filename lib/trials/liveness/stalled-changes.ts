@@ -226,7 +226,7 @@ const removeDeafLeader = (run: Run): void =>
     for (const each of nodesExcept(run, id, ...heardVoters)) run.cut(each, id);
     if (waitFor(run, leaderWithinMs, hasSteppedDown)) return;
     missGoal(
-      `${id} has appended a configuration with the voters ${list(voters)}. It has heard only from ${list(heardVoters)} for ${leaderWithinMs} ms, ` +
+      `${id} has appended a configuration with the voters ${list(voters)}. ${id} has heard only from ${list(heardVoters)} for ${leaderWithinMs} ms, ` +
         'but still leads. A leader that is not a voter must not count itself when it checks whether it hears from a majority ' +
         '(thesis §4.2.2, §6.2)',
     );

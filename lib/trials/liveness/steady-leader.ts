@@ -21,10 +21,10 @@ export const steadyLeader: Trial = {
   title: 'A leader stays',
   paper: '§5.2, §5.3, §5.6',
   says:
-    'The nodes must elect a leader and keep it. If it crashes, they must keep the next leader, too. ' +
+    'The nodes must elect a leader and keep it. If that leader crashes, they must elect another and keep it, too. ' +
     'A bare majority must be enough, in clusters of up to seven nodes. ' +
     'Every client must get an answer without retrying, even if many clients ask at once or a client asks a follower. ' +
-    'If the nodes have a log, the cluster must keep its leader and make progress despite constant writes, or a single lost, duplicated, or late message. ' +
+    'If the nodes have a log, the cluster must keep its leader and make progress even if clients write constantly, or if one message is lost, duplicated, or delayed. ' +
     "If the nodes can restart, a follower's restart must not depose the leader.",
   runs: 3,
   nodes: (seed) => firstNodeIds(3 + (seed % 3)),

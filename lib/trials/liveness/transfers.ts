@@ -25,7 +25,7 @@ export const transferUnderLoad: Trial = {
   paper: 'thesis §3.10, §4.2.3, §6.4.1',
   says:
     'The target of a leadership transfer must become leader soon, no matter how many commands arrive in the meantime. ' +
-    'If the target is too far behind to catch up in time, the leader is allowed to abort the transfer, and is asked again later. ' +
+    'If the target is too far behind to catch up in time, the leader may abort the transfer; the test then requests it again later. ' +
     'The cluster must serve clients again if the target crashes or never gets TimeoutNow, and also after repeated or conflicting requests from administrators. ' +
     'If a leader steps down during a transfer and is reelected, it must still serve clients and carry out transfers.',
   runs: 2,

@@ -114,7 +114,7 @@ function retryAtEveryLeader(run: Run, request: ClientCommand): void {
   const names = list(leaders) || 'nobody';
   const verb = leaders.length > 1 ? 'lead' : 'leads';
   missGoal(
-    `a client has sent ${command} to every leader for ${withinMs} ms, but has not received a result. Now ${names} ${verb}`,
+    `for ${withinMs} ms, a client kept sending ${command} to every leader, but got no result. Now ${names} ${verb}`,
     symptoms.neverAnswered,
   );
 }

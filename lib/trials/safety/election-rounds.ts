@@ -60,7 +60,7 @@ export const recovery: Trial = {
   title: 'Recovers after many leaders',
   paper: '§5.2, §5.3, §5.6',
   says:
-    'Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. ' +
+    'In this test, leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. ' +
     'If the nodes implement log repair, that leader must also serve clients, and every node must catch up.',
   runs: 12,
   nodes: () => firstNodeIds(3),
