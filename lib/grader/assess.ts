@@ -57,7 +57,7 @@ interface Assessment {
 }
 
 const mutationNote =
-  'During a step, your node modifies the state or the event that it is given. The grader is not affected, because it passes copies. The stepper can be affected, because it passes the originals.';
+  'During a step, your node modifies the state or the event that it is given. This does not affect grading, because the grader gives your node copies. But the stepper gives your node the original objects, so it might behave differently.';
 
 /** Judges a node, which settles its points. The caller then chooses how to report them. */
 export function assessNode(

@@ -60,7 +60,7 @@ function describeNamesakes(rowName: string, rows: readonly StoredRow[]): string[
 
   const names = list(namesakes.map((row) => row.name));
   return [
-    `This submission is named like the student who submitted ${names}, but it was treated as a different student's work. If this submission should count instead, upload any other grades first, and then enter its points by hand.`,
+    `This submission's name matches the name of the student who submitted ${names}, but the grader treated it as a different student's work. If this submission should count instead, upload any other grades first, and then enter its points by hand.`,
   ];
 }
 

@@ -235,7 +235,7 @@ async function forEachWithProgress<Item>(
 }
 
 const missingWorkAdvice =
-  'If the student submitted nothing else, enter 0 on your course platform. If they send you their work, save it in a new folder, and give the work the same name as this submission. The file extension can differ. Then run this command again, with the new folder added after the other downloads.';
+  'If the student submitted nothing else, enter 0 on your course platform. If they send you their work, save it in a new folder under the same name as this submission (the file extension can differ). Then run this command again, with the new folder added after the other downloads.';
 
 /** Grades one submission, writes its report files, and returns its row. */
 async function gradeUpload(

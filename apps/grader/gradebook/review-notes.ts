@@ -67,7 +67,7 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
   // has run if it passes a test, has a main (first shown) failure, or reaches an unwritten rule.
   const hasNodeRun = tests.some((test) => isPassed(test) || test.isMain || test.waitsForTodo);
   if (attacks.length === 0 && hasNodeRun) {
-    return `No attacks were run on this submission in ${chapter}, because its exported node doesn't expose any of the rules that the attacks test. So this student's score is not comparable to the other students' scores. ${attacksHelp}`;
+    return `No attacks were run on this submission in ${chapter}, because its exported node doesn't expose any of the rules targeted by the attacks. As a result, this student's score is not comparable to the other students' scores. ${attacksHelp}`;
   }
 
   // The node "loses" an attack if it fails that test.
@@ -76,7 +76,7 @@ function describeAttacks(chapter: string, tests: readonly TestResult[]): string 
   if (lost.length === 0 || points < maxPoints) return undefined;
 
   const rules = list([...new Set(lost.map(({ rule }) => rule))]);
-  return `This submission gets full credit in ${chapter}, even though it loses ${lost.length} of ${attacks.length} attacks. It loses when the grader attacks ${rules}. ${attacksHelp}`;
+  return `This submission gets full credit in ${chapter}, even though it fails ${lost.length} of ${attacks.length} attacks. The failures come from attacking ${rules}. ${attacksHelp}`;
 }
 
 async function findReasonForNoGrade(

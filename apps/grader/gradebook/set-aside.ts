@@ -228,7 +228,7 @@ export function describeSetAsideWork(rows: readonly StoredRow[]): string[] {
   const advice = [
     "To make another version of a student's work count:",
     '1. Copy the submission that contains that version into a new folder. Do not rename the submission.',
-    '2. If the copy has two versions of the file, move the version that you want over the other, so that it takes that file name.',
+    '2. If the copy has two versions of the file, delete the version that you do not want, and give its file name to the version that you want.',
     '3. Add any missing chapters or imported files to the copy.',
     '4. Run this command again, with the new folder added after the other downloads.',
   ];
@@ -240,7 +240,7 @@ export function describeSetAsideWork(rows: readonly StoredRow[]): string[] {
 function describeBetterVersions(row: GradebookRow): string[] {
   return listBetterVersions(row).map(({ part, label, points, countedPoints }) => {
     const counted = row.points === null ? 'has no grade' : `earns ${countedPoints}`;
-    return `${row.name}: Another version of this student's work earns more points in ${part}. The version that counts ${counted}, but ${label} earns ${points}.`;
+    return `${row.name}: Another version of this student's work earns more points in ${part}. The version that is currently used ${counted}, but ${label} earns ${points}.`;
   });
 }
 

@@ -120,5 +120,5 @@ async function findReplacedFiles(
 export function describeReplacedWork(oldNames: readonly string[], current: StudentWork): string {
   const sharesName = current.originals.some((name) => oldNames.includes(name));
   const replacement = sharesName ? 'another version' : list(current.originals);
-  return `${list(oldNames)}: this work was graded earlier, and was then replaced by ${replacement}. To make the earlier work count again, pass all the downloads, and put the one with the earlier work last. If you have only one download, run the command without \`--continue\` instead.`;
+  return `${list(oldNames)}: this work was graded earlier, and was then replaced by ${replacement}. To make the earlier work count again, pass all the downloads, ending with the download that contains that work. If you have only one download, run the command without \`--continue\` instead.`;
 }

@@ -107,7 +107,7 @@ function withWrongChapterNote(
     return withReviewNote(results, says);
   }
 
-  const details = `The grader expected your version of ${exerciseFile(assignment)}, but your node has the name of another chapter's node. If this is the right file, rename the node's variable, for example to myNode. The grader will then show why the tests fail.`;
+  const details = `The grader expected your version of ${exerciseFile(assignment)}, but your node has the same name as another chapter's node. If this is the right file, rename the node's variable, for example to myNode. The grader will then show why the tests fail.`;
   const problem = { says, facts: [details], code: [] };
   return results.map((result) => ({ ...result, verdict: says, doubt: says, details, problem }));
 }

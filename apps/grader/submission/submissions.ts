@@ -376,7 +376,7 @@ function describeMissingCapstone(title: string, { files, problems }: SubmissionC
     blankRafts.length > 0
       ? `no code has been added to ${formatFirstPaths(blankRafts)}`
       : describeFiles(files);
-  const message = `No capstone was found in ${sanitizeLine(title)}. Expected a raft.ts, raft.py, or raft.go with work in it, but ${instead}.`;
+  const message = `No capstone was found in ${sanitizeLine(title)}. Expected a raft.ts, raft.py, or raft.go file with code added to it, but ${instead}.`;
   return [...problems.slice(0, maxListed).map((each) => sanitizeLine(each, 1000)), message].join(
     ' ',
   );

@@ -239,7 +239,9 @@ function describeWrongType(error: ParsedError, code: CheckedFile): string {
 
   const actual = describeType(error.firstQuoted, code);
   const expected = describeType(error.secondQuoted, code);
-  if (actual === expected) return `This is ${actual}, but not the kind that is expected here.`;
+  if (actual === expected) {
+    return `This is ${actual}, but its type does not match the type that is expected here.`;
+  }
 
   const hint = error.suggestion || describeExpectedFields(error, code);
   return `This is ${actual}, but it must be ${expected}.${hint}`;

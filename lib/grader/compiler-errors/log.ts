@@ -294,7 +294,7 @@ function fixTruncation(node: ts.Node, { owner: log, name, args }: MethodCall): F
   if (removesPrefix && count) return suggestCompaction(log, count, log);
 
   const why = count
-    ? `${meaningOfUpTo} It has no parameter for a count, because all later entries must be deleted, too.`
+    ? `${meaningOfUpTo} It does not take a count, because when you delete an entry, you must delete all later entries, too.`
     : meaningOfUpTo;
   return suggestCall(node, log, why, (print) => {
     const truncation = `upTo(${formatIndexBeforeCut(start, print)})`;

@@ -125,7 +125,7 @@ function fixFields(
 
   const typeName = messageTypeOf(message, code.checker);
   const senderHint = unknown.some(namesSender)
-    ? ' The receiver finds the sender in `from`, which is filled in for you.'
+    ? " The sender's ID is added to the message for you, in the field `from`."
     : '';
   const write = (print: PrintFixed) => {
     const typeField = written.has('type') ? [] : [`type: '${typeName}'`];

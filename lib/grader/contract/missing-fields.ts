@@ -287,7 +287,7 @@ export class MissingFieldDetector {
       if (name in fields) {
         this.presentPaths.add(`persist.${name}`);
       } else if (hasValue && unknownField !== undefined) {
-        const advice = `a \`persist\` effect writes \`${unknownField}\`, which is not a field of the state; to save \`${name}\`, use exactly that field name`;
+        const advice = `a \`persist\` effect writes \`${unknownField}\`, which is not a field of the state; to save \`${name}\`, the effect must name the field exactly \`${name}\``;
         this.recordMissing(`persist.${name}`, advice);
       }
     }

@@ -145,7 +145,8 @@ function describeDiagnosed(subject: DiagnosedFailure, context: Context): Diagnos
 
   const harmCommand = formatHarmRunCommand(assignment, failure.check);
   const harmAdvice =
-    harmCommand && `To see what harm this can do, watch another faulty node:\n  ${harmCommand}`;
+    harmCommand &&
+    `To see what harm this can do, watch a run of a faulty example node:\n  ${harmCommand}`;
   const sharedVariable = describeSharedVariable(source);
   const misencodedValue = describeMisencodedValue(failure, subject.steps);
   const omission = describeOmission(subject);

@@ -93,7 +93,7 @@ function adviseOnWrite(fields: Write, { after, lost, diskBefore, diskAfter }: St
 
   // If the disk is left with too many entries, the write may have failed to delete them.
   if (lastIndexOnDisk > logInMemory.lastIndex && typeof logWrite.upTo !== 'number') {
-    return 'A log write without `upTo` leaves the later entries on disk. To delete them, include `upTo`, even if it is 0.';
+    return 'A log write without `upTo` does not truncate the log on disk. To delete old entries, include `upTo`, even if it is 0.';
   }
   return undefined;
 }

@@ -142,7 +142,7 @@ function describeUnelected(state: NodeState, lateSteps: readonly Step[]): string
   const stuck = `${id} does not become leader`;
   if (otherSupporters.length > 0 && isMajority(groups, supporters)) {
     const quorum = list([...supporters].sort());
-    return `${stuck}, although it gets a yes from ${list(otherSupporters)}, and ${quorum} form a quorum of ${voters}`;
+    return `${stuck}, although it gets a yes vote from ${list(otherSupporters)}, and ${quorum} form a quorum of ${voters}`;
   }
   return state.configuration ? `${stuck}; to win, it needs a quorum of ${voters}` : stuck;
 }

@@ -91,7 +91,7 @@ function replayActs(run: Run, failure: Failure): void {
     const startsWait = position === miss?.expectation?.after;
     if (startsWait && !isLast) run.note('From here on, the test waits.');
     if (isLast && miss?.isCut) {
-      run.note('The rest of the wait only repeats itself, and is left out.');
+      run.note('The remaining steps are omitted, because they only repeat.');
     }
     run.attempt(act);
   }

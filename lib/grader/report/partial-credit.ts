@@ -15,7 +15,7 @@ import { isPassed } from './report.ts';
 export function describePartialCredit(attacks: readonly AttackResult[]): string {
   const survived = countSurvived(attacks);
   const total = attacks.length + 1;
-  return `The node survives ${survived} of ${attacks.length} attacks. It does not pass the safety test yet, so it gets partial credit: every other built-in test earns ${survived}/${total} of its points, whether that test passes or fails. The ${total} stands for the ${attacks.length} attacks plus the safety test.`;
+  return `The node survives ${survived} of ${attacks.length} attacks. It does not pass the safety test yet, so it gets partial credit: each of the other built-in tests earns ${survived}/${total} of its points, whether that test passes or fails. The denominator, ${total}, counts the ${attacks.length} attacks plus the safety test.`;
 }
 
 const isSafetyResult = ({ attacks }: TestResult) => Boolean(attacks);

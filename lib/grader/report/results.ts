@@ -157,7 +157,7 @@ function describeCoverage({ rubric, untested }: Assignment, { covered }: Verdict
     const count = covered.get(kind) ?? 0;
     return count === kind.runs
       ? `every small case of ${kind.covers}`
-      : `the ${count} of ${kind.runs} small runs of ${kind.covers} that the grader could steer the node through`;
+      : `${count} of the ${kind.runs} small cases of ${kind.covers} (the grader could not get the node into the other cases)`;
   });
   if (kinds.length === 0) return '';
   const coverage = `The runs include ${kinds.join(', and ')}. Passing them does not prove that the node is safe.`;

@@ -132,7 +132,7 @@ const loopsAtFullLimit = 3;
 
 const stepBudgetAfterLoops: Budget = {
   ...stepBudget,
-  when: `in one step (the limit on jumps and calls was cut to a tenth after ${loopsAtFullLimit} steps exceeded it)`,
+  when: `in one step (after ${loopsAtFullLimit} steps exceeded the limit on jumps and calls, the grader lowered that limit by 90%)`,
   interrupts: limits.interruptsPerStep / 10,
 };
 

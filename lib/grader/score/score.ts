@@ -51,14 +51,14 @@ export function scoreVerdict(
 const floodingReason = `Checking stopped early, because the nodes kept sending more and more messages in ${maxFloods} runs.`;
 
 const noGoalReachedReason =
-  'The node fails all the tests that check for progress. This test requires passing at least one of them, because otherwise a node that does nothing would earn these points.';
+  'The node fails all the tests that check for progress. To earn these points, it must pass at least one of those tests. Otherwise, a node that does nothing would earn them.';
 
 /**
  * A verdict has `noProgress` if the node stops working in random runs, and that `isTotal` if it
  * does next to nothing there. Such a node may have memorized the fixed runs, so they don't count.
  */
 const describeTotalStandstill = ({ says }: LivenessFailure) =>
-  `The node must work in random runs, too, not just in the runs that everyone gets. ${says}`;
+  `The node must work in random runs, too, not just in the fixed test runs. ${says}`;
 
 export function findGoalFailureReason(goal: Trial, { missed, noProgress }: Verdict): TestOutcome {
   const failure = missed.get(goal);
@@ -68,7 +68,7 @@ export function findGoalFailureReason(goal: Trial, { missed, noProgress }: Verdi
 
 export function findPaperFailureReason(goals: readonly Trial[], verdict: Verdict): TestOutcome {
   const { unsafe, keepsFlooding, threw, noProgress, missed, departures } = verdict;
-  if (unsafe) return 'A node that fails a safety check also fails this test.';
+  if (unsafe) return 'This test fails because the node fails a safety check.';
   if (keepsFlooding) return floodingReason;
   if (missed.size === goals.length) return noGoalReachedReason;
   if (noProgress?.isTotal) return describeTotalStandstill(noProgress);

@@ -16,7 +16,7 @@ export function EarlierExercisesView({ result, goToLine }: Props) {
   if (result.kind === 'error') {
     return (
       <p class="quiet">
-        Your code could not be checked with your earlier chapters.{' '}
+        Your code could not be checked together with your rules from earlier chapters.{' '}
         {renderInlineCode(result.message)}
       </p>
     );

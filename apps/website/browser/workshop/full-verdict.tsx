@@ -26,7 +26,7 @@ export function FullVerdict({ failed: { fullText, harmPage }, worst }: Props) {
           {harmPage !== undefined && (
             <p>
               <a href={siteUrl(harmPage)}>
-                See the harm that this kind of mistake does in another faulty node
+                Watch an example of the harm that this kind of mistake can do
               </a>
             </p>
           )}
