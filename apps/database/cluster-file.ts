@@ -1,8 +1,10 @@
 // Reads and writes cluster.json, which lists the nodes of a database and their addresses. All nodes
 // of a cluster need the same file.
 
+import { dirname } from 'node:path';
 import type { NodeId } from '../../lib/node/contract.ts';
 import { UsageError } from '../../lib/terminal/flags.ts';
+import { formatCommand, quoteForShell } from '../../lib/terminal/format-command.ts';
 import { readLenientJson } from '../../lib/terminal/json-file.ts';
 import { replaceFileDurably } from './files.ts';
 
@@ -29,9 +31,9 @@ export function writeClusterFile(path: string, cluster: ClusterFile): void {
   replaceFileDurably(path, Buffer.from(`${JSON.stringify(cluster, null, 2)}\n`));
 }
 
-/** Reads the file. Throws UsageError if it is not complete. */
+/** Reads the file. Throws UsageError if it is missing or incomplete. */
 export function readClusterFile(path: string): ClusterFile {
-  const { voters, nodes, secret } = (readLenientJson(path) ?? {}) as Partial<ClusterFile>;
+  const { voters, nodes, secret } = (readClusterJson(path) ?? {}) as Partial<ClusterFile>;
   if (!voters || !nodes || secret === undefined) {
     throw new UsageError(
       `The cluster file ${path} is incomplete. It must have the fields "voters", "nodes", and "secret".`,
@@ -52,4 +54,17 @@ export function readClusterFile(path: string): ClusterFile {
     );
   }
   return { voters, nodes, secret };
+}
+
+function readClusterJson(path: string): unknown {
+  try {
+    return readLenientJson(path);
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    throw new UsageError(
+      `No cluster was found, because the file ${path} does not exist. ` +
+        'Use `--data` to choose the folder of an existing cluster, or create a new cluster with:\n' +
+        `  ${formatCommand('cluster')} --data ${quoteForShell(dirname(path))}`,
+    );
+  }
 }

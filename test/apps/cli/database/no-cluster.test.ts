@@ -1,0 +1,19 @@
+// What `node` and `replay` say if their data folder has no cluster.
+
+import { readdirSync } from 'node:fs';
+import test from 'tape';
+import { emptyFolder } from '../../database/folders.ts';
+import { typedIn } from '../command.ts';
+
+for (const args of [['node', 'A'], ['replay']]) {
+  test(`\`${args[0]}\` without a cluster names the cause and the remedy, and has exit code 2`, (t) => {
+    const folder = emptyFolder(t);
+    const { status, stderr } = typedIn(folder, [...args, '--data', 'none']);
+    t.equal(status, 2);
+    t.match(stderr, /^No cluster was found, because the file none.cluster\.json does not exist\./);
+    t.match(stderr, /Use `--data` to choose the folder of an existing cluster/);
+    t.match(stderr, /\n {2}npx raft-notebook cluster --data none\n$/);
+    t.deepEqual(readdirSync(folder), [], 'nothing is created');
+    t.end();
+  });
+}
