@@ -91,7 +91,7 @@ export class Client {
     const isResult = reply.status === storeFull;
     if (request.method !== 'GET' && reply.hasOpenAttempt && !isResult) {
       throw new OutcomeUnknown(
-        `${reason} An earlier attempt at the same write got no result, so it is unknown whether the write took effect.`,
+        `${reason} However, an earlier attempt at the same write got no result, so the write might have taken effect.`,
       );
     }
     throw new Error(reason);

@@ -143,7 +143,7 @@ export class HttpApi {
     if (method !== 'GET') {
       throw new HttpRefusal(
         405,
-        'A request without a key must use GET (for the status) or POST (for sessions and administration).',
+        'A request without the `key` parameter must use GET (for the status) or POST (for sessions and administration).',
       );
     }
 
@@ -291,7 +291,7 @@ export class HttpApi {
     if (!address || !isUsableLeader) {
       const reason =
         this.host.state.role === 'leader'
-          ? 'This node is the leader, but it is busy with a new term, a membership change, or a leadership transfer.'
+          ? 'This node is the leader, but it is still starting its term, or is busy with a membership change or a leadership transfer.'
           : 'This node does not currently know who the leader is.';
       const text = [reason, outcome, 'Try again.'].filter(Boolean).join(' ');
       return { status: 503, text: [text, ...refusals.values()].join('\n') };

@@ -117,7 +117,7 @@ export class ClusterReplay {
     const differs = error instanceof Difference || error instanceof ImpossibleAct;
     if (differs && this.hasOutdatedRules) {
       return {
-        gap: `the record was written by an earlier version of raft-notebook, and the built-in or \`--node\` rules behaved differently then: ${error.message}`,
+        gap: `the record was written by an earlier version of raft-notebook, whose built-in rules (which a \`--node\` file can import) behaved differently: ${error.message}`,
       };
     }
     if (differs || error instanceof LostWrite) {
@@ -190,7 +190,7 @@ export class ClusterReplay {
     if (lost > 0) {
       const writes = lost === 1 ? 'write' : `${lost} writes`;
       throw new LostWrite(
-        `node ${node} restarted without the last ${writes} that its disk had reported as durable`,
+        `node ${node} restarted, and its disk had lost the last ${writes} that it had reported as durable`,
       );
     }
 

@@ -36,7 +36,7 @@ export function describeVersionMismatch(
   const refuses = `Node ${id} refuses messages from node ${peer}`;
   if (!remote) {
     return (
-      `${refuses}, which did not report how it applies log entries. Upgrade raft-notebook on ${peer}, and restart ${peer}. ` +
+      `${refuses}, because ${peer} did not report how it applies log entries. Upgrade raft-notebook on ${peer}, and restart ${peer}. ` +
       `If ${peer} is already up to date, check that both nodes have the same cluster.json.`
     );
   }

@@ -38,7 +38,7 @@ export function refuseChallengeAndLogs(flags: LogsFlags, replacement: string): v
   const flag = (['challenge', 'logs'] as const).find((name) => flags[name] !== undefined);
   if (flag) {
     throw new UsageError(
-      `\`--${flag}\` works only with our rules for a chapter, so it cannot be used with ${replacement}.`,
+      `\`--${flag}\` works only with our solution to a chapter, so it cannot be used with ${replacement}.`,
     );
   }
 }

@@ -155,7 +155,7 @@ function checkWholeRun(context: ReplayContext) {
     unlimitedStoreProperties.some(({ name }) => name === run.violation?.property) &&
     nodes.some((id) => 'hasEnforced' in run.stateOf(id));
   const gap = isExcusedByLimit
-    ? 'the store has refused a write or dropped deleted keys, and the checks assume a store without size limits'
+    ? 'the checks assume a store without size limits, but this store has refused a write or dropped deleted keys'
     : endReason.gap;
   const violation = isExcusedByLimit ? undefined : run.violation;
   const problem = endReason.problem ?? (violation && describeViolation(violation));

@@ -135,7 +135,7 @@ async function checkChapter(
   // The exercise passes on the reference solutions, so the chapter counts as solved. The cluster
   // runs with a warning, unless it could not even start.
   const warning =
-    `Chapter ${number} is solved, but a test fails when your earlier exercises are used instead of our solutions: ${failure}\n` +
+    `Chapter ${number} is solved, but a test fails with your code for the earlier chapters in place of our solutions: ${failure}\n` +
     `To see why, run:\n  ${formatCommand('watch')} ${number} --own`;
   if (await throwsAtStartup(program)) throw new UsageError(warning);
   return { program, notes: [...notes, warning] };

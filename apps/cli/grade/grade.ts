@@ -38,7 +38,7 @@ export const createGradeCommand = (
     )
     .argument(
       '[more...]',
-      'with `--all`: more folders or zip files of submissions that you downloaded later, oldest first; after `capstone`: the file to grade, or one milestone',
+      'with `--all`: later downloads of submissions (folders or zip files), oldest first; after `capstone`: the file to grade, or one milestone',
     )
     .option(
       '--chapter <chapter>',
@@ -69,16 +69,16 @@ export const createGradeCommand = (
     )
     .option(
       '--out <file>',
-      'write the result to <file>; with `--all`, pass a folder for all results instead',
+      'write the result to <file>; with `--all`, this is the folder for all of the results',
     )
     .option('--runs <folder>', 'write failing runs to <folder> instead of next to the result')
     .option(
       '--all',
-      'grade a whole class; each student is graded on the last download that contains their work',
+      'grade a whole class; if a student is in several downloads, the last one is graded',
     )
     .option(
       '--continue',
-      'with `--all`, reuse results that are up to date, and keep the results of students who are not in any download',
+      'with `--all`, reuse results that are up to date, and keep the results of students who are missing from the given downloads',
     )
     .option(
       '--seed <number>',

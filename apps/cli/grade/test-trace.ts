@@ -78,7 +78,7 @@ export function replayTraceAsTest(stored: StoredRun, replayer = stored.defaultRe
   const notes = [
     ...describeReplayMismatch(trace, mismatch).split('\n'),
     `See the recorded step: ${formatCommand('run')} ${quoteForShell(file)} --step ${mismatch.step}`,
-    'This does not prove a bug, because a correct node with another design can also differ from the recording.',
+    'This difference is not necessarily a bug. A correct node with a different design might not match the recording either.',
     replayer.node === defaultReplayer.node
       ? suggestOtherNode(stored)
       : `To find out whether a node is correct, use \`${formatCommand('grade')}\`.`,

@@ -102,6 +102,6 @@ export function checkFlagsOfService(flags: StressFlags, raftFolder: string): voi
   refuseStressFlags(
     flags,
     ['nodes', 'seconds', 'faults', 'realTime', 'firstNode'],
-    `applies only to the Raft lab, because a later lab is tested with the course's own tests. To test the Raft lab, pass the folder ${raftFolder} instead.`,
+    `applies only to the Raft lab, because later labs run only the 6.5840 tests. To test the Raft lab, pass the folder ${raftFolder} instead.`,
   );
 }

@@ -180,7 +180,7 @@ function offerNamesDraft(run: JudgedRun): Lines {
     return [
       [
         'names',
-        `A draft of a names file is in ${file}. Lines with a question mark are ignored. Check each of those lines against your code, and either remove the question mark or enter the correct name. Then run:`,
+        `A draft of the file for \`--names\` is in ${file}. Lines with a question mark are ignored. Check each of those lines against your code, and either remove the question mark or enter the correct name. Then run:`,
       ],
       ['', `${formatCommand('stress')} ${quoteForShell(recording)} --names ${quoteForShell(file)}`],
     ];
