@@ -239,7 +239,9 @@ export class LeadershipTimeline {
       cause;
 
     if (former === undefined) {
-      if (!start) return `unknown, because the log does not show what ${node} had heard before`;
+      if (!start) {
+        return `unknown, because the log does not show whether ${node} had heard from an earlier leader`;
+      }
       const since = start.isRestart ? ` since it restarted at ${at(start.line)}` : '';
       return `${node} had not heard from any leader${since}`;
     }
@@ -280,7 +282,7 @@ export class LeadershipTimeline {
 
     const stood = `${node} started an election while ${former} was running`;
     return cause.hasVoteOfFormer
-      ? `${stood}, and ${former} voted for it. The cause could be a leadership transfer or a timeout; this kind of log records neither`
+      ? `${stood}, and ${former} voted for ${node}. The cause could be a leadership transfer or a timeout; this kind of log records neither`
       : `${stood}. The log does not show why`;
   }
 }

@@ -56,7 +56,7 @@ export function buildTraceFromKeyEvents(
       chapter: logChapter.name,
       scenario: 'log',
       title: file,
-      about: `This log has ${events} events. Each step here stands for everything that happened since the one before it.`,
+      about: `This log has ${events} events. Each step shown here combines all the events since the previous step.`,
       log: true,
       nodes: [...nodes],
       initial: Object.fromEntries<NodeRecord>(initial),

@@ -91,7 +91,7 @@ export async function awaitService({
     } else if (isStuck) recorder.end('no-service');
     else if (round === recovery.rounds) {
       recorder.fail(
-        `The cluster was still catching up ${Math.round((recorder.ms - faultsEndedAtMs) / 1000)} s after the last fault, and no write had succeeded since that fault.`,
+        `No write succeeded in the ${Math.round((recorder.ms - faultsEndedAtMs) / 1000)} s after the last fault. The cluster was still catching up when the run ended.`,
       );
     }
   }

@@ -96,7 +96,7 @@ function checkSentHeartbeat(
   const commitsTooMuch = leaderCommit > Math.max(acknowledged, leader.unsureUpToIndex);
   if (!commitsTooMuch) return undefined;
   return [
-    `${node} knows that ${to} stores its log up to index ${acknowledged}`,
+    `${node} knows that the log of ${to} matches its own up to index ${acknowledged}`,
     `${node} tells ${to} to commit up to index ${leaderCommit}`,
   ];
 }

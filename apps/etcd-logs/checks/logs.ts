@@ -110,7 +110,7 @@ interface Acknowledgment {
 }
 
 const describeAcknowledgment = (node: NodeId, upTo: number) =>
-  `${node} tells the leader that it stores its log up to index ${upTo}`;
+  `${node} acknowledges the leader's entries up to index ${upTo}`;
 
 /** A node must have the entries that it acknowledges, and keep them for the rest of the term. */
 const matchIndexIsReplicatedCheck: LogCheck = {
@@ -208,7 +208,7 @@ class PersistenceChecker {
       // The leader of a later term may delete entries, but a crash must not.
       this.promises.set(node, { ...promised, upTo: lastIndex });
       if (event === 'start') {
-        const says = `${node} has told the leader that it stores its log up to index ${promised.upTo}`;
+        const says = `${node} has acknowledged the leader's entries up to index ${promised.upTo}`;
         return [
           { step: promised.line, says },
           `${node} restarts with a log that ends at index ${lastIndex}`,

@@ -242,7 +242,7 @@ function describeConflictCause(
     ],
     [
       '',
-      `The forced restart made that member the only voter, without asking the other members. If they kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data might differ.`,
+      `The forced restart made that member the only voter, without the consent of the other members. If those members kept running, there were two clusters, and each could elect a leader for the same term. Raft's guarantees don't hold across a forced restart. If both clusters took writes, their data might differ.`,
     ],
   ];
 }
@@ -375,7 +375,7 @@ const limitsSection = (isBroken: boolean): SummarySection => ({
   lines: [
     [
       'silence',
-      'Why members stopped hearing from a leader. Heartbeats are not logged. A warning from that time is a hint, not proof, and some problems leave no warning.',
+      'The reason that members stopped hearing from a leader. Heartbeats are not logged. A warning logged around the same time is a hint, not proof, and some problems leave no warning.',
     ],
     [
       'safety',

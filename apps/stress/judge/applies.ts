@@ -206,7 +206,7 @@ export class ApplyChecker {
 /** States what Raft owes the service at this point, which is true whatever the bug is. */
 function describeRequirement({ index, last, isRestarted }: Service): string {
   if (last.type === 'boot' && isRestarted) {
-    return `After a restart, the service has only what a snapshot holds, so Raft must resume applying at entry ${index + 1}.`;
+    return `After a restart, the service has lost any state that is not in a snapshot, so Raft must resume applying at entry ${index + 1}.`;
   }
   return last.type === 'install'
     ? 'After delivering a snapshot, even an old one, Raft must continue with the first entry after that snapshot.'

@@ -101,7 +101,7 @@ export const stressChecks = {
   ),
   onlyLeaders: defineCheck(
     onlyLeadersReplicate,
-    'A node sent entries as the leader of a term that it had left',
+    'A node sent entries as leader after moving to a later term',
     entries,
   ),
   appendOnly: defineCheck(
@@ -109,7 +109,11 @@ export const stressChecks = {
     'A leader changed or deleted an entry of its own log',
     entries,
   ),
-  logMatching: defineCheck(logMatching, 'Two logs share an entry, but differ up to it', entries),
+  logMatching: defineCheck(
+    logMatching,
+    'Two logs share an index and term, but differ at or before that index',
+    entries,
+  ),
   completeness: defineCheck(
     leaderCompleteness,
     'A leader lacked a committed entry',
@@ -142,7 +146,7 @@ export const stressChecks = {
   ),
   conflictIsDiscarded: defineCheck(
     { name: 'A snapshot replaces a conflicting log', paper: '§7, Fig. 13 InstallSnapshot 6 and 7' },
-    'A log has entries after a snapshot that conflict with it',
+    'Log entries conflict with the snapshot that precedes them',
   ),
   linearizability: defineCheck(
     linearizability,
@@ -164,7 +168,7 @@ export const stressChecks = {
 
 /** The caveat for a livelock: a finite run cannot prove that the repetition never ends. */
 export const stuckAssumption =
-  'This result assumes that an exchange that has repeated for this long will never stop. Check whether your code breaks out of the loop later. Even if it does, the follower stays behind until then.';
+  'The same messages have repeated for so long that this result assumes they will never stop. Check whether your code breaks out of the loop later. Even if it does, the follower stays behind until then.';
 
 /** A message, and what it proves. */
 export type EvidenceItem = readonly [message: RecordedMessage, shows: string];

@@ -151,7 +151,7 @@ export class CommitChecker {
     const exhibits: EvidenceItem[] = [
       ...stored.map(([from, known]): EvidenceItem => [
         known.sent,
-        `${from} has the leader's entries at most up to index ${known.index}`,
+        `${from} is not known to match the leader's log past index ${known.index}`,
       ]),
       [sent, `${node} reports entry ${index} as committed`],
     ];
@@ -175,7 +175,7 @@ export class CommitChecker {
       return {
         rule: stressChecks.commitOwnTerm,
         indexes: [index],
-        says: `${node}, the leader of term ${term}, committed entry ${index}, which is from an earlier term, before a majority had an entry from term ${term}.${earlierTermNote}`,
+        says: `${node}, the leader of term ${term}, committed entry ${index} before a majority had an entry from term ${term}. Entry ${index} is from an earlier term.${earlierTermNote}`,
         exhibits,
       };
     }
@@ -235,7 +235,7 @@ export class CommitChecker {
     return {
       rule: stressChecks.completeness,
       indexes: [index],
-      says: `Entry ${index} of term ${committedTerm} was committed in term ${earlierTerm}, but ${leaderMessage.from} was the leader of term ${term} without having that entry.`,
+      says: `Entry ${index} of term ${committedTerm} was committed in term ${earlierTerm}, but ${leaderMessage.from}, the leader of term ${term}, did not have that entry.`,
       exhibits: [[sent, `${sent.from} reports entry ${index} as committed`], ...evidence],
     };
   }

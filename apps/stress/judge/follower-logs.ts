@@ -315,7 +315,10 @@ export class FollowerLogChecker {
         ...citeHeldEntry(held),
         ...citeLateRequests(held, request),
         [request, `${request.from} continues after entry ${prev.index}`],
-        [reply, `${node} refuses in the same term, so it lacks that entry`],
+        [
+          reply,
+          `${node} refuses although the request's term is current, so ${node} lacks that entry`,
+        ],
       ],
       promiser: node,
     };

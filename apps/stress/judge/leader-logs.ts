@@ -222,7 +222,7 @@ export class LeaderLogChecker {
     return {
       rule: stressChecks.appendOnly,
       indexes: [before.index + 1],
-      says: `${describeLeader(before.sent)} was elected with a log that ended at index ${claimed.index}, but then put one of its own entries at index ${before.index + 1}.`,
+      says: `${describeLeader(before.sent)} was elected with a log that ended at index ${claimed.index}, but then wrote a new entry over the one at index ${before.index + 1}.`,
       exhibits: [
         [request, `the log of ${request.from} ends at index ${claimed.index}`],
         citeEntry({ ...before, index: before.index + 1, term }),

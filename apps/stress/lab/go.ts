@@ -95,7 +95,7 @@ async function refuseSharedLoopVariables(into: string, installed: number): Promi
     const code = existsSync(path) ? readFileSync(path, 'utf8').split('\n')[Number(line) - 1] : '';
     if (/^\s*for\b/.test(code ?? '')) {
       throw new UsageError(
-        `This lab needs Go 1.22 or later, but you have Go 1.${installed}. In Go 1.${installed}, all iterations of the loop at ${path}:${line} would share the variable ${name}.`,
+        `This lab needs Go 1.22 or later, but you have Go 1.${installed}. In Go 1.${installed}, all iterations of the loop at ${path}:${line} would share the variable ${name}. Upgrade Go, and run this command again.`,
       );
     }
   }

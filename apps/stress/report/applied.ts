@@ -10,7 +10,7 @@ export function describeApplyCoverage({
   snapshots,
 }: Pick<ApplyChecker, 'isShown' | 'entries' | 'snapshots'>): string {
   if (!isShown) {
-    return 'State Machine Safety, the order of applying, and snapshots were not checked, because this run does not show what the nodes apply';
+    return 'This run does not show what the nodes apply, so State Machine Safety, apply order, and snapshots were not checked';
   }
-  return `${formatGroupedCount(entries, 'entry', 'entries')} checked for State Machine Safety and their order, and ${formatGroupedCount(snapshots, 'snapshot')}`;
+  return `${formatGroupedCount(entries, 'entry', 'entries')} checked for State Machine Safety and apply order, plus ${formatGroupedCount(snapshots, 'snapshot')}`;
 }

@@ -34,7 +34,7 @@ export function buildElectionsOnlySection(judge: StressJudge): SummarySection {
       ['unchecked', 'the rules for logs, and the answers to clients'],
       [
         'restarts',
-        'Restarts require persistence, so a lab with only elections is restarted only if you ask for that with `--faults`.',
+        'Restarts require persistence, so by default they are skipped for a lab that has only elections. To test restarts, include `restart` in `--faults`.',
       ],
     ],
   };

@@ -28,7 +28,7 @@ export function renderExcerptLogs(excerpt: RecordingExcerpt): string {
     return `<tr><th scope="row">${name}</th>${cells}<td class="source quiet">${renderSource(log, excerpt)}</td></tr>`;
   });
 
-  return `<h2>The logs, as far as messages have shown them</h2>
+  return `<h2>What the messages reveal about the logs</h2>
 <div class="known-logs" role="region" aria-label="The logs" tabindex="0"><table>
 <tr><th>index</th>${headings}<th class="source">last shown</th></tr>
 ${rows.join('\n')}

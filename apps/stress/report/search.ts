@@ -99,7 +99,7 @@ function summarizeCleanSearch(
 ): SummarySection[] {
   const advice = listRecurringAdvice(tally).map(({ first, seed, runs }) => ({
     ...first,
-    says: `In ${runs.toLocaleString('en-US')} of ${formatGroupedCount(tally.runs, 'run')}, first with seed ${seed}: ${first.says}`,
+    says: `In ${runs.toLocaleString('en-US')} of ${formatGroupedCount(tally.runs, 'run')} (first seen with seed ${seed}): ${first.says}`,
   }));
   return [
     {

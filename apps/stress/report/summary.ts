@@ -290,7 +290,7 @@ function describeMessageType(
     // A reply is unpaired if we can't tell which request it answers. Up to a tenth go unmentioned.
     if (unpaired <= count / 10) return `${means} (${total})`;
     const percent = Math.round((100 * unpaired) / count);
-    return `${means} (${total}); ${percent}% are weak evidence, because it is unclear which request they answer`;
+    return `${means} (${total}); ${percent}% of these replies can't be matched to a specific request, so they are weaker evidence`;
   }
 
   const reason = because ? `, because ${because}` : '';

@@ -151,7 +151,7 @@ export function diagnoseWatchdogAlarm(
   return {
     type: 'end',
     reason: 'spin',
-    says: `The lab ${used} while at most ${elapsedSeconds} s of virtual time passed. Look for a loop that doesn't end, or one that polls without sleeping or blocking.`,
+    says: `The lab ${used}, but the virtual clock advanced by no more than ${elapsedSeconds} s. Look for a loop that doesn't end, or one that polls without sleeping or blocking.`,
     stacks,
   };
 }

@@ -74,7 +74,7 @@ export function buildSharedVariablesSection(variables: readonly string[]): Summa
     variables.slice(0, shownVariables).join(', ') + (rest > 0 ? `, and ${rest} more` : '');
   const advice =
     variables.length > 0
-      ? `Your code declares the following: ${listed}. If such a variable holds a server's state, even a correct lab can fail here. Move that state into the server's struct, or confirm the failure with \`go test\`.`
+      ? `Your code declares these package-level variables: ${listed}. If any of them holds a server's state, even a correct lab can fail here. Move that state into the server's struct, or confirm the failure with \`go test\`.`
       : "Your servers' code declares no such variables.";
 
   return {
@@ -86,7 +86,7 @@ export function buildSharedVariablesSection(variables: readonly string[]): Summa
       ],
       [
         'labgob',
-        'A type that one server registers is known to all servers, so a missing call to labgob.Register can go unnoticed.',
+        'When one server registers a type, it is registered for all servers, so a missing call to labgob.Register can go unnoticed.',
       ],
     ],
   };

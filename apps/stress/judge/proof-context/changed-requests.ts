@@ -102,7 +102,7 @@ function explainChange(proof: Proof, change: Change, index: number): Proof {
   const remedy = `A subslice shares memory with the original slice, so the entries can change before Call() reads them. Copy the entries at ${location} while you hold the lock.`;
   const changeEvidence: EvidenceItem = [
     sent,
-    `entry ${index} is no longer what ${sent.from} put into this request at ${location}`,
+    `entry ${index} has changed since ${sent.from} built this request at ${location}`,
   ];
 
   const isCited = proof.exhibits.some(([each]) => each === sent);
@@ -144,5 +144,7 @@ function listOverwriteEvidence(
 
   const newTerm = findCarriedTerm(sent, index);
   if (findCarriedTerm(request, index) !== newTerm) return [];
-  return [[request, `this brings ${sent.from} an entry of term ${newTerm} for index ${index}`]];
+  return [
+    [request, `this request gives ${sent.from} an entry of term ${newTerm} for index ${index}`],
+  ];
 }

@@ -85,7 +85,7 @@ export class SnapshotBoundaries {
     // If a Raft hides its no-ops from the service, its log indexes differ from those passed to
     // Snapshot. Then only an InstallSnapshot reveals the boundary.
     if (quoted && call && hasMessageKind(sent, 'InstallSnapshot')) {
-      const caption = `the last call of Snapshot before ${sent.from} sends a snapshot that ends with entry ${quoted.index} of its log`;
+      const caption = `after this call to Snapshot(), ${sent.from} sends a snapshot whose last entry is at log index ${quoted.index}`;
       this.addLocalSnapshot(sent.from, quoted.index, [call, caption]);
     }
 
@@ -197,7 +197,10 @@ export class SnapshotBoundaries {
     const origin: EvidenceItem[] = misquote
       ? [...listHistory(misquote.boundary), citeMisquote(misquote)]
       : [[request, `this snapshot ends with entry ${index}`]];
-    origin.push([reply, `${node} has handled it, and must keep the term of entry ${index}`]);
+    origin.push([
+      reply,
+      `${node} has handled the snapshot, and must keep the term of entry ${index}`,
+    ]);
     this.addBoundary({ node, index, term, carrier, origin });
   }
 

@@ -161,9 +161,9 @@ function buildAdvice(search: Search): SlownessAdvice {
       'Figure 2 allows backing up one entry at a time, but that is slow. When a follower refuses an AppendEntries, have it report where the conflicting term begins, or where its log ends. The leader can then back up to that point in one step (§5.3).',
     );
   } else {
-    const alsoRaises = hasRisen ? ', and what raises nextIndex again' : '';
+    const alsoRaises = hasRisen ? '. Also find out why nextIndex goes back up' : '';
     remedies.push(
-      `One round trip for each conflicting term is enough (§5.3). Check how the leader changes nextIndex when an AppendEntries is refused${alsoRaises}.`,
+      `A leader can find the match with just one round trip per conflicting term (§5.3). Check how the leader changes nextIndex when an AppendEntries is refused${alsoRaises}.`,
     );
   }
 

@@ -158,7 +158,7 @@ export class HeldTimerDetector {
       topic: 'timer',
       says:
         `For ${formatRoundedMs(lengthMs(worst))}, ${node} heard from no leader and granted no vote, but started no election. In that time it refused ${refused}.${often} ` +
-        `By comparison, when a node had refused no vote request, 90% of elections started within ${formatRoundedMs(longMs)}.`,
+        `By comparison, nodes that had not refused a vote request started 90% of their elections within ${formatRoundedMs(longMs)}.`,
       exhibits: [start, [lastRefusal, `the last refusal of ${node} in that time`], ...end],
       remedy:
         "The usual cause is resetting the election timer on every RequestVote, or on every newer term. Reset the timer only when you grant a vote, start an election, or hear from the current leader (Fig. 2). Otherwise, candidates that can't win keep delaying the nodes that can.",

@@ -124,7 +124,7 @@ export function describeLivelock(
   const seconds = ((lastMs - firstMs) / 1000).toFixed(1);
   return {
     says:
-      `In term ${parsed.term}, the leader ${leader} returned to the same request at least ${turns.toLocaleString('en-US')} times in ${seconds} s, and made no progress with ${follower}. ` +
+      `In term ${parsed.term}, the leader ${leader} cycled back to the same request at least ${turns.toLocaleString('en-US')} times in ${seconds} s, and made no progress with ${follower}. ` +
       `In the last cycle, ${follower} ${answers.join(', and then ')}.`,
     exhibits,
     remedy: chooseRemedies(lesson, steps),

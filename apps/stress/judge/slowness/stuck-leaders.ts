@@ -187,11 +187,14 @@ export class StuckLeaderDetector {
       rule: stressChecks.backsUp,
       indexes: [prevIndex],
       says:
-        `In term ${link.term}, ${leader} sent ${follower} prevLogIndex ${prevIndex} and received a refusal ${streak.rounds} times in a row, over ${formatRoundedMs(ms - streak.request.ms)}. ` +
+        `In term ${link.term}, ${leader} sent prevLogIndex ${prevIndex} to ${follower} and was refused ${streak.rounds} times in a row, over ${formatRoundedMs(ms - streak.request.ms)}. ` +
         `In that time, the leader never tried an earlier entry, so ${follower} can't catch up. Check that the leader lowers nextIndex whenever an AppendEntries is refused${orHeartbeat}. Also check that a hint in the follower's reply can't lead back to the same index.`,
       exhibits: [
         [streak.request, `${leader} asks whether ${follower} has entry ${prevIndex}`],
-        [streak.refusal, `${follower} refuses in the same term, and this reaches ${leader}`],
+        [
+          streak.refusal,
+          `${follower} refuses in the same term, and ${leader} receives the refusal`,
+        ],
         [
           request,
           `after ${streak.rounds - 1} such refusals, ${leader} still asks about the same entry`,
