@@ -117,10 +117,10 @@ export function reportMissingQuorum(
   const { id } = state;
   const groups = groupsOf(state);
   const group = groups.find((each) => !isMajority([each], supporters))?.toSorted() ?? [];
-  if (group.length === 0) return [`${id} has an empty group of voters`, `${id} ${action}`];
+  if (group.length === 0) return [`${id} has a configuration with no voters`, `${id} ${action}`];
 
   const share = group.length === 1 ? 'the only voter,' : 'a majority of';
-  const jointNote = groups.length > 1 ? ' (one group of its joint configuration)' : '';
+  const jointNote = groups.length > 1 ? ' (one half of its joint configuration)' : '';
   const needed = `${share} ${formatVoters([group])}${jointNote}`;
 
   orListFormat ??= new Intl.ListFormat('en-US', { type: 'disjunction' });

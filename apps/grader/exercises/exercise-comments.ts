@@ -23,7 +23,7 @@ export function formatExerciseHeader(
   const number = parseChapterNumber(chapter.name);
   const solutionNames = solutionFiles.map(({ file }) => posix.basename(file));
   const instruction = chapter.tasks
-    ? 'Replace each todo with the simplest code that could work, and save. If a run fails, work out why. You may add conditions with any names you like.'
+    ? 'Replace each todo with the simplest code that could work, and save. If the network beats it, work out why. You may add conditions under any name.'
     : 'Replace each todo with your code, and save.';
 
   return [

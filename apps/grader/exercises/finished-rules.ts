@@ -18,7 +18,7 @@ export function generateFinishedRulesSource(chapter: Chapter): string {
     .sort(([name], [otherName]) => (name < otherName ? -1 : 1))
     .map(([name, rule]) => formatRuleConstant(name, rule));
 
-  const header = `These are the finished rules that the exercise for chapter ${parseChapterNumber(chapter.name)} imports. Their code is in the same file as the exercise's answers, so following the \`solution\` import will reveal the answers. \`npm run generate\` writes the comments in this file.`;
+  const header = `The rules of chapter ${parseChapterNumber(chapter.name)} that its exercise imports, finished. Their code is beside the answers to the exercise, so following \`solution\` gives those away. \`npm run generate\` writes the comments in this file.`;
   const solutionImport = `import * as solution from './${rulesFile}';`;
   return [wrapAsComment(header), solutionImport, ...constants].join('\n\n');
 }
