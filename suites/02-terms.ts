@@ -52,13 +52,13 @@ function addPaperTests() {
   });
 }
 
-// A leader is cut off, and the other nodes elect a new leader in a newer term. When the old leader comes back, it must step down, and the new leader must stay. (§5.1)
+// A leader is cut off, and the other nodes elect a new leader in a newer term. When the old leader comes back, it must step down, and the new leader must remain the leader. (§5.1)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: The leader of a newer term wins", async (t) => {
   reaches(t, 'old-leader');
 });
 
-// Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
+// In this test, leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
@@ -70,7 +70,7 @@ test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
-// The leader crashes, and so does the next leader. Each time, the other nodes must soon follow a new leader, which must remain the leader. (§5.2)
+// The leader crashes, and so does the next leader. Each time, the other nodes must soon agree on a new leader and keep that leader. (§5.2)
 // Its code is in lib/trials/liveness/elections.ts.
 test("Goal: Another node replaces a leader that crashes", async (t) => {
   reaches(t, 'leader-crashes');

@@ -63,7 +63,7 @@ test("Goal: A node that comes back disturbs nobody", async (t) => {
   reaches(t, 'quiet-return');
 });
 
-// Leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
+// In this test, leaders come and go, and each leader reaches only some of the nodes. When the faults stop, the nodes must agree on one leader. If the nodes implement log repair, that leader must also serve clients, and every node must catch up. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/safety/election-rounds.ts.
 test("Goal: Recovers after many leaders", async (t) => {
   reaches(t, 'recovery');
@@ -75,7 +75,7 @@ test("Goal: Nodes in different terms elect a leader", async (t) => {
   reaches(t, 'scattered-terms');
 });
 
-// The nodes must elect a leader and keep it. If it crashes, they must keep the next leader, too. A bare majority must be enough, in clusters of up to seven nodes. Every client must get an answer without retrying, even if many clients ask at once or a client asks a follower. If the nodes have a log, the cluster must keep its leader and make progress despite constant writes, or a single lost, duplicated, or late message. If the nodes can restart, a follower's restart must not depose the leader. (§5.2, §5.3, §5.6)
+// The nodes must elect a leader and keep it. If that leader crashes, they must elect another and keep it, too. A bare majority must be enough, in clusters of up to seven nodes. Every client must get an answer without retrying, even if many clients ask at once or a client asks a follower. If the nodes have a log, the cluster must keep its leader and make progress even if clients write constantly, or if one message is lost, duplicated, or delayed. If the nodes can restart, a follower's restart must not depose the leader. (§5.2, §5.3, §5.6)
 // Its code is in lib/trials/liveness/steady-leader.ts.
 test("Goal: A leader stays", async (t) => {
   reaches(t, 'steady-leader');
@@ -87,13 +87,13 @@ test("Goal: Half is not a majority", async (t) => {
   reaches(t, 'even-split');
 });
 
-// One node has the longer log, but another node's log ends in a newer term, so it is more up to date. The node with the more up-to-date log must be elected, even if its rival has a higher currentTerm. (§5.4.1)
+// One node has a longer log, but another node's last entry has a newer term, so the shorter log is more up to date. The node with the more up-to-date log must be elected, even if its rival has a higher currentTerm. (§5.4.1)
 // Its code is in lib/trials/liveness/replication.ts.
 test("Goal: A newer log wins over a longer one", async (t) => {
   reaches(t, 'longer-but-older');
 });
 
-// A leader still reaches its followers, but hears back from too few voters. It must step down, and the other nodes must elect a new leader. (thesis §6.2)
+// In this test, a leader can still send to its followers, but gets replies from too few voters. The leader must step down, and the other nodes must elect a new leader. (thesis §6.2)
 // Its code is in lib/trials/liveness/partitions.ts.
 test("Goal: A leader that hears too few nodes steps down", async (t) => {
   reaches(t, 'deaf-leader');
@@ -189,7 +189,7 @@ test("Paper: A vote is kept", async (t) => {
   keeps(t, 'A vote is kept');
 });
 
-// A candidate remains a candidate until it wins, another node wins, or its election timer runs out, even if a voter refuses or a rival asks for its vote. (§5.2)
+// A candidate remains a candidate until it wins, another node wins, or its election timer runs out. It does not give up just because it is refused a vote or a rival asks for its vote. (§5.2)
 // Its code is in lib/checks/properties/election.ts.
 test("Paper: A candidate waits while it can still win", async (t) => {
   keeps(t, 'A candidate waits while it can still win');
@@ -207,7 +207,7 @@ test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their support. If it starts an election, it does so in the next term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their votes (or pre-votes). If it starts an election, it increments its term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
@@ -279,7 +279,7 @@ test("Safety: A reply counts only in the term of its request", async (t) => {
   keeps(t, 'A reply counts only in the term of its request');
 });
 
-// A leader commits an entry only when every quorum contains a node that has stored it. (§5.3, Fig. 2 Leaders 4)
+// A leader commits an entry only when enough nodes have stored the entry that every quorum includes at least one of them. (§5.3, Fig. 2 Leaders 4)
 // Its code is in lib/checks/properties/leader.ts.
 test("Safety: A committed entry is stored", async (t) => {
   keeps(t, 'A committed entry is stored');
@@ -399,7 +399,7 @@ test("Paper: A command is applied before it is answered", async (t) => {
   keeps(t, 'A command is applied before it is answered');
 });
 
-// A node that is not the leader redirects clients to the leader that it hears from. If it hears from no leader, it names an earlier leader or no leader. (§5.1, §8)
+// A node that is not the leader redirects clients to the leader that it hears from. If the node hears from no leader, its answer names either an earlier leader or none. (§5.1, §8)
 // Its code is in lib/checks/properties/state-machine.ts.
 test("Paper: Clients are sent to a leader", async (t) => {
   keeps(t, 'Clients are sent to a leader');
@@ -423,7 +423,7 @@ test("Paper: A pre-vote changes nothing", async (t) => {
   keeps(t, 'A pre-vote changes nothing');
 });
 
-// A node grants a pre-vote only if it is not the leader, does not hear from a leader, and finds the candidate's log up to date. When all three hold, the node may refuse only if it is a candidate itself or is in a newer term. (thesis §9.6, §4.2.3)
+// A node grants a pre-vote only if it is not the leader, does not hear from a leader, and finds the candidate's log up to date. If those conditions are met, the node must grant the pre-vote, unless the node is itself a candidate or is in a newer term. (thesis §9.6, §4.2.3)
 // Its code is in lib/checks/properties/pre-vote.ts.
 test("Paper: A pre-vote says what a vote would be", async (t) => {
   keeps(t, 'A pre-vote says what a vote would be');

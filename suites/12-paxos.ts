@@ -43,7 +43,7 @@ test("Safety: An accepted value is on disk", async (t) => {
   keeps(t, 'An accepted value is on disk');
 });
 
-// A node votes, acknowledges entries, or sends messages as the leader only when the term, the vote, and the entries that it relies on are durable on its disk. (§5, Fig. 2 Persistent state)
+// Before a node votes, acknowledges entries, or sends a message as the leader, it persists the state that the action relies on (term, vote, and entries). (§5, Fig. 2 Persistent state)
 // Its code is in lib/checks/properties/persistence.ts.
 test("Safety: Nothing is promised before it is written", async (t) => {
   keeps(t, 'Nothing is promised before it is written');
