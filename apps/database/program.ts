@@ -58,7 +58,7 @@ export class ProgramNode implements RaftNode {
       const reason = error instanceof Error ? error.message : String(error);
       const advice =
         error instanceof AnswerTooLong
-          ? '. The log might have grown too long, because the program prints the whole log in each answer. To start a new cluster, use `--data` to choose a different folder.'
+          ? '. The program prints its whole log in each answer, and the log might no longer fit. To start a new cluster, use `--data` to choose a different folder.'
           : '';
       throw new ProgramFailed(
         `The program '${this.command}' failed on ${requestType}: ${reason}${advice}`,

@@ -41,7 +41,7 @@ function findInconclusiveReason({ header, ending, history }: StressJudge): strin
   if (ending.reason === 'trouble') return ending.says ?? 'The run could not continue.';
   // The judge of the live run stopped it with a proof, but this judge has found none in it.
   if (ending.reason === 'proof') {
-    return 'The run was stopped because a rule appeared to be broken, but the recording does not confirm that. Repeat the run.';
+    return 'The run was stopped because a node appeared to violate a rule of Raft, but the recording does not confirm that. Repeat the run.';
   }
 
   // A run that one of the course's tests has made (`header.test`) has no clients of ours.

@@ -132,7 +132,7 @@ const loopsAtFullLimit = 3;
 
 const stepBudgetAfterLoops: Budget = {
   ...stepBudget,
-  when: `in one step (after ${loopsAtFullLimit} steps exceeded the limit on jumps and calls, the grader lowered that limit by 90%)`,
+  when: `in one step (${loopsAtFullLimit} earlier steps seemed to loop forever, so the grader cut this limit by 90% to save time)`,
   interrupts: limits.interruptsPerStep / 10,
 };
 
