@@ -36,7 +36,10 @@ test('docs/api.md names every function and class, and each method that it lists 
 
 test('a chapter has any of its names, and anything else is refused', (t) => {
   for (const name of [3, '3', 'voting', '03-voting']) t.equal(api.solution(name), api.solution(3));
-  t.throws(() => api.properties('raft'), /Expected a chapter from 1 to 13, or some of figure-2,/);
+  t.throws(
+    () => api.properties('raft'),
+    /Expected a chapter from 1 to 13, or a list of features \(any of figure-2,/,
+  );
   t.end();
 });
 
@@ -119,7 +122,10 @@ test("a walkthrough names a node's own rules, but only if they repeat the run", 
   const file = join(emptyFolder(t), 'run.md');
   api.writeWalkthrough(election(node), file, node);
   t.match(readFileSync(file, 'utf8'), /`say-yes`/);
-  t.throws(() => api.writeWalkthrough(election(node), file, api.solution(2)), /do not repeat/);
+  t.throws(
+    () => api.writeWalkthrough(election(node), file, api.solution(2)),
+    /does not reproduce the recorded run/,
+  );
 });
 
 test('settle loses the messages that cannot arrive', async (t) => {

@@ -39,7 +39,7 @@ longTest('a pipe is read, and the exit code tells the result', (t) => {
   const fine = piped(log);
   t.deepEqual([fine.status, fine.stdout.includes('a1 leads from May 06 10:00:00')], [0, true]);
   const other = piped('[INFO] storage.raft: entering follower state');
-  t.deepEqual([other.status, other.stderr.includes('seems to be a log of Vault')], [2, true]);
+  t.deepEqual([other.status, other.stderr.includes('looks like a log from Vault')], [2, true]);
   t.end();
 });
 
@@ -53,7 +53,10 @@ test('a log is read however it was saved, and a damaged archive is refused', asy
   const wide = Buffer.from(`\ufeff${log}`, 'utf16le');
   const forms = [Buffer.from(`\ufeff${log}`), wide, Buffer.from(wide).swap16(), gzipSync(wide)];
   for (const bytes of forms) t.match(await read(bytes), /a1 leads from May 06 10:00:00/);
-  t.match(await read(gzipSync(log).fill(255, 10, 20)).catch(String), /damaged gzip file/);
+  t.match(
+    await read(gzipSync(log).fill(255, 10, 20)).catch(String),
+    /The gzip data in .*log is corrupted/,
+  );
 });
 
 longTest('line endings and the layout of JSON change nothing in the result', async (t) => {
@@ -95,13 +98,16 @@ longTest('wildcards work without a shell, and a missing file gets one message', 
     t.match((await checkLogs([join(lesson, pattern)])).title, /^m1.jsonl, m2.jsonl, m3.jsonl:/);
   const refusals = {
     'no-such/*.jsonl': 'No file matches no-such/*.jsonl.\n',
-    'no-such.log': 'There is no file no-such.log.\n',
+    'no-such.log': 'The file no-such.log does not exist.\n',
   };
   for (const [file, says] of Object.entries(refusals)) {
     const { status, stderr } = piped('', file);
     t.deepEqual([status, stderr], [2, says]);
   }
-  t.match(piped(log, '--page', 'no-such/page.html').stderr, /there is no folder no-such\.\n$/);
+  t.match(
+    piped(log, '--page', 'no-such/page.html').stderr,
+    /The folder no-such does not exist, so `--page` cannot write no-such\/page\.html\.\n$/,
+  );
 });
 
 longTest('a line of a gigabyte gets one message', (t) => {

@@ -27,10 +27,13 @@ function asVersion(version: string, file: string) {
   return spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
 }
 
-longTest('a Node.js that is too old gets one sentence before anything else is loaded', (t) => {
+longTest('a Node.js that is too old gets one line before anything else is loaded', (t) => {
   for (const version of ['18.20.8', '20.18.3', '21.7.3', '22.0.0', '22.11.0']) {
     const { status, stdout, stderr } = asVersion(version, 'raft-notebook.js');
-    t.match(stderr, new RegExp(`^raft-notebook needs Node.js .* this is ${version}.*\n$`));
+    t.match(
+      stderr,
+      new RegExp(`^raft-notebook does not support Node.js ${version}. It needs Node.js .*\n$`),
+    );
     t.equal(status, 2);
     t.equal(Number(stdout), 2, 'only the command and the check are loaded');
   }
@@ -114,7 +117,7 @@ longTest('started as an ES module, as a newer Node.js does, a chapter points to 
   const outfile = join(cwd, 'run.mjs');
   buildSync({ entryPoints, outfile, bundle: true, format: 'esm', platform: 'node' });
   const { status, stderr } = spawnSync(process.execPath, ['run.mjs'], { cwd, encoding: 'utf8' });
-  t.match(stderr, /^Node\.js can't .* npx tsx run\.mjs\n$/);
+  t.match(stderr, /^Node\.js can't .*\n {2}npx tsx run\.mjs\n$/);
   t.equal(status, 2);
   t.end();
 });

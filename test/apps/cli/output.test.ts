@@ -52,7 +52,10 @@ longTest('a file of the user is refused before anything is written', async (t) =
     writeFileSync(file, '// Mine\n');
     const error = await slip(file, folder).catch((error: unknown) => error);
     t.ok(error instanceof UsageError, `${name} ends with exit code 2`);
-    t.match(String(error), /(is an input of this command|that this command wrote)\. Write/);
+    t.match(
+      String(error),
+      /(is also an input of this command|that this command wrote), so it will not be overwritten\. Choose/,
+    );
     t.deepEqual([readdirSync(folder), readFileSync(file, 'utf8')], [[name], '// Mine\n']);
   }
 });

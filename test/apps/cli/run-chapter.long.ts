@@ -72,7 +72,7 @@ test('a folder with a Python node is sent to `grade`, also if macOS has copied i
   const folder = holding({ 'mine/._node.py': '\0\u0005', 'mine/node.py': 'print()' });
   const { status, stderr } = typedIn(folder, ['run', '3', '--exercise', 'mine']);
   t.equal(status, 2);
-  t.match(stderr, /Grade\s+mine\/node\.py\s+instead/);
+  t.match(stderr, /can't\s+run\s+mine\/node\.py\.\s+To see a run of this program, grade it/);
   t.end();
 });
 
@@ -94,7 +94,7 @@ test('the grader does not take a run.ts for an exercise', (t) => {
   for (const name of ['03-voting', '14-operations']) {
     const handedIn = holding({ [`ada/chapters/${name}/run.ts`]: runText(name) });
     const { stdout, stderr } = typedIn(handedIn, ['grade', 'ada', '--chapter', '3']);
-    t.match(stdout + stderr, /holds no exercise/, name);
+    t.match(stdout + stderr, /No exercise was found/, name);
   }
   t.end();
 });
@@ -102,9 +102,18 @@ test('the grader does not take a run.ts for an exercise', (t) => {
 test('a node with a faulty init is told so in one line, instead of being played', (t) => {
   const solution = readFileSync(join(packageRoot, 'chapters/01-roles/roles.ts'), 'utf8');
   for (const [fields, says] of [
-    ['peers', /Your init must return a state with its id and peers\./],
-    ['id', /Your init must return a state with its id and peers\./],
-    ['id: id.name.first, peers', /Your init throws an error: .*first.*\(exercise\.ts:\d+\)/],
+    [
+      'peers',
+      /Your `init` function must return a state that includes the `id` it was given and a `peers` array\./,
+    ],
+    [
+      'id',
+      /Your `init` function must return a state that includes the `id` it was given and a `peers` array\./,
+    ],
+    [
+      'id: id.name.first, peers',
+      /Your `init` function threw an error: .*first.*\(exercise\.ts:\d+\)/,
+    ],
   ] as const) {
     const folder = holding({ 'exercise.ts': solution.replace('({ id, peers', `({ ${fields}`) });
     const { status, stderr } = typedIn(folder, [
@@ -128,6 +137,9 @@ test('an init that is faulty only at a restart is explained at that step', (t) =
   };`;
   const folder = holding({ 'node.ts': exercise });
   const { stdout } = typedIn(folder, ['run', '8', '--exercise', 'node.ts', '--print']);
-  t.match(stdout.replace(/\s+/g, ' '), /with its id and peers\. So [A-E] does nothing/);
+  t.match(
+    stdout.replace(/\s+/g, ' '),
+    /includes the `id` it was given and a `peers` array\. So [A-E] does nothing/,
+  );
   t.end();
 });

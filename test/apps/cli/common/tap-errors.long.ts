@@ -56,7 +56,7 @@ test('a crash is one failed test, and the exit code is 3', (t) => {
     const args = ['-r', './crash.cjs', bin, ...'grade ada.ts --chapter 3 --format tap'.split(' ')];
     const options = { cwd: folder, env: outsideNpm, encoding: 'utf8' } as const;
     const { status, stdout } = spawnSync(process.execPath, args, options);
-    const why = 'raft-notebook itself has failed: Error: boom';
+    const why = 'raft-notebook crashed with an internal error: Error: boom';
     t.deepEqual([status, resultOf(stdout)], [3, { ok: false, count: 1, why }], crash);
   }
   t.end();

@@ -22,7 +22,7 @@ test('a node that refuses its folder says why, changes nothing, and has exit cod
     timeout: 60_000,
   });
   t.equal(status, 2);
-  t.match(stderr, /^A stops: .*the disk is damaged/);
+  t.match(stderr, /^Node A stopped: .*this file is damaged/);
   t.equal(readFileSync(disk, 'utf8'), 'something else\n');
   t.end();
 });

@@ -46,10 +46,13 @@ async function refuses(t: Test, says: RegExp, ...flags: string[]): Promise<strin
 
 test('until the rules can run a database, it says what is missing, and writes nothing', async (t) => {
   typedIn(project, ['init', '.']);
-  await refuses(t, /needs chapter 8 solved. Still to write in .*grant-vote.*\nNext: .* watch 8/);
+  await refuses(
+    t,
+    /must solve chapter 8 before you can use `--own`\. The file .* still has a todo for .*grant-vote.*\nTo work on the chapter, run:\n.* watch 8/,
+  );
   await refuses(t, /cannot be used with/, '--node', 'raft.ts');
   solve('08-persistence', /act\.persist\(.*\);/g);
-  await refuses(t, /needs chapter 8 solved. A test fails/);
+  await refuses(t, /must solve chapter 8 before you can use `--own`\. A test fails/);
   solve('08-persistence');
   solve('03-voting', counting, "throw new Error('oops');");
   await refuses(t, /Chapter 8 is solved, but [^]*03-voting.exercise.ts:\d+[^]*watch 8 --own/);
@@ -62,7 +65,7 @@ test('a key survives the crash of the leader and of all nodes, and the run repla
   const first = launch(t);
   const said = await first.type(
     '',
-    /as of chapter 8[^]*Our code stands in for send-heartbeats, because[^]*Type what should happen/,
+    /your Raft from chapter 8[^]*Our code is used for send-heartbeats, because[^]*Type a command/,
   );
   t.match(said, /To check the run[^]*my own count/, "it runs the student's chapter 3");
   const [, leader] = [...said.matchAll(/(\w) leads/g)].at(-1);
@@ -76,7 +79,7 @@ test('a key survives the crash of the leader and of all nodes, and the run repla
 
   const replay = commandIn(readPackageFile('docs/database-own-node.md'), 'replay');
   t.deepEqual(commandIn(said, 'replay'), replay);
-  t.match(typedIn(project, replay).stdout, /The rules do the same in all \d+ steps/);
+  t.match(typedIn(project, replay).stdout, /The rules reproduce all \d+ recorded steps/);
 });
 
 test('a folder keeps the rules that it started with', async (t) => {
@@ -86,12 +89,15 @@ test('a folder keeps the rules that it started with', async (t) => {
   await old.stop();
   mkdirSync(join(project, 'ours'));
   writeClusterFile(join(project, 'ours/cluster.json'), createClusterConfig(3, port));
-  await refuses(t, /was started without --own/, '--data', 'ours');
+  await refuses(t, /was created without `--own`/, '--data', 'ours');
 });
 
 test('the latest solved chapter runs, with a warning if an earlier rule fails', async (t) => {
   solve('09-clients');
   solve('03-voting', '!me.votesGranted.includes(reply.from)', 'true');
   const cluster = launch(t, lesson, '--data', 'nine');
-  await cluster.type('set x 2\nget x\n', /as of chapter 9[^]*watch 9 --own[^]*^(get x: )?2$/m);
+  await cluster.type(
+    'set x 2\nget x\n',
+    /your Raft from chapter 9[^]*watch 9 --own[^]*^(get x: )?2$/m,
+  );
 });

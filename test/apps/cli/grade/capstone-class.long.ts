@@ -78,7 +78,10 @@ test('without the flag, Python and Go do not run, and get neither points nor a r
   const ran = join(home, 'ran');
   writeFileSync(join(home, 'class/ada.py'), `open('${ran}', 'w')\n${programs.py}`);
   const { stdout } = typed(home, `grade class --all --chapter capstone ${usual}`);
-  t.match(stdout, /Please check:\n.*ada.py is Python.*--allow-unsandboxed.\n.*raft.go is Go/);
+  t.match(
+    stdout,
+    /Please check:\n.*ada.py was not run, because the grader has no sandbox for Python.*`--allow-unsandboxed`.\n.*raft.go was not run, because the grader has no sandbox for Go/,
+  );
   for (const { name, points } of Object.values(rowsIn(home))) {
     t.equal(points, null);
     t.notOk(existsSync(join(home, `graded/${name}.json`)));
@@ -105,7 +108,7 @@ test("a course's test costs its own points, and no later milestone", (t) => {
     'capstone-elect/course.ts': "export default (test) => test('Secret', (t) => t.fail());",
   });
   const { stdout } = typed(home, `grade raft.ts --chapter capstone --course ${course} --seed 1`);
-  t.match(stdout, /✗ Hidden test 1[^]*the state needs the field log/);
+  t.match(stdout, /✗ Hidden test 1[^]*the state needs the field `log`/);
   t.doesNotMatch(stdout, /secret/i);
   t.end();
 });
@@ -156,9 +159,9 @@ print(child.pid, file=open('${pids}', 'a'))`,
     typo: /raft.go:3.*undefined: missing/,
   }))
     t.match(rows[name].problem, says);
-  t.match(rows.sleeper.notes.join(), /The clock decided/);
+  t.match(rows.sleeper.notes.join(), /timed out, even when nothing else was being graded/);
   t.deepEqual(rows.memory.notes, [
-    'raft.py cannot be loaded: MemoryError (a process may use 250 MB).',
+    'raft.py cannot be loaded: MemoryError (the memory limit is 250 MB per process).',
   ]);
   for (const pid of readFileSync(pids, 'utf8').trim().split('\n')) {
     // Nobody may have collected its exit code yet.

@@ -53,7 +53,7 @@ for (const [file, program] of [
     t.ok(stdout.split('\n').includes(join('capstone', file)), stdout);
     t.match(
       stdout,
-      /0 of 5 reached · Milestone 1, Elect[^]*needs\s+the\s+field\s+currentTerm[^]*notebook figure-2\n/,
+      /0 of 5 reached · Milestone 1, Elect[^]*needs\s+the\s+field\s+`currentTerm`[^]*notebook figure-2\n/,
     );
     t.doesNotMatch(stdout, typeError);
     t.doesNotMatch(stdout, /Replicate/);
@@ -86,7 +86,7 @@ test('a departure from the paper costs its points, and the next milestone is gra
   t.equal(status, 1);
   t.match(
     stdout,
-    /^✗ Elect: 55 of 60 points\. .*go on\.\n[^]*See this run[^]*Milestone 2, Replicate/,
+    /^✗ Elect: 55 of 60 points\. .*move on\.\n[^]*See this run[^]*Milestone 2, Replicate/,
   );
   t.match(
     stdout,
@@ -101,7 +101,7 @@ test('one milestone is graded by itself', (t) => {
   t.equal(first.status, 0);
   t.match(first.stdout, /passes Elect\. No other milestone was checked/);
   const later = typed('watch', 'capstone', 'repair', '--once').stdout;
-  t.match(later, / 0 never ran[^]*Milestone 3, Repair[^]*needs the field log/);
+  t.match(later, / 0 never ran[^]*Milestone 3, Repair[^]*needs the field `log`/);
   t.end();
 });
 
@@ -115,11 +115,11 @@ test('watch checks again after a save, and progress says how far it is', async (
   const nextVerdict = 'Milestone 2';
   t.notOk(success.includes(nextVerdict), success);
   write(`${nodeAfter(1)}\n// On to the log.`);
-  t.match(await until(nextVerdict), /✓ Elect[^]*the state needs the field log/);
+  t.match(await until(nextVerdict), /✓ Elect[^]*the state needs the field `log`/);
   child.kill();
   for (const name of readdirSync(join(project, 'chapters')).slice(1))
     rmSync(join(project, 'chapters', name), { recursive: true });
-  t.match(typed('progress').stdout, /Capstone: 1 of 5 milestones\. For "Replicate"/);
+  t.match(typed('progress').stdout, /Capstone: 1 of 5 milestones\. To work on "Replicate"/);
 });
 
 test('extensions are checked after the milestones', (t) => {

@@ -34,8 +34,8 @@ const gradeProgram = 'grade capstone/ --chapter 1 --exec "python3 raft.py"';
 for (const words of [gradeScript, gradeProgram, 'grade capstone'])
   test(`${words} shows the error and its line once, before the points`, { skip }, async (t) => {
     const { shows, sent } = typing(t, words);
-    await shows(/oops\s+raft\.(ts|py):3[^]*Still counting[^]*0 of[^]*code 1/);
-    t.equal(sent().split('Still counting').length, 2);
+    await shows(/oops\s+raft\.(ts|py):3[^]*Still calculating[^]*0 of[^]*code 1/);
+    t.equal(sent().split('Still calculating').length, 2);
   });
 
 test('watch shows it while the tests still run', { skip }, async (t) => {
@@ -49,5 +49,5 @@ for (const more of ['| cat', '--out result.txt'])
   test(`with ${more}, nothing comes before the verdict`, { skip }, async (t) => {
     const { shows, sent } = typing(t, `${gradeScript} ${more}`);
     await shows(/0 of[^]*code [01]/);
-    t.doesNotMatch(sent(), /Still counting/);
+    t.doesNotMatch(sent(), /Still calculating/);
   });

@@ -79,7 +79,7 @@ test('a wrong name gets the names to choose from', (t) => {
     ['capstone-disk', undefined, lists],
     ['ada.ts', 'repiar', lists],
     ['ada.ts', 'votng', /no chapter 'votng'\. Did you mean 03-voting/],
-    ['capstone ada.ts', '3', /graded by itself/],
+    ['capstone ada.ts', '3', /cannot be graded together with a chapter/],
     ['ada.ts ben.ts', undefined, /Too many arguments/],
     ['capstone elect', undefined, /whole capstone/, { features: withFeatures(['prevote']) }],
   ] as const)

@@ -20,12 +20,15 @@ const asked = ['--chapter', '3', '--format', 'gradescope', '--out', out];
 
 test('a submission without an exercise gets a result that says what was expected', async (t) => {
   const cases: [path: string, problem: RegExp][] = [
-    [wrong, /holds no exercise; expected exercise\.ts, .* found my-voting\.md, my-voting\.py\.$/],
+    [
+      wrong,
+      /No exercise was found in submission\. Expected exercise\.ts, .* found my-voting\.md, my-voting\.py\.$/,
+    ],
     [
       join(wrong, 'my-voting.md'),
-      /is neither TypeScript, nor JavaScript, nor a zip file\. .* --exec\.$/,
+      /is not a TypeScript, JavaScript, or zip file\. .* `--exec` to give the command that starts it\.$/,
     ],
-    [join(wrong, 'exercise.ts'), /There is no file or folder .*exercise\.ts\.$/],
+    [join(wrong, 'exercise.ts'), /The file or folder .*exercise\.ts does not exist\.$/],
   ];
   for (const [path, problem] of cases) {
     rmSync(out, { force: true });
@@ -42,10 +45,10 @@ test('a submission without an exercise gets a result that says what was expected
 test('if the chapter or the file for the result is missing, it is a mistake', async (t) => {
   rmSync(out, { force: true });
   const cases: [args: string[], says: RegExp][] = [
-    [[wrong, '--chapter', '3'], /holds no exercise/],
-    [[join(folder, 'nowhere'), ...asked], /There is no file or folder/],
+    [[wrong, '--chapter', '3'], /No exercise was found/],
+    [[join(folder, 'nowhere'), ...asked], /The file or folder .*nowhere does not exist/],
     [[join(folder, 'my-voting.ts'), '--chapter', '3', '--out', wrong], /is a folder/],
-    [[join(folder, 'my-voting.ts'), '--out', out], /say of which chapter it is with --chapter N/],
+    [[join(folder, 'my-voting.ts'), '--out', out], /Specify one chapter with `--chapter N`/],
   ];
   for (const [args, says] of cases) {
     const error: unknown = await graded(...args).catch((error: unknown) => error);

@@ -42,7 +42,7 @@ longTest('an unfinished exercise earns by the attacks on its written rules', asy
   const text = withGaps(['countVote', 'count-vote'], ['grantVote', 'grant-vote']);
   const result = await gradedText(text);
   t.equal(result.points, 5.61, '3/8 of each test but safety');
-  t.match(result.text, /Still to be written: grant-vote, count-vote\./);
+  t.match(result.text, /Not written yet: grant-vote, count-vote\./);
   t.notOk(result.ok);
 });
 
@@ -71,7 +71,7 @@ longTest('a node whose state lacks a field is told about the contract', async (t
     ['--skip-types'],
     gradedInSandbox,
   );
-  t.match(text, /does not keep the contract/);
+  t.match(text, /violates the contract/);
   t.match(text, breaksContract);
 });
 
@@ -81,7 +81,7 @@ longTest('a step that changes its state in place gets a note', async (t) => {
     step: (state) => { state.steps++; return { state, effects: [] }; },
   };`;
   const { text } = await gradedText(inPlace, ['--skip-types'], gradedInSandbox);
-  t.match(text, /Note: A step changes the state/);
+  t.match(text, /Note: During a step, your node modifies the state/);
   t.match(text, changesState);
 });
 

@@ -56,13 +56,13 @@ test('a rehearsal of the capstone goes through every milestone, and then the fea
 
 test('a rehearsal refuses what contradicts it, with exit code 2', (t) => {
   const cases = [
-    ['ada.ts --chapter 3', /--solution takes no file/],
-    ['capstone raft.py', /--solution takes no file/],
+    ['ada.ts --chapter 3', /To grade a file, leave out `--solution`/],
+    ['capstone raft.py', /To grade a file, leave out `--solution`/],
     ['3 --all', /'--solution' cannot be used with option '--all'/],
     ['3 --exec ./node', /'--solution' cannot be used with option '--exec/],
-    ['3 --features prevote', /Leave out one of them/],
-    ['3 capstone', /The capstone is graded by itself/],
-    ['3', /To grade with it, add --course \./],
+    ['3 --features prevote', /Leave out either the chapter or `--features`/],
+    ['3 capstone', /The capstone cannot be graded together with a chapter/],
+    ['3', /To grade with this course, add `--course \.`/],
   ] as const;
 
   for (const [args, message] of cases) {

@@ -46,14 +46,14 @@ test('a trace replays through a submission, and a difference has its step and bo
   t.match(type('test ours.trace.jsonl good.ts'), /^ok 1 - ours.trace.jsonl repeats with good.ts$/m);
   t.match(
     type('test ours.trace.jsonl bad.ts', 1),
-    /Step 2 .* state.votedFor:\n +recorded: "A"\n +replayed: null\n[^]*another design may differ/,
+    /Step 2 .* state.votedFor:\n +recorded: "A"\n +replayed: null\n[^]*a different design might not match/,
   );
   t.match(type('test ours.trace.jsonl throws.ts', 1), /Step 2 [^]*oops/);
   type('run 3 --exercise bad.ts --out own.trace.jsonl');
   type('test own.trace.jsonl bad.ts');
   type(offeredIn(type('test own.trace.jsonl', 1)).replace('FILE', 'bad.ts'));
   type('grade bad.ts --chapter 3 --skip-types --runs runs', 1);
-  t.match(type('test runs/03-voting/safety.trace.jsonl bad.ts'), /this run breaks/);
+  t.match(type('test runs/03-voting/safety.trace.jsonl bad.ts'), /this run violates/);
 });
 
 test('the run of a faulty exercise fails with our rules, and repeats with the command that is offered', async (t) => {
@@ -77,9 +77,9 @@ test('a myth replays through its own rules, and what cannot be replayed is refus
   write('cut.jsonl', text.slice(0, -20));
   write('other.jsonl', text.replace('03-voting', '99-other'));
   write('log.jsonl', text.replace('"version":1', '"version":1,"log":true'));
-  t.match(type('test cut.jsonl', 2), /^cut.jsonl:\d+: expected one line of JSON.*\n$/);
-  t.match(type('test other.jsonl', 2), /no chapter 99-other/);
-  t.match(type('test log.jsonl', 2), /log of a real system/);
-  t.match(type('test gone.trace.jsonl', 2), /^gone.trace.jsonl: expected a trace file/);
-  t.match(type('test cut.jsonl other.jsonl', 2), /one trace at a time/);
+  t.match(type('test cut.jsonl', 2), /^cut.jsonl:\d+: expected a line of JSON.*\n$/);
+  t.match(type('test other.jsonl', 2), /chapter 99-other, which does not exist/);
+  t.match(type('test log.jsonl', 2), /log from a real system/);
+  t.match(type('test gone.trace.jsonl', 2), /^gone.trace.jsonl: this trace file does not exist/);
+  t.match(type('test cut.jsonl other.jsonl', 2), /Only one trace can be replayed at a time/);
 });

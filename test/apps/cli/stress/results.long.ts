@@ -26,9 +26,15 @@ test('a draft of the names can be used as it is, and never replaces a file', asy
   const recording = join(packageRoot, 'test/apps/stress/recordings/odd-names.jsonl.gz');
   const stress = (...flags: string[]) => runStress(t, [recording, '--out', '.', ...flags], {}, cwd);
   writeFileSync(join(cwd, 'names-draft.json'), 'mine');
-  t.match((await stress()).says, /names-draft-2\.json is a draft.*--names names-draft-2\.json/);
+  t.match(
+    (await stress()).says,
+    /A draft of the file for `--names` is in names-draft-2\.json.*--names names-draft-2\.json/,
+  );
   t.equal(readFileSync(join(cwd, 'names-draft.json'), 'utf8'), 'mine');
   const again = await stress('--names', 'names-draft-2.json');
   t.equal(again.code, 0);
-  t.match(again.says, /None of the \d+ rules.*names-draft-2\.json is a draft/);
+  t.match(
+    again.says,
+    /None of the \d+ message rules.*A draft of the file for `--names` is in names-draft-2\.json/,
+  );
 });

@@ -30,7 +30,7 @@ const votesTwice = voting.replace('me.votedFor === null', 'me.votedFor !== me.id
 test('a mistake in a rule that a later chapter refines is shown in its own file, and fails only --own', (t) => {
   const line = lineWith("'has not voted for another", voting);
   const lesson = RegExp(
-    `It fails with your chapter 3\\..*03-voting.exercise.ts:${line} in grant-vote.*!== me.id.*hint 3 grant-vote`,
+    `Your node fails with your chapter 3 code\\..*03-voting.exercise.ts:${line} in grant-vote.*!== me.id.*hint 3 grant-vote`,
   );
   const own = watched({ [three]: votesTwice }, '--own');
   t.equal(own.status, 1);
@@ -67,7 +67,7 @@ test('a majority that works only in its own rule is shown when majorityIndex cal
     );
   const line = lineWith('const majority', text);
   const { said } = watched({ [three]: text }, '--own');
-  t.match(said, /It fails with your chapter 3\./);
+  t.match(said, /Your node fails with your chapter 3 code\./);
   t.match(
     said,
     RegExp(`uses majorityIndex .line \\d+. and majority from your chapter 3 .${three}:${line}.`),
@@ -83,7 +83,7 @@ test('a faulty helper is shown, also if only a later chapter calls it', (t) => {
   const line = lineWith('const majority', text);
   t.match(
     watched({ [three]: text }, '--own').said,
-    RegExp(`your chapter 3\\..*:${line} in majority, from chapter 3`),
+    RegExp(`your chapter 3 code\\..*:${line} in majority, from chapter 3`),
   );
   t.end();
 });
@@ -94,8 +94,8 @@ test('an error in an unfinished exercise has the line that the student sees', (t
     "throw new Error('oops');",
   );
   const { said } = watched({ [three]: text }, '--own');
-  t.match(said, /Our code stands in for the todos in chapter 3: [^.]*count-vote, become-leader/);
-  t.match(said, RegExp(`your chapter 3\\..*> ?${lineWith('oops', text)} │ throw`));
+  t.match(said, /Our code fills in the todos in chapter 3: [^.]*count-vote, become-leader/);
+  t.match(said, RegExp(`your chapter 3 code\\..*> ?${lineWith('oops', text)} │ throw`));
   t.end();
 });
 
@@ -112,7 +112,10 @@ test('a mistake in the chapter at hand is not blamed on an earlier one', (t) => 
 test('ours stand in for an exercise that is missing or does not load', (t) => {
   const { status, said } = watched({ [three]: `${votesTwice} {` }, '--own');
   t.equal(status, 0);
-  t.match(said, /chapter 1, which you haven't written\. Our code stands in for chapter 3: /);
+  t.match(
+    said,
+    /chapter 1, which you haven't written\. Our code is used for chapter 3, because the current/,
+  );
   t.end();
 });
 
@@ -125,14 +128,14 @@ test('a rule that is exported in a list is the one that runs, also while others 
   for (const text of [countsNone, unfinished]) {
     const { status, said } = watched({ [three]: `${text}\nexport { countVote };` }, '--own');
     t.equal(status, 1);
-    t.match(said, /It fails with your chapter 3\..*in count-vote/);
+    t.match(said, /Your node fails with your chapter 3 code\..*in count-vote/);
   }
   t.end();
 });
 
 test('watch and run name a rule of ours that stands in for one that is not exported', (t) => {
   const names =
-    /in 18 of .* stands in for count-vote, because your chapter 3 doesn't export countVote\./;
+    /in 18 of .* is used for count-vote, because your chapter 3 doesn't export countVote\./;
   const files = { [three]: countsNone };
   t.match(watched(files, '--own').said, names);
   t.match(typedIn(project(files), ['run', '4', '--own']).stdout.replace(/\s+/g, ' '), names);
@@ -142,11 +145,11 @@ test('watch and run name a rule of ours that stands in for one that is not expor
 test('a save of an earlier exercise is checked too', async (t) => {
   const home = project({ [three]: votesTwice });
   const { until } = watchIn(t, home, ['4']);
-  await until('It fails with your chapter 3');
+  await until('Your node fails with your chapter 3');
   writeFileSync(join(home, three), voting);
   t.match(
-    await until('It also works'),
-    /works on your chapters? \d[^]*Your code is in 19 of this node's 19 rules/,
+    await until('Your node also works'),
+    /works with your code from chapters? \d[^]*Your code is in 19 of this node's 19 rules/,
   );
 });
 
@@ -158,7 +161,7 @@ test("the first release's exercises carry forward", (t) => {
   ]);
   const { status, said } = watched(Object.fromEntries(files), '--own');
   t.equal(status, 0);
-  t.doesNotMatch(said, /Our code stands in/);
+  t.doesNotMatch(said, /Our code (is used for|fills in)/);
   t.end();
 });
 

@@ -40,8 +40,11 @@ test('a safe solution that does not do its task is solved, is told so, and can b
   const { status, list, problem } = watched('4', lazy);
   t.equal(status, 0);
   t.match(list, /45 of 45 points/);
-  t.match(problem, /is solved[^]*Note, at no cost in points: A node leaves committed entries/);
-  t.doesNotMatch(watched('4', ours).problem, /Note, /);
+  t.match(
+    problem,
+    /is solved[^]*Note \(no points lost\): A node does not apply all its committed entries/,
+  );
+  t.doesNotMatch(watched('4', ours).problem, /Note \(/);
   const home = holding({ 'exercise.ts': lazy });
   const { stdout } = typedIn(home, ['run', '4', '--exercise', 'exercise.ts', '--print']);
   t.match(stdout, /Your node took/);
@@ -76,11 +79,11 @@ test('a node that is only slower is told so, and the help explains the exit code
   t.equal(status, 0);
   t.match(
     problem.replace(/\s+/g, ' '),
-    /^✗ Attack \d.*at worst slower.*:\d+ in jump-back.*nextIndex/,
+    /^✗ Attack \d.*can only cause a delay.*:\d+ in jump-back.*nextIndex/,
   );
   t.match(
     typedIn('.', ['watch', '--help']).stdout.replace(/\s+/g, ' '),
-    /0 if no todo is left and every test passes/,
+    /0 if no `todo` is left and every test passes/,
   );
   t.end();
 });
@@ -95,7 +98,7 @@ test('a lost attack comes with a guard in the action, its values, and its prints
         "console.log('got', reply.from);\nif (me.votedFor) $&",
       ),
   );
-  t.match(problem, /^✗ Attack 3[^]*│ +if \(me\.votedFor\)[^]*finds .*votedFor A[^]*│ A: got B/);
+  t.match(problem, /^✗ Attack 3[^]*│ +if \(me\.votedFor\)[^]*sees .*votedFor A[^]*│ A: got B/);
   t.end();
 });
 
@@ -123,6 +126,6 @@ test('a rule that breaks the contract gets its hint, too', (t) => {
     '3',
     voting.replace('me.votedFor = request.from;', `$& me.role = JSON.parse('"voter"');`),
   );
-  t.match(problem, /does not keep the contract[^]*General hint: .* grant-vote\n$/);
+  t.match(problem, /violates the contract[^]*General hint: .* grant-vote\n$/);
   t.end();
 });

@@ -144,6 +144,6 @@ test('progress holds back an exercise that persists its vote under a name that n
 
   const { stdout } = typedIn(home, ['progress']);
 
-  t.match(stdout, / 8 .* (\d+) of \1\n +✗ Type error: .*`vote`, and nothing ever reads it/);
+  t.match(stdout, / 8 .* (\d+) of \1\n +✗ Type error: .*`vote`, and nothing ever reads that field/);
   t.end();
 });

@@ -34,7 +34,7 @@ for (const [file, redirect] of [
       const count = (text: RegExp) =>
         readFileSync(join(folder, file), 'utf8').match(text)?.length ?? 0;
       // A check also says so when it shows the result of its smoke test.
-      const checks = () => count(/Checking(?!.*\W*Nothing wrong so far)/g);
+      const checks = () => count(/Checking(?!.*\W*No problems so far)/g);
       for (const saves of [1, 2]) {
         while (count(/<checked/g) < saves && checks() <= saves) await setTimeout(20);
         t.deepEqual([checks(), count(/is solved/g)], [saves, saves]);
@@ -53,10 +53,10 @@ test(
     const { until } = watchIn(t, folder, ['1', 'exercise.ts']);
     await until('export const (');
     rmSync(folder, { recursive: true });
-    await until('is gone');
+    await until('no longer exists');
     mkdirSync(folder);
     writeFileSync(join(folder, 'exercise.ts'), solutionText(chapterNamed('01-roles')));
-    t.match(await until('is solved'), /is gone.*is solved/s);
+    t.match(await until('is solved'), /no longer exists.*is solved/s);
   },
 );
 

@@ -37,9 +37,9 @@ const commandIn = (text: string, name: string) =>
 
 test('all of it fits 80 by 24, with the news about earlier chapters', (t) => {
   const background = [
-    'It also works on your chapters 3, 4, 5, 6, 7, 8, 9, and 10.',
+    'Your node also works with your code from chapters 3, 4, 5, 6, 7, 8, 9, and 10.',
     "Your code is in 10 of this node's 20 rules.",
-    "Our code stands in for chapters 1 and 2, which you haven't written.",
+    "Our code is used for chapters 1 and 2, which you haven't written.",
   ];
   const letters = (text: string) => stripStyles(text.replace(/\s/g, ''));
   for (const chapter of gradedChapters) {
@@ -83,7 +83,7 @@ test('in a project, the challenge opens, the database runs, and the capstone has
     t.ok(typedIn(folder, commandIn(said, 'run')).stdout.includes(title));
   t.equal(resolveNotebookPage(commandIn(said, 'notebook')[1]), 'chapters/capstone/index.html');
   const cluster = runIn(t, project, [...commandIn(said, 'cluster'), '--port', `${port}`]);
-  await cluster.type('set x 1\nget x\n', /as of chapter 8[^]*^(get x: )?1$/m);
+  await cluster.type('set x 1\nget x\n', /your Raft from chapter 8[^]*^(get x: )?1$/m);
 });
 
 test('a node that `cluster --own` would not find is sent to the manual', (t) => {

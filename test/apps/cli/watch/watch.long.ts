@@ -46,7 +46,7 @@ for (const [what, chapter, text, firstSays] of [
   ['a mistake', voting, voter(''), /The cause is in grant-vote/],
   ['an exception', voting, voter("throw new Error('no');"), /exercise\.ts:\d+.*\n> *\d+ │ +throw/s],
   ['an unfinished exercise', voting, voter("todo('grant-vote');"), /^$/],
-  ['an endless loop', roles, leader('for (;;);'), /it takes too long/],
+  ['an endless loop', roles, leader('for (;;);'), /the node takes too long/],
 ] as const) {
   test(`${what} gets a smoke test, and then the result that grade gives`, async (t) => {
     const smokeTests = [];
@@ -73,6 +73,6 @@ test('watch says that it checks, and a save ends the check of an endless loop', 
   writeFileSync(file, leader(lead));
   const said = await until('is solved');
   const last = said.slice(said.lastIndexOf('Checking'));
-  t.match(last, /Nothing wrong so far[^]*points[^]*is solved/);
+  t.match(last, /No problems so far[^]*points[^]*is solved/);
   t.doesNotMatch(last, /too long/);
 });
