@@ -27,8 +27,8 @@ import { longTest } from '../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
 const allPassed = listGradedTests(roles).map((each) => buildPassingResult(roles, each));
-const byClock = { stopped: 'it takes too long', wasTooSlow: true };
-const saysClock = /the clock decided/i;
+const byClock = { stopped: 'grading timed out', wasTooSlow: true };
+const saysClock = /result depends on the speed of the machine|\(the clock decided\)/;
 
 const looping = `export const init = (id, peers) => ({ id, peers, role: 'follower' });
 export function step() { for (;;); }`;
@@ -55,7 +55,7 @@ test('after the clock has stopped a job, only a second attempt alone counts', as
 
 test('any other limit gives no second attempt, and no points', async (t) => {
   const { tests } = await reportBy(({ isAlone }) =>
-    isAlone ? { results: allPassed } : { stopped: 'it needs too much memory' },
+    isAlone ? { results: allPassed } : { stopped: 'grading ran out of memory' },
   );
   t.ok(tests.every(({ points, verdict }) => points === 0 && verdict.includes('memory')));
 });
@@ -95,7 +95,7 @@ longTest(
     const grading = { course, seed: 1, workers: new Workers(0) };
     const report = await gradeAndCloseSubmission(submission, asked, grading);
     for (const [name, { write }] of Object.entries(reportFormats))
-      t.match(write(report), /building it took more than 0\.1 s/, name);
+      t.match(write(report), /the build timed out after 0\.1 s/, name);
     t.match(buildGradebookRow('ada', 1, report, []).notes.join(), saysClock);
   },
 );

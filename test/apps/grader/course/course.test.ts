@@ -82,17 +82,17 @@ test('a mistake in a course is found before anybody is graded, with its place', 
   const points = (tests) => JSON.stringify({ '03-voting': tests });
   const [file, one] = ['03-voting/course.ts', points({ one: 1 })];
   for (const [files, says] of [
-    [{ [file]: passing }, /Add to "03-voting": "one": 5/],
+    [{ [file]: passing }, /Add the following under "03-voting":\n {2}"one": 5/],
     [{ 'points.json': points({ saftey: 1 }) }, /no test 'saftey'. Did you mean safety/],
     [{ 'points.json': '{ "03-votin": {} }' }, /Did you mean 03-voting/],
     [{ 'points.json': '{ "3": {} }' }, /no chapter '3'\. Did you mean 03-voting/],
     [
       { 'points.json': '{\n  "03-voting": {\n "safety": 1,5\n}}' },
-      /points\.json:3: this is not valid JSON/,
+      /points\.json:3: this file is not valid JSON/,
     ],
-    [{ 'course.json': '{\n\n seed: 1 }' }, /course\.json:3: this is not valid JSON/],
-    [{ 'course.json': '{ "hidden": ["03-voting/two"] }' }, /hidden lists '03-voting\/two'/],
-    [{ '3-voting/course.ts': passing }, /the name of a chapter/],
+    [{ 'course.json': '{\n\n seed: 1 }' }, /course\.json:3: this file is not valid JSON/],
+    [{ 'course.json': '{ "hidden": ["03-voting/two"] }' }, /"hidden" lists '03-voting\/two'/],
+    [{ '3-voting/course.ts': passing }, /named after a chapter/],
     [{ [file]: `${passing}\nconst = 1;` }, /course\.ts:5: /],
     [{ [file]: `${passing}\nnothing();` }, /course\.ts:5: nothing is not defined/],
     [
@@ -117,7 +117,7 @@ test('whoever follows the message about points keeps our tests, and is told if t
   const suite = { '03-voting/course.ts': suiteOf("test('One', async () => start());", 3) };
   const having = (tests) =>
     loadCourse(holding({ ...suite, 'points.json': `{ "03-voting": { ${tests} } }` }), [voting]);
-  const [, told] = /Add to "03-voting": (.*)/.exec(
+  const [, told] = /Add the following under "03-voting":\n {2}(.*)/.exec(
     await loadCourse(holding(suite), [voting]).catch(String),
   );
   const followed = await having(told);
@@ -125,7 +125,10 @@ test('whoever follows the message about points keeps our tests, and is told if t
   t.ok(followed.points.chapters.get('03-voting').get('safety') > 0);
   const alone = await having('"one": 5');
   t.deepEqual([...alone.points.chapters.get('03-voting')], [['one', 5]]);
-  t.match(alone.warnings.join(), /all of our tests of 03-voting are worth 0.*"safety": [1-9]/);
+  t.match(
+    alone.warnings.join(),
+    /all the built-in tests for 03-voting are worth 0.*"safety": [1-9]/,
+  );
   t.match((await having('"one": 5, "paper": 1')).warnings.join(), /leaves out some.*"safety"/);
 });
 

@@ -65,7 +65,9 @@ const underTape = (file, more) =>
     encoding: 'utf8',
   });
 const quietPassesIn = (text) =>
-  [...text.matchAll(/"(?:Voting: )?(\w+)"[^"\n]*although .* breaks "/g)].map(([, name]) => name);
+  [...text.matchAll(/"(?:Voting: )?(\w+)"[^"\n]*even though .* violates "/g)].map(
+    ([, name]) => name,
+  );
 const grading = ['--chapter', '3', '--course', 'course'];
 
 test('a TAP comment names each test that passes over a violation', async (t) => {
@@ -82,20 +84,22 @@ test('grading one file keeps the points, and tells of what our solution does not
   const { stdout, stderr } = typedIn(cwd, ['grade', 'class/cy.ts', ...grading]);
   t.match(stdout, /5 of 5 points/);
   t.deepEqual(quietPassesIn(stderr), ['Throws']);
-  t.deepEqual(stderr.match(/It fails "[^"]*"/g), ['It fails "Voting: Bonus"']);
+  t.deepEqual(stderr.match(/The submission fails the test "[^"]*"/g), [
+    'The submission fails the test "Voting: Bonus"',
+  ]);
   t.doesNotMatch(stdout + stderr, /secret|much.later/i);
 });
 
 test("a class's summary also tells of a hidden test, but no student's file does", async (t) => {
   const { stdout } = typedIn(cwd, ['grade', 'class', '--all', ...grading, '--out', 'out']);
-  t.match(stdout, /"Voting:\s+Secret",\s+although/);
+  t.match(stdout, /"Voting:\s+Secret",\s+even\s+though/);
   const files = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
     .filter((each) => each.isFile())
     .map(({ parentPath, name }) => join(parentPath, name))
     .filter((path) => /[\\/]cy\b/.test(path));
   t.ok(files.length > 0);
   for (const file of files)
-    t.doesNotMatch(readFileSync(file, 'utf8'), /Secret|although that/, file);
+    t.doesNotMatch(readFileSync(file, 'utf8'), /Secret|even though it violates/, file);
 });
 
 test('a skipped test is left out with a warning, and so is no reason to stop', async (t) => {
@@ -103,7 +107,7 @@ test('a skipped test is left out with a warning, and so is no reason to stop', a
   t.deepEqual([...points.chapters.get('03-voting').keys()], worth.slice(0, 5));
   t.match(
     warnings.join('\n'),
-    /^03-voting\/later is skipped.*\nA hidden test .* is skipped[^]*\n03-voting\/someday is a todo/,
+    /^The test 03-voting\/later is skipped.*\nA hidden test .* is skipped[^]*\nThe test 03-voting\/someday is marked `todo`/,
   );
 });
 

@@ -36,7 +36,7 @@ async function session(command: string, cwd: string, ...turns: [awaited: RegExp,
   return said;
 }
 
-const trust: [RegExp, string] = [/without the sandbox[^]*\[y\/N\]/, 'y'];
+const trust: [RegExp, string] = [/outside the sandbox[^]*\[y\/N\]/, 'y'];
 
 /** It forgets its vote in a crash. It also deletes a field in every other step, which no trace records. */
 const forgetful = withEdits(nodeAfter(5), [

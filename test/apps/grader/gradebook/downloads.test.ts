@@ -37,7 +37,7 @@ longTest(
       const refusal = await grade(readdirSync(repos).map((name) => join(repos, name)));
       const [, path = ''] = /grade (?:-- )?['"]?(.*?)['"]? --all$/.exec(refusal) ?? [];
       t.deepEqual(path && (await studentsIn(path)), ['ada', 'bob'], file);
-      t.match(await grade([join(repos, 'bob.zip')]), /Put it into a folder/);
+      t.match(await grade([join(repos, 'bob.zip')]), /Move the project into a folder/);
       const late = holding({});
       renameSync(join(repos, 'bob.zip'), join(late, 'bob.zip'));
       t.deepEqual(await studentsIn(late), ['bob']);
@@ -54,7 +54,10 @@ longTest(
     t.deepEqual(await studentsIn(...downloads), ['ada', 'exercise']);
     const withoutNodes = holding({ 'ada.ts': '', 'exercise.ts': '' });
     t.deepEqual(await studentsIn(withoutNodes), ['ada', 'exercise']);
-    t.match(await grade([holding(nodes('ada.ts', 'src/exercise.ts'))]), /may be no student/);
+    t.match(
+      await grade([holding(nodes('ada.ts', 'src/exercise.ts'))]),
+      /it is only part of a project/,
+    );
   },
 );
 
@@ -66,7 +69,7 @@ test("a class in a language that we can't read is not taken for one project", as
     [['bob/src/log.rb', 'bob/src/vote.rb'], 1],
   ])
     t.equal((await studentsIn(saved(await zipped(nodes(...paths))))).length, count, paths[0]);
-  t.match(await grade([holding({ 'node.py': '', 'run.sh': '' })]), /one student's project/);
+  t.match(await grade([holding({ 'node.py': '', 'run.sh': '' })]), /a single student's project/);
 });
 
 test('a download named capstone is graded, or the teacher is told how to name it', (t) => {
@@ -75,7 +78,7 @@ test('a download named capstone is graded, or the teacher is told how to name it
   t.teardown(() => process.chdir(home));
   const chosen = (words, ...chapter) => parseGradeChoice(words.split(' '), { all: true, chapter });
   t.equal(chosen('capstone late', 'capstone').path, 'capstone');
-  const advice = chosen('capstone late').warning?.split('write: ')[1];
+  const advice = chosen('capstone late').warning?.match(/replace that argument with `(.*)`/)?.[1];
   const { path, laterPaths, asked, warning } = chosen(`${advice} late`);
   t.deepEqual(
     [path, laterPaths, asked.isCapstone, warning],
@@ -93,9 +96,9 @@ longTest('rows that share a student or a group are flagged', async (t) => {
   const alone = exported('submission_1', 11);
   t.match(
     await grade([alone, exported('submission_2', 11, 12)]),
-    /shares a student with submission_2/,
+    /is also an author of submission_2/,
   );
-  t.doesNotMatch(await grade([alone, exported('submission_2', 111, 12)]), /shares a student/);
+  t.doesNotMatch(await grade([alone, exported('submission_2', 111, 12)]), /is also an author/);
   const groups = [
     nodes('red_4007_90001_exercise.ts', 'blue_4003_90002_exercise.ts'),
     nodes('red_4002_90011_exercise.ts'),
@@ -152,7 +155,7 @@ longTest('what a build writes does not make old work look new, but an edit does'
   t.deepEqual(readdirSync(join(old, 'ada')), ['log', 'node.c']);
   t.match(await again(old), /1 kept, 0 graded/);
   t.match(await again(late), /0 kept, 1 graded/);
-  t.match(await again(old), /it was graded before/);
+  t.match(await again(old), /this work was graded earlier/);
   writeFileSync(join(old, 'ada/node.c'), 'repaired');
   t.match(await again(old), /0 kept, 1 graded/);
 });

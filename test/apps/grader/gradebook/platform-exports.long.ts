@@ -55,11 +55,11 @@ test('Canvas gets the points and pages of those who were graded, and the others 
   );
   const [, toCheck] = text.split('Please check:');
   for (const says of [
-    /doe.*: The grade does not depend on other\.ts/,
-    /poe.*: It is a text entry/,
-    /moe.*: work\.rar cannot be opened.*in its place\.\n/,
+    /doe.*: The submission also includes other\.ts, which did not affect the grade/,
+    /poe.*: This submission is a text entry/,
+    /moe.*: The archive work\.rar cannot be opened.*use the extension \.zip\.\n/,
     /noe.*: exercise\.ts is a document/,
-    /loe.*: work\.7z cannot be opened/,
+    /loe.*: The archive work\.7z cannot be opened/,
   ])
     t.match(toCheck, says);
   t.match(read('summary.csv'), /"graded file"\r\n"doe.*,"exercise\.ts"\r\n"loe_17",,,/);
@@ -91,7 +91,7 @@ test('Moodle gets a grading worksheet in which names are text, unless the assign
       [`${group}_assignsubmission_file/exercise.ts`]: '',
       'Rafters_7_assignsubmission_file/exercise.ts': '',
     });
-    t.match(groups.text, /There is no .*moodle\.csv/);
+    t.match(groups.text, /moodle\.csv was not written/);
     t.notOk(existsSync(join(groups.out, 'moodle.csv')));
   }
 });
@@ -111,14 +111,14 @@ test('of two submissions, the later counts; no grade is uploaded for an ambiguou
     ['doe_812_902_feedback.html', 'roe_813_905_feedback.html'],
   );
   for (const says of [
-    /doe_LATE.* so it was graded, and not doe_812_901/,
-    /lab.*: Its name is ambiguous: .* 800 or 900\./,
-    /poe.*holds no exercise.*enter 0 .* last download/,
-    /Not in these files: lab_800.*moe_800.*poe_814/,
+    /The grader chose doe_LATE.* over doe_812_901/,
+    /lab.*: The file name is ambiguous: .* 800 or 900\./,
+    /poe.*No exercise was found.*enter 0 .* after the other downloads/,
+    /not included in the files to upload: lab_800.*moe_800.*poe_814/,
   ])
     t.match(text, says);
   const alone = await grading({ 'lab_1_4001_90001_exercise.ts': '' });
-  t.match(alone.text, /1 or 4001.*There is no .*canvas\.csv/s);
+  t.match(alone.text, /1 or 4001.*canvas\.csv was not written/s);
   t.notOk(existsSync(join(alone.out, 'canvas.csv')));
 });
 

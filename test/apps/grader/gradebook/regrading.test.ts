@@ -293,8 +293,11 @@ test('downloads in a doubtful order get a warning, and one inside another is ref
     classOf('bob_4002_90002_exercise.ts'),
     classOf('bob_4002_90004_exercise.ts'),
   ];
-  t.match(await grade([late, old], holding({})), /90002.* counts, but .*90004.* oldest first\?/);
-  t.doesNotMatch(await grade([old, late], holding({})), /oldest first\?/);
+  t.match(
+    await grade([late, old], holding({})),
+    /is based on .*90002.*, but .*90004.* listed the downloads oldest first/,
+  );
+  t.doesNotMatch(await grade([old, late], holding({})), /listed the downloads oldest first/);
   const outer = classOf('ada.ts', 'late/bob.ts');
   t.match(await grade([outer, join(outer, 'late')], holding({})).catch(String), /late is inside/);
 });
@@ -307,7 +310,7 @@ test("a teacher's edits are kept under another name, and their own files stay", 
   await again();
   const [written, copy] = [filesIn(out), holding({})];
   cpSync(out, copy, { recursive: true, filter: (file) => !basename(file).startsWith('.') });
-  t.match(await again(copy), /To upload/, 'a copy without the hidden files');
+  t.match(await again(copy), /Files to upload/, 'a copy without the hidden files');
   const edited = ['summary.csv', 'canvas.csv', `${ada}.html`];
   for (const name of edited) appendFileSync(join(out, name), 'Mine');
   t.ok(await isKilledAfter(6, again));
@@ -319,7 +322,7 @@ test("a teacher's edits are kept under another name, and their own files stay", 
     t.equal(filesIn(out)[name], written[name]);
     own[kept] = `${written[name]}Mine`;
   }
-  t.doesNotMatch(await again(), / is now /);
+  t.doesNotMatch(await again(), / is now | was renamed to /);
   appendFileSync(join(out, `${ada}.html`), 'Mine');
   t.match(await grade(classOf('bob.ts'), out, '--format', 'tap'), /exercise-previous-2\.html/);
   for (const name in own) t.equal(readFileSync(join(out, name), 'utf8'), own[name], name);
@@ -334,11 +337,11 @@ longTest(
       classOf('ada_4001_90001_exercise.ts'),
       classOf('bob_4002_90009_exercise.ts'),
     ];
-    t.match(await grade(downloads, out, '--continue'), /You may have edited/);
+    t.match(await grade(downloads, out, '--continue'), /might contain your edits/);
     t.equal(filesIn(out)['canvas-previous-1.csv'], before['canvas.csv']);
     t.ok(previousIn(out).includes(before['summary.csv']));
     t.deepEqual([pagesIn(out).length, readdirSync(join(out, 'runs'))], [2, []]);
-    t.doesNotMatch(await grade(downloads, out, '--continue'), / is now /);
+    t.doesNotMatch(await grade(downloads, out, '--continue'), / is now | was renamed to /);
     t.match(filesIn(out)['canvas.csv'], /"Raft notebook"/);
     await grade(downloads, out, '--chapter', '2');
     t.match(filesIn(out)['canvas.csv'], /"Raft notebook: 02-terms"/);
@@ -403,7 +406,10 @@ longTest(
     const repaired = filesIn(out);
     const zip = await zipOf({ 'ada.ts': code(0), 'bob/exercise.ts': code(0) });
     for (const each of [download, zip]) {
-      t.match(await grade(each, out, '--continue'), /Left out:\n {2}bob: it was graded before/);
+      t.match(
+        await grade(each, out, '--continue'),
+        /Left out:\n {2}bob: this work was graded earlier/,
+      );
       t.deepEqual(filesIn(out), repaired);
     }
     t.match(
@@ -434,7 +440,7 @@ test('a note replaces no work, in either order or in one folder, and also with -
   const work = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
   const note = holding({ 'ada_LATE_4001_90009_note.txt': 'Sorry.' });
   const said =
-    /Please check:\n {2}ada_LATE.* It does not replace the work in ada_4001_90001_exercise\.ts\./;
+    /Please check:\n {2}No exercise was found in ada_LATE.* That submission was skipped, and does not replace the work in ada_4001_90001_exercise\.ts\./;
   const [first, second, together] = [holding({}), holding({}), holding({})];
   await grade(work, first, '--seed', '1');
   t.match(await grade(note, first, '--continue'), said);
@@ -469,13 +475,13 @@ test('removals and falls come first, each with its cause', (t) => {
   ];
   t.deepEqual(describeGradeChanges(listGradeChanges(before, after)).split('\n'), [
     'Grades that changed:',
-    '  eve: 10 → removed, because no download has anything of theirs',
+    '  eve: 10 → removed, because none of the downloads has work from this student',
     '  di: 10 → no grade, although the work and the settings are the same',
     '  cy: 10 / 30 → 10 / 40, because the settings changed',
     '  gus: 10 → 0, because the work changed. Now graded: gus.ts',
     '  ada: 10 → 30, because the work and the settings changed. Now graded: ada.ts',
     '  abe: no grade → 5. Now graded: abe.ts',
-    'Grades that stay the same:',
+    'Grades that stayed the same:',
     '  bob: 10. Now graded: bob.ts',
     '',
   ]);
@@ -532,13 +538,13 @@ test('work that was replaced under 0.8.0 stays replaced', async (t) => {
     join(out, '.rows.json'),
     JSON.stringify([{ ...read()[0], replaced: undefined, seenIn }]),
   );
-  t.match(await grade(download, out, '--continue'), /bob\.ts: it was graded before/);
+  t.match(await grade(download, out, '--continue'), /bob\.ts: this work was graded earlier/);
 });
 
 test('damaged rows are refused', async (t) => {
   for (const rows of ['{}', '[null]', '[{"name":".."}]', '[{"name":"a","replaced":[1]}]'])
     t.match(
       await grade(classOf('ada.ts'), holding({ '.rows.json': rows })).catch(String),
-      /is damaged/,
+      /is corrupted/,
     );
 });

@@ -66,13 +66,16 @@ test('an exercise that hides its rules is listed, and falls behind once attacks 
   const { grade, followSteps, read } = courseWith('03-voting', { open, hidden });
   const before = grade();
   t.match(before.table, /hidden +18 \/ 35 .*\nopen +16\.25 \/ 35 /);
-  t.match(before.toCheck, /hidden: It faces no attacks in 03-voting.*"Make the attacks count"/);
+  t.match(
+    before.toCheck,
+    /hidden: No attacks were run on this submission in 03-voting.*"Make the attacks count"/,
+  );
   t.doesNotMatch(before.toCheck, /open:/);
-  t.doesNotMatch(read('graded/hidden.txt'), /faces no attacks/, 'only the instructor is told');
+  t.doesNotMatch(read('graded/hidden.txt'), /No attacks were run/, 'only the instructor is told');
   followSteps();
   const after = grade();
   t.match(after.table + after.toCheck, /hidden +18 \/ 49 .*\nopen +28\.25 \/ 49 /);
-  t.match(after.toCheck, /hidden: It faces no attacks/);
+  t.match(after.toCheck, /hidden: No attacks were run on this submission/);
   t.end();
 });
 
@@ -94,13 +97,13 @@ test('full marks with lost attacks are listed, until those attacks have points',
   t.match(before.table, /ours +40 \/ 40\nstub +40 \/ 40/);
   t.match(
     before.toCheck,
-    /stub: It has full marks.* 4 of 6 attacks, in check-consistency and jump-back/,
+    /stub: This submission gets full credit.* 4 of 6 attacks\. The failures come from attacking check-consistency and jump-back/,
   );
-  t.doesNotMatch(before.toCheck, /ours: It has full marks/);
+  t.doesNotMatch(before.toCheck, /ours: This submission gets full credit/);
   followSteps();
   t.ok(read('points.json').includes(`"${exampleKey}"`), 'the example is one of the lines');
   const after = grade();
   t.match(after.table + after.toCheck, /ours +52 \/ 52\nstub +44 \/ 52 /);
-  t.doesNotMatch(after.toCheck, /It has full marks/);
+  t.doesNotMatch(after.toCheck, /This submission gets full credit/);
   t.end();
 });

@@ -43,8 +43,8 @@ test("another chapter's file is listed, and its student is told", async (t) => {
     for (const text of [table, toCheck, read(`${name}.txt`), read(`${name}.html`)])
       t.match(text, new RegExp(`belongs to chapter ${chapter} .*, not to chapter 3`), name);
   t.equal(table.match(/ 0 \/ \d+ /g).length, 3);
-  t.doesNotMatch(read('ada.txt'), /needs the field votedFor/);
-  t.match(read('renamed.txt'), /needs the field votedFor/, 'the advice to rename the node works');
+  t.doesNotMatch(read('ada.txt'), /needs the field `votedFor`/);
+  t.match(read('renamed.txt'), /needs the field `votedFor`/, 'the advice to rename the node works');
 });
 
 test("another chapter's node keeps the points that it earns", async (t) => {
@@ -61,7 +61,7 @@ test('only the instructor hears of a copy, and an unfinished exercise is not lis
     'bob.ts': readPackageFile('chapters/01-roles/exercise.ts'),
   });
   t.match(table, /ada +20 \/ 20\s+bob/);
-  t.match(toCheck, /ada: ada\.ts is a copy/);
+  t.match(toCheck, /ada: The file ada\.ts is a copy/);
   t.doesNotMatch(toCheck, /bob/);
   t.doesNotMatch(read('ada.txt') + read('ada.html'), /is a copy/);
 });
@@ -75,7 +75,7 @@ test('a backup is listed only if points are missing', async (t) => {
     'bob/exercise.ts': blank,
     'bob/exercise-old.ts': `${blank}// old`,
   });
-  t.same(toCheck.match(/\w+(?=: It is unclear)/g), ['bob']);
+  t.same(toCheck.match(/\w+(?=: (?:More than one file could be|It is unclear))/g), ['bob']);
 });
 
 test('mailed work that is named like a student is listed, and not merged', async (t) => {
@@ -91,6 +91,6 @@ test('mailed work that is named like a student is listed, and not merged', async
     '--out',
     holding({}),
   );
-  t.match(text, /named like the student of leeada_4012/);
+  t.match(text, /matches the name of the student who submitted leeada_4012/);
   t.equal(text.match(/ 0 \/ 20 /g).length, 2);
 });

@@ -67,7 +67,9 @@ longTest(
       );
       const wrong = students.filter(({ name, best }) => {
         const has = Number(new RegExp(`^${name} +(\\d) /`, 'm').exec(text)[1]);
-        const flag = new RegExp(`${name}: Other work .*`).exec(text)?.[0];
+        const flag = new RegExp(`${name}: (Another version|The grader did not try) .*`).exec(
+          text,
+        )?.[0];
         outcomes.add(has === best);
         return has === best ? flag : !flag?.endsWith(`earns ${best}.`);
       });
@@ -90,10 +92,14 @@ test('better work comes first and last in the output, is in no file, and counts 
     text,
     /Please check:\n {2}Ada.* earns 2, but exercise-fixed.ts .* earns 3\.\n {2}Bob.* earns 1, .* earns 4\.\n {2}To make/,
   );
-  t.match(text, /To upload.*\n.*earns more for Ada.* and Bob/);
+  t.match(text, /Files to upload.*\n.*would earn more points for Ada.* and Bob/);
   for (const file of readdirSync(out).filter((name) => /\.(csv|txt|html)$/.test(name)))
-    t.notOk(readFileSync(join(out, file), 'utf8').includes('Other work'), file);
-  t.match((await grade([mailed], { out })).text, /earns more for Ada.* and Bob/, 'kept results');
+    t.notOk(/other version/i.test(readFileSync(join(out, file), 'utf8')), file);
+  t.match(
+    (await grade([mailed], { out })).text,
+    /would earn more points for Ada.* and Bob/,
+    'kept results',
+  );
 
   const chosen = holding({});
   cpSync(join(mailed, bob), join(chosen, bob), { recursive: true });
@@ -101,7 +107,7 @@ test('better work comes first and last in the output, is in no file, and counts 
   renameSync(join(chosen, ada, 'exercise-fixed.ts'), join(chosen, ada, 'exercise.ts'));
   const after = await grade([mailed, later, chosen], { out });
   t.match(after.text, /Ada.* 3 \/ 4\nBob.* 4 \/ 4/);
-  t.doesNotMatch(after.text, /other work/i);
+  t.doesNotMatch(after.text, /other version|another submission from/i);
 });
 
 test('a chapter that a late hand-in drops is flagged, and the advice brings it back', async (t) => {
@@ -109,9 +115,15 @@ test('a chapter that a late hand-in drops is flagged, and the advice brings it b
   const first = { 'ada_4001_90001_01-roles.ts': node(1), 'bob_4002_90002_01-roles.ts': node(4) };
   const downloads = [first, { 'ada_LATE_4001_90011_02-terms.ts': node(4) }].map(holding);
   const { text } = await grade(downloads, { flags });
-  t.match(text, /in 01-roles. What counts earns 0, .* earns 1\.\n.*LATE_ in their names, or none/);
+  t.match(
+    text,
+    /in 01-roles. The version that is currently used earns 0, .* earns 1\.\n {2}To make.*\n( {2}\d\. .*\n){4}.*must have LATE_, or none/,
+  );
   const chosen = holding({ ...first, 'ada_4001_90011_02-terms.ts': node(4) });
-  t.doesNotMatch((await grade([...downloads, chosen], { flags })).text, /other work/i);
+  t.doesNotMatch(
+    (await grade([...downloads, chosen], { flags })).text,
+    /other version|another submission from/i,
+  );
 });
 
 test('a fixed helper is tried with the exercise that imports it', async (t) => {
@@ -123,7 +135,7 @@ test('a fixed helper is tried with the exercise that imports it', async (t) => {
       'bob/helper (1).ts': '// earns 4',
     }),
   ]);
-  t.match(text, /bob: .*helper \(1\).ts as its helper.ts, earns 4/);
+  t.match(text, /bob: .*helper \(1\).ts in place of helper.ts, earns 4/);
 });
 
 const importing = (path) => `import { quorum } from '${path}'; ${node('what its helper does')}`;
@@ -138,12 +150,12 @@ test('a forgotten helper that comes late is not merged, and counts once the teac
   const { text, out } = await grade(downloads);
   t.match(
     text,
-    /hal_.*: Other work was not tried: exercise.ts of hal_4008.*, together with helpers.ts of the submission that counts.* imports '.\/helpers.ts'/,
+    /hal_.*: The grader did not try these other versions of this student's work: exercise.ts from hal_4008.*, together with helpers.ts from the submission that counts.* imports '.\/helpers.ts'/,
   );
   const gradedFiles = () =>
     /^"hal.*,"(.*)"/m.exec(readFileSync(join(out, 'summary.csv'), 'utf8'))[1];
   t.equal(gradedFiles(), 'helpers.ts');
-  t.match(text, /add any chapter or imported file.*LATE_ in their names, or none/);
+  t.match(text, /Add any missing chapters or imported files.*\n.*\n.*must have LATE_, or none/);
 
   const both = holding({
     'hal_4008_90008_exercise.ts': first['hal_4008_90008_exercise.ts'],
@@ -183,7 +195,11 @@ test('three other versions are graded, once, and the rest are listed', async (t)
   const second = await grade(downloads, { out: first.out });
   t.deepEqual([first.gradings, second.gradings], [4, 0]);
   for (const { text } of [first, second])
-    t.ok(text.includes(`not tried: ada.ts of ada.ts in ${downloads[0]}. At most 3`));
+    t.ok(
+      text.includes(
+        `did not try these other versions of this student's work: ada.ts from ada.ts in ${downloads[0]}. The grader tries at most 3`,
+      ),
+    );
 });
 
 test('full marks, identical copies, and our own files cost no grading', async (t) => {
@@ -204,7 +220,10 @@ test('with --exec, other work is listed, and not run', async (t) => {
   const downloads = [{ 'ada/node.js': '1' }, { 'ada/node.js': '2', 'ada/node-1.js': '3' }];
   const flags = ['--chapter', '1', '--exec', 'node node.js'];
   const { text, gradings } = await grade(downloads.map(holding), { flags });
-  t.match(text, /not tried: node-1.js of the same submission; ada in .*With --exec/);
+  t.match(
+    text,
+    /did not try these other versions of this student's work: node-1.js from the same submission; ada in .*With `--exec`/,
+  );
   t.equal(gradings, 1);
 });
 
@@ -216,6 +235,9 @@ test('an earlier Go program needs --allow-unsandboxed, and its parts are no othe
   });
   const flags = ['--chapter', 'capstone'];
   const { text } = await grade([inGo, holding({ 'ada/raft.ts': node(0) })], { flags });
-  t.match(text, /not tried: raft.go of ada .*--allow-unsandboxed/);
+  t.match(
+    text,
+    /did not try these other versions of this student's work: raft.go from ada .*--allow-unsandboxed/,
+  );
   t.doesNotMatch(text, /main\.go|raft-2/);
 });

@@ -19,5 +19,8 @@ test('only a student with exactly one submission, which has points, gets a row',
   );
   const rows = files.get(join(out, 'canvas.csv')).split('\r\n');
   t.deepEqual(rows.slice(2), ['"roe",3,"",0', '']);
-  t.match(advice, /Not in these files: doe, doe, poe\. .* in Canvas, under Grades/);
+  t.match(
+    advice,
+    /not included in the files to upload: doe, doe, poe\. .* in Canvas, under Grades/,
+  );
 });

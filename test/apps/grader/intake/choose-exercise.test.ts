@@ -29,7 +29,10 @@ async function notesOn(more) {
 test("in a checkout of any age, our own sources are no rivals, but a student's second copy is", async (t) => {
   for (const folder of ['chapters', 'chapters/teaching/exercises'])
     t.equal(await notesOn({ [`${folder}/exercise-plans.ts`]: plans }), '', folder);
-  t.match(await notesOn({ 'exercise.ts': `${exercise}// mine` }), /unclear which file is meant/);
+  t.match(
+    await notesOn({ 'exercise.ts': `${exercise}// mine` }),
+    /More than one file could be the exercise/,
+  );
 });
 
 test("of a student's files that tie, the higher Canvas attachment ID wins, with a warning", async (t) => {
@@ -63,7 +66,7 @@ test("of a student's files that tie, the higher Canvas attachment ID wins, with 
       [latest, '// new'],
       second,
     );
-    t.match(notes.join(), /, and not /);
+    t.match(notes.join(), /The grader chose .+ over /);
   }
 });
 
@@ -79,7 +82,7 @@ test('in a tie, the path that we assigned wins over a backup, which the result n
   ]) {
     const folder = holding({ [assigned]: node, [backup]: node.replace('node', 'copy') });
     const [{ notes }] = (await openSubmissionAtPath(folder, asked)).exercises.values();
-    t.match(notes.join(), new RegExp(`${assigned} was \\w+, and not ${backup}`));
+    t.match(notes.join(), new RegExp(`chose ${assigned} over ${backup}`));
   }
 });
 
@@ -88,5 +91,5 @@ test('a capstone that is barely begun in the assigned path does not beat a longe
   const folder = holding({ 'capstone/raft.ts': begun, 'src/raft.ts': `${begun} elect();` });
   const asked = { chapters: [milestones[0]], isCapstone: true };
   const [{ notes }] = (await openSubmissionAtPath(folder, asked)).exercises.values();
-  t.match(notes.join(), /src\/raft.ts was taken, and not capstone\/raft.ts/);
+  t.match(notes.join(), /chose src\/raft.ts over capstone\/raft.ts/);
 });

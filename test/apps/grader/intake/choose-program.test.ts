@@ -62,11 +62,17 @@ longTest('the program that is begun is found, for the capstone and by features',
       [{ ...project, 'capstone/raft.ts': ts }, /^ada.zip\/capstone\/raft.ts$/],
       [
         { ...project, 'capstone/raft.py': py },
-        /^ada.zip\/capstone\/raft.py is Python.*sandboxed.$/,
+        /^The program ada.zip\/capstone\/raft.py was not run, because the grader has no sandbox for Python.*sandboxed`.$/,
       ],
-      [{ ...blanks, 'capstone/raft.go': go }, /^ada.zip\/capstone\/raft.go is Go/],
+      [
+        { ...blanks, 'capstone/raft.go': go },
+        /^The program ada.zip\/capstone\/raft.go was not run, because the grader has no sandbox for Go/,
+      ],
       [{ ...blanks, 'capstone/Raft (1).ts': ts }, /^ada.zip\/capstone\/Raft \(1\).ts$/],
-      [{ ...blanks, 'mine.py': py, 'setup.py': 'setup()' }, /^ada.zip\/mine.py is Python/],
+      [
+        { ...blanks, 'mine.py': py, 'setup.py': 'setup()' },
+        /^The program ada.zip\/mine.py was not run, because the grader has no sandbox for Python/,
+      ],
       [{ 'mine.ts': ts, 'plot.py': 'plot()' }, /^ada.zip\/mine.ts$/],
       [{ 'raft.ts': "export * from './node.ts';", 'node.ts': ts }, /^ada.zip\/raft.ts$/],
       [{ 'raft.ts': ts, 'raft.js': `${ts}compiled()` }, /^ada.zip\/raft.ts$/],
@@ -79,20 +85,20 @@ test('of several that are begun, the longest is taken, and the others are named'
   const tried = blanks['capstone/raft.py'].replace('follower', 'leader');
   t.match(
     await taken({ 'raft.py': tried, 'raft.ts': ts }, capstone),
-    /ada.zip\/raft.ts was taken, and not ada.zip\/raft.py/,
+    /chose ada.zip\/raft.ts over ada.zip\/raft.py/,
   );
   t.match(
     await taken({ 'raft.py': py, 'raft.ts': 'let term;' }, capstone),
-    /is Python.*ada.zip\/raft.py was taken, and not ada.zip\/raft.ts/,
+    /no sandbox for Python.*chose ada.zip\/raft.py over ada.zip\/raft.ts/,
   );
 });
 
 test('neither a starter, nor an exercise, nor a Raft of ours is taken for a capstone', async (t) => {
   const checkout = { 'chapters/chapters.ts': '', 'starters/python/node.py': py, 'lib/a.ts': ts };
   for (const files of [project, { ...blanks, ...checkout }])
-    t.match(await taken(files, capstone), /holds no capstone.*nothing is written in/);
+    t.match(await taken(files, capstone), /No capstone was found.*no code has been added to/);
   const renamed = { 'ada.ts': project['chapters/08-persistence/exercise.ts'] };
-  t.match(await taken(renamed, capstone), /holds no capstone.*found ada.zip\/ada.ts/);
+  t.match(await taken(renamed, capstone), /No capstone was found.*found ada.zip\/ada.ts/);
 });
 
 test('by features, an exercise is still graded, and named if a capstone comes first', async (t) => {
@@ -100,7 +106,7 @@ test('by features, an exercise is still graded, and named if a capstone comes fi
   t.equal(await taken(solved, figure2), 'ada.zip/chapters/08-persistence/exercise.ts');
   t.match(
     await taken({ ...solved, 'capstone/raft.ts': `${ts};` }, figure2),
-    /raft.ts was taken, and not .*exercise.ts/,
+    /chose \S*raft.ts over .*exercise.ts/,
   );
 });
 

@@ -138,10 +138,12 @@ test('everything is a submission or is listed, except for litter', async (t) => 
     handedIn.map(({ name }) => name),
     ['ada', 'ben.pdf'],
   );
-  t.deepEqual(leftOut, ['roster.csv: it is no source file, and its name names no student']);
+  t.deepEqual(leftOut, [
+    'roster.csv: it is not a source file, and its name does not identify a student',
+  ]);
   t.match(
     await openClassDownload(holding(empty('readme.md')), 'graded').catch(String),
-    /holds no submissions/,
+    /No submissions were found/,
   );
 });
 

@@ -59,12 +59,12 @@ test('a tar file that is broken or past a limit is refused', async (t) => {
   ])
     t.match(
       (await found({ 'a.tgz': bytes })).join(),
-      /^a\.tgz cannot be unpacked: .* Hand it in again/,
+      /^The archive a\.tgz cannot be unpacked: .* Resubmit the work/,
     );
   const within = (less) =>
     untar('a.tgz', gzipSync(tar), { ...submissionLimits, ...less }).catch(String);
-  t.match(await within({ unpackedBytes: 4000 }), /unpacks to more than/);
-  t.match(await within({ files: 2 }), /more than 2 files/);
+  t.match(await within({ unpackedBytes: 4000 }), /exceeds the limit of \S+ MB when unpacked/);
+  t.match(await within({ files: 2 }), /exceeds the limit of 2 files/);
 });
 
 test('a file of a tar file that was not kept is read in another pass', async (t) => {

@@ -29,7 +29,7 @@ test('only the second attempt waits until slow starts have used up the time', as
   t.ok(first.starts < limits.secondsForStarts, 'it ends before a limit is reached');
   const second = await attempt(t, '08-persistence', limits, true);
   t.equal(second.starts, 14);
-  t.match(second.results[0].verdict, /its 14 starts \(answers to init\) took/);
+  t.match(second.results[0].verdict, /starting it and answering `init` 14 times took/);
 });
 
 longTest('without restarts, few starts are needed, so one attempt is enough', async (t) => {

@@ -42,7 +42,7 @@ test(
       "globalThis.at = 'a'.repeat(1e6).indexOf('a'.repeat(5e5) + 'b')",
     );
     t.deepEqual(await workers.run({ ...job, submitted }), {
-      stopped: 'it takes too long: more than 3 s of CPU time',
+      stopped: 'grading timed out after 3 s of CPU time',
       wasTooSlow: true,
     });
     writeFileSync(join(folder, 'go'), '');

@@ -9,5 +9,5 @@ test('a build that fails without any output still gets a reason', async (t) => {
 
   const message = await loadSubmittedNode(program).catch((error) => error.message);
 
-  t.equal(message, 'its build command failed, and wrote nothing to standard error');
+  t.equal(message, 'the build command failed without writing anything to standard error');
 });

@@ -44,11 +44,11 @@ test('a build that fails in a line of code may be the fault of any Go', { skip }
   ])
     t.equal(
       await go(version, error),
-      `It cannot be loaded: ${error}. If it works on another computer, Go ${version} may be too old for it.`,
+      `The submission cannot be loaded: ${error}. The program was graded with Go ${version}. If the program works on another computer, Go ${version} might be too old for it.`,
     );
   t.equal(
     await go('1.19.8', 'compile: signal: killed'),
-    'It cannot be loaded: compile: signal: killed.',
+    'The submission cannot be loaded: compile: signal: killed.',
   );
 });
 
@@ -58,7 +58,7 @@ longTest('a program that does not start may be the fault of any Python', { skip 
   t.match(await python('3.99.0', 'SyntaxError: invalid syntax'), /Python 3\.99\.0/);
   t.equal(
     await python('3.8.20', 'IndentationError: unexpected indent'),
-    'It cannot be loaded: IndentationError: unexpected indent.',
+    'The submission cannot be loaded: IndentationError: unexpected indent.',
   );
 });
 

@@ -81,10 +81,7 @@ test('of two copies, the finished one is graded, and the other is named', async 
   const blank = solution.replace('me.votedFor = me.id', "todo('start-election')");
   const submission = await inClass({ 'ada/exercise.ts': blank, 'ada/exercise (1).ts': solution });
   t.equal(exerciseTextOf(submission, voting), solution);
-  t.match(
-    submission.exercises.get(voting).notes[0],
-    /exercise \(1\)\.ts was graded, and not exercise\.ts/,
-  );
+  t.match(submission.exercises.get(voting).notes[0], /chose exercise \(1\)\.ts over exercise\.ts/);
 });
 
 test('a path says of which chapter it is, and a folder counts for all', async (t) => {
@@ -96,7 +93,7 @@ test('a path says of which chapter it is, and a folder counts for all', async (t
   t.deepEqual(await seen('03-voting/exercise.ts'), [1, '03-voting']);
   t.deepEqual(await seen('03-voting'), [1, '03-voting']);
   t.deepEqual(await seen('.'), [13, '02-terms', '03-voting']);
-  t.match(await messageOf(seen('mine.ts')), /say of which chapter it is/);
+  t.match(await messageOf(seen('mine.ts')), /can't tell which chapter the file .*mine\.ts is for/);
 });
 
 longTest(
@@ -137,11 +134,20 @@ longTest('what a node must not do is refused with what to write instead', async 
   const doing = (code) => solution.replace('me.votedFor = me.id;', code);
   for (const [text, says] of [
     [doing('console.log(Date.now());'), /Date cannot be used: .* restart a timer/],
-    [doing('me.votedFor = new Set();'), /in votedFor, found a Set; use a list/],
-    [doing('me.votedFor = new Map();'), /in votedFor, found a Map; use an object/],
-    [doing('me.votedFor = new (class Vote {})();'), /in votedFor, found a .*without a class/],
+    [
+      doing('me.votedFor = new Set();'),
+      /in the state's field votedFor, but got a Set; use an array/,
+    ],
+    [
+      doing('me.votedFor = new Map();'),
+      /in the state's field votedFor, but got a Map; use an object/,
+    ],
+    [
+      doing('me.votedFor = new (class Vote {})();'),
+      /in the state's field votedFor, but got a .*instead of a class/,
+    ],
     ['export class Raft { init() {} step() {} }', /export default new Raft\(\)/],
-    [`const text = '${'x'.repeat(150_000)}'`, /is too long: a file may have 100,000 characters/],
+    [`const text = '${'x'.repeat(150_000)}'`, /is too long: the limit is 100,000 characters/],
     ['{\\rtf1 export', /save the code as plain text/],
   ]) {
     t.match(await outcomeOf(await inClass({ 'ada.ts': text })), says);
@@ -180,7 +186,7 @@ longTest(
       'ada.ts': solution.replaceAll('02-terms/terms.ts', '02-terms/exercise.ts'),
     });
     t.equal(await outcomeOf(alone), 'candidate');
-    t.match(alone.exercises.get(voting).notes[0], /was not handed in/);
+    t.match(alone.exercises.get(voting).notes[0], /was not submitted/);
   },
 );
 
@@ -220,15 +226,18 @@ test('what cannot be graded is refused with its cause', async (t) => {
     return copy;
   };
   for (const [files, says] of [
-    [{ 'ada.pdf': '' }, /holds no exercise; expected exercise\.ts, .* found ada\.pdf/],
-    [{ 'ada.rar': '' }, /ada\.rar cannot be opened: an archive must be zip or tar\.gz/],
+    [{ 'ada.pdf': '' }, /No exercise was found in ada\. Expected exercise\.ts, .* found ada\.pdf/],
+    [
+      { 'ada.rar': '' },
+      /ada\.rar cannot be opened, because the grader doesn't support its format\. Archives must be zip or tar\.gz/,
+    ],
     [{ 'ada.zip': whole.subarray(0, 100) }, /ada\.zip cannot be unzipped/],
-    [{ 'ada.zip': nested }, /nested more than 3 deep/],
+    [{ 'ada.zip': nested }, /nested more than 3 levels deep/],
     [{ 'ada.zip': claiming('PK\x01\x02', 24, 4, 4e9) }, /unpacks to more than 500 MB/],
-    [{ 'ada.zip': claiming('PK\x05\x06', 10, 2, 40_000) }, /more than 30,000 files/],
+    [{ 'ada.zip': claiming('PK\x05\x06', 10, 2, 40_000) }, /exceeds the limit of 30,000 files/],
     [
       { 'ada.zip': await zipped({ [`${'a/'.repeat(40)}exercise.ts`]: '' }) },
-      /nested more than 30 deep/,
+      /nested more than 30 levels deep/,
     ],
   ]) {
     t.match(await messageOf(inClass(files)), says);
@@ -239,7 +248,7 @@ test('what cannot be graded is refused with its cause', async (t) => {
   );
   t.match(
     await outcomeOf(await inClass({ 'ada.zip': claiming('PK\x01\x02', 16, 4, 1) })),
-    /damaged/,
+    /corrupted/,
   );
 });
 
@@ -273,6 +282,6 @@ test('code in a Markdown fence is graded, with its lines where they were', async
     t.equal(exerciseTextOf(await inClass({ 'ada.ts': text }), voting), code);
   t.match(
     await outcomeOf(await inClass({ 'ada.ts': fenced + fenced })),
-    /several blocks of Markdown/,
+    /several Markdown code blocks/,
   );
 });
