@@ -33,7 +33,7 @@ test('twenty runs of the correct nodes are clean on a busy machine', async (t) =
       ];
       const { says, code } = await runStress(t, args);
       t.ok(
-        code === 0 && /and all \d+ rules/.test(says),
+        code === 0 && /and all \d+ message rules/.test(says),
         `${args.join(' ')}: ${says.slice(0, 600)}`,
       );
     }),

@@ -49,7 +49,7 @@ test('the choice names the Raft, and any others', (t) => {
   t.equal(describeChosenLab(findLab(join(top, 'a'))), `Testing the Raft in ${top}/a`);
   t.equal(
     describeChosenLab(findLab(top)),
-    `Testing the Raft in ${top}/b\nTo test one of the others, name its folder:\n  ${top}/a`,
+    `Testing the Raft in ${top}/b\nTo test a different Raft, pass its folder as the argument:\n  ${top}/a`,
   );
   t.end();
 });
@@ -67,7 +67,7 @@ test('the folder of a later lab is a service on the Raft that it imports', (t) =
   }
   for (const named of ['', 'src', 'src/raft'])
     t.equal(findLab(join(top, named)).service, undefined);
-  t.throws(() => findLab(join(top, 'src/kvsrv')), /There is no Raft/);
+  t.throws(() => findLab(join(top, 'src/kvsrv')), /No 6\.5840 Raft was found/);
   t.end();
 });
 

@@ -295,10 +295,10 @@ function setEnvironment(t: Test, name: string, value: string): void {
 }
 
 test('a folder without a Raft is refused, and so is a machine without Go', async (t) => {
-  t.match(await refusal(t, join(folderWith(t), 'typo')), /^There is no folder .*typo\.$/);
-  t.match(await refusal(t, folderWith(t)), /^There is no Raft for 6\.5840 in /);
+  t.match(await refusal(t, join(folderWith(t), 'typo')), /^The folder .*typo does not exist\.$/);
+  t.match(await refusal(t, folderWith(t)), /^No 6\.5840 Raft was found in /);
   setEnvironment(t, 'PATH', folderWith(t));
-  t.match(await refusal(t, folderWith(t, lab)), /needs Go/);
+  t.match(await refusal(t, folderWith(t, lab)), /`go` is not on your PATH/);
 });
 
 test("compile errors name the student's file and line", withGo, async (t) => {

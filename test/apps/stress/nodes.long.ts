@@ -30,5 +30,5 @@ test('three seconds in a row with more than 10,000 messages from a node are a fl
   });
   await nodes.stop();
   t.deepEqual(failuresBySecond, [0, 0, 0, 0, 0, 1]);
-  t.match(failures[0], /^The nodes flood the network: 10001 messages .* from n1/);
+  t.match(failures[0], /^The nodes are flooding the network: they sent 10001 messages .* from n1/);
 });

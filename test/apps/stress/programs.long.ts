@@ -25,7 +25,7 @@ test('messages from clients and from nodes have an id', async (t) => {
 test('a program that sends to n0 is told of the flag, and runs with it', async (t) => {
   const without = await runStress(t, envelope, { NEED: 'n0' });
   t.equal(without.code, 2);
-  t.match(without.says, /sent a message to "n0".* add --first-node n0/);
+  t.match(without.says, /sent a message to "n0".* add `--first-node n0`/);
   const { code, says } = await runStress(t, [...envelope, '--first-node', 'n0'], { NEED: 'n0' });
   t.equal(code, 1, says);
   t.match(says, /One vote per term/);

@@ -66,7 +66,7 @@ longTest(
     t.equal(blind.code, 0);
     t.match(
       blind.says,
-      /None of the \d+ rules for messages could be checked.*melon is not understood\. Fields not read: otter.*--names/,
+      /None of the \d+ message rules could be checked.*melon is not understood\. Fields not read: otter.*--names/,
     );
     const named = await runStress(t, [
       ...args,
@@ -109,8 +109,14 @@ longTest(
       (await runStress(t, [file])).says,
       /Could not judge The recording stops before the end/,
     );
-    t.match(await read(text.replace('"deliver"', '"deliver')), /Line 3 of recording is damaged/);
-    t.match(await read(text.replace('"version":1', '"version":99')), /from a newer raft-notebook/);
+    t.match(
+      await read(text.replace('"deliver"', '"deliver')),
+      /Line 3 of the recording recording is corrupted/,
+    );
+    t.match(
+      await read(text.replace('"version":1', '"version":99')),
+      /made by a newer version of raft-notebook/,
+    );
   },
 );
 

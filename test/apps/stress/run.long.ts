@@ -20,7 +20,7 @@ test('a short run of a correct node is clean, and its recording is judged the sa
     'all',
   ]);
   t.equal(run.code, 0, run.says);
-  t.match(run.says, /Nothing is broken in this run, and all \d+ rules/);
+  t.match(run.says, /Nothing is broken in this run, and all \d+ message rules/);
   const [folder = ''] = readdirSync(join(run.cwd, 'raft-stress'));
   const again = await runStress(
     t,
@@ -37,17 +37,14 @@ const init = `read -r line; echo '{"src":"n1","dest":"c0","body":{"type":"init_o
 
 test('a program that crashes or prints something else gets a clear message', async (t) => {
   const cases: [command: string, says: RegExp][] = [
-    [
-      'no-such-program',
-      /n\d ended with exit code 127\. From its standard error: .*no-such-program/,
-    ],
+    ['no-such-program', /n\d exited with code 127\. From its standard error: .*no-such-program/],
     [
       `${init} echo 'panic: bad index' >&2; seq 20 >&2; exit 2`,
-      /exit code 2\. .*: panic: bad index 1 2/,
+      /exited with code 2\. .*: panic: bad index 1 2/,
     ],
     [
       `${init} printf 'I am \\033[2Jthe leader\\n'; cat`,
-      /printed a line that is no message: I am the leader Only messages/,
+      /printed a line that is not a message: I am the leader Standard output must contain only messages/,
     ],
     [`${init} echo '{"body":{}}'; cat`, /printed a message without "dest" or "body"/],
     [`${init} echo '{"dest":"n1","body":{}}{"dest":"n1"}'; cat`, /two messages on one line/],

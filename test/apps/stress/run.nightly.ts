@@ -10,12 +10,12 @@ test('a program that hangs or never serves gets a clear message', async (t) => {
   // n2 stops reading for good after its first 300 messages.
   const oneHangs = `case $RAFT_DATA_DIR in */n2) sed -u 300q | ${ownNode()}; sleep 600;; *) ${ownNode()};; esac`;
   const cases: [command: string, says: RegExp][] = [
-    ['sleep 600', /n\d did not answer init within 20 s/],
+    ['sleep 600', /n\d did not reply to the init message within 20 s/],
     [
       `${init} sleep 600`,
-      /No write succeeded in 20 s, even without faults\. The nodes sent each other nothing/,
+      /No write succeeded in 20 s, even without faults\. The nodes sent no messages to each other/,
     ],
-    [oneHangs, /n2 hangs: it gets requests, but has printed nothing/],
+    [oneHangs, /n2 is hanging: it receives requests, but has sent nothing/],
   ];
   await inParallel(
     cases.map(([command, expected]) => async () => {

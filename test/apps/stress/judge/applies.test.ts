@@ -152,7 +152,10 @@ test('the proof includes a request only if the follower committed beyond all tha
 test('a skipped first entry is only put down to a restart if there was one', (t) => {
   const says = (lab: Lab) => lab.apply('n1', 2, 'b').judge.finding?.says;
   t.match(says(new Lab()), /single goroutine/);
-  t.match(says(new Lab().restart('n1').boot('n1')), /After a restart.*begin with entry 1\./);
+  t.match(
+    says(new Lab().restart('n1').boot('n1')),
+    /After a restart.*resume applying at entry 1\./,
+  );
   t.end();
 });
 
@@ -165,7 +168,10 @@ longTest('in a long log, an entry is never compared with one at another index', 
 });
 
 test('the result says whether applies were checked', (t) => {
-  t.match(describeApplyCoverage(new Script().judge.applies), /^not checked/);
+  t.match(
+    describeApplyCoverage(new Script().judge.applies),
+    /^This run does not show what the nodes apply, .* were not checked$/,
+  );
   const { applies } = new Lab().apply('n1', 1, 'ab').install('n2', 2).judge;
   t.match(describeApplyCoverage(applies), /^2 entries checked .* 1 snapshot$/);
   t.end();
@@ -209,6 +215,6 @@ test('a moment shows the applies of the proof and no others, with commands as te
 
 test('a saved snapshot in another format is a proof only if the tester reads it', (t) => {
   t.equal(new Lab(true).boot('n1', null).judge.finding?.assumes, undefined);
-  t.match(new Lab(false).boot('n1', null).judge.finding?.assumes ?? '', /format of its own/);
+  t.match(new Lab(false).boot('n1', null).judge.finding?.assumes ?? '', /its own format/);
   t.end();
 });

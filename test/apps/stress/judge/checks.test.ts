@@ -32,7 +32,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'majority',
-    'n3 acted as the leader of term 2 with 1 of 3 votes, its own included.',
+    'n3 acted as the leader of term 2 with 1 of 3 votes, including its own.',
     (run) => {
       // The vote is given, but has not arrived.
       run.reply(run.deliver(run.ask('n3', 'n2', 2, [2, 1])), vote);
@@ -41,7 +41,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'majority',
-    'n3 acted as the leader of term 3 with 1 of 3 votes, its own included.',
+    'n3 acted as the leader of term 3 with 1 of 3 votes, including its own.',
     (run) => {
       const old = run.ask('n3', 'n2', 2, [2, 1]);
       run.ask('n3', 'n2', 3, [2, 1]);
@@ -71,12 +71,12 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'previousEntry',
-    'n3 accepted entries that follow entry 2 of term 1, although it has never received that entry.',
+    'n3 accepted entries that follow entry 2 of term 1, although it had never received that entry.',
     (run) => run.store('n1', 'n3', 1, [2, 1], [1]),
   ],
   [
     'previousEntry',
-    'n3 accepted entries that follow entry 2 of term 1, although it has never received that entry.',
+    'n3 accepted entries that follow entry 2 of term 1, although it had never received that entry.',
     (run) => {
       // A second request with the same previous entry is no excuse.
       run.deliver(run.append('n1', 'n3', 1, [2, 1], [1, 1]));
@@ -85,7 +85,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'entriesAreKept',
-    'n2 acknowledged entry 2 of term 1, and later no longer had it, although no leader had replaced it.',
+    'n2 acknowledged entry 2 of term 1, but later lost that entry, although no leader had replaced it.',
     (run) =>
       run.store('n1', 'n2', 1, [0, 0], [1]).answer(run.append('n1', 'n2', 1, [2, 1], [1], 2), no),
   ],
@@ -107,7 +107,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'appendOnly',
-    'n2, the leader of term 2, sent an entry of term 1 at index 2 and an entry of term 2 at index 2, which no one log can hold.',
+    "n2, the leader of term 2, sent an entry of term 1 at index 2 and an entry of term 2 at index 2, which can't both be in the same log.",
     (run) =>
       run
         .elect('n2', 2, 'n3', [2, 1])
@@ -116,7 +116,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'appendOnly',
-    'n2, the leader of term 2, was elected with a log that ended at index 2, but put an entry of its own at 1.',
+    'n2, the leader of term 2, was elected with a log that ended at index 2, but then wrote a new entry over the one at index 1.',
     (run) => run.elect('n2', 2, 'n3', [2, 1]).append('n2', 'n3', 2, [0, 0], [2]),
   ],
   [
@@ -129,7 +129,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'logMatching',
-    'In the log of n2, the entries of term 2 begin at index 3, but n3 sent one at 2.',
+    'In the log of n2, the entries of term 2 begin at index 3, but n3 sent an entry of that term at index 2.',
     (run) =>
       run
         .elect('n2', 2, 'n3', [2, 1])
@@ -139,7 +139,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'completeness',
-    'Entry 2 of term 1 was committed in term 1, but n2 led term 2 without it.',
+    'Entry 2 of term 1 was committed in term 1, but n2, the leader of term 2, did not have that entry.',
     (run) =>
       run
         .store('n1', 'n2', 1, [2, 1], [], 2)
@@ -148,7 +148,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'commitMajority',
-    'n1, the leader of term 1, committed entry 3 when it knew of only 1 of 3 nodes that had it, itself included.',
+    'n1, the leader of term 1, committed entry 3 when, as far as it knew, only 1 of 3 nodes had that entry, counting n1 itself.',
     (run) => {
       run.deliver(run.append('n1', 'n2', 1, [2, 1], [1]));
       run.append('n1', 'n2', 1, [3, 1], [], 3);
@@ -156,7 +156,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'commitOwnTerm',
-    'n2, the leader of term 2, committed entry 3, which is of an earlier term, before a majority had an entry of term 2.',
+    'n2, the leader of term 2, committed entry 3 before a majority had an entry from term 2. Entry 3 is from an earlier term.',
     (run) => {
       run.reply(run.deliver(run.append('n1', 'n2', 1, [2, 1], [1])), yes);
       run.elect('n2', 2, 'n3', [3, 1]).store('n2', 'n3', 2, [0, 0], [1, 1, 1]);
@@ -165,7 +165,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'commitOwnTerm',
-    'n1, the leader of term 2, committed entry 3, which is of an earlier term, before a majority had an entry of term 2. It also led term 1, and may already have committed the entry too early in that term.',
+    'n1, the leader of term 2, committed entry 3 before a majority had an entry from term 2. Entry 3 is from an earlier term. n1 was also the leader of term 1, and might already have committed the entry too early in that term.',
     (run) => {
       run.append('n1', 'n2', 1, [2, 1], [1]);
       run.elect('n1', 2, 'n3', [3, 1]).store('n1', 'n3', 2, [0, 0], [1, 1, 1]);
@@ -174,7 +174,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   ],
   [
     'commitMajority',
-    'n1, the leader of term 2, committed entry 3 when it knew of only 1 of 3 nodes that had it, itself included. It also led term 1, and may already have committed the entry too early in that term.',
+    'n1, the leader of term 2, committed entry 3 when, as far as it knew, only 1 of 3 nodes had that entry, counting n1 itself. n1 was also the leader of term 1, and might already have committed the entry too early in that term.',
     (run) => {
       run.append('n1', 'n2', 1, [2, 1], [1]);
       run.elect('n1', 2, 'n3', [3, 1]).append('n1', 'n3', 2, [2, 1], [1], 3);
@@ -183,7 +183,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
   [
     // n1 also led term 1, but that was before the entry existed.
     'commitOwnTerm',
-    'n1, the leader of term 3, committed entry 3, which is of an earlier term, before a majority had an entry of term 3.',
+    'n1, the leader of term 3, committed entry 3 before a majority had an entry from term 3. Entry 3 is from an earlier term.',
     (run) => {
       run.elect('n2', 2, 'n3', [2, 1]).deliver(run.append('n2', 'n1', 2, [2, 1], [2]));
       run.elect('n1', 3, 'n3', [3, 2]).store('n1', 'n3', 3, [0, 0], [1, 1, 2]);

@@ -38,7 +38,7 @@ test('two groups may have different leaders in one term', async (t) => {
   const says = JSON.stringify((await tape.ended()).summary);
   t.doesNotMatch(says, /Broken/);
   t.match(says, /could be checked[^"]* in gid 100"/, 'an idle group has fewer rules');
-  t.match(says, /silence doesn't clear your Raft/);
+  t.match(says, /Your Raft might have a bug even if no broken rule is found/);
   t.match(says, /"the controller","no broken rule in 2 messages/);
 });
 
@@ -82,7 +82,7 @@ test('a panic shows its own group, but the stacks of a test that hangs choose no
 
 test('a run in which no group has started has a page, too', async (t) => {
   const page = renderExcerptPage(await new GroupTape().ended());
-  t.match(page, /No server was seen to start/);
+  t.match(page, /The judge did not see any server start/);
   t.doesNotMatch(page, /NaN|Infinity|undefined/);
 });
 

@@ -35,7 +35,7 @@ const error = (code: number) => ({ type: 'error', code });
 test('a stale read is explained by the newer value', (t) => {
   t.equal(
     judged([write(1)], [write(2)], [read, { value: 1 }]),
-    'c3 asked to read key 7 and was told "1" by n1, although c2 had already written 2, and no write explains the change.',
+    'c3 asked to read key 7 and was told "1" by n1, although c2 had already written 2, and no write explains why the value changed.',
   );
   t.end();
 });
@@ -44,7 +44,7 @@ test('after a definite error a write has not happened, and after any other it ma
   for (const code of [1, 10, 11, 12, 14, 20, 21, 22, 30])
     t.match(
       judged([write(1), error(code)], [read, { value: 1 }]) ?? '',
-      /was told that it had failed/,
+      /was told that the write had failed/,
       `${code}`,
     );
   for (const code of [0, 13, 15, 1000])
@@ -92,7 +92,7 @@ longTest('with too many operations at once, the answer is undecided', (t) => {
   t.equal(computeStressVerdict(run.judge), 'undecided');
   t.match(
     summarizeStressRun(run.judge, () => '')[0]?.lines[0]?.[1] ?? '',
-    /^Linearizability is undecided for 1 key/,
+    /^Linearizability could not be decided for 1 key/,
   );
   t.end();
 });
@@ -104,7 +104,7 @@ test('a cluster that never serves again is reported, with the nodes that hang', 
   run.see({ type: 'end', reason: 'no-service' }, 10_020);
   t.equal(
     run.judge.finding?.says,
-    'No write succeeded in the 10 s after the last fault, and n2 and n3 no longer answered any request, as in a deadlock.',
+    'No write succeeded in the 10 s after the last fault, and n2 and n3 stopped answering requests, as if deadlocked.',
   );
   t.end();
 });

@@ -197,7 +197,10 @@ test('a wrong names file is refused with what was expected', (t) => {
     () => parseNameMapping([], 'n.json'),
     /n\.json: expected an object with "types" and "fields"/,
   );
-  t.throws(() => parseNameMapping({ type: {} }), /expected "types" or "fields", found "type"/);
+  t.throws(
+    () => parseNameMapping({ type: {} }),
+    /expected the key "types" or "fields", but got "type"/,
+  );
   t.throws(() => parseNameMapping({ types: [] }), /"types" must be an object/);
   t.throws(
     () => parseNameMapping({ fields: { term: 'epoch' } }),
@@ -212,10 +215,10 @@ test('the summary says which rules were off, and which fields were not used', (t
   const text = summarizeStressRun(run.judge, () => '')
     .flatMap(({ lines }) => lines.flat())
     .join('\n');
-  t.match(text, /append_entries_res is read only in part\. Fields not read: Err/);
+  t.match(text, /append_entries_res is only partly understood\. Fields not read: Err/);
   t.match(
     text,
-    /No message showed the field success, which these need: Only an up-to-date .*; Acknowledged entries are kept\./,
+    /No message showed the field success set to true, so these rules could not be checked: Only an up-to-date .*; Acknowledged entries are kept\./,
   );
   t.match(text, /1 election, 1 leader/);
   t.end();

@@ -32,10 +32,10 @@ test('the headline counts the rules, and says that nothing is broken only if ele
   const mute = new Script().elect('n1', 1, 'n2');
   mute.append('n1', 'n2', 1, [0, 0], [1]);
   const cases: [Script, RegExp][] = [
-    [begun(), /^Nothing is broken in this run, and all \d+ rules/],
-    [mute, /^Nothing is broken in this run, but only \d+ of the \d+ rules/],
-    [withEpochs(), /^Only \d+ of the \d+ rules for messages could be checked, and none for logs\n/],
-    [new Script(), /^None of the \d+ rules/],
+    [begun(), /^Nothing is broken in this run, and all \d+ message rules/],
+    [mute, /^Nothing is broken in this run, but only \d+ of the \d+ message rules/],
+    [withEpochs(), /^Only \d+ of the \d+ message rules could be checked \(none about logs\)\n/],
+    [new Script(), /^None of the \d+ message rules/],
   ];
   for (const claim of [nothingIsBroken, linearizability]) t.match(told(finished(begun())), claim);
   for (const [run, headline] of cases) {
@@ -46,10 +46,10 @@ test('the headline counts the rules, and says that nothing is broken only if ele
 });
 
 test('a run that could not be judged claims no more than was checked', (t) => {
-  t.match(told(begun()), /^Could not judge\n.*Up to there, nothing is broken, and all/);
+  t.match(told(begun()), /^Could not judge\n.*Nothing was broken up to that point, and all/);
   t.match(told(begun()), couldNotJudge);
   const blind = withEpochs();
-  t.doesNotMatch(told(blind), /is broken/);
+  t.doesNotMatch(told(blind), /(is|was) broken/);
   blind.see({ type: 'end', reason: 'trouble', says: 'The run was interrupted.' });
   t.match(told(blind), /interrupted\. Only \d+ of/);
   t.end();
@@ -59,7 +59,7 @@ test('what keeps a rule off is named, and a guess in the draft accuses nobody un
   const run = withEpochs();
   t.match(
     told(run),
-    /because no field of an entry is known to be its term\. Fields not read: entries\.epoch/,
+    /because no field in its entries was recognized as the term\. Fields not read: entries\.epoch/,
   );
   const draft = draftNamesFile(run.judge, parseNameMapping({ types: { ping: 'Heartbeat' } })) ?? '';
   t.deepEqual(JSON.parse(draft), {
@@ -116,7 +116,7 @@ test("for etcd's messages, the confirmed draft turns the rules for logs on", (t)
     types: { MsgApp: 'AppendEntries?' },
     fields: { 'MsgApp.index': 'prevLogIndex?', 'MsgApp.logTerm': 'prevLogTerm?' },
   });
-  t.match(told(run()), /need:.*Log Matching/);
+  t.match(told(run()), /could not be checked:.*Log Matching/);
   t.doesNotMatch(told(run(JSON.parse(draft.replaceAll('?', '')))), /Log Matching/);
   t.end();
 });
@@ -138,7 +138,10 @@ test('a vote that is a number is named, and read only when the draft is confirme
     for (const node of ['n1', 'n3']) run.answer(run.ask(node, 'n2', 1), { VoteGranted: 1 });
     return run;
   };
-  t.match(told(voted()), /request_vote_res is read only in part\. Fields not read: VoteGranted/);
+  t.match(
+    told(voted()),
+    /request_vote_res is only partly understood\. Fields not read: VoteGranted/,
+  );
   const draft = draftNamesFile(voted().judge, parseNameMapping()) ?? '';
   t.equal(voted(JSON.parse(draft)).broken, 'nothing');
   t.equal(voted(JSON.parse(draft.replace('?', ''))).broken, 'One vote per term');

@@ -15,7 +15,10 @@ test('a clean result adds up all runs, and keeps the last', withNewGo, async (t)
   const args = [ownLab, '--runs', '4', '--seed', '7', '--seconds', '5', '--out', '.'];
   const { code, says, cwd } = await runStress(t, args, { BUG: '' });
   t.equal(code, 0, says);
-  t.match(says, /Nothing is broken in 4 runs, and all \d+ rules.*unchecked Data races/);
+  t.match(
+    says,
+    /Nothing is broken in 4 runs, and all \d+ message rules.*unchecked Virtual time can't reveal data races/,
+  );
   t.match(says, /seeds 7 to 10 time 2\d s of virtual time/);
   t.deepEqual(readdirSync(cwd), ['moment.html', 'recording.jsonl.gz']);
   t.equal(JSON.parse(recordingIn(cwd).split('\n')[0]).seed, 10);
@@ -81,6 +84,6 @@ test('with an old Go, a lab runs in real time, and the result says so', withNewG
   t.equal(code, 0, says);
   t.match(
     says,
-    /needs Go 1\.22 or later, but this is Go 1\.21\. This is a single run in real time/,
+    /needs Go 1\.22 or later, but you have Go 1\.21\. Falling back to a single run in real time/,
   );
 });

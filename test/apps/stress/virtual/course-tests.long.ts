@@ -36,7 +36,7 @@ test('a correct lab passes, and the judge has seen what it applies', withNewGo, 
   const lab = labWithTester(t, (text) => text.replace('"6.5840/labrpc"', '"labrpc"'));
   const { says, code } = await stressLab(t, lab, '--tests 3C --runs 5 --seed 1');
   t.match(says, /TestRestarts3C 5 runs passed/);
-  t.match(says, /no broken rule, and all 13 rules for messages were checked/);
+  t.match(says, /no broken rule, and all 13 message rules were checked/);
   t.match(says, /[1-9]\d+ entries checked .* and [1-9]\d* snapshots/);
   for (const words of [couldNotJudge, linearizability]) t.doesNotMatch(says, words);
   t.equal(code, 0);
@@ -66,13 +66,16 @@ function labWithCircle(t: Test, change?: (text: string) => string) {
 
 test('a test that fails in a circle gets one turn of it', withNewGo, async (t) => {
   const { says } = await stressLab(t, labWithCircle(t), '--tests 3C --seed 1');
-  t.match(says, /TestRestarts3C failed .* go around in circles .* a turn begins.*10#send-a-snap/);
+  t.match(
+    says,
+    /TestRestarts3C failed .* go around in circles .* the cycle begins.*10#send-a-snap/,
+  );
 });
 
 test('a test that hangs in a circle is stopped early', withNewGo, async (t) => {
   const lab = labWithCircle(t, (text) => text.replace(/try < \d+/, 'true'));
   const { says, code } = await stressLab(t, lab, '--tests 3C --seed 1');
-  t.match(says, /TestRestarts3C could not be finished .* floods the network.* around in circles/);
+  t.match(says, /TestRestarts3C could not be finished .* flooded the network.* around in circles/);
   t.equal(code, 1);
 });
 
@@ -96,7 +99,7 @@ test('a loop that polls fails no test, and go test is offered', withNewGo, async
     says,
     /\(in virtual time\) Check this: Virtual time can't run .* 2 of 2 runs could not be/,
   );
-  t.match(says, /raft\.go:\d+ in \(\*Raft\)\.ticker .* run go test/);
+  t.match(says, /raft\.go:\d+ in \(\*Raft\)\.ticker .* run `go test`/);
   t.doesNotMatch(says, /Broken|runs failed|--real-time/);
   t.equal(code, 1);
 });
@@ -110,7 +113,7 @@ test(
     );
     const { says, code } = await stressLab(t, lab, '--tests 3A --seed 1');
     t.match(says, /TestHangs3A failed tester test timed out/);
-    t.match(says, /applied not checked/);
+    t.match(says, /applied This run does not show what the nodes apply, [^.]* were not checked/);
     t.equal(code, 1);
   },
 );
@@ -120,10 +123,10 @@ test('tests that cannot be run get one message, and exit code 2', async (t) => {
   rmSync(join(withoutTests, 'src/raft/raft_test.go'));
   const changed = labWithTester(t, (text) => text.replace('function.Call', 'call'));
   for (const [lab, pattern, message] of [
-    [labWithTester(t), '4A', /No test matches '4A'\. The lab has TestRestarts3C, /],
-    [labWithTester(t), '3(', /--tests expects a regular expression/],
-    [withoutTests, '3C', /The course's tests are not in /],
-    [changed, '3C', /we find no function\.Call\(…\) in \S+labrpc\.go/],
+    [labWithTester(t), '4A', /No test matches '4A'\. The lab's tests are TestRestarts3C, /],
+    [labWithTester(t), '3(', /`--tests` expects a regular expression/],
+    [withoutTests, '3C', /The course's tests were not found in /],
+    [changed, '3C', /is missing from \S+labrpc\.go: function\.Call\(…\)/],
   ] as const) {
     const { says, code } = await stressLab(t, lab, `--tests ${pattern}`);
     t.match(says, message);

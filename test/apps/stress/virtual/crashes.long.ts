@@ -107,7 +107,10 @@ test('a deadlock on applyCh shows who has the lock, and who waits for it', withN
   t.equal(placesOf(taken)[0], marked('takes the lock'));
   t.deepEqual(
     [holder.says, placesOf(holder)[0]],
-    ['the goroutine that took it now waits to send on a channel', marked('applies-with-lock')],
+    [
+      'the goroutine that took the lock now waits to send on a channel',
+      marked('applies-with-lock'),
+    ],
   );
   t.ok(
     waiters.some(
@@ -120,7 +123,9 @@ test('a goroutine that waits for its own lock is told so', withNewGo, async (t) 
   const judge = await run('locks-twice');
   const { ending } = judge;
   t.equal(resultOf(judge).heading, 'Check this: A server hangs');
-  const holder = ending.stacks.find(({ says }) => says.endsWith('waits to take it again'));
+  const holder = ending.stacks.find(({ says }) =>
+    says.endsWith('waits to take the same lock again'),
+  );
   t.deepEqual([ending.reason, placesOf(holder)[0]], ['deadlock', marked('locks-twice')]);
 });
 
@@ -140,7 +145,7 @@ test('a loop that never waits is stopped, and its line is named', withNewGo, asy
 test('a lab that leaks is stopped, but not accused', withNewGo, async (t) => {
   const judge = await run('leak');
   t.equal(computeStressVerdict(judge), 'undecided');
-  t.match(judge.ending.says, /more than \d+ MB\. Look for goroutines/);
+  t.match(judge.ending.says, /more than \d+ MB of memory\. Look for goroutines/);
 });
 
 test(

@@ -40,7 +40,10 @@ test('each group has a judge, and its own prints and panics', withNewGo, async (
     ['gid 100', 'gid 101', 'gid 101 (no. 2)'].map((name) => [name, undefined, true]),
     'a gid with fresh persisters is a new group, but a restart is none',
   );
-  t.match(says, /TestGidAgain passed.*silence doesn't clear your Raft.*not applyCh/);
+  t.match(
+    says,
+    /TestGidAgain passed.*might have a bug even if no broken rule is found.*can't see applyCh/,
+  );
   t.match(events, /"group":"gid 101 \(no. 2\)","node":"n3","text":"the service takes a snapshot/);
   t.notOk(events.includes('"type":"Append"'), 'no call of a service is a message');
   t.ok(events.includes('"Command":"kvraft.Op"'), 'a command is only its type');
@@ -62,6 +65,9 @@ test('with a tester that we only half understand, no group is judged', withNewGo
   const network = join(src, 'labrpc/labrpc.go');
   writeFileSync(network, readFileSync(network, 'utf8').replaceAll('servername', 'to'));
   const { says, judge } = await (await built(t, src))('TestTwoGroups5A');
-  t.match(says, /TestTwoGroups5A passed.*None of the 13 rules.*No server was seen to start/);
+  t.match(
+    says,
+    /TestTwoGroups5A passed.*None of the 13 message rules.*The judge did not see any server start/,
+  );
   t.equal(judge.messages, 0);
 });

@@ -91,7 +91,11 @@ function includes(t, says: string, ...parts: string[]) {
 }
 
 test('a lost entry leads to the senders, the returns, and the cut', withNewGo, async (t) => {
-  const says = await proofOf(t, 'truncates-on-late-append', 'refuses in the same term');
+  const says = await proofOf(
+    t,
+    'truncates-on-late-append',
+    "refuses although the request's term is current",
+  );
   const refused = `left by the return at ${lineOf('replication.go', 'ConflictIndex = rf.last', 1)}`;
   const cut = `at ${lineOf('raft.go', 'rf.log = rf.log[:')} in truncateAfter, from ${lineOf('replication.go', 'truncateAfter(prev)')} in AppendEntries`;
   includes(t, says, sentEntries, acknowledged, refused, 'cuts rf.log from length', cut);
@@ -117,9 +121,9 @@ test('a wrong term at the edge of a snapshot leads to that snapshot', withNewGo,
   includes(t, taken, `Snapshot ran to its end at ${lineOf('snapshot.go', 'rf.compact(index', 2)}`);
   t.match(
     taken,
-    /Entry (\d+) is the last one in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
+    /Entry (\d+) is the last entry in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
   );
-  const installed = await proofOf(t, 'installed-edge', 'gave it as');
+  const installed = await proofOf(t, 'installed-edge', "reported that entry's term as");
   const end = lineOf('snapshot.go', 'rf.commit(args.Last', 2);
   includes(
     t,
@@ -133,7 +137,10 @@ test('a log that is not applied again is reported with an assumption', withNewGo
   const says = await proofOf(t, 'keepapplied', 'After a restart');
   includes(t, says, "replays Raft's log by itself");
   t.match(says, assumption);
-  t.doesNotMatch(await proofOf(t, 'asyncapply', 'Send each entry once'), assumption);
+  t.doesNotMatch(
+    await proofOf(t, 'asyncapply', 'Send each entry on applyCh exactly once'),
+    assumption,
+  );
 });
 
 test("the course's tests and the page have the lines, too", withNewGo, async (t) => {

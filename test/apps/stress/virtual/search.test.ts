@@ -155,8 +155,8 @@ test('a run that is stopped for its memory hides nothing, and the lab is not bla
     /^\[{"heading":"1 of 30 runs could not be judged to the end, and no broken rule.*seed 11.*needed too much/,
   );
   const twice = JSON.stringify(buildNondeterminismSections(tried(plan, stopped), tried(plan)));
-  t.match(twice, /near their limits/);
-  const blame = /from outside/;
+  t.match(twice, /close to either limit/);
+  const blame = /outside input/;
   t.doesNotMatch(twice, blame);
   const unstopped = buildNondeterminismSections(tried(plan), tried(plan, { messages: 1 }));
   t.match(JSON.stringify(unstopped), blame);

@@ -69,8 +69,11 @@ test('the clock moves for clerks and Porcupine, whose page is kept', withNewGo, 
 test('a pass says so if Porcupine has run out of time', withNewGo, async (t) => {
   const args = [join(labWithServices(t), 'kvraft'), '--tests', '4A', '--seed', '1', '--runs', '2'];
   const { says, code } = await runStress(t, [...args, '--out', 'out'], { HARD_HISTORY: '1' });
-  t.match(says, /TestRestarts4A 2 runs passed; Porcupine ran out of time in 2/);
-  t.match(says, /TestRestarts4A passed history Porcupine ran out of time/);
+  t.match(says, /TestRestarts4A 2 runs passed; Porcupine timed out in 2/);
+  t.match(
+    says,
+    /TestRestarts4A passed history The linearizability checker \(Porcupine\) timed out/,
+  );
   t.equal(code, 0);
 });
 
@@ -94,7 +97,7 @@ test("a crash or a hang names the lines in the service's files", withNewGo, asyn
       /a lock was taken here [^/]*\S+server\.go:\d+ in \(\*KVServer\)\.Append/,
     ],
     'asks-wrong-group': [
-      /had not ended after 30 s of virtual time, and may take only 20 s/,
+      /was still running after 30 s of virtual time, but its time limit is 20 s/,
       /\d+ × clients → KVServer\.Append: Err = ErrWrongGroup/,
       /the test waits to receive from a channel .*?shardkv_test\.go:\d+ in TestTwoGroups5A/,
       /clients 2 goroutines wait for an RPC to return \S+client\.go:\d+ in \(\*Clerk\)\.Append/,
@@ -115,8 +118,11 @@ test('a service that cannot be run gets one message, and exit code 2', withNewGo
   const kvraft = join(labWithServices(t), 'kvraft');
   writeFileSync(join(kvraft, 'more.go'), 'package kvraft\n\nvar x = missing\n');
   for (const [args, message] of [
-    [[kvraft, '--nodes', '3'], /--nodes is for our own scenario.* name \S+src\/raft\./],
-    [[kvraft, '--tests', '5A'], /No test matches '5A'\. The lab has TestRestarts4A, /],
+    [
+      [kvraft, '--nodes', '3'],
+      /`--nodes` applies only to the Raft lab.* pass the folder \S+src\/raft instead\./,
+    ],
+    [[kvraft, '--tests', '5A'], /No test matches '5A'\. The lab's tests are TestRestarts4A, /],
     [[kvraft], /The service in \S+ does not compile: \S+more\.go:3:9: undefined: missing/],
   ] as const) {
     const { says, code } = await runStress(t, [...args]);

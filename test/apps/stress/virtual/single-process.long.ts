@@ -24,7 +24,7 @@ test('the judge watches Rafts in processes, and a seed repeats', withNewGo, asyn
   t.match(first.says, /up to 13 of the 13 rules .* applyCh checked/);
   const accusation = /rule is broken/;
   t.doesNotMatch(first.says, accusation);
-  t.match(first.says, /share package variables.* bug \(raft\.go:\d+\)/);
+  t.match(first.says, /share any package-level variables.* bug \(raft\.go:\d+\)/);
   const again = await stressLab(t, lab, '--tests 3B --seed 1');
   t.ok(unzipped(recordingOf(again)) === unzipped(recordingOf(first)));
   t.deepEqual([first.code, again.code], [1, 1]);
@@ -37,7 +37,7 @@ test('the judge watches Rafts in processes, and a seed repeats', withNewGo, asyn
 test('a service runs in processes, and its panic has its line', withNewGo, async (t) => {
   const lab = join(labOf2026(t), 'kvraft');
   const correct = await stressLab(t, lab, '--seed 1');
-  t.match(correct.says, /TestRestarts4A passed .* all 13 rules .* 7 restarts/);
+  t.match(correct.says, /TestRestarts4A passed .* all 13 message rules .* 7 restarts/);
   t.equal(correct.code, 0);
   const { says, code } = await stressLab(t, lab, '--seed 1', { BUG: 'service-panics' });
   t.match(says, /nil map.*\/server\.go:\d+ in \(\*KVServer\)\.apply/);
@@ -50,8 +50,11 @@ test('a tester that has changed gets one message, and exit code 2', async (t) =>
   const withoutProgram = labOf2026(t);
   rmSync(join(withoutProgram, 'main/raft1d.go'));
   for (const [lab, message] of [
-    [changed, /we find no call of exec\.Command in \S+\/tester1\. Restore/],
-    [withoutProgram, /start the program raft1d, but there is no \S+\/main\/raft1d\.go/],
+    [changed, /is missing from \S+\/tester1: call of exec\.Command\. Restore/],
+    [
+      withoutProgram,
+      /start the program raft1d, but its source file \S+\/main\/raft1d\.go is missing/,
+    ],
   ] as const) {
     const { says, code } = await stressLab(t, lab, '--tests 3C');
     t.match(says, message);

@@ -53,15 +53,24 @@ test('Windows and an old Go have no virtual time', async (t) => {
 
 test('a Go that the patch does not fit is refused', withNewGo, async (t) => {
   const source = scratchFolder(t);
-  t.match(await refusal(t, { source }), /^Our patch .*runtime2\.go is not as expected\.$/);
+  t.match(
+    await refusal(t, { source }),
+    /^Virtual time needs a patch .*runtime2\.go has unexpected contents\.$/,
+  );
 
   mkdirSync(join(source, 'src/runtime'), { recursive: true });
   for (const file of ['runtime2.go', 'proc.go'])
     cpSync(join(goRoot(), 'src/runtime', file), join(source, 'src/runtime', file));
   edit(join(source, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
-  t.match(await refusal(t, { source }), /^Our patch .*proc\.go is not as expected\.$/);
+  t.match(
+    await refusal(t, { source }),
+    /^Virtual time needs a patch .*proc\.go has unexpected contents\.$/,
+  );
 
-  t.match(await refusal(t, { source: goRoot() }), /^Our patch .*Go 1\.30: undefined: g\.$/);
+  t.match(
+    await refusal(t, { source: goRoot() }),
+    /^Virtual time needs a patch .*Go 1\.30: undefined: g\.$/,
+  );
 });
 
 test('a Go is trusted only if the seed, and nothing else, decides a run', withNewGo, async (t) => {
@@ -73,5 +82,9 @@ test('a Go is trusted only if the seed, and nothing else, decides a run', withNe
     'echo $RAFT_SEED$CHECK_PRINTS',
     'echo $RAFT_SEED; exit 2',
   ])
-    t.match(await refusal(t, { source, check }), /the seed does not decide .*\.$/, check);
+    t.match(
+      await refusal(t, { source, check }),
+      /the same seed does not always produce the same run\.$/,
+      check,
+    );
 });

@@ -15,7 +15,12 @@ test('a snapshot is found although its service counts commands, and not entries'
   const last = { last_included_index: 2, last_included_term: 2 };
   run.call('n1', 'n3', { type: 'install_snapshot', term: 2, ...last });
   run.append('n1', 'n3', 2, [2, 2], [1, 2]);
-  t.match(run.judge.finding.says, /Entry 2 is the last one in a snapshot of n1. Its term was 1/);
-  t.ok(run.judge.finding.exhibits.some(([, shows]) => shows.includes('last call of Snapshot')));
+  t.match(
+    run.judge.finding.says,
+    /Entry 2 is the last entry in a snapshot on n1. That entry had term 1/,
+  );
+  t.ok(
+    run.judge.finding.exhibits.some(([, shows]) => shows.includes('after this call to Snapshot()')),
+  );
   t.end();
 });

@@ -83,23 +83,23 @@ test('the remedy for a circle leaves out what the turn shows to be right', (t) =
     const run = turning(led(), 15, turn);
     run.see({ type: 'end', reason: 'trouble' });
     const { remedy } = run.advice('circle');
-    return ['past it', 'follower accepts', 'lowers', 'goes up'].filter((each) =>
+    return ['past the entries', 'follower accepts', 'lowers', 'only past entries'].filter((each) =>
       remedy.includes(each),
     );
   };
   const answered = (run) => run.answer(snapshot(run), {});
   const refused = (index) => (run) => run.refuse(run.probe(index));
   t.deepEqual(adviceFor(pingPong), ['follower accepts']);
-  t.deepEqual(adviceFor(answered), ['past it']);
+  t.deepEqual(adviceFor(answered), ['past the entries']);
   t.deepEqual(
     adviceFor((run) => [refused(60)(run), answered(run)]),
-    ['past it', 'follower accepts'],
+    ['past the entries', 'follower accepts'],
   );
   t.deepEqual(adviceFor(refused(100)), ['lowers']);
-  t.deepEqual(adviceFor(alternate), ['lowers', 'goes up']);
+  t.deepEqual(adviceFor(alternate), ['lowers', 'only past entries']);
   t.deepEqual(
     adviceFor((run) => [refused(100)(run), run.store('n1', 'n2', 2, [10, 1], [])]),
-    ['goes up'],
+    ['only past entries'],
   );
   t.end();
 });
@@ -161,7 +161,7 @@ test('a shorter circle is advice, if it still turns when a run ends badly', (t) 
     const run = turning(led(), 15, pingPong).wait(waitMs);
     run.see({ type: 'end', ...ending });
     return JSON.stringify(summarizeStressRun(run.judge, String)).includes(
-      'came back to the same request',
+      'cycled back to the same request',
     );
   };
   t.ok(shown({ reason: 'done', failure }), 'a test fails');

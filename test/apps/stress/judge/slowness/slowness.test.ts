@@ -17,9 +17,9 @@ const countdown = (length: number) => Array.from({ length }, (_, step) => 100 - 
 
 test('a leader that goes back one entry at a time is told how many round trips that took', (t) => {
   const slow = backedUp(countdown(20), 100).advice('catch-up');
-  t.match(slow!.says, /n1 needed 21 round trips.*single entry 19 times.*waited 100 ms/);
-  t.match(slow!.remedy!, /conflicting term.*Retry at once/);
-  t.doesNotMatch(backedUp(countdown(20)).advice('catch-up')!.remedy!, /Retry at once/);
+  t.match(slow!.says, /n1 needed 21 round trips.*just one entry 19 times.*waited 100 ms/);
+  t.match(slow!.remedy!, /conflicting term.*Retry immediately/);
+  t.doesNotMatch(backedUp(countdown(20)).advice('catch-up')!.remedy!, /Retry immediately/);
   t.equal(backedUp([100, 80, 79, 40]).advice('catch-up'), undefined, 'a term at a time');
   const repeats = countdown(3).flatMap((index) => Array.from({ length: 10 }, () => index));
   t.equal(backedUp(repeats).advice('catch-up'), undefined, 'repeats are not steps');
@@ -32,8 +32,8 @@ test('a catch-up is told to change only what it does', (t) => {
     byTerms.refuse(byTerms.append('n1', 'n2', 101, [index, index], []));
   t.equal(byTerms.advice('catch-up'), undefined, 'each entry has a term of its own');
   const byTwo = countdown(30).map((index) => 2 * index - 100);
-  t.doesNotMatch(backedUp(byTwo).advice('catch-up')!.remedy!, /again/);
-  t.match(backedUp([...byTwo, 100]).advice('catch-up')!.remedy!, /what raises it again/);
+  t.doesNotMatch(backedUp(byTwo).advice('catch-up')!.remedy!, /goes back up/);
+  t.match(backedUp([...byTwo, 100]).advice('catch-up')!.remedy!, /why nextIndex goes back up/);
   t.end();
 });
 
@@ -70,12 +70,15 @@ function failed(count: number, fail: typeof failures.split, run = new TimedScrip
 
 test('many elections without a winner are counted, with the reason that the messages show', (t) => {
   const split = failed(100, failures.split).advice('elections');
-  t.match(split!.says, /It took 101 elections until n2 led term 200.*100 with a split vote\./);
+  t.match(
+    split!.says,
+    /It took 101 elections for n2 to become the leader of term 200.*100 with a split vote\./,
+  );
   t.match(split!.remedy!, /random timeout/);
   const ahead = new TimedScript().elect('n2', 1, 'n3').store('n2', 'n3', 1, [0, 0], [1]);
   t.match(failed(7, failures.refused, ahead).advice('elections')!.says, /7 with .*behind/);
   const unknown = failed(7, failures.refused).advice('elections');
-  t.match(unknown!.says, /7 with no reason that the messages show/);
+  t.match(unknown!.says, /7 with no cause visible in the messages/);
   t.equal(unknown!.remedy, undefined);
   t.end();
 });
@@ -99,7 +102,7 @@ test('random timeouts are advised only if the timeouts do not vary, and votes sp
   const remedyAfter = (fail) => failed(10, fail).advice('elections')!.remedy;
   t.match(remedyAfter(failures.split), /Check that each election gets a new random/);
   const varied = remedyAfter((run, term) => failures.split(run.wait(50 * (term % 3)), term));
-  t.match(varied, /n1 already vary, typically from 300 ms to 400 ms/);
+  t.match(varied, /n1's election timeouts already vary, typically from 300 ms to 400 ms/);
   t.doesNotMatch(varied, /new random/);
   const once = (run, term) => (term === 2 ? failures.split : failures.refused)(run, term);
   t.equal(remedyAfter(once), undefined, 'a single split vote');
@@ -124,7 +127,7 @@ test('a cluster that does not serve again is told why its last elections failed'
   t.equal(section!.heading, 'Where the time went');
   t.match(
     section!.lines.join(' '),
-    /4 elections in a row.*2 with no majority reachable, 1 with lost messages, 1 with delayed messages\./,
+    /4 elections in a row.*2 with no reachable majority, 1 with lost messages, 1 with delayed messages\./,
   );
   t.deepEqual(
     run.judge.slowness.advice(true).map(({ remedy }) => remedy),
@@ -196,6 +199,6 @@ test('a leader that keeps commands until its next heartbeat is told so, and stil
 test('the heartbeat is blamed for waiting commands only if they go out at its pace', (t) => {
   const remedyWith = (heartbeatMs) => written(40, { heartbeatMs }).advice('commands')!.remedy;
   t.match(remedyWith(40), /^The usual cause .* next heartbeat/);
-  t.match(remedyWith(100), /^The entries don't wait for the next heartbeat/);
+  t.match(remedyWith(100), /^The entries are not waiting for the next heartbeat/);
   t.end();
 });

@@ -118,7 +118,10 @@ test('heartbeats are suspected only if the refused requests are heartbeats', (t)
     times(40, () => run.refuse(run.wait(100).append('n1', 'n2', 2, [100, 1], entries)));
     return run.judge.finding.says;
   };
-  t.match(saysWith([]), /lowers nextIndex, also that of a heartbeat, and/);
-  t.match(saysWith([2]), /lowers nextIndex, and/);
+  t.match(
+    saysWith([]),
+    /lowers nextIndex whenever an AppendEntries is refused, even if it was only a heartbeat\. Also/,
+  );
+  t.match(saysWith([2]), /lowers nextIndex whenever an AppendEntries is refused\. Also/);
   t.end();
 });
