@@ -181,13 +181,13 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
       t,
       copy,
       ['replay', '--print', '--data', releasedFolder(t, '6ed37a5d/single-node')],
-      /The rules do the same in all \d+ steps/,
+      /The rules reproduce all \d+ recorded steps/,
     ),
 
   async cluster(t, copy) {
     const flags = ['--port', `${port + 1}`];
     const server = serve(t, copy, 'cluster', '--nodes', '1', ...flags);
-    await server.says(/Type what should happen/);
+    await server.says(/Type a command/);
     server.child.stdin.write('set x typed\n');
     await server.says(/^OK$/m);
     await run(t, copy, ['cluster', ...flags, 'get', 'x'], /^typed$/m);

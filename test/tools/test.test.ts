@@ -50,7 +50,7 @@ longTest(
     t.match(said[2], /^✗ hangs/);
     t.match(
       said[3],
-      /^✗ adds\n +the sum\n +expected: 3\n +actual: +2\n.*\n  Run it again, and see 1 more: npm test -- it$/,
+      /^✗ adds\n +the sum\n +expected: 3\n +actual: +2\n.*\n  Run it again to see 1 more: npm test -- it$/,
     );
     t.equal(
       stripVTControlCharacters(formatAreaSummary('test/lib/x/', results.slice(3))),
@@ -98,7 +98,7 @@ longTest(
       blocked.failures.map(({ test }) => test),
       ['installs'],
     );
-    t.match(blocked.failures[0].text, /within 10 s[^]*sleep 1001[^]*sleep 1002/);
+    t.match(blocked.failures[0].text, /timed out after 10 s[^]*sleep 1001[^]*sleep 1002/);
     t.match(leftBehind.failures[0].text, /sleep 1003/, 'also one whose parent has ended');
     t.doesNotMatch(String(spawnSync('ps', ['-A', '-o', 'args=']).stdout), /^sleep 100[123]$/m);
   },
@@ -153,5 +153,8 @@ longTest('--shard runs its share of the files, and --times gives their wall time
   );
   t.deepEqual(timed.toSorted(), ['test/lib/lru-cache.test.ts', 'test/lib/node/table.test.ts']);
   const { status, stderr } = inShard('3/3');
-  t.deepEqual([status, stderr], [2, 'There are too few test files for that shard.\n']);
+  t.deepEqual(
+    [status, stderr],
+    [2, 'That shard is empty, because there are too few test files.\n'],
+  );
 });

@@ -35,8 +35,8 @@ test("a rule's marker gives its line in the cut, and is not part of the text", (
 
 test('a marker that makes no sense is refused with its line', (t) => {
   t.throws(() => texts('a', '//> 2+'), /line 2 .*never closed/);
-  t.throws(() => texts('//<'), /line 1 .*no block is open/);
-  t.throws(() => texts('//> 9', 'a //@ two', '//<'), /line 2 .*not "two"/);
+  t.throws(() => texts('//<'), /line 1 .*has no open block to close/);
+  t.throws(() => texts('//> 9', 'a //@ two', '//<'), /line 2 .*but got "two"/);
   t.throws(() => texts('//@ 2'), /line 1 .*end of a line/);
   t.throws(() => texts('//= vote', 'a', '//= vote'), /line 3 .*vote starts twice/);
   t.end();

@@ -42,7 +42,10 @@ test('a wrong marker is an error with the file and the line', (t) => {
     () => fill('<!-- rules -->', '<!-- code: x -->', '<!-- /code -->', '<!-- /rules -->'),
     /lesson\.md:1: expected <!-- \/rules -->/,
   );
-  t.throws(() => fill('', '', '<!-- /rules -->'), /lesson\.md:3: nothing is open/);
+  t.throws(
+    () => fill('', '', '<!-- /rules -->'),
+    /lesson\.md:3: the closing marker <!-- \/rules --> has no matching opening marker/,
+  );
   t.throws(() => fill('<!-- code -->', '<!-- /code -->'), /lesson\.md:1: which code\?/);
   t.end();
 });

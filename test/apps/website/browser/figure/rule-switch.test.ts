@@ -101,10 +101,10 @@ longTest('a figure does not tell an outcome whose facts its run lacks', async (t
 });
 
 test('a marker with an unknown field is refused', (t) => {
-  t.throws(() => parseFigureMarker('late-vote | tyr: Click A.'), /but got late-vote \| tyr/);
+  t.throws(() => parseFigureMarker('late-vote | tyr: Click A.'), /but got “late-vote \| tyr/);
   t.throws(
     () => parseFigureMarker('late-vote | try: Press Next. | ending: A leads.'),
-    /expected a run/,
+    /expected the name of a run/,
   );
   t.end();
 });

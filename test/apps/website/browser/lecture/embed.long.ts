@@ -117,7 +117,7 @@ visit(
     await page.goto(address);
     await page.goto(address + lesson);
     await share(live);
-    t.equal(await live.getByLabel('Please copy this').inputValue(), page.url());
+    t.equal(await live.getByLabel('Copy this text yourself').inputValue(), page.url());
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
     await page.locator('.cm-content').press('a');
     await page.getByText('can’t save your code').waitFor();

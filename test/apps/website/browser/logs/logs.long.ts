@@ -53,7 +53,10 @@ visit('a reader edits, pastes, and shares logs', address, async (t, live, page) 
 
   await grid.getByRole('textbox').fill('1 2 3\n1 1 1\n1 1\n1');
   t.match(await resultIn(grid), /^These logs can occur/);
-  t.match(await grid.getByRole('alert').innerText(), /If the first row has the indexes/);
+  t.match(
+    await grid.getByRole('alert').innerText(),
+    /The first row was read as a log\. If it lists the indexes/,
+  );
 
   for (const { name } of logPresets) {
     await press(grid, name);

@@ -187,5 +187,8 @@ test('a saved run opens also if it is gzipped', async (t) => {
 
 test('a file that is too large for a trace is refused with its size', async (t) => {
   const file = new File(Array(700).fill(new Blob([new Uint8Array(1_000_000)])), 'big.jsonl');
-  t.match(await readLiveRunFromFile(file, chapters).catch(String), /at most 500 MB, found 700 MB/);
+  t.match(
+    await readLiveRunFromFile(file, chapters).catch(String),
+    /at most 500 MB, but got 700 MB/,
+  );
 });

@@ -41,7 +41,7 @@ visit(
     const blank = readPackageFile(exerciseFile(replication));
     const { attacks } = replication;
     const won = attacks.filter(({ rule }) => rule === attacks[0].rule);
-    await says(page, 'Replace every');
+    await says(page, 'Once you replace every');
     await write(page, withRules(blank, [attacks[0].rule], solutionText(replication)));
     await says(page, 'Your node now survives');
     await says(page, `${won.length} of ${attacks.length} attacks`);
@@ -98,10 +98,10 @@ stay('a solved chapter says how much is the student’s, and what stands in', as
     '02-terms': `${solved('02-terms')}\nif (`,
     '03-voting': withRules(blank, ['count-vote'], solved('03-voting')),
   });
-  t.match(said, /^It also passes with your earlier chapters. Your code is in \d+ of/);
+  t.match(said, /^Your code also passes with your earlier chapters. Your code is in \d+ of/);
   t.match(
     said,
-    /chapter 1, which you haven't written.*todos in chapter 3.*chapter 2: this chapter can't/,
+    /chapter 1, which you haven't written.*todos in chapter 3.*chapter 2, because the current chapter can't/,
   );
   t.equal(await page.evaluate(`localStorage.getItem('solved')`), '04-replication');
 });
@@ -117,11 +117,11 @@ visit(
       .replace('export const refuseStaleLeader', 'const refuseStaleLeader');
     t.match(
       await saidWith(page, '03-voting', { '02-terms': text }),
-      /also passes.*stands in for refuse-stale-leader, because your chapter 2 doesn't export refuseStaleLeader/,
+      /also passes.*is used for refuse-stale-leader, because your chapter 2 doesn't export refuseStaleLeader/,
     );
     t.match(
       await saidWith(page, '03-voting', { '02-terms': `${text}\nexport { refuseStaleLeader };` }),
-      /stays solved/,
+      /still counts as solved/,
     );
   },
 );
@@ -136,7 +136,7 @@ for (const [what, mistake] of [
       const text = solved('02-terms').replace(guard, `=> ${mistake}`);
       const line = text.split(mistake)[0].split('\n').length;
       await page.evaluate('localStorage.clear()');
-      t.match(await saidWith(page, '03-voting', { '02-terms': text }), /stays solved/);
+      t.match(await saidWith(page, '03-voting', { '02-terms': text }), /still counts as solved/);
       t.equal(await page.evaluate(`localStorage.getItem('solved')`), '03-voting');
       t.ok(await page.getByRole('link', { name: 'On to chapter 4' }).isVisible());
       if (what === 'is wrong') {

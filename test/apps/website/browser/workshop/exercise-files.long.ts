@@ -110,7 +110,7 @@ visit(
     await load(page, { ...version('PK'), name: 'work.zip' }, 'work.zip is damaged');
     await load(page, version('// one'), 'Loaded chapter 3.');
     t.deepEqual(asked, []);
-    await load(page, version('// two'), 'Kept your code for chapter 3.');
+    await load(page, version('// two'), 'Kept your existing code for chapter 3.');
     t.equal(await storedIn(page, voting), '// one');
     await load(page, version('// two'), 'Loaded chapter 3.');
     t.equal(await storedIn(page, voting), '// two');

@@ -73,8 +73,11 @@ test('a file that cannot be loaded gets one message with the cause', async (t) =
   const good = await zipOf({ [voting]: code });
   const flipped = Buffer.from(good.toString('latin1').replace('Log', 'Leg'), 'latin1');
   for (const zip of ['', 'text', good.subarray(0, 100), flipped])
-    t.equal(await loaded(zip), 'work.zip is damaged, or is not a zip file.');
-  t.match(await loaded(await zipOf({ 'notes.txt': code })), /^work.zip has no exercise, such as/);
+    t.equal(await loaded(zip), 'The file work.zip is damaged or is not a zip file.');
+  t.match(
+    await loaded(await zipOf({ 'notes.txt': code })),
+    /^No exercise was found in work\.zip\. Expected a file such as/,
+  );
   t.match(
     await loaded(await zipOf({ [voting]: code, 'chapters/03-voting/exercise copy.ts': 'other' })),
     /two versions of chapter 3: .*exercise.ts and .*exercise copy.ts/,
@@ -87,7 +90,7 @@ test('a file that cannot be loaded gets one message with the cause', async (t) =
     ['%PDF', 'paper.pdf'],
     [code, 'raft.py'],
   ])
-    t.equal(await loaded(content, name), `${name} is neither a zip file nor an exercise.`);
+    t.equal(await loaded(content, name), `The file ${name} is neither a zip file nor an exercise.`);
 });
 
 test('work loads from a top folder called test or dist, and from a Markdown fence', async (t) => {

@@ -72,7 +72,7 @@ stay(
       page,
       attacks.findIndex(({ rule }) => rule === 'count-acknowledgment'),
     );
-    await live.getByText('Your count-acknowledgment in').waitFor();
+    await live.getByText('Your count-acknowledgment on').waitFor();
     await page.getByTitle('advance-commit-index', { exact: true }).click();
     await page.getByText('What you can use').waitFor();
     t.deepEqual(await outOfSight(page.locator('.purpose'), page.locator('.needs dt').first()), []);

@@ -80,7 +80,7 @@ stay(
   'the task and its hints stay while a student types, and completion offers what the chapter has',
   async (t, _, page) => {
     const task = paneOf(page, 'Task');
-    await says(page, 'Replace every');
+    await says(page, 'Once you replace every');
     await task.getByRole('button', { name: 'become-leader' }).click();
     await task.getByRole('button', { name: 'Hint' }).click();
     // This gives the editor the focus, with the rule's todo selected.
@@ -114,7 +114,7 @@ stay(
     await page.keyboard.press('Tab');
     t.equal(await textOf(line), `  ${completed}`);
     t.ok(await hasFocus());
-    t.ok(await page.getByText('press Escape, then Tab').isVisible());
+    t.ok(await page.getByText('Leave the editor: Escape, then Tab').isVisible());
     // This Escape also ends a selection.
     for (const key of ['Shift+ArrowLeft', 'Escape', 'Tab']) await page.keyboard.press(key);
     t.notOk(await hasFocus());
@@ -149,7 +149,7 @@ stay('Ctrl+S closes the list of completions', async (t, _, page) => {
 
 stay('the run of a missed goal shows what fails to happen', async (t, live, page) => {
   await write(page, withoutTimer);
-  await says(page, 'A healthy leader does not stay');
+  await says(page, 'A healthy leader loses its leadership');
   t.match(await textOf(live), /A is follower, B is leader/);
   t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
   await paneOf(page, 'Code').getByRole('button', { name: 'step 1', exact: true }).first().click();
@@ -166,7 +166,7 @@ stay(
     t.equal(await page.locator('.cm-lintRange-error').count(), 1);
     await write(page, `${solutionText(roles)}\nexport const next = (term?: number) => term + 1;\n`);
     await says(page, 'Solved');
-    t.match(await textOf(page.locator('.type-note')), /term may be undefined/);
+    t.match(await textOf(page.locator('.type-note')), /term might be undefined/);
     t.deepEqual(await page.locator('.cm-lintRange-warning').allTextContents(), ['term']);
     t.equal(await page.locator('.mistake, .cm-lintRange-error').count(), 0);
   },
@@ -178,7 +178,10 @@ stay('an unknown field blocks until the rules both write and read it', async (t,
 
   await write(page, withCode('me.hasLed = true;'));
   await says(page, 'No run has failed. Fix the code above first.');
-  t.match(await textOf(page.locator('.mistake')), /no field hasLed, and nothing ever reads it/);
+  t.match(
+    await textOf(page.locator('.mistake')),
+    /no field hasLed, and nothing ever reads that field/,
+  );
 
   await write(page, withCode('if (!me.hasLed) me.hasLed = true;'));
   await says(page, 'Solved');
@@ -189,7 +192,7 @@ stay('console.log shows its first lines', async (t, _, page) => {
   const log = "console.log('now', me.role, me.peers); me.role = 'leader';";
   const printed = page.getByRole('group', { name: 'Console' });
   await write(page, withoutTimer.replace("me.role = 'leader';", log));
-  await says(page, 'A healthy leader does not stay');
+  await says(page, 'A healthy leader loses its leadership');
   t.match(await textOf(printed), /^step 1, A: now candidate \["B","C","D".*\]\nstep \d+, /);
   t.equal(await page.locator('.mistake').count(), 0, 'it type-checks');
   const loop = `for (let i = 0; i < 1000; i++) ${log}`;
@@ -212,7 +215,7 @@ for (const [width, height] of [
       };
       if (width < 1000) await open('Task');
       for (const [text, verdict] of [
-        [withoutTimer, 'does not stay'],
+        [withoutTimer, 'loses its leadership'],
         [solutionText(roles), 'Solved'],
       ] as const) {
         if (width < 1000) await open('Code');
@@ -270,7 +273,9 @@ visit(
     await write(page, `${solution.replace('me.votedFor = request.from;', '')}\n${plain}`);
     await says(page, '▶ step');
     await verdictOf(page).getByText('The full verdict').click();
-    const harm = verdictOf(page).getByRole('link', { name: 'See the harm in another faulty node' });
+    const harm = verdictOf(page).getByRole('link', {
+      name: 'Watch an example of the harm that this kind of mistake can do',
+    });
     const address = new URL((await harm.getAttribute('href')) ?? '', page.url());
     t.ok((await page.request.get(address.href)).ok(), 'a link leads to the harm');
     t.doesNotMatch(await textOf(verdictOf(page)), /npx/);
@@ -295,11 +300,11 @@ stay('common type errors are put into plain words', async (t, _, page) => {
     "act.reply({ type: 'RequestVoteReply', term: 1 });": 'term: 1, voteGranted: … });',
     "me.currentTerm = 'one';": 'This is a string, but it must be a number.',
     'act.send(me.id);': 'act.send takes (to, body). Write: act.send(me.id, …);',
-    'ballot = null;': 'Nothing here is called ballot.',
+    'ballot = null;': 'The name ballot is not defined here.',
   };
   const text = solution.replace(line, Object.keys(mistakes).join('\n'));
   await write(page, text);
-  await says(page, 'Nothing here is called');
+  await says(page, 'is not defined here');
   const said = await textOf(verdictOf(page));
   for (const words of Object.values(mistakes)) t.ok(said.includes(words), words);
   const inTerminal = await typeCheck(buildSubmittedFromText(voting, text));
@@ -315,7 +320,7 @@ stay('common type errors are put into plain words', async (t, _, page) => {
 stay('a rule that breaks the contract has its dot marked', async (t, _, page) => {
   const breach = `$& me.role = JSON.parse('"voter"');`;
   await write(page, solution.replace('me.votedFor = request.from;', breach));
-  await says(page, 'does not keep the contract');
+  await says(page, 'violates the contract');
   t.equal(await page.locator('.dots .fails').getAttribute('title'), 'grant-vote');
 });
 
@@ -336,7 +341,7 @@ stay('a mistake is told once, with its code and its dot marked', async (t, live,
   await says(page, 'The cause is in start-election');
   await live.getByText('Broken: A rule of the protocol').first().waitFor();
   const shown = await page.locator('.workshop').innerText();
-  t.equal(shown.match(/stands for election in term 2/g)?.length, 1);
+  t.equal(shown.match(/starts an election in term 2/g)?.length, 1);
   t.equal(await page.locator('.dots .fails').getAttribute('title'), 'start-election');
   await verdictOf(page).getByRole('button', { name: 'exercise.ts:' }).click();
   t.match(await textOf(page.locator('.cm-activeLine')), /also\(/);
@@ -359,20 +364,20 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   t.match(
     await said(),
     RegExp(
-      `^[^]*?Checking… This is from before[^]*Attack 1[^]*Checking the rest…[^]*${length - 1} of ${length}[^]*The full verdict`,
+      `^[^]*?Checking… This result is for your old code[^]*Attack 1[^]*Checking the other runs…[^]*${length - 1} of ${length}[^]*The full verdict`,
     ),
   );
 
   await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
   await verdictOf(page)
-    .getByText('This is from before')
+    .getByText('This result is for your old code')
     .waitFor({ state: 'detached', timeout: 300_000 });
   await write(page, solution);
   await says(page, 'Solved');
   t.match(
     await said(),
     RegExp(
-      `\nNothing wrong so far\\..*Checking the rest…${length} of ${length}.*\n.*Checking it with your earlier chapters….*\n.*Solved.*$`,
+      `\nNothing wrong so far\\..*Checking the other runs…${length} of ${length}.*\n.*Checking it with your earlier chapters….*\n.*Solved.*$`,
     ),
   );
 });
@@ -413,7 +418,7 @@ visit(
     const task = paneOf(page, 'Task');
     const [rule, { note }] = Object.entries(backoff.tasks).find(([, each]) => each.note);
     const lettersOf = (text: string) => text.replace(/\W/g, '');
-    await says(page, 'Replace every');
+    await says(page, 'Once you replace every');
     await task.getByRole('button', { name: rule, exact: true }).click();
     t.ok(lettersOf(await textOf(task)).includes(lettersOf(note)));
   },
@@ -428,7 +433,7 @@ stay(
     await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
     await says(page, 'Next rule: check-consistency');
     await press(verdictOf(page), 'Next rule');
-    await says(page, 'check-consistency is not checked yet');
+    await says(page, 'check-consistency has not been checked yet');
     t.equal(await moodOf(), 'open');
     t.doesNotMatch(await textOf(verdictOf(page)), /Next rule/);
 

@@ -124,7 +124,7 @@ test('the bar says "solved" only once nothing is left to check or to fix', (t) =
   const says = (facts: object) => standing(written(blankOf(backoff)), 'jump-back', facts).says;
   t.match(says({}), /^Solved/);
   t.equal(says({ remaining: ['tests'] }), 'Nothing wrong so far.');
-  t.match(says({ remaining: ['nextChapter'], nextChapter: 6 }), /inside our chapter 6/);
+  t.match(says({ remaining: ['nextChapter'], nextChapter: 6 }), /in our solution to chapter 6/);
   t.match(says({ typeErrors: [{ kind: 'misspelling' }] }), /^Not solved yet: a name/);
   t.match(says({ typeErrors: [{ kind: 'strayField' }] }), /^Not solved yet: a field/);
   t.match(says({ typeErrors: [{ kind: 'slip' }] }), /^Solved/);
@@ -176,7 +176,10 @@ test('a stuck student can go on to a rule that is unwritten, or that loses an at
 
 longTest('an exercise from 0.2.0 says why it has more rules than the lesson', (t) => {
   const replication = chapterNamed('04-replication');
-  t.match(explainExtraGaps(replication, blankOf020(replication)), /has 17 rules.*lesson says 6/);
+  t.match(
+    explainExtraGaps(replication, blankOf020(replication)),
+    /has 17 rules.*lesson lists only 6/,
+  );
   for (const chapter of gradedChapters)
     t.equal(explainExtraGaps(chapter, blankOf(chapter)), undefined);
   t.end();
