@@ -247,7 +247,7 @@ export const interruptedSnapshots: Trial = {
   title: 'A snapshot arrives, whatever interrupts it',
   paper: '§7, Fig. 13, thesis §6.2',
   says:
-    'A node needs a snapshot, and must catch up even if the transfer is disrupted: one of the three nodes crashes, the leader is cut off, ' +
+    'A node needs a snapshot, and must catch up even if its delivery is disrupted: one of the three nodes crashes, the leader is cut off, ' +
     'a reply is lost, or clients keep writing. Nodes must also be able to elect a leader when snapshots have replaced all their log entries.',
   runs: roundsByRun.length,
   nodes: () => firstNodeIds(3),
