@@ -16,7 +16,7 @@ test('a package that was not built gives the commands of the manual', (t) => {
   t.equal(status, 3);
   t.match(String(stderr), /without being built.* blocked or ignored/);
   const commands = String(stderr)
-    .match(/(?<=^  )npm .*/gm)
+    .match(/(?<=^ {5})npm .*/gm)
     ?.join('\n');
   t.ok(
     readPackageFile('docs/install.md').includes(`\n${commands}\n`),

@@ -4,7 +4,7 @@
 // apps/cli/points.test.ts
 export const anyNote = /Note:/;
 export const typeError = /Type error/;
-export const changesState = /changes the state/;
+export const changesState = /modifies the state/;
 export const breaksContract = /contract/;
 
 // apps/stress/report/coverage.test.ts

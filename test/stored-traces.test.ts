@@ -30,7 +30,7 @@ test('a changed trace fails with its file, its step, both values, and the comman
     ['"time":150', '"time":151', /Step 1 .* time/],
     ['"rule":"grant-vote"', '"rule":"other"', /fired\[\d\].rule/],
     ['"title":"', '"title":"Not ', /title/],
-    ['{"step":2,"time"', 'garbage', /Line 3: expected one line of JSON/],
+    ['{"step":2,"time"', 'garbage', /Line 3: expected a line of JSON/],
   ])
     t.match(failuresOf(t, text.replace(old, changed)), expected);
 });

@@ -33,7 +33,7 @@ test('the terminal says who has refused a vote in a talk, and which condition ha
 
   t.match(
     printed.replaceAll(/\s+/g, ' '),
-    /Refused B refuses to vote for C: .* “the candidate's log is at least as up to date” of grant-vote/,
+    /Refused B refuses to vote for C: .* “the candidate's log is at least as up to date” of the rule grant-vote/,
   );
   t.end();
 });
@@ -43,7 +43,7 @@ test('a single delivery that is refused names the condition', (t) => {
 
   t.equal(
     describeRefusalCondition(moment),
-    "The condition “the candidate's log is at least as up to date” of grant-vote is not met.",
+    "The condition “the candidate's log is at least as up to date” of the rule grant-vote is not met.",
   );
   t.end();
 });
@@ -53,7 +53,7 @@ test('nodes that refuse a pre-vote for the same reason share one explanation', (
 
   t.match(
     describeRefusalsInTalk(played, moment.step),
-    /^A would not vote for C: .* of grant-pre-vote is not met\. B refuses, too\.$/,
+    /^A would not vote for C: .* of the rule grant-pre-vote is not met\. B refuses, too\.$/,
   );
   t.end();
 });

@@ -27,16 +27,16 @@ const deadEnds = [
   ['last-one-standing', 'crash A, crash B', /votes from a majority/],
   ['first-command', 'ask A x=1, timeout B, talk B C, ask B x=1', /At index 1/],
   ['first-command', 'ask A x=1, talk A B, timeout B, talk A B, talk B C', /C has missed x=1/],
-  ['ignorant-leader', 'crash C', /on all the nodes that still run/],
+  ['ignorant-leader', 'crash C', /on all the nodes that are still running/],
   ['different-commands', 'crash A', /A is down for good/],
-  ['shorter-log-wins', 'crash C', /no conflict/],
+  ['shorter-log-wins', 'crash C', /can no longer conflict/],
   ['late-eraser', 'crash B, crash C', /acknowledge/],
   ['split-brain', 'ask A x=1, talk A B C', /overwrite x=1/],
   ['majority-is-not-enough', 'timeout E, talk C D E', /No majority will ever store x=1/],
   ['stale-read', 'ask A Ben x=2, talk A B C, heartbeat A, talk A B C', /Every node has applied/],
   ['stopped-clock', 'ask A Ben x=2, talk A B', /No leader has the old value/],
   ['execute-twice', 'drop AppendEntries A B, drop AppendEntries A C', /No running node has/],
-  ['two-majorities', 'change A to A B C D E, talk A B C D E', /old voters/],
+  ['two-majorities', 'change A to A B C D E, talk A B C D E', /old configuration/],
   ['elect-an-outsider', 'change A to B C, talk A B C, contact C, timeout B, talk B C', /removed/],
   [
     'back-in-time',
@@ -95,7 +95,7 @@ test('hints say how far to go back if the position is lost, or if they know no w
   t.match(hints('figure-8', 'timeout A, talk A B C, heartbeat A')[0], /Undo your last 2 moves\.$/);
   t.match(
     hints('vote-twice', 'deliver RequestVote A B, talk A B C').at(-1),
-    /we don't know one\. Undo your last move, and then crash B\.$/,
+    /we don't know how\. Undo your last move, and then crash B\.$/,
   );
   t.deepEqual(hints('no-leader', 'timeout A, timeout B, talk A B'), []);
   t.end();

@@ -53,7 +53,7 @@ async function tryCommands(t: test.Test, cwd: string, solution: string): Promise
     if (words.includes('--node') || words.includes('--exec')) continue;
     if (name === 'cluster') {
       const cluster = runIn(t, cwd, [...words, '--port', `${port}`]);
-      await cluster.type('', /Type what should happen/);
+      await cluster.type('', /Type a command/);
       await cluster.stop();
       continue;
     }

@@ -43,7 +43,10 @@ for (const { chapters, name, until, acts } of formerRuns) {
       const old = parseRunAddress(`run=${name}&step=1&rules=${until}`, chapter);
       const played = playLiveRun(old.live).trace.steps.map(({ act }) => act);
       t.deepEqual(played, acts, chapter.name);
-      t.match(describeChangesSinceLink(old), /since this link was made|newer than this link/);
+      t.match(
+        describeChangesSinceLink(old),
+        /since this link was made|added after this link was made/,
+      );
 
       const live = createLiveRun(chapter, getScenarioByName(chapter, name));
       const today = parseRunAddress(formatRunAddress({ live, step: 1 }), chapter);

@@ -16,7 +16,10 @@ async function judged(ending) {
 
 test('only a deadlock that Go has found is a proof without an assumption', async (t) => {
   const assumed = async (more) => (await judged({ reason: 'deadlock', ...more })).finding.assumes;
-  t.match(await assumed({ says: 'Any words.' }), /^A wait this long never ends/);
+  t.match(
+    await assumed({ says: 'Any words.' }),
+    /^This result assumes that a wait this long will never end/,
+  );
   const frames = [{ name: 'lab/raft.(*Raft).ticker', file: 'lab/raft/raft.go', line: 1 }];
   const found = diagnoseLabCrash({
     ...{ message: 'fatal error: all goroutines are asleep - deadlock!', ms: 0, isComplete: true },

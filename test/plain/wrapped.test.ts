@@ -58,7 +58,7 @@ test('two processes that differ only in $private are refused, without its conten
   const random = 'history = json.dumps(request["init"]) + " " * (__import__("os").getpid() % 9973)';
   t.throws(
     () => runWith(t, [['history = json.dumps(request["init"])', random]]),
-    /their answers differed in \$private$/,
+    /their answers differed in \$private\. An answer must depend only on the request, not on earlier requests, the time, random numbers, or the order of a set or a map\.$/,
   );
   t.end();
 });
@@ -85,6 +85,6 @@ longTest('$private does not count toward the size of all states, but has its own
   t.throws(() => new Large('notes').answers(1100), /states are too large: more than 300,000,000/);
   const node = new Large('$private');
   t.doesNotThrow(() => node.answers(1100));
-  t.throws(() => node.answers(4100), /\$private is too large: more than 1,500,000,000/);
+  t.throws(() => node.answers(4100), /\$private field is too large: more than 1,500,000,000/);
   t.end();
 });

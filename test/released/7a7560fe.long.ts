@@ -36,7 +36,7 @@ test("a class's results can be continued with their seed and column, and no file
   const flags = ['--all', '--continue', '--chapter', '1', '--skip-types', '--out', out];
   const { stdout } = typed('grade', download, ...flags);
   t.match(stdout, /bob: 7\.76 → 0/);
-  t.doesNotMatch(stdout, /edited/);
+  t.doesNotMatch(stdout, /edited|your edits/);
   const written = (name: string) => readFileSync(join(out, name), 'utf8');
   const [{ seed }] = JSON.parse(stored('class/.rows.json.gz'));
   t.ok(written('summary.csv').includes(`,${seed},`));

@@ -52,7 +52,7 @@ test("a class's results with work that was set aside can be continued", (t) => {
   const onTime = holding({ 'bob_4002_90002_exercise.ts': solved });
   const late = holding({ 'bob_LATE_4002_90004_exercise-1.ts': faulty });
   const { stdout, row } = continued(t, 'class', onTime, late, '--skip-types');
-  t.match(stdout, /Other work earns more.* earns 20/);
+  t.match(stdout, /Another version of this student's work earns more.* earns 20/);
   t.equal(row.seed, storedJson('class/.rows.json.gz')[0].seed);
   t.end();
 });

@@ -106,7 +106,7 @@ test("a class's results can be continued with their seed, and no file counts as 
   const flags = ['--all', '--continue', '--chapter', '1', '--skip-types', '--out', out];
   const { stdout } = typed('grade', download, ...flags);
   t.match(stdout, /bob: [\d.]+ → 20/);
-  t.doesNotMatch(stdout, /edited/);
+  t.doesNotMatch(stdout, /edited|your edits/);
   const [{ seed }] = storedJson('class/.rows.json.gz');
   t.ok(readFileSync(join(out, 'summary.csv'), 'utf8').includes(`,${seed},`));
   t.end();

@@ -46,6 +46,6 @@ test("the same record doesn't fit today's rules, because postpone-compaction wou
 
   const { problem } = replayRecords(data);
 
-  t.match(problem ?? '', /the rules have others/);
+  t.match(problem ?? '', /the rules produce a different number/);
   t.end();
 });

@@ -130,7 +130,10 @@ test('a link from before a rule was added opens without that rule, and says so',
   const link = `run=late-refusal&step=3&up-to=0&moves=${moves}`;
   const place = parseRunAddress(link, chapter);
   t.deepEqual(place.live.without, [{ rule: 'skip-old-acknowledgment' }]);
-  t.match(describeChangesSinceLink(place), /skip-old-acknowledgment is newer than this link/);
+  t.match(
+    describeChangesSinceLink(place),
+    /skip-old-acknowledgment was added after this link was made/,
+  );
   t.deepEqual(parseRunAddress(`${link}&rules=3`, chapter).live.without, [], 'a new link');
   t.deepEqual(
     parseRunAddress('run=figure-7&step=3', chapter).live.without,
@@ -161,7 +164,7 @@ test('a link from before catch-up got its second condition opens without it, if 
     t.deepEqual(place.live.without, [{ rule: 'catch-up', condition }], name);
     t.match(
       describeChangesSinceLink(place),
-      /condition “it would not repeat.*” of catch-up is newer/,
+      /condition “it would not repeat.*” of catch-up was added after this link/,
     );
     t.deepEqual(
       parseRunAddress(link + revision, chapter).live.without,
@@ -185,7 +188,7 @@ test('a link in which a leader heeded a reply from an older term opens as it was
   const place = parseRunAddress(`${link}&rules=4`, chapter);
   const condition = 'the reply is from the current term';
   t.deepEqual(place.live.without, [{ rule: 'catch-up', condition }]);
-  t.match(describeChangesSinceLink(place), /current term” of catch-up is newer/);
+  t.match(describeChangesSinceLink(place), /current term” of catch-up was added after this link/);
   t.deepEqual(parseRunAddress(`${link}&rules=5`, chapter).live.without, [], 'a new link');
   t.end();
 });

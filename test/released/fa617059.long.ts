@@ -184,7 +184,7 @@ test("a class's results continue with Bob's repair, and no file counts as edited
   const { stdout, stderr } = typed('grade', download, ...flags, '--course', course, '--out', out);
 
   t.match(stdout, /bob: [\d.]+ → 100\b/, stderr);
-  t.doesNotMatch(stdout, /edited/);
+  t.doesNotMatch(stdout, /edited|your edits/);
   t.ok(readFileSync(join(out, 'summary.csv'), 'utf8').includes(`,${seed},`));
   t.end();
 });

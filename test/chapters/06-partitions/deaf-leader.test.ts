@@ -27,7 +27,10 @@ test('a deaf leader whose commands restart its election timer misses the goal', 
     also: (me, request, act) => act.restartElectionTimer(),
   });
   for (const seed of [1, 3, 5])
-    t.match(playTrial(deafLeader, node, seed, [], {}).problem ?? '', /nobody has replaced it/);
+    t.match(
+      playTrial(deafLeader, node, seed, [], {}).problem ?? '',
+      /no new leader has replaced [A-E]/,
+    );
   t.end();
 });
 
@@ -40,7 +43,7 @@ longTest('a deaf leader whose reads restart its election timer misses the goal',
       playTrial(deafLeader, each, seed, [], rubric.abilities).problem;
     for (const seed of [1, 3, 5]) {
       t.equal(problemOf(node, seed), undefined);
-      t.match(problemOf(faulty, seed) ?? '', /nobody has replaced it/);
+      t.match(problemOf(faulty, seed) ?? '', /no new leader has replaced [A-E]/);
     }
   }
 });

@@ -49,7 +49,7 @@ test("the suggested command keeps the reader's names and indexes, and elect-a is
 
 test('a row that may be the indexes gets a hint, in the answers and with a worksheet', (t) => {
   const table = '1 2 3\n1 1 1\n1 1\n1';
-  const hint = /begin it with the word "index"/;
+  const hint = /start it with the word "index"/;
   t.match(ask(table).stdout, hint);
   t.match(ask(table, '--out', join(emptyFolder(t), 'logs.md')).stdout, hint);
   t.match(ask(`index ${table}`).stdout, /^A and B can win\.\nA's log is safe up to index 2\./m);
@@ -74,15 +74,15 @@ test('bad input gets one line and exit code 2, and writes nothing', (t) => {
   writeFileSync(notes, '# My notes\n');
   for (const [{ status, stdout, stderr }, says] of [
     [ask('1 x, 1', '--out', join(folder, 'new.md')), /"x"/],
-    [ask(''), /no logs/],
+    [ask(''), /No logs were found/],
     [ask('1, 1, 1, 1, 1, 1, 1, 1'), /7 nodes/],
-    [ask('1', '2,', '1'), /in quotes/],
+    [ask('1', '2,', '1'), /in one pair of quotes/],
     [ask('1', '--out', notes), /not a worksheet/],
     [ask('1', '--out', join(notes, 'new.md')), /notes\.md/],
-    [ask('1', '--out', join(folder, 'new.pdf')), /ends in \.md/],
-    [ask('1', '--challenge'), /leave out --challenge/],
-    [ask('1', '--exercise'), /not with --exercise/],
-    [ask('1', '--step', '1'), /needs --scenario/],
+    [ask('1', '--out', join(folder, 'new.pdf')), /must end in \.md/],
+    [ask('1', '--challenge'), /Remove `--challenge`/],
+    [ask('1', '--exercise'), /cannot be used with `--exercise`/],
+    [ask('1', '--step', '1'), /needs a run to step through\. Choose a run with `--scenario`/],
     [ask('1', '--scenario', 'orign'), /Did you mean origin/],
     [ask('2 1', '--scenario', 'origin'), /can't occur/],
     [notebook('run', '5', '--logs', '1'), /chapter 6/],

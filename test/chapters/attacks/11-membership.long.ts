@@ -44,7 +44,7 @@ checkAttacks(chapter, student, [
       ],
     },
     'a majority of the wrong nodes',
-    /no quorum/,
+    /not a quorum/,
   ],
   [
     { 'become-leader': ['me.configuration.flat().every((id) => me.votesGranted.includes(id))'] },

@@ -38,16 +38,19 @@ test('the faulty code stays on the screen with every hint', async (t) => {
 test('a rule that fails its job is not told of an attack that did not happen', async (t) => {
   t.match(
     await screenAt(backoff, 1, keepsConflict),
-    /Attack 1: truncate-conflict fails its ordinary job.*differ at index 2/,
+    /Attack 1: truncate-conflict fails at its basic job.*differ at index 2/,
   );
   t.match(
     await screenAt(voting, 6, { 'become-leader': ['me.peers.length + 1'] }),
-    /Attack 6: become-leader fails its ordinary job \(B and D run our rules\) Three of the four/,
+    /Attack 6: become-leader fails at its basic job \(B and D run our rules\) Three of the four/,
   );
 });
 
 test('the drawing has the values of the story, and explains its marks', async (t) => {
-  t.match(await screenAt(backoff, 2), /index 9 next.*Fix it to solve the chapter.*A’s nextIndex 9/);
+  t.match(
+    await screenAt(backoff, 2),
+    /index 9 next.*You must still fix it to solve the chapter.*A’s nextIndex 9/,
+  );
   t.match(await screenAt(backoff, 5), /A has entries of that term, too.*B rejects/);
   for (const attack of [5, 7]) t.match(await screenAt(replication, attack), /A’s matchIndex \d/);
   t.match(await screenAt(replication, 1), /!contradiction/);

@@ -17,7 +17,7 @@ for (const chapter of gradedChapters.filter(({ attacks }) => attacks)) {
       if (process.env.SHOW_STORIES) console.log(screen.replace(/^/gm, '# '));
       const has = (text: string) => letters(screen).includes(letters(text));
       const { story, facts } = answer.problem;
-      const titles = [name, `${rule} fails its ordinary job`];
+      const titles = [name, `${rule} fails at its basic job`];
       t.ok(
         titles.some((title) => has(`Attack ${place + 1}: ${title}`)),
         'the title is there',

@@ -55,7 +55,7 @@ test('a candidate that writes only its term is told about its vote', { skip }, a
     ],
   );
   t.equal(finding?.rule, 'start-election');
-  t.match(verdict, /sets votedFor to ., and does not get that onto its disk/);
+  t.match(verdict, /sets votedFor to ., and that change does not reach its disk/);
   t.notOk(notes.includes(termIsWrittenFirst.name), notes);
 });
 
@@ -68,8 +68,8 @@ test('a departure that costs nothing beside a missed goal says why', { skip }, a
     ],
     ['        reply(True)\n', '$&        self.reset_timer("election")\n'],
   );
-  t.match(notes, /costs no extra points.*\n.*"A node follows the leader"/);
-  const noted = results.filter((each) => /It breaks/.test(each.notes?.join() ?? ''));
+  t.match(notes, /you don't lose points a second time.*\n.*"A node follows the leader"/);
+  const noted = results.filter((each) => /The node breaks/.test(each.notes?.join() ?? ''));
   t.deepEqual(
     noted.map(({ status }) => status),
     ['failed'],
@@ -82,7 +82,7 @@ test('a follower that restarts its timer at every newer term gets a note', { ski
     'self.stop_timer("heartbeat")\n    ',
     'self.stop_timer("heartbeat")\n',
   ]);
-  t.match(notes, /keeps waiting as before, even if it adopts the term/);
+  t.match(notes, /does not reset its election timer, even if it adopts the candidate's term/);
 });
 
 test('writes to disk ahead of the milestone are not the cause', { skip }, async (t) => {
@@ -107,7 +107,10 @@ test(
       ' or self.term_at(prev) != msg["prevLogTerm"]',
       '',
     ]);
-    t.match(verdict, /prevLogTerm \d+.*accepts it, although it has an entry of term \d+/);
+    t.match(
+      verdict,
+      /prevLogTerm \d+.*accepts the request, although its log has an entry of term \d+/,
+    );
     // The told steps have the node's own fields, whatever they are called.
     const ours = verdict + details.replace(/^[▶ ] .*/gm, '');
     t.doesNotMatch(ours, /conflictTerm|conflictIndex|lastIndex|votesGranted|…/);
@@ -129,7 +132,7 @@ test('a program that crashes when it starts has its line, too', { skip }, async 
 test('a program that prints is told to use standard error', { skip }, async (t) => {
   const wins = 'self.role = "leader"\n';
   const { verdict } = await failureOf('capstone-elect', [wins, `${wins}        print("won")\n`]);
-  t.match(verdict, /debug on standard error.*: won$/);
+  t.match(verdict, /print debug output to standard error.*: won$/);
 });
 
 test('the rules that a verdict quotes have only the ideas of Figure 2', (t) => {

@@ -24,6 +24,6 @@ test('such a leader still has to stop taking commands, and to hand over when it 
     event.type === 'TimeoutNow' ? { state, effects: [] } : step(state, event);
   const busy = nodeWith({ ...designOf(530), duringTransfer: 'appended' });
   for (const node of [{ init, step: silent }, busy])
-    t.equal(harmOf(node), 'A busy leader cannot hand over.');
+    t.equal(harmOf(node), 'A busy leader cannot transfer leadership.');
   t.end();
 });
