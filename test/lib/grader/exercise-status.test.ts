@@ -110,7 +110,7 @@ test('what costs points comes before an attack in which the node is only slower'
 
 test('an attack that is lost without a story or an error names its rule', (t) => {
   const { says, rules } = computeExerciseStatus(factsWith({ attacks: [attack('lost')] })).problem;
-  t.deepEqual([says, rules], ['Your vote does not survive a rival.', ['vote']]);
+  t.deepEqual([says, rules], ['Your rule vote does not survive the attack "a rival".', ['vote']]);
   t.end();
 });
 

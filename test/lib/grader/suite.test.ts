@@ -78,7 +78,10 @@ longTest('an undecided check earns no points, and says what to repair first', as
   const [kept, unbroken, skipped] = await runSuite(voting, aboutTerms, generous, 1);
   t.deepEqual([kept.status, unbroken.status, skipped.status], ['failed', 'failed', 'passed']);
   for (const says of [kept.verdict, unbroken.details])
-    t.match(says, /is undecided.*Repair this first: .*"A vote counts for one candidate"/);
+    t.match(
+      says,
+      /could not be completed.*Fix this problem first: .*"A vote counts for one candidate"/,
+    );
 });
 
 longTest('in the TAP of a suite, an undecided check is skipped, and fails nothing', async (t) => {

@@ -60,14 +60,14 @@ longTest('a rule that leaves its guard to another survives only in a safe node',
   }));
   t.equal((await resultOf(moved)).status, 'passed');
   const unsafe = moved.without('count-vote', 'the vote was granted');
-  t.match((await resultOf(unsafe)).verdict, /only once the node passes safety/);
+  t.match((await resultOf(unsafe)).verdict, /fails until the node passes the safety test/);
 });
 
 test('a mistake in the name, the rule, or the targets of an attack is reported', async (t) => {
   for (const [attack, says] of [
     ['a vote that arives twice', /Did you mean a vote that arrives twice/],
     [{ ...voting.attacks[0], rule: 'grantVote' }, /Did you mean grant-vote/],
-    [{ ...voting.attacks[0], targets: ['Z'] }, /one or more of its nodes/],
+    [{ ...voting.attacks[0], targets: ['Z'] }, /one or more of the attack's `nodes`/],
   ])
     t.match((await resultOf(voting.node, attack)).verdict, says);
 });

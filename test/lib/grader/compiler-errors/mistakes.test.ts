@@ -83,7 +83,7 @@ longTest('a missing import comes from the latest chapter, in the style of the fi
       ({ message }) => message,
     );
   const adding = (from) => [
-    `An import is missing. Add at the top of the file: \`import { sendEntries } from '${from}';\``,
+    `An import is missing. Add this at the top of the file: \`import { sendEntries } from '${from}';\``,
   ];
   const clients = fileWith(
     places.find(({ protocol }) => protocol[1] === 'Clients'),
@@ -95,7 +95,7 @@ longTest('a missing import comes from the latest chapter, in the style of the fi
       '04-replication',
       `import './finished.ts';\n${fileWith(inChapter4, ['console.log(appendCommand);'])}`,
     ),
-    ['Nothing here is called `appendCommand`.'],
+    ['The name `appendCommand` is not defined here.'],
     'it never comes from the solution',
   );
   t.deepEqual(said('10-snapshots', clients), adding('../09-clients/state.ts'));
@@ -123,11 +123,11 @@ longTest('a mistake without an obvious fix gets one message without our types', 
     'act.broadcast(me);': /must be a message/,
     'act.broadcast(reply.success);': /must be a message/,
     "act.broadcast({ type: 'Ping' });": /'Ping'/,
-    'act.persist({ log: me.log });': /^Of the log, write only what changes/,
+    'act.persist({ log: me.log });': /^Persist only the changes to the log/,
     'me.id = peer;': '`me.id` is read-only.',
     'me.log.lastIndex++;': '`me.log.lastIndex` is read-only.',
     'console.log(reply.entries);': /has no field `entries`.* It has `type`, `from`/,
-    'console.log(one, two);': 'Nothing here is called `one`.',
+    'console.log(one, two);': 'The name `one` is not defined here.',
   };
   const messages = messagesFor(inChapter4, Object.keys(lines));
   for (const [at, [line, words]] of Object.entries(lines).entries()) {
@@ -147,7 +147,7 @@ longTest('what is optional is named, and a wrong optional argument is not droppe
   ]);
   t.equal(
     wrong,
-    'This is a string or `null`, but it must be an object or `undefined`. That object has `client?`, `sequence?`, `result?`.',
+    'This is a string or `null`, but it must be an object or `undefined`. The expected object has `client?`, `sequence?`, `result?`.',
   );
   t.match(short, /takes `\(command, applied, leaderId, result\?\)`/);
   t.match(unknown, /It has .*`sequence\?`/);
@@ -192,7 +192,7 @@ test('a line that compiles and does nothing is found', (t) => {
   t.deepEqual(
     findTypeMistakes(buildSubmittedFromText(lastChapter, text)).map(({ message }) => message),
     [
-      'This returns a new value, and leaves `me.log` as it is. Write: `me.log = me.log.append([entry]);`',
+      'This call returns a new value, and does not change `me.log`. Write: `me.log = me.log.append([entry]);`',
     ],
   );
   t.end();
@@ -261,7 +261,7 @@ longTest('a condition that assigns, or returns nothing, gets a line that works',
     t.deepEqual(inBackoff(withLine(instead)), []);
   }
   const longer = "'is on': (me) => { const term = me.currentTerm; term > 1; },";
-  t.match(inBackoff(withLine(longer))[0].message, /needs `return`/);
+  t.match(inBackoff(withLine(longer))[0].message, /needs a `return` statement/);
   t.end();
 });
 
@@ -295,7 +295,7 @@ function messagesInExercise(name: string, rule: string, line: string) {
 longTest('a name that could mean two fields is left to the student', (t) => {
   const reply = (term) => `act.reply({ type: 'AppendEntriesReply', ${term}, success: false });`;
   t.deepEqual(messagesInExercise('02-terms', 'refuse-stale-leader', reply('term')), [
-    `\`term\` could be \`me.currentTerm\` or \`heartbeat.term\`. Write: \`${reply('term: …')}\``,
+    `\`term\` could mean \`me.currentTerm\` or \`heartbeat.term\`. Write: \`${reply('term: …')}\``,
   ]);
   t.end();
 });
@@ -303,7 +303,9 @@ longTest('a name that could mean two fields is left to the student', (t) => {
 longTest('a string in place of the only message gets a line that works', (t) => {
   const said = (line) => messagesInExercise('01-roles', 'send-heartbeats', line);
   const fixed = "act.broadcast({ type: 'AppendEntries' });";
-  t.deepEqual(said("act.broadcast('heartbeat');"), [`A message is an object. Write: \`${fixed}\``]);
+  t.deepEqual(said("act.broadcast('heartbeat');"), [
+    `A message must be an object. Write: \`${fixed}\``,
+  ]);
   t.deepEqual(said(fixed), []);
   t.end();
 });

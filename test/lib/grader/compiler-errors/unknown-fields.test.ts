@@ -83,7 +83,7 @@ longTest('a field that is only written blocks, however it is written', (t) => {
     const { blocking } = triageTypeErrors(errorsIn(line));
 
     t.equal(blocking.length, 1, line);
-    t.match(blocking[0]?.message ?? '', /no field `mine`, and nothing ever reads it/);
+    t.match(blocking[0]?.message ?? '', /no field `mine`, and nothing ever reads that field/);
   }
   t.end();
 });
@@ -93,7 +93,7 @@ longTest('a field that is only read blocks, however it is read', (t) => {
     const { blocking } = triageTypeErrors(errorsIn(line));
 
     t.equal(blocking.length, 1, line);
-    t.match(blocking[0]?.message ?? '', /no field `mine`, and nothing ever writes it/);
+    t.match(blocking[0]?.message ?? '', /no field `mine`, and nothing ever writes that field/);
   }
   t.end();
 });
@@ -195,9 +195,9 @@ test('the message says what is wrong and what to do', (t) => {
   t.deepEqual(
     errors.map(({ message }) => message),
     [
-      'The persisted state has no field `vote`, and nothing ever reads it, so writing it has no effect. Use the name that the field has in `me`.',
-      '`RequestVoteReply` has no field `accepted`, and nothing ever writes it, so it is always `undefined`. Use one of its fields instead, or remove this one. It has `type`, `from`, `to`, `term`, `voteGranted`.',
-      "`RequestVoteReply` has no field `voter`, and nothing ever reads it, so writing it has no effect. The fields of `RequestVoteReply` are `type`, `term`, `voteGranted`. Write: `act.reply({ type: 'RequestVoteReply', term: 1, voteGranted: true });`",
+      'The persisted state has no field `vote`, and nothing ever reads that field, so writing it has no effect. Use the same field name as in `me`.',
+      '`RequestVoteReply` has no field `accepted`, and nothing ever writes that field, so it is always `undefined`. Remove `accepted`, or use a field that the object does have. It has `type`, `from`, `to`, `term`, `voteGranted`.',
+      "`RequestVoteReply` has no field `voter`, and nothing ever reads that field, so writing it has no effect. The fields of `RequestVoteReply` are `type`, `term`, `voteGranted`. Write: `act.reply({ type: 'RequestVoteReply', term: 1, voteGranted: true });`",
     ],
   );
   t.end();

@@ -71,11 +71,20 @@ const withDummy = (entry) => [
 ];
 
 test('a log that counts from 0 is told to count from 1', (t) => {
-  t.match(adviceForPython(zeroBased), /^count .* from 1.*start at -1$/);
+  t.match(
+    adviceForPython(zeroBased),
+    /^`commitIndex` and `lastApplied` start at -1, but log indexes must start at 1/,
+  );
   const asCount = [['"index": self.lastApplied,', '"index": self.lastApplied - 1,']];
-  t.match(adviceForPython(asCount), /^count .* from 1.*apply gives the first entry index 0$/);
+  t.match(
+    adviceForPython(asCount),
+    /^an `apply` effect uses index 0 for the first entry, but log indexes must start at 1/,
+  );
   const onDisk = [['"from": index,', '"from": index - 1,']];
-  t.match(adviceForPython(onDisk), /^count .* from 1.*persist writes an entry at index 0$/);
+  t.match(
+    adviceForPython(onDisk),
+    /^a `persist` effect writes an entry at index 0, but log indexes must start at 1/,
+  );
   t.end();
 });
 
@@ -87,7 +96,11 @@ test('a log with a dummy entry is told to leave it out, however the entry is spe
     '{"term": 0}',
     'None',
   ]) {
-    t.match(adviceForPython(withDummy(entry)), /^leave the dummy entry out/, entry);
+    t.match(
+      adviceForPython(withDummy(entry)),
+      /^the log starts with a dummy entry, which is not allowed/,
+      entry,
+    );
   }
   t.end();
 });
@@ -95,7 +108,10 @@ test('a log with a dummy entry is told to leave it out, however the entry is spe
 test('before there is a log, only one that cannot be read is refused', (t) => {
   t.equal(adviceForPython(zeroBased, 'capstone-elect'), undefined);
   t.equal(adviceForPython(withDummy('{"term": 0}'), 'capstone-elect'), undefined);
-  t.match(adviceForPython(withDummy('None'), 'capstone-elect'), /^leave the dummy entry out/);
+  t.match(
+    adviceForPython(withDummy('None'), 'capstone-elect'),
+    /^the log starts with a dummy entry, which is not allowed/,
+  );
   t.end();
 });
 
@@ -114,8 +130,8 @@ test('a field that cannot be read is named, with what it must be', (t) => {
   t.deepEqual(
     [{ log: { 1: 'x' } }, { votedFor: -1 }].map((fields) => adviceFor(startingWith(fields))),
     [
-      'log must be a list of entries, not {"1":"x"}',
-      'votedFor must be the name of a node or null, not -1',
+      'log must be an array of entries, not {"1":"x"}',
+      'votedFor must be a node name or null, not -1',
     ],
   );
   t.end();

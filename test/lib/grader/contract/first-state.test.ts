@@ -9,6 +9,6 @@ const startWith = (state) => () =>
   new ValidatingNode({ ...roles.node, init: () => state }, roles).init('A', []);
 
 test('a Go struct without JSON tags is told to rename its fields, not that it lacks an id', async (t) => {
-  t.throws(startWith({ ID: 'A', Role: 'follower', Peers: [] }), /rename the field Role/);
-  t.throws(startWith({ role: 'follower', peers: [] }), /init.* whose id is "A", not undefined/);
+  t.throws(startWith({ ID: 'A', Role: 'follower', Peers: [] }), /rename `Role` to `role`/);
+  t.throws(startWith({ role: 'follower', peers: [] }), /init.* whose `id` is "A", not undefined/);
 });

@@ -21,7 +21,7 @@ const unwrapped = (text: string, command: string) =>
 
 const namesBoth = (text: string) =>
   RegExp(
-    `become-leader .{0,50}line ${lineWith(condition, text)}\\b.{0,30} uses majority .line ${lineWith('const majority', text)}.(; the mistake may be in either|, which may be wrong)`,
+    `become-leader .{0,50}line ${lineWith(condition, text)}\\b.{0,30} uses majority .line ${lineWith('const majority', text)}.(; the mistake might be in either one|, which might be wrong)`,
   );
 
 test('grade and watch name the lines of majority and of its rule, and what it returns', (t) => {

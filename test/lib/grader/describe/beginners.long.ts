@@ -37,13 +37,13 @@ const goTypo = ['m.CurrentTerm++', 'm.CurentTerm++', 'raft.go:LINE.*CurentTerm']
 // prettier-ignore
 const slips: Record<keyof typeof correct, Slip[]> = {
   ts: [
-    ['an answer without applied', ' applied: true,', '', 'no field applied'],
+    ['an answer without applied', ' applied: true,', '', 'no `applied` field'],
     ['one parameter for init', 'id: NodeId, peers: readonly NodeId[], saved?: Saved<State>', '{ id, peers, saved }', 'init\\(id, peers, saved\\)'],
     ['a spread of saved.log', 'saved?.log?.entriesFrom(1) ?? []', '[...(saved?.log ?? [])]', 'ts:LINE.*saved.log.entriesFrom', { run: 'power-failure' }],
     ['a request without lastLogTerm', ', lastLogTerm: lastTerm(node) }', ' }', 'RequestVote .* has no lastLogTerm'],
     ['the last entry of an empty log', 'at(-1)?.term', 'at(-1).term', 'ts:LINE'],
-    ['a step without effects', 'state: node, effects: out', 'state: node', 'must return { state, effects }'],
-    ['a misnamed timer', "'restartTimer', timer: 'heartbeat'", "'restartTimer', timer: 'beat'", 'no timer "beat"'],
+    ['a step without effects', 'state: node, effects: out', 'state: node', 'must return `{ state, effects }`'],
+    ['a misnamed timer', "'restartTimer', timer: 'heartbeat'", "'restartTimer', timer: 'beat'", 'timer "beat" is unknown'],
     ['null in an unmarked step', 'effects: out }', "effects: event.type === 'AppendEntries' ? null : out }", '"effects": null'],
     ['null for the effects', 'effects: out }', "effects: event.type === 'RequestVote' ? null : out }", '"effects": null'],
   ],
@@ -54,15 +54,15 @@ const slips: Record<keyof typeof correct, Slip[]> = {
     ['a missing colon', 'def maybe_lead(me):', 'def maybe_lead(me)', 'SyntaxError'],
     ['a set in the state', '"voters": []', '"voters": set()', 'set is not JSON serializable'],
     ['a print to standard output', '    effects += commit', '    print("here")\n$&', 'standard error.*: here'],
-    ['a field in snake case', 'voteGranted=granted', 'vote_granted=granted', 'vote_granted .* to voteGranted'],
-    ['a capitalized role', 'role="candidate"', 'role="Candidate"', 'role must be .* not "Candidate"'],
+    ['a field in snake case', 'voteGranted=granted', 'vote_granted=granted', 'rename `vote_granted` to `voteGranted`'],
+    ['a capitalized role', 'role="candidate"', 'role="Candidate"', '`role` must be .* not "Candidate"'],
   ],
   go: [
     ['a typo beside a backup', ...goTypo, { beside: { 'old.go': correct.go.replace('func main', 'func oldMain') } }],
     ['a typo beside another package', ...goTypo, { beside: { 'lab.go': 'package raft\ntype ApplyMsg struct{}' } }],
     ['a typo beside a snippet', ...goTypo, { beside: { 'notes.go': 'func oldStep() {\n}' } }],
-    ['an omitted null', '"votedFor"`', '"votedFor,omitempty"`', 'votedFor, even if it is null'],
-    ['a field without a tag', '`json:"currentTerm"`', '', 'CurrentTerm of the state to currentTerm'],
+    ['an omitted null', '"votedFor"`', '"votedFor,omitempty"`', '`votedFor`, even if it is null'],
+    ['a field without a tag', '`json:"currentTerm"`', '', 'the state has no field `currentTerm`; rename `CurrentTerm` to `currentTerm`'],
     ['a write to a nil map', 'm.CurrentTerm++', '$&; m.Votes[m.ID] = true', 'nil map.*raft.go:LINE'],
   ],
 };

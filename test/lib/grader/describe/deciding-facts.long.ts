@@ -90,7 +90,7 @@ test('a change that is lost to a rival change names the rival', async (t) => {
   run.dropAll();
   elect(run, 'A', 'C');
   const told = run.violation?.later.says;
-  t.match(told, /without the entry at index \d+, and with voters [A-E ]+ \(term 1\) at index \d/);
+  t.match(told, /without the entry at index \d+, and has voters [A-E ]+ \(term 1\) at index \d/);
 });
 
 test('a read that relies on an earlier round is told that the reply is older', async (t) => {
@@ -100,5 +100,5 @@ test('a read that relies on an earlier round is told that the reply is older', a
       'me.waitingReads = [...me.waitingReads, { command: request.command, ...whose(request), readIndex: me.commitIndex, round: me.round }]',
     ],
   });
-  t.match(told, /reply to round 1, which began before the read arrived/);
+  t.match(told, /reply to round 1, but that round began before the read arrived/);
 });

@@ -81,7 +81,7 @@ test('of a rule that is still to be written, only the helpers are shown', async 
     .replace('me.commitIndex = majorityIndex(me);', "todo('advance-commit-index');")
     .replace(/function majorityIndex.*/, '$&\n  if (me.id) return 0;');
   const screen = await judged(t, todo + text, chapter);
-  t.match(screen, /ours stands in.*if \(me\.id\) return 0/s);
+  t.match(screen, /our version of advance-commit-index runs here.*if \(me\.id\) return 0/s);
   t.doesNotMatch(screen, /commitIndex = |your '/);
 });
 
@@ -162,11 +162,8 @@ test('a stall is blamed on the step that causes it, and only the answer has what
   const chapter = assignmentNamed('06-partitions');
   const text = solutionText(chapter).replace(/me\.log = .*noOp.*/, '');
   const { says, facts, answer } = await problemIn(text, chapter);
-  const [, leader] = /\. (\w) leads/.exec(says) ?? [];
-  t.match(
-    facts.join('\n'),
-    RegExp(`finds ${leader} with .*commitIndex 0.*\n.*log is still \\[t1 `),
-  );
+  const [, leader] = /\. The leader (\w) has/.exec(says) ?? [];
+  t.match(facts.join('\n'), RegExp(`sees ${leader} with .*commitIndex 0.*\n.*log is still \\[t1 `));
   t.deepEqual(
     [facts, answer].map((each) => /ours appends/.test(each.join())),
     [false, true],

@@ -50,7 +50,10 @@ test('a follower that refuses a snapshot that it needs has that step marked', (t
       /^storms-with-restarts 2$/,
     );
 
-    t.match(verdict, /needs it: its log has an entry of term 1 .* still has not installed it\.$/);
+    t.match(
+      verdict,
+      /needs the snapshot: its log has an entry of term 1 .* still has not installed the snapshot\.$/,
+    );
     t.match(details, /▶ +\d+ +\w +gets +InstallSnapshot/);
     t.ok(marksRightStep(diagnosis, faulty, correct), `chunks of ${charactersPerChunk}`);
   }

@@ -12,23 +12,26 @@ const replacing = (name, usual, own) => (given) =>
 
 const cases = [
   [
-    /votedFor is "none", which is no node/,
+    /votedFor is "none", which is not a node name/,
     { state: replacing('votedFor', null, 'none') },
     'capstone-elect',
   ],
-  [/leaderId of an answer is -1, which is no node/, { effect: replacing('leaderId', null, -1) }],
   [
-    /leader_id, but clients read leaderId/,
+    /leaderId of an answer is -1, which is not a node name/,
+    { effect: replacing('leaderId', null, -1) },
+  ],
+  [
+    /`leader_id`, but clients look for `leaderId`/,
     { effect: ({ leaderId, ...rest }) => ({ ...rest, leader_id: leaderId }) },
   ],
   [
-    /nextIndex is a list/,
+    /`nextIndex` is an array/,
     { state: (state) => ({ ...state, nextIndex: [...Object.values(state.nextIndex), 0] }) },
   ],
-  [/write upTo, even if it is 0/, { logWrite: replacing('upTo', 0, undefined) }],
+  [/include `upTo`, even if it is 0/, { logWrite: replacing('upTo', 0, undefined) }],
   [/upTo -1 deletes all entries/, { logWrite: withDefaults({ upTo: -1 }) }, '08-persistence'],
-  [/result "", which is a value/, { effect: replacing('result', null, '') }, '09-clients'],
-  [/snapshot null deletes/, { write: withDefaults({ snapshot: null }) }, '10-snapshots'],
+  [/result "", which counts as a value/, { effect: replacing('result', null, '') }, '09-clients'],
+  [/`snapshot: null` deletes/, { write: withDefaults({ snapshot: null }) }, '10-snapshots'],
 ];
 
 test('the full verdict and the live screen name a field that may have been meant as nothing', async (t) => {

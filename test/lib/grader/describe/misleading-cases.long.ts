@@ -57,7 +57,7 @@ test('a vote with an old term is told as a wrong reply, not as a vote in that te
     return { state, effects: effects.map(backdate) };
   });
   t.match(full, /^.*\nThat breaks "A reply tells the current term"/);
-  t.match(full, /with a RequestVoteReply that says term \d/);
+  t.match(full, /with a RequestVoteReply that carries term \d/);
   t.end();
 });
 
@@ -88,7 +88,8 @@ test('a votedFor that is left over is not blamed on a timer', async (t) => {
 test('a variable outside of the state is pointed out', async (t) => {
   const code = { 'grant-vote': ['!voted', `voted = true; ${grant}`] };
   const { steps: _, ...said } = await gradeVoting(code, (text) => `let voted = false;\n${text}`);
-  for (const each of Object.values(said)) t.match(each, /voted \(line 1\).*belongs in `me`/);
+  for (const each of Object.values(said))
+    t.match(each, /voted \(line 1\).*Keep each node's state in `me`/);
   const warns = (body: string) =>
     describeSharedVariable({
       file: 'a.ts',
@@ -106,7 +107,7 @@ test('a guard in an action is blamed where it drops a vote, with the field that 
   const { facts } = await gradeVoting({}, (text) =>
     text.replace(/me\.votesGranted = .*reply\.from.*/, guarded),
   );
-  t.match(facts, /the rule finds .*seen /);
+  t.match(facts, /the rule sees .*seen /);
   t.match(facts, /votesGranted is still/);
 });
 
@@ -120,13 +121,16 @@ test('a leader that never commits is not said to wait for a command', (t) => {
   }));
   const plans = planRuns(chapter, 1).filter(({ script }) => script.name === 'inherited-entries');
   const { full } = read(assessNode(chapter, node, 1, { plans }).explained().results);
-  t.match(full, /A new leader leaves the entries that it finds uncommitted\./);
+  t.match(full, /A new leader does not commit the entries that it inherits\./);
   t.end();
 });
 
 test('a note says what our lesson does, and not just the name of a check', (t) => {
   const failure = { harm: appliesAtOnce.harm, check: appliesAtOnce, violation: { paper: '§5.3' } };
-  t.match(describeUnchargedFailure(failure), /apply-committed does all that it can at once/);
+  t.match(
+    describeUnchargedFailure(failure),
+    /apply-committed finishes all of its work in one step/,
+  );
   t.end();
 });
 

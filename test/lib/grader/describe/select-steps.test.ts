@@ -167,7 +167,7 @@ test('a stall shows the request, the reply, and the step that receives it', (t) 
   for (const text of [full, flat(screen)]) {
     t.match(
       text,
-      /▶ (\d+) B gets AppendEntries .*x=1.*entryCount 0.*▶ (\d+) A gets AppendEntriesReply .*sets nothing.*may be in step \1, .* or in step \2,/s,
+      /▶ (\d+) B gets AppendEntries .*x=1.*entryCount 0.*▶ (\d+) A gets AppendEntriesReply .*sets nothing.*might be in step \1, .* or in step \2,/s,
     );
   }
   t.ok(screen.length <= 21 && screen.every(({ length }) => length <= 80));
@@ -246,7 +246,7 @@ test('a mark that no requirement has found is only where the mistake shows', (t)
     shortest,
     steps: recordSteps(throws, shortest),
   });
-  t.match(renderFullText(said).details, /The mistake shows in step 1, .*▶ 1 .*throws/s);
+  t.match(renderFullText(said).details, /The mistake shows up in step 1, .*▶ 1 .*throws/s);
   t.end();
 });
 
@@ -279,8 +279,8 @@ test('a gap in the sequence of a client is said to be allowed', (t) => {
     client: 'Ann',
     sequence,
   });
-  t.match(lastOf(figure2, asks(3)).says, /no request 2.*may have gaps/);
-  t.doesNotMatch(lastOf(figure2, asks(2), asks(3)).says, /may have gaps/);
+  t.match(lastOf(figure2, asks(3)).says, /no request 2.*sequence numbers can skip/);
+  t.doesNotMatch(lastOf(figure2, asks(2), asks(3)).says, /sequence numbers can skip/);
   t.end();
 });
 

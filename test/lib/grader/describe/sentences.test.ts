@@ -49,11 +49,11 @@ longTest("a wrong condition is shown with the student's own value, and its line"
   const { main, source } = bugNamed('half-elects');
   t.match(
     main.verdict,
-    /^In step \d+, (.) needs a majority of A B C D, and has received no vote of term 1 from . or ., but \1 leads term 1\.$/,
+    /^In step \d+, (.) needs a majority of A B C D, and has received no vote for term 1 from . or ., but \1 leads term 1\.$/,
   );
   t.match(
     main.details,
-    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate leads only[^]*\nThe risk: two nodes can lead the same term\./,
+    /^That breaks "A leader has a majority" \(.*Candidates 2\)\.\nA candidate becomes leader only[^]*\nThe risk: two nodes can lead the same term\./,
   );
   t.match(
     main?.details ?? '',
@@ -134,7 +134,7 @@ longTest('a voter that refuses a good candidate is told where both logs end', (t
   const { main } = verdictOn('04-replication', { init: node.init, step });
   t.match(
     main.verdict,
-    /(.) could vote for (.), .*the log of \2 ended at \d+ with term \d+ when it asked, and the log of \1 ends at \d+ with term \d+/,
+    /(.) could vote for (.), .*the log of \2 ended at index \d+ with term \d+ when \2 asked, and the log of \1 ends at index \d+ with term \d+/,
   );
   t.end();
 });

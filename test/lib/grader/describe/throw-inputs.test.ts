@@ -11,7 +11,7 @@ test('a leader that throws at a rejection is told if its nextIndex could go no l
       error: 'no entry',
       before: { id: 'A', role: 'leader', nextIndex: { B } },
     });
-  t.match(withNextIndex(1), /A has nextIndex 1 for B/);
+  t.match(withNextIndex(1), /A's nextIndex for B is already 1/);
   t.equal(withNextIndex(2), undefined);
   t.end();
 });

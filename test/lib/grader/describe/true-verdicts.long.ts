@@ -27,7 +27,7 @@ test('a stalled election is told by the candidate that should have won', (t) => 
 test('a commit that ends a joint configuration is counted by both of its groups', (t) => {
   t.match(
     verdictOn('joint-as-one-group', hidden),
-    /in the joint configuration, of the voters A B C D E/,
+    /in the joint configuration, \d of the voters A B C D E/,
   );
   t.end();
 });
@@ -35,7 +35,7 @@ test('a commit that ends a joint configuration is counted by both of its groups'
 test('a command that is applied too late is not said to be applied twice', (t) => {
   t.match(
     verdictOn('only-the-same-number-is-known', hidden),
-    /should give k0=Ben1 \(entry \d+ is Ben #5 after #6\), but the machine of . holds k0=Ben5\.\n/,
+    /should produce k0=Ben1 \(entry \d+ is Ben #5 after #6\), but the state machine of . holds k0=Ben5\.\n/,
   );
   t.end();
 });
@@ -48,7 +48,7 @@ test('a difference is one at the end of the step, whichever rule does the work',
   // The node sends the same reply as our skip-old-snapshot, but from another rule.
   t.match(
     verdictOn('older-snapshot-installed'),
-    /from A \(a copy of step \d+\)[^]*\n {2}afterward, commitIndex is 4; with ours, 5/,
+    /from A \(a copy of step \d+\)[^]*\n {2}afterward, commitIndex is 4; with ours, it is 5/,
   );
   t.end();
 });
@@ -57,11 +57,11 @@ test('a crash between two writes is told, and a short log is not called a wrong 
   const said = verdictOn('snapshot-first-without-recovery');
   t.match(
     said,
-    /^In step \d+, C restarts with a snapshot up to 4, but its log ends at index 1\.\nThat breaks "The log continues after the snapshot"/,
+    /^In step \d+, C restarts with a snapshot up to index 4, but its log ends at index 1\.\nThat breaks "The log continues after the snapshot"/,
   );
   t.match(
     said,
-    /crashes +midway\n.*snapshot, and then log; ours, log and snapshot in one write\n\nThe risk/,
+    /crashes +midway\n.*snapshot, and then log; ours persists log and snapshot in one write\n\nThe risk/,
   );
   t.end();
 });

@@ -76,7 +76,7 @@ test('a node that drops a pre-vote from an older term is shown that pre-vote', (
   );
   t.match(
     verdict,
-    /(\w), in term \d+, receives a yes to its pre-vote from \w, which was in term 0.* \1 starts no election with the pre-votes of .*, a majority\.$/,
+    /(\w), in term \d+, is granted a pre-vote by \w, which was in term 0.* \1 does not start an election, despite pre-votes from a majority \(.*\)\.$/,
   );
   t.match(details, /▶.*gets +PreVote from[^]*▶.*gets +PreVoteReply from/, 'both sides are marked');
   t.ok(isRightStep);
@@ -102,7 +102,7 @@ test('a leader whose sending undoes its backoff is not told that it never goes b
     /^recovery 0$/,
   );
   const [, sent, next] =
-    /only repeated earlier ones\. \w sends prevLogIndex (\d+), and ends the step with nextIndex (\d+) for \w, the same as before it\.$/.exec(
+    /only repeated earlier requests\. \w sends prevLogIndex (\d+), and ends the step with nextIndex (\d+) for \w, the same as before\.$/.exec(
       verdict,
     ) ?? [];
   t.equal(next - sent, 2, 'the request goes back by one entry, and nextIndex does not');

@@ -13,7 +13,7 @@ test('two snapshots up to the same index are told apart by what they hold', (t) 
   const fields = [{ name: 'snapshot', theirs: snapshot('1'), ours: snapshot('2') }];
   t.equal(
     describeDifferencesFromReference({ ...step, fields })[0],
-    'afterward, snapshot.machine is {x 1}; with ours, {x 2}',
+    'afterward, snapshot.machine is {x 1}; with ours, it is {x 2}',
   );
   t.end();
 });
@@ -34,7 +34,7 @@ test('so are two effects', (t) => {
     { type: 'answer', command: 'x=1', applied: true, client: 'Ann', sequence },
   ];
   t.deepEqual(describeDifferencesFromReference({ ...step, extra: answer(1), missing: answer(2) }), [
-    'in yours, answer.sequence is 1; in ours, 2',
+    'in yours, answer.sequence is 1; in ours, it is 2',
   ]);
   t.end();
 });
@@ -48,7 +48,7 @@ test('of two logs, only the difference is said', (t) => {
     ['111', '1', '111', 'you deleted entries 2 to 3; ours keeps entries 2 to 3'],
     ['1', '12', '1', 'you appended entry 2; our log ends at 1'],
     ['1', '1', '122', 'your log ends at 1; ours appends entries 2 to 3'],
-    ['1', '13', '12', 'your entry 2 is of term 3; ours, of term 2'],
+    ['1', '13', '12', 'your entry 2 has term 3; ours has term 2'],
   ]) {
     const logs = { before: logOfTerms(before), theirs: logOfTerms(theirs), ours: logOfTerms(ours) };
     t.equal(

@@ -63,7 +63,7 @@ test('a node that grants a pre-vote is not told about a refusal', async (t) => {
     [cause?.rule, shortest.violation.property],
     ['grant-pre-vote', 'A pre-vote changes nothing'],
   );
-  const refusal = /refus|says no/;
+  const refusal = /refus/;
   t.match(refusalKeepsTimer.says, refusal);
   t.doesNotMatch(verdict + details, refusal);
 });
@@ -72,7 +72,7 @@ test('of two steps in which a rule differs from ours, the one that does the harm
   const { cause, shortest } = await verdictOn(configurationSurvivesTruncation, '11-membership');
   t.deepEqual(
     [cause?.rule, cause?.says, cause?.step],
-    ['use-configuration', 'It does not fire, and must.', shortest.violation.later.step],
+    ['use-configuration', 'It does not fire when it must.', shortest.violation.later.step],
   );
 });
 

@@ -176,7 +176,10 @@ test('a node that acknowledges less than its log is told what we take success to
     'if (held >= 0) writeAfter(node, out, prevLogIndex + held, entries.slice(held));',
     '$& if (held >= 0) return void (out.at(-1).lazily = true);',
   ]);
-  t.match(facts, /does not wait for that write; .* success to mean that the whole log is on disk/);
+  t.match(
+    facts,
+    /does not wait for the write to reach its disk; .* a successful reply means that the follower's whole log is on disk/,
+  );
   t.end();
 });
 
@@ -185,7 +188,7 @@ test('a voter that is too strict is told how logs compare', (t) => {
     'lastLogTerm > lastTerm(node)',
     '$& && lastLogIndex >= node.log.length',
   ]);
-  t.match(line.says, /term of the last entry decides first/);
+  t.match(line.says, /last entry has the later term is more up to date\. If those terms are equal/);
   t.end();
 });
 

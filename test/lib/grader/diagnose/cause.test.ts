@@ -188,8 +188,8 @@ test('a node that has counted from 1, and then writes at index 0, is told what f
   const first = new FirstIndexValidator();
   const write = (from) =>
     first.checkEffect({ type: 'persist', fields: { log: { from, entries } } }, withOneEntry);
-  t.match(write(0), /^count the entries/);
+  t.match(write(0), /log indexes must start at 1, as in Figure 2/);
   write(1);
-  t.match(write(0), /from must be/);
+  t.match(write(0), /set `from` to the index of the first entry/);
   t.end();
 });

@@ -76,7 +76,7 @@ test('a log that is cut at NaN has its rule and its line, unless the node does n
   for (const isDirect of [true, false]) {
     const kept = await judged(replication, [['do {', `me.log = ${cut}\n$&`]], isDirect);
     t.deepEqual([kept.cause?.rule, kept.code?.trim()], ['apply-committed', `me.log = ${cut}`]);
-    t.match(kept.verdict, /log\.upTo needs an index, not NaN/);
+    t.match(kept.verdict, /`log\.upTo` expected an index, but got NaN/);
   }
   t.equal((await judged(replication, [['do {', `${cut}\n$&`]])).status, 'passed');
 });
@@ -89,7 +89,7 @@ test('a broken contract has its rule and its line', async (t) => {
       [['do {', `${write} $&`]],
       isDirect,
     );
-    t.match(verdict, /does not keep the contract: .*index 0/);
+    t.match(verdict, /violates the contract: .*index 0/);
     t.match(details, /apply-committed/);
     t.ok(problem?.code[0].lines.some((line) => line.includes(write)));
     t.match(code ?? '', /const applyCommitted/);
@@ -113,6 +113,6 @@ test('of two suspects, the one whose step breaks the line is explained', async (
   t.equal(problem.code[0].label, 'in advance-commit-index');
   t.match(
     problem.facts.join('\n'),
-    /^The cause is in advance-commit-index\. It fires, and must not/,
+    /^The cause is in advance-commit-index\. It fires when it must not/,
   );
 });

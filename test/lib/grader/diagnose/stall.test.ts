@@ -67,7 +67,7 @@ test('a stall shows the lost message, the exchange that repeats, and the values 
   );
   t.match(
     details,
-    /^The grader has not found the faulty step.*from B to A is lost\n[^▶]*B +gets [^▶]*x=1.*Reply to A.*Index 0[^▶]*A +gets +AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
+    /^The grader could not find the faulty step.*from B to A is lost\n[^▶]*B +gets [^▶]*x=1.*Reply to A.*Index 0[^▶]*A +gets +AppendEntriesReply.*A's commitIndex stays at 0.*\n\nThe harm: No answer/s,
   );
   t.end();
 });
@@ -81,7 +81,7 @@ test('if the follower or the leader may be at fault, the verdict shows both step
   const { details } = results.find(({ isMain }) => isMain);
   t.match(
     details,
-    /▶ +(\d+) [^]*sends +AppendEntriesReply[^]*▶ +(\d+) +. +gets +AppendEntriesReply[^]*may be in step \1, .* step \2,/,
+    /▶ +(\d+) [^]*sends +AppendEntriesReply[^]*▶ +(\d+) +. +gets +AppendEntriesReply[^]*might be in step \1, .* step \2,/,
   );
   t.match(details, /The saved run ends at step \d+/);
   t.end();
@@ -110,7 +110,7 @@ test('a candidate that a quorum supports in vain is told that these are a quorum
   });
   t.match(
     standstill.says,
-    /although it receives a yes from [AB], and A and B are a quorum of its joint configuration, \(old A B C, new A B\)\.$/,
+    /although it gets a yes vote from [AB], and A and B form a quorum of its joint configuration, \(old A B C, new A B\)\.$/,
   );
   t.end();
 });

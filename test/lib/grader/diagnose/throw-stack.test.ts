@@ -42,7 +42,7 @@ longTest('TypeScript is placed with the sandbox and without it', async (t) => {
     );
     t.match(file, /exercise\.ts$/);
     t.equal(line, lineOf(throwing, mistake));
-    t.ok(details.includes(`It throws at ${file}:${line}`), details);
+    t.ok(details.includes(`The node throws at ${file}:${line}`), details);
   }
   t.end();
 });
@@ -61,7 +61,7 @@ longTest(
 longTest('a file that throws while it is loaded has the line, too', async (t) => {
   const text = `${readMergedSolution(roles)}\nthrow new Error('too early');\n`;
   const [{ verdict, line }] = await resultsFor(text, false);
-  t.deepEqual([verdict, line], ['it cannot be loaded: too early', lineOf(text, 'too early')]);
+  t.deepEqual([verdict, line], ['the code cannot be loaded: too early', lineOf(text, 'too early')]);
   t.end();
 });
 

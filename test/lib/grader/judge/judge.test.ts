@@ -42,7 +42,10 @@ longTest('a node may send messages of its own, beside those of its chapter', (t)
   });
   t.deepEqual(graded({ chapter: voting.name, node: sending('Hello') }).failed, []);
   const renaming = computeVerdict(voting, sending('VoteRequest', 'RequestVote'), 1);
-  t.equal(renaming.contract, 'there is no message "VoteRequest"; the nearest name is RequestVote');
+  t.equal(
+    renaming.contract,
+    'the message type "VoteRequest" is unknown; you might mean RequestVote',
+  );
   t.end();
 });
 
@@ -124,7 +127,9 @@ longTest('a check that cannot read a node neither accuses it nor clears it', (t)
   );
   t.deepEqual(
     failed.map(({ verdict }) => verdict),
-    ['Its safety is unknown, because our check "Odd" cannot read its state.'],
+    [
+      `The node's safety could not be determined, because our check "Odd" cannot read the node's state.`,
+    ],
   );
   t.end();
 });

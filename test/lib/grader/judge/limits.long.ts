@@ -34,7 +34,11 @@ test('a loop that allocates gets its step and a limit, and runs at most five tim
     const { results } = assessNode(voting, node, 1).explained();
     const { verdict, details } = results.find(({ isMain }) => isMain);
     // On a slow machine, the time may be up before the memory is full.
-    t.match(verdict, /^A step is stopped, .* more than (32 MB|\d s of CPU time)/, body);
+    t.match(
+      verdict,
+      /^The grader stops a step because .* more than (32 MB|\d s of CPU time)/,
+      body,
+    );
     t.match(details, /In step \d+, . handles ElectionTimeout/);
     t.ok(steps <= 5, `${steps} steps`);
   }
@@ -64,7 +68,7 @@ test('a flood is stopped by the messages in flight, long before the limit on ste
   const plan = planRuns(voting, 1).find(({ goal }) => goal?.name === 'recovery');
   const node = { init: voting.node.init, step };
   const { acts, stopped } = playPlan(plan, node, voting.rubric, { checks: [], maxThrows: 1 });
-  t.match(stopped.message, /more and more messages.* more than 3,000 in flight/);
+  t.match(stopped.message, /more and more messages.* more than 3,000 messages in flight/);
   t.ok(acts.length < 1000, `${acts.length} steps`);
   t.end();
 });

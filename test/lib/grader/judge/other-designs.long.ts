@@ -82,6 +82,9 @@ test('a node that keeps its state machine on disk under another name is told so'
   const design = member(3, ['sessions'], { alsoSaves: 'machine', names: 'usual' });
   t.deepEqual(accusations(design, /^power-failure$/), []);
   const [first] = accusations(design, /^power-failure$/, withOtherNames(nodeWith(design), false));
-  t.equal(first, 'a state machine that is on disk must be called machine, not kv');
+  t.equal(
+    first,
+    'the field for a state machine that is saved to disk must be named `machine`, not `kv`',
+  );
   t.end();
 });

@@ -55,7 +55,7 @@ test('a successor that first asks for pre-votes is slow, but safe', async (t) =>
   t.deepEqual(outcomeOf('11-membership', await transferWithPreVote(), trials), {
     contract: undefined,
     unsafe: undefined,
-    harms: ['A busy leader cannot hand over.'],
+    harms: ['A busy leader cannot transfer leadership.'],
   });
   t.end();
 });

@@ -52,7 +52,11 @@ test('every format says how partial points came about, once', (t) => {
   const report = grade(generous, 3);
   const share = `${voting.attacks.length - 1} of ${voting.attacks.length} attacks`;
   for (const [name, { write }] of Object.entries(reportFormats)) {
-    t.match(write(report), RegExp(`survives ${share}[^]*? 6/8 of its points, pass or fail`), name);
+    t.match(
+      write(report),
+      RegExp(`survives ${share}[^]*? 6/8 of its points, whether that test passes or fails`),
+      name,
+    );
     // TAP repeats a chapter's main failure for the reporters that skip subtests.
     if (name !== 'tap') t.equal(write(report).match(/of \d+ attacks/g).length, 1, name);
   }
@@ -109,7 +113,7 @@ test('a safe node that comes to harm fails paper, with the story and its run', (
 test('a safe node that is only slower passes, with a note and a TODO', (t) => {
   const report = reportAfter(() => beaten({ ...story, isOnlySlower: true }));
   t.ok(report.tests.every(isPassed));
-  t.match(reportFormats.text.write(report), /Note: It loses the attack "a trap"[^]*30 of 30/);
+  t.match(reportFormats.text.write(report), /Note: The node loses the attack "a trap"[^]*30 of 30/);
   t.match(reportFormats.tap.write(report), /1\.\.8\n[^]*not ok 8 - Attack: a trap # TODO.*\nok 1/);
   t.end();
 });
@@ -145,8 +149,8 @@ test('a rule that loops, floods, or leaves an absurd state loses only its own at
   for (const [code, why] of [
     ['for (;;);', /takes too long/],
     [flood, /never stop sending/],
-    ['me.currentTerm = 1e12', /currentTerm cannot be/],
-    ["me.role = 'king'", /role must be/],
+    ['me.currentTerm = 1e12', /currentTerm is \d+, which is not a possible value/],
+    ["me.role = 'king'", /`role` must be/],
   ] as const) {
     const text = writeExercise(voting, { ...student(() => true), 'grant-vote': ['true', code] });
     const [first, ...rest] = judgeAttacks(
@@ -166,7 +170,11 @@ test('our rules do not apply entries up to an absurd commitIndex', async (t) => 
     chapter,
     await loadSubmittedNode(buildSubmittedFromText(chapter, text)),
   );
-  t.ok(outcomes.some(({ loss }) => loss?.story.node.includes('commitIndex cannot be')));
+  t.ok(
+    outcomes.some(({ loss }) =>
+      /commitIndex is \d+, which is not a possible value/.test(loss?.story.node ?? ''),
+    ),
+  );
 });
 
 test('a disputed attack is told once safety fails and the diagnosis blames its rule', async (t) => {

@@ -45,14 +45,14 @@ const [heavy] = first('heavy', 1);
 
 test('a crash before the timeout is shown with its line, and no test passes', (t) => {
   const { text, passed } = graded(t, panics, first('fixed', 1), lastGoal);
-  t.match(text, /within 10 s.*Before the time was up, it crashed at main.rs:7: .* boom/);
+  t.match(text, /within 10 s.*Before it timed out, the program crashed at main.rs:7: .* boom/);
   t.deepEqual(passed, []);
   t.end();
 });
 
 test('a violation before the timeout is shown, but only in its own test', (t) => {
   const { text, passed, results } = graded(t, votesTwice, first('small', 60), lastGoal);
-  t.match(text, /within 10 s.*Before the time was up, .* votes for/);
+  t.match(text, /within 10 s.*already failed before the program timed out: .* votes for/);
   t.deepEqual(passed, []);
   t.deepEqual(
     results.filter(({ details }) => details).map(({ id }) => id),
@@ -64,7 +64,7 @@ test('a violation before the timeout is shown, but only in its own test', (t) =>
 test('the timeout itself is not shown as an earlier failure', (t) => {
   const { text } = graded(t, correct, [], lastGoal);
   t.match(text, /within 10 s/);
-  t.doesNotMatch(text, /Before the time was up/);
+  t.doesNotMatch(text, /Before it timed out|before the program timed out/);
   t.end();
 });
 
@@ -72,6 +72,6 @@ test('a stall in the heavy runs hides neither an earlier violation nor the line 
   const { passed, text } = graded(t, votesTwice, first('small', 60), heavy);
   t.notOk(passed.includes('safety'));
   t.match(text, /votes for/);
-  t.match(graded(t, panics, first('fixed', 1), heavy).text, /It throws at main.rs:7/);
+  t.match(graded(t, panics, first('fixed', 1), heavy).text, /The node throws at main.rs:7/);
   t.end();
 });

@@ -39,7 +39,7 @@ test('a manifest with a mistake says where it is', (t) => {
   const reading = (wrong: string) => () => validatePointsManifest(JSON.parse(wrong), 'points.json');
   t.throws(reading('[]'), /^Error: points\.json: /);
   for (const worth of ['"2"', '-1', 'null']) {
-    const message = `points.json: expected a number of points for 03-voting/a, not ${worth}`;
+    const message = `points.json: expected a number of points for 03-voting/a, but got ${worth}`;
     t.throws(reading(`{ "03-voting": { "a": ${worth} } }`), new RegExp(message));
   }
   t.end();
@@ -91,7 +91,7 @@ test('what the manifest does not list, or has twice, is an error', (t) => {
     assignPoints(manifest, chapters, results);
   t.throws(
     settling(['03-voting'], [result('03-voting/renamed')]),
-    /^Error: points\.json: expected it to list 03-voting\/renamed$/,
+    /^Error: The file points\.json has no entry for 03-voting\/renamed$/,
   );
   t.throws(settling(['03-voting'], [result('04-replication/first-entry')]), /first-entry/);
   t.throws(settling(['08-snapshots'], []), /08-snapshots/);

@@ -150,7 +150,7 @@ test('the full verdict names the rule whose guard an exercise leaves to the stud
   );
   t.deepEqual(
     [cause.rule, cause.condition, cause.says],
-    ['count-acknowledgment', 'the reply is from the current term', 'It fires, and must not.'],
+    ['count-acknowledgment', 'the reply is from the current term', 'It fires when it must not.'],
   );
   t.end();
 });
@@ -163,6 +163,6 @@ test('the note for a leader that drops early reads does not blame only how it st
     },
   });
   const { notes } = graded(dropsEarlyReads, 1, ['recovery 1']);
-  t.match(notes.join(), /drops no read, whether on arrival or/);
+  t.match(notes.join(), /never drops a read, either on arrival or/);
   t.end();
 });

@@ -96,7 +96,11 @@ test('what costs no points is a note, of paper or of the goal that it may have c
 test('if paper passes in spite of a departure, it says so, and where that is listed', (t) => {
   const paper = resultsFor({ departures: [departure], ...missing(second) })[3];
   t.equal(paper.status, 'passed');
-  t.ok(paper.details.includes(`departures listed under "${second.title}"`));
+  t.ok(
+    paper.details.includes(
+      `departs from the Raft paper, as described under the test "${second.title}"`,
+    ),
+  );
   t.equal(resultsFor(missing(second))[3].details, '');
   t.end();
 });
@@ -220,7 +224,7 @@ test('with a todo, safety earns nothing, and other passes earn the share of the 
 test('a pass with the feature membership says that transfers were not tested', (t) => {
   const coverageOf = (name) =>
     buildTestResults(assignmentNamed(name), verdictWith({})).at(-1).details;
-  t.match(coverageOf('figure-2+membership'), /transfers were not tested; only --chapter 11/);
+  t.match(coverageOf('figure-2+membership'), /transfers were not tested; only `--chapter 11`/);
   for (const name of ['figure-2', '11-membership']) t.doesNotMatch(coverageOf(name), /transfers/);
   t.end();
 });

@@ -67,7 +67,11 @@ test('a mistake is explained once, and the one in the main chapter last', (t) =>
 
 test('a submission that could not run says why', (t) => {
   const text = formatTextReport(brokenSubmission);
-  t.ok(text.includes('It could not run:\n  │ exercise.ts(3,1): error TS1005: expected "}"\n'));
+  t.ok(
+    text.includes(
+      'The submission could not be run:\n  │ exercise.ts(3,1): error TS1005: expected "}"\n',
+    ),
+  );
   t.ok(text.endsWith('\n0 of 6.1 points: 0 passed, 0 failed, 3 never ran.\n'));
   t.equal(
     formatTextReport(empty),

@@ -27,7 +27,7 @@ test('the first wrong size is told, with what the function returns there', async
     [returning('`${Math.ceil(me.peers.length / 2) + 1}`'), /returns "1"/],
     [
       declaring('export const majority = (size: number) => Math.floor(size / 2) + 1;'),
-      /returns NaN, .* pass it the node's state, and not a number\.$/,
+      /returns NaN, .* pass this function the node's state, not a number\.$/,
     ],
     [returning('me.nodes.length'), /of 1 node, majority\(me\) fails with .*length/],
     [

@@ -40,34 +40,34 @@ function errorOf(command: string, limits = patient): unknown {
 
 test('a program that does not keep the protocol gets one message', (t) => {
   const cases: [what: string, command: string, message: RegExp, limits?: typeof patient][] = [
-    ['garbage', forEachLine('echo hello'), /expected \{"state".* but it printed: hello$/],
-    ['other JSON', forEachLine('echo 5'), /expected \{"state".* but it printed: 5$/],
+    ['garbage', forEachLine('echo hello'), /expected \{"state".* but the program printed: hello$/],
+    ['other JSON', forEachLine('echo 5'), /expected \{"state".* but the program printed: 5$/],
     [
       'two lines',
       forEachLine(`${answer(1)}; ${answer(1)}`),
-      /expected one line|before it was asked/,
+      /expected one line|before it got a request/,
     ],
     [
       'a greeting',
       forEachLine(answer(1), 'echo Ready'),
-      /printed: Ready$|before it was asked: Ready$/,
+      /printed: Ready$|before it got a request: Ready$/,
     ],
-    ['no answer', 'while :; do :; done', /expected a line within 0.3 s/, impatient],
+    ['no answer', 'while :; do :; done', /did not print a line within 0.3 s/, impatient],
     [
       'a late answer',
       forEachLine(`sleep 60; ${answer(1)}`),
-      /expected a line within 0.3 s/,
+      /did not print a line within 0.3 s/,
       impatient,
     ],
-    ['a closed output', 'exec >&-; sleep 5', /it ended, or closed its output/],
+    ['a closed output', 'exec >&-; sleep 5', /the program exited or closed its standard output/],
     // Each shell has its own words for this, but all of them name the program.
     ['no program', './no-such-node', /no-such-node: \w/],
-    ['endless lines', 'yes', /before it was asked|more than 400000 bytes/],
+    ['endless lines', 'yes', /before it got a request|more than 400000 bytes/],
     ['a memory', forEachLine(`n=$((n+1)); ${answer('$n')}`, 'n=0'), /depend only on the request/],
     [
       'a list in any order',
       forEachLine(`if mkdir asked; then ${answer('[1,2]')}; else ${answer('[2,1]')}; fi`),
-      /the order of a list differed.* from a set or a map, sort it/,
+      /returned a list in different orders.* from a set or a map, sort the list/,
     ],
   ];
   for (const [what, command, message, limits] of cases) {
@@ -88,7 +88,7 @@ test('a command that is still compiling gets its standard error, and advice to u
   t.teardown(() => node.stop());
   t.throws(
     () => node.init('A', []),
-    /with --build\. Its standard error ends with: Compiling raft$/,
+    /to `--build`\. The program's standard error ends with: Compiling raft$/,
   );
   t.end();
 });

@@ -48,10 +48,10 @@ test('the message blames the starts only if they went over their own allowance',
       return message;
     }
   };
-  t.equal(messageAfter(2), 'its answers take more than 10 s together');
+  t.equal(messageAfter(2), "the program's answers took more than 10 s in total");
   t.match(
     messageAfter(8),
-    /^its 12 starts \(answers to init\) took 3[67] s, and its other answers [67] s; together, they may take 40 s$/,
+    /^the program is too slow: starting it and answering `init` 12 times took 3[67] s, and its other answers took [67] s; the limit for both together is 40 s$/,
   );
   t.end();
 });

@@ -67,10 +67,10 @@ for (const [way, start] of [
 
 test('through a relay, a program that does not answer with one line gets one message', (t) => {
   const cases = [
-    [launchOf(`process.stdout.write('a\\r\\nb\\r\\n')`), /but it printed 2: a ↵ b$/],
+    [launchOf(`process.stdout.write('a\\r\\nb\\r\\n')`), /but the program printed 2: a ↵ b$/],
     [launchOf(`setInterval(() => process.stdout.write('x'.repeat(50_000)))`), /more than 400000/],
-    [launchOf('process.exit()'), /it ended, or closed its output/],
-    [launchOf(''), /expected a line within 0.3 s/, 0.3],
+    [launchOf('process.exit()'), /the program exited or closed its standard output/],
+    [launchOf(''), /did not print a line within 0.3 s/, 0.3],
     [{ command: 'no-such-program', folder }, /no-such-program|batch file/],
     [{ command: 'echo', folder: join(folder, 'gone') }, /ENOENT/],
   ] as const;

@@ -109,8 +109,8 @@ longTest('a step that does too much is stopped, and the next one works', async (
     ['me.text = "x".repeat(1_000_000)', /too large: more than 300,000 characters/],
     ['me.role = Math.random() < 0.5 ? "leader" : "follower"', /random numbers/],
     ['me.time = Date.now()', /Date cannot be used/],
-    ['me.votes = new Set()', /plain data in votes, found a Set/],
-    ['me.self = me', /too many levels|circular/],
+    ['me.votes = new Set()', /plain data in the state's field votes, but got a Set/],
+    ['me.self = me', /nested too deeply|circular/],
   ] as const;
   const cases = attacks.map(([attack], place) => `if (event.command === '${place}') { ${attack} }`);
   const node = await stepping(cases.join('\n'));
@@ -138,7 +138,7 @@ longTest('a program that cannot be loaded says why', async (t) => {
     ['const all = []; for (;;) all.push([all])', /memory.* 3 MB/],
     ["import { readFileSync } from 'node:fs'; readFileSync('x')", /'node:fs' cannot be imported/],
     ["import { voting } from './voting.ts'; export default voting", /voting.ts cannot be imported/],
-    ['export const x = 1', /init and step/],
+    ['export const x = 1', /`init` and `step`/],
   ] as const;
   for (const [text, message] of broken) {
     const error = await load(text).then(
@@ -169,7 +169,7 @@ longTest('a loop is stopped 100 times, however long these steps take together', 
   fakeClock(t).msPerLook = 3;
   const errors = errorsOf(node, 200);
   t.match(errors[2].message, /3,000,000 jumps and calls in one step/);
-  t.match(errors[3].message, / 300,000 jumps and calls in one step, after 3 steps/);
+  t.match(errors[3].message, / 300,000 jumps and calls in one step \(3 earlier steps/);
   t.deepEqual([errors.length, node.wasTooSlow, node.shareUsed()], [100, false, 1]);
 });
 
@@ -212,7 +212,7 @@ test(
     const node = await stepping('for (let left = 1_000_000; left > 0; left--);');
     t.deepEqual(
       errorsOf(node, 1100).map(({ message }) => message),
-      ['its steps take too long: more than 1,000,000,000 jumps and calls together'],
+      ["the node's steps take too long: more than 1,000,000,000 jumps and calls in total"],
     );
   },
 );

@@ -198,7 +198,7 @@ test('neither a crash nor a hang leaves a process behind', needsFork, async (t) 
   ask('1 / 0');
   t.ok(await ends(child), 'what it has started');
   const fork = ask('os.getpid()');
-  t.match(ask('__import__("time").sleep(99)', 0.1).message, /expected a line within/);
+  t.match(ask('__import__("time").sleep(99)', 0.1).message, /did not print a line within/);
   t.ok(await ends(fork), 'the fork that hangs');
 });
 

@@ -61,7 +61,7 @@ function checkOutcome(t, { status, stdout, stderr }, expected): void {
   if (expected.warns) t.equal(stderr.match(new RegExp(expected.warns, 'g'))?.length, 1, stderr);
   if (expected.omits) t.doesNotMatch(stdout + stderr, expected.omits);
 
-  t.doesNotMatch(stdout + stderr, /itself has failed/);
+  t.doesNotMatch(stdout + stderr, /crashed with an internal error/);
   if (status !== 0) t.doesNotMatch(stdout, /^# ok\s*(?![^])/m, 'a failure does not end in "# ok"');
 }
 

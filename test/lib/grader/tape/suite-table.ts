@@ -46,7 +46,7 @@ const fastClock = `if (!globalThis.isFast) {
 const slowNeighbor = `test('next', async () => { start(); await new Promise((done) => setTimeout(done, 50)); });`;
 const twoTests = { 'points.json': '{ "01-roles": { "mine": 5, "next": 2 } }' };
 const hidingMine = { 'course.json': '{ "hidden": ["01-roles/mine"] }' };
-const toldLate = /01-roles\/mine asserts or throws after it has ended/;
+const toldLate = /01-roles\/mine made an assertion or threw an error after it had ended/;
 const hasNoTests = { status: 2, warns: /has no tests/ };
 
 /** For these suites, `test` prints the same assertions and totals as tape, and has its exit code. */
@@ -123,7 +123,7 @@ const others: Record<string, Row> = {
     tests: `setTimeout(() => { throw new Error('secret'); }, 10);
       test('mine', async () => { start(); await new Promise((done) => setTimeout(done, 50)); });`,
     files: hidingMine,
-    grade: { status: 1, warns: /throws outside its tests\./, omits: /secret/ },
+    grade: { status: 1, warns: /threw an error outside its tests\./, omits: /secret/ },
   },
   'a todo that throws': {
     tests: `test('my todo', { todo: true }, () => null.x); ${passing}`,
@@ -152,7 +152,7 @@ const others: Record<string, Row> = {
   },
   'a hook that throws later': {
     tests: `test.onFinish(async () => { await new Promise((done) => setTimeout(done)); throw new Error('my reason'); }); ${passing}`,
-    test: { status: 1, prints: /^not ok 2 Error: my reason[^]*^# fail +1$/m, omits: /has ended/ },
+    test: { status: 1, prints: /^not ok 2 Error: my reason[^]*^# fail +1$/m, omits: /had ended/ },
   },
   'a hook that goes on after the totals': {
     tests: `${fastClock} test.onFinish(() => setTimeout(() => console.log('my hook'), 50_000)); ${passing}`,
@@ -169,31 +169,31 @@ const others: Record<string, Row> = {
     grade: {
       status: 1,
       prints: /5 of 7 points/,
-      warns: /course\.js: test.onFinish is ignored[^]*onFailure[^]*"gap" has no body[^]*"inner"/,
+      warns: /course\.js: `test.onFinish` is ignored[^]*onFailure[^]*"gap" has no body[^]*"inner"/,
     },
   },
   'a suite that uses all of tape': {
     tests: `test.wait(); test.only('my choice', async (t) => t.pass()); test.getHarness(); test.run();`,
     test: { status: 0 },
-    trial: /leave out the other tests/,
+    trial: /would skip the other tests/,
   },
   'a harness, where tests are worth points': {
     tests: `${passing} test.createHarness();`,
-    trial: /test.createHarness works only in tape/,
+    trial: /`test.createHarness` is not supported by the grader/,
   },
   'a stream, where tests are worth points': {
     tests: `${passing} test.createStream();`,
-    trial: /test.createStream works only in tape/,
+    trial: /`test.createStream` is not supported by the grader/,
   },
 
   'a test that never ends, and leaves a timer running': {
     tests: `${fastClock} test('hangs', () => { setInterval(() => {}, 1000); }); ${passing}`,
-    test: { status: 1, prints: /^not ok 1 the test never ends[^]*^ok 2 [^]*^# fail +1$/m },
+    test: { status: 1, prints: /^not ok 1 the test never ended[^]*^ok 2 [^]*^# fail +1$/m },
   },
   'a teardown that rejects': {
     tests: `${fastClock} test('my test', (t) => { t.teardown(async () => null.x); t.end(); });`,
     tape: 1,
-    test: { status: 1, prints: /^not ok 1 the test never ends: a teardown/m },
+    test: { status: 1, prints: /^not ok 1 the test never ended: a teardown/m },
   },
   'a timeout that lets a test wait for its timer': {
     tests: `${fastClock} const wait = async (t) => { start(); await new Promise((done) => setTimeout(done, 20_000)); t.pass(); };
@@ -207,27 +207,33 @@ const others: Record<string, Row> = {
       t.plan(1); const run = start(); run.timeout('A');
       if (run.stateOf('A').role !== 'follower') t.pass(); });`,
     submission: 'idle.ts',
-    test: { status: 1, prints: /^not ok 1 the test never ends/m },
-    grade: { status: 1, prints: /the test never ends/ },
+    test: { status: 1, prints: /^not ok 1 the test never ended/m },
+    grade: { status: 1, prints: /the test never ended/ },
   },
 
   'an assertion during the next test': {
     tests: `test('mine', async (t) => { start(); setTimeout(() => t.pass(), 10); }); ${slowNeighbor}`,
     files: twoTests,
     tape: 1,
-    test: { status: 1, prints: /^# "mine" asserts or throws after it has ended.*\nnot ok 1 /m },
+    test: {
+      status: 1,
+      prints: /^# "mine" made an assertion or threw an error after it had ended.*\nnot ok 1 /m,
+    },
     grade: { status: 1, prints: /7 of 7 points/, warns: toldLate },
   },
   'a late assertion that tape lets pass': {
     tests: `test('mine', (t) => { t.test('inner', async () => {}); setTimeout(() => t.pass(), 50); });`,
     tape: 0,
-    test: { status: 1, prints: /^# "mine" asserts or throws after/m },
+    test: { status: 1, prints: /^# "mine" made an assertion or threw an error after/m },
   },
   "a late error that only a student's node causes": {
     tests: `test('mine', async (t) => { const run = start(); setTimeout(() => run.leader(), 10); }); ${slowNeighbor}`,
     files: twoTests,
     submission: 'idle.ts',
-    test: { status: 1, prints: /^# "mine" asserts or throws after it has ended.*\nnot ok 1 /m },
+    test: {
+      status: 1,
+      prints: /^# "mine" made an assertion or threw an error after it had ended.*\nnot ok 1 /m,
+    },
     gradeAll: { status: 1, prints: /ada +7\b[^]*bob +7\b/, warns: toldLate },
   },
   'a late rejection in a hidden test': {
@@ -236,13 +242,13 @@ const others: Record<string, Row> = {
     grade: {
       status: 1,
       prints: /5 of 5 points/,
-      warns: /A hidden test of 01-roles asserts or throws after/,
+      warns: /A hidden test of 01-roles made an assertion or threw an error after/,
       omits: /\bmine\b/,
     },
   },
   'an assertion that would come after the grading': {
     tests: `test('mine', async (t) => { start(); setTimeout(() => t.fail(), 3_600_000); });`,
-    grade: { status: 1, prints: /5 of 5 points/, omits: /after it has ended/ },
+    grade: { status: 1, prints: /5 of 5 points/, omits: /after it had ended/ },
   },
   'a failure after a timeout': {
     tests: `test('my test', (t) => { t.timeoutAfter(1); test.onFinish(() => setTimeout(t.fail)); });`,
@@ -252,7 +258,7 @@ const others: Record<string, Row> = {
   'a failure after the totals': {
     tests: `${fastClock} test('mine', async (t) => { t.pass(); setTimeout(() => t.fail('the real failure'), 20_000); });`,
     tape: 1,
-    test: { status: 1, prints: /^# "mine" asserts[^]*^Bail out! .*the real failure$/m },
+    test: { status: 1, prints: /^# "mine" made an assertion[^]*^Bail out! .*the real failure$/m },
   },
   'a test that is added after the totals': {
     tests: `${fastClock} ${passing} setTimeout(() => { ${passing} }, 20_000);`,
@@ -269,7 +275,7 @@ const others: Record<string, Row> = {
   'a wait, and nothing else': { tests: 'test.wait();', test: hasNoTests },
   'a wait that never ends': {
     tests: `test.wait(); ${passing}`,
-    test: { status: 2, warns: /never calls test\.run\(\)/ },
+    test: { status: 2, warns: /never calls `test\.run\(\)`/ },
   },
   'a missing fixture': {
     tests: `test.wait(); require('node:fs/promises').readFile('cases.json').then(() => test.run());`,
@@ -302,7 +308,7 @@ const others: Record<string, Row> = {
       status: 1,
       prints: /7 of 7 points/,
       warns:
-        /01-roles\/mine is worth points, but calls no function of underTest.*shares an earlier/,
+        /01-roles\/mine is worth points but doesn't call any function from `underTest`.*reuses an earlier/,
       omits: /(next|free) is worth points/,
     },
   },
@@ -312,7 +318,7 @@ const others: Record<string, Row> = {
     grade: {
       status: 1,
       prints: /5 of 5 points/,
-      warns: /A hidden test of 01-roles is worth points, but calls no function/,
+      warns: /A hidden test of 01-roles is worth points but doesn't call any function/,
       omits: /\bmine\b/,
     },
   },
