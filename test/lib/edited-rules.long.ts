@@ -27,9 +27,9 @@ test("lesson 3's experiment says which runs change, where, and what breaks", asy
   const [command] = readPackageFile('chapters/03-voting/README.md').match(/npx [^`]* --exercise/);
   const solution = solutionText(chapterNamed('03-voting'));
   save(exercise, solution);
-  t.match(type(command).stdout, /^Your rules change no run of this chapter\.\n\nChapter 3/);
+  t.match(type(command).stdout, /^Your rules don't change any run in this chapter\.\n\nChapter 3/);
   save(exercise, solution.replace('me.votesGranted = [];', ''));
-  t.match(type(command).stdout, /^Your rules change runs .*\d, but break no check there\.\n/);
+  t.match(type(command).stdout, /^Your rules change runs .*\d, but no check fails there\.\n/);
   save(exercise, solution.replace(vote, ''));
   t.match(
     type(command).stdout.replace(/\s+/g, ' '),
@@ -50,7 +50,10 @@ test('after an edit to our rules, commands name the file, and their advice undoe
   save(rules, readPackageFile(rules).replace(vote, ''));
   const generated = type('npm run --silent generate');
   t.same([generated.status, generated.stdout], [2, ''], 'the generator writes nothing');
-  t.match(generated.stderr, /^The run 03-voting\/\S+ does not go as its story says.*\n.*\n.*\n$/);
+  t.match(
+    generated.stderr,
+    /^The run 03-voting\/\S+ no longer matches its description.*\n.*\n.*\n$/,
+  );
   const { shows, terminal } = inShell(
     t,
     `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
@@ -63,8 +66,8 @@ test('after an edit to our rules, commands name the file, and their advice undoe
   save(rules, readPackageFile(rules).replace(vote, 'if ('));
   const { status, stderr } = type('node bin/raft-notebook.js run 5');
   t.same([status, /^ +at /m.test(stderr)], [2, false]);
-  t.match(stderr, /voting\.ts:\d+[^]*You have edited our rules.*\n.*\n$/);
-  type(stderr.match(/^git .*/m)[0]);
+  t.match(stderr, /voting\.ts:\d+[^]*You have edited the notebook's own rules.*\n.*\n$/);
+  type(stderr.match(/^ {2}git .*/m)[0]);
   t.equal(readFileSync(join(copy, rules), 'utf8'), readPackageFile(rules));
 });
 
@@ -78,13 +81,13 @@ test('if an edit derails one of our scripts, grading points to the edit', async 
     const { status, stderr } = type(`node bin/raft-notebook.js ${command}`);
 
     t.equal(status, 2, command);
-    t.match(stderr, /This failed, perhaps because of your edit\. Error: No AppendEntries/);
-    t.doesNotMatch(stderr, /itself has failed/);
+    t.match(stderr, /The command failed, possibly because of your edit\. Error: No AppendEntries/);
+    t.doesNotMatch(stderr, /crashed with an internal error/);
   }
 
   const { stdout } = type('node bin/raft-notebook.js grade --all class --chapter 4 --out results');
 
-  t.match(stdout, /ada: .*Your edit of chapters\/03-voting\/voting\.ts may be the cause/);
+  t.match(stdout, /ada: .*Your changes to chapters\/03-voting\/voting\.ts might be the cause/);
 });
 
 test('an edit that keeps our rules from loading is no failure of ours', async (t) => {
@@ -94,7 +97,7 @@ test('an edit that keeps our rules from loading is no failure of ours', async (t
     const { status, stderr } = type('node bin/raft-notebook.js progress');
 
     t.equal(status, 2, added);
-    t.doesNotMatch(stderr, /itself has failed|npm install/);
+    t.doesNotMatch(stderr, /crashed with an internal error|npm install/);
   }
 });
 
@@ -107,7 +110,7 @@ test('a comment is no edit, and an edit does not hide a missing package', async 
   ]) {
     save(rules, `${readPackageFile(rules)}${added}\n`);
     const { status, stderr } = type('node bin/raft-notebook.js run 3 --print');
-    t.match(stderr, /^Cannot find module 'no-such-package'. Run npm install first/);
+    t.match(stderr, /^Cannot find module 'no-such-package'. Run `npm install` first/);
     t.same([status, stderr.includes('You have edited')], [3, warns], added);
   }
   save(crashing, readPackageFile(crashing));
@@ -122,7 +125,7 @@ test('with every file edited, the screen of watch still has its verdict', async 
   );
   await shows(/edited our rules: \S+ and \d+ more[^]*→ /);
   terminal.write('q');
-  t.match(formatEditWarning(files), /To undo 3 of \d+ edits/);
+  t.match(formatEditWarning(files), /undo 3 of the \d+ edits/);
   for (const file of files) save(file, readPackageFile(file));
 });
 

@@ -15,18 +15,18 @@ test('a file may be as large as its limit, and one that never ends is refused', 
   writeFileSync(file, 'x'.repeat(1_000_000));
   t.ok(String(readFileWithLimit(file, 1_000_000)) === 'x'.repeat(1_000_000));
   truncateSync(file, 1_000_001);
-  t.throws(() => readFileWithLimit(file, 1_000_000), /at most 1 MB, found 1\.1 MB$/);
+  t.throws(() => readFileWithLimit(file, 1_000_000), /at most 1 MB, but got 1\.1 MB$/);
   if (process.platform !== 'win32')
-    t.throws(() => readFileWithLimit('/dev/zero', 1_000_000), /at most 1 MB, found more$/);
+    t.throws(() => readFileWithLimit('/dev/zero', 1_000_000), /at most 1 MB, but got more$/);
   t.end();
 });
 
 longTest('a command refuses a huge file in one line', (t) => {
   for (const [command, name, says] of [
-    ['run big.jsonl', 'big.jsonl', 'at most 500 MB, found 700 MB'],
-    ['test big.jsonl', 'big.jsonl', 'at most 500 MB, found 700 MB'],
-    ['grade 3 --course .', 'course.json', 'at most 100 MB, found 700 MB'],
-    ['hint 3', 'chapters/03-voting/exercise.ts', 'a file may have 100,000 characters'],
+    ['run big.jsonl', 'big.jsonl', 'at most 500 MB, but got 700 MB'],
+    ['test big.jsonl', 'big.jsonl', 'at most 500 MB, but got 700 MB'],
+    ['grade 3 --course .', 'course.json', 'at most 100 MB, but got 700 MB'],
+    ['hint 3', 'chapters/03-voting/exercise.ts', 'the limit is 100,000 characters'],
   ]) {
     const home = emptyFolder(t);
     const exercise = join(home, 'chapters/03-voting/exercise.ts');
@@ -43,6 +43,6 @@ longTest('a command refuses a huge file in one line', (t) => {
 longTest('the limit of a trace also holds after it is unpacked', (t) => {
   const file = join(emptyFolder(t), 'big.jsonl.gz');
   writeFileSync(file, Buffer.concat(Array(501).fill(gzipSync(Buffer.alloc(1_000_000)))));
-  t.throws(() => readTrace(file), /at most 500 MB, found more after unpacking it$/);
+  t.throws(() => readTrace(file), /at most 500 MB, but got more after decompressing it$/);
   t.end();
 });

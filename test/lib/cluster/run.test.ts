@@ -62,7 +62,7 @@ test('a message sent over a cut link is lost, and one in flight waits for the li
   run.heal();
   run.cut('B', 'A');
   run.deliver('AppendEntries', 'A', 'B');
-  t.throws(() => run.partition(['A'], ['B']), /leaves out C/);
+  t.throws(() => run.partition(['A'], ['B']), /does not put node C in any group/);
   t.end();
 });
 
@@ -104,7 +104,7 @@ test('a node that crashes during a step has carried out only some of its effects
   t.deepEqual(effects(9), [4, 1, 1, 'A'], 'all of them');
   const run = fresh();
   run.crashAfter(1);
-  t.throws(() => run.heal(), /expected an act that a node handles/);
+  t.throws(() => run.heal(), /must be followed by an act that a node handles/);
   t.end();
 });
 
@@ -137,7 +137,7 @@ test('a node that throws, or breaks its contract, has done nothing, and the run 
       state: { ...state, role: 'leader' },
       effects: [{ type: 'send', message: { type: 'Hello', from: 'A', to: 'Z' } }],
     }),
-    'expected entries to be written at an index from 1 to 1': (state) => ({
+    'a write must start at an index from 1 to 1': (state) => ({
       state,
       effects: [
         { type: 'persist', fields: { log: { from: 3, entries: [{ term: 1, command: 'x=1' }] } } },

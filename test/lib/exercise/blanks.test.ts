@@ -43,6 +43,9 @@ test('a task can ask for an action or a helper, and a rule without a task asks f
 });
 
 test('a task that names a condition or an action which the rule lacks is refused', (t) => {
-  t.throws(() => blank({ when: { x: ['is old'] }, writes: ['also'] }), /lacks: is old, also\./);
+  t.throws(
+    () => blank({ when: { x: ['is old'] }, writes: ['also'] }),
+    /does not have: is old, also\./,
+  );
   t.end();
 });

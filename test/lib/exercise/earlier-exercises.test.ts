@@ -211,7 +211,7 @@ export const node = { rules: [count, beat, two.lead] };`;
     return describeAuthorship(measureAuthorship(chapterOf('03-c', []), source, choice)).slice(1);
   };
   const lacking = (names, exports) =>
-    `Our code stands in for ${names}, because your chapter 1 doesn't export ${exports}.`;
+    `Our code is used for ${names}, because your chapter 1 doesn't export ${exports}.`;
   for (const [written, said] of [
     [`${rules}\nexport { ${all} };`, []],
     [`${withoutBeat}\nexport { majority, countVote };`, []],
@@ -227,7 +227,7 @@ export const node = { rules: [count, beat, two.lead] };`;
     [
       `${withoutBeat.replace('=> 2', "=> todo('lead')")}\nexport { majority };`,
       [
-        'Our code stands in for the todos in chapter 1: lead and majority.',
+        'Our code fills in the todos in chapter 1: lead and majority.',
         lacking('count-vote', 'countVote'),
       ],
     ],

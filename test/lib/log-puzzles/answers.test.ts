@@ -15,7 +15,10 @@ test('impossible logs get their own reason, and no run', (t) => {
     ['1, 1 3 2, 1', /^B has term 2 at index 3, after term 3/],
     ['1 3, 2 3, -', /^A and B both have entry 2 \(term 3\), but they differ at index 1/],
     ['1 2, 2, -', /start at index 2 on A, but at index 1 on B/],
-    ['1 2, 1 3, 1 4', /elected with the log \[1\]\. But \[1 2\] and \[1 3\].* 1 of 3 votes/],
+    [
+      '1 2, 1 3, 1 4',
+      /elected with the log \[1\]\. But the logs \[1 2\] and \[1 3\].* 1 of 3 votes/,
+    ],
     ['1, 1, 2 2, 2 3', /A search through every choice/],
   ] as const) {
     const answers = answersTo(text);
@@ -61,7 +64,7 @@ test("answers use the reader's names and indexes", (t) => {
   const { safety, entries } = answersTo('index 10 11 12\nS1: 3\nS2: 3 3 4\nS3: 3 3');
   t.equal(safety, "S2's log is safe up to index 11.");
   t.equal(entries.at(-1).verdict, 'Entry 12 (term 4) can be lost.');
-  t.match(entries.at(-2).reason, /^S2 and S3 have it.* as \[… 3 3\]/);
+  t.match(entries.at(-2).reason, /^S2 and S3 have this entry.* as \[… 3 3\]/);
   t.end();
 });
 

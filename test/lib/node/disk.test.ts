@@ -48,13 +48,13 @@ test('a log on disk is cut, then discarded up to an index, and then written to',
   t.deepEqual(logAfter({ upTo: 2, ...log }), [], 'what is cut does not come back');
   t.deepEqual(logAfter({ ...log, lastIncludedIndex: 9 }), [], 'nor does what is older');
   t.deepEqual(logAfter({ ...log, from: 3, entries: [entry(2, 'x')] }), ['x']);
-  t.throws(() => logAfter({ ...log, from: 2, entries: three }), /index from 3 to 4.*found 2/);
+  t.throws(() => logAfter({ ...log, from: 2, entries: three }), /at index 2: .*index from 3 to 4/);
   t.end();
 });
 
 test('entries that leave a gap in the log on disk are refused', (t) => {
-  t.throws(() => logAfter({ from: 5, entries: three }), /index from 1 to 4.*found 5/);
-  t.throws(() => logAfter({ from: 0, entries: three }), /index from 1 to 4.*found 0/);
+  t.throws(() => logAfter({ from: 5, entries: three }), /at index 5: .*index from 1 to 4/);
+  t.throws(() => logAfter({ from: 0, entries: three }), /at index 0: .*index from 1 to 4/);
   t.end();
 });
 

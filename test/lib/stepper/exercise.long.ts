@@ -95,7 +95,7 @@ test('rules that stand in for todos give nothing away, not even from a file', as
   const secret =
     /does not hear from a leader|it has recently heard|!me\.hearsLeader|request\.nextTerm|not found/;
   t.notOk(secret.test(texts.join()));
-  const refused = texts.findIndex((text) => /ours stands in.*yours to find/.test(text));
+  const refused = texts.findIndex((text) => /Our version runs for now.*yours to find/.test(text));
   const trace = join(emptyFolder(t), 'mine.trace.jsonl');
   writeTrace(scenes[refused].recorded, trace);
   let printed = '';

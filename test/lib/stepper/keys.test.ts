@@ -29,7 +29,10 @@ test('forward passes each step once, with a question before the step that answer
     view = pressNavigationKey(view, 'right', reach);
   }
   t.same(passed, [0, 1, '?', 2, 3, 4, 5, 6, '?', 7]);
-  t.match(view.notice ?? '', /end of the run\. m makes a move, and s skips to what comes next/);
+  t.match(
+    view.notice ?? '',
+    /The run ends here\. Press m to make a move, or s to skip to what comes next/,
+  );
   t.equal(pressAll(view, 'left').stopPosition, last - 1);
   t.match(pressAll(createStepperView(), 'left').notice ?? '', /start of the run/);
   t.end();

@@ -19,7 +19,7 @@ async function answer(args: readonly string[], of: Chapter = chapter): Promise<s
 const after = (moves: string) => answer(['--challenge', 'twice', '--moves', moves]);
 
 test('the challenges are listed, and one prints its goals and the possible moves', async (t) => {
-  t.match(await answer(['--list']), /--challenge NAME:\ntwice +Elect two leaders\nagain /);
+  t.match(await answer(['--list']), /--challenge NAME`:\ntwice +Elect two leaders\nagain /);
   t.match(
     await answer(['--challenge']),
     /\[ \] A leads.*\ndeliver RequestVote A B .*\ntimeout C /s,
@@ -30,7 +30,7 @@ test('the challenges are listed, and one prints its goals and the possible moves
 test('winning moves print the lesson, the next challenge, and what the real rules do', async (t) => {
   t.match(
     await after(twice.solution.join(', ')),
-    /You won!.*--challenge again.*real rules keep.*saves.you/s,
+    /You won!.*--challenge again.*real rules, the same moves do not reach the goal.*saves.you/s,
   );
 });
 
@@ -45,7 +45,10 @@ test('a wrong name or an impossible move gets one line', async (t) => {
   );
   t.match(await after('timeout C, deliver RequestVote to C from A'), /^Move 2, .* is not possible/);
   t.match(await after('crash A'), /^Move 1, 'crash A', is not possible/);
-  t.match(await after(`${twice.solution.join()}, timeout A`), /^Move 4, .* after the win/);
+  t.match(
+    await after(`${twice.solution.join()}, timeout A`),
+    /^Move 4, .* after the challenge is already won/,
+  );
   t.equal(
     await answer(['--challenge'], { ...chapter, challenges: [] }),
     'There are no challenges in Chapter 3: Voting.',

@@ -83,7 +83,7 @@ test('playing on says that it ends the stall of a disk', (t) => {
   const { press, move } = readerOf(loaded);
   press('g', ...String(step).split(''), 'return');
   move('crash C');
-  t.match(press('right'), /A's slow write has finished/);
+  t.match(press('right'), /A's stalled write has finished/);
   t.end();
 });
 

@@ -181,7 +181,7 @@ test('a tally gives no verdict just before a question', (t) => {
 test('a run with other rules says how they differ', (t) => {
   const opening = (chapter: string, run: string) => screenAt(sceneNamed(chapter, run), 0);
   t.match(opening('05-conflict-backoff', 'conflict-repaired'), /commits older entries only along/);
-  t.match(opening('07-prevote', 'stalled'), /All, without step-down\./);
+  t.match(opening('07-prevote', 'stalled'), /All except step-down\./);
   t.end();
 });
 

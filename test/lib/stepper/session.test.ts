@@ -99,7 +99,7 @@ test('the nodes that talk can be typed in any order, and the others hear nothing
     move('timeout B', 'ta c b'),
     /Step 2 of 2 .* A follower [^◁]*◁╌ heartbeat \(from B\) ┌── B/,
   );
-  t.match(move('crash Z'), /No move that is possible now matches that/);
+  t.match(move('crash Z'), /No available move matches what you typed/);
   t.end();
 });
 
@@ -156,7 +156,7 @@ longTest(
       press('r'),
       /Saved B refuses to give C its vote.* grant-vote has the condition “has not/,
     );
-    t.match(press('end'), /\[ \] Another node .* keep the same moves from reaching the goal/);
+    t.match(press('end'), /\[ \] Another node .* the same moves do not reach the goal/);
     t.equal(press('r'), won);
     t.match(press('u'), /2 moves · par 3/);
     move('talk B C');
@@ -172,7 +172,7 @@ test('v shows a solution move by move, which is no win and keeps the moves of th
   t.match(press('v', 'N'), /a solution in 3 moves .* C's election timer runs out.* type timeout C/);
   t.match(press('N'), /A and B talk/);
   t.doesNotMatch(press('end'), /You won/);
-  t.match(press('m'), /a solution to watch/);
+  t.match(press('m'), /can't move while watching a solution/);
   t.equal(press('v'), own);
   t.end();
 });

@@ -55,7 +55,7 @@ test('a rule that did not fire shows the condition that failed', (t) => {
 
 test('where no rule was checked, w says so', (t) => {
   const loaded = sceneNamed('01-roles', 'two-leaders');
-  t.match(whyAt(loaded, 0), /No rule was checked yet\. Press →/);
+  t.match(whyAt(loaded, 0), /No rule has been checked yet\. Press →/);
   t.match(whyAt(loaded, 4), /No node handled an event at this step/);
   t.end();
 });

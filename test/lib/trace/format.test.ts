@@ -45,24 +45,39 @@ test('a trace that is written is read again as it was, byte for byte', (t) => {
 
 test('an error names the line and what was expected there', (t) => {
   const errors: [Parameters<typeof errorOf>[0], RegExp][] = [
-    ['', /^run\.jsonl:1: expected a header, found an empty file/],
-    [[4, '{', ''], /^run\.jsonl:4: expected one line of JSON, found/],
-    [lines.slice(0, -3).join('\n'), /expected \d+ steps as the header says, found \d+/],
-    [[1, '"version":1', '"version":2'], /^run\.jsonl:1: .* a newer Raft notebook wrote this trace/],
-    [[2, '{', '{"stepp":1,'], /no field named "stepp"/],
-    [[2, '"type":"timeout"', '"type":"sleep"'], /act: expected a known type, found "sleep"/],
-    [[2, '"timer":"election"', '"timer":"egg"'], /expected one of \["election","heartbeat"/],
-    [[2, /"node":"A"/g, '"node":"Q"'], /^run\.jsonl:2: expected one of the nodes A, B, C, found Q/],
-    [[4, '"step":3', '"step":4'], /^run\.jsonl:4: expected step 3, found step 4/],
-    [[3, '"message":1', '"message":99'], /^run\.jsonl:3: expected a message in flight to deliver/],
+    ['', /^run\.jsonl:1: expected a trace header, but the file is empty/],
+    [[4, '{', ''], /^run\.jsonl:4: expected a line of JSON, but got/],
+    [
+      lines.slice(0, -3).join('\n'),
+      /the header says that there are \d+ steps, but the file has \d+/,
+    ],
+    [
+      [1, '"version":1', '"version":2'],
+      /^run\.jsonl:1: .* this trace was written by a newer version of the Raft notebook/,
+    ],
+    [[2, '{', '{"stepp":1,'], /has an unexpected field "stepp"/],
+    [[2, '"type":"timeout"', '"type":"sleep"'], /act has the unknown type "sleep"/],
+    [[2, '"timer":"election"', '"timer":"egg"'], /must be one of \["election","heartbeat"/],
+    [
+      [2, /"node":"A"/g, '"node":"Q"'],
+      /^run\.jsonl:2: expected one of the nodes A, B, C, but got Q/,
+    ],
+    [[4, '"step":3', '"step":4'], /^run\.jsonl:4: expected step 3, but got step 4/],
+    [
+      [3, '"message":1', '"message":99'],
+      /^run\.jsonl:3: this step cannot deliver message 99, because that message is not in flight/,
+    ],
   ];
   for (const [changed, message] of errors) t.match(errorOf(changed), message);
   const writes = readFileSync('traces/08-persistence/vote-remembered.trace.jsonl', 'utf8');
   t.match(
     errorOf(writes.replace('"log":{"from":1', '"log":{"from":7')),
-    /written at an index from/,
+    /a write must start at an index from/,
   );
-  t.throws(() => readTrace('traces/nowhere.jsonl'), /^TraceError: traces\/nowhere.jsonl: expected/);
+  t.throws(
+    () => readTrace('traces/nowhere.jsonl'),
+    /^TraceError: traces\/nowhere.jsonl: this trace file does not exist or cannot be read/,
+  );
   t.end();
 });
 
@@ -100,7 +115,7 @@ longTest('a trace may be gzipped and have blank lines, which count in a message'
   t.equal(errorOf(`\`\`\`jsonl\n${text}\`\`\``), 'no error');
   t.match(errorOf(spaced.replace(/^\{"step":3,/m, '{"step":4,')), /^run\.jsonl:8: expected step 3/);
   writeFileSync(saved, gzipSync(spaced).subarray(0, 100));
-  t.throws(() => readTrace(saved), /found a gzip file that is damaged/);
-  t.match(errorOf('PK\x03\x04'), /found something that is not text$/);
+  t.throws(() => readTrace(saved), /but got a corrupt gzip file/);
+  t.match(errorOf('PK\x03\x04'), /but got binary data$/);
   t.end();
 });

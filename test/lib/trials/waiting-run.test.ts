@@ -7,7 +7,7 @@ import figure2 from '../../plain/figure-2.ts';
 const startRun = () => new WaitingRun(figure2, { nodes: ['A', 'B', 'C'], seed: 1 });
 
 test('settle refuses an array of nodes, and shows how to pass them', (t) => {
-  t.throws(() => startRun().settle(['A', 'B']), /as in settle\('A', 'B'\)/);
+  t.throws(() => startRun().settle(['A', 'B']), /as in `settle\('A', 'B'\)`/);
   t.end();
 });
 
@@ -20,7 +20,10 @@ test('runFor warns once of a fault that does not exist, and runs anyway', (t) =>
 
   const warnings = takeWarnings().map(({ args }) => args[0]);
   t.equal(warnings.length, 1);
-  t.match(warnings[0], /^runFor ignores the unknown option 'loss'\. Its options are drop, /);
+  t.match(
+    warnings[0],
+    /^runFor\(\) ignores the unknown option 'loss'\. The valid options are drop, /,
+  );
   t.equal(run.leaders().length, 1);
   t.end();
 });

@@ -50,7 +50,7 @@ test('a command executed twice contradicts that it can happen only once', (t) =>
   t.equal(namesOf(found.part), 'K2 #1, K1 #2');
   t.equal(
     found.reason,
-    'K1 read x = abb (request 2), although x+=b (K2 #1) can have happened only once.',
+    'K1 read x = abb (request 2), although x+=b (K2 #1) can take effect only once.',
   );
   t.end();
 });
@@ -58,7 +58,10 @@ test('a command executed twice contradicts that it can happen only once', (t) =>
 test('a value that nobody wrote contradicts by itself', (t) => {
   const found = contradictionOf('K1 x=1 from 1 to 2', 'K2 x? from 3 to 4 told 7');
   t.equal(namesOf(found.part), 'K2 #1');
-  t.equal(found.reason, 'K2 read x = 7 (request 1), and no order of the commands on x gives that.');
+  t.equal(
+    found.reason,
+    'K2 read x = 7 (request 1), and no order of the commands on x gives that result.',
+  );
   t.end();
 });
 

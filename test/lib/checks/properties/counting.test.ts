@@ -59,7 +59,10 @@ test('a node that counts an old pre-vote is told which one that was', (t) => {
       step('A', {}, timeout),
       step('A', { role: 'candidate', currentTerm: 3, peers: ['B', 'C'] }, yes),
     );
-  t.equal(violationIfAskedIn(1)?.earlier.says, "B's yes is to a request from when A was in term 1");
+  t.equal(
+    violationIfAskedIn(1)?.earlier.says,
+    "B's pre-vote answers a request that A sent in term 1",
+  );
   t.equal(violationIfAskedIn(2), undefined);
   t.end();
 });

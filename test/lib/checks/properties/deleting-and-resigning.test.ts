@@ -96,9 +96,9 @@ test('a voter that wins and resigns in one step is told so, and is not called a 
         .says;
     t.equal(
       toldOf('candidate'),
-      'A takes the lead in term 2 and steps down in the same step, although it is a voter',
+      'A becomes leader in term 2 and steps down in the same step, although it is a voter',
     );
-    t.match(toldOf('follower'), /was not elected|is follower/);
+    t.match(toldOf('follower'), /was not elected|is a follower/);
   }
   t.end();
 });

@@ -53,7 +53,7 @@ test('a candidate that wins with the votes of non-voters is told that they have 
 
   t.equal(
     sentence,
-    'A needs a majority of A D E, and has received no vote of term 2 from D or E (replies from B and C do not count, because they have no vote in that configuration), but A leads term 2.',
+    'A needs a majority of A D E, and has received no vote for term 2 from D or E (replies from B and C do not count, because they have no vote in that configuration), but A leads term 2.',
   );
   t.end();
 });
@@ -66,7 +66,7 @@ test('a vote or a refusal that is still in flight is not denied', (t) => {
       ...start(vote('B', true)),
       step('A', { ...candidate, role: 'leader' }, vote('C', false)),
     ),
-    'A needs a majority of A B C, and has received no vote of term 2 from B or C, but A leads term 2.',
+    'A needs a majority of A B C, and has received no vote for term 2 from B or C, but A leads term 2.',
   );
   t.equal(
     said(
@@ -90,7 +90,7 @@ test('a late message tells of its sender as it was then', (t) => {
       step('B', voter),
       step('B', voter, request, send(vote('B', true))),
     ),
-    'The log of A ended at 0 with term 0 when it asked, and the log of B ends at 1 with term 2, but B votes for A.',
+    'The log of A ended at index 0 with term 0 when A asked, and the log of B ends at index 1 with term 2, but B votes for A.',
   );
   const append = { type: 'AppendEntries', from: 'A', to: 'B' };
   const reply = { type: 'AppendEntriesReply', from: 'B', to: 'A' };
@@ -116,7 +116,7 @@ test('a false leaderCommit is not passed off as what the follower hears', (t) =>
       step('B', {}),
       step('B', { commitIndex: 1 }, append),
     ),
-    /no message has reached it from a node with a commitIndex above 0/,
+    /has received no message from a node with a commitIndex above 0/,
   );
   t.end();
 });
@@ -139,7 +139,7 @@ test('two entries at one index are shown to differ', (t) => {
       step('B', { ...leader, matchIndex: { A: 0 } }),
       step('B', { ...leader, matchIndex: { A: 1 } }, tick),
     ),
-    /A stores an entry of term 1 at 1, where B has one of term 2\./,
+    /A stores an entry of term 1 at index 1, where B has one of term 2\./,
   );
   t.end();
 });
@@ -154,7 +154,7 @@ test('a node that installs a snapshot is not said to apply an entry', (t) => {
   const short = step('B', { log: entries(2), lastApplied: 4, snapshot });
   t.equal(
     said(stateMachineSafety, ...steps, { ...short, event: { type: 'InstallSnapshot' } }),
-    'B installs a snapshot up to 4, but its log ends at index 1.',
+    'B installs a snapshot up to index 4, but its log ends at index 1.',
   );
   t.match(
     said(stateMachineSafety, ...steps, { ...short, restarted: true }),
@@ -168,7 +168,7 @@ test('a gap on disk that lasts only from one write to the next is said to', (t) 
   const log = { lastIncludedIndex: 4, lastIncludedTerm: 2 };
   t.equal(
     said(snapshotCoversLog, withDisk(step('B', {}, tick, write({ log }), write({ snapshot })))),
-    'On disk between two writes, where a crash may come, the log of B begins after 4, but it has no snapshot on disk.',
+    'On disk between two writes, when a crash could occur, the log of B begins after index 4, but B has no snapshot on disk.',
   );
   t.end();
 });
@@ -183,7 +183,7 @@ test('a follower that installs too long a snapshot is told whose snapshot it is'
       step('B', {}),
       step('B', { commitIndex: 4, snapshot }, install),
     ),
-    /A had committed only up to 1 when it sent InstallSnapshot, but . ends up with a snapshot up to 4/,
+    /A had committed only up to index 1 when it sent InstallSnapshot, but . ends up with a snapshot up to index 4/,
   );
   t.end();
 });

@@ -52,7 +52,7 @@ const notices = `
   A candidate writes its own vote | candidacy-not-written | A sends RequestVote
   A candidate writes its own vote | own-vote-not-written | A has a vote for nobody
   Nothing is promised before it is written | entries-not-written | sends AppendEntriesReply
-  A committed entry is on disk | entries-not-written | of 3 disks, 1 would keep the entry
+  A committed entry is on disk | entries-not-written | only 1 of 3 disks would still hold the entry
   A node restarts from its disk | starts-with-an-empty-disk | restarts in term 0
   A node restarts as a follower | starts-as-leader | leader
   The state machine follows the log | executed-each-time | holds x=aa
@@ -61,26 +61,26 @@ const notices = `
   A node that hears from a leader does not vote | lease-without-vote-block | votes for C in term 2
   Linearizability | read-at-once | Ann read x = 1 (request 2), although Ben was told that x=2 is done
   Linearizability | executed-each-time | was told that x+=a is done and gave aa
-  The snapshot covers what the log lacks | log-gone-before-its-snapshot | begins after 4; it has no snapshot
+  The snapshot covers what the log lacks | log-gone-before-its-snapshot | begins after index 4; B has no snapshot
   A snapshot is applied | installed-and-not-committed | C has lastApplied 0
-  A snapshot is the state after its last entry | chunks-of-two-snapshots | has a snapshot up to 8 whose machine holds
-  A snapshot is the state after its last entry | snapshot-without-sessions | has a snapshot up to 4 whose sessions hold no
+  A snapshot is the state after its last entry | chunks-of-two-snapshots | has a snapshot up to index 8 whose machine holds
+  A snapshot is the state after its last entry | snapshot-without-sessions | has a snapshot up to index 4 whose sessions hold no
   A snapshot deletes no entry that follows it | suffix-discarded | has a snapshot, and its log ends at
   A chunk is a sign of life | no-sign-of-life | does not reset its election timer
   The latest configuration is in force | no-way-back | uses the voters (old A B C, new A B C D E)
-  One change at a time | second-change-too-soon | does not know that the configuration at 2 is committed
-  One change at a time | change-before-an-own-entry | leads term 2 and is at commitIndex
-  Old and new voters overlap | two-nodes-at-once | appends the voters A B C D E
+  One change at a time | second-change-too-soon | does not know that the configuration at index 2 is committed
+  One change at a time | change-before-an-own-entry | leads term 2 and has not yet committed an entry from that term (commitIndex
+  Old and new voters overlap | two-nodes-at-once | appends a configuration with voters A B C D E
   A leader stays until its removal is committed | removed-leader-goes-too-soon | steps down with commitIndex
-  A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to 4 with the voters
-  A leader has a majority | majority-set-up-once | has received no vote of term 3 from
-  Every group of voters commits | strangers-count | (one group of its joint configuration), and does not count B or C
-  A new voter has caught up | a-vote-at-once | ended at 1 with term 1 when it was asked to add D, whose log now ends at 0
-  A successor gets votes | transfer-disregarded | C does not vote for it
+  A snapshot holds the members of the cluster | later-members-in-the-snapshot | has a snapshot up to index 4 with the voters
+  A leader has a majority | majority-set-up-once | has received no vote for term 3 from
+  Every group of voters commits | strangers-count | (one half of its joint configuration), and does not count B or C
+  A new voter has caught up | a-vote-at-once | ended at index 1 with term 1 when A was asked to add D, but the log of D now ends at index 0
+  A successor gets votes | transfer-disregarded | C does not vote for B
   A leader is not disturbed | disturbed-by-anybody | adopts term 2 from a candidate
   A follower commits only what its leader has committed | only-voter-commits-as-follower | raises its commitIndex
-  A successor stores the whole log | handed-over-too-soon | whose log ends at 1 with term 1, to start an election
-  A lease ends with a transfer | lease-kept-in-a-transfer | answers x? at once
+  A successor stores the whole log | handed-over-too-soon | whose log ends at index 1 with term 1, to start an election
+  A lease ends with a transfer | lease-kept-in-a-transfer | answers the lease read x? immediately
   Nobody obeys a former leader | told-in-a-former-term | the leader of term 1 asks it to take over
 `;
 
@@ -105,9 +105,9 @@ test('a follower neither sends entries, deletes them by itself, nor sends client
   t.equal(sends, 'A sends AppendEntries to C');
   const log = Log.of([{ term: 1, command: 'x=1' }]);
   const deletes = says(onlyConflictsTruncate, { log }, { log: Log.empty });
-  t.equal(deletes, 'A handles Late and deletes it');
+  t.equal(deletes, 'A handles Late and deletes that entry');
   const answer = { type: 'answer', command: 'x=1', applied: false, leaderId: 'A' } as const;
-  t.equal(says(clientsAreSentToLeaders, {}, {}, answer), 'A sends a client to itself');
+  t.equal(says(clientsAreSentToLeaders, {}, {}, answer), 'A redirects a client to itself');
   t.end();
 });
 
@@ -151,8 +151,8 @@ test('a leader that commits is not accused for a reply that it has counted and f
     );
   t.equal(commitsWith({}), undefined);
   t.deepEqual(commitsWith(state.matchIndex), [
-    'A needs a majority of B C, and does not count B as storing the entry at 1',
-    'A commits up to 1',
+    'A needs a majority of B C, and does not count B as storing the entry at index 1',
+    'A commits up to index 1',
   ]);
   t.end();
 });
@@ -176,7 +176,7 @@ test('a majority of two groups is a majority of each', (t) => {
   t.notOk(isMajority(joint, new Set(['A', 'B', 'X'])), 'no new voter');
   t.ok(intersectsEveryQuorum([['A', 'B']], new Set(['A'])), 'half of two share a node with both');
   t.notOk(intersectsEveryQuorum([['A', 'B', 'C']], new Set(['A'])));
-  t.equal(describeVoterCount([['B']], 'nodes', new Set(['A'])), 'of 1 node, 0');
+  t.equal(describeVoterCount([['B']], 'nodes', new Set(['A'])), '0 of 1 node');
   t.deepEqual(
     reportMissingQuorum(
       new Set(['A']),
@@ -188,7 +188,7 @@ test('a majority of two groups is a majority of each', (t) => {
   );
   t.equal(
     describeVoterCount(joint, 'nodes', new Set(['C', 'D'])),
-    'in the joint configuration, of the nodes A B C, 1, and of C D E, 2',
+    'in the joint configuration, 1 of the nodes A B C and 2 of C D E',
   );
   t.deepEqual(
     groupsOf({ id: 'A', peers: ['B', 'C'], role: 'follower' }),
@@ -250,7 +250,7 @@ test('a vote that a leader has asked for may be late, even if its candidate was 
     'nobody asked for this one',
   );
   hearing.state = node('A', 0, { hearsLeader: true, leaderId: null });
-  t.match(JSON.stringify(adopts(3)), /A may have heard from a leader/, 'term 0 has no leader');
+  t.match(JSON.stringify(adopts(3)), /A might have heard from a leader/, 'term 0 has no leader');
   t.end();
 });
 

@@ -423,8 +423,8 @@ longTest('run --out writes a page, or says why it cannot, and then writes nothin
   const page = join(folder, 'run.md');
   writeFileSync(join(folder, 'file'), '');
   for (const [flags, says] of [
-    [['--out', join(folder, 'run.txt')], /ends in \.md/],
-    [['--out', page, '--print'], /leave out --print/],
+    [['--out', join(folder, 'run.txt')], /must end in \.md/],
+    [['--out', page, '--print'], /cannot use `--print` with `--out`/],
     [['--out', join(folder, 'file', 'run.md')], /Cannot write/],
   ]) {
     const { status, stderr } = typed('run', '3', ...flags);

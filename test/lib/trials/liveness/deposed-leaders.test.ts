@@ -84,7 +84,8 @@ test('the message names the steps in which the leader is asked, and in which it 
 
   const { run, problem } = playTrial(deposedDuringTransfer, node, 0, [], {});
 
-  const [, asked, deposed] = /hand over to B in step (\d+), steps down in step (\d+)/.exec(problem);
+  const [, asked, deposed] =
+    /transfer leadership to B in step (\d+), steps down in step (\d+)/.exec(problem);
   t.deepEqual(run.acts[asked - 1], { type: 'transfer', node: 'A', target: 'B' });
   t.deepEqual(run.acts[deposed - 1].message, { type: 'AppendEntries', from: 'B', to: 'A' });
   t.match(problem, /the leader A refuses y=1/);

@@ -16,7 +16,7 @@ test('a node that applies one entry per step gets the time to reach its first sn
       ?.message;
   };
   t.equal(missedWith(120), undefined);
-  t.match(missedWith(121), /has lastApplied 120, and still keeps all of its entries/);
+  t.match(missedWith(121), /has applied entries up to index 120, but has not compacted its log/);
   t.end();
 });
 

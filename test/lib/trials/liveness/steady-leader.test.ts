@@ -13,9 +13,10 @@ function problemOf({ chapter, node }) {
 }
 
 for (const [name, says] of Object.entries({
-  'follower-ignores-clients': /the follower . receives x=0, .* it has not been answered/,
-  'refusal-names-no-client': /no answer has the client C1 and the sequence 3/,
-  'answers-only-the-last-read': /has not answered C\d, who has sent y\?/,
+  'follower-ignores-clients': /the follower . receives x=0, .* the client still has no answer/,
+  'refusal-names-no-client':
+    /none of the answers includes both the client name C1 and the sequence number 3/,
+  'answers-only-the-last-read': /has not answered the client C\d, who sent y\?/,
 })) {
   test(`a client misses its answer because of the mistake ${name}`, (t) => {
     t.match(problemOf(bugs.find((bug) => bug.name === name)) ?? '', says);

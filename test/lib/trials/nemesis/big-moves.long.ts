@@ -25,8 +25,11 @@ const problemsOf = (node, { rubric: { abilities } }, seeds, script = bigMoves): 
   });
 
 for (const [name, problem] of [
-  ['retry-waits-for-an-overwritten-entry', /to every leader for \d+ ms, but has no result/],
-  ['quorum-check-accepts-either-group', /one group of its joint configuration/],
+  [
+    'retry-waits-for-an-overwritten-entry',
+    /for \d+ ms, a client kept sending \S+ to every leader, but got no result/,
+  ],
+  ['quorum-check-accepts-either-group', /one half of its joint configuration/],
 ]) {
   test(`big moves find the mistake ${name}, with the grader's seeds and with others`, (t) => {
     const { node, chapter } = stalls.find((bug) => bug.name === name);

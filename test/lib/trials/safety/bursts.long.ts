@@ -51,7 +51,7 @@ test('a follower that commits past the end of a batch is unsafe, with batches of
       withBatch(batch, pastTheBatch, (node) =>
         t.equal(
           underLoad(assignment, node).verdict.unsafe?.harm,
-          'A node can apply an entry that is wrong or missing.',
+          'A node can apply the wrong entry, or an entry that it does not have.',
           `${assignment.name}, ${batch}`,
         ),
       );

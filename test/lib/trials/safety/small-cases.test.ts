@@ -109,9 +109,9 @@ longTest('a pass counts only the cases that a node could be steered into', (t) =
   const covered = (node) => inSmallCases('capstone-repair', node).unexplained().at(-1).details;
   t.match(
     covered(figure2),
-    /every small case of committing .* every small case of voting and repair .* no proof/,
+    /every small case of committing .* every small case of voting and repair .* does not prove/,
   );
   const neverAlone = figure2With(['2 * count >', 'node.peers.length > 1 && 2 * count >']);
-  t.match(covered(neverAlone), /the 31 of 34 small runs of committing/);
+  t.match(covered(neverAlone), /31 of the 34 small cases of committing/);
   t.end();
 });
