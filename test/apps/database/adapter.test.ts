@@ -109,7 +109,10 @@ test('a node that changes its state in place changes only a copy', (t) => {
 test('a disk with sessions or a snapshot is refused', (t) => {
   const entry = { term: 1, command: 'x=1', client: 'ann', sequence: 1 };
   for (const log of [Log.of([entry]), Log.empty.compactedTo(5, 1)])
-    t.throws(() => adaptToDatabase(figure2).init('A', [], { log }), /another --data/);
+    t.throws(
+      () => adaptToDatabase(figure2).init('A', [], { log }),
+      /Use `--data` to choose a different folder/,
+    );
   t.end();
 });
 

@@ -41,14 +41,20 @@ for (const [language, flags, options] of nodes) {
       for (const body of ['{"voters":["A","B"]}', '{"leader":"A"}']) {
         const response = await fetch(url, { method: 'POST', body });
         t.equal(response.status, 400, body);
-        t.match(await response.text(), /cannot change the members or transfer leadership/);
+        t.match(
+          await response.text(),
+          /cannot change the cluster membership or transfer leadership/,
+        );
       }
     });
     await withCluster(data, flags, async (_, client) => {
       t.deepEqual(await Promise.all(keys.map((key) => client.get(key))), values, 'after a restart');
     });
-    t.match(run('replay', '--data', data, ...flags).output, /^The rules do the same in all/);
-    t.match(run('node', 'D', '--data', data, ...flags).output, /^D is not a voter\./);
+    t.match(run('replay', '--data', data, ...flags).output, /^The rules reproduce all/);
+    t.match(
+      run('node', 'D', '--data', data, ...flags).output,
+      /^Node D cannot start, because it is not one of the cluster's initial voters/,
+    );
   });
 }
 

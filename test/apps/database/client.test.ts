@@ -54,7 +54,7 @@ test('a refusal after an attempt without a result leaves the outcome unknown', a
   const error = await client.set('x', '1').catch((thrown) => thrown);
 
   t.ok(error instanceof OutcomeUnknown);
-  t.match(error.message, /^Wrong host\. An earlier attempt/);
+  t.match(error.message, /^Wrong host\. However, an earlier attempt/);
 });
 
 test('a refusal is final if each earlier attempt was refused or reached no node', async (t) => {

@@ -12,18 +12,21 @@ const outlookOf = (nodes) =>
   );
 
 test('without a majority, the voters that do not answer are named', (t) => {
-  t.equal(outlookOf({}), 'No node answers.');
-  t.match(outlookOf({ A: leader, D: {} }), /has to be running, .* no answer from B and C\.$/);
-  t.match(outlookOf({ A: { voters: ['A', 'B'] } }), /no answer from B\.$/, 'half is too few');
+  t.equal(outlookOf({}), 'No node is responding.');
+  t.match(outlookOf({ A: leader, D: {} }), /must be running, .* no response from B and C\.$/);
+  t.match(outlookOf({ A: { voters: ['A', 'B'] } }), /no response from B\.$/, 'half is too few');
   t.end();
 });
 
 test('with a majority, it says who leads, and how far the leader is with applying', (t) => {
   t.match(outlookOf({ A: {}, B: {} }), /^A majority .* is running, but there is no leader/);
-  t.match(outlookOf({ A: {}, B: leader }), /^B leads, and a majority of the voters is running/);
+  t.match(
+    outlookOf({ A: {}, B: leader }),
+    /^Node B is the leader, and a majority of the voters is running/,
+  );
   t.equal(
     outlookOf({ A: { ...leader, currentTerm: 1 }, B: { ...leader, lastApplied: 4 } }),
-    'B leads, but has applied only 4 of 9 committed entries.',
+    'Node B is the leader, but has applied only 4 of 9 committed entries.',
   );
   t.end();
 });

@@ -90,7 +90,7 @@ longTest('a bit that flips anywhere is noticed, or does not matter', (t) => {
       if (canonical(saved) !== expected) t.fail(`byte ${place} was silently wrong`);
     } catch (error) {
       refused += 1;
-      if (!String(error).includes('the disk is damaged')) t.fail(String(error));
+      if (!String(error).includes('this file is damaged')) t.fail(String(error));
     }
   }
   t.ok(refused > 9000, `${refused} were refused`);

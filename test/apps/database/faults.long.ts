@@ -172,7 +172,7 @@ test(`clients do not notice faults (seed ${seed})`, async (t) => {
     await processes.stop();
     const { problem, gap, steps } = replayRecords(data);
     t.equal(problem, undefined, `the rules do the same in ${steps} steps`);
-    t.match(gap ?? '', /new disk|is full/, `until ${gap}`);
+    t.match(gap ?? '', /new disk|reached its size limit/, `until ${gap}`);
   } finally {
     isOver = true;
     await processes.stop();

@@ -60,27 +60,31 @@ const withoutBreaks = changed((lines) => lines.map((line) => line.replace('\n', 
 const wipe = (data: string) => fs.rmSync(join(data, 'A'), { recursive: true });
 
 const faults: [what: string, cause: (data: string) => void, says: RegExp][] = [
-  ['was swapped', swap, /belongs to node B, not to A/],
+  ['was swapped', swap, /belongs to node B, not to node A/],
   ['was wiped', wipe, /A has run before.*remove A from the running cluster/],
   ['was emptied', changed(() => []), /missing or empty/],
   [
     'lacks its last write',
     changed((lines) => lines.slice(0, 4)),
-    /ends at write 3, but A has made 4/,
+    /ends at write number 3, but node A had reached write number 4/,
   ],
-  ['was cut within a write', changed((lines) => [lines.join('').slice(0, 140)]), /cut short/],
-  ['lacks its first write', changed((lines) => lines.toSpliced(1, 1)), /expected write 1, found 2/],
+  ['was cut within a write', changed((lines) => [lines.join('').slice(0, 140)]), /truncated/],
+  [
+    'lacks its first write',
+    changed((lines) => lines.toSpliced(1, 1)),
+    /expected write number 1, but found number 2/,
+  ],
   [
     'lacks a write in between',
     changed((lines) => lines.toSpliced(2, 1)),
-    /expected write 2, found 3/,
+    /expected write number 2, but found number 3/,
   ],
   ['lacks its header', changed((lines) => lines.slice(1)), /has no header/],
   ['has no line feeds', withoutBreaks, /disk.log:1: the checksum does not match/],
   [
     'is from a later version',
     changed((lines) => lines.with(0, formatDiskLine({ version: 4, ...a, first: 1 }))),
-    /format version 4.*Update/,
+    /format version 4.*Upgrade/,
   ],
   [
     'has a damaged receipt',
@@ -107,7 +111,8 @@ test('a folder of another cluster is refused, until someone says that only the s
   );
   const other = computeDiskOwner('A', createClusterConfig(3, 8000));
   const message = refuses(t, data, /belongs to another cluster/, other);
-  const [, line = '', file = ''] = /add the line (\w+) to (.*)\.$/.exec(message) ?? [];
+  const [, file = '', line = ''] =
+    /add this line to the file (.*) instead:\n {2}(\w+)$/.exec(message) ?? [];
   fs.writeFileSync(file, `${line}\r\n`);
   t.equal(openNodeFolder(data, other).saved?.currentTerm, 4);
   fs.rmSync(file);
@@ -173,7 +178,7 @@ test('a released folder is not migrated if it was swapped, or has no line feeds'
   refuses(t, data, /belongs to node B/);
   swap(data);
   withoutBreaks(data);
-  refuses(t, data, /the disk is damaged/);
+  refuses(t, data, /this file is damaged/);
   t.end();
 });
 

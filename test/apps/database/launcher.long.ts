@@ -10,7 +10,7 @@ import { packageRoot } from '../../../lib/root.ts';
 import { runIn } from './terminal.ts';
 
 const port = 14_300 + (process.pid % 10) * 10;
-const portTaken = /^Port \d+ is taken/m;
+const portTaken = /^Port \d+ is already in use/m;
 
 const launch = (t: Test, ...args: string[]) => run(t, 'cluster', '--port', `${port}`, ...args);
 
@@ -39,7 +39,10 @@ test('the launcher serves only its own users, goes on without a majority, and re
   t.match(second.output, /^.*\n$/, 'in one line');
   t.notOk(existsSync(join(folder, 'second')), 'a second cluster writes nothing');
 
-  await first.type('crash A\nset x 2\nstart A\n', /Still waiting.*No node answers[^]*set x 2: OK/);
+  await first.type(
+    'crash A\nset x 2\nstart A\n',
+    /Still waiting.*No node is responding[^]*set x 2: OK/,
+  );
   await first.type('add B\nremove A\n', /OK[^]*OK/);
   await first.stop();
   const again = launch(t, ...flags);
@@ -80,6 +83,6 @@ test('a folder that is in use is refused, also with other ports and by another p
 test('a missing file of a node gets one message', async (t) => {
   t.deepEqual(await launch(t, '--data', join(folder, 'own'), '--node', 'nosuch.ts').ended, {
     code: 2,
-    output: 'There is no file nosuch.ts.\n',
+    output: 'The file nosuch.ts does not exist.\n',
   });
 });

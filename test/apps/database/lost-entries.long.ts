@@ -33,7 +33,7 @@ test('the status names a follower that has lost its disk, until a new node has r
         return warnings.length > 0 || Boolean((await processes.states())[victim]?.commitIndex);
       });
     }
-    t.match(warnings.join(), new RegExp(`^${victim} has lost entries`));
+    t.match(warnings.join(), new RegExp(`^Node ${victim} has lost log entries`));
 
     await processes.crash(victim);
     // A leader that was just elected refuses a change.

@@ -64,7 +64,7 @@ test('a follower that has lost entries is named once, and gets only heartbeats u
   const afterLoss = toCInASecond();
   t.ok(afterLoss <= healthy + 1, `${afterLoss} messages, and ${healthy} before`);
   t.equal(said.length, 1);
-  t.match(said.join(), /^C has lost entries: .* index 2,.* remove C .* never used/);
+  t.match(said.join(), /^Node C has lost log entries: .* index 2,.* remove C .* never been used/);
   t.deepEqual(warnings(), said);
   run.change('A', 'A', 'B');
   run.runFor(500);

@@ -96,7 +96,7 @@ test('nodes of the same version get all messages in order, also those from befor
 
 for (const [what, version, advice] of [
   ['a later version', { ...ours, applyVersion: 2 }, /Upgrade raft-notebook on A/],
-  ['a node of your own', { ...ours, isOwn: true }, /only B runs with --node/],
+  ['a node of your own', { ...ours, isOwn: true }, /only B runs with `--node`/],
 ]) {
   longTest(`${what} and ours refuse each other, and both say once what to do`, async (t) => {
     const said = [];
@@ -108,8 +108,8 @@ for (const [what, version, advice] of [
     const a = peersOf('A', port, ours, (text) => said.push(text));
     await sendUntil(a, () => sockets.length > 1);
     t.deepEqual(
-      said.map((text) => text.slice(0, 11)),
-      ['B refuses A', 'A refuses B'],
+      said.map((text) => text.slice(0, 35)),
+      ['Node B refuses messages from node A', 'Node A refuses messages from node B'],
     );
     for (const text of said) t.match(text, advice);
   });
@@ -122,7 +122,10 @@ longTest('an earlier release gets no messages, until it is upgraded', async (t) 
   await sendUntil(a, () => lines.length > 2);
   t.ok(lines.every((line) => line.startsWith('{"secret"')));
   t.deepEqual([...a.refusals.values()], said);
-  t.match(said.join('\n'), /^A refuses B, .* Upgrade raft-notebook on B, .*$/);
+  t.match(
+    said.join('\n'),
+    /^Node A refuses messages from node B, .* Upgrade raft-notebook on B, .*$/,
+  );
   close();
   await until(() => a.refusals.size === 0);
   await listening(
@@ -146,7 +149,7 @@ test('the messages of an earlier release are ignored', async (t) => {
     const socket = connectTo(port, '127.0.0.1');
     await once(socket.end(lines.map((line) => `${JSON.stringify(line)}\n`).join('')), 'close');
   }
-  t.match(said.join('\n'), /^B refuses A, which doesn't say .*$/);
+  t.match(said.join('\n'), /^Node B refuses messages from node A, because A did not report .*$/);
 });
 
 test('a node that crashes or pauses before it answers gets no messages, and no blame', async (t) => {

@@ -47,7 +47,10 @@ test('the refusal of a retry does not answer the first attempt, which then commi
     processes.start(followers[0]);
 
     t.equal(retry.status, 503);
-    t.match(retry.text, /This attempt changed nothing, but an earlier one may/);
+    t.match(
+      retry.text,
+      /This attempt changed nothing, but an earlier attempt might have taken effect/,
+    );
     t.equal((await firstAttempt).status, 504);
     t.equal(await client.get('x'), 'new');
   });
@@ -60,7 +63,7 @@ test('a node is removed only if a majority of the remaining voters answers', asy
 
     const refusal = await processes.remove('C').catch(({ message }) => message);
 
-    t.match(refusal, /^No answer from B within 5 seconds\..* C was not removed/);
+    t.match(refusal, /^There was no response from B within 5 seconds\..* C was not removed/);
     t.deepEqual((await processes.leader()).voters, ['A', 'B', 'C']);
 
     await client.set('x', '2');

@@ -89,7 +89,7 @@ test('a write gets its result although its retry is refused during a transfer', 
   await settle();
 
   t.deepEqual(await statusesOf(first, retry), [200, 503]);
-  t.match((await retry.reply).text, /^This node leads, but/);
+  t.match((await retry.reply).text, /^This node is the leader, but/);
 });
 
 test('a change of members gets its result although its retry is refused', async (t) => {

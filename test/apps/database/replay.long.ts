@@ -47,7 +47,7 @@ test('the run of an own node is replayed with that node', slow, async (t) => {
   t.deepEqual([problem, gap], [undefined, undefined], `the same in ${steps} steps`);
   const without = replayRecords(data);
   t.equal(without.problem, undefined);
-  t.match(without.gap ?? '', /needs --node/);
+  t.match(without.gap ?? '', /pass the same program with `--node`/);
 
   for (const node of ['A', 'B', 'C']) {
     const text = fs.readFileSync(recordOf(data, node), 'utf8');

@@ -19,7 +19,7 @@ test('a released record has no fault, even where the rules now act differently',
   fs.writeFileSync(recordOf(data, 'A'), text.replace('"effects":', '"effects":9'));
   const { problem, gap } = replayRecords(data);
   t.equal(problem, undefined);
-  t.match(gap ?? '', /an earlier version wrote the record.*A had 91 effects/);
+  t.match(gap ?? '', /the record was written by an earlier version.*A recorded 91 effects/);
   t.end();
 });
 
@@ -31,7 +31,7 @@ test('a record from before a rule was added is replayed to its end without that 
   fs.writeFileSync(recordOf(data, 'A'), text.replace('"version":2', '"version":2,"rules":3'));
   t.match(
     replayRecords(data).problem ?? '',
-    /the rules have others/,
+    /the rules produce a different number/,
     'its reads waited, and ours do not',
   );
   t.end();
@@ -51,8 +51,8 @@ test('an own node is not accused if our rules have been corrected since it wrote
   };
   const { problem, gap } = replayedAs(3);
   t.equal(problem, undefined);
-  t.match(gap ?? '', /an earlier version wrote the record/);
-  t.match(replayedAs(latestRulesRevision).problem ?? '', /the rules have others/);
+  t.match(gap ?? '', /the record was written by an earlier version/);
+  t.match(replayedAs(latestRulesRevision).problem ?? '', /the rules produce a different number/);
   t.end();
 });
 
@@ -61,7 +61,7 @@ test('a replay ends without a fault where the folder of a node is missing', (t) 
   fs.rmSync(join(data, 'B'), { recursive: true });
   const { problem, gap } = replayRecords(data);
   t.equal(problem, undefined);
-  t.match(gap ?? '', /the record of what B did then is missing/);
+  t.match(gap ?? '', /node B sent a message during a period that is missing from its record/);
   t.end();
 });
 
@@ -80,7 +80,7 @@ longTest('a record that is too large for a string is replayed up to the limit', 
   fs.closeSync(file);
   const { problem, gap } = replayRecords(data);
   t.equal(problem, undefined);
-  t.match(gap ?? '', /the record of A is full/);
+  t.match(gap ?? '', /node A's record reached its size limit/);
   t.end();
 });
 

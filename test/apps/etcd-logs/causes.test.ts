@@ -60,11 +60,11 @@ async function whyAfter(...lines: string[]) {
 test('a leader without events during an election was silent', async (t) => {
   t.equal(
     await whyAfter(stands(2, 2), wins(2, 2), event(1, 'Ready', 'Leader', 1)),
-    'N1 was silent: the log has no event of it between line 4 and line 8',
+    'N1 was silent: the log has no events from it between line 4 and line 8',
   );
   t.equal(
     await whyAfter(stands(2, 2), wins(2, 2)),
-    'N1 was silent: the log has no event of it after line 4',
+    'N1 was silent: the log has no events from it after line 4',
   );
 });
 
@@ -72,7 +72,7 @@ test('a leader that votes for its successor is said to have done just that', asy
   const votes = event(1, 'SendRequestVoteResponse', 'Follower', 2, message('MsgVoteResp', 1, 2, 2));
   t.match(
     await whyAfter(stands(2, 2), votes, wins(2, 2)),
-    /while N1 was running, and N1 voted for it/,
+    /while N1 was running, and N1 voted for N2/,
   );
 });
 
@@ -173,7 +173,7 @@ longTest('files that were joined are merged too', async (t) => {
 longTest('without times, merged files are still checked, and causes are unknown', async (t) => {
   for (const name of ['killed', 'split']) {
     const text = await told(byNode(name, false));
-    t.match(text, /Why: unknown, because no times/, name);
+    t.match(text, /Why: unknown, because no timestamps/, name);
     t.doesNotMatch(text, /Broken/, name);
   }
   t.match(await told(byNode('two-leaders', false)), /Broken: Election Safety/);
@@ -182,14 +182,14 @@ longTest('without times, merged files are still checked, and causes are unknown'
 test('the log of one node does not tell what another one did', async (t) => {
   t.match(
     await told(byNode('killed', true).slice(1, 2)),
-    /Why: unknown, because the log has no events of N1/,
+    /Why: unknown, because the log has no events from N1/,
   );
 });
 
 test('two runs of the same nodes are not merged', async (t) => {
   t.match(
     await told([linesIn('killed'), linesIn('split')]).catch(String),
-    /both have events of N\d/,
+    /both have events from node N\d/,
   );
 });
 

@@ -46,12 +46,12 @@ test('every format tells the same story, even if the log begins with the loss of
     const text = await toldOf(written(elected(5, 3), format));
     t.match(
       text,
-      /term 2 a1 led.*\nEnd: silent leader\. b2 timed out.*\nNobody led for about 2(\.0)? s/,
+      /term 2 a1 led.*\nEnd: silent leader\. b2 timed out.*\nThere was no leader for about 2(\.0)? s/,
       name,
     );
     t.match(
       text,
-      /term 3 b2 leads from .*10:00:07.*, with votes from b2 c3\nThe logs show no end/,
+      /term 3 b2 leads from .*10:00:07.*, with votes from b2 c3\nThe logs don't show this leadership ending/,
       name,
     );
   }
@@ -70,7 +70,7 @@ test('each end of a leadership is named by what the leader has logged', async (t
       [20, 'a1 [term: 2] received a MsgVote message with higher term from b2 [term: 3]'],
     ],
   };
-  t.match(await told(elected(5, 3), [leads, ...ends.restart]), /a1 started again/);
+  t.match(await told(elected(5, 3), [leads, ...ends.restart]), /a1 restarted/);
   for (const [trigger, said] of Object.entries(ends))
     t.match(
       await told(elected(5, 3), [leads, ...said]),
@@ -112,7 +112,7 @@ test('a win that a newer term has overtaken is listed, but is no further loss', 
     'unless a log shows that it was overtaken',
   );
   const text = await told(...logs, [[4, 'c3 became candidate at term 4']]);
-  t.match(text, /about 4 s.*\nlesson .*\nterm 3 b2 won at .* but gave way/);
+  t.match(text, /about 4 s.*\nlesson .*\nterm 3 b2 won at .* but stepped down/);
   t.match(text, /1 loss of leadership/);
 });
 
@@ -123,10 +123,13 @@ test('a member that times out by itself ends no leadership', async (t) => {
     [3, 'raft.node: c3 lost leader a1 at term 2'],
   ];
   const text = await told([leads], alone);
-  t.match(text, /don't show whether a1 went on leading/);
+  t.match(text, /don't show whether a1 continued to lead/);
   t.doesNotMatch(text, /loss of leadership/);
   const back: Said[] = [...alone, [4, 'raft.node: c3 elected leader a1 at term 2']];
-  t.match(await told([leads], back, elected(30, 3)), /b2 timed out.*\nNobody led for about 2 s/);
+  t.match(
+    await told([leads], back, elected(30, 3)),
+    /b2 timed out.*\nThere was no leader for about 2 s/,
+  );
 });
 
 test('a follower alone does not tell why the leader changed', async (t) => {
@@ -135,8 +138,8 @@ test('a follower alone does not tell why the leader changed', async (t) => {
     [5, 'c3 [term: 2] received a MsgVote message with higher term from b2 [term: 3]'],
     [5, 'raft.node: c3 changed leader from a1 to b2 at term 3'],
   ]);
-  t.match(text, /End: unknown\. b2 stood for election in term 3/);
-  t.match(text, /What such logs cannot show/);
+  t.match(text, /End: unknown\. b2 started an election in term 3/);
+  t.match(text, /What these logs cannot show/);
 });
 
 test('terms give the order when clocks disagree', async (t) => {
@@ -153,7 +156,7 @@ test('two leaders of one term are broken, but two clusters are refused', async (
   );
   t.match(await apart.catch(String), /two clusters/);
   const anew = told([leads, [5, 'newRaft a1 [peers: [], term: 0, commit: 0]']], [other]);
-  t.match(await anew.catch(String), /a1 begins again with term 0/);
+  t.match(await anew.catch(String), /a1 starts over with term 0/);
 });
 
 test('the log of another system is named', async (t) => {
@@ -162,9 +165,9 @@ test('the log of another system is named', async (t) => {
     HashiCorp: '[INFO] raft: entering leader state',
     CockroachDB:
       'I300506 10:00:00.1 7 raft/raft.go:1 [n1,s1,r7/1:/Table/3] 1 became leader at term 6',
-    'no line about an election':
+    'no lines about elections':
       '2030-05-06 10:00:00.1 W | etcdserver: read-only range request took too long',
-    'it is empty': '',
+    'the input is empty': '',
   };
   for (const [says, line] of Object.entries(logs)) {
     const kind = await detectLogFileKind(sourceOf('log', [line]));

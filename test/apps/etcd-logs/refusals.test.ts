@@ -48,10 +48,13 @@ test('the last election of a log is lost if the candidate gives it up', async (t
       `a1 became follower at term ${term}`,
     ),
   );
-  t.match(await toldOf(lines), /2 elections in vain.*gave up the last one.*rejected by b2 c3\./);
+  t.match(
+    await toldOf(lines),
+    /2 unsuccessful elections.*gave up on the last election.*rejected by b2 c3\./,
+  );
   t.match(
     await toldOf(lines.slice(0, -2)),
-    /an election in vain.*by b2, and its log shows no more/,
+    /an unsuccessful election.*by b2, and its log shows nothing further/,
   );
 });
 
@@ -66,7 +69,7 @@ test('a leadership has ended if its leader is seen in a later term', async (t) =
   t.match(await told('a1 became follower at term 4'), /a1 no longer led/);
   t.match(
     await told('b2 became candidate at term 9'),
-    /no end of this leadership, but b2 was in term 9/,
+    /don't show this leadership ending, but b2 was in term 9/,
   );
 });
 
@@ -82,7 +85,7 @@ test('two leaders of a term are explained by a forced restart before it', async 
     '{"msg":"forcing restart member","cluster-id":"f1","local-member-id":"a1"}',
     'forcing restart member',
   ];
-  const gap = /nobody led|no leader is known/i;
+  const gap = /there was no leader|no leader is known/i;
   const stepsDown = at(
     5,
     'a1 became leader at term 3',
@@ -105,7 +108,7 @@ test('of two leaders of a term, the earlier one ends the time in which nobody le
     ...at(50, 'a1 became leader at term 3'),
     ...at(4, 'b2 became leader at term 3'),
   ]);
-  t.match(text, /Nobody led for about 3 s/);
+  t.match(text, /There was no leader for about 3 s/);
 });
 
 test('each warning is quoted under the nearest change only', async (t) => {

@@ -39,15 +39,18 @@ test('a killed leader is silent, and the others lose their connections to it', a
   const text = await toldOf(...recorded('crash'));
   t.match(text, /1 loss of leadership\n1 silent leader/);
   t.match(text, /"lost TCP.*remote-peer-id: 74c63977ec220921, error: unexpected EOF/);
-  t.doesNotMatch(text, /disk|majority|remov|in vain|broken link/);
+  t.doesNotMatch(text, /disk|majority|remov|[Uu]nsuccessful|broken link/);
 });
 
 test('a slow sync is quoted, although it is logged after the election', async (t) => {
   const text = await toldOf(...recorded('slow'));
   t.match(text, /term 2 d1bba65456e4a08d leads.*\nEnd: silent leader/);
-  t.match(text, /"slow fdatasync" \(took: 3\.0\d+s\), says d1bba65456e4a08d.*\nlesson slow disk/);
-  t.doesNotMatch(text, /lost TCP|majority|remov|in vain/);
-  const restart = /started again/;
+  t.match(
+    text,
+    /"slow fdatasync" \(took: 3\.0\d+s\), logged by d1bba65456e4a08d.*\nlesson slow disk/,
+  );
+  t.doesNotMatch(text, /lost TCP|majority|remov|[Uu]nsuccessful/);
+  const restart = /restarted/;
   t.doesNotMatch(text, restart);
   const starts = at(50, 'newRaft a1 [peers: [], term: 2, commit: 9]');
   t.match(await toldOf([leads, starts], takesOver), restart);
@@ -55,21 +58,24 @@ test('a slow sync is quoted, although it is logged after the election', async (t
 
 test('with two of three members killed, the third finds no majority until one is back', async (t) => {
   const text = await toldOf(...recorded('majority'));
-  t.match(text, /End: lost majority.*\nNobody led for about 11\.2 s/);
-  t.match(text, /6 elections in vain.*No majority of the 3 voters answered.*It won term 3/);
+  t.match(text, /End: lost majority.*\nThere was no leader for about 11\.2 s/);
+  t.match(
+    text,
+    /6 unsuccessful elections.*did not hear from a majority of the 3 voters.*It won term 3/,
+  );
   t.doesNotMatch(text, /disk|remov|broken link/);
 });
 
 test('a new member that gets a snapshot is no trouble', async (t) => {
   const text = await toldOf(...recorded('snapshot'));
   t.match(text, /4cf1c5c2b80dfef3 in m3/);
-  t.match(text, /term 2 .*\nThe logs show no end of this leadership\.\nWhat such logs cannot/);
+  t.match(text, /term 2 .*\nThe logs don't show this leadership ending\.\nWhat these logs cannot/);
 });
 
 test('only "removed member" is a removal', async (t) => {
   t.match(
     await toldOf(caseOf('snapshot-called-removal')),
-    /silent leader.*\nNobody led for about 1\.0 s/,
+    /silent leader.*\nThere was no leader for about 1\.0 s/,
   );
   const told = (msg: string) =>
     toldOf([leads, at(99, msg, { 'removed-remote-peer-id': 'a1' })], takesOver);
@@ -102,7 +108,10 @@ test("a member's journal is not taken for a client's", async (t) => {
 
 test('pre-votes in vain are listed, and end no leadership', async (t) => {
   const text = await toldOf(caseOf('pre-vote-outages-invisible'));
-  t.equal(text.match(/bbb2 started an election in vain.*aaa1 again.*about 20\.0 s/g)?.length, 4);
+  t.equal(
+    text.match(/bbb2 started an unsuccessful election.*aaa1 again.*about 20\.0 s/g)?.length,
+    4,
+  );
   t.match(text, /lesson broken link/);
   t.doesNotMatch(text, /majority|loss of leadership/);
 });
@@ -118,9 +127,16 @@ test('a missing majority is reported only as far as the lines show it', async (t
     ].map((msg) => at(second, msg));
   const alone = [...election(5), ...election(7), ...election(9)];
   const text = await toldOf([leads], alone);
-  t.match(text, /2 elections in vain.*No majority of the 3 voters.*doesn't show how the next one/);
-  t.doesNotMatch(text, /Nobody led/);
-  t.doesNotMatch(await toldOf([leads], election(5)), /in vain|majority/, 'the log just ends');
+  t.match(
+    text,
+    /2 unsuccessful elections.*did not hear from a majority of the 3 voters.*doesn't show how the next election/,
+  );
+  t.doesNotMatch(text, /There was no leader/);
+  t.doesNotMatch(
+    await toldOf([leads], election(5)),
+    /[Uu]nsuccessful|majority/,
+    'the log just ends',
+  );
   const filtered = alone.filter((line) => !line.includes('received'));
   t.doesNotMatch(await toldOf(filtered), /majority/, 'the answers were filtered out');
   const refused = election(5, 'b2 received MsgPreVoteResp rejection from c3 at term 2');
