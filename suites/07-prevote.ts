@@ -207,7 +207,7 @@ test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their votes (or pre-votes). If it starts an election, it increments its term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their support. If it starts an election, it increments its term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');

@@ -79,7 +79,7 @@ test("Goal: A follower whose replies were lost is counted again", async (t) => {
   reaches(t, 'unheard');
 });
 
-// A node needs a snapshot, and must catch up even if the transfer is disrupted: one of the three nodes crashes, the leader is cut off, a reply is lost, or clients keep writing. Nodes must also be able to elect a leader when snapshots have replaced all their log entries. (§7, Fig. 13, thesis §6.2)
+// A node needs a snapshot, and must catch up even if its delivery is disrupted: one of the three nodes crashes, the leader is cut off, a reply is lost, or clients keep writing. Nodes must also be able to elect a leader when snapshots have replaced all their log entries. (§7, Fig. 13, thesis §6.2)
 // Its code is in lib/trials/liveness/snapshots.ts.
 test("Goal: A snapshot arrives, whatever interrupts it", async (t) => {
   reaches(t, 'interrupted-snapshots');
@@ -199,7 +199,7 @@ test("Paper: A refusal does not reset the election timer", async (t) => {
   keeps(t, 'A refusal does not reset the election timer');
 });
 
-// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their votes (or pre-votes). If it starts an election, it increments its term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
+// When a voter's election timer runs out, the voter restarts the timer and asks all other voters for their support. If it starts an election, it increments its term. (§5.2, Fig. 2 Followers 2, Candidates 1 and 4)
 // Its code is in lib/checks/properties/rpc-handling.ts.
 test("Paper: An election timeout starts an election", async (t) => {
   keeps(t, 'An election timeout starts an election');
