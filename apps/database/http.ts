@@ -143,7 +143,7 @@ export class HttpApi {
     if (method !== 'GET') {
       throw new HttpRefusal(
         405,
-        'A request without the `key` parameter must use GET (for the status) or POST (for sessions and administration).',
+        'A request without a key must use GET (for the status) or POST (for sessions and administration).',
       );
     }
 

@@ -93,7 +93,7 @@ export function buildStoreCommand(
   parameters: URLSearchParams,
 ) {
   if (!['GET', 'PUT', 'DELETE'].includes(method)) {
-    throw new HttpRefusal(405, 'A request with the `key` parameter must use GET, PUT, or DELETE.');
+    throw new HttpRefusal(405, 'A request for a key must use GET, PUT, or DELETE.');
   }
   allowOnlyParameters(parameters, [
     'client',

@@ -28,7 +28,7 @@ const env = Object.fromEntries(
 const outputPatterns = {
   attack: /^✗ Attack \d/m,
   failure: /^✗ /m,
-  nothingWrong: /Nothing wrong so far/,
+  nothingWrong: /No problems so far/,
   end: /Graded with --seed/,
 };
 
@@ -82,7 +82,7 @@ export async function benchWatch({ isShort = false } = {}): Promise<void> {
     }
     printRow('median', median(bugSeconds));
 
-    console.log('\nFrom a save to "nothing wrong so far" for a correct exercise:');
+    console.log('\nFrom a save to "No problems so far" for a correct exercise:');
     const chapter = parseChapterArgument(String(correctChapter));
     const file = exerciseFile(chapter);
     writeFileSync(join(project, file), readMergedSolution(chapter));

@@ -32,6 +32,10 @@ svg { max-width: 100%; height: auto }`;
 /** A submission can influence most of the text, so it is both sanitized and escaped. */
 const toHtmlLine = (text: string, limit?: number): string => escapeXml(sanitizeLine(text, limit));
 
+/** A message puts commands, flags, and code between backticks, which become `<code>` in a page. */
+const toHtmlProse = (text: string): string =>
+  escapeXml(text).replace(/`([^`]+)`/g, '<code>$1</code>');
+
 export function formatHtmlReport(report: Report): string {
   const { error, isUngraded, tests } = report;
   const chapters = [...groupTestsByChapter(report).keys()];
@@ -72,7 +76,7 @@ function renderResults(report: Report, hasOneChapter: boolean): string[] {
     const heading = hasOneChapter ? 'Tests' : `${toHtmlLine(chapter)}: ${formatScore(tests)}`;
     lines.push(`<h2>${heading}</h2>`, ...renderChapter(tests));
   }
-  for (const line of neverRan) lines.push(`<p>${toHtmlLine(line, 1000)}</p>`);
+  for (const line of neverRan) lines.push(`<p>${toHtmlProse(sanitizeLine(line, 1000))}</p>`);
   if (report.seed !== undefined) {
     lines.push(`<p>Graded with <code>--seed ${report.seed}</code>.</p>`);
   }
@@ -146,7 +150,7 @@ function renderFailureGroup(group: FailureGroup): string[] {
 
 const renderPassedTest = (test: TestResult): string[] => [
   `<p>${renderLabel(test)}</p>`,
-  ...(test.details ? [`<p>${toHtmlLine(test.details, 1000)}</p>`] : []),
+  ...(test.details ? [`<p>${toHtmlProse(sanitizeLine(test.details, 1000))}</p>`] : []),
   ...renderNotes(test),
 ];
 
@@ -154,7 +158,7 @@ const renderLabel = (test: TestResult): string =>
   `${isPassed(test) ? '✓' : '✗'} ${escapeXml(formatNameWithPoints(test))}`;
 
 const renderNotes = (test: TestResult): string[] =>
-  formatTestNotes(test).map((note) => `<p>${escapeXml(note)}</p>`);
+  formatTestNotes(test).map((note) => `<p>${toHtmlProse(note)}</p>`);
 
 /** The link embeds the trace, because the student doesn't have the grader's files. */
 function renderDownloadLink(id: string, trace: string): string {

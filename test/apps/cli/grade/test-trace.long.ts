@@ -78,7 +78,7 @@ test('a myth replays through its own rules, and what cannot be replayed is refus
   write('other.jsonl', text.replace('03-voting', '99-other'));
   write('log.jsonl', text.replace('"version":1', '"version":1,"log":true'));
   t.match(type('test cut.jsonl', 2), /^cut.jsonl:\d+: expected a line of JSON.*\n$/);
-  t.match(type('test other.jsonl', 2), /chapter 99-other, which does not exist/);
+  t.match(type('test other.jsonl', 2), /There is no chapter 99-other/);
   t.match(type('test log.jsonl', 2), /log from a real system/);
   t.match(type('test gone.trace.jsonl', 2), /^gone.trace.jsonl: this trace file does not exist/);
   t.match(type('test cut.jsonl other.jsonl', 2), /Only one trace can be replayed at a time/);

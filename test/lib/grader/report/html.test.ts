@@ -31,3 +31,13 @@ test('failures come first, and an exception is explained once, at whatever step 
   ]);
   t.end();
 });
+
+test('code between backticks in a note is shown as code, and is still escaped', (t) => {
+  const [passed] = honest.tests;
+  const tests = [{ ...passed, notes: ['The type `Set<string>` is not allowed.'] }];
+
+  const page = formatHtmlReport({ submission: 'ada', tests });
+
+  t.match(page, /The type <code>Set&lt;string&gt;<\/code> is not allowed/);
+  t.end();
+});
