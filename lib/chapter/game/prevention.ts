@@ -112,12 +112,12 @@ export function describeOutcomeWithRealRules(realAttempt: Attempt): string {
     return 'These moves reach the goal with the real rules, too.';
   }
 
-  const sentences = ['With the real rules, the same moves do not reach the goal.'];
+  const sentences = ['With the real rules, your moves do not reach the goal.'];
 
   const skippedCount = realAttempt.moves.filter(({ isPossible }) => !isPossible).length;
   if (skippedCount > 0) {
     const verb = skippedCount === 1 ? 'is' : 'are';
-    sentences.push(`${skippedCount} of the moves ${verb} no longer possible.`);
+    sentences.push(`${skippedCount} of them ${verb} no longer possible.`);
   }
 
   const overwritten = listOverwrittenCommands(realAttempt);

@@ -101,7 +101,7 @@ function checkRecentQuorum(
   const silentGroup = groups.find((group) => !isMajority([group], recentVoters));
   if (!silentGroup) return undefined;
 
-  const joint = groups.length > 1 ? ' (one group of its joint configuration)' : '';
+  const joint = groups.length > 1 ? ' (one half of its joint configuration)' : '';
 
   // Cite the step in which the leader should have stepped down: its last election timeout, if it
   // runs that timer, and otherwise this step.

@@ -124,7 +124,7 @@ function recordArrival(
 
   // We can't look into chunks, so the sentence says only what their fields claim.
   const arrives = isLastChunk
-    ? `${node} has received every chunk of a snapshot from its leader ${message.from} (the last was marked done)`
+    ? `${node} has received all chunks of leader ${message.from}'s snapshot, ending with one marked done`
     : `${node} receives a snapshot from its leader ${message.from}`;
   const followerEntry = describeEntryAt(logOf(state), lastIncludedIndex);
   const says = `${arrives}. ${node} needs the snapshot: its log has ${followerEntry}, where the snapshot ends with term ${lastIncludedTerm}`;

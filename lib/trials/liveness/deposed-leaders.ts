@@ -156,7 +156,7 @@ function expectRecovery(run: Run, operation: Operation, interruption: Interrupti
     operation.expectAnother(run);
   });
   if (!missed) return;
-  // The grader cuts this message at 360 characters, so keep it short enough for the advice to fit.
+  // The grader shortens a long message (`truncateFact`), which would cut off the advice at its end.
   missGoal(
     `A is asked to ${operation.request} in step ${askedInStep}, ` +
       `steps down in step ${steppedDownInStep}, and is reelected. Then, ${missed.message}. ` +

@@ -142,7 +142,7 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   [
     stress,
     '--exec ./node --names package.json',
-    'expected the key "types" or "fields", but got "name"',
+    'expected the key "types" or "fields", but got "name".\nTo read about the format, run:\n  ',
   ],
   [tests, 'no-such-test', 'There are no test files to run that match "no-such-test".'],
   [watch, '3 no-such.ts', 'The file no-such.ts does not exist.'],

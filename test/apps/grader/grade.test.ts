@@ -28,7 +28,7 @@ import { longTest } from '../../tiers.ts';
 const roles = chapterNamed('01-roles');
 const allPassed = listGradedTests(roles).map((each) => buildPassingResult(roles, each));
 const byClock = { stopped: 'grading timed out', wasTooSlow: true };
-const saysClock = /result depends on the speed of the machine|\(the clock decided\)/;
+const saysClock = /result\s+depends\s+on\s+the\s+speed\s+of\s+the\s+machine|\(the clock decided\)/;
 
 const looping = `export const init = (id, peers) => ({ id, peers, role: 'follower' });
 export function step() { for (;;); }`;

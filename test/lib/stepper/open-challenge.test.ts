@@ -30,7 +30,7 @@ test('the challenges are listed, and one prints its goals and the possible moves
 test('winning moves print the lesson, the next challenge, and what the real rules do', async (t) => {
   t.match(
     await after(twice.solution.join(', ')),
-    /You won!.*--challenge again.*real rules, the same moves do not reach the goal.*saves.you/s,
+    /You won!.*--challenge again.*real rules, your moves do not reach the goal.*saves.you/s,
   );
 });
 

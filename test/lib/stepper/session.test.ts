@@ -156,7 +156,7 @@ longTest(
       press('r'),
       /Saved B refuses to give C its vote.* grant-vote has the condition “has not/,
     );
-    t.match(press('end'), /\[ \] Another node .* the same moves do not reach the goal/);
+    t.match(press('end'), /\[ \] Another node .* your moves do not reach the goal/);
     t.equal(press('r'), won);
     t.match(press('u'), /2 moves · par 3/);
     move('talk B C');

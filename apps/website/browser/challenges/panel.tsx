@@ -59,7 +59,7 @@ function Flaw({ chapter, challenge, isRepaired }: FlawProps) {
   if (isRepaired) {
     return (
       <p class="flaw">
-        The rule {name} prevents your win: <span class="right">{rule.says}</span>
+        The rule {name} stops you: <span class="right">{rule.says}</span>
       </p>
     );
   }
@@ -109,7 +109,7 @@ function SkippedCondition({ rule, skipped, isRepaired }: SkippedConditionProps) 
   return (
     <div class="flaw">
       {isRepaired ? (
-        <>This condition of {name} prevents your win:</>
+        <>This condition of {name} stops you:</>
       ) : (
         <>The rule {name} skips a condition:</>
       )}

@@ -167,7 +167,7 @@ export function RealRulesReplay({ moveNames, leave, children, ...challengeProps 
       marks={shownPrevention?.marks}
       scrollTrigger={scrollOnOpening}
     >
-      <h2>Your moves, replayed with the flaw fixed</h2>
+      <h2>Your moves under the real rules</h2>
       <ChallengeLesson {...challengeProps} />
       <p class="choices">{children}</p>
     </ChallengeScreen>

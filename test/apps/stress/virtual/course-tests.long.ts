@@ -37,7 +37,7 @@ test('a correct lab passes, and the judge has seen what it applies', withNewGo, 
   const { says, code } = await stressLab(t, lab, '--tests 3C --runs 5 --seed 1');
   t.match(says, /TestRestarts3C 5 runs passed/);
   t.match(says, /no broken rule, and all 13 message rules were checked/);
-  t.match(says, /[1-9]\d+ entries checked .* and [1-9]\d* snapshots/);
+  t.match(says, /[1-9]\d+ entries checked .* plus [1-9]\d* snapshots/);
   for (const words of [couldNotJudge, linearizability]) t.doesNotMatch(says, words);
   t.equal(code, 0);
 });

@@ -21,7 +21,7 @@ const unwrapped = (text: string, command: string) =>
 
 const namesBoth = (text: string) =>
   RegExp(
-    `become-leader .{0,50}line ${lineWith(condition, text)}\\b.{0,30} uses majority .line ${lineWith('const majority', text)}.(; the mistake might be in either one|, which might be wrong)`,
+    `become-leader .{0,50}line ${lineWith(condition, text)}\\b.{0,40} uses majority .line ${lineWith('const majority', text)}.(; the mistake might be in either one|, which might be wrong)`,
   );
 
 test('grade and watch name the lines of majority and of its rule, and what it returns', (t) => {
@@ -39,7 +39,10 @@ test('the last lines of a suite name majority, for a failing test and for a lost
     lineWith(each, halfIsEnough),
   );
   const place = `^# Problem in become-leader .ada.ts:${rule}. or majority .ada.ts:${majority}.: `;
-  t.match(tap, RegExp(`${place}The node breaks .* See the rule's condition ${condition}\\.$`, 'm'));
+  t.match(
+    tap,
+    RegExp(`${place}The node violates .* See the rule's condition ${condition}\\.$`, 'm'),
+  );
   t.match(tap, RegExp(`${place}The node loses the attack`, 'm'));
   t.end();
 });

@@ -29,7 +29,7 @@ const cases = [
     { state: (state) => ({ ...state, nextIndex: [...Object.values(state.nextIndex), 0] }) },
   ],
   [/include `upTo`, even if it is 0/, { logWrite: replacing('upTo', 0, undefined) }],
-  [/upTo -1 deletes all entries/, { logWrite: withDefaults({ upTo: -1 }) }, '08-persistence'],
+  [/`upTo: -1` deletes all entries/, { logWrite: withDefaults({ upTo: -1 }) }, '08-persistence'],
   [/result "", which counts as a value/, { effect: replacing('result', null, '') }, '09-clients'],
   [/`snapshot: null` deletes/, { write: withDefaults({ snapshot: null }) }, '10-snapshots'],
 ];

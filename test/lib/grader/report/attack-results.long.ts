@@ -54,7 +54,7 @@ test('every format says how partial points came about, once', (t) => {
   for (const [name, { write }] of Object.entries(reportFormats)) {
     t.match(
       write(report),
-      RegExp(`survives ${share}[^]*? 6/8 of its points, whether that test passes or fails`),
+      RegExp(`survives ${share}[^]*? 6/8 of its points,\\s+whether that test passes or fails`),
       name,
     );
     // TAP repeats a chapter's main failure for the reporters that skip subtests.

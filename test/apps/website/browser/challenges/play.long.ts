@@ -76,7 +76,7 @@ visit(
     for (const move of flawed.solution) await click(live, move);
     await share(live);
     await page.reload();
-    await live.getByText('prevents your win').waitFor();
+    await live.getByText('stops you').waitFor();
     await page.clock.install();
     await press(live, 'against the real rules');
     const playUntil = async (words: string) => {
@@ -87,7 +87,7 @@ visit(
     t.match(await live.getByRole('status').innerText(), /A does not count this vote.*count-vote/);
     t.deepEqual(await barriersIn(page), []);
     await press(live, 'Play');
-    await playUntil('With the real rules, the same moves do not reach the goal');
+    await playUntil('With the real rules, your moves do not reach the goal');
     t.equal(await live.locator('.target.leader').count(), 1);
   },
 );
