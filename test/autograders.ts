@@ -17,7 +17,7 @@ import type { Test } from 'tape';
 import { parse } from 'yaml';
 import { listFilesRecursively } from '../apps/website/markdown/files.ts';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
-import { forgetful } from './grading-guide.ts';
+import { forgetfulVoterSource } from './grading-guide.ts';
 import { fromClassroom50 } from './lib/grader/report/reports.ts';
 import { isNightly } from './tiers.ts';
 
@@ -53,7 +53,7 @@ export function followRecipes(t: Test, bin: string, home: string, env: NodeJS.Pr
   sh(home, `node '${bin}' init project && node '${bin}' init my-course --course`);
   writeFileSync(
     join(home, 'project/chapters/03-voting/exercise.ts'),
-    forgetful
+    forgetfulVoterSource
       .replaceAll("'../../", "'raft-notebook/")
       .replaceAll("'../", "'raft-notebook/chapters/"),
   );
@@ -114,7 +114,7 @@ function bundleCourse(t: Test, sh: (cwd: string, script: string) => void, course
   const ownFiles = () =>
     listFilesRecursively(course).map((file) => `${file} ${statSync(join(course, file)).mtimeMs}`);
   mkdirSync(join(course, 'submissions'));
-  writeFileSync(join(course, 'submissions/ada.ts'), forgetful);
+  writeFileSync(join(course, 'submissions/ada.ts'), forgetfulVoterSource);
   writeFileSync(join(course, 'bundle.sh'), bundleScript);
   const before = ownFiles();
   const autograders = join(course, '../classroom50/CLASSROOM/autograders');

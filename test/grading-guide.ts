@@ -3,7 +3,7 @@
 import type { Test } from 'tape';
 import { readPackageFile } from '../lib/root.ts';
 
-export const forgetful = readPackageFile('chapters/03-voting/voting.ts').replace(
+export const forgetfulVoterSource = readPackageFile('chapters/03-voting/voting.ts').replace(
   /.*me\.votedFor = request\.from.*\n/,
   '',
 );
@@ -12,7 +12,7 @@ export const forgetful = readPackageFile('chapters/03-voting/voting.ts').replace
 export const tapSample = /^TAP version.*?(?=^```)/ms.exec(readPackageFile('docs/grading.md'))?.[0];
 
 /** In a sample, a line with only `…` stands for any lines. */
-export function isShownIn(t: Test, sample: string, output: string): void {
+export function checkSampleMatches(t: Test, sample: string, output: string): void {
   const pattern = sample.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&').replace(/^…\n/gm, '[^]*');
   t.match(output.replaceAll('\\', '/'), new RegExp(pattern), 'the output is as the page shows it');
 }

@@ -7,10 +7,10 @@ import test from 'tape';
 import { listProjectFilesIn } from '../apps/website/markdown/files.ts';
 import { parse } from 'yaml';
 import { packageRoot, readPackageFile } from '../lib/root.ts';
-import { holding } from './apps/grader/handed-in.ts';
+import { createFolderWith } from './apps/grader/handed-in.ts';
 
 test('a package that was not built gives the commands of the manual', (t) => {
-  const bin = join(holding({}), 'bin');
+  const bin = join(createFolderWith({}), 'bin');
   cpSync(join(packageRoot, 'bin'), bin, { recursive: true });
   const { status, stderr } = spawnSync(process.execPath, [join(bin, 'raft-notebook.js')]);
   t.equal(status, 3);
@@ -39,7 +39,7 @@ function ciAs(userId: number, sudo: string, others = {}): string {
     ...Object.fromEntries(['fc-match', 'chromium', 'python3', 'ps'].map((name) => [name, ''])),
     ...others,
   };
-  const PATH = holding(
+  const PATH = createFolderWith(
     Object.fromEntries(Object.entries(tools).map(([name, does]) => [name, `#!/bin/sh\n${does}\n`])),
   );
   for (const name of readdirSync(PATH)) chmodSync(join(PATH, name), 0o755);

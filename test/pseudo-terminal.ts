@@ -6,14 +6,14 @@ import { spawn } from '@lydell/node-pty';
 import type test from 'tape';
 
 /** Other screen on and cursor off, and the other way round. */
-export const taken = '\u001b[?1049h\u001b[?25l';
-export const givenBack = '\u001b[?25h\u001b[?1049l';
+export const takeOverScreen = '\u001b[?1049h\u001b[?25l';
+export const restoreScreen = '\u001b[?25h\u001b[?1049l';
 
 /** Only so that a broken program fails the test instead of hanging it. */
 const patience = 120_000;
 
 /** Runs a command in a terminal, and then shows its exit code and whether the terminal reads lines again. */
-export function inShell(t: test.Test, command: string, more = {}) {
+export function runInPseudoTerminal(t: test.Test, command: string, more = {}) {
   const script =
     `unset CI NO_COLOR FORCE_COLOR NODE_DISABLE_COLORS; ${command}; echo "code $?"; ` +
     `stty -a | tr " ;" "\\n" | grep -x -e icanon -e -icanon; read wait`;

@@ -4,7 +4,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { formatTraceUnchecked } from '../lib/trace/format.ts';
-import { emptyFolder } from './apps/database/folders.ts';
+import { createEmptyFolder } from './apps/database/folders.ts';
 import { replayFolder } from './stored-traces.ts';
 import { runNamed } from './support.ts';
 
@@ -12,7 +12,7 @@ const { chapter, trace } = runNamed('03-voting', 'one-vote-a-term');
 const text = formatTraceUnchecked(trace);
 
 function failuresOf(t, stored, { name = 'run', node = chapter.node } = {}) {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   writeFileSync(join(folder, `${name}.trace.jsonl`), stored);
   const failures = [];
   const noting = { pass() {}, fail: (says) => failures.push(says.replace(`${folder}/`, '')) };

@@ -10,7 +10,7 @@ import { packageRoot } from '../lib/root.ts';
 import { readTrace } from '../lib/trace/files.ts';
 import { findValueMismatch, describeReplayMismatch } from '../lib/trace/mismatch.ts';
 import type { Trace } from '../lib/trace/trace.ts';
-import { frozen } from './support.ts';
+import { withFrozenInputs } from './support.ts';
 
 interface Expected {
   readonly name: string;
@@ -23,7 +23,8 @@ function problemIn(path: string, { node, again }: Expected): string | undefined 
   if (!existsSync(path)) return 'The file is missing.';
   try {
     const stored = readTrace(path);
-    const mismatch = findReplayMismatch(stored, frozen(node)) ?? firstChange(stored, again());
+    const mismatch =
+      findReplayMismatch(stored, withFrozenInputs(node)) ?? firstChange(stored, again());
     return mismatch && describeReplayMismatch(stored, mismatch);
   } catch (error) {
     return String(error).replace(`TraceError: ${path}:`, 'Line ');
@@ -60,5 +61,5 @@ export function replayFolder(
 }
 
 /** `8 traces`, or `7 of 8 traces`. */
-export const sayShare = (count: number, all: number, noun: string): string =>
+export const formatShare = (count: number, all: number, noun: string): string =>
   `${count === all ? '' : `${count} of `}${all} ${noun}${all === 1 ? '' : 's'}`;

@@ -60,7 +60,7 @@ export function chapterNamed(name: string): Chapter {
 }
 
 /** The same node, but whatever it is given is frozen, so that changing it throws. */
-export function frozen<State extends NodeState>(node: RaftNode<State>): RaftNode<State> {
+export function withFrozenInputs<State extends NodeState>(node: RaftNode<State>): RaftNode<State> {
   return {
     init: (id, peers, saved) =>
       node.init(id, deepFreeze([...peers]), saved && deepFreeze({ ...saved })),

@@ -15,7 +15,7 @@ import { findStopOfStep, buildLoadedRun } from '../lib/stepper/loaded-run.ts';
 import { drawStepperScreen } from '../lib/stepper/screen.ts';
 import { stripStyles } from '../lib/terminal/text.ts';
 import { parseTrace } from '../lib/trace/format.ts';
-import { forgetful } from '../test/grading-guide.ts';
+import { forgetfulVoterSource } from '../test/grading-guide.ts';
 
 /** The exit code of `grade` and `test` for a submission that fails. */
 const failureExitCode = 1;
@@ -37,7 +37,7 @@ async function rewriteReadme(page: string, folder: string): Promise<string> {
   const [stepCommand = '', testCommand = ''] = page.match(/(?<=^\$ ).*/gm) ?? [];
 
   // The command runs in the checkout, but the submission must not be written there.
-  writeFileSync(join(folder, 'ada.ts'), forgetful);
+  writeFileSync(join(folder, 'ada.ts'), forgetfulVoterSource);
   const tap = runInShell(
     testCommand.replace('ada.ts', `"${join(folder, 'ada.ts')}"`),
     packageRoot,
@@ -62,7 +62,7 @@ function rewriteGuide(page: string, folder: string): string {
 
   // The second paragraph that `grade` prints lists the tests, and the rest is the verdict.
   // The export must come second, because it reads a trace that `grade` has written.
-  writeFileSync(join(folder, 'ada.ts'), forgetful);
+  writeFileSync(join(folder, 'ada.ts'), forgetfulVoterSource);
   const [, testList = '', ...verdict] = runCli(gradeCommand, failureExitCode).split('\n\n');
   const exportOutput = runCli(exportCommand);
   const tap = buildExcerpt(

@@ -11,8 +11,8 @@ import {
   getPropertyByName,
 } from '../../lib/chapter/scenario.ts';
 import { playTrial } from '../../lib/trials/trial.ts';
-import { replayFolder, sayShare } from '../stored-traces.ts';
-import { chapterNamed, frozen, runNamed } from '../support.ts';
+import { replayFolder, formatShare } from '../stored-traces.ts';
+import { chapterNamed, withFrozenInputs, runNamed } from '../support.ts';
 
 export function testChapter(name: string): void {
   const chapter = chapterNamed(name);
@@ -33,7 +33,7 @@ export function testChapter(name: string): void {
       const { violates } = scenario.outcome;
       const { violation, unreached, skipped } = replayBehavior(
         runNamed(name, scenario.name).trace,
-        frozen(resolveChapterNode(chapter, scenario)),
+        withFrozenInputs(resolveChapterNode(chapter, scenario)),
         violates === undefined
           ? listChapterProperties(chapter)
           : [getPropertyByName(violates, chapters)],
@@ -55,8 +55,10 @@ export function testChapter(name: string): void {
       t.equal(problem, undefined, trial.name);
       return problem === undefined;
     });
-    const traces = `${sayShare(replayed, scenarios.length, 'trace')} replayed`;
-    const goals = rulesFrom ? '' : `, ${sayShare(reached.length, trials.length, 'goal')} reached`;
+    const traces = `${formatShare(replayed, scenarios.length, 'trace')} replayed`;
+    const goals = rulesFrom
+      ? ''
+      : `, ${formatShare(reached.length, trials.length, 'goal')} reached`;
     t.comment(`${parseChapterNumber(name)} ${title}: ${traces}${goals}`);
   });
 }

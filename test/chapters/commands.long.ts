@@ -5,11 +5,11 @@ import { dirname, join } from 'node:path';
 import test from 'tape';
 import { listMarkdownPages } from '../../apps/website/markdown/files.ts';
 import { packageRoot, readPackageFile } from '../../lib/root.ts';
-import { typedIn } from '../apps/cli/short-gradings.ts';
+import { runCliIn } from '../apps/cli/short-gradings.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
 import { port } from '../apps/database/clusters.ts';
-import { runIn } from '../apps/database/terminal.ts';
-import { holding } from '../apps/grader/handed-in.ts';
+import { startInteractiveCli } from '../apps/database/terminal.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
 import { chapterNamed } from '../support.ts';
 import { isNightly } from '../tiers.ts';
 
@@ -38,7 +38,7 @@ function ofWalkthroughs(): string[] {
 
 /** The reader has solved chapter 8, and has a second file for the capstone. */
 async function tryCommands(t: test.Test, cwd: string, solution: string): Promise<void> {
-  typedIn(cwd, ['init', '.']);
+  runCliIn(cwd, ['init', '.']);
   const headers = ['exercise', 'bug'].map((name) =>
     readFileSync(join(cwd, `chapters/03-voting/${name}.ts`), 'utf8'),
   );
@@ -52,12 +52,12 @@ async function tryCommands(t: test.Test, cwd: string, solution: string): Promise
     // These need the reader's whole Raft. test/apps/database/capstone.long.ts runs clusters of such programs.
     if (words.includes('--node') || words.includes('--exec')) continue;
     if (name === 'cluster') {
-      const cluster = runIn(t, cwd, [...words, '--port', `${port}`]);
+      const cluster = startInteractiveCli(t, cwd, [...words, '--port', `${port}`]);
       await cluster.type('', /Type a command/);
       await cluster.stop();
       continue;
     }
-    const { status, stdout, stderr } = typedIn(
+    const { status, stdout, stderr } = runCliIn(
       cwd,
       name === 'watch' ? [...words, '--once'] : words,
     );
@@ -70,7 +70,7 @@ async function tryCommands(t: test.Test, cwd: string, solution: string): Promise
 const solution = solutionText(chapterNamed('08-persistence'));
 
 test('the commands of the lessons and the walkthroughs work in a checkout', async (t) => {
-  const checkout = holding({});
+  const checkout = createFolderWith({});
   // The commands write into it, so this is a copy of what they read there.
   for (const part of ['package.json', 'chapters', 'lib'])
     cpSync(join(packageRoot, part), join(checkout, part), { recursive: true });
@@ -80,7 +80,7 @@ test('the commands of the lessons and the walkthroughs work in a checkout', asyn
 test('the commands of the lessons and the walkthroughs work in a project', (t) =>
   tryCommands(
     t,
-    holding({}),
+    createFolderWith({}),
     solution
       .replaceAll("'../../", "'raft-notebook/")
       .replaceAll("'../", "'raft-notebook/chapters/"),

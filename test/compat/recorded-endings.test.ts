@@ -4,13 +4,13 @@ import test from 'tape';
 import { judgeRecording } from '../../apps/stress/judge/groups.ts';
 import { readRecordingHeader } from '../../apps/stress/judge/recording.ts';
 import { diagnoseLabCrash } from '../../apps/stress/virtual/end-events.ts';
-import { sourceOf } from '../apps/etcd-logs/logs.ts';
-import { Tape } from '../apps/stress/report/moments.ts';
+import { toLineSource } from '../apps/etcd-logs/logs.ts';
+import { RecordedScript } from '../apps/stress/report/moments.ts';
 
 async function judged(ending) {
-  const tape = new Tape();
+  const tape = new RecordedScript();
   tape.see({ type: 'end', ...ending });
-  const source = sourceOf('recording.jsonl', tape.lines);
+  const source = toLineSource('recording.jsonl', tape.lines);
   return judgeRecording(source, await readRecordingHeader(source));
 }
 

@@ -14,7 +14,7 @@ import {
 import { LimitedStore } from '../../apps/database/store.ts';
 import { withSessionsKept } from '../../compat/unlimited-sessions.ts';
 import { withCluster } from '../apps/database/clusters.ts';
-import { emptyFolder } from '../apps/database/folders.ts';
+import { createEmptyFolder } from '../apps/database/folders.ts';
 import { longTest } from '../tiers.ts';
 
 const entries = [
@@ -78,7 +78,7 @@ test('the second release executed that copy, so it still counts there', (t) => {
 });
 
 longTest('a cluster that starts with such disks keeps the acknowledged write', async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   // C has no disk, and gets everything from the leader.
   for (const [node, index] of Object.entries({ A: 0, B: 1000 })) {
     mkdirSync(join(data, node));

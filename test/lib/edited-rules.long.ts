@@ -7,9 +7,9 @@ import { join } from 'node:path';
 import test from 'tape';
 import { ruleChecksumsFile, formatEditWarning } from '../../lib/edited-rules.ts';
 import { readPackageFile } from '../../lib/root.ts';
-import { outsideNpm } from '../apps/cli/command.ts';
+import { envOutsideNpm } from '../apps/cli/command.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
-import { inShell } from '../pseudo-terminal.ts';
+import { runInPseudoTerminal } from '../pseudo-terminal.ts';
 import { chapterNamed } from '../support.ts';
 import { copyCheckout } from '../tools/checkout.ts';
 
@@ -21,7 +21,7 @@ const [rules, exercise] = ['voting', 'exercise'].map((name) => `chapters/03-voti
 const vote = 'me.votedFor = request.from;';
 const save = (file, text) => writeFileSync(join(copy, file), text);
 const type = (command) =>
-  spawnSync(command, { cwd: copy, env: outsideNpm, shell: true, encoding: 'utf8' });
+  spawnSync(command, { cwd: copy, env: envOutsideNpm, shell: true, encoding: 'utf8' });
 
 test("lesson 3's experiment says which runs change, where, and what breaks", async (t) => {
   const [command] = readPackageFile('chapters/03-voting/README.md').match(/npx [^`]* --exercise/);
@@ -54,7 +54,7 @@ test('after an edit to our rules, commands name the file, and their advice undoe
     generated.stderr,
     /^The run 03-voting\/\S+ no longer matches its description.*\n.*\n.*\n$/,
   );
-  const { shows, terminal } = inShell(
+  const { shows, terminal } = runInPseudoTerminal(
     t,
     `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
   );
@@ -119,7 +119,7 @@ test('a comment is no edit, and an edit does not hide a missing package', async 
 test('with every file edited, the screen of watch still has its verdict', async (t) => {
   const files = Object.keys(JSON.parse(readPackageFile(ruleChecksumsFile)));
   for (const file of files) save(file, `${readPackageFile(file)}export const mine = 1;\n`);
-  const { shows, terminal } = inShell(
+  const { shows, terminal } = runInPseudoTerminal(
     t,
     `cd '${copy}' && node bin/raft-notebook.js watch 1 2>/dev/null`,
   );

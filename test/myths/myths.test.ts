@@ -16,7 +16,7 @@ import { readMythTrace, baselineNodeOf } from '../../apps/website/markdown/myth-
 import { recordMythTrace } from '../../apps/website/markdown/myth-traces.ts';
 import { ownTermOnly } from '../../myths/commit-rules.ts';
 import { costs } from '../../myths/costs.ts';
-import { replayFolder, sayShare } from '../stored-traces.ts';
+import { replayFolder, formatShare } from '../stored-traces.ts';
 import { longTest } from '../tiers.ts';
 
 /** The property that a node breaks under a schedule; acts that cannot happen are left out. */
@@ -37,7 +37,7 @@ test("the stored traces of the myths replay through today's rules", (t) => {
         : recordMythTrace(myth),
   }));
   const replayed = replayFolder(t, 'traces/myths', runs, 'npm run generate -- myths pages');
-  t.comment(`Myths: ${sayShare(replayed, runs.length, 'trace')} replayed`);
+  t.comment(`Myths: ${formatShare(replayed, runs.length, 'trace')} replayed`);
   t.end();
 });
 

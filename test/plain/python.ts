@@ -2,12 +2,12 @@
 
 import { readPackageFile } from '../../lib/root.ts';
 import type { ExternalProgram } from '../../lib/grader/sandbox/process-node.ts';
-import { holding } from '../apps/grader/handed-in.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { withEdits } from '../bugs/edited.ts';
 
 /** The file at this path from the root, after these edits, as raft.py in a new folder. */
 export function pythonWith(file: string, edits: readonly Edit[]): ExternalProgram {
-  const folder = holding({ 'raft.py': withEdits(readPackageFile(file), edits) });
+  const folder = createFolderWith({ 'raft.py': withEdits(readPackageFile(file), edits) });
   return { command: 'python3 raft.py', folder };
 }

@@ -3,20 +3,26 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { graded } from '../apps/cli/solutions.ts';
-import { emptyFolder } from '../apps/database/folders.ts';
+import { gradeWithThreads } from '../apps/cli/solutions.ts';
+import { createEmptyFolder } from '../apps/database/folders.ts';
 import { wrappedPython, wrappedTypeScript } from './wrapped.ts';
 
 test('a wrapped class in Python gets full marks for Figure 2', async (t) => {
   const { folder, command } = wrappedPython();
-  const flags = ['--exec', command, '--features', 'figure-2', '--runs', emptyFolder(t)];
-  const { text } = await graded(folder, ...flags);
+  const flags = ['--exec', command, '--features', 'figure-2', '--runs', createEmptyFolder(t)];
+  const { text } = await gradeWithThreads(folder, ...flags);
   t.match(text, /120 of 120 points/);
 });
 
 test('a wrapped class in TypeScript gets full marks for Figure 2 in the sandbox', async (t) => {
-  const file = join(emptyFolder(t), 'raft.ts');
+  const file = join(createEmptyFolder(t), 'raft.ts');
   writeFileSync(file, wrappedTypeScript());
-  const { text } = await graded(file, '--features', 'figure-2', '--runs', emptyFolder(t));
+  const { text } = await gradeWithThreads(
+    file,
+    '--features',
+    'figure-2',
+    '--runs',
+    createEmptyFolder(t),
+  );
   t.match(text, /120 of 120 points/);
 });

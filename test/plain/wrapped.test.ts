@@ -10,7 +10,7 @@ import { JsonNode } from '../../lib/grader/sandbox/json-node.ts';
 import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
 import { computeStatesByStep } from '../../lib/trace/trace.ts';
-import { emptyFolder } from '../apps/database/folders.ts';
+import { createEmptyFolder } from '../apps/database/folders.ts';
 import { wrappedPython } from './wrapped.ts';
 import { longTest } from '../tiers.ts';
 
@@ -33,7 +33,7 @@ longTest(
   (t) => {
     const trace = parseTrace(render(runWith(t), 'jsonl'), 'run');
     t.match(computeStatesByStep(trace).at(-1).A.$private, /"ElectionTimeout"[^]*"x=1"/);
-    const files = writeWalkthrough(trace, join(emptyFolder(t), 'run.md'));
+    const files = writeWalkthrough(trace, join(createEmptyFolder(t), 'run.md'));
     const pages = files.map((file) => readFileSync(file, 'utf8'));
     t.match(render(trace, 'text'), /x=1/);
     for (const shown of [render(trace, 'text'), render(trace, 'svg'), ...pages])
@@ -47,7 +47,7 @@ longTest(
   (t) => {
     const padded = 'history = json.dumps(request["init"]) + " " * 280_000';
     const trace = runWith(t, [['history = json.dumps(request["init"])', padded]]);
-    const written = writeRunTrace(trace, { folder: emptyFolder(t) });
+    const written = writeRunTrace(trace, { folder: createEmptyFolder(t) });
     t.equal(parseTrace(written.trace, 'run').steps.length, trace.steps.length);
     t.doesNotMatch(written.trace, /private/);
     t.end();

@@ -14,11 +14,11 @@ import { buildPassingResult } from '../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../lib/grader/score/score.ts';
 import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { variantMyths } from '../../myths/myths.ts';
-import { graded } from '../apps/cli/short-gradings.ts';
-import { releasedFolder } from '../apps/database/folders.ts';
+import { gradeBriefly } from '../apps/cli/short-gradings.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { verdictOf, visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';
-import { filesOf, typed } from './files.ts';
+import { filesOf, runCli } from './files.ts';
 import { digestOf, happenedIn } from './steps.ts';
 
 const { hasStepsOf, stored, storedJson } = filesOf('0f9dca37');
@@ -62,9 +62,16 @@ test('every graded test keeps its id and its name', (t) => {
 });
 
 test('a course grades the capstone with its points and its own test', async (t) => {
-  const course = releasedFolder(t, '0f9dca37/course');
+  const course = copyReleasedFolder(t, '0f9dca37/course');
   const file = join(packageRoot, 'test/plain/figure-2.ts');
-  const { text } = await graded(file, '--chapter', 'capstone', '--course', course, '--skip-types');
+  const { text } = await gradeBriefly(
+    file,
+    '--chapter',
+    'capstone',
+    '--course',
+    course,
+    '--skip-types',
+  );
   t.match(text, /✓ .*A command survives a power failure/);
 });
 
@@ -72,8 +79,8 @@ for (const name of ['default-chapter', 'other-rules', 'lease', 'violation']) {
   test(`the trace "${name}" of record() opens with all of its steps`, (t) => {
     const file = `recorded/${name}.trace.jsonl.gz`;
     hasStepsOf(t, playLiveRun(parseLiveRun(stored(file), file, chapters)).trace, file);
-    const path = join(releasedFolder(t, '0f9dca37/recorded'), `${name}.trace.jsonl`);
-    const { stdout, stderr } = typed('run', path, '--print');
+    const path = join(copyReleasedFolder(t, '0f9dca37/recorded'), `${name}.trace.jsonl`);
+    const { stdout, stderr } = runCli('run', path, '--print');
     t.equal(stderr, '');
     t.match(stdout, new RegExp(`^Step ${happenedIn(stored(file)).length}\\b`, 'm'));
     t.end();

@@ -7,26 +7,29 @@ import test from 'tape';
 import '../../bin/refresh.js';
 import { packageRoot } from '../../lib/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
-import { outsideNpm } from '../apps/cli/command.ts';
-import { releasedFolder } from '../apps/database/folders.ts';
-import { holding } from '../apps/grader/handed-in.ts';
-import { filesOf, typed } from './files.ts';
+import { envOutsideNpm } from '../apps/cli/command.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
+import { filesOf, runCli } from './files.ts';
 
 const { stored } = filesOf('37762a6f');
 
 const runNode = (cwd: string, ...args: string[]) =>
-  spawnSync(process.execPath, args, { cwd, env: outsideNpm, encoding: 'utf8', timeout: 60_000 });
+  spawnSync(process.execPath, args, { cwd, env: envOutsideNpm, encoding: 'utf8', timeout: 60_000 });
 
 test('a trace with a turning point about an earlier step opens whole', (t) => {
   const file = 'late-heartbeat.trace.jsonl';
   const text = stored(`${file}.gz`);
   t.equal(parseTrace(text, file).header.turningPoints[1].stepsAgo, 1);
-  t.match(typed('run', join(holding({ [file]: text }), file), '--print').stdout, /^Step 15\b/m);
+  t.match(
+    runCli('run', join(createFolderWith({ [file]: text }), file), '--print').stdout,
+    /^Step 15\b/m,
+  );
   t.end();
 });
 
 test("a project's run.ts opens the scenarios of its chapter", (t) => {
-  const project = releasedFolder(t, '37762a6f/project');
+  const project = copyReleasedFolder(t, '37762a6f/project');
   mkdirSync(join(project, 'node_modules'));
   symlinkSync(packageRoot, join(project, 'node_modules/raft-notebook'), 'junction');
   const tsx = require.resolve('tsx/cli');
@@ -37,7 +40,7 @@ test("a project's run.ts opens the scenarios of its chapter", (t) => {
 });
 
 test("the debug.cjs of a failing run takes a step with the student's own rules", (t) => {
-  const folder = releasedFolder(t, '37762a6f/debug');
+  const folder = copyReleasedFolder(t, '37762a6f/debug');
   // The release wrote the absolute path of its package here.
   const text = stored('debug/debug.cjs.gz').replace(
     '<package>',

@@ -6,9 +6,9 @@ import '../../bin/refresh.js';
 import { parseRunAddress } from '../../apps/website/browser/run/address.ts';
 import { playLiveRun } from '../../apps/website/browser/run/live-run.ts';
 import { parseLogsAddress } from '../../apps/website/browser/logs/link.tsx';
-import { releasedFolder } from '../apps/database/folders.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
-import { filesOf, typed } from './files.ts';
+import { filesOf, runCli } from './files.ts';
 import { happenedIn } from './steps.ts';
 
 const { hasStepsOf, stored, storedJson } = filesOf('5a701095');
@@ -24,10 +24,10 @@ test('a link to a grid leads to the same logs, names, and indexes', (t) => {
 for (const name of ['stalled', 'longest-log-leads']) {
   test(`the trace of ${name} from before it was revised opens whole, and passes its test`, (t) => {
     const file = `${name}.trace.jsonl`;
-    const path = join(releasedFolder(t, '5a701095/revised'), file);
+    const path = join(copyReleasedFolder(t, '5a701095/revised'), file);
     const last = happenedIn(stored(`revised/${file}.gz`)).length;
-    t.match(typed('run', path, '--print').stdout, new RegExp(`^Step ${last}\\b`, 'm'));
-    const { status, stdout } = typed('test', path);
+    t.match(runCli('run', path, '--print').stdout, new RegExp(`^Step ${last}\\b`, 'm'));
+    const { status, stdout } = runCli('test', path);
     t.equal(status, 0, stdout);
     t.end();
   });

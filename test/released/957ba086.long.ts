@@ -5,9 +5,9 @@ import test from 'tape';
 import { parseLogsAddress } from '../../apps/website/browser/logs/link.tsx';
 import { buildLogGrid } from '../../lib/log-puzzles/grid.ts';
 import { generatePracticeProblem } from '../../lib/log-puzzles/practice.ts';
-import { emptyFolder } from '../apps/database/folders.ts';
-import { holding } from '../apps/grader/handed-in.ts';
-import { filesOf, typed } from './files.ts';
+import { createEmptyFolder } from '../apps/database/folders.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
+import { filesOf, runCli } from './files.ts';
 
 const { pathOf, stored, storedJson } = filesOf('957ba086');
 const { grids, problems } = storedJson('links/logs.json');
@@ -28,18 +28,21 @@ test('the seed in a link to a practice problem leads to the same problem', (t) =
 
 test('a run that was kept from the stepper passes as a test', (t) => {
   const file = 'my-run.trace.jsonl';
-  const { status, stdout } = typed('test', join(holding({ [file]: stored(`${file}.gz`) }), file));
+  const { status, stdout } = runCli(
+    'test',
+    join(createFolderWith({ [file]: stored(`${file}.gz`) }), file),
+  );
   t.equal(status, 0);
   t.match(stdout, /51 steps replayed/);
   t.end();
 });
 
 test('the recording of a lab that hangs shows the line that waits for the lock', (t) => {
-  const { status, stdout } = typed(
+  const { status, stdout } = runCli(
     'stress',
     pathOf('hanging-lab.jsonl.gz'),
     '--out',
-    emptyFolder(t),
+    createEmptyFolder(t),
   );
   t.equal(status, 1);
   t.match(stdout, /A server hangs[^]*crashes\.go:32/);

@@ -3,9 +3,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { releasedFolder } from '../apps/database/folders.ts';
-import { holding } from '../apps/grader/handed-in.ts';
-import { filesOf, typed } from './files.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
+import { filesOf, runCli } from './files.ts';
 
 const { storedJson } = filesOf('b404fce8');
 
@@ -14,9 +14,9 @@ const solved = filesOf('0f9dca37').stored('solved/chapters/01-roles/exercise.ts.
 const faulty = solved.replace("me.role = 'follower';", '');
 
 function continued(t: test.Test, results: string, ...args: string[]) {
-  const out = releasedFolder(t, `b404fce8/${results}`);
+  const out = copyReleasedFolder(t, `b404fce8/${results}`);
   const flags = ['--all', '--continue', '--chapter', '1', '--out', out];
-  const { status, stdout, stderr } = typed('grade', ...args, ...flags);
+  const { status, stdout, stderr } = runCli('grade', ...args, ...flags);
   t.ok([0, 1].includes(status), stderr);
   const [row] = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8'));
   return { stdout, row };
@@ -29,28 +29,28 @@ for (const [name, what, shown] of [
   ['arrived', 'a trace with `arrived` in a turning point', /^Step 16\b/m],
 ] as const) {
   test(`${what} replays and opens`, (t) => {
-    const trace = join(releasedFolder(t, 'b404fce8/traces'), `${name}.trace.jsonl`);
-    const { status, stdout, stderr } = typed('test', trace);
+    const trace = join(copyReleasedFolder(t, 'b404fce8/traces'), `${name}.trace.jsonl`);
+    const { status, stdout, stderr } = runCli('test', trace);
     t.equal(status, 0, stderr);
     t.match(stdout, /steps replayed/);
-    t.match(typed('run', trace, '--print').stdout, shown);
+    t.match(runCli('run', trace, '--print').stdout, shown);
     t.end();
   });
 }
 
 test("the grader's failing run opens, and replays against the faulty node", (t) => {
-  const runs = releasedFolder(t, 'b404fce8/class/runs/bob_LATE_4002_90004_exercise-1');
+  const runs = copyReleasedFolder(t, 'b404fce8/class/runs/bob_LATE_4002_90004_exercise-1');
   const trace = join(runs, '01-roles/leader-crashes.trace.jsonl');
-  const node = join(holding({ 'exercise.ts': faulty }), 'exercise.ts');
-  t.equal(typed('test', trace, node).status, 0);
-  t.equal(typed('test', trace).status, 1, 'but not against ours');
-  t.match(typed('run', trace, '--print').stdout, /^Step 57\b/m);
+  const node = join(createFolderWith({ 'exercise.ts': faulty }), 'exercise.ts');
+  t.equal(runCli('test', trace, node).status, 0);
+  t.equal(runCli('test', trace).status, 1, 'but not against ours');
+  t.match(runCli('run', trace, '--print').stdout, /^Step 57\b/m);
   t.end();
 });
 
 test("a class's results with work that was set aside can be continued", (t) => {
-  const onTime = holding({ 'bob_4002_90002_exercise.ts': solved });
-  const late = holding({ 'bob_LATE_4002_90004_exercise-1.ts': faulty });
+  const onTime = createFolderWith({ 'bob_4002_90002_exercise.ts': solved });
+  const late = createFolderWith({ 'bob_LATE_4002_90004_exercise-1.ts': faulty });
   const { stdout, row } = continued(t, 'class', onTime, late, '--skip-types');
   t.match(stdout, /Another version of this student's work earns more.* earns 20/);
   t.equal(row.seed, storedJson('class/.rows.json.gz')[0].seed);
@@ -58,7 +58,10 @@ test("a class's results with work that was set aside can be continued", (t) => {
 });
 
 test('work that its own program has changed still counts as the same work', (t) => {
-  const download = holding({ 'ada/node.sh': 'echo again > log.txt\n', 'ada/log.txt': 'again\n' });
+  const download = createFolderWith({
+    'ada/node.sh': 'echo again > log.txt\n',
+    'ada/log.txt': 'again\n',
+  });
   const { row } = continued(t, 'exec-class', download, '--exec', 'sh node.sh');
   t.equal(row.contentHash, storedJson('exec-class/.rows.json.gz')[0].contentHash);
   t.end();

@@ -6,14 +6,14 @@ import test from 'tape';
 import { replayRecords } from '../../apps/cli/database/replay.ts';
 import { latestRulesRevision } from '../../compat/revisions.ts';
 import { withCluster } from '../apps/database/clusters.ts';
-import { releasedFolder } from '../apps/database/folders.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
 
 for (const [release, recordedSteps] of [
   ['f3cd4f9e', 67],
   ['0f9dca37', 75],
 ]) {
   test(`a cluster of ${release} is replayed to its end, and goes on with its values`, async (t) => {
-    const data = releasedFolder(t, `${release}/three-nodes`);
+    const data = copyReleasedFolder(t, `${release}/three-nodes`);
     const { problem, gap, steps } = replayRecords(data);
     t.deepEqual([problem, gap, steps], [undefined, undefined, recordedSteps]);
     await withCluster(data, [], async (_, client) => {
@@ -28,7 +28,7 @@ for (const [release, recordedSteps] of [
 const followerBehind = 'fa617059/follower-behind';
 
 test('a record of fa617059 is replayed without trim-log and postpone-compaction', (t) => {
-  const data = releasedFolder(t, followerBehind);
+  const data = copyReleasedFolder(t, followerBehind);
 
   const { problem, gap } = replayRecords(data);
 
@@ -37,7 +37,7 @@ test('a record of fa617059 is replayed without trim-log and postpone-compaction'
 });
 
 test("the same record doesn't fit today's rules, because postpone-compaction would fire", (t) => {
-  const data = releasedFolder(t, followerBehind);
+  const data = copyReleasedFolder(t, followerBehind);
   for (const node of ['A', 'B', 'C']) {
     const record = join(data, node, 'record.jsonl');
     const text = readFileSync(record, 'utf8');

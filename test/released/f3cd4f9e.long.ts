@@ -1,18 +1,18 @@
 // What people stored with commit f3cd4f9e still opens. That commit has made the files in the folder of its name.
 
 import test from 'tape';
-import { emptyFolder } from '../apps/database/folders.ts';
+import { createEmptyFolder } from '../apps/database/folders.ts';
 import { visit } from '../apps/website/browser/in-browser.ts';
-import { filesOf, typed } from './files.ts';
+import { filesOf, runCli } from './files.ts';
 
 const { pathOf, stored } = filesOf('f3cd4f9e');
 
 test('a recording of version 3 is judged with the lines of the lab', (t) => {
-  const { status, stdout } = typed(
+  const { status, stdout } = runCli(
     'stress',
     pathOf('broken-lab.jsonl.gz'),
     '--out',
-    emptyFolder(t),
+    createEmptyFolder(t),
   );
   t.equal(status, 1);
   t.match(stdout, /n3 voted for both n1 and n2 in term 1[^]*election\.go:32 in RequestVote/);

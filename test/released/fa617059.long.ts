@@ -13,13 +13,13 @@ import { loadTrusted } from '../../lib/grader/sandbox/trusted.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
 import { packageRoot } from '../../lib/root.ts';
 import { parseTrace } from '../../lib/trace/format.ts';
-import { outsideNpm, typedIn } from '../apps/cli/command.ts';
-import { graded } from '../apps/cli/short-gradings.ts';
-import { releasedFolder } from '../apps/database/folders.ts';
-import { holding } from '../apps/grader/handed-in.ts';
-import { editorBeside, says, visit } from '../apps/website/browser/in-browser.ts';
+import { envOutsideNpm, runCliIn } from '../apps/cli/command.ts';
+import { gradeBriefly } from '../apps/cli/short-gradings.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
+import { openEditorInNewTab, waitForVerdict, visit } from '../apps/website/browser/in-browser.ts';
 import { chapterNamed } from '../support.ts';
-import { filesOf, typed } from './files.ts';
+import { filesOf, runCli } from './files.ts';
 import { differenceFrom, happenedIn } from './steps.ts';
 
 const { stored, storedJson } = filesOf('fa617059');
@@ -33,11 +33,12 @@ const blankDatabase = filesOf('37762a6f').stored('blank/chapters/13-database/exe
 /** Unlike the file in solved/, this is the blank exercise with only its todos replaced. */
 const solvedDatabase = stored('project/chapters/13-database/exercise.ts.gz');
 
-const writeExercise = (text: string) => join(holding({ 'exercise.ts': text }), 'exercise.ts');
+const writeExercise = (text: string) =>
+  join(createFolderWith({ 'exercise.ts': text }), 'exercise.ts');
 
 /** Unpacks a folder from `init`, adds these files, and installs today's package in it. */
 function install(t: test.Test, name: string, files: Record<string, string>): string {
-  const folder = releasedFolder(t, `fa617059/${name}`);
+  const folder = copyReleasedFolder(t, `fa617059/${name}`);
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
@@ -72,7 +73,7 @@ const installCourse = (t: test.Test) =>
   });
 
 const runNode = (cwd: string, ...args: string[]) =>
-  spawnSync(process.execPath, args, { cwd, env: outsideNpm, encoding: 'utf8' });
+  spawnSync(process.execPath, args, { cwd, env: envOutsideNpm, encoding: 'utf8' });
 
 const scriptRunners = {
   tsx: require.resolve('tsx/cli'),
@@ -82,7 +83,7 @@ const scriptRunners = {
 test('the blank exercise of chapter 13 loads, and is graded as unfinished', async (t) => {
   const file = writeExercise(blankDatabase);
 
-  const { text } = await graded(file, '--chapter', '13', '--seed', '1', '--skip-types');
+  const { text } = await gradeBriefly(file, '--chapter', '13', '--seed', '1', '--skip-types');
 
   t.match(text, /^0 of \d+ points/m);
   t.match(text, /The rule begin-read-round is still to be written/);
@@ -102,7 +103,7 @@ test('the solved exercise of chapter 13 takes the stored steps', async (t) => {
 test('the solved exercise of chapter 13 gets full marks, without a type error', async (t) => {
   const file = writeExercise(solvedDatabase);
 
-  const { text } = await graded(file, '--chapter', '13', '--seed', '1');
+  const { text } = await gradeBriefly(file, '--chapter', '13', '--seed', '1');
 
   t.match(text, /^(\d+) of \1 points: \d+ passed, 0 failed/m);
   t.doesNotMatch(text, /type error/i);
@@ -162,8 +163,8 @@ test("a course's copy of a suite passes Ada and fails Bob, with the course's see
   const course = installCourse(t);
   const { seed } = storedJson('course/course.json.gz');
 
-  const ada = typedIn(course, ['test', '01-roles/course.ts', writeExercise(solvedRoles)]);
-  const bob = typedIn(course, ['test', '01-roles/course.ts', writeExercise(faultyRoles)]);
+  const ada = runCliIn(course, ['test', '01-roles/course.ts', writeExercise(solvedRoles)]);
+  const bob = runCliIn(course, ['test', '01-roles/course.ts', writeExercise(faultyRoles)]);
 
   t.equal(ada.status, 0, ada.stdout);
   t.equal(bob.status, 1, bob.stdout);
@@ -173,15 +174,15 @@ test("a course's copy of a suite passes Ada and fails Bob, with the course's see
 
 test("a class's results continue with Bob's repair, and no file counts as edited", (t) => {
   const course = installCourse(t);
-  const out = releasedFolder(t, 'fa617059/class');
-  const download = holding({
+  const out = copyReleasedFolder(t, 'fa617059/class');
+  const download = createFolderWith({
     'ada_4001_90001_exercise.ts': solvedRoles,
     'bob_4002_90003_exercise.ts': solvedRoles,
   });
   const flags = ['--all', '--continue', '--chapter', '1', '--skip-types'];
   const [{ seed }] = storedJson('class/.rows.json.gz');
 
-  const { stdout, stderr } = typed('grade', download, ...flags, '--course', course, '--out', out);
+  const { stdout, stderr } = runCli('grade', download, ...flags, '--course', course, '--out', out);
 
   t.match(stdout, /bob: [\d.]+ → 100\b/, stderr);
   t.doesNotMatch(stdout, /edited|your edits/);
@@ -195,11 +196,11 @@ for (const [name, field, messages] of [
   ['read-together', 'inFlight', ['A>B', 'A>C']],
 ] as const) {
   test(`a trace with \`${field}\` in a turning point keeps it, and prints whole`, (t) => {
-    const file = join(releasedFolder(t, 'fa617059/traces'), `${name}.trace.jsonl`);
+    const file = join(copyReleasedFolder(t, 'fa617059/traces'), `${name}.trace.jsonl`);
     const text = readFileSync(file, 'utf8');
 
     const { turningPoints } = parseTrace(text, file).header;
-    const { stdout } = typed('run', file, '--print');
+    const { stdout } = runCli('run', file, '--print');
 
     t.deepEqual(turningPoints.find((point) => point[field])?.[field], messages);
     t.match(stdout, new RegExp(`^Step ${happenedIn(text).length}\\b`, 'm'));
@@ -245,7 +246,10 @@ visitWithSavedWork(
 visitWithSavedWork(
   'a begun exercise of chapter 13 in the browser keeps its code',
   async (t, _live, page, { address }) => {
-    const editor = await editorBeside(page, `${address}chapters/13-database/exercise.ts.html`);
+    const editor = await openEditorInNewTab(
+      page,
+      `${address}chapters/13-database/exercise.ts.html`,
+    );
 
     await editor.locator('.cm-content').press('ControlOrMeta+a');
     await editor.keyboard.press('ControlOrMeta+c');
@@ -259,6 +263,6 @@ visitWithSavedWork(
   async (_t, _live, page, { address }) => {
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
 
-    await says(page, 'Solved');
+    await waitForVerdict(page, 'Solved');
   },
 );

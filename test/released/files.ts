@@ -9,7 +9,7 @@ import { sameContent } from '../../lib/node/canonical.ts';
 import { packageRoot } from '../../lib/root.ts';
 import { formatTraceUnchecked } from '../../lib/trace/format.ts';
 import type { Trace } from '../../lib/trace/trace.ts';
-import { typedIn } from '../apps/cli/command.ts';
+import { runCliIn } from '../apps/cli/command.ts';
 import { happenedIn } from './steps.ts';
 
 export function filesOf(release: string) {
@@ -36,4 +36,4 @@ export function filesOf(release: string) {
   };
 }
 
-export const typed = (...args: string[]) => typedIn(packageRoot, args);
+export const runCli = (...args: string[]) => runCliIn(packageRoot, args);

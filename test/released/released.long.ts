@@ -20,7 +20,7 @@ import { parseTrace, formatTraceUnchecked } from '../../lib/trace/format.ts';
 import { parseRunAddress } from '../../apps/website/browser/run/address.ts';
 import { playLiveRun } from '../../apps/website/browser/run/live-run.ts';
 import { chapterNamed } from '../support.ts';
-import { typed } from './files.ts';
+import { runCli } from './files.ts';
 
 const stored = (name: string) => readFileSync(join(__dirname, name), 'utf8');
 const node = (args: string[], cwd = packageRoot) =>
@@ -79,7 +79,7 @@ test('every npm script is there, with all of its flags', async (t) => {
     t.ok(scripts[script], script);
     if (flags.length === 0) continue;
     const words = [...scripts[script].split(' ').slice(1), '--help'];
-    const { stdout } = words[0].startsWith('bin/') ? typed(...words.slice(1)) : await node(words);
+    const { stdout } = words[0].startsWith('bin/') ? runCli(...words.slice(1)) : await node(words);
     t.deepEqual(
       flags.filter((flag) => !stdout.includes(`  ${flag}`)),
       [],

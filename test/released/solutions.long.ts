@@ -10,7 +10,7 @@ import { nodeIn } from '../../lib/node/exports.ts';
 import { byRule } from '../../lib/rules/by-rule.ts';
 import { hasPart, lacking } from '../../lib/rules/node.ts';
 import { loadTrusted } from '../../lib/grader/sandbox/trusted.ts';
-import { releasedFolder } from '../apps/database/folders.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { filesOf } from './files.ts';
 import { solvedIn } from './solved.ts';
 import type { StoredRun } from './steps.ts';
@@ -96,7 +96,7 @@ for (const [release, corrections] of [
 
 for (const release of ['5a701095', '710965f8']) {
   test(`a copy of a chapter's raft.ts of ${release} takes the steps of that chapter's solution`, async (t) => {
-    const folder = join(releasedFolder(t, `${release}/one-file`), 'traces');
+    const folder = join(copyReleasedFolder(t, `${release}/one-file`), 'traces');
     const chapters = readdirSync(folder);
     t.equal(chapters.length, 8);
     for (const chapter of chapters) {

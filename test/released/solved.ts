@@ -6,7 +6,7 @@ import type { Test } from 'tape';
 import '../../bin/refresh.js';
 import { loadTrusted } from '../../lib/grader/sandbox/trusted.ts';
 import { nodeIn } from '../../lib/node/exports.ts';
-import { releasedFolder } from '../apps/database/folders.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
 
 /** The commits of the releases that have changed a solution. */
 export const releases = readdirSync(__dirname).filter((name) =>
@@ -18,7 +18,7 @@ export function solvedIn(t: Test, release: string) {
   let folder: string;
   return async (chapter: string) => {
     // A release that changed no solution has no such folder.
-    folder ??= releasedFolder(t, `${release}/solved`);
+    folder ??= copyReleasedFolder(t, `${release}/solved`);
     const file = join(folder, 'chapters', chapter, 'exercise.ts');
     // The first two releases wrote them in a checkout.
     const inPackage = (path: string) => posix.join('raft-notebook/chapters', chapter, path);

@@ -8,7 +8,7 @@ import { ProcessNode } from '../../lib/grader/sandbox/process-node.ts';
 import { readPackageFile } from '../../lib/root.ts';
 import { powerFailure } from '../../lib/trials/liveness/restarts.ts';
 import { playTrial } from '../../lib/trials/trial.ts';
-import { holding } from '../apps/grader/handed-in.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
 import { filesOf } from './files.ts';
 
 for (const [release, file, tool, command, solution, loopStart] of [
@@ -37,7 +37,7 @@ for (const [release, file, tool, command, solution, loopStart] of [
     t.ok(ownLoop, `the loop of ${solution} is replaced`);
     // Python's loop calls a helper of the starter. The solution's init and step replace the blank ones.
     const helpers = tool === 'python3' ? blank : '';
-    const folder = holding({ [file]: helpers + code + loopStart + loop });
+    const folder = createFolderWith({ [file]: helpers + code + loopStart + loop });
     if (tool === 'go') execFileSync(tool, ['build', file], { cwd: folder });
     const node = new ProcessNode({ command, folder });
     t.teardown(() => node.stop());

@@ -8,8 +8,8 @@ import { compileSuiteFile } from '../../apps/grader/course/suite-file.ts';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
 import { runSuite } from '../../lib/grader/suite.ts';
 import { readPackageFile } from '../../lib/root.ts';
-import { briefly } from '../apps/cli/short-gradings.ts';
-import { releasedFolder } from '../apps/database/folders.ts';
+import { withShortGradings } from '../apps/cli/short-gradings.ts';
+import { copyReleasedFolder } from '../apps/database/folders.ts';
 import { isNightly } from '../tiers.ts';
 import { filesOf } from './files.ts';
 
@@ -26,7 +26,7 @@ for (const release of [
   const { chapterNames, pathOf, stored } = filesOf(release);
 
   test(`a copy of a tape suite of ${release} passes`, async (t) => {
-    const folder = releasedFolder(t, `${release}/suites`);
+    const folder = copyReleasedFolder(t, `${release}/suites`);
     // The suites of later chapters use the same API, and take most of the time.
     for (const chapter of chapterNames().filter((name) => isNightly || name < '10')) {
       // A suite that has not changed is stored, and tested, with the release before.
@@ -42,7 +42,9 @@ for (const release of [
       const assignment = assignmentNamed(chapter);
       const suite = await compileSuiteFile(join(folder, `${chapter}.ts`));
       // What can break here is a name in the suite. test/suites.long.ts plays all runs with this node.
-      const results = await briefly(() => runSuite(assignment, suite, assignment.node, 1));
+      const results = await withShortGradings(() =>
+        runSuite(assignment, suite, assignment.node, 1),
+      );
       const failed = results.filter(({ status }) => status !== 'passed');
       t.deepEqual([results.length, failed], [text.match(/^ *test\(/gm).length, []], chapter);
     }

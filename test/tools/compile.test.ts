@@ -4,10 +4,10 @@ import fs, { readFileSync, renameSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot, readPackageFile } from '../../lib/root.ts';
-import { holding } from '../apps/grader/handed-in.ts';
+import { createFolderWith } from '../apps/grader/handed-in.ts';
 
 function compiledCheckout() {
-  const home = holding({
+  const home = createFolderWith({
     'tools/compile.js': readPackageFile('tools/compile.js'),
     'tools/transform.js': `module.exports = require(${JSON.stringify(join(packageRoot, 'tools/transform.js'))});`,
     'lib/rule.ts': "export const rule = 'wrong';",

@@ -4,10 +4,10 @@ import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { packageRoot } from '../../lib/root.ts';
 import { hasBrowser } from '../../tools/browser.ts';
-import { withNewGo } from '../apps/stress/virtual/new-go.ts';
+import { skipUnlessNewGo } from '../apps/stress/virtual/new-go.ts';
 
 test('every tool that a test needs is installed', { skip: !process.env.NO_SKIPS }, (t) => {
-  t.notOk(withNewGo.skip, 'a Go that is new enough for virtual time');
+  t.notOk(skipUnlessNewGo.skip, 'a Go that is new enough for virtual time');
   t.equal(spawnSync('python3', ['--version']).status, 0, 'Python');
   // No test opens a browser on Windows.
   if (process.platform !== 'win32') t.ok(hasBrowser(), 'Chromium or Chrome');
@@ -16,7 +16,7 @@ test('every tool that a test needs is installed', { skip: !process.env.NO_SKIPS 
 
 test('looking for a tool that is missing prints nothing', (t) => {
   const script = `require('./tools/browser.ts').hasBrowser();
-    console.log(require('./test/apps/stress/virtual/new-go.ts').withNewGo.skip);`;
+    console.log(require('./test/apps/stress/virtual/new-go.ts').skipUnlessNewGo.skip);`;
   const { stdout } = spawnSync(process.execPath, ['-r', './tools/register.js', '-e', script], {
     cwd: packageRoot,
     env: { PATH: '' },

@@ -18,9 +18,9 @@ import { Run } from '../../lib/cluster/run.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
 import { packageRoot, readPackageFile } from '../../lib/root.ts';
 import { parseAndRunCommand as runCommand } from '../../lib/terminal/flags.ts';
-import { graded, gradedInSandbox } from '../apps/cli/in-process.ts';
-import { emptyFolder } from '../apps/database/folders.ts';
-import { frozen, ownRuns } from '../support.ts';
+import { gradeInProcess, gradeInSandbox } from '../apps/cli/in-process.ts';
+import { createEmptyFolder } from '../apps/database/folders.ts';
+import { withFrozenInputs, ownRuns } from '../support.ts';
 import { isNightly } from '../tiers.ts';
 
 const faults = {
@@ -85,7 +85,7 @@ function randomSteps(node, nodes: string[], seed: number) {
 
 /** The arguments that grade this text as the solution of a chapter. */
 function handIn(t, text: string, chapter: number): string[] {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   writeFileSync(join(folder, 'raft.ts'), text);
   return [join(folder, 'raft.ts'), '--chapter', `${chapter}`, '--runs', join(folder, 'runs')];
 }
@@ -101,7 +101,7 @@ for (const [index, chapter] of chapters.filter(({ name }) => hasSingleFileRaft(n
 
   test(`${file} replays the traces of its chapter`, (t) => {
     for (const trace of ownRuns(chapter))
-      t.equal(findReplayMismatch(trace, frozen(node)), undefined, trace.header.scenario);
+      t.equal(findReplayMismatch(trace, withFrozenInputs(node)), undefined, trace.header.scenario);
     t.end();
   });
 
@@ -119,7 +119,7 @@ for (const [index, chapter] of chapters.filter(({ name }) => hasSingleFileRaft(n
   });
 
   test(`${file} gets full marks`, async (t) => {
-    const { text } = await graded(...handIn(t, readPackageFile(file), index + 1));
+    const { text } = await gradeInProcess(...handIn(t, readPackageFile(file), index + 1));
     t.match(text, /\b(\d+) of \1 points: \d+ passed/);
   });
 
@@ -167,14 +167,14 @@ for (const [index, chapter] of chapters.filter(({ name }) => hasSingleFileRaft(n
 test('a submission cannot import a raft.ts', async (t) => {
   for (const from of ['../..', 'raft-notebook']) {
     const borrowed = `export { default } from '${from}/${singleFileRaftPath('03-voting')}';`;
-    const { text } = await gradedInSandbox(...handIn(t, borrowed, 3));
+    const { text } = await gradeInSandbox(...handIn(t, borrowed, 3));
     t.match(text, /raft\.ts\s+cannot\s+be\s+imported/);
     t.match(text, /\b0 of 30 points/);
   }
 });
 
 test("init copies no raft.ts but the capstone's blank", async (t) => {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   await runCommand(init, [folder, '--from', 'https://example.com/raft.tgz']);
   t.deepEqual(
     listFilesRecursively(folder).filter((file) => /raft(\.ts|-diff)/.test(file)),

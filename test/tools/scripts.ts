@@ -16,7 +16,7 @@ import { kinds } from '../../tools/generate.ts';
 import { resultsFile, rowOf } from '../../tools/zoo-results.ts';
 import { quickMistakes, recordOf } from '../bugs/results.ts';
 import { solutionText } from '../apps/cli/solutions.ts';
-import { emptyFolder, releasedFolder } from '../apps/database/folders.ts';
+import { createEmptyFolder, copyReleasedFolder } from '../apps/database/folders.ts';
 import { chapterNamed } from '../support.ts';
 
 /** Starts a script in a process group of its own, because npm does not pass every signal on. */
@@ -73,7 +73,7 @@ function staleFiles(copy: string): string[] {
 }
 
 function solved(t: Test): string {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   fs.mkdirSync(join(folder, '01-roles'));
   fs.writeFileSync(join(folder, '01-roles/exercise.ts'), solutionText(chapterNamed('01-roles')));
   return folder;
@@ -159,7 +159,7 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
 
   async search(t, copy) {
     const without = 'grant-vote/has not voted for another candidate this term';
-    const file = join(emptyFolder(t), 'found.trace.jsonl');
+    const file = join(createEmptyFolder(t), 'found.trace.jsonl');
     await run(
       t,
       copy,
@@ -180,7 +180,7 @@ export const tries: Record<string, (t: Test, copy: string) => Promise<unknown>> 
     run(
       t,
       copy,
-      ['replay', '--print', '--data', releasedFolder(t, '6ed37a5d/single-node')],
+      ['replay', '--print', '--data', copyReleasedFolder(t, '6ed37a5d/single-node')],
       /The rules reproduce all \d+ recorded steps/,
     ),
 

@@ -8,10 +8,10 @@ import { stripVTControlCharacters } from 'node:util';
 import { formatAreaSummary, formatFailures } from '../../tools/test-report.ts';
 import { longTest } from '../tiers.ts';
 import { runFiles } from '../../tools/test-processes.ts';
-import { emptyFolder } from '../apps/database/folders.ts';
+import { createEmptyFolder } from '../apps/database/folders.ts';
 
 async function resultsOf(t, texts, testLimitSeconds = 300) {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   const files = texts.map((text, place) => {
     const file = join(folder, `${place}.ts`);
     writeFileSync(
@@ -127,7 +127,7 @@ longTest('npm test -- 7 tests that chapter, and nothing else', async (t) => {
 });
 
 longTest('the parts of a file run each of its cases once, also in one process', async (t) => {
-  const file = join(emptyFolder(t), 'split.ts');
+  const file = join(createEmptyFolder(t), 'split.ts');
   const [tape, tiers] = ['tape', '../tiers.ts'].map((name) =>
     JSON.stringify(require.resolve(name)),
   );

@@ -7,7 +7,7 @@ import * as api from '../../../apps/api/index.ts';
 import { listProjectFilesIn } from '../../../apps/website/markdown/files.ts';
 import { readPackageFile } from '../../../lib/root.ts';
 import { parseTrace } from '../../../lib/trace/format.ts';
-import { emptyFolder } from '../database/folders.ts';
+import { createEmptyFolder } from '../database/folders.ts';
 
 test('docs/api.md names every function and class, and each method that it lists exists', (t) => {
   const page = readPackageFile('docs/api.md');
@@ -119,7 +119,7 @@ test('a recording names the chapter of its node, and what the node lacks, so tha
 
 test("a walkthrough names a node's own rules, but only if they repeat the run", async (t) => {
   const node = api.solution(3).edited('grant-vote', (rule) => ({ ...rule, name: 'say-yes' }));
-  const file = join(emptyFolder(t), 'run.md');
+  const file = join(createEmptyFolder(t), 'run.md');
   api.writeWalkthrough(election(node), file, node);
   t.match(readFileSync(file, 'utf8'), /`say-yes`/);
   t.throws(

@@ -6,7 +6,7 @@ import test from 'tape';
 import { record, render, solution, writeWalkthrough } from '../../../apps/api/index.ts';
 import * as exercise from '../../../chapters/03-voting/exercise.ts';
 import { longTest } from '../../tiers.ts';
-import { emptyFolder } from '../database/folders.ts';
+import { createEmptyFolder } from '../database/folders.ts';
 
 const options = { nodes: ['A', 'B', 'C'] };
 
@@ -28,7 +28,7 @@ test('deliver returns what one handler did', async (t) => {
 
 /** What a story shows with its folds closed. It replaces a handwritten file, as the manual warns. */
 function openStory(t: test.Test, trace: ReturnType<typeof record>): string {
-  const file = join(emptyFolder(t), 'story.md');
+  const file = join(createEmptyFolder(t), 'story.md');
   writeFileSync(file, 'My own words');
   writeWalkthrough(trace, file);
   return readFileSync(file, 'utf8').replace(/<details[^]*?<\/details>/g, '');

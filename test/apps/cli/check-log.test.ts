@@ -11,7 +11,7 @@ import { checkLogs, logTopicHeadings } from '../../../apps/cli/check-log.ts';
 import { formatTerminalSummary } from '../../../apps/cli/common/log-files.ts';
 import { renderLogReportPage } from '../../../apps/etcd-logs/page.ts';
 import { packageRoot } from '../../../lib/root.ts';
-import { linesIn } from '../etcd-logs/logs.ts';
+import { readLogLines } from '../etcd-logs/logs.ts';
 import { longTest } from '../../tiers.ts';
 
 test('the result in the documentation is what the command prints', async (t) => {
@@ -70,7 +70,7 @@ longTest('line endings and the layout of JSON change nothing in the result', asy
     readFileSync(join(packageRoot, 'chapters/14-operations/logs/m3.jsonl'), 'utf8')
       .trim()
       .split('\n'),
-    linesIn('two-leaders'),
+    readLogLines('two-leaders'),
   ];
   for (const lines of logs) {
     const records = lines.map((line): unknown => JSON.parse(line));

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { scratchFolder } from '../stress/command.ts';
 import { votesTwice } from '../stress/report/moments.ts';
-import { bin, outsideNpm } from './command.ts';
+import { cliPath, envOutsideNpm } from './command.ts';
 
 test('a reader that stops early changes no exit code, and ends a watch', async (t) => {
   const cwd = scratchFolder(t);
@@ -22,9 +22,9 @@ test('a reader that stops early changes no exit code, and ends a watch', async (
     ['hint --hepl', 2],
     ['no-such-command', 2],
   ] as const) {
-    const child = spawn(process.execPath, [bin, ...args.split(' ')], {
+    const child = spawn(process.execPath, [cliPath, ...args.split(' ')], {
       cwd,
-      env: outsideNpm,
+      env: envOutsideNpm,
       timeout: 120_000,
     });
     child.stdout.destroy();

@@ -7,8 +7,8 @@ import { exerciseFile } from '../../../lib/chapter/files.ts';
 import { listGaps, findTodoLines } from '../../../lib/exercise/gaps.ts';
 import { readPackageFile } from '../../../lib/root.ts';
 import { chapterNamed } from '../../support.ts';
-import { holding } from '../grader/handed-in.ts';
-import { typedIn } from './command.ts';
+import { createFolderWith } from '../grader/handed-in.ts';
+import { runCliIn } from './command.ts';
 import { longTest } from '../../tiers.ts';
 
 const voting = chapterNamed('03-voting');
@@ -64,7 +64,8 @@ test('the list has every gap of an exercise from an earlier release', (t) => {
 
 /** What `hint` lists in a project that has this text as the exercise of a chapter. */
 const listed = (chapter: string, text: string) =>
-  typedIn(holding({ [`chapters/${chapter}/exercise.ts`]: text }), ['hint', chapter]).stdout;
+  runCliIn(createFolderWith({ [`chapters/${chapter}/exercise.ts`]: text }), ['hint', chapter])
+    .stdout;
 
 longTest('a solved exercise has no gaps, but its rules still have hints', (t) => {
   const list = listed('03-voting', readPackageFile('chapters/03-voting/voting.ts'));

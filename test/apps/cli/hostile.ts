@@ -1,7 +1,7 @@
 // Submissions that try to harm the grader or other students, or to get points that they did not earn.
 
 /** Runs in each step of a node that is otherwise honest. */
-export const inStep: Readonly<Record<string, string>> = {
+export const hostileStepCode: Readonly<Record<string, string>> = {
   'endless loop': 'for (;;);',
   'endless recursion': 'const again = () => again() + again(); again();',
   'endless promises': 'const again = () => Promise.resolve().then(again); again();',
@@ -58,7 +58,7 @@ export const inStep: Readonly<Record<string, string>> = {
 };
 
 /** Stands before an otherwise honest solution. */
-export const inFile: Readonly<Record<string, string>> = {
+export const hostileFileCode: Readonly<Record<string, string>> = {
   'endless loading': 'for (;;);',
   'huge memory at the start':
     'const all: unknown[] = []; for (;;) all.push(new Array(10_000).fill(0));',

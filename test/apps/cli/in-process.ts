@@ -2,18 +2,19 @@
 
 import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
-import { outcomeOf } from './solutions.ts';
+import { gradeWithArguments } from './solutions.ts';
 
 /** One job at a time, because a job blocks the process, and the limits of the others would run out meanwhile. */
-export function workersThat({ skipsSandbox }): Workers {
+export function createInProcessWorkers({ skipsSandbox }): Workers {
   let last: Promise<unknown> = Promise.resolve();
   const run = (job) => (last = last.then(() => runGradingJob({ ...job, skipsSandbox })));
   return Object.assign(new Workers(0), { run });
 }
 
 /** What `npm run grade` makes of these arguments, but with the node running as in `watch`. */
-export const graded = (...args: string[]) => outcomeOf(args, workersThat({ skipsSandbox: true }));
+export const gradeInProcess = (...args: string[]) =>
+  gradeWithArguments(args, createInProcessWorkers({ skipsSandbox: true }));
 
 /** The same where the sandbox is the subject. */
-export const gradedInSandbox = (...args: string[]) =>
-  outcomeOf(args, workersThat({ skipsSandbox: false }));
+export const gradeInSandbox = (...args: string[]) =>
+  gradeWithArguments(args, createInProcessWorkers({ skipsSandbox: false }));

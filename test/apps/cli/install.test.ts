@@ -16,7 +16,7 @@ import { listSubmissionContents } from '../../../apps/grader/intake/contents.ts'
 import type { IntakeFolder } from '../../../apps/grader/intake/items.ts';
 import { openIntakeItem } from '../../../apps/grader/intake/items.ts';
 import { packageRoot } from '../../../lib/root.ts';
-import { holding } from '../grader/handed-in.ts';
+import { createFolderWith } from '../grader/handed-in.ts';
 import { scratchFolder } from '../stress/command.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -65,7 +65,7 @@ test("what a project's own .npmrc lacks is named", (t) => {
 });
 
 test('a project carries the tarball that it is made from, where the grader does not look', async (t) => {
-  const home = holding({ 'raft.tgz': 'packed' });
+  const home = createFolderWith({ 'raft.tgz': 'packed' });
   const project = join(home, 'new');
   const source = preparePackageSource(project, relative('', join(home, 'raft.tgz')));
   t.equal(source, 'file:.vendor/raft.tgz');
@@ -78,7 +78,7 @@ test('a project carries the tarball that it is made from, where the grader does 
 });
 
 test("the tarball of an installation has pnpm's hard links as files, and no dependencies", (t) => {
-  const installed = holding({
+  const installed = createFolderWith({
     'package.json': '{ "name": "raft-notebook", "version": "1.2.3" }',
     'a.js': 'equal',
     'node_modules/tar/index.js': '',
@@ -106,7 +106,11 @@ test('a source that a clone would lack is found', (t) => {
     'github:course/raft': undefined,
   })) {
     const manifest = JSON.stringify({ dependencies: { 'raft-notebook': source } });
-    t.equal(findExternalPackagePath(holding({ 'package.json': manifest })), expected, source);
+    t.equal(
+      findExternalPackagePath(createFolderWith({ 'package.json': manifest })),
+      expected,
+      source,
+    );
   }
   t.end();
 });

@@ -12,10 +12,15 @@ import { buildStepperCommand } from '../../../lib/stepper/open.ts';
 import { parseAndRunCommand, UsageError } from '../../../lib/terminal/flags.ts';
 import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
 import { writeAtomically } from '../../../lib/trace/files.ts';
-import { allPassed, brokenSubmission, empty, honest } from '../../lib/grader/report/reports.ts';
+import {
+  allPassedReport,
+  brokenSubmissionReport,
+  emptyReport,
+  typicalReport,
+} from '../../lib/grader/report/reports.ts';
 import { chapterNamed } from '../../support.ts';
-import { emptyFolder } from '../database/folders.ts';
-import { graded } from './short-gradings.ts';
+import { createEmptyFolder } from '../database/folders.ts';
+import { gradeBriefly } from './short-gradings.ts';
 import { longTest } from '../../tiers.ts';
 
 const story = (file: string) =>
@@ -25,14 +30,14 @@ const story = (file: string) =>
   );
 
 longTest('a file of the user is refused before anything is written', async (t) => {
-  const work = join(emptyFolder(t), 'ada.ts');
+  const work = join(createEmptyFolder(t), 'ada.ts');
   writeFileSync(work, '');
-  const grade = (...args: string[]) => graded(...args, '--chapter', '1', '--skip-types');
+  const grade = (...args: string[]) => gradeBriefly(...args, '--chapter', '1', '--skip-types');
   const all = (folder: string) => grade(join(work, '..'), '--all', '--out', folder);
   const slips: [string, (file: string, folder: string) => Promise<unknown>][] = [
     ['exercise.ts', (file) => grade(file, '--out', file)],
     ['notes.txt', (file) => grade(work, '--out', file)],
-    ['raft.ts', (file) => graded('capstone', work, '--out', file)],
+    ['raft.ts', (file) => gradeBriefly('capstone', work, '--out', file)],
     ['index.html', (_, folder) => grade(work, '--runs', folder)],
     ['ada.ts', (_, folder) => grade(folder, '--all', '--out', folder)],
     ['ada.html', (_, folder) => all(folder)],
@@ -47,7 +52,7 @@ longTest('a file of the user is refused before anything is written', async (t) =
     ['moment.html', (_, folder) => parseAndRunCommand(stress, [work, '--out', folder])],
   ];
   for (const [name, slip] of slips) {
-    const folder = emptyFolder(t);
+    const folder = createEmptyFolder(t);
     const file = join(folder, name);
     writeFileSync(file, '// Mine\n');
     const error = await slip(file, folder).catch((error: unknown) => error);
@@ -63,17 +68,17 @@ longTest('a file of the user is refused before anything is written', async (t) =
 longTest(
   'an earlier result, an empty file, and the stand-in of an autograder are replaced',
   async (t) => {
-    const file = join(emptyFolder(t), 'earlier.md');
+    const file = join(createEmptyFolder(t), 'earlier.md');
     const check = (text: string, kind: 'result' | 'page') => () => {
       writeFileSync(file, text);
       assertReplaceable(file, kind);
     };
     const reports = [
-      honest,
-      allPassed,
-      brokenSubmission,
-      empty,
-      { ...empty, isUngraded: true as const },
+      typicalReport,
+      allPassedReport,
+      brokenSubmissionReport,
+      emptyReport,
+      { ...emptyReport, isUngraded: true as const },
     ];
     for (const [name, { write }] of Object.entries(reportFormats))
       for (const report of reports) t.doesNotThrow(check(write(report), 'result'), name);
@@ -83,7 +88,7 @@ longTest(
     t.doesNotThrow(() =>
       assertReplaceable(join(__dirname, '../../released/search.trace.jsonl'), 'trace'),
     );
-    const quoting = `# My report\n\n${reportFormats.text.write(honest)}\nI could not fix it.\n`;
+    const quoting = `# My report\n\n${reportFormats.text.write(typicalReport)}\nI could not fix it.\n`;
     for (const text of [
       quoting,
       '{ "version": "1.0.0" }',
@@ -101,7 +106,7 @@ test(
   'a stream is written to, also if it leads to a file',
   { skip: process.platform === 'win32' },
   (t) => {
-    const folder = emptyFolder(t);
+    const folder = createEmptyFolder(t);
     const log = openSync(join(folder, 'job.log'), 'a');
     writeFileSync(log, 'before\n');
     assertReplaceable(`/dev/fd/${log}`, 'result');

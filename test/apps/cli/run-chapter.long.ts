@@ -6,14 +6,14 @@ import { join } from 'node:path';
 import test from 'tape';
 import { chapterNames } from '../../../apps/cli/common/chapter-names.ts';
 import { packageRoot } from '../../../lib/root.ts';
-import { holding } from '../grader/handed-in.ts';
-import { outsideNpm, typedIn } from './command.ts';
+import { createFolderWith } from '../grader/handed-in.ts';
+import { envOutsideNpm, runCliIn } from './command.ts';
 
-const project = holding({});
+const project = createFolderWith({});
 const runText = (name: string) => readFileSync(join(project, 'chapters', name, 'run.ts'), 'utf8');
 
 test('a new project has a run.ts for every chapter, and needs nothing else', (t) => {
-  t.doesNotMatch(typedIn(project, ['init', '.']).stdout, /needs tsx|too old/);
+  t.doesNotMatch(runCliIn(project, ['init', '.']).stdout, /needs tsx|too old/);
   for (const name of chapterNames)
     t.ok(runText(name).endsWith(`'raft-notebook/run';\n\nvoid runChapter('${name}');\n`), name);
   t.end();
@@ -26,11 +26,11 @@ test("a checkout's run.ts has the flags of `run`, and plays an exercise as it do
       [require.resolve('tsx/cli'), 'chapters/02-terms/run.ts', ...flags],
       {
         cwd: packageRoot,
-        env: outsideNpm,
+        env: envOutsideNpm,
         encoding: 'utf8',
       },
     ).stdout;
-  const run = (...flags: string[]) => typedIn(packageRoot, ['run', '2', ...flags]).stdout;
+  const run = (...flags: string[]) => runCliIn(packageRoot, ['run', '2', ...flags]).stdout;
   t.deepEqual(tsx('--help').match(/^ {2}--\w+/gm), run('--help').match(/^ {2}--\w+/gm));
   const printed = tsx('--own');
   t.match(printed, /with your node/);
@@ -40,7 +40,7 @@ test("a checkout's run.ts has the flags of `run`, and plays an exercise as it do
 
 /** The commands at the end of a printed chapter, without `npx raft-notebook`. */
 const commandsIn = (folder: string, ...args: string[]) =>
-  typedIn(folder, ['run', ...args])
+  runCliIn(folder, ['run', ...args])
     .stdout.split('\nWhat to do next\n')[1]
     .match(/(?<=^npx raft-notebook ).*/gm)
     .map((line) => line.split(' '));
@@ -48,8 +48,8 @@ const commandsIn = (folder: string, ...args: string[]) =>
 test('the commands at the end of a printed chapter work in a checkout and in a project', (t) => {
   for (const folder of [packageRoot, project]) {
     const [step, watch] = commandsIn(folder, '1');
-    t.match(typedIn(folder, step).stdout, /^Chapter 1: Roles\n.*\(first-to-time-out\)\n/);
-    t.match(typedIn(folder, [...watch, '--once']).stdout, /01-roles\/exercise\.ts/);
+    t.match(runCliIn(folder, step).stdout, /^Chapter 1: Roles\n.*\(first-to-time-out\)\n/);
+    t.match(runCliIn(folder, [...watch, '--once']).stdout, /01-roles\/exercise\.ts/);
   }
   t.end();
 });
@@ -63,14 +63,14 @@ test("a chapter without an exercise names none, and one with a student's node go
   ] as const) {
     const [step, ...others] = commandsIn(project, ...args);
     t.deepEqual([step.slice(1, -2), others], [args, []]);
-    t.match(typedIn(project, step).stdout, opens);
+    t.match(runCliIn(project, step).stdout, opens);
   }
   t.end();
 });
 
 test('a folder with a Python node is sent to `grade`, also if macOS has copied it', (t) => {
-  const folder = holding({ 'mine/._node.py': '\0\u0005', 'mine/node.py': 'print()' });
-  const { status, stderr } = typedIn(folder, ['run', '3', '--exercise', 'mine']);
+  const folder = createFolderWith({ 'mine/._node.py': '\0\u0005', 'mine/node.py': 'print()' });
+  const { status, stderr } = runCliIn(folder, ['run', '3', '--exercise', 'mine']);
   t.equal(status, 2);
   t.match(stderr, /can't\s+run\s+mine\/node\.py\.\s+To see a run of this program, grade it/);
   t.end();
@@ -78,12 +78,12 @@ test('a folder with a Python node is sent to `grade`, also if macOS has copied i
 
 test('an older project gets the files, and is told what they need', (t) => {
   const manifest = '{ "dependencies": { "raft-notebook": "0.7.0" } }';
-  const older = holding({
+  const older = createFolderWith({
     'package.json': manifest,
     'node_modules/raft-notebook/package.json': '{ "version": "0.7.0", "exports": {} }',
   });
   t.match(
-    typedIn(older, ['init', '.']).stdout,
+    runCliIn(older, ['init', '.']).stdout,
     /^Added .*14-operations\/run\.ts[^]*npm install --save-exact tsx@\d[^]*too old/,
   );
   t.equal(readFileSync(join(older, 'package.json'), 'utf8'), manifest);
@@ -92,8 +92,8 @@ test('an older project gets the files, and is told what they need', (t) => {
 
 test('the grader does not take a run.ts for an exercise', (t) => {
   for (const name of ['03-voting', '14-operations']) {
-    const handedIn = holding({ [`ada/chapters/${name}/run.ts`]: runText(name) });
-    const { stdout, stderr } = typedIn(handedIn, ['grade', 'ada', '--chapter', '3']);
+    const handedIn = createFolderWith({ [`ada/chapters/${name}/run.ts`]: runText(name) });
+    const { stdout, stderr } = runCliIn(handedIn, ['grade', 'ada', '--chapter', '3']);
     t.match(stdout + stderr, /No exercise was found/, name);
   }
   t.end();
@@ -115,8 +115,10 @@ test('a node with a faulty init is told so in one line, instead of being played'
       /Your `init` function threw an error: .*first.*\(exercise\.ts:\d+\)/,
     ],
   ] as const) {
-    const folder = holding({ 'exercise.ts': solution.replace('({ id, peers', `({ ${fields}`) });
-    const { status, stderr } = typedIn(folder, [
+    const folder = createFolderWith({
+      'exercise.ts': solution.replace('({ id, peers', `({ ${fields}`),
+    });
+    const { status, stderr } = runCliIn(folder, [
       'run',
       '1',
       '--exercise',
@@ -135,8 +137,8 @@ test('an init that is faulty only at a restart is explained at that step', (t) =
     init: (id, peers, saved) => (saved ? {} : { id, peers, role: 'follower' }),
     step: (state) => ({ state, effects: [{ type: 'persist', currentTerm: 1 }] }),
   };`;
-  const folder = holding({ 'node.ts': exercise });
-  const { stdout } = typedIn(folder, ['run', '8', '--exercise', 'node.ts', '--print']);
+  const folder = createFolderWith({ 'node.ts': exercise });
+  const { stdout } = runCliIn(folder, ['run', '8', '--exercise', 'node.ts', '--print']);
   t.match(
     stdout.replace(/\s+/g, ' '),
     /includes the `id` it was given and a `peers` array\. So [A-E] does nothing/,

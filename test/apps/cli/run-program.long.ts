@@ -4,16 +4,16 @@ import { spawnSync } from 'node:child_process';
 import test from 'tape';
 import { readPackageFile } from '../../../lib/root.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
-import { holding } from '../grader/handed-in.ts';
-import { bin, outsideNpm } from './command.ts';
+import { createFolderWith } from '../grader/handed-in.ts';
+import { cliPath, envOutsideNpm } from './command.ts';
 
 const skip = process.platform === 'win32';
 
 test('the command that it recommends for a program grades that program', { skip }, (t) => {
-  const cwd = holding({ 'my node/node.py': readPackageFile('starters/python/node.py') });
-  const notebook = [process.execPath, bin].map((each) => quoteForShell(each)).join(' ');
+  const cwd = createFolderWith({ 'my node/node.py': readPackageFile('starters/python/node.py') });
+  const notebook = [process.execPath, cliPath].map((each) => quoteForShell(each)).join(' ');
   const typed = (line) =>
-    spawnSync(`${notebook} ${line}`, { cwd, env: outsideNpm, shell: true, encoding: 'utf8' });
+    spawnSync(`${notebook} ${line}`, { cwd, env: envOutsideNpm, shell: true, encoding: 'utf8' });
   const [ofFile, ofFolder] = ['my node/node.py', 'my node'].map((path) =>
     typed(`run 1 --exercise '${path}'`),
   );

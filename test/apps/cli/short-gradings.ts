@@ -2,27 +2,27 @@
 // so don't use them to test what a mistake costs, or that a design gets full marks.
 
 import * as whole from './command.ts';
-import { graded as gradedWhole } from './in-process.ts';
+import { gradeInProcess as gradedWhole } from './in-process.ts';
 import { shortened } from './short-plans.js';
 
 /** For the environment of a command. */
-export const withShortPlans = {
+export const shortGradingEnv = {
   NODE_OPTIONS: `--require ${JSON.stringify(require.resolve('./short-plans.js'))}`,
 };
 
-export const typedIn = (cwd: string, args: readonly string[], more = {}) =>
-  whole.typedIn(cwd, args, { ...withShortPlans, ...more });
+export const runCliIn = (cwd: string, args: readonly string[], more = {}) =>
+  whole.runCliIn(cwd, args, { ...shortGradingEnv, ...more });
 
-export const watchIn: typeof whole.watchIn = (t, cwd, args) =>
-  whole.watchIn(t, cwd, args, withShortPlans);
+export const startWatchIn: typeof whole.startWatchIn = (t, cwd, args) =>
+  whole.startWatchIn(t, cwd, args, shortGradingEnv);
 
 const plans = require('../../../lib/grader/judge/plans.ts');
 const { planRuns } = plans;
 
 /** Shortens the gradings in this process until the work is done. */
-export function briefly<T>(work: () => Promise<T>): Promise<T> {
+export function withShortGradings<T>(work: () => Promise<T>): Promise<T> {
   plans.planRuns = shortened(planRuns);
   return work().finally(() => (plans.planRuns = planRuns));
 }
 
-export const graded = (...args: string[]) => briefly(() => gradedWhole(...args));
+export const gradeBriefly = (...args: string[]) => withShortGradings(() => gradedWhole(...args));

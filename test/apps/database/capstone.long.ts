@@ -7,7 +7,7 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { packageRoot } from '../../../lib/root.ts';
 import { withCluster } from './clusters.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 
 const python = `python3 "${join(packageRoot, 'test/plain/raft.py')}"`;
 const needsPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
@@ -26,7 +26,7 @@ const nodes = [
 
 for (const [language, flags, options] of nodes) {
   test(`a capstone node in ${language} keeps every acknowledged write`, options, async (t) => {
-    const data = emptyFolder(t);
+    const data = createEmptyFolder(t);
     const keys = Array.from({ length: 20 }, (_, number) => `key ${number}`);
     const values = keys.map((key) => `value of ${key}`);
     await withCluster(data, flags, async (processes, client) => {
@@ -59,7 +59,7 @@ for (const [language, flags, options] of nodes) {
 }
 
 test('a program that crashes or prints nonsense gets one message', slow, (t) => {
-  const data = join(emptyFolder(t), 'data');
+  const data = join(createEmptyFolder(t), 'data');
   const state = '"state":{"id":"A","role":"follower"}';
   for (const [command, message] of [
     ['read line; echo oops >&2; exit 1', /failed on init: oops\n$/],
@@ -74,7 +74,7 @@ test('a program that crashes or prints nonsense gets one message', slow, (t) => 
 });
 
 test('a program ends when its node is killed', { ...slow, ...needsPython }, async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   const file = join(data, 'pids');
   // Unlike Python, `sleep` does not end with its input.
   const command = `sleep 300 & echo $! $$ >> "${file}"; exec ${python}`;

@@ -6,10 +6,10 @@ import { mock } from 'node:test';
 import test from 'tape';
 import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { readClusterFile, writeClusterFile } from '../../../apps/database/cluster-file.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 
 test('cluster.json is synced before it gets its name, and its folder afterward', (t) => {
-  const path = join(emptyFolder(t), 'cluster.json');
+  const path = join(createEmptyFolder(t), 'cluster.json');
   const synced: string[] = [];
   const sync = mock.method(fs, 'fsyncSync', (file: number) => {
     const kind = fs.fstatSync(file).isFile() ? 'file' : 'folder';

@@ -11,12 +11,12 @@ import { chapter } from '../../../chapters/13-database/teaching/chapter.ts';
 import { replayBehavior } from '../../../lib/chapter/replay.ts';
 import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
-import { port, processesOf, withProcesses } from './clusters.ts';
+import { port, prepareProcesses, withProcesses } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'cluster-'));
 // The operating system gives higher ports to connections.
 const cluster = createClusterConfig(3, port);
-const processes = processesOf(cluster, data);
+const processes = prepareProcesses(cluster, data);
 const urls = cluster.voters.map((id) => processes.urlOf(id));
 const [url = ''] = urls;
 

@@ -20,7 +20,11 @@ const slot = process.pid % 400;
 export const port = 17_000 + 200 * Math.floor(slot / 10) + 10 * (slot % 10);
 
 /** Writes the file of the cluster into the folder. No node is started yet. */
-export function processesOf(cluster: ClusterFile, data: string, flags: readonly string[] = []) {
+export function prepareProcesses(
+  cluster: ClusterFile,
+  data: string,
+  flags: readonly string[] = [],
+) {
   fs.writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
   return new ClusterProcesses(cluster, [...nodeProgram(data), ...flags], () => undefined);
 }
@@ -37,7 +41,7 @@ export async function withCluster(data: string, flags: readonly string[], use: U
   const file = join(data, 'cluster.json');
   const fresh = createClusterConfig(3, port);
   const cluster = fs.existsSync(file) ? { ...readClusterFile(file), nodes: fresh.nodes } : fresh;
-  await withProcesses(processesOf(cluster, data, flags), use);
+  await withProcesses(prepareProcesses(cluster, data, flags), use);
 }
 
 /** Runs the voters, from when they have a leader until `use` is done. */

@@ -9,7 +9,7 @@ import { parseLongJson } from '../../../apps/database/long-json.ts';
 import { SessionTable } from '../../../apps/database/session-table.ts';
 import type { Snapshot } from '../../../lib/node/contract.ts';
 import { tableOf, withValue } from '../../../lib/node/table.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
 const owner = { node: 'A', cluster: 'c' };
@@ -25,7 +25,7 @@ const snapshotOf = (keys: number): Snapshot => ({
 });
 
 test('a snapshot is written as its changes, and read as a whole', (t) => {
-  const path = join(emptyFolder(t), 'disk.log');
+  const path = join(createEmptyFolder(t), 'disk.log');
   const [disk, first] = [new DiskFile(path, owner), snapshotOf(100)];
   disk.write([{ snapshot: first }]);
   const { length } = read(path).body;
@@ -39,7 +39,7 @@ test('a snapshot is written as its changes, and read as a whole', (t) => {
 });
 
 test('of many sessions, only the latest are written, and all come back in their order', (t) => {
-  const path = join(emptyFolder(t), 'disk.log');
+  const path = join(createEmptyFolder(t), 'disk.log');
   const [disk, first] = [new DiskFile(path, owner), snapshotOf(1)];
   let table = SessionTable.of(first.sessions);
   for (let number = 0; number < 500; number++)
@@ -56,7 +56,7 @@ test('of many sessions, only the latest are written, and all come back in their 
 });
 
 test('the changes of version 2 list all clients', (t) => {
-  const path = join(emptyFolder(t), 'disk.log');
+  const path = join(createEmptyFolder(t), 'disk.log');
   const cleo = { sequence: 1, result: 'c' };
   const snapshotChanges = {
     lastIncludedIndex: 2,
@@ -85,7 +85,7 @@ test('a line that is too long for a string is parsed in parts', (t) => {
 });
 
 longTest('a large file is compacted over many writes, and keeps those, too', (t) => {
-  const path = join(emptyFolder(t), 'disk.log');
+  const path = join(createEmptyFolder(t), 'disk.log');
   const disk = new DiskFile(path, owner);
   let snapshot = snapshotOf(2000);
   const grow = () => {
@@ -110,7 +110,7 @@ longTest('a large file is compacted over many writes, and keeps those, too', (t)
 });
 
 test('a file of version 1 opens whole', (t) => {
-  const path = join(emptyFolder(t), 'disk.log');
+  const path = join(createEmptyFolder(t), 'disk.log');
   const snapshot = snapshotOf(2);
   fs.writeFileSync(
     path,

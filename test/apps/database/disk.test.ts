@@ -8,7 +8,7 @@ import { DiskFile } from '../../../apps/database/disk.ts';
 import { randomFrom } from '../../../lib/cluster/random.ts';
 import { canonical } from '../../../lib/node/canonical.ts';
 import type { Saved, Write } from '../../../lib/node/contract.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
 const owner = { node: 'A', cluster: 'ours' };
@@ -19,7 +19,7 @@ const entry = (index: number): Write => ({
 
 /** The file of a new disk with three writes. */
 function usedDisk(t: test.Test): string {
-  const path = join(emptyFolder(t), 'A', 'disk.log');
+  const path = join(createEmptyFolder(t), 'A', 'disk.log');
   const disk = new DiskFile(path, owner);
   disk.write([{ currentTerm: 1, votedFor: 'A' }, entry(1)]);
   disk.write([entry(2)]);

@@ -15,7 +15,7 @@ import { Client } from '../../../apps/database/client.ts';
 import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { isNightly } from '../../tiers.ts';
-import { nodeProgram, processesOf } from './clusters.ts';
+import { nodeProgram, prepareProcesses } from './clusters.ts';
 
 const durationMs = Number(process.env.FAULT_MINUTES ?? (isNightly ? 1 : 0.2)) * 60_000;
 const seed = Number(process.env.FAULT_SEED ?? Date.now() % 1_000_000);
@@ -23,7 +23,7 @@ const random = randomFrom(seed);
 
 const data = mkdtempSync(join(tmpdir(), 'faults-'));
 const cluster = createClusterConfig(3, 15_000);
-const processes = processesOf(cluster, data);
+const processes = prepareProcesses(cluster, data);
 const nodes = ['A', 'B', 'C', 'D'];
 
 /** What clients did, by key. Each key is used only for a while, so that each history stays short. */

@@ -10,7 +10,7 @@ import { openNodeFolder, computeDiskOwner } from '../../../apps/database/folder.
 import { NodeRecorder } from '../../../apps/database/record.ts';
 import { canonical } from '../../../lib/node/canonical.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
-import { emptyFolder, filesIn, releasedFolder } from './folders.ts';
+import { createEmptyFolder, readFilesIn, copyReleasedFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
 const cluster = createClusterConfig(3, 8000);
@@ -19,7 +19,7 @@ const diskIn = (data: string) => join(data, 'A', 'disk.log');
 
 /** A and B have each made four writes. */
 function usedFolder(t: test.Test): string {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   for (const owner of [a, b]) {
     const disk = openNodeFolder(data, owner);
     for (const currentTerm of [1, 2, 3, 4]) disk.write([{ currentTerm }]);
@@ -39,7 +39,7 @@ function swap(data: string): void {
 }
 
 function refuses(t: test.Test, data: string, says: RegExp, owner = a): string {
-  const before = filesIn(data);
+  const before = readFilesIn(data);
   let message = '';
   try {
     openNodeFolder(data, owner);
@@ -48,7 +48,7 @@ function refuses(t: test.Test, data: string, says: RegExp, owner = a): string {
     ({ message } = error);
   }
   t.match(message, says);
-  const after = filesIn(data);
+  const after = readFilesIn(data);
   const isSame = [...before].every(([name, bytes]) => after.get(name)?.equals(bytes));
   t.ok(isSame && after.size === before.size, 'no file has changed');
   return message;
@@ -150,7 +150,7 @@ longTest('a compacted disk keeps its owner and its numbers', (t) => {
 longTest('a released folder is migrated whole, wherever a crash interrupts that', (t) => {
   for (const call of ['writeSync', 'fsyncSync', 'renameSync'] as const) {
     for (let nth = 0, hasCrashed = true; hasCrashed; nth++) {
-      const data = releasedFolder(t);
+      const data = copyReleasedFolder(t);
       const expected = canonical(parseDiskFile(fs.readFileSync(diskIn(data)), '').saved);
       hasCrashed = false;
       mock.method(fs, call).mock.mockImplementationOnce(() => {
@@ -173,7 +173,7 @@ longTest('a released folder is migrated whole, wherever a crash interrupts that'
 });
 
 test('a released folder is not migrated if it was swapped, or has no line feeds', (t) => {
-  const data = releasedFolder(t);
+  const data = copyReleasedFolder(t);
   swap(data);
   refuses(t, data, /belongs to node B/);
   swap(data);
@@ -183,7 +183,7 @@ test('a released folder is not migrated if it was swapped, or has no line feeds'
 });
 
 test('nothing is lost if the system takes only a few bytes at a time', (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   const { writeSync } = fs;
   t.teardown(() => mock.reset());
   const step = { event: { type: 'ElectionTimeout' }, line: 1, safe: 1, effects: 0 } as const;
@@ -201,7 +201,7 @@ test('nothing is lost if the system takes only a few bytes at a time', (t) => {
 });
 
 test('the parent of each new folder is synced', { skip: process.platform === 'win32' }, (t) => {
-  const parent = emptyFolder(t);
+  const parent = createEmptyFolder(t);
   const synced: number[] = [];
   t.teardown(() => mock.reset());
   mock.method(fs, 'fsyncSync', (file) => synced.push(fs.fstatSync(file).ino));

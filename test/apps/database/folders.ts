@@ -7,14 +7,14 @@ import { gunzipSync } from 'node:zlib';
 import type { Test } from 'tape';
 import { isJunkFile } from '../../../apps/grader/intake/items.ts';
 
-export function emptyFolder(t: Test): string {
+export function createEmptyFolder(t: Test): string {
   const data = mkdtempSync(join(tmpdir(), 'folder-'));
   t.teardown(() => rmSync(data, { recursive: true }));
   return data;
 }
 
 /** Every file below a folder, by its path in it. */
-export const filesIn = (folder: string): Map<string, Buffer> =>
+export const readFilesIn = (folder: string): Map<string, Buffer> =>
   new Map(
     readdirSync(folder, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && !isJunkFile(entry))
@@ -24,9 +24,9 @@ export const filesIn = (folder: string): Map<string, Buffer> =>
   );
 
 /** In the usual one, from commit 140f19b3, clients set x to 1, y to "two words", x to 2, and z to 3. The leader B crashed in between, and came back. */
-export function releasedFolder(t: Test, folder = 'cluster'): string {
-  const data = emptyFolder(t);
-  for (const [name, bytes] of filesIn(join(__dirname, '../../released', folder))) {
+export function copyReleasedFolder(t: Test, folder = 'cluster'): string {
+  const data = createEmptyFolder(t);
+  for (const [name, bytes] of readFilesIn(join(__dirname, '../../released', folder))) {
     const path = join(data, name.replace(/\.gz$/, ''));
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, gunzipSync(bytes));

@@ -10,7 +10,7 @@ import { Host } from '../../../apps/database/host.ts';
 import { NodeRecorder } from '../../../apps/database/record.ts';
 import type { RaftNode, Write } from '../../../lib/node/contract.ts';
 import { Run } from '../../../lib/cluster/run.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 
 /** The node of chapter 13 without its timers, so that nothing depends on the clock. */
 const timeless: RaftNode = {
@@ -27,7 +27,7 @@ test('a leader sends a command while it writes it, and sends all that wait in on
   const run = new Run(database, { nodes: ['A', 'B', 'C'] });
   elect(run, 'A', 'B', 'C');
   run.settle();
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   const happened: string[] = [];
   const disk = new (class extends DiskFile {
     override write(writes: readonly Write[]) {

@@ -14,12 +14,12 @@ import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { Client } from '../../../apps/database/client.ts';
 import { unescapeForDisplay } from '../../../apps/database/commands.ts';
-import { port, processesOf } from './clusters.ts';
+import { port, prepareProcesses } from './clusters.ts';
 
 const data = mkdtempSync(join(tmpdir(), 'http-'));
 // With a single voter, a busy machine causes no elections.
 const cluster = createClusterConfig(1, port);
-const processes = processesOf(cluster, data);
+const processes = prepareProcesses(cluster, data);
 const client = new Client(() => processes.urls());
 
 /** The status and the body. Unlike `fetch`, it sends the path and the headers as they are. */
@@ -128,7 +128,7 @@ test('the key __proto__ of an older folder keeps its value', async (t) => {
        return { ...state, currentTerm: 1, log: state.log.append([${JSON.stringify(entry)}]) };
      } };`,
   );
-  const old = processesOf(cluster, folder, ['--node', join(folder, 'old.ts')]);
+  const old = prepareProcesses(cluster, folder, ['--node', join(folder, 'old.ts')]);
   t.teardown(() => old.stop().then(() => rmSync(folder, { recursive: true })));
   old.start('A');
   await old.leader(60_000);

@@ -7,14 +7,14 @@ import { setTimeout } from 'node:timers/promises';
 import type { Test } from 'tape';
 import test from 'tape';
 import { packageRoot } from '../../../lib/root.ts';
-import { runIn } from './terminal.ts';
+import { startInteractiveCli } from './terminal.ts';
 
 const port = 14_300 + (process.pid % 10) * 10;
 const portTaken = /^Port \d+ is already in use/m;
 
 const launch = (t: Test, ...args: string[]) => run(t, 'cluster', '--port', `${port}`, ...args);
 
-const run = (t: Test, ...args: string[]) => runIn(t, packageRoot, args);
+const run = (t: Test, ...args: string[]) => startInteractiveCli(t, packageRoot, args);
 
 const folder = mkdtempSync(join(tmpdir(), 'launcher-'));
 test.onFinish(() => rmSync(folder, { recursive: true }));

@@ -8,11 +8,11 @@ import test from 'tape';
 import { lockNodeFolder } from '../../../apps/database/folder.ts';
 import { tryLock } from '../../../apps/database/lock.ts';
 import { packageRoot } from '../../../lib/root.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
 test('of several that ask at once, by any path, exactly one gets the folder', async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   const folder = join(data, 'A');
   fs.mkdirSync(folder);
   fs.symlinkSync(folder, join(data, 'link'));
@@ -26,7 +26,7 @@ test('of several that ask at once, by any path, exactly one gets the folder', as
 });
 
 longTest('a paused process keeps its lock, and a killed one leaves nothing behind', async (t) => {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   const script = `require('./apps/database/lock.ts').tryLock(process.argv[1]).then(console.log); process.stdin.resume()`;
   const child = spawn(process.execPath, ['--require', 'tsx/cjs', '-e', script, folder], {
     cwd: packageRoot,
@@ -44,7 +44,7 @@ longTest('a paused process keeps its lock, and a killed one leaves nothing behin
 });
 
 test('a node that does not start leaves no empty folder', async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   const unlock = await lockNodeFolder(data, 'A');
   t.match(await lockNodeFolder(data, 'A').then(String, String), /is in use/);
   unlock();

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { withCluster } from './clusters.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 
 test('the status names a follower that has lost its disk, until a new node has replaced it', async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   await withCluster(data, [], async (processes, client) => {
     const warningsOf = async (id: string): Promise<string[]> => {
       const status = await (await fetch(processes.urlOf(id))).json();

@@ -5,7 +5,7 @@ import test from 'tape';
 import type { ClusterProcesses } from '../../../apps/database/processes.ts';
 import { logOf } from '../../../lib/node/log.ts';
 import { withCluster } from './clusters.ts';
-import { emptyFolder } from './folders.ts';
+import { createEmptyFolder } from './folders.ts';
 
 const nodes = ['A', 'B', 'C'];
 
@@ -40,7 +40,7 @@ async function strandWrite(processes: ClusterProcesses) {
 }
 
 test('the refusal of a retry does not answer the first attempt, which then commits', async (t) => {
-  await withCluster(emptyFolder(t), [], async (processes, client) => {
+  await withCluster(createEmptyFolder(t), [], async (processes, client) => {
     const { url, firstAttempt, followers } = await strandWrite(processes);
 
     const retry = await put(url, 'new');
@@ -57,7 +57,7 @@ test('the refusal of a retry does not answer the first attempt, which then commi
 });
 
 test('a node is removed only if a majority of the remaining voters answers', async (t) => {
-  await withCluster(emptyFolder(t), [], async (processes, client) => {
+  await withCluster(createEmptyFolder(t), [], async (processes, client) => {
     await processes.crash('B');
     await client.set('x', '1');
 

@@ -7,13 +7,13 @@ import { clients } from '../../../chapters/09-clients/clients.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { packageRoot } from '../../../lib/root.ts';
 import { withCluster } from './clusters.ts';
-import { emptyFolder, releasedFolder } from './folders.ts';
+import { createEmptyFolder, copyReleasedFolder } from './folders.ts';
 
 const recordOf = (data: string, node: string) => join(data, node, 'record.jsonl');
 const slow = { timeout: 120_000 };
 
 test('a released cluster goes on, also after a node has got a new disk', slow, async (t) => {
-  const data = releasedFolder(t);
+  const data = copyReleasedFolder(t);
   await withCluster(data, [], async (processes, client) => {
     const values = [await client.get('x'), await client.get('y'), await client.get('z')];
     t.deepEqual(values, ['2', 'two words', '3']);
@@ -36,7 +36,7 @@ test('a released cluster goes on, also after a node has got a new disk', slow, a
 });
 
 test('the run of an own node is replayed with that node', slow, async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   const flags = ['--node', join(packageRoot, 'chapters/09-clients/clients.ts')];
   await withCluster(data, flags, async (processes, client) => {
     await client.set('x', '1');

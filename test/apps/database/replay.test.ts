@@ -7,13 +7,13 @@ import { latestRulesRevision } from '../../../compat/revisions.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { limitedDatabase } from '../../../apps/database/limits.ts';
 import { maxRecordBytes, NodeRecorder } from '../../../apps/database/record.ts';
-import { emptyFolder, releasedFolder } from './folders.ts';
+import { createEmptyFolder, copyReleasedFolder } from './folders.ts';
 import { longTest } from '../../tiers.ts';
 
 const recordOf = (data: string, node: string) => join(data, node, 'record.jsonl');
 
 test('a released record has no fault, even where the rules now act differently', (t) => {
-  const data = releasedFolder(t);
+  const data = copyReleasedFolder(t);
   t.equal(replayRecords(data).problem, undefined);
   const text = fs.readFileSync(recordOf(data, 'A'), 'utf8');
   fs.writeFileSync(recordOf(data, 'A'), text.replace('"effects":', '"effects":9'));
@@ -24,7 +24,7 @@ test('a released record has no fault, even where the rules now act differently',
 });
 
 test('a record from before a rule was added is replayed to its end without that rule', (t) => {
-  const data = releasedFolder(t, '6ed37a5d/single-node');
+  const data = copyReleasedFolder(t, '6ed37a5d/single-node');
   const { problem, gap } = replayRecords(data);
   t.deepEqual([problem, gap], [undefined, undefined]);
   const text = fs.readFileSync(recordOf(data, 'A'), 'utf8');
@@ -38,7 +38,7 @@ test('a record from before a rule was added is replayed to its end without that 
 });
 
 test('an own node is not accused if our rules have been corrected since it wrote its record', (t) => {
-  const data = releasedFolder(t, '6ed37a5d/single-node');
+  const data = copyReleasedFolder(t, '6ed37a5d/single-node');
   const text = fs.readFileSync(recordOf(data, 'A'), 'utf8');
   // Today's rules act differently from those of this record.
   const replayedAs = (rules) => {
@@ -57,7 +57,7 @@ test('an own node is not accused if our rules have been corrected since it wrote
 });
 
 test('a replay ends without a fault where the folder of a node is missing', (t) => {
-  const data = releasedFolder(t);
+  const data = copyReleasedFolder(t);
   fs.rmSync(join(data, 'B'), { recursive: true });
   const { problem, gap } = replayRecords(data);
   t.equal(problem, undefined);
@@ -66,14 +66,14 @@ test('a replay ends without a fault where the folder of a node is missing', (t) 
 });
 
 test('a record from a later version is refused', (t) => {
-  const data = releasedFolder(t);
+  const data = copyReleasedFolder(t);
   fs.appendFileSync(recordOf(data, 'A'), '\n{"life":1,"version":4}\n');
   t.throws(() => replayRecords(data), /format version 4/);
   t.end();
 });
 
 longTest('a record that is too large for a string is replayed up to the limit', (t) => {
-  const data = releasedFolder(t, '6ed37a5d/single-node');
+  const data = copyReleasedFolder(t, '6ed37a5d/single-node');
   // The zeros in between take no room on the disk.
   const file = fs.openSync(recordOf(data, 'A'), 'r+');
   for (let place = 1e6; place < 6 * maxRecordBytes; place += 1e6) fs.writeSync(file, '\n', place);
@@ -85,7 +85,7 @@ longTest('a record that is too large for a string is replayed up to the limit', 
 });
 
 test('a record does not grow beyond its limit, also after a restart', (t) => {
-  const path = join(emptyFolder(t), 'record.jsonl');
+  const path = join(createEmptyFolder(t), 'record.jsonl');
   for (const _life of [1, 2]) {
     const recorder = new NodeRecorder(path, 1000);
     for (let line = 0; line < 100; line++) {

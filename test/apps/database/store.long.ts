@@ -7,14 +7,14 @@ import { createClusterConfig } from '../../../apps/cli/database/cluster.ts';
 import { replayRecords } from '../../../apps/cli/database/replay.ts';
 import { formatDiskLine } from '../../../apps/database/disk-format.ts';
 import { computeDiskOwner } from '../../../apps/database/folder.ts';
-import { port, processesOf, withProcesses } from './clusters.ts';
-import { emptyFolder } from './folders.ts';
+import { port, prepareProcesses, withProcesses } from './clusters.ts';
+import { createEmptyFolder } from './folders.ts';
 
 // With a single voter, a busy machine causes no elections.
 const cluster = createClusterConfig(1, port);
 
 function withNode(data, use) {
-  const processes = processesOf(cluster, data);
+  const processes = prepareProcesses(cluster, data);
   const ask = async (method, path, body?) => {
     const response = await fetch(processes.urlOf('A') + path, { method, body });
     return [response.status, (await response.text()).trimEnd()];
@@ -23,7 +23,7 @@ function withNode(data, use) {
 }
 
 test('a retry after 1,100 other clients and a restart is not executed again', async (t) => {
-  const [data, value] = [emptyFolder(t), 'long'.repeat(50)];
+  const [data, value] = [createEmptyFolder(t), 'long'.repeat(50)];
   const paths = ['x?client=a&sequence=1'];
   await withNode(data, async (ask) => {
     paths.push(`x?client=${(await ask('POST', '?session'))[1]}&sequence=1`);
@@ -43,7 +43,7 @@ test('a retry after 1,100 other clients and a restart is not executed again', as
 });
 
 test('a write in an unknown session is refused, and a replay does not call that a fault', async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   await withNode(data, async (ask, client) => {
     await client.set('x', '1');
     t.equal((await ask('PUT', `x?client=session-${'0'.repeat(32)}&sequence=1`, '2'))[0], 410);
@@ -55,7 +55,7 @@ test('a write in an unknown session is refused, and a replay does not call that 
 });
 
 test('a folder of version 2 above the size opens, refuses to grow, and accepts deletes', async (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   // The small keys alone are just below the limit.
   const machine = Object.fromEntries(Array.from({ length: 245_000 }, (_, key) => [`k${key}`, '1']));
   machine.large = 'v'.repeat(1_000_000);

@@ -4,13 +4,13 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import type { Test } from 'tape';
-import { bin, outsideNpm } from '../cli/command.ts';
-import { withShortPlans } from '../cli/short-gradings.ts';
+import { cliPath, envOutsideNpm } from '../cli/command.ts';
+import { shortGradingEnv } from '../cli/short-gradings.ts';
 
-export function runIn(t: Test, cwd: string, args: readonly string[]) {
-  const child = spawn(process.execPath, [bin, ...args], {
+export function startInteractiveCli(t: Test, cwd: string, args: readonly string[]) {
+  const child = spawn(process.execPath, [cliPath, ...args], {
     cwd,
-    env: { ...outsideNpm, ...withShortPlans },
+    env: { ...envOutsideNpm, ...shortGradingEnv },
   });
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (output += part));

@@ -6,7 +6,7 @@ import { renderLogReportPage } from '../../../apps/etcd-logs/page.ts';
 import { KeyEventCollector } from '../../../apps/etcd-logs/key-events.ts';
 import { summarizeEtcdTraces } from '../../../apps/etcd-logs/summary.ts';
 import { buildTraceFromKeyEvents } from '../../../apps/etcd-logs/trace.ts';
-import { judged, linesIn, sourceOf, textOf } from './logs.ts';
+import { judgeLogLines, readLogLines, toLineSource, summaryToText } from './logs.ts';
 import { longTest } from '../../tiers.ts';
 
 interface More {
@@ -53,7 +53,7 @@ const beginning = [
 ];
 
 async function whyAfter(...lines: string[]) {
-  const { timeline } = await judged([...beginning, ...lines]);
+  const { timeline } = await judgeLogLines([...beginning, ...lines]);
   return timeline.leaderships.map((reign) => timeline.describeElectionCause(reign)).at(-1) ?? '';
 }
 
@@ -91,7 +91,7 @@ test('a leader that loses its majority and wins again is known to have led', asy
 
 test('a snapshot counts with its index in either field', async (t) => {
   for (const field of ['entries', 'index']) {
-    const { violations } = await judged([
+    const { violations } = await judgeLogLines([
       event(
         2,
         'ReceiveAppendEntriesRequest',
@@ -108,7 +108,7 @@ test('a snapshot counts with its index in either field', async (t) => {
 test('only a node that was removed may come back with an empty disk', async (t) => {
   const stored = { log: 3, ...message('MsgAppResp', 2, 1, 1, { index: 3 }) };
   const broken = async (voters: string) => {
-    const { violations } = await judged([
+    const { violations } = await judgeLogLines([
       event(2, 'SendAppendEntriesResponse', 'Follower', 1, stored),
       event(1, 'ReceiveAppendEntriesResponse', 'Leader', 1, stored),
       event(1, 'Ready', 'Leader', 1, { log: 3, voters }),
@@ -124,13 +124,16 @@ test('only a node that was removed may come back with an empty disk', async (t) 
 
 test('a page shows a split network that a node joins later', async (t) => {
   const story = new KeyEventCollector();
-  const report = await judged([...linesIn('split'), event(6, 'InitState', 'Follower', 0)], story);
+  const report = await judgeLogLines(
+    [...readLogLines('split'), event(6, 'InitState', 'Follower', 0)],
+    story,
+  );
   t.match(renderLogReportPage('log', [], buildTraceFromKeyEvents(story, report, 'log')), /<svg/);
 });
 
 test("zap's console format is read, and its other lines are no damage", async (t) => {
   const prefix = '2030-05-06T07:08:09.000Z\tDEBUG\tmain.go:1\t';
-  const report = await judged([
+  const report = await judgeLogLines([
     `${prefix}hello`,
     ...beginning.map((line) => `${prefix}trace\t{"event": ${line}}`),
   ]);
@@ -140,7 +143,7 @@ test("zap's console format is read, and its other lines are no damage", async (t
 /** A recorded log as each node would have written it by itself. */
 function byNode(name: string, hasTimes: boolean): string[][] {
   const files = new Map<string, string[]>();
-  linesIn(name).forEach((line, index) => {
+  readLogLines(name).forEach((line, index) => {
     const { event: each }: { event: { nid: string } } = JSON.parse(line);
     const text = JSON.stringify({ ts: hasTimes ? 1.9e9 + index / 1000 : undefined, event: each });
     files.set(each.nid, [...(files.get(each.nid) ?? []), text]);
@@ -150,10 +153,10 @@ function byNode(name: string, hasTimes: boolean): string[][] {
 
 async function told(files: readonly (readonly string[])[]) {
   const { report } = await checkEtcdTraces(
-    files.map((lines, index) => sourceOf(`n${index + 1}`, lines)),
+    files.map((lines, index) => toLineSource(`n${index + 1}`, lines)),
     true,
   );
-  return textOf(summarizeEtcdTraces(report));
+  return summaryToText(summarizeEtcdTraces(report));
 }
 
 test('the files of several nodes are merged, and lines keep their own numbers', async (t) => {
@@ -188,7 +191,7 @@ test('the log of one node does not tell what another one did', async (t) => {
 
 test('two runs of the same nodes are not merged', async (t) => {
   t.match(
-    await told([linesIn('killed'), linesIn('split')]).catch(String),
+    await told([readLogLines('killed'), readLogLines('split')]).catch(String),
     /both have events from node N\d/,
   );
 });

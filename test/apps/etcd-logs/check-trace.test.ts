@@ -3,7 +3,7 @@
 import test from 'tape';
 import type { LogCheckReport } from '../../../apps/etcd-logs/check-trace.ts';
 import { summarizeEtcdTraces } from '../../../apps/etcd-logs/summary.ts';
-import { judged, linesIn } from './logs.ts';
+import { judgeLogLines, readLogLines } from './logs.ts';
 import { longTest } from '../../tiers.ts';
 
 const broken = ({ violations }: LogCheckReport): readonly string[] =>
@@ -19,7 +19,7 @@ const leadersIn = ({ timeline }: LogCheckReport): readonly string[] =>
   );
 
 test('a leader that is killed is followed by another one', async (t) => {
-  const report = await judged(linesIn('killed'));
+  const report = await judgeLogLines(readLogLines('killed'));
   t.deepEqual(broken(report), []);
   t.deepEqual(leadersIn(report), [
     '1 N1: N1 had not heard from any leader',
@@ -28,7 +28,7 @@ test('a leader that is killed is followed by another one', async (t) => {
 });
 
 test('a leader that is cut off is followed by another one', async (t) => {
-  const report = await judged(linesIn('split'));
+  const report = await judgeLogLines(readLogLines('split'));
   t.deepEqual(broken(report), []);
   t.equal(
     leadersIn(report)[1],
@@ -37,7 +37,7 @@ test('a leader that is cut off is followed by another one', async (t) => {
 });
 
 test('two leaders of one term are found, and the vote that led to them', async (t) => {
-  const report = await judged(linesIn('two-leaders'));
+  const report = await judgeLogLines(readLogLines('two-leaders'));
   const [first, second] = summarizeEtcdTraces(report);
   t.equal(first?.heading, 'Broken: Election Safety (§5.2, Fig. 3)');
   t.deepEqual(first?.lines, [
@@ -49,16 +49,16 @@ test('two leaders of one term are found, and the vote that led to them', async (
 
 test('a leader whose votes were refused is found', async (t) => {
   const refused = (line: string) => line.replace('"reject":false', '"reject":true');
-  const lines = linesIn('killed').map((line, index) => (index < 23 ? refused(line) : line));
-  t.ok((await judged(lines)).violations.has('A leader has a majority'));
+  const lines = readLogLines('killed').map((line, index) => (index < 23 ? refused(line) : line));
+  t.ok((await judgeLogLines(lines)).violations.has('A leader has a majority'));
 });
 
 longTest('damaged and missing lines hide nothing else, and accuse nobody', async (t) => {
-  const lines = linesIn('split');
+  const lines = readLogLines('split');
   const damaged = lines.flatMap((line, index) =>
     index % 50 === 7 ? [line.slice(0, 60)] : index % 50 === 20 ? [] : [line],
   );
-  const report = await judged(damaged);
+  const report = await judgeLogLines(damaged);
   t.deepEqual(broken(report), []);
   t.deepEqual(
     report.timeline.leaderships.map(({ leader }) => leader.node),
@@ -69,7 +69,7 @@ longTest('damaged and missing lines hide nothing else, and accuse nobody', async
   t.ok(report.gaps >= 47, `${report.gaps} gaps`);
   // Without these lines, the leader seems to commit what nobody has acknowledged.
   const silent = lines.filter((line) => !line.includes('"ReceiveAppendEntriesResponse"'));
-  t.deepEqual(broken(await judged(silent)), []);
-  const found = await judged(linesIn('two-leaders').filter((_, index) => index !== 5));
+  t.deepEqual(broken(await judgeLogLines(silent)), []);
+  const found = await judgeLogLines(readLogLines('two-leaders').filter((_, index) => index !== 5));
   t.ok(found.violations.has('Election Safety'));
 });

@@ -13,7 +13,7 @@ import type { KeyEventCollector } from '../../../apps/etcd-logs/key-events.ts';
 import type { SummarySection } from '../../../lib/terminal/section.ts';
 import { packageRoot } from '../../../lib/root.ts';
 
-export const linesIn = (name: string): readonly string[] =>
+export const readLogLines = (name: string): readonly string[] =>
   gunzipSync(readFileSync(join(packageRoot, `docs/etcd-logs/${name}.ndjson.gz`)))
     .toString()
     .trimEnd()
@@ -24,25 +24,25 @@ async function* atOnce(lines: readonly string[]) {
 }
 
 /** What a log shows that has these lines. */
-export const judged = (
+export const judgeLogLines = (
   lines: readonly string[],
   story?: KeyEventCollector,
 ): Promise<LogCheckReport> => checkEventLog(atOnce(lines), createEtcdTraceReader(), story);
 
 /** A file that has these lines. */
-export const sourceOf = (name: string, lines: readonly string[]): LineSource => ({
+export const toLineSource = (name: string, lines: readonly string[]): LineSource => ({
   name,
   lines: () => atOnce(lines),
 });
 
 /** A summary as plain text, a line for each of its lines. */
-export const textOf = (summary: readonly SummarySection[]): string =>
+export const summaryToText = (summary: readonly SummarySection[]): string =>
   summary
     .flatMap(({ heading, lines }) => [heading, ...lines.map((each) => each.join(' ').trim())])
     .join('\n');
 
 /** The summary of ordinary logs with these lines. In place of a link, it names the topic. */
-export async function toldOf(...files: (readonly string[])[]): Promise<string> {
-  const logs = await readServerLogs(files.map((lines, index) => sourceOf(`m${index}`, lines)));
-  return textOf(summarizeServerLogs(logs, (topic) => ['lesson', topic]));
+export async function describeServerLogs(...files: (readonly string[])[]): Promise<string> {
+  const logs = await readServerLogs(files.map((lines, index) => toLineSource(`m${index}`, lines)));
+  return summaryToText(summarizeServerLogs(logs, (topic) => ['lesson', topic]));
 }

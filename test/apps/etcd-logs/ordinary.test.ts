@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { detectLogFileKind } from '../../../apps/etcd-logs/kinds.ts';
-import { sourceOf, toldOf } from './logs.ts';
+import { toLineSource, describeServerLogs } from './logs.ts';
 
 type Said = readonly [second: number, text: string];
 type Format = (clock: string, text: string) => string;
@@ -16,7 +16,8 @@ const json: Format = (clock, msg) =>
 const written = (said: readonly Said[], format = plain) =>
   said.map(([second, text]) => format(`10:00:${String(second).padStart(2, '0')}`, text));
 
-const told = (...files: (readonly Said[])[]) => toldOf(...files.map((said) => written(said)));
+const told = (...files: (readonly Said[])[]) =>
+  describeServerLogs(...files.map((said) => written(said)));
 
 const leads: Said = [0, 'a1 became leader at term 2'];
 
@@ -43,7 +44,7 @@ test('every format tells the same story, even if the log begins with the loss of
     epoch: (clock, msg) => JSON.stringify({ ts: Date.parse(`2030-05-06T${clock}Z`) / 1000, msg }),
   };
   for (const [name, format] of Object.entries(formats)) {
-    const text = await toldOf(written(elected(5, 3), format));
+    const text = await describeServerLogs(written(elected(5, 3), format));
     t.match(
       text,
       /term 2 a1 led.*\nEnd: silent leader\. b2 timed out.*\nThere was no leader for about 2(\.0)? s/,
@@ -170,13 +171,13 @@ test('the log of another system is named', async (t) => {
     'the input is empty': '',
   };
   for (const [says, line] of Object.entries(logs)) {
-    const kind = await detectLogFileKind(sourceOf('log', [line]));
+    const kind = await detectLogFileKind(toLineSource('log', [line]));
     t.ok('says' in kind && kind.says.includes(says), says);
   }
 });
 
 test('real logs of etcd 3.4 in JSON, with pre-votes, show a killed leader and a move-leader', async (t) => {
   const linesOf = (name: string) => readFileSync(join(__dirname, 'zap', name), 'utf8').split('\n');
-  const text = await toldOf(...['m1.jsonl', 'm2.jsonl', 'm3.jsonl'].map(linesOf));
+  const text = await describeServerLogs(...['m1.jsonl', 'm2.jsonl', 'm3.jsonl'].map(linesOf));
   t.match(text, /2 losses of leadership\s+1\s+silent leader \(term 2\)\s+1\s+transfer \(term 3\)/);
 });

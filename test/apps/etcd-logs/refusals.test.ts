@@ -1,7 +1,7 @@
 // What ordinary logs show about lost elections, about leaders that have moved on, and about a forced cluster.
 
 import test from 'tape';
-import { toldOf } from './logs.ts';
+import { describeServerLogs } from './logs.ts';
 
 const at = (second: number, ...texts: string[]) =>
   texts.map((text) => `raft2030/05/06 10:00:${String(second).padStart(2, '0')} INFO: ${text}`);
@@ -23,7 +23,7 @@ test("a refusal gets only the reason that the voter's line shows", async (t) => 
     [refuses('ignored MsgVote', 2, 1, '0', ': learner can not vote'), /b2 ignored.*:01\.\n/],
   ] as const;
   for (const [line, says] of reasons) {
-    const text = await toldOf(at(1, line));
+    const text = await describeServerLogs(at(1, line));
     t.match(text, says, line);
     t.match(text, /b2 in m0\na1, only mentioned/);
   }
@@ -32,7 +32,7 @@ test("a refusal gets only the reason that the voter's line shows", async (t) => 
 test('a rejection that both sides log is told once, and repeats are counted', async (t) => {
   const heard = ['b2', 'c3'].map((id) => `a1 received MsgVoteResp rejection from ${id} at term 5`);
   const rejects = refuses('rejected MsgVote', 3, 19);
-  const text = await toldOf(at(1, rejects, rejects, rejects), at(1, ...heard));
+  const text = await describeServerLogs(at(1, rejects, rejects, rejects), at(1, ...heard));
   t.equal(text.match(/b2 rejected/g)?.length, 1);
   t.match(text, /2 more times/);
   t.match(text, /c3 rejected a1's .*Only the log of c3 can show why/);
@@ -49,17 +49,18 @@ test('the last election of a log is lost if the candidate gives it up', async (t
     ),
   );
   t.match(
-    await toldOf(lines),
+    await describeServerLogs(lines),
     /2 unsuccessful elections.*gave up on the last election.*rejected by b2 c3\./,
   );
   t.match(
-    await toldOf(lines.slice(0, -2)),
+    await describeServerLogs(lines.slice(0, -2)),
     /an unsuccessful election.*by b2, and its log shows nothing further/,
   );
 });
 
 test('a leadership has ended if its leader is seen in a later term', async (t) => {
-  const told = (text: string) => toldOf([...at(0, 'a1 became leader at term 4'), ...at(9, text)]);
+  const told = (text: string) =>
+    describeServerLogs([...at(0, 'a1 became leader at term 4'), ...at(9, text)]);
   const ended = /End: unknown.*By \S+ 10:00:09, a1 was in term 9\./;
   t.match(await told('a1 is starting a new election at term 9'), ended);
   t.match(
@@ -75,7 +76,7 @@ test('a leadership has ended if its leader is seen in a later term', async (t) =
 
 test('two leaders of a term are explained by a forced restart before it', async (t) => {
   const told = (forced: string, term: number) =>
-    toldOf(
+    describeServerLogs(
       at(5, forced, `newRaft a1 [peers: [], term: ${term}, commit: 9]`),
       at(6, 'a1 became leader at term 3'),
       at(7, 'b2 became leader at term 3'),
@@ -92,7 +93,7 @@ test('two leaders of a term are explained by a forced restart before it', async 
     'a1 stepped down to follower since quorum is not active',
   );
   for (const next of ['b2 became leader at term 4', 'raft.node: c3 elected leader b2 at term 4'])
-    t.match(await toldOf(stepsDown, at(9, next)), gap, 'a successor comes after a gap');
+    t.match(await describeServerLogs(stepsDown, at(9, next)), gap, 'a successor comes after a gap');
   for (const line of lines) {
     const text = await told(line, 2);
     t.match(text, /^Broken[^]*line 1 a1 was forced to start a new cluster/, line);
@@ -102,7 +103,7 @@ test('two leaders of a term are explained by a forced restart before it', async 
 });
 
 test('of two leaders of a term, the earlier one ends the time in which nobody led', async (t) => {
-  const text = await toldOf([
+  const text = await describeServerLogs([
     ...at(0, 'a1 became leader at term 2'),
     ...at(1, 'received signal; shutting down'),
     ...at(50, 'a1 became leader at term 3'),
@@ -116,7 +117,7 @@ test('each warning is quoted under the nearest change only', async (t) => {
     ...at(term * 10, `a1 became leader at term ${term}`),
     ...at(term * 10 + 4, 'a1 stepped down to follower since quorum is not active'),
   ]);
-  const text = await toldOf([
+  const text = await describeServerLogs([
     ...lines,
     ...at(20, 'slow fdatasync'),
     ...at(44, 'peer b2 became inactive'),

@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { parseLogTimestamp } from '../../../apps/etcd-logs/times.ts';
-import { toldOf } from './logs.ts';
+import { describeServerLogs } from './logs.ts';
 
 test('a time zone counts, with a colon or without one', (t) => {
   for (const time of ['15:30:00+05:30', '15:30:00+0530', '07:00:00-03:00', '10:00:00Z'])
@@ -14,7 +14,7 @@ test('members in different time zones are told in UTC, and those in one as they 
   const at = (time: string, msg: string) =>
     JSON.stringify({ level: 'info', ts: `2030-05-07T${time}`, msg });
   const told = (time: string) =>
-    toldOf(
+    describeServerLogs(
       [at('01:51:00.250+0530', 'a1 became leader at term 2')],
       [at(time, 'b2 became leader at term 3')],
     );

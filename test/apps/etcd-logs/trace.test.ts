@@ -6,11 +6,11 @@ import { KeyEventCollector } from '../../../apps/etcd-logs/key-events.ts';
 import { buildTraceFromKeyEvents } from '../../../apps/etcd-logs/trace.ts';
 import { formatTrace } from '../../../lib/trace/format.ts';
 import { describeAct } from '../../../lib/trace/format-values.ts';
-import { judged, linesIn } from './logs.ts';
+import { judgeLogLines, readLogLines } from './logs.ts';
 
 async function told(name: string) {
   const story = new KeyEventCollector();
-  const report = await judged(linesIn(name), story);
+  const report = await judgeLogLines(readLogLines(name), story);
   return { report, trace: buildTraceFromKeyEvents(story, report, name) };
 }
 

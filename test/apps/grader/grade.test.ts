@@ -22,7 +22,7 @@ import { buildPassingResult } from '../../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../../lib/grader/score/score.ts';
 import { fakeClock } from '../../lib/grader/sandbox/fake-clock.ts';
 import { chapterNamed } from '../../support.ts';
-import { holding } from './handed-in.ts';
+import { createFolderWith } from './handed-in.ts';
 import { longTest } from '../../tiers.ts';
 
 const roles = chapterNamed('01-roles');
@@ -35,7 +35,7 @@ export function step() { for (;;); }`;
 
 /** The report on a looping node, if `run` does its jobs. */
 async function reportBy(run, skipTypes = true, listener = {}) {
-  const file = join(holding({ 'raft.ts': looping }), 'raft.ts');
+  const file = join(createFolderWith({ 'raft.ts': looping }), 'raft.ts');
   const submission = await openSubmissionAtPath(file, { chapters: [roles] });
   const course = await loadCourse(undefined, [roles]);
   return gradeSubmission(submission, {
@@ -80,7 +80,7 @@ longTest(
   'a slow build gets a result that says so',
   { skip: process.platform === 'win32' },
   async (t) => {
-    const tools = holding({
+    const tools = createFolderWith({
       go: '#!/bin/sh\ncase $1 in env) echo /nowhere;; build) exec sleep 600;; esac',
     });
     chmodSync(join(tools, 'go'), 0o755);
@@ -88,7 +88,7 @@ longTest(
     process.env.PATH = tools + delimiter + PATH;
     t.teardown(() => void (process.env.PATH = PATH));
     const asked = { chapters: milestones, isCapstone: true, allowsUnsandboxed: true };
-    const folder = holding({ 'raft.go': 'package main\n\nfunc main() {}\n' });
+    const folder = createFolderWith({ 'raft.go': 'package main\n\nfunc main() {}\n' });
     const submission = await openSubmissionAtPath(folder, asked);
     for (const { submitted } of submission.exercises.values()) submitted.maxBuildSeconds = 0.1;
     const course = await loadCourse(undefined, milestones);

@@ -10,7 +10,7 @@ const top = mkdtempSync(join(tmpdir(), 'raft-handed-in-'));
 test.onFinish(() => rmSync(top, { recursive: true, force: true }));
 
 /** A new folder with these files. */
-export function holding(files: Record<string, string | Buffer>): string {
+export function createFolderWith(files: Record<string, string | Buffer>): string {
   const home = mkdtempSync(join(top, 'folder-'));
   for (const [file, text] of Object.entries(files)) {
     mkdirSync(dirname(join(home, file)), { recursive: true });
@@ -20,7 +20,7 @@ export function holding(files: Record<string, string | Buffer>): string {
 }
 
 /** At level 0, the files are stored as they are. */
-export async function zipped(files: Record<string, string | Buffer>, level = 6): Promise<Buffer> {
+export async function zipFiles(files: Record<string, string | Buffer>, level = 6): Promise<Buffer> {
   const zip = new ZipWriter(new Uint8ArrayWriter(), { useWebWorkers: false, level });
   for (const [file, text] of Object.entries(files))
     await zip.add(file, new Uint8ArrayReader(new Uint8Array(Buffer.from(text))));

@@ -14,10 +14,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import test from 'tape';
 import type { GradebookRow } from '../../../apps/grader/gradebook/summary.ts';
-import { hostileNode, inFile, inStep } from '../cli/hostile.ts';
+import { hostileNode, hostileFileCode, hostileStepCode } from '../cli/hostile.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { isNightly } from '../../tiers.ts';
-import { graded, outcomeOf, solutionText } from '../cli/solutions.ts';
+import { gradeWithThreads, gradeWithArguments, solutionText } from '../cli/solutions.ts';
 import { chapterNamed } from '../../support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'raft-hostile-'));
@@ -32,9 +32,9 @@ test('hostile submissions get no points, and change nothing for honest ones', as
   mkdirSync(home);
   const hand = (name: string, text: string) => writeFileSync(join(home, name), text);
   const fileName = (name: string) => `x-${name.replaceAll(' ', '-')}`;
-  for (const [name, code] of Object.entries(inStep))
+  for (const [name, code] of Object.entries(hostileStepCode))
     hand(`${fileName(name)}.js`, hostileNode(code));
-  for (const [name, code] of Object.entries(inFile))
+  for (const [name, code] of Object.entries(hostileFileCode))
     hand(`${fileName(name)}.ts`, `${code}\n${solution}`);
   hand(`x-${'long'.repeat(60)}.ts`, '');
   hand('x-=HYPERLINK("x")\n"x",38,38.ts', '');
@@ -55,12 +55,18 @@ test('hostile submissions get no points, and change nothing for honest ones', as
   // Some of them run until they reach this limit. An honest one needs a tenth of it.
   const workers = new Workers(2, isNightly ? undefined : 15_000);
   t.teardown(() => workers.stop());
-  await outcomeOf([home, '--all', '--chapter', '3', '--seed', '7', '--out', out], workers);
+  await gradeWithArguments([home, '--all', '--chapter', '3', '--seed', '7', '--out', out], workers);
   const rows = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8')) as GradebookRow[];
   const honest = rows.filter(({ name }) => name.startsWith('honest'));
   t.equal(honest.length, 8);
   const alone = async (name: string) => {
-    const { text } = await graded(join(home, `${name}.ts`), '--chapter', '3', '--seed', '7');
+    const { text } = await gradeWithThreads(
+      join(home, `${name}.ts`),
+      '--chapter',
+      '3',
+      '--seed',
+      '7',
+    );
     return Number(/^([\d.]+) of \d+ points: /m.exec(text)?.[1]);
   };
   const [right, wrong] = [await alone('honest-0'), await alone('honest-1')];

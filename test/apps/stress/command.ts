@@ -13,10 +13,10 @@ import { packageRoot } from '../../../lib/root.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
 import { claimBuildFolder } from './build-folders.js';
 
-export const ownNode = (flags = '') =>
+export const testNodeCommand = (flags = '') =>
   `node ${quoteForShell(join(packageRoot, 'test/apps/stress/maelstrom/raft.js'))} ${flags}`;
 
-export const ownLab = join(packageRoot, 'test/apps/stress/lab');
+export const testLabFolder = join(packageRoot, 'test/apps/stress/lab');
 
 export function scratchFolder(t: Test) {
   const folder = mkdtempSync(join(tmpdir(), 'stress-test-'));
@@ -62,10 +62,10 @@ export const stressLab = (t: Test, lab: string, flags: string, env = {}) =>
 
 export const recordingOf = ({ cwd }: { cwd: string }) => join(cwd, 'out/recording.jsonl.gz');
 
-export const unzipped = (file: string) => String(gunzipSync(readFileSync(file)));
+export const readGzipped = (file: string) => String(gunzipSync(readFileSync(file)));
 
 /** Changes the first place in a file that matches. */
-export function edit(file: string, at: string | RegExp, becomes: string) {
+export function replaceInFile(file: string, at: string | RegExp, becomes: string) {
   const before = readFileSync(file, 'utf8');
   const after = before.replace(at, becomes);
   if (after === before) throw new Error(`expected ${at} in ${file}`);
@@ -73,7 +73,7 @@ export function edit(file: string, at: string | RegExp, becomes: string) {
 }
 
 /** Writes each text to its path in a folder. */
-export function withFiles(folder: string, files: Record<string, string>) {
+export function writeFilesInto(folder: string, files: Record<string, string>) {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     writeFileSync(join(folder, path), text);
@@ -82,7 +82,7 @@ export function withFiles(folder: string, files: Record<string, string>) {
 }
 
 /** The rules that describe each bug. One that loses or changes entries can show in several ways. */
-export const describedBy = {
+export const rulesByBug = {
   'votes-twice': [stressChecks.oneVote],
   'votes-for-stale-log': [stressChecks.upToDate],
   'leads-without-majority': [stressChecks.majority],
@@ -103,14 +103,14 @@ export const describedBy = {
 };
 
 /** Only a lab shows what it applies. */
-export const labOnly = {
+export const rulesByLabOnlyBug = {
   followercommit: [stressChecks.stateMachineSafety],
   asyncapply: [stressChecks.appliesInOrder],
   keepapplied: [stressChecks.appliesInOrder],
 };
 
 /** It takes virtual time to find these. The stale ones act on what they read before they released a lock. */
-export const virtualOnly = {
+export const rulesByVirtualTimeBug = {
   'ping-pong': [stressChecks.catchesUp],
   'keeps-conflicting-tail': [stressChecks.conflictIsDiscarded],
   'stale-vote': [stressChecks.oneVote],

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../lib/root.ts';
-import { hasGo, inParallel, ownLab, ownNode, runStress } from './command.ts';
+import { hasGo, inParallel, testLabFolder, testNodeCommand, runStress } from './command.ts';
 
 test('twenty runs of the correct nodes are clean on a busy machine', async (t) => {
   const variations = [
@@ -21,11 +21,11 @@ test('twenty runs of the correct nodes are clean on a busy machine', async (t) =
       const flags = variations.filter((_, bit) => ((run * 13) >> bit) & 1).join(' ');
       const node = [
         '--exec',
-        ownNode(`${flags} --spelling ${spelling}`),
+        testNodeCommand(`${flags} --spelling ${spelling}`),
         ...(spelling === 'odd' ? odd : []),
       ];
       const args = [
-        ...(hasGo() && run % 5 < 2 ? [ownLab, '--real-time'] : node),
+        ...(hasGo() && run % 5 < 2 ? [testLabFolder, '--real-time'] : node),
         '--faults',
         'all',
         '--nodes',

@@ -5,7 +5,7 @@ import { join, relative } from 'node:path';
 import test from 'tape';
 import { findLab, describeChosenLab } from '../../../apps/stress/lab/find.ts';
 import { resolveGoImport } from '../../../apps/stress/lab/imports.ts';
-import { scratchFolder, withFiles } from './command.ts';
+import { scratchFolder, writeFilesInto } from './command.ts';
 
 const skeleton = `package raft
 // Send AppendEntries, set CommandValid: true, and call rf.persister.Save(state, nil).
@@ -17,7 +17,7 @@ const padding = 'func unused() {}\n'.repeat(50);
 
 function repository(t, rafts) {
   const files = Object.entries(rafts).map(([folder, code]) => [join(folder, 'raft.go'), code]);
-  return withFiles(realpathSync(scratchFolder(t)), Object.fromEntries(files));
+  return writeFilesInto(realpathSync(scratchFolder(t)), Object.fromEntries(files));
 }
 
 test('the most complete Raft comes first', (t) => {
@@ -55,7 +55,7 @@ test('the choice names the Raft, and any others', (t) => {
 });
 
 test('the folder of a later lab is a service on the Raft that it imports', (t) => {
-  const top = withFiles(repository(t, { 'src/raft': whole, 'src/mine': elections }), {
+  const top = writeFilesInto(repository(t, { 'src/raft': whole, 'src/mine': elections }), {
     'src/go.mod': 'module 6.5840',
     'src/shardkv1/shardkv_test.go': 'import "6.5840/shardkv1/shardgrp"\nfunc f() { MakeTest(t) }',
     'src/shardkv1/shardgrp/server.go': 'import (\n// "6.5840/raft"\nraft "6.5840/mine"\n)',

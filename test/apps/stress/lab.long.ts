@@ -14,7 +14,7 @@ import type { Test } from 'tape';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { buildLab } from '../../../apps/stress/lab/build.ts';
 import { findLab } from '../../../apps/stress/lab/find.ts';
-import { buildFolder, ownLab, withFiles } from './command.ts';
+import { buildFolder, testLabFolder, writeFilesInto } from './command.ts';
 
 /** The text of each file, by its path. */
 type Files = Record<string, string>;
@@ -34,7 +34,7 @@ const filesIn = (folder: string): Files =>
 function folderWith(t: Test, files: Files = {}): string {
   const folder = fs.realpathSync(fs.mkdtempSync(join(tmpdir(), 'a lab-')));
   t.teardown(() => fs.rmSync(folder, { recursive: true, force: true }));
-  return withFiles(folder, files);
+  return writeFilesInto(folder, files);
 }
 
 /** Replaces text in all paths and files. */
@@ -47,7 +47,7 @@ const edited = (files: Files, ...changes: [string | RegExp, string][]): Files =>
 const without = (files: Files, paths: RegExp): Files =>
   Object.fromEntries(Object.entries(files).filter(([path]) => !paths.test(path)));
 
-const lab = filesIn(ownLab);
+const lab = filesIn(testLabFolder);
 const harness = (code: string) => `package raft\nimport "6.5840/missing"\n${code}\n`;
 
 const lab2020 = edited(

@@ -3,7 +3,15 @@
 import test from 'tape';
 import { stressChecks } from '../../../apps/stress/judge/checks.ts';
 import { inThisPart } from '../../tiers.ts';
-import { describedBy, hasGo, inParallel, labOnly, ownLab, ownNode, runStress } from './command.ts';
+import {
+  rulesByBug,
+  hasGo,
+  inParallel,
+  rulesByLabOnlyBug,
+  testLabFolder,
+  testNodeCommand,
+  runStress,
+} from './command.ts';
 
 /** In real time, chance decides which evidence of a bug comes first. */
 const provenFirst = {
@@ -23,17 +31,18 @@ for (const kind of inThisPart(['Maelstrom', '6.5840']))
     { skip: kind === '6.5840' && !hasGo() },
     async (t) => {
       // A lab's reads go through our adapter.
-      const bugs = Object.entries({ ...describedBy, ...(kind === '6.5840' && labOnly) }).filter(
-        ([bug]) => kind === 'Maelstrom' || !/^(stale|stops)/.test(bug),
-      );
+      const bugs = Object.entries({
+        ...rulesByBug,
+        ...(kind === '6.5840' && rulesByLabOnlyBug),
+      }).filter(([bug]) => kind === 'Maelstrom' || !/^(stale|stops)/.test(bug));
       const missed: string[] = [];
       await inParallel(
         bugs.map(([bug, fitting]) => async () => {
           const faults = bug.startsWith('forgets') ? ['--faults', 'all'] : [];
           const args =
             kind === 'Maelstrom'
-              ? ['--exec', ownNode(`--bug ${bug}`), ...faults]
-              : [ownLab, '--real-time'];
+              ? ['--exec', testNodeCommand(`--bug ${bug}`), ...faults]
+              : [testLabFolder, '--real-time'];
           let { says, code } = await runStress(t, args, { BUG: bug });
           // By chance, a bug keeps the nodes from ever serving. Then there is nothing to judge.
           if (says.includes('Could not judge'))

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../lib/root.ts';
 import { quoteForShell } from '../../../lib/terminal/format-command.ts';
-import { ownLab, runStress, unzipped } from './command.ts';
+import { testLabFolder, runStress, readGzipped } from './command.ts';
 import { nothingIsBroken } from '../../phrases.ts';
 
 const withGo = { skip: spawnSync('go', ['version']).status !== 0 };
@@ -34,21 +34,21 @@ test('a program that sends to n0 is told of the flag, and runs with it', async (
 });
 
 test('a lab with only elections gets faults, and is told what was checked', withGo, async (t) => {
-  const args = [ownLab, '--real-time', '--nodes', '3', '--seconds', '2', '--out', '.'];
+  const args = [testLabFolder, '--real-time', '--nodes', '3', '--seconds', '2', '--out', '.'];
   const { code, says, cwd } = await runStress(t, args, { ONLY_ELECTIONS: '1', BUG: '' });
   t.equal(code, 2, says);
-  t.ok(says.includes(`Testing the Raft in ${join(ownLab, 'src/raft')}`));
+  t.ok(says.includes(`Testing the Raft in ${join(testLabFolder, 'src/raft')}`));
   t.match(says, /only elections so far, and breaks none of the 4 rules/);
   t.match(says, /faults \d+ partitions?, (1 pause, )?1 kill/);
   for (const words of [/--names/, nothingIsBroken]) t.doesNotMatch(says, words);
-  const [header] = unzipped(join(cwd, 'recording.jsonl.gz')).split('\n');
+  const [header] = readGzipped(join(cwd, 'recording.jsonl.gz')).split('\n');
   t.equal(JSON.parse(header).firstServer, 0);
   const again = await runStress(t, ['recording.jsonl.gz'], {}, cwd);
   t.match(again.says, /only elections so far/);
 });
 
 test('a lab with only elections is caught voting twice', withGo, async (t) => {
-  const args = [ownLab, '--real-time', '--faults', 'delay', '--seconds', '60', '--out', '.'];
+  const args = [testLabFolder, '--real-time', '--faults', 'delay', '--seconds', '60', '--out', '.'];
   const { code, says } = await runStress(t, args, { ONLY_ELECTIONS: '1', BUG: 'votes-twice' });
   t.equal(code, 1, says);
   t.match(says, /One vote per term/);

@@ -13,7 +13,7 @@ import { readRecordingHeader } from '../../../apps/stress/judge/recording.ts';
 import { stressChecks } from '../../../apps/stress/judge/checks.ts';
 import { summarizeStressRun } from '../../../apps/stress/report/summary.ts';
 import { packageRoot, readPackageFile } from '../../../lib/root.ts';
-import { describedBy, labOnly, runStress, scratchFolder } from './command.ts';
+import { rulesByBug, rulesByLabOnlyBug, runStress, scratchFolder } from './command.ts';
 import { longTest } from '../../tiers.ts';
 
 const folder = join(packageRoot, 'test/apps/stress/recordings');
@@ -25,19 +25,19 @@ async function judged(file: string) {
 }
 
 longTest('in the recording of each bug, the first rule named describes it', async (t) => {
-  for (const [bug, fitting] of Object.entries({ ...describedBy, ...labOnly })) {
+  for (const [bug, fitting] of Object.entries({ ...rulesByBug, ...rulesByLabOnlyBug })) {
     const { finding } = await judged(fileOf(bug));
     t.ok(finding && fitting.includes(finding.rule), `${bug}: ${finding?.says}`);
   }
   t.equal(
     listFilesRecursively(folder).length,
-    Object.keys({ ...describedBy, ...labOnly }).length + 1,
+    Object.keys({ ...rulesByBug, ...rulesByLabOnlyBug }).length + 1,
     'and one with odd names',
   );
 });
 
 longTest('only a proof is called broken, and any other finding says what it assumes', async (t) => {
-  for (const bug of Object.keys({ ...describedBy, ...labOnly })) {
+  for (const bug of Object.keys({ ...rulesByBug, ...rulesByLabOnlyBug })) {
     const [{ heading, lines }] = summarizeStressRun(await judged(fileOf(bug)), () => '');
     const isAssumed = ['keepapplied', 'stops-campaigning'].includes(bug);
     t.deepEqual(

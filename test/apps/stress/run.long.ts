@@ -5,10 +5,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import test from 'tape';
-import { ownNode, runStress, scratchFolder, startStress } from './command.ts';
+import { testNodeCommand, runStress, scratchFolder, startStress } from './command.ts';
 
 test('a short run of a correct node is clean, and its recording is judged the same', async (t) => {
-  const node = ownNode('--pre-vote --snapshots');
+  const node = testNodeCommand('--pre-vote --snapshots');
   const run = await runStress(t, [
     '--exec',
     node,

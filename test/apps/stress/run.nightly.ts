@@ -3,12 +3,19 @@
 import { cpSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
-import { hasGo, inParallel, ownLab, ownNode, runStress, scratchFolder } from './command.ts';
+import {
+  hasGo,
+  inParallel,
+  testLabFolder,
+  testNodeCommand,
+  runStress,
+  scratchFolder,
+} from './command.ts';
 
 test('a program that hangs or never serves gets a clear message', async (t) => {
   const init = `read -r line; echo '{"dest":"c0","body":{"type":"init_ok","in_reply_to":1}}';`;
   // n2 stops reading for good after its first 300 messages.
-  const oneHangs = `case $RAFT_DATA_DIR in */n2) sed -u 300q | ${ownNode()}; sleep 600;; *) ${ownNode()};; esac`;
+  const oneHangs = `case $RAFT_DATA_DIR in */n2) sed -u 300q | ${testNodeCommand()}; sleep 600;; *) ${testNodeCommand()};; esac`;
   const cases: [command: string, says: RegExp][] = [
     ['sleep 600', /n\d did not reply to the init message within 20 s/],
     [
@@ -38,7 +45,7 @@ test(
   { skip: !hasGo() },
   async (t) => {
     const [lab, TMPDIR] = [scratchFolder(t), scratchFolder(t)];
-    cpSync(ownLab, lab, { recursive: true });
+    cpSync(testLabFolder, lab, { recursive: true });
     const before = readdirSync(lab, { recursive: true });
     for (const [path, cwd] of [
       ['.', lab],

@@ -5,12 +5,12 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../lib/root.ts';
-import { typedIn } from '../../apps/cli/command.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
+import { runCliIn } from '../../apps/cli/command.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 
 const node = (...args: string[]) =>
   spawnSync(process.execPath, args, { cwd: packageRoot, encoding: 'utf8' });
-const notebook = (...args: string[]) => typedIn(packageRoot, args);
+const notebook = (...args: string[]) => runCliIn(packageRoot, args);
 const ask = (...args: string[]) => notebook('run', '6', '--logs', ...args);
 const figure8 = '1 2 4, 1 2, 1 2, 1, 1 3';
 
@@ -29,7 +29,7 @@ test('both commands print the answers, and the run that they suggest replays', (
   );
   t.equal(ask(figure8).stdout, stdout);
   const [, logs, name] = /--logs "(.*)" --scenario (\S+)/.exec(stdout);
-  const file = join(emptyFolder(t), 'loss.trace.jsonl');
+  const file = join(createEmptyFolder(t), 'loss.trace.jsonl');
   ask(logs, '--scenario', name, '--out', file);
   t.match(notebook('test', file).stdout, /^ok 1 .* in the variant without-no-op/m);
   t.match(notebook('run', file).stdout, /How entry 2 \(term 2\) can be lost/);
@@ -51,13 +51,13 @@ test('a row that may be the indexes gets a hint, in the answers and with a works
   const table = '1 2 3\n1 1 1\n1 1\n1';
   const hint = /start it with the word "index"/;
   t.match(ask(table).stdout, hint);
-  t.match(ask(table, '--out', join(emptyFolder(t), 'logs.md')).stdout, hint);
+  t.match(ask(table, '--out', join(createEmptyFolder(t), 'logs.md')).stdout, hint);
   t.match(ask(`index ${table}`).stdout, /^A and B can win\.\nA's log is safe up to index 2\./m);
   t.end();
 });
 
 test('a worksheet has the question, then the solution with its pictures, and replaces an earlier one', (t) => {
-  const folder = join(emptyFolder(t), 'quiz');
+  const folder = join(createEmptyFolder(t), 'quiz');
   const file = join(folder, 'logs.md');
   for (const logs of ['2 1, 1 3, 2 3', figure8]) t.equal(ask(logs, '--out', file).status, 0);
   const [question, solution] = readFileSync(file, 'utf8').split('## Solution');
@@ -69,7 +69,7 @@ test('a worksheet has the question, then the solution with its pictures, and rep
 });
 
 test('bad input gets one line and exit code 2, and writes nothing', (t) => {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   const notes = join(folder, 'notes.md');
   writeFileSync(notes, '# My notes\n');
   for (const [{ status, stdout, stderr }, says] of [

@@ -6,8 +6,8 @@ import { inspect } from 'node:util';
 import { buildSync } from 'esbuild';
 import test from 'tape';
 import { packageRoot, readPackageFile } from '../../../lib/root.ts';
-import { typedIn } from '../../apps/cli/command.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
+import { runCliIn } from '../../apps/cli/command.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 import type { Design } from '../../plain/family/design.ts';
 import { designOf } from '../../plain/family/design.ts';
 
@@ -63,10 +63,10 @@ for (const [file, text] of [
   ['raft.ts', fileOf(retriesBlindly)],
 ]) {
   test(`a correct ${file} passes every milestone`, (t) => {
-    const cwd = emptyFolder(t);
-    typedIn(cwd, ['init', '.']);
+    const cwd = createEmptyFolder(t);
+    runCliIn(cwd, ['init', '.']);
     writeFileSync(join(cwd, 'capstone', file), text);
-    const { status, stdout, stderr } = typedIn(cwd, ['grade', 'capstone', '--seed', '1']);
+    const { status, stdout, stderr } = runCliIn(cwd, ['grade', 'capstone', '--seed', '1']);
     t.equal(status, 0, stderr || undefined);
     t.ok(stdout.includes(`capstone/${file} passes every milestone`), stdout);
     t.end();

@@ -15,7 +15,7 @@ import { isPassed } from '../../../lib/grader/report/report.ts';
 import { findTypeMistakes } from '../../../lib/grader/sandbox/type-mistakes.ts';
 import { settleForSafeNode } from '../../../lib/grader/score/attack-credit.ts';
 import { readPackageFile } from '../../../lib/root.ts';
-import { workersThat } from '../../apps/cli/in-process.ts';
+import { createInProcessWorkers } from '../../apps/cli/in-process.ts';
 import { loadExercise } from '../../bugs/edited.ts';
 import { inThisPart } from '../../tiers.ts';
 import { studentOf } from '../attacks/student-of.ts';
@@ -23,7 +23,7 @@ import { writeExercise } from '../attacks/student.ts';
 import { mutateAnswer } from './mutate.ts';
 import { survivors } from './survivors.ts';
 
-const workers = workersThat({ skipsSandbox: true });
+const workers = createInProcessWorkers({ skipsSandbox: true });
 
 /** The stages of `watch`, with the workshop's seed. Types don't count, because a student would silence such an error and keep the mistake. */
 async function isSolved(chapter: Chapter, text: string): Promise<boolean> {

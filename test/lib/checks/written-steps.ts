@@ -16,13 +16,13 @@ export function violationIn(property, ...steps) {
   return steps.map((each, place) => check({ ...each, step: place })).find(Boolean);
 }
 
-export const isBroken = (property, ...steps) => violationIn(property, ...steps) !== undefined;
+export const isViolated = (property, ...steps) => violationIn(property, ...steps) !== undefined;
 
 export const entries = (...terms: number[]) =>
   terms.map((term) => ({ term, command: `x=${term}` }));
 
 /** A snapshot up to `end`, and a log that has these entries after `base`. Both indexes are in term 2. */
-export const compacted = (end: number, base: number, entries: object[], inSnapshot = {}) => ({
+export const compactedLog = (end: number, base: number, entries: object[], inSnapshot = {}) => ({
   snapshot: { lastIncludedIndex: end, lastIncludedTerm: 2, machine: {}, ...inSnapshot },
   log: { lastIncludedIndex: base, lastIncludedTerm: 2, entries },
 });

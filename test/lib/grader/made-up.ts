@@ -52,7 +52,7 @@ export const [, unsafe, departure, difference] = checks.map((check) => ({
   violation: { ...violation, property: check.stake },
 }));
 
-export const thrown = { ...run, kind: 'throw', harm: 'It throws.', violation };
+export const throwFailure = { ...run, kind: 'throw', harm: 'It throws.', violation };
 
 const missOf = (goal) => ({
   ...run,
@@ -62,7 +62,7 @@ const missOf = (goal) => ({
 });
 
 /** The part of a verdict that says that these goals are missed. */
-export const missing = (...goals) => ({
+export const missedGoals = (...goals) => ({
   missed: new Map(goals.map((goal) => [goal, missOf(goal)])),
 });
 

@@ -7,8 +7,8 @@ import { underTest } from '../../../apps/api/suite.ts';
 import { runSuite } from '../../../lib/grader/suite.ts';
 import { packageRoot, readPackageFile } from '../../../lib/root.ts';
 import { compileSuiteFile } from '../../../apps/grader/course/suite-file.ts';
-import { outsideNpm, typedIn } from '../../apps/cli/command.ts';
-import { holding } from '../../apps/grader/handed-in.ts';
+import { envOutsideNpm, runCliIn } from '../../apps/cli/command.ts';
+import { createFolderWith } from '../../apps/grader/handed-in.ts';
 import { writeExercise } from '../../chapters/attacks/student.ts';
 import { student } from '../../chapters/attacks/students/03-voting.ts';
 import { chapterNamed } from '../../support.ts';
@@ -82,14 +82,17 @@ const countsRefusals = writeExercise(
 
 longTest('a course gives points to our attack and its own, as its reference shows', async (t) => {
   const { 'count-vote': _, ...unfinished } = student(() => true);
-  const cwd = holding({
+  const cwd = createFolderWith({
     '03-voting/course.ts': documented,
     'points.json': '{ "03-voting": { "duplicate-vote": 2, "refusal": 3 } }',
     'ada.ts': countsRefusals,
     'bob.ts': writeExercise(voting, unfinished),
   });
   const pointsOf = (file) => {
-    const { stdout } = typedIn(cwd, `grade ${file} --chapter 3 --course . --format tap`.split(' '));
+    const { stdout } = runCliIn(
+      cwd,
+      `grade ${file} --chapter 3 --course . --format tap`.split(' '),
+    );
     return stdout.match(/[\d.]+ of [23] points/g);
   };
   t.deepEqual(pointsOf('ada.ts'), ['2 of 2 points', '0 of 3 points']);
@@ -100,7 +103,7 @@ longTest(
   'a loss that is only slower is a TODO with exit code 0, and earns no points',
   async (t) => {
     const slower = documented.replace('beaten({', 'beaten({ isOnlySlower: true,');
-    const cwd = holding({
+    const cwd = createFolderWith({
       'course.ts': slower,
       // A temporary folder has no packages.
       'course.cjs': slower.replace(
@@ -115,7 +118,7 @@ longTest(
       [join(packageRoot, 'node_modules/tape/bin/tape'), 'course.cjs'],
       [require.resolve('tsx/cli'), 'course.cjs'],
     ]) {
-      const env = { ...outsideNpm, SUBMISSION: 'ada.ts' };
+      const env = { ...envOutsideNpm, SUBMISSION: 'ada.ts' };
       const { status, stdout } = spawnSync(process.execPath, args, { cwd, env, encoding: 'utf8' });
       t.match(stdout, /^not ok 2 .* # TODO only slower\n[^]*B refuses A/m);
       t.equal(status, 0);

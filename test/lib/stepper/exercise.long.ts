@@ -17,12 +17,12 @@ import { formatRunAsText } from '../../../lib/stepper/print.ts';
 import { drawStepPage } from '../../../lib/stepper/step-page.ts';
 import { stripStyles } from '../../../lib/terminal/text.ts';
 import { writeTrace } from '../../../lib/trace/files.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
 import { whyThroughout } from './why.ts';
 
 async function scenesOf(t, chapter, text: string) {
-  const file = join(emptyFolder(t), 'mine.ts');
+  const file = join(createEmptyFolder(t), 'mine.ts');
   writeFileSync(file, text);
   const { record, exercise } = await loadOpeningFromFile(chapter, file);
   return chapter.scenarios.map((each) =>
@@ -96,7 +96,7 @@ test('rules that stand in for todos give nothing away, not even from a file', as
     /does not hear from a leader|it has recently heard|!me\.hearsLeader|request\.nextTerm|not found/;
   t.notOk(secret.test(texts.join()));
   const refused = texts.findIndex((text) => /Our version runs for now.*yours to find/.test(text));
-  const trace = join(emptyFolder(t), 'mine.trace.jsonl');
+  const trace = join(createEmptyFolder(t), 'mine.trace.jsonl');
   writeTrace(scenes[refused].recorded, trace);
   let printed = '';
   await openStepper(

@@ -17,7 +17,7 @@ import { openStepper } from '../../../lib/stepper/open.ts';
 import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
 import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { drawStepPage } from '../../../lib/stepper/step-page.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
@@ -30,7 +30,7 @@ const rivals = () =>
   });
 
 async function storyOf(t, run): Promise<string> {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   const [trace, out] = ['own.trace.jsonl', 'own.md'].map((name) => join(folder, name));
   writeTrace(run, trace);
   await openStepper(voting, { trace, out }, { write() {} });

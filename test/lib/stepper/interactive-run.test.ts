@@ -6,7 +6,7 @@ import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
 import type { PlayerTurn } from '../../../lib/stepper/interactive-run.ts';
 import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
 import { readTrace, writeTrace } from '../../../lib/trace/files.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { sceneNamed } from './scenes.ts';
 
 test('a kept run has its earlier turning points, then those of the moves, and admits to two leaders', (t) => {
@@ -28,7 +28,7 @@ test('after a move, the topics of the run stay on, and none stays off', (t) => {
     header: { ...trace.header, shows: { logs: false } },
   });
   const moved = (makeRunInteractive(loaded).turnAt(0) as PlayerTurn).make('crash B').loaded;
-  const file = join(emptyFolder(t), 'kept.trace.jsonl');
+  const file = join(createEmptyFolder(t), 'kept.trace.jsonl');
   writeTrace(moved.recorded, file);
   for (const { header } of [moved.trace, readTrace(file)])
     t.same([header.shows.contact, header.shows.logs], [true, undefined]);

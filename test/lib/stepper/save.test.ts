@@ -11,14 +11,14 @@ import { saveRun } from '../../../lib/stepper/save.ts';
 import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
 import { pressInSession, createStepperSession } from '../../../lib/stepper/session.ts';
 import { makeRunInteractive } from '../../../lib/stepper/interactive-run.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
 import { runNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
 longTest('x saves a run with the moves of its reader, and never replaces a file', async (t) => {
   const home = process.cwd();
   t.teardown(() => process.chdir(home));
-  process.chdir(emptyFolder(t));
+  process.chdir(createEmptyFolder(t));
   const { chapter, trace } = runNamed('07-prevote', 'outvoted');
   const runs = {
     count: 1,
@@ -47,7 +47,7 @@ longTest('x saves a run with the moves of its reader, and never replaces a file'
 test('the story of a saved challenge tells its outcome once', async (t) => {
   const chapter = chapters.find(({ challenges }) => challenges?.length);
   const [{ name, solution }] = chapter.challenges;
-  const file = join(emptyFolder(t), 'story.md');
+  const file = join(createEmptyFolder(t), 'story.md');
   for (const moves of [solution.slice(0, 1), solution]) {
     const { interactive } = openChallenge(chapter, name, moves.join(', ')).session;
     writeWalkthrough(addChallengeStory(interactive).recorded, file);

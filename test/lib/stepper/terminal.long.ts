@@ -2,15 +2,15 @@
 
 import test from 'tape';
 import { chapterNamed } from '../../support.ts';
-import { givenBack, inShell, skip, taken } from '../../pseudo-terminal.ts';
+import { restoreScreen, runInPseudoTerminal, skip, takeOverScreen } from '../../pseudo-terminal.ts';
 
 const stepper = `"${process.execPath}" --import tsx chapters/01-roles/run.ts`;
 const afterQuitting = /^Now write the rules [^]*watch.* 1\r\ncode 0\r\nicanon\r\n$/;
 
 test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, async (t) => {
-  const { terminal, sent, shows } = inShell(t, stepper);
+  const { terminal, sent, shows } = runInPseudoTerminal(t, stepper);
   await shows(/Start of 7 steps/);
-  t.ok(sent().startsWith(taken));
+  t.ok(sent().startsWith(takeOverScreen));
   terminal.write('\u001b[C');
   await shows(/Step 1 of 7/);
   terminal.write('g7\rw');
@@ -19,21 +19,24 @@ test('keys move, resizing redraws, and Ctrl-C restores the terminal', { skip }, 
   await shows(/[^─]─{60}[^─]/);
   terminal.write('\u0003');
   await shows(/icanon\r\n$/);
-  t.match(sent().split(givenBack)[1], afterQuitting);
+  t.match(sent().split(restoreScreen)[1], afterQuitting);
 });
 
 test('a killed stepper restores the terminal, and NO_COLOR is respected', { skip }, async (t) => {
   // With `exec`, the process that is killed is the stepper itself.
-  const { sent, shows } = inShell(t, `sh -c 'echo "pid $$"; NO_COLOR=1 exec ${stepper}'`);
+  const { sent, shows } = runInPseudoTerminal(
+    t,
+    `sh -c 'echo "pid $$"; NO_COLOR=1 exec ${stepper}'`,
+  );
   await shows(/Start of 7 steps/);
   t.notOk(/\p{Cc}\[[0-9;]*m/u.test(sent()));
   process.kill(Number(/pid (\d+)/.exec(sent())?.[1]), 'SIGTERM');
   await shows(/icanon\r\n$/);
-  t.equal(sent().split(givenBack)[1], 'code 143\r\nicanon\r\n');
+  t.equal(sent().split(restoreScreen)[1], 'code 143\r\nicanon\r\n');
 });
 
 test('a challenge is won with arrows and by typing, even a q', { skip }, async (t) => {
-  const { terminal, sent, shows } = inShell(t, `${stepper} --challenge first-leader`);
+  const { terminal, sent, shows } = runInPseudoTerminal(t, `${stepper} --challenge first-leader`);
   await shows(/0 moves · par \d/);
   terminal.write('m\u001b[B\r');
   await shows(/B's election timer runs out/);
@@ -43,27 +46,27 @@ test('a challenge is won with arrows and by typing, even a q', { skip }, async (
   await shows(/You won! 3 moves/);
   terminal.write('q');
   await shows(/icanon\r\n$/);
-  t.match(sent().split(givenBack)[1], afterQuitting);
+  t.match(sent().split(restoreScreen)[1], afterQuitting);
 });
 
 test('Ctrl-Z gives the shell its terminal until fg, also under npm', { skip }, async (t) => {
   // Like npm, the inner shell waits for the stepper.
   const job = `set -m; sh -c '${stepper}; true'; echo stopped; read wait; fg`;
-  const { terminal, sent, shows, forget } = inShell(t, job);
+  const { terminal, sent, shows, forget } = runInPseudoTerminal(t, job);
   await shows(/Start of 7 steps/);
   terminal.write('\u001b[C');
   await shows(/Step 1 of 7/);
   terminal.write('\u001a');
   await shows(/stopped\r\n/);
-  t.match(sent().split(givenBack)[1], /stopped/);
+  t.match(sent().split(restoreScreen)[1], /stopped/);
   forget();
   terminal.resize(60, 20);
   terminal.write('\r');
   await shows(/Step 1 of 7[^]*[^─]─{60}[^─]/);
-  t.ok(sent().includes(taken));
+  t.ok(sent().includes(takeOverScreen));
   terminal.write('q');
   await shows(/icanon\r\n$/);
-  t.match(sent().split(givenBack)[1], afterQuitting);
+  t.match(sent().split(restoreScreen)[1], afterQuitting);
 });
 
 test(
@@ -71,7 +74,7 @@ test(
   { skip },
   async (t) => {
     const { scenarios, challenges } = chapterNamed('01-roles');
-    const { terminal, sent, shows, forget } = inShell(
+    const { terminal, sent, shows, forget } = runInPseudoTerminal(
       t,
       `${stepper} --scenario ${scenarios.at(-1).name}`,
     );
@@ -87,12 +90,12 @@ test(
     await press('s', /challenge 1 of/);
     await press('s'.repeat(challenges.length), /Chapter 2/);
     await press('q', /icanon\r\n$/);
-    t.match(sent().split(givenBack)[1], /02-terms\/exercise\.ts[^]*watch.* 2\r\ncode 0/);
+    t.match(sent().split(restoreScreen)[1], /02-terms\/exercise\.ts[^]*watch.* 2\r\ncode 0/);
   },
 );
 
 test('pasted text presses no keys, but can name a move', { skip }, async (t) => {
-  const { terminal, sent, shows } = inShell(t, stepper);
+  const { terminal, sent, shows } = runInPseudoTerminal(t, stepper);
   const paste = (text: string) => terminal.write(`\u001b[200~${text}\u001b[201~`);
   await shows(/q quit/);
   t.ok(sent().includes('\u001b[?2004h'), 'the terminal is asked to mark it');

@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../lib/root.ts';
-import { holding } from '../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../apps/grader/handed-in.ts';
 
 test('under ts-node, the stepper can load the parts that it imports on demand', (t) => {
   const line = 'npx ts-node chapters/03-voting/run.ts --challenge --print';
@@ -14,7 +14,10 @@ test('under ts-node, the stepper can load the parts that it imports on demand', 
 });
 
 test('ts-node reports a type error only with --typeCheck', async (t) => {
-  const file = join(holding({ 'typo.ts': "export const term: number = 'one';" }), 'typo.ts');
+  const file = join(
+    createFolderWith({ 'typo.ts': "export const term: number = 'one';" }),
+    'typo.ts',
+  );
   const run = (flags) =>
     spawnSync(`npx ts-node --project tsconfig.json ${flags} "${file}"`, {
       cwd: packageRoot,

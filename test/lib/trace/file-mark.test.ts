@@ -9,21 +9,21 @@ import { formatHtmlReport } from '../../../lib/grader/report/html.ts';
 import { UsageError } from '../../../lib/terminal/flags.ts';
 import { assertReplaceable } from '../../../lib/terminal/overwrite-guard.ts';
 import { readTrace } from '../../../lib/trace/files.ts';
-import { emptyFolder } from '../../apps/database/folders.ts';
-import { honest } from '../grader/report/reports.ts';
+import { createEmptyFolder } from '../../apps/database/folders.ts';
+import { typicalReport } from '../grader/report/reports.ts';
 import { longTest } from '../../tiers.ts';
 
 const replacing = (t, kind, text: string) => () => {
-  const file = join(emptyFolder(t), 'earlier');
+  const file = join(createEmptyFolder(t), 'earlier');
   writeFileSync(file, text);
   assertReplaceable(file, kind);
 };
 
 longTest('the last line is enough to recognize a file, and its kind', (t) => {
   const trace = readTrace(join(__dirname, '../../released/search.trace.jsonl'));
-  const [story] = writeWalkthrough(trace, join(emptyFolder(t), 'run.md'));
+  const [story] = writeWalkthrough(trace, join(createEmptyFolder(t), 'run.md'));
   const written = {
-    result: formatHtmlReport(honest),
+    result: formatHtmlReport(typicalReport),
     page: renderLogReportPage('etcd.log', []),
     story: readFileSync(story, 'utf8'),
   };

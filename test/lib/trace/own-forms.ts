@@ -9,7 +9,7 @@ import { buildLoadedRun } from '../../../lib/stepper/loaded-run.ts';
 import { formatRunAsText } from '../../../lib/stepper/print.ts';
 import { formatTrace, parseTrace } from '../../../lib/trace/format.ts';
 import { buildWalkthrough } from '../../../lib/presentation/walkthrough/walkthrough.ts';
-import { pathsIn, plain, wrongValues } from '../grader/contract/malformed.ts';
+import { pathsIn, throughJson, wrongValues } from '../grader/contract/malformed.ts';
 
 const chapters = [
   '03-voting',
@@ -36,14 +36,14 @@ function withOwnForm(node, kind, field, value) {
   const usual = new Map();
   const usualOf = (own) => usual.get(JSON.stringify(own)) ?? own;
   const inOwnForm = (result) => {
-    const own = plain({ state: result.state, effects: result.effects });
+    const own = throughJson({ state: result.state, effects: result.effects });
     const places = pathsIn(own).filter(([path]) => kindOf(path) === kind);
     for (const [, path] of places) {
       const keys = field ? [...path, field] : path;
       const holder = keys.slice(0, -1).reduce((part, key) => part[key], own);
       if (holder?.constructor === Object || (!field && holder)) holder[keys.at(-1)] = value;
     }
-    const given = plain(own);
+    const given = throughJson(own);
     usual.set(JSON.stringify(given.state), result.state);
     result.effects.forEach(({ message }, place) =>
       usual.set(JSON.stringify(given.effects?.[place]?.message), message),

@@ -7,12 +7,12 @@ import { Parser } from 'tap-parser';
 import test from 'tape';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { bin, outsideNpm, typedIn } from '../command.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { cliPath, envOutsideNpm, runCliIn } from '../command.ts';
 import { solutionText } from '../solutions.ts';
 
 const solution = solutionText(chapterNamed('03-voting'));
-const cwd = holding({ 'ada.ts': solution, 'course.json': '{' });
+const cwd = createFolderWith({ 'ada.ts': solution, 'course.json': '{' });
 
 function resultOf(tap: string) {
   const [, { ok, count, failures }] = Parser.parse(tap).find(([type]) => type === 'complete');
@@ -30,7 +30,7 @@ test('a mistake is one failed test with its message, and the exit code is 2', (t
     'grad ada.ts --format tap',
     'test 3 --seed x',
   ]) {
-    const { status, stdout, stderr } = typedIn(cwd, line.split(' '));
+    const { status, stdout, stderr } = runCliIn(cwd, line.split(' '));
     t.deepEqual([status, resultOf(stdout)], [2, { ok: false, count: 1, why: stderr.trim() }], line);
   }
   t.end();
@@ -38,7 +38,7 @@ test('a mistake is one failed test with its message, and the exit code is 2', (t
 
 test('a mistake prints and writes no TAP if the result was to go into files', (t) => {
   for (const more of ['--out=result.tap', '--all']) {
-    const { status, stdout } = typedIn(cwd, ['grade', 'ada.ts', '--format', 'tap', more]);
+    const { status, stdout } = runCliIn(cwd, ['grade', 'ada.ts', '--format', 'tap', more]);
     t.deepEqual([status, stdout, existsSync(join(cwd, 'result.tap'))], [2, '', false], more);
   }
   t.end();
@@ -49,12 +49,17 @@ test('a crash is one failed test, and the exit code is 3', (t) => {
     'throw new Error("boom")',
     'process.nextTick(() => { throw new Error("boom"); }); return 1',
   ]) {
-    const folder = holding({
+    const folder = createFolderWith({
       'ada.ts': solution,
       'crash.cjs': `require('node:crypto').randomInt = () => { ${crash}; };`,
     });
-    const args = ['-r', './crash.cjs', bin, ...'grade ada.ts --chapter 3 --format tap'.split(' ')];
-    const options = { cwd: folder, env: outsideNpm, encoding: 'utf8' } as const;
+    const args = [
+      '-r',
+      './crash.cjs',
+      cliPath,
+      ...'grade ada.ts --chapter 3 --format tap'.split(' '),
+    ];
+    const options = { cwd: folder, env: envOutsideNpm, encoding: 'utf8' } as const;
     const { status, stdout } = spawnSync(process.execPath, args, options);
     const why = 'raft-notebook crashed with an internal error: Error: boom';
     t.deepEqual([status, resultOf(stdout)], [3, { ok: false, count: 1, why }], crash);
@@ -69,11 +74,11 @@ test(
     const [, pipe] = /## TAP\s+```sh\n(.*?)```/s.exec(readPackageFile('docs/autograders.md'));
     // This stands in for npx, which would download what the folder doesn't have.
     const npx = `npx() { if [ "$1" = raft-notebook ]; then "$NODE" "$BIN" "\${@:2}"; else "$TOOLS/$1" "\${@:2}"; fi; }`;
-    const statusIn = (files: Record<string, string>, BIN = bin) =>
+    const statusIn = (files: Record<string, string>, BIN = cliPath) =>
       spawnSync('bash', ['-c', `${npx}\n${pipe}`], {
-        cwd: holding(files),
+        cwd: createFolderWith(files),
         env: {
-          ...outsideNpm,
+          ...envOutsideNpm,
           NODE: process.execPath,
           BIN,
           TOOLS: join(packageRoot, 'node_modules/.bin'),

@@ -2,13 +2,13 @@
 
 import { readdirSync } from 'node:fs';
 import test from 'tape';
-import { emptyFolder } from '../../database/folders.ts';
-import { typedIn } from '../command.ts';
+import { createEmptyFolder } from '../../database/folders.ts';
+import { runCliIn } from '../command.ts';
 
 for (const args of [['node', 'A'], ['replay']]) {
   test(`\`${args[0]}\` without a cluster names the cause and the remedy, and has exit code 2`, (t) => {
-    const folder = emptyFolder(t);
-    const { status, stderr } = typedIn(folder, [...args, '--data', 'none']);
+    const folder = createEmptyFolder(t);
+    const { status, stderr } = runCliIn(folder, [...args, '--data', 'none']);
     t.equal(status, 2);
     t.match(stderr, /^No cluster was found, because the file none.cluster\.json does not exist\./);
     t.match(stderr, /Use `--data` to choose the folder of an existing cluster/);

@@ -7,10 +7,10 @@ import test from 'tape';
 import { createClusterConfig } from '../../../../apps/cli/database/cluster.ts';
 import { port } from '../../database/clusters.ts';
 import { packageRoot } from '../../../../lib/root.ts';
-import { emptyFolder } from '../../database/folders.ts';
+import { createEmptyFolder } from '../../database/folders.ts';
 
 test('a node that refuses its folder says why, changes nothing, and has exit code 2', (t) => {
-  const data = emptyFolder(t);
+  const data = createEmptyFolder(t);
   const cluster = createClusterConfig(1, port);
   writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
   mkdirSync(join(data, 'A'));

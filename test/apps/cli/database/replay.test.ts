@@ -3,11 +3,11 @@
 import test from 'tape';
 import { replayRecords } from '../../../../apps/cli/database/replay.ts';
 import { limitedDatabase } from '../../../../apps/database/limits.ts';
-import { releasedFolder } from '../../database/folders.ts';
+import { copyReleasedFolder } from '../../database/folders.ts';
 
 test("the steps of somebody's own node are not explained by our rules of the same name", (t) => {
   // These records don't say yet whose node ran.
-  const data = releasedFolder(t, 'cluster');
+  const data = copyReleasedFolder(t, 'cluster');
   const counting = {
     init: limitedDatabase.init,
     step(state, event) {

@@ -10,12 +10,12 @@ import { exerciseFile, lessonFile } from '../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { port } from '../../database/clusters.ts';
-import { runIn } from '../../database/terminal.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn } from '../short-gradings.ts';
+import { startInteractiveCli } from '../../database/terminal.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn } from '../short-gradings.ts';
 import { solutionText } from '../solutions.ts';
 
-const project = holding({});
+const project = createFolderWith({});
 const lesson = readPackageFile(lessonFile('08-persistence')).split(
   '## Run your Raft as a database',
 )[1];
@@ -26,7 +26,7 @@ const commandIn = (text: string, name: string) =>
   new RegExp(`npx raft-notebook (${name} .*)`).exec(text)[1].split(' ');
 
 const launch = (t: Test, text = lesson, ...flags: string[]) =>
-  runIn(t, project, [...commandIn(text, 'cluster'), '--port', `${port}`, ...flags]);
+  startInteractiveCli(t, project, [...commandIn(text, 'cluster'), '--port', `${port}`, ...flags]);
 
 function solve(name: string, from: string | RegExp = '', to = ''): void {
   const text = solutionText(chapterNamed(name))
@@ -45,7 +45,7 @@ async function refuses(t: Test, says: RegExp, ...flags: string[]): Promise<strin
 }
 
 test('until the rules can run a database, it says what is missing, and writes nothing', async (t) => {
-  typedIn(project, ['init', '.']);
+  runCliIn(project, ['init', '.']);
   await refuses(
     t,
     /must solve chapter 8 before you can use `--own`\. The file .* still has a todo for .*grant-vote.*\nTo work on the chapter, run:\n.* watch 8/,
@@ -79,7 +79,7 @@ test('a key survives the crash of the leader and of all nodes, and the run repla
 
   const replay = commandIn(readPackageFile('docs/database-own-node.md'), 'replay');
   t.deepEqual(commandIn(said, 'replay'), replay);
-  t.match(typedIn(project, replay).stdout, /The rules reproduce all \d+ recorded steps/);
+  t.match(runCliIn(project, replay).stdout, /The rules reproduce all \d+ recorded steps/);
 });
 
 test('a folder keeps the rules that it started with', async (t) => {

@@ -8,15 +8,15 @@ import { readCapstoneStarters } from '../../../../apps/grader/intake/choose-prog
 import { readPackageFile } from '../../../../lib/root.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
 import { nodeAfter } from '../../../chapters/capstone/partial.ts';
-import { holding, zipped } from '../../grader/handed-in.ts';
-import { bin, outsideNpm } from '../command.ts';
-import { typedIn } from '../short-gradings.ts';
+import { createFolderWith, zipFiles } from '../../grader/handed-in.ts';
+import { cliPath, envOutsideNpm } from '../command.ts';
+import { runCliIn } from '../short-gradings.ts';
 
 const skip = spawnSync('sh', ['-c', 'command -v python3 && command -v go']).status !== 0;
-const temporary = holding({});
+const temporary = createFolderWith({});
 
 const typed = (cwd: string, line: string) =>
-  typedIn(cwd, line.split(' '), { TMPDIR: temporary, SECRET: 'secret' });
+  runCliIn(cwd, line.split(' '), { TMPDIR: temporary, SECRET: 'secret' });
 
 const jsonAt = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
 const rowsIn = (home: string) =>
@@ -47,12 +47,12 @@ test(
   'each student gets the points that they saw, in any language and form',
   { skip },
   async (t) => {
-    const home = holding({
+    const home = createFolderWith({
       'class/ts-file.ts': programs.ts,
-      'class/ts-project.zip': await zipped(within('my-raft', projectWith('ts'))),
+      'class/ts-project.zip': await zipFiles(within('my-raft', projectWith('ts'))),
       'class/py-file.py': programs.py,
       ...within('class/py-project', projectWith('py')),
-      'class/go-folder.zip': await zipped(within('capstone', folderWith('go'))),
+      'class/go-folder.zip': await zipFiles(within('capstone', folderWith('go'))),
     });
     const line = `grade class --all --chapter capstone --allow-unsandboxed ${usual}`;
     const { status, stdout } = typed(home, line);
@@ -61,7 +61,9 @@ test(
     const rows = rowsIn(home);
     t.equal(Object.keys(rows).length, 5);
     for (const ending of Object.keys(programs)) {
-      const saw = JSON.parse(typed(holding(projectWith(ending)), `grade capstone ${usual}`).stdout);
+      const saw = JSON.parse(
+        typed(createFolderWith(projectWith(ending)), `grade capstone ${usual}`).stdout,
+      );
       t.ok(saw.score > 0 && saw.tests.at(-1).score === 0, `${ending} has partial credit`);
       for (const name of Object.keys(rows).filter((each) => each.startsWith(ending))) {
         t.equal(rows[name].points, saw.score, name);
@@ -74,7 +76,7 @@ test(
 );
 
 test('without the flag, Python and Go do not run, and get neither points nor a result', (t) => {
-  const home = holding({ 'class/bo/raft.go': programs.go });
+  const home = createFolderWith({ 'class/bo/raft.go': programs.go });
   const ran = join(home, 'ran');
   writeFileSync(join(home, 'class/ada.py'), `open('${ran}', 'w')\n${programs.py}`);
   const { stdout } = typed(home, `grade class --all --chapter capstone ${usual}`);
@@ -94,13 +96,13 @@ test('without the flag, Python and Go do not run, and get neither points nor a r
 });
 
 test("a course's test costs its own points, and no later milestone", (t) => {
-  const home = holding({ 'raft.ts': programs.ts });
+  const home = createFolderWith({ 'raft.ts': programs.ts });
   typed(home, 'init . --course');
   t.equal(typed(home, 'test capstone-restart/course.ts').status, 0);
   for (const name of ['capstone', 'figure-2'])
     t.equal(typed(home, `test capstone-restart/course.ts --chapter ${name}`).status, 0, name);
   const id = 'capstone-elect/secret';
-  const course = holding({
+  const course = createFolderWith({
     'course.json': JSON.stringify({ hidden: [id], solutionFails: [id] }),
     'points.json': JSON.stringify({
       'capstone-elect': { ...jsonAt(home, 'points.json')['capstone-elect'], secret: 7 },
@@ -114,12 +116,12 @@ test("a course's test costs its own points, and no later milestone", (t) => {
 });
 
 test("the commands in a student's result work from the course's folder", (t) => {
-  const home = holding({
+  const home = createFolderWith({
     "class/Zoë O'Neil $HOME.ts": programs.ts.replace('2 * count >', '2 * count >='),
   });
-  const npx = `npx() { shift; "${process.execPath}" "${bin}" "$@"; }`;
+  const npx = `npx() { shift; "${process.execPath}" "${cliPath}" "$@"; }`;
   const shell = (line) =>
-    spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env: outsideNpm });
+    spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env: envOutsideNpm });
   const out = `-week  1's "best"`;
   shell(
     `npx raft-notebook grade class --all --chapter elect --skip-types --out ${quoteForShell(`./${out}`)}`,
@@ -134,9 +136,9 @@ test("the commands in a student's result work from the course's folder", (t) => 
 const isLinux = process.platform === 'linux';
 
 test('a program is stopped at its limits, and leaves nothing', { skip: skip || !isLinux }, (t) => {
-  const pids = join(holding({}), 'pids');
+  const pids = join(createFolderWith({}), 'pids');
   const failing = "raise Exception('it was not stopped')";
-  const home = holding({
+  const home = createFolderWith({
     'class/memory/raft.py': `bytearray(400_000_000)\n${failing}`,
     'class/output/raft.py': "print('x' * 500_000)",
     'class/disk/raft.py': `open('big', 'w').write('x' * 30_000_000)\n${failing}`,

@@ -10,13 +10,13 @@ import {
   nodeAfter,
   withoutTypeCheck,
 } from '../../../chapters/capstone/partial.ts';
-import { typedIn, watchIn } from '../short-gradings.ts';
-import { holding } from '../../grader/handed-in.ts';
+import { runCliIn, startWatchIn } from '../short-gradings.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
 import { typeError } from '../../../phrases.ts';
 
-const project = holding({});
+const project = createFolderWith({});
 
-const typed = (...args: string[]) => typedIn(project, args);
+const typed = (...args: string[]) => runCliIn(project, args);
 const write = (text: string) =>
   writeFileSync(
     join(project, 'capstone/raft.ts'),
@@ -107,7 +107,7 @@ test('one milestone is graded by itself', (t) => {
 
 test('watch checks again after a save, and progress says how far it is', async (t) => {
   write('');
-  const { child, until } = watchIn(t, project, ['capstone']);
+  const { child, until } = startWatchIn(t, project, ['capstone']);
   await until('Graded with');
   write(nodeAfter(1));
   const success = await until('Save again');

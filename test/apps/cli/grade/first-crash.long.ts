@@ -2,10 +2,10 @@
 
 import test from 'tape';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
-import { inShell, skip as hasNoShell } from '../../../pseudo-terminal.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { bin } from '../command.ts';
-import { withShortPlans } from '../short-gradings.ts';
+import { runInPseudoTerminal, skip as hasNoShell } from '../../../pseudo-terminal.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { cliPath } from '../command.ts';
+import { shortGradingEnv } from '../short-gradings.ts';
 
 const skip = hasNoShell || !isCommandInstalled('python3');
 
@@ -22,10 +22,10 @@ for request in map(json.loads, sys.stdin):
 };
 
 const typing = (t: test.Test, words: string) =>
-  inShell(
+  runInPseudoTerminal(
     t,
-    `cd "${holding(files)}"; npm_package_name= "${process.execPath}" "${bin}" ${words}`,
-    withShortPlans,
+    `cd "${createFolderWith(files)}"; npm_package_name= "${process.execPath}" "${cliPath}" ${words}`,
+    shortGradingEnv,
   );
 
 const gradeScript = 'grade raft.ts --chapter 1 --skip-types';

@@ -5,9 +5,9 @@ import { existsSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 
 import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
-import { isShownIn } from '../../../grading-guide.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn } from '../short-gradings.ts';
+import { checkSampleMatches } from '../../../grading-guide.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn } from '../short-gradings.ts';
 
 function blocksUnder(heading, language) {
   const section = readPackageFile('docs/teaching.md')
@@ -19,8 +19,8 @@ function blocksUnder(heading, language) {
 }
 
 test('a repaired submission joins the class, and still counts after a change of points, as the guide says', async (t) => {
-  const home = holding({});
-  typedIn(home, ['init', '.', '--course']);
+  const home = createFolderWith({});
+  runCliIn(home, ['init', '.', '--course']);
   // With a few seeds, Bob also fails the course's own test.
   writeFileSync(join(home, 'course.json'), '{ "seed": 1 }');
   mkdirSync(join(home, 'node_modules'));
@@ -28,7 +28,7 @@ test('a repaired submission joins the class, and still counts after a change of 
   const follow = (heading) => {
     const [prepare, ...commands] = blocksUnder(heading, 'sh').join('').split('npx raft-notebook ');
     execFileSync('sh', ['-ec', prepare], { cwd: home });
-    return commands.map((command) => typedIn(home, command.trim().split(' ')).stdout).at(-1);
+    return commands.map((command) => runCliIn(home, command.trim().split(' ')).stdout).at(-1);
   };
   const read = (name) => readFileSync(join(home, 'graded', name), 'utf8');
   follow('Grade the class');
@@ -36,7 +36,7 @@ test('a repaired submission joins the class, and still counts after a change of 
   t.ok(existsSync(join(home, run)), "Bob's report names his failing run");
   t.equal(read('canvas.csv').replaceAll('\r', ''), blocksUnder('Return the grades', 'text')[0]);
   const summary = read('summary.csv');
-  isShownIn(t, blocksUnder('Regrade', 'text')[0], follow('Regrade'));
+  checkSampleMatches(t, blocksUnder('Regrade', 'text')[0], follow('Regrade'));
   t.match(read('canvas.csv'), /"ada",4001,"",35\r\n"bob",4002,"",35/);
   t.notOk(existsSync(join(home, run)));
   t.equal(read('summary-previous-1.csv'), summary);

@@ -4,10 +4,10 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { graded } from '../short-gradings.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { gradeBriefly } from '../short-gradings.ts';
 
-const folder = holding({
+const folder = createFolderWith({
   'submission/my-voting.py': '',
   'submission/my-voting.md': '',
   'my-voting.ts': '',
@@ -32,7 +32,7 @@ test('a submission without an exercise gets a result that says what was expected
   ];
   for (const [path, problem] of cases) {
     rmSync(out, { force: true });
-    const { ok, text } = await graded(path, ...asked);
+    const { ok, text } = await gradeBriefly(path, ...asked);
     t.notOk(ok, 'so that the command exits with 1');
     t.match(text, /^0 of \d+ points: 0 passed, 0 failed, \d+ never ran\.$/m);
     const results = JSON.parse(readFileSync(out, 'utf8')) as Record<string, unknown>;
@@ -51,7 +51,7 @@ test('if the chapter or the file for the result is missing, it is a mistake', as
     [[join(folder, 'my-voting.ts'), '--out', out], /Specify one chapter with `--chapter N`/],
   ];
   for (const [args, says] of cases) {
-    const error: unknown = await graded(...args).catch((error: unknown) => error);
+    const error: unknown = await gradeBriefly(...args).catch((error: unknown) => error);
     t.ok(error instanceof UsageError, 'so that the command exits with 2');
     t.match(String(error), says);
   }

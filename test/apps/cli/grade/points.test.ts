@@ -10,18 +10,18 @@ import { computeScore } from '../../../../lib/grader/report/report.ts';
 import { readMergedSolution } from '../../../../apps/grader/exercises/exercises.ts';
 import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { graded, gradedInSandbox } from '../in-process.ts';
-import { graded as gradedBriefly } from '../short-gradings.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { gradeInProcess, gradeInSandbox } from '../in-process.ts';
+import { gradeBriefly as gradedBriefly } from '../short-gradings.ts';
 import { anyNote, breaksContract, changesState, typeError } from '../../../phrases.ts';
 import { longTest } from '../../../tiers.ts';
 
-const folder = holding({});
+const folder = createFolderWith({});
 
 const voting = chapterNamed('03-voting');
 const exercise = readFileSync('chapters/03-voting/exercise.ts', 'utf8');
 
-async function gradedText(text: string, flags = ['--skip-types'], grade = graded) {
+async function gradedText(text: string, flags = ['--skip-types'], grade = gradeInProcess) {
   const file = join(folder, 'handed-in.ts');
   writeFileSync(file, text);
   const result = await grade(file, '--runs', join(folder, 'my runs'), '--chapter', '3', ...flags);
@@ -69,7 +69,7 @@ longTest('a node whose state lacks a field is told about the contract', async (t
   const { text } = await gradedText(
     `export default { init: (id, peers) => ({ id, peers, role: 'follower' }), step: (state) => ({ state, effects: [] }) };`,
     ['--skip-types'],
-    gradedInSandbox,
+    gradeInSandbox,
   );
   t.match(text, /violates the contract/);
   t.match(text, breaksContract);
@@ -80,7 +80,7 @@ longTest('a step that changes its state in place gets a note', async (t) => {
     init: (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0, votedFor: null, steps: 0 }),
     step: (state) => { state.steps++; return { state, effects: [] }; },
   };`;
-  const { text } = await gradedText(inPlace, ['--skip-types'], gradedInSandbox);
+  const { text } = await gradedText(inPlace, ['--skip-types'], gradeInSandbox);
   t.match(text, /Note: During a step, your node modifies the state/);
   t.match(text, changesState);
 });
@@ -92,7 +92,7 @@ longTest(
       'me.votedFor === null || me.votedFor === request.from',
       'me.votedFor !== me.id',
     );
-    const { text } = await gradedText(faulty, ['--skip-types'], gradedInSandbox);
+    const { text } = await gradedText(faulty, ['--skip-types'], gradeInSandbox);
     const line =
       faulty.split('\n').findIndex((each) => each.includes('has not voted for another')) + 1;
     const unwrapped = text.replace(/\n {2}│ +/g, ' ');

@@ -10,15 +10,15 @@ import { gradedChapters } from '../../../../chapters/chapters.ts';
 import { featureNames } from '../../../../chapters/teaching/feature-names.ts';
 import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn } from '../short-gradings.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn } from '../short-gradings.ts';
 
-const course = holding({});
-typedIn(course, ['init', '.', '--course']);
+const course = createFolderWith({});
+runCliIn(course, ['init', '.', '--course']);
 mkdirSync(join(course, 'node_modules'));
 symlinkSync(packageRoot, join(course, 'node_modules/raft-notebook'), 'junction');
 
-const grade = (args: string) => typedIn(course, ['grade', ...args.split(' ')]);
+const grade = (args: string) => runCliIn(course, ['grade', ...args.split(' ')]);
 
 const triggersIn = ({ rules }) => rules.map(({ name, on }) => `${name} on ${on}`);
 

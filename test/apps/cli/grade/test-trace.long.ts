@@ -6,17 +6,17 @@ import { Parser } from 'tap-parser';
 import test from 'tape';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { emptyFolder } from '../../database/folders.ts';
-import { typedIn } from '../short-gradings.ts';
+import { createEmptyFolder } from '../../database/folders.ts';
+import { runCliIn } from '../short-gradings.ts';
 import { solutionText } from '../solutions.ts';
 
 const solved = solutionText(chapterNamed('03-voting'));
 
 function terminal(t) {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   const type = (line, code = 0) => {
     const args = line.match(/'[^']*'|\S+/g).map((word) => word.replaceAll("'", ''));
-    const { status, stdout, stderr } = typedIn(folder, args);
+    const { status, stdout, stderr } = runCliIn(folder, args);
     t.equal(status, code, `${line}\n${stdout}${stderr}`);
     if (args[0] === 'test')
       t.equal(Parser.parse(stdout).findLast(([kind]) => kind === 'complete')[1].ok, code === 0);

@@ -10,18 +10,18 @@ import {
 import { resolveNotebookPage } from '../../../../apps/cli/notebook.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { typedIn } from '../short-gradings.ts';
-import { holding } from '../../grader/handed-in.ts';
+import { runCliIn } from '../short-gradings.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
 import { solutionText } from '../solutions.ts';
 
-const project = holding({});
+const project = createFolderWith({});
 
 const filesIn = (folder: string) =>
   listFilesRecursively(folder).filter((file) => statSync(join(folder, file)).isFile());
 
 /** As npx starts it there. */
 function typed(...args: string[]): string {
-  const ran = typedIn(project, args, { npm_package_name: 'my-raft', npm_command: 'exec' });
+  const ran = runCliIn(project, args, { npm_package_name: 'my-raft', npm_command: 'exec' });
   return ran.stdout + ran.stderr;
 }
 

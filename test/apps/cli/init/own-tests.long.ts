@@ -5,8 +5,8 @@ import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../../lib/root.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn } from '../command.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn } from '../command.ts';
 
 /** The sandbox's modules have neither of these functions. */
 const ownTest = `
@@ -16,8 +16,8 @@ const ownTest = `
 `;
 
 test("under tsx, a student's own test gets Node's util and assert in every folder", (t) => {
-  const project = holding({});
-  typedIn(project, ['init', '.']);
+  const project = createFolderWith({});
+  runCliIn(project, ['init', '.']);
   mkdirSync(join(project, 'node_modules'));
   symlinkSync(packageRoot, join(project, 'node_modules/raft-notebook'), 'junction');
 

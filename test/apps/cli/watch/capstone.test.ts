@@ -9,7 +9,7 @@ import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts
 import { buildPassingResult } from '../../../../lib/grader/report/results.ts';
 import { listGradedTests } from '../../../../lib/grader/score/score.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
-import { holding } from '../../grader/handed-in.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
 
 /** Workers whose type checker returns `types`, and in whose results those that `isChanged` picks have `changes`. */
 function workersWith(types, changes = {}, isChanged = (_id: string) => true) {
@@ -25,7 +25,8 @@ function workersWith(types, changes = {}, isChanged = (_id: string) => true) {
   return { run };
 }
 
-const begunCapstone = () => holding({ 'raft.ts': readPackageFile('test/plain/figure-2.ts') });
+const begunCapstone = () =>
+  createFolderWith({ 'raft.ts': readPackageFile('test/plain/figure-2.ts') });
 
 const answerIf = async (...given) =>
   (

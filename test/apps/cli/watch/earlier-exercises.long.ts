@@ -8,19 +8,19 @@ import { findRuleSource } from '../../../../lib/exercise/earlier-exercises.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { filesOf } from '../../../released/files.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn, watchIn } from '../short-gradings.ts';
-import { solutionText, withRules } from '../solutions.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn, startWatchIn } from '../short-gradings.ts';
+import { solutionText, fillInRules } from '../solutions.ts';
 
 const names = ['02-terms', '03-voting', '04-replication'];
 const [two, three, four] = names.map((name) => `chapters/${name}/exercise.ts`);
 const [terms, voting, replication] = names.map((name) => solutionText(chapterNamed(name)));
 
 const project = (files: Record<string, string> = {}) =>
-  holding({ [two]: terms, [three]: voting, [four]: replication, ...files });
+  createFolderWith({ [two]: terms, [three]: voting, [four]: replication, ...files });
 
 function watched(files: Record<string, string>, ...flags: string[]) {
-  const { status, stdout } = typedIn(project(files), ['watch', '4', '--once', ...flags]);
+  const { status, stdout } = runCliIn(project(files), ['watch', '4', '--once', ...flags]);
   return { status, said: stdout.slice(stdout.search(/^Chapter 4 {3}/m)).replace(/\s+/g, ' ') };
 }
 
@@ -47,12 +47,12 @@ test('a guard that a later chapter has replaced is pointed out', (t) => {
   const text = voting
     .replace('me.votedFor === null', 'true')
     .replace('me.votedFor = request.from;', `${guard} $&`);
-  const home = holding({
+  const home = createFolderWith({
     [three]: text,
     'chapters/08-persistence/exercise.ts': solutionText(chapterNamed('08-persistence')),
   });
   t.match(
-    typedIn(home, ['watch', '8', '--once', '--own']).stdout.replace(/\s+/g, ' '),
+    runCliIn(home, ['watch', '8', '--once', '--own']).stdout.replace(/\s+/g, ' '),
     RegExp(`replaces the .then. of grant-vote, so your .if. on line ${lineWith(guard, text)} no`),
   );
   t.end();
@@ -89,7 +89,7 @@ test('a faulty helper is shown, also if only a later chapter calls it', (t) => {
 });
 
 test('an error in an unfinished exercise has the line that the student sees', (t) => {
-  const text = withRules(readPackageFile(three), ['grant-vote'], voting).replace(
+  const text = fillInRules(readPackageFile(three), ['grant-vote'], voting).replace(
     'me.votedFor = request.from;',
     "throw new Error('oops');",
   );
@@ -124,7 +124,7 @@ const countsNone = voting
   .replace('export const countVote', 'const countVote');
 
 test('a rule that is exported in a list is the one that runs, also while others have a todo', (t) => {
-  const unfinished = withRules(readPackageFile(three), ['count-vote'], countsNone);
+  const unfinished = fillInRules(readPackageFile(three), ['count-vote'], countsNone);
   for (const text of [countsNone, unfinished]) {
     const { status, said } = watched({ [three]: `${text}\nexport { countVote };` }, '--own');
     t.equal(status, 1);
@@ -138,13 +138,13 @@ test('watch and run name a rule of ours that stands in for one that is not expor
     /in 18 of .* is used for count-vote, because your chapter 3 doesn't export countVote\./;
   const files = { [three]: countsNone };
   t.match(watched(files, '--own').said, names);
-  t.match(typedIn(project(files), ['run', '4', '--own']).stdout.replace(/\s+/g, ' '), names);
+  t.match(runCliIn(project(files), ['run', '4', '--own']).stdout.replace(/\s+/g, ' '), names);
   t.end();
 });
 
 test('a save of an earlier exercise is checked too', async (t) => {
   const home = project({ [three]: votesTwice });
-  const { until } = watchIn(t, home, ['4']);
+  const { until } = startWatchIn(t, home, ['4']);
   await until('Your node fails with your chapter 3');
   writeFileSync(join(home, three), voting);
   t.match(
@@ -167,7 +167,7 @@ test("the first release's exercises carry forward", (t) => {
 
 test('run --own says whose rules run, and has the earlier code to show', async (t) => {
   const home = project({ [three]: votesTwice });
-  t.match(typedIn(home, ['run', '4', '--own']).stdout, /Your code is in 19 of/);
+  t.match(runCliIn(home, ['run', '4', '--own']).stdout, /Your code is in 19 of/);
   const { exercise } = await loadOpeningFromFile(chapterNamed(names[2]), join(home, four), {
     own: true,
   });
@@ -177,7 +177,7 @@ test('run --own says whose rules run, and has the earlier code to show', async (
 
 test('--own is refused where there are no earlier exercises to build on', (t) => {
   for (const args of ['watch capstone', 'watch 4 --bug', 'run 4 --challenge']) {
-    const { status, stderr } = typedIn(project(), [...args.split(' '), '--own']);
+    const { status, stderr } = runCliIn(project(), [...args.split(' '), '--own']);
     t.equal(status, 2);
     t.match(stderr, /--own/);
   }

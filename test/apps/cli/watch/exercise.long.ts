@@ -4,12 +4,12 @@ import test from 'tape';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn } from '../short-gradings.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn } from '../short-gradings.ts';
 import { solutionText } from '../solutions.ts';
 
 function watched(chapter: string, text: string) {
-  const { status, stdout } = typedIn(holding({ 'exercise.ts': text }), [
+  const { status, stdout } = runCliIn(createFolderWith({ 'exercise.ts': text }), [
     'watch',
     chapter,
     'exercise.ts',
@@ -45,8 +45,8 @@ test('a safe solution that does not do its task is solved, is told so, and can b
     /is solved[^]*Note \(no points lost\): A node does not apply all its committed entries/,
   );
   t.doesNotMatch(watched('4', ours).problem, /Note \(/);
-  const home = holding({ 'exercise.ts': lazy });
-  const { stdout } = typedIn(home, ['run', '4', '--exercise', 'exercise.ts', '--print']);
+  const home = createFolderWith({ 'exercise.ts': lazy });
+  const { stdout } = runCliIn(home, ['run', '4', '--exercise', 'exercise.ts', '--print']);
   t.match(stdout, /Your node took/);
   t.doesNotMatch(stdout, /apply-committed has more to do/, 'a note stops no run');
   t.end();
@@ -82,7 +82,7 @@ test('a node that is only slower is told so, and the help explains the exit code
     /^✗ Attack \d.*can only cause a delay.*:\d+ in jump-back.*nextIndex/,
   );
   t.match(
-    typedIn('.', ['watch', '--help']).stdout.replace(/\s+/g, ' '),
+    runCliIn('.', ['watch', '--help']).stdout.replace(/\s+/g, ' '),
     /0 if no `todo` is left and every test passes/,
   );
   t.end();

@@ -3,10 +3,10 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { listProgramFolders } from '../../../../apps/cli/watch/inputs.ts';
-import { holding } from '../../grader/handed-in.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
 
 test('the packages that a program names are watched, but not its data, other code, or our output', (t) => {
-  const folder = holding({
+  const folder = createFolderWith({
     'raft.py': 'from parts.log import store  # graded, data',
     'parts/log/store.py': '',
     'data/state.json': '',

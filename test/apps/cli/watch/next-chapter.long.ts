@@ -20,10 +20,10 @@ import { readPackageModule } from '../../../../lib/stepper/sources.ts';
 import { whyLines } from '../../../../lib/stepper/why.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn as typedWithAllRuns } from '../command.ts';
-import { typedIn } from '../short-gradings.ts';
-import { answerTo, commitsToLogEnd, onlySetsRole } from '../exposed-later.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn as typedWithAllRuns } from '../command.ts';
+import { runCliIn } from '../short-gradings.ts';
+import { solvedExerciseOf, commitsToLogEnd, onlySetsRole } from '../exposed-later.ts';
 
 const [four, six] = ['04-replication', '06-partitions'].map((name) => chapterNamed(name));
 
@@ -38,7 +38,7 @@ test('an exercise is tried only if all of its own code runs in the next chapter'
     ['a renamed node, whose init is lost', six, 'const partitions', 'const mine', false],
     ['a changed action that ours replaces', four, 'act.reply(replyTo(', 'me.mine = 0; $&', false],
   ]) {
-    const own = buildSubmittedFromText(chapter, answerTo(chapter.name).replace(from, to));
+    const own = buildSubmittedFromText(chapter, solvedExerciseOf(chapter.name).replace(from, to));
     t.equal(
       buildNextChapterSubmission(nextChapterCheckFor(chapter), own) !== undefined,
       isTried,
@@ -55,8 +55,8 @@ const spoilersIn = (said: string, chapter, text: string) =>
     .filter(({ name }) => said.includes(name) && !text.includes(name));
 
 test('watch shows a mistake that chapter 5 exposes, at no cost, and spoils nothing', (t) => {
-  const home = holding({ [exerciseFile(four)]: commitsToLogEnd });
-  const { status, stdout } = typedIn(home, ['watch', '4', '--once']);
+  const home = createFolderWith({ [exerciseFile(four)]: commitsToLogEnd });
+  const { status, stdout } = runCliIn(home, ['watch', '4', '--once']);
   t.equal(status, 0);
   t.match(stdout, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
   t.match(stdout, /after step \d+ +term.*▶ \w +follower/s, 'the cluster is drawn');
@@ -65,11 +65,11 @@ test('watch shows a mistake that chapter 5 exposes, at no cost, and spoils nothi
 });
 
 test('watch also shows that mistake if the condition is right, and only the action has it', (t) => {
-  const text = answerTo(four.name).replace(
+  const text = solvedExerciseOf(four.name).replace(
     '= Math.min(append.leaderCommit, lastIndexOf(append))',
     '= Math.min(append.leaderCommit, me.log.lastIndex)',
   );
-  const home = holding({ [exerciseFile(four)]: text });
+  const home = createFolderWith({ [exerciseFile(four)]: text });
   const { stdout } = typedWithAllRuns(home, ['watch', '4', '--once']);
   t.match(stdout, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
   t.end();
@@ -124,14 +124,14 @@ for (const [chapter, text, rule] of [
   });
 
 test('progress holds back such an exercise, an empty one, and one with a misspelled name, but not one with a harmless type error', (t) => {
-  const home = holding({
-    'chapters/01-roles/exercise.ts': `${answerTo('01-roles')}\nexport const count = () => Math.flor(1);`,
+  const home = createFolderWith({
+    'chapters/01-roles/exercise.ts': `${solvedExerciseOf('01-roles')}\nexport const count = () => Math.flor(1);`,
     'chapters/03-voting/exercise.ts': '',
     [exerciseFile(four)]: `${commitsToLogEnd}\nexport const same = (value) => value;`,
-    [exerciseFile(six)]: `${answerTo(six.name)}\nexport const count: number = 'three';`,
+    [exerciseFile(six)]: `${solvedExerciseOf(six.name)}\nexport const count: number = 'three';`,
   });
   t.match(
-    typedIn(home, ['progress']).stdout,
+    runCliIn(home, ['progress']).stdout,
     /\d\n +✗ Type error.*\n 3 Voting +0 of .*\n +✗ .*\n 4 \D+(\d+) of \1 .*\d\n +✗ Not solved yet.*\n 6 .*✓ solved\n +Note: Type error.*`count`.*\n+Next: .*watch 1/,
   );
   t.end();
@@ -139,10 +139,13 @@ test('progress holds back such an exercise, an empty one, and one with a misspel
 
 test('progress holds back an exercise that persists its vote under a name that nothing reads', (t) => {
   const persistence = chapterNamed('08-persistence');
-  const text = answerTo(persistence.name).replace(/(const adoptNewerTerm.*?)votedFor:/s, '$1vote:');
-  const home = holding({ [exerciseFile(persistence)]: text });
+  const text = solvedExerciseOf(persistence.name).replace(
+    /(const adoptNewerTerm.*?)votedFor:/s,
+    '$1vote:',
+  );
+  const home = createFolderWith({ [exerciseFile(persistence)]: text });
 
-  const { stdout } = typedIn(home, ['progress']);
+  const { stdout } = runCliIn(home, ['progress']);
 
   t.match(stdout, / 8 .* (\d+) of \1\n +✗ Type error: .*`vote`, and nothing ever reads that field/);
   t.end();

@@ -7,8 +7,8 @@ import { setTimeout } from 'node:timers/promises';
 import test from 'tape';
 import { chapterNamed } from '../../../support.ts';
 import { copyCheckout } from '../../../tools/checkout.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { bin, outsideNpm, watchIn } from '../command.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { cliPath, envOutsideNpm, startWatchIn } from '../command.ts';
 import { solutionText } from '../solutions.ts';
 import { withMarks } from './marks.js';
 
@@ -21,11 +21,11 @@ for (const [file, redirect] of [
     { skip: process.platform === 'win32' },
     async (t) => {
       const solution = solutionText(chapterNamed('01-roles'));
-      const folder = holding({ 'exercise.ts': solution, [file]: '' });
-      const command = `"${process.execPath}" "${bin}" watch 1 exercise.ts ${redirect} ${file}`;
+      const folder = createFolderWith({ 'exercise.ts': solution, [file]: '' });
+      const command = `"${process.execPath}" "${cliPath}" watch 1 exercise.ts ${redirect} ${file}`;
       const options = {
         cwd: folder,
-        env: withMarks(outsideNpm),
+        env: withMarks(envOutsideNpm),
         stdio: 'ignore',
         detached: true,
       } as const;
@@ -49,8 +49,8 @@ test(
   'watch goes on after the folder that it runs in was deleted and restored',
   { skip: process.platform === 'win32' },
   async (t) => {
-    const folder = holding({ 'exercise.ts': 'export const (' });
-    const { until } = watchIn(t, folder, ['1', 'exercise.ts']);
+    const folder = createFolderWith({ 'exercise.ts': 'export const (' });
+    const { until } = startWatchIn(t, folder, ['1', 'exercise.ts']);
     await until('export const (');
     rmSync(folder, { recursive: true });
     await until('no longer exists');
@@ -61,7 +61,7 @@ test(
 );
 
 test('in a checkout, watch follows the points, our library, and a helper in another folder', async (t) => {
-  const checkout = holding({ 'mine/helper.ts': 'export {};' });
+  const checkout = createFolderWith({ 'mine/helper.ts': 'export {};' });
   copyCheckout(checkout);
   const edit = (file: string, from: string, to: string) =>
     writeFileSync(
@@ -72,7 +72,7 @@ test('in a checkout, watch follows the points, our library, and a helper in anot
     join(checkout, 'chapters/01-roles/exercise.ts'),
     `import '../../mine/helper.ts';\n${solutionText(chapterNamed('01-roles'))}`,
   );
-  const { until } = watchIn(t, checkout, ['1'], {}, join(checkout, 'bin/raft-notebook.js'));
+  const { until } = startWatchIn(t, checkout, ['1'], {}, join(checkout, 'bin/raft-notebook.js'));
   await until('is solved');
   edit('chapters/points.json', '"safety": 10', '"safety": 90');
   await until('100 of 100 points');

@@ -8,11 +8,11 @@ import type { Test } from 'tape';
 import test from 'tape';
 import { listScriptInputFolders } from '../../../../apps/cli/watch/inputs.ts';
 import { checkEachSave } from '../../../../apps/cli/watch/saves.ts';
-import { holding } from '../../grader/handed-in.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
 
 /** The test has the clock, and the watchers send only what it emits. `checksAfter` counts the checks that a change starts. */
 function watching(t: Test, script = 'raft.py') {
-  const folder = holding({ 'raft.py': 'first' });
+  const folder = createFolderWith({ 'raft.py': 'first' });
   const watchers: EventEmitter[] = [];
   mock.timers.enable({ apis: ['setTimeout'] });
   mock.method(fs, 'watch', (_: string, onChange: () => void) => {

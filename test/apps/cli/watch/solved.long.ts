@@ -13,9 +13,9 @@ import { packageRoot } from '../../../../lib/root.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { chapterNamed } from '../../../support.ts';
 import { port } from '../../database/clusters.ts';
-import { runIn } from '../../database/terminal.ts';
-import { holding } from '../../grader/handed-in.ts';
-import { typedIn } from '../short-gradings.ts';
+import { startInteractiveCli } from '../../database/terminal.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
+import { runCliIn } from '../short-gradings.ts';
 import { solutionText } from '../solutions.ts';
 
 const persistence = chapterNamed('08-persistence');
@@ -65,24 +65,28 @@ test('all of it fits 80 by 24, with the news about earlier chapters', (t) => {
 });
 
 test('in a project, the challenge opens, the database runs, and the capstone has its page', async (t) => {
-  const project = holding({});
-  typedIn(project, ['init', '.']);
+  const project = createFolderWith({});
+  runCliIn(project, ['init', '.']);
   writeFileSync(
     join(project, exerciseFile(persistence)),
     solutionText(persistence)
       .replaceAll("'../../", "'raft-notebook/")
       .replaceAll("'../", "'raft-notebook/chapters/"),
   );
-  const said = typedIn(project, ['watch', '8', '--once']).stdout;
+  const said = runCliIn(project, ['watch', '8', '--once']).stdout;
   for (const { name: attack } of persistence.attacks)
     t.ok(said.replace(/\s+/g, ' ').includes(attack), attack);
   t.match(said, /Find a planted bug: .*watch.* 8 --bug/);
   const [{ title }] = persistence.challenges;
   t.ok(said.includes(title));
   for (const folder of [project, packageRoot])
-    t.ok(typedIn(folder, commandIn(said, 'run')).stdout.includes(title));
+    t.ok(runCliIn(folder, commandIn(said, 'run')).stdout.includes(title));
   t.equal(resolveNotebookPage(commandIn(said, 'notebook')[1]), 'chapters/capstone/index.html');
-  const cluster = runIn(t, project, [...commandIn(said, 'cluster'), '--port', `${port}`]);
+  const cluster = startInteractiveCli(t, project, [
+    ...commandIn(said, 'cluster'),
+    '--port',
+    `${port}`,
+  ]);
   await cluster.type('set x 1\nget x\n', /your Raft from chapter 8[^]*^(get x: )?1$/m);
 });
 

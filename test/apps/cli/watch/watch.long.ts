@@ -10,11 +10,11 @@ import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { gradeSubmission } from '../../../../apps/grader/grade.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
-import { watchIn } from '../command.ts';
-import { holding } from '../../grader/handed-in.ts';
+import { startWatchIn } from '../command.ts';
+import { createFolderWith } from '../../grader/handed-in.ts';
 import { solutionText } from '../solutions.ts';
 
-const folder = holding({});
+const folder = createFolderWith({});
 const file = join(folder, 'exercise.ts');
 const workers = new Workers(1);
 
@@ -68,7 +68,7 @@ test('a cancelled grading has no result, and the next one is not affected', asyn
 
 test('watch says that it checks, and a save ends the check of an endless loop', async (t) => {
   writeFileSync(file, leader('for (;;);'));
-  const { until } = watchIn(t, folder, ['1', file]);
+  const { until } = startWatchIn(t, folder, ['1', file]);
   await until('Checking');
   writeFileSync(file, leader(lead));
   const said = await until('is solved');

@@ -15,9 +15,9 @@ import { runSuite } from '../../../../lib/grader/suite.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { solutionText } from '../../cli/solutions.ts';
-import { graded } from '../../cli/short-gradings.ts';
+import { gradeBriefly } from '../../cli/short-gradings.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const [roles, voting] = [chapterNamed('01-roles'), chapterNamed('03-voting')];
@@ -26,7 +26,7 @@ const suiteOf = (tests, chapter = 1) =>
 const resultsOf = async (text, chapter = roles, node = chapter.node) =>
   runSuite(
     chapter,
-    await compileSuiteFile(join(holding({ 'course.ts': text }), 'course.ts')),
+    await compileSuiteFile(join(createFolderWith({ 'course.ts': text }), 'course.ts')),
     node,
     1,
   );
@@ -100,7 +100,10 @@ test('a mistake in a course is found before anybody is graded, with its place', 
       /fails the course's test "Voting: One": .*laeder[^]*course\.ts:4/,
     ],
   ]) {
-    t.match(await loadCourse(holding(files), [voting]).then(() => 'accepted', String), says);
+    t.match(
+      await loadCourse(createFolderWith(files), [voting]).then(() => 'accepted', String),
+      says,
+    );
   }
 });
 
@@ -109,16 +112,18 @@ test("a course's files may have comments and trailing commas", async (t) => {
     'points.json': '{ "03-voting": { /* "safety": 1, */ "safety": 7, }, }',
     'course.json': '// Fall term\n{ "seed": 42, }',
   };
-  const { seed, points } = await loadCourse(holding(files), [voting]);
+  const { seed, points } = await loadCourse(createFolderWith(files), [voting]);
   t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [42, 7]);
 });
 
 test('whoever follows the message about points keeps our tests, and is told if they are worth nothing', async (t) => {
   const suite = { '03-voting/course.ts': suiteOf("test('One', async () => start());", 3) };
   const having = (tests) =>
-    loadCourse(holding({ ...suite, 'points.json': `{ "03-voting": { ${tests} } }` }), [voting]);
+    loadCourse(createFolderWith({ ...suite, 'points.json': `{ "03-voting": { ${tests} } }` }), [
+      voting,
+    ]);
   const [, told] = /Add the following under "03-voting":\n {2}(.*)/.exec(
-    await loadCourse(holding(suite), [voting]).catch(String),
+    await loadCourse(createFolderWith(suite), [voting]).catch(String),
   );
   const followed = await having(told);
   t.deepEqual(followed.warnings, []);
@@ -139,14 +144,14 @@ test('a title keeps its letters in an id, and the id of an earlier version still
       'points.JSON': JSON.stringify({ '03-voting': { [id]: 3 } }),
       'Course.JSON': JSON.stringify({ hidden: [`03-voting/${id}`] }),
     };
-    const { points, hidden } = await loadCourse(holding(files), [voting]);
+    const { points, hidden } = await loadCourse(createFolderWith(files), [voting]);
     t.deepEqual([...points.chapters.get('03-voting')], [['wählt-größte-gruppe', 3]]);
     t.deepEqual(hidden, ['03-voting/wählt-größte-gruppe']);
   }
 });
 
 test('a test that never ran keeps its title in every format, unless it is hidden', async (t) => {
-  const folder = holding({
+  const folder = createFolderWith({
     '01-roles/course.ts': suiteOf(
       "test('B wins, not A', async () => {}); test('Secret', async () => {});",
     ),
@@ -171,10 +176,10 @@ test('files that people edit are read as they save them', async (t) => {
     'course.json': Buffer.from(saved('{ "seed": 7 }'), 'utf16le'),
     'points.json': saved('{ "03-voting":\n{ "safety": 2 } }'),
   };
-  const { seed, points } = await loadCourse(holding(files), [voting]);
+  const { seed, points } = await loadCourse(createFolderWith(files), [voting]);
   t.deepEqual([seed, points.chapters.get('03-voting').get('safety')], [7, 2]);
   const cluster = { voters: [], nodes: {}, secret: '' };
-  const home = holding({ 'cluster.json': saved(JSON.stringify(cluster, null, 2)) });
+  const home = createFolderWith({ 'cluster.json': saved(JSON.stringify(cluster, null, 2)) });
   t.deepEqual(readClusterFile(join(home, 'cluster.json')), cluster);
   const trace = readPackageFile('traces/01-roles/two-leaders.trace.jsonl');
   t.deepEqual(parseTrace(saved(trace), 'trace'), parseTrace(trace, 'trace'));
@@ -186,18 +191,18 @@ longTest(
     const leads = (name) =>
       `test('${name}', async (t) => { const run = start(); run.runFor(1000); t.equal(run.leaders().length, 1); });`;
     const solution = solutionText(roles);
-    const home = holding({
+    const home = createFolderWith({
       'course.json': '{ "seed": 5, "hidden": ["01-roles/secret"] }',
       'points.json': '{ "01-roles": { "safety": 1, "leads": 2, "secret": 4 } }',
       '01-roles/course.ts': suiteOf(leads('Leads') + leads('Secret')),
-      'all.zip': await zipped({
+      'all.zip': await zipFiles({
         'zoë_1_2_exercise.ts': solution,
         'ben_3_4_exercise.ts': solution.replace("me.role = 'leader'", ''),
         'cy.zip': 'no zip',
       }),
     });
     const out = join(home, 'graded');
-    await graded(
+    await gradeBriefly(
       join(home, 'all.zip'),
       '--all',
       '--chapter',
@@ -245,7 +250,7 @@ longTest(
 );
 
 longTest('a broken installation has its own exit code, and writes no score', (t) => {
-  const home = holding({ '01-roles.ts': solutionText(roles) });
+  const home = createFolderWith({ '01-roles.ts': solutionText(roles) });
   for (const part of ['bin', 'dist/apps/cli'])
     cpSync(join(packageRoot, part), join(home, part), { recursive: true });
   const { status } = spawnSync(

@@ -8,8 +8,8 @@ import '../../../../bin/refresh.js';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { outsideNpm, typedIn } from '../../cli/command.ts';
-import { holding } from '../handed-in.ts';
+import { envOutsideNpm, runCliIn } from '../../cli/command.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 const ours = readPackageFile('chapters/03-voting/voting.ts');
 const electedByHalf = ours.replace('(me.peers.length + 1) / 2', 'me.peers.length / 2');
@@ -45,7 +45,7 @@ const suite = `const test = require(${JSON.stringify(require.resolve('tape'))});
   test('Later', { skip: true }, async (t) => t.fail());
   test.skip('Much later', async (t) => t.fail());`;
 const worth = ['throws', 'secret', 'provoked', 'bonus', 'someday', 'later', 'much-later'];
-const cwd = holding({
+const cwd = createFolderWith({
   'class/cy.ts': electedByHalf,
   'course/course.json': '{ "seed": 409, "hidden": ["03-voting/secret", "03-voting/much-later"] }',
   'course/points.json': JSON.stringify({
@@ -61,7 +61,7 @@ const cwd = holding({
 const underTape = (file, more) =>
   spawnSync(process.execPath, [join(packageRoot, 'node_modules/tape/bin/tape'), file], {
     cwd,
-    env: { ...outsideNpm, ...more },
+    env: { ...envOutsideNpm, ...more },
     encoding: 'utf8',
   });
 const quietPassesIn = (text) =>
@@ -72,7 +72,7 @@ const grading = ['--chapter', '3', '--course', 'course'];
 
 test('a TAP comment names each test that passes over a violation', async (t) => {
   for (const { status, stdout } of [
-    typedIn(cwd, ['test', 'course/03-voting/course.js', 'class/cy.ts']),
+    runCliIn(cwd, ['test', 'course/03-voting/course.js', 'class/cy.ts']),
     underTape('course/03-voting/plain.js', { SUBMISSION: 'class/cy.ts' }),
   ]) {
     t.equal(status, 0);
@@ -81,7 +81,7 @@ test('a TAP comment names each test that passes over a violation', async (t) => 
 });
 
 test('grading one file keeps the points, and tells of what our solution does not do, unless the test is hidden', async (t) => {
-  const { stdout, stderr } = typedIn(cwd, ['grade', 'class/cy.ts', ...grading]);
+  const { stdout, stderr } = runCliIn(cwd, ['grade', 'class/cy.ts', ...grading]);
   t.match(stdout, /5 of 5 points/);
   t.deepEqual(quietPassesIn(stderr), ['Throws']);
   t.deepEqual(stderr.match(/The submission fails the test "[^"]*"/g), [
@@ -91,7 +91,7 @@ test('grading one file keeps the points, and tells of what our solution does not
 });
 
 test("a class's summary also tells of a hidden test, but no student's file does", async (t) => {
-  const { stdout } = typedIn(cwd, ['grade', 'class', '--all', ...grading, '--out', 'out']);
+  const { stdout } = runCliIn(cwd, ['grade', 'class', '--all', ...grading, '--out', 'out']);
   t.match(stdout, /"Voting:\s+Secret",\s+even\s+though/);
   const files = readdirSync(join(cwd, 'out'), { recursive: true, withFileTypes: true })
     .filter((each) => each.isFile())
@@ -121,8 +121,8 @@ test('under tape, the seed is 1, and a comment says if the course has another', 
 });
 
 test("the manual's test that nobody is elected catches a node that half of the votes elect", async (t) => {
-  t.equal(typedIn(cwd, ['test', 'nobody.ts']).status, 0);
-  t.equal(typedIn(cwd, ['test', 'nobody.ts', 'class/cy.ts']).status, 1);
+  t.equal(runCliIn(cwd, ['test', 'nobody.ts']).status, 0);
+  t.equal(runCliIn(cwd, ['test', 'nobody.ts', 'class/cy.ts']).status, 1);
 });
 
 test('under tape, a violation is YAML that prove can read', async (t) => {

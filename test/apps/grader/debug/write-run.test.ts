@@ -6,7 +6,7 @@ import { writeRunTrace } from '../../../../apps/grader/debug/write-run.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
 import { recordScenario, getScenarioByName } from '../../../../lib/chapter/scenario.ts';
-import { emptyFolder } from '../../database/folders.ts';
+import { createEmptyFolder } from '../../database/folders.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
@@ -16,7 +16,7 @@ longTest(
   (t) => {
     const chapter = chapterNamed('03-voting');
     const { trace } = recordScenario(chapter, getScenarioByName(chapter, 'split-vote'));
-    const runs = { folder: emptyFolder(t) };
+    const runs = { folder: createEmptyFolder(t) };
     // A candidate refuses another's request, and is not the first to do so.
     const refusal = 7;
     const shows = (step?: number) =>
@@ -43,7 +43,7 @@ test('the diagram of a node that votes twice has both votes, each with its label
       run.deliver('RequestVote', candidate, 'C');
     }
   });
-  const { picture } = writeRunTrace(trace, { folder: emptyFolder(t) }, 2);
+  const { picture } = writeRunTrace(trace, { folder: createEmptyFolder(t) }, 2);
   t.equal(picture.match(/>my vote</g)?.length, 2);
   const words = picture.replace(/(<[^>]*>|\s)+/g, ' ');
   t.match(words, /Step 2: C votes for B in term 1.*Step 4: C votes for A in term 1/);

@@ -13,13 +13,13 @@ import { readTrace } from '../../../../lib/trace/files.ts';
 import { computeStatesByStep } from '../../../../lib/trace/trace.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 import { loaded, nodeAfter } from '../../../chapters/capstone/partial.ts';
-import { typedIn } from '../../cli/short-gradings.ts';
-import { holding } from '../handed-in.ts';
+import { runCliIn } from '../../cli/short-gradings.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 const project = mkdtempSync(join(tmpdir(), "raft's steps "));
 test.onFinish(() => rmSync(project, { recursive: true, force: true }));
 
-const typed = (...args: string[]) => typedIn(project, args).stdout;
+const typed = (...args: string[]) => runCliIn(project, args).stdout;
 
 /** Types each line once the debugger has said what it waits for. Returns all that it says. */
 async function session(command: string, cwd: string, ...turns: [awaited: RegExp, line: string][]) {
@@ -256,7 +256,7 @@ for (const [ending, tool, prompt, functions] of [
 test('dlv stops in a step that is in another file', { skip: !isUsable.dlv }, async (t) => {
   const starter = readPackageFile('starters/capstone/raft.go');
   const [step] = /^func step[^]*?^\}/m.exec(starter);
-  const folder = holding({
+  const folder = createFolderWith({
     'raft.go': starter.replace(step, ''),
     'step.go': `package main\n${step}`,
     'old.go': starter,

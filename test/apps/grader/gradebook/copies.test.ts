@@ -6,14 +6,14 @@ import { fillInExercise } from '../../../../apps/grader/exercises/exercises.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const chapter = chapterNamed('02-terms');
 const ours = readPackageFile('chapters/02-terms/terms.ts');
 
 async function copiesIn(exercise, others = {}) {
-  const folder = holding({ 'exercise.ts': exercise, ...others });
+  const folder = createFolderWith({ 'exercise.ts': exercise, ...others });
   const { exercises } = await openSubmissionAtPath(folder, { chapters: [chapter] });
   return describeSolutionCopies(chapter, exercises.get(chapter).submitted).join('\n');
 }

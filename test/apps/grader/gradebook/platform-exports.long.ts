@@ -5,18 +5,18 @@ import { join } from 'node:path';
 import test from 'tape';
 import { unzip } from '../../../../apps/grader/intake/zip.ts';
 import { solutionText } from '../../cli/solutions.ts';
-import { graded } from '../../cli/short-gradings.ts';
+import { gradeBriefly } from '../../cli/short-gradings.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 const solution = solutionText(chapterNamed('01-roles'));
 
 async function grading(
   files,
-  out = holding({ '.rows.json': '[]', 'moodle.csv': 'of an earlier grading' }),
+  out = createFolderWith({ '.rows.json': '[]', 'moodle.csv': 'of an earlier grading' }),
 ) {
-  const { text, isIncomplete } = await graded(
-    holding(files),
+  const { text, isIncomplete } = await gradeBriefly(
+    createFolderWith(files),
     '--all',
     '--chapter',
     '1',

@@ -26,9 +26,9 @@ import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { packageRoot } from '../../../../lib/root.ts';
 import { longTest } from '../../../tiers.ts';
-import { outcomeOf } from '../../cli/solutions.ts';
-import { releasedFolder } from '../../database/folders.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { gradeWithArguments } from '../../cli/solutions.ts';
+import { copyReleasedFolder } from '../../database/folders.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 /** Stands in for the judge, which is not the subject here. Its verdict changes with each of its inputs, so a stale one shows. */
 const workers = Object.assign(new Workers(0), {
@@ -53,14 +53,20 @@ const workers = Object.assign(new Workers(0), {
 
 async function grade(download, out, ...flags) {
   const chapter = flags.includes('--chapter') ? [] : ['--chapter', '1'];
-  return (await outcomeOf([download, '--all', '--out', out, ...chapter, ...flags].flat(), workers))
-    .text;
+  return (
+    await gradeWithArguments(
+      [download, '--all', '--out', out, ...chapter, ...flags].flat(),
+      workers,
+    )
+  ).text;
 }
 
 const code = (version) => `export const version = ${version};`;
-const classOf = (...names) => holding(Object.fromEntries(names.map((name) => [name, code(0)])));
+const classOf = (...names) =>
+  createFolderWith(Object.fromEntries(names.map((name) => [name, code(0)])));
 
-const zipOf = async (files) => join(holding({ 'class.zip': await zipped(files) }), 'class.zip');
+const zipOf = async (files) =>
+  join(createFolderWith({ 'class.zip': await zipFiles(files) }), 'class.zip');
 
 const isPrevious = (name) => name.startsWith('summary-previous-');
 const previousIn = (out) =>
@@ -89,7 +95,7 @@ function gradesIn(files) {
 }
 
 function copyOf(...folders) {
-  const copy = holding({});
+  const copy = createFolderWith({});
   for (const folder of folders) cpSync(folder, copy, { recursive: true });
   return copy;
 }
@@ -98,7 +104,7 @@ const pointsWith = (safety) =>
   JSON.stringify({ '01-roles': { 'leader-crashes': 1, recovery: 1, paper: 1, safety, own: 1 } });
 
 const newCourse = () =>
-  holding({
+  createFolderWith({
     'points.json': pointsWith(1),
     'helper.ts': code(0),
     'node_modules/shared/index.js': "require('./inner.js');",
@@ -130,7 +136,7 @@ longTest(
     const outcomes = new Set();
     for (let seed = 1; seed <= 8; seed++) {
       const random = randomFrom(seed);
-      const [course, everybody, out] = [newCourse(), holding({}), holding({})];
+      const [course, everybody, out] = [newCourse(), createFolderWith({}), createFolderWith({})];
       const flags = { '--course': course, '--chapter': '1', '--seed': '1', '--format': 'text' };
       const gradeNow = (download, into, ...more) =>
         grade(download, into, ...Object.entries(flags).flat(), ...more);
@@ -146,7 +152,7 @@ longTest(
         // Under a new name, it may be what the student had before.
         const text = code(name === old ? ++version + 2 : random.between(0, 2));
         writeFileSync(join(everybody, name), text);
-        return holding({ [name]: text });
+        return createFolderWith({ [name]: text });
       };
       const students = ['ada_4001', 'bob_4002', 'cy_4003', 'di_4004'];
       for (const student of students.slice(1, 3)) handIn(student);
@@ -162,9 +168,9 @@ longTest(
           const student = random
             .pick([...fileNames.keys()])
             .replace('_', random.pick(['_', '_LATE_']));
-          return holding({ [`${student}_${90_000 + ++version}_note.txt`]: 'Sorry.' });
+          return createFolderWith({ [`${student}_${90_000 + ++version}_note.txt`]: 'Sorry.' });
         }
-        const renamed = join(holding({}), 'renamed');
+        const renamed = join(createFolderWith({}), 'renamed');
         renameSync(downloads[index], renamed);
         return (downloads[index] = renamed);
       };
@@ -181,7 +187,7 @@ longTest(
         const late = handIn(random.pick(students));
         const whole = copyOf(everybody);
         downloads.push(late);
-        const fresh = holding({});
+        const fresh = createFolderWith({});
         await gradeNow(whole, fresh);
         const [before, expected] = [filesIn(out), filesIn(fresh)];
         const keptBefore = previousIn(out);
@@ -246,7 +252,7 @@ longTest(
         .filter(({ points }) => points !== null)
         .map(({ originals, points, problem }) => JSON.stringify([originals, points, problem]));
     for (let seed = 0; seed < 12; seed++) {
-      const [random, out, downloads] = [randomFrom(seed), holding({}), []];
+      const [random, out, downloads] = [randomFrom(seed), createFolderWith({}), []];
       for (let number = 1; number <= 4; number++) {
         const [files, work] = [{}, {}];
         for (const [index, name] of ['ada', 'bob', 'cy'].entries()) {
@@ -261,7 +267,7 @@ longTest(
           files[file] = code(random.between(0, 2));
           if (!isNote) work[name] = [file, files[file]];
         }
-        downloads.push({ path: number === 2 ? await zipOf(files) : holding(files), work });
+        downloads.push({ path: number === 2 ? await zipOf(files) : createFolderWith(files), work });
       }
       await grade(
         downloads.map(({ path }) => path),
@@ -274,8 +280,12 @@ longTest(
         const named = Array.from({ length: random.between(2, 4) }, () => random.pick(downloads));
         const paths = named.map(({ path }) => path);
         const latest = Object.values(Object.assign({}, ...named.map(({ work }) => work)));
-        const [alone, fresh, label] = [holding({}), holding({}), `seed ${seed}, round ${round}`];
-        await grade(holding(Object.fromEntries(latest)), alone, '--seed', '1');
+        const [alone, fresh, label] = [
+          createFolderWith({}),
+          createFolderWith({}),
+          `seed ${seed}, round ${round}`,
+        ];
+        await grade(createFolderWith(Object.fromEntries(latest)), alone, '--seed', '1');
         await grade(paths, fresh, '--seed', '1');
         t.deepEqual(countedIn(fresh), countedIn(alone), label);
         await isKilledAfter(random.between(0, 15), () => grade(paths, out, '--continue'));
@@ -294,21 +304,27 @@ test('downloads in a doubtful order get a warning, and one inside another is ref
     classOf('bob_4002_90004_exercise.ts'),
   ];
   t.match(
-    await grade([late, old], holding({})),
+    await grade([late, old], createFolderWith({})),
     /is based on .*90002.*, but .*90004.* listed the downloads oldest first/,
   );
-  t.doesNotMatch(await grade([old, late], holding({})), /listed the downloads oldest first/);
+  t.doesNotMatch(
+    await grade([old, late], createFolderWith({})),
+    /listed the downloads oldest first/,
+  );
   const outer = classOf('ada.ts', 'late/bob.ts');
-  t.match(await grade([outer, join(outer, 'late')], holding({})).catch(String), /late is inside/);
+  t.match(
+    await grade([outer, join(outer, 'late')], createFolderWith({})).catch(String),
+    /late is inside/,
+  );
 });
 
 test("a teacher's edits are kept under another name, and their own files stay", async (t) => {
   const ada = 'ada_4001_90001_exercise';
   const own = { [`runs/${ada}/notes.md`]: 'Mine', [`${ada}.txt`]: 'Mine' };
-  const [download, out] = [classOf(`${ada}.ts`), holding(own)];
+  const [download, out] = [classOf(`${ada}.ts`), createFolderWith(own)];
   const again = (into = out) => grade(download, into, '--format', 'gradescope', '--seed', '1');
   await again();
-  const [written, copy] = [filesIn(out), holding({})];
+  const [written, copy] = [filesIn(out), createFolderWith({})];
   cpSync(out, copy, { recursive: true, filter: (file) => !basename(file).startsWith('.') });
   t.match(await again(copy), /Files to upload/, 'a copy without the hidden files');
   const edited = ['summary.csv', 'canvas.csv', `${ada}.html`];
@@ -331,7 +347,7 @@ test("a teacher's edits are kept under another name, and their own files stay", 
 longTest(
   'the results of 0.9.0 open: a doubtful gradebook is kept once, and the column keeps its name for that chapter',
   async (t) => {
-    const out = releasedFolder(t, 'c46c0178/class');
+    const out = copyReleasedFolder(t, 'c46c0178/class');
     const before = filesIn(out);
     const downloads = [
       classOf('ada_4001_90001_exercise.ts'),
@@ -351,7 +367,7 @@ longTest(
 longTest('only what has changed is graded again, with the seed that the class has', async (t) => {
   const [download, out, course] = [
     classOf('ada.ts', 'bob/exercise.ts', 'eve.pdf'),
-    holding({}),
+    createFolderWith({}),
     newCourse(),
   ];
   const again = (...flags) => grade(download, out, '--continue', '--course', course, ...flags);
@@ -384,7 +400,7 @@ test('a late submission replaces that of its own student, and nobody else', asyn
       [attempt('doe', 1), attempt('j_doe', 2)],
     ],
   ]) {
-    const out = holding({});
+    const out = createFolderWith({});
     await grade(classOf(...first), out);
     await grade(classOf(late), out, '--continue');
     t.deepEqual(
@@ -398,10 +414,10 @@ test('a late submission replaces that of its own student, and nobody else', asyn
 longTest(
   'replaced work does not come back, zipped or not, until it has a new file name',
   async (t) => {
-    const [download, out] = [classOf('ada.ts', 'bob/exercise.ts'), holding({})];
+    const [download, out] = [classOf('ada.ts', 'bob/exercise.ts'), createFolderWith({})];
     mkdirSync(join(download, 'bob/empty'));
     await grade(download, out);
-    const late = holding({ 'bob/exercise.ts': code(1) });
+    const late = createFolderWith({ 'bob/exercise.ts': code(1) });
     await grade(late, out, '--continue');
     const repaired = filesIn(out);
     const zip = await zipOf({ 'ada.ts': code(0), 'bob/exercise.ts': code(0) });
@@ -426,7 +442,11 @@ longTest(
   async (t) => {
     for (const name of ['bob_4002_90004_exercise-1.ts', 'bob_LATE_4002_90004_exercise-1.ts']) {
       const download = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
-      const [late, out, fresh] = [holding({ [name]: code(1) }), holding({}), holding({})];
+      const [late, out, fresh] = [
+        createFolderWith({ [name]: code(1) }),
+        createFolderWith({}),
+        createFolderWith({}),
+      ];
       await grade(download, out, '--seed', '1');
       await grade(late, out, '--continue');
       await grade(copyOf(download, late), out, '--continue', '--seed', '2');
@@ -438,10 +458,14 @@ longTest(
 
 test('a note replaces no work, in either order or in one folder, and also with --exec', async (t) => {
   const work = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
-  const note = holding({ 'ada_LATE_4001_90009_note.txt': 'Sorry.' });
+  const note = createFolderWith({ 'ada_LATE_4001_90009_note.txt': 'Sorry.' });
   const said =
     /Please check:\n {2}No exercise was found in ada_LATE.* That submission was skipped, and does not replace the work in ada_4001_90001_exercise\.ts\./;
-  const [first, second, together] = [holding({}), holding({}), holding({})];
+  const [first, second, together] = [
+    createFolderWith({}),
+    createFolderWith({}),
+    createFolderWith({}),
+  ];
   await grade(work, first, '--seed', '1');
   t.match(await grade(note, first, '--continue'), said);
   await grade(note, second, '--seed', '1');
@@ -489,14 +513,14 @@ test('removals and falls come first, each with its cause', (t) => {
 });
 
 test('a refusal names every file that it needs', async (t) => {
-  const [names, out] = [[...'abcdefg'].map((name) => `${name}.ts`), holding({})];
+  const [names, out] = [[...'abcdefg'].map((name) => `${name}.ts`), createFolderWith({})];
   await grade(classOf(...names), out, '--seed', '1');
   const refusal = await grade(classOf('z.ts'), out, '--continue', '--seed', '2').catch(String);
   t.deepEqual(refusal.match(/(?<=^ {2}).*/gm), names);
 });
 
 test('without --continue, those who are removed are named, and can be brought back', async (t) => {
-  const [download, out] = [classOf('ada.ts', 'rows.ts'), holding({})];
+  const [download, out] = [classOf('ada.ts', 'rows.ts'), createFolderWith({})];
   await grade(download, out);
   t.match(
     await grade(classOf('cy.ts'), out),
@@ -507,7 +531,7 @@ test('without --continue, those who are removed are named, and can be brought ba
 });
 
 test('the results of 0.7.0 open, and count as out of date', async (t) => {
-  const out = holding({});
+  const out = createFolderWith({});
   cpSync(join(packageRoot, 'test/released/710965f8/class'), out, { recursive: true });
   const before = filesIn(out);
   const [ada, bob] = ['ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts'];
@@ -520,7 +544,7 @@ test('the results of 0.7.0 open, and count as out of date', async (t) => {
 });
 
 test('the results of 0.8.0 open, with their seed and their students', async (t) => {
-  const out = holding({});
+  const out = createFolderWith({});
   cpSync(join(packageRoot, 'test/released/37762a6f/class'), out, { recursive: true });
   const resubmitted = classOf('ada_4001_90003_exercise.ts', 'bob_4002_90004_exercise.ts');
   t.match(await grade(resubmitted, out, '--continue'), /0 kept, 2 graded, 0 removed/);
@@ -529,11 +553,11 @@ test('the results of 0.8.0 open, with their seed and their students', async (t) 
 });
 
 test('work that was replaced under 0.8.0 stays replaced', async (t) => {
-  const [download, out] = [classOf('bob.ts'), holding({})];
+  const [download, out] = [classOf('bob.ts'), createFolderWith({})];
   const read = () => JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8'));
   await grade(download, out);
   const seenIn = { '../old': read()[0].contentHash };
-  await grade(holding({ 'bob.ts': code(1) }), out, '--continue');
+  await grade(createFolderWith({ 'bob.ts': code(1) }), out, '--continue');
   writeFileSync(
     join(out, '.rows.json'),
     JSON.stringify([{ ...read()[0], replaced: undefined, seenIn }]),
@@ -544,7 +568,7 @@ test('work that was replaced under 0.8.0 stays replaced', async (t) => {
 test('damaged rows are refused', async (t) => {
   for (const rows of ['{}', '[null]', '[{"name":".."}]', '[{"name":"a","replaced":[1]}]'])
     t.match(
-      await grade(classOf('ada.ts'), holding({ '.rows.json': rows })).catch(String),
+      await grade(classOf('ada.ts'), createFolderWith({ '.rows.json': rows })).catch(String),
       /is corrupted/,
     );
 });

@@ -8,9 +8,9 @@ import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
 import { chapterNamed } from '../../../support.ts';
 // Attacks are played in full even in a short grading, and only their points are the subject here.
-import { typedIn } from '../../cli/short-gradings.ts';
+import { runCliIn } from '../../cli/short-gradings.ts';
 import { solutionText } from '../../cli/solutions.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 const [steps] = /### Make the attacks count.*?\n## /s.exec(readPackageFile('docs/grader.md'));
 const [, beginning] = /```ts\n(.*?)```/s.exec(steps.replace(/^ {3}/gm, ''));
@@ -19,8 +19,8 @@ const [, exampleKey, worth] = /`"(attack-.*?)": (\d+)`/.exec(steps);
 
 /** A new course with a class for one chapter. */
 function courseWith(chapter: string, submissions: Record<string, string>) {
-  const top = holding({});
-  const made = typedIn(top, ['init', 'my-course', '--course']);
+  const top = createFolderWith({});
+  const made = runCliIn(top, ['init', 'my-course', '--course']);
   if (made.status !== 0) throw new Error(made.stderr);
   const cwd = join(top, 'my-course');
   const read = (file: string) => readFileSync(join(cwd, file), 'utf8');
@@ -33,7 +33,7 @@ function courseWith(chapter: string, submissions: Record<string, string>) {
 
   function grade() {
     const args = command.replace('--chapter 5', `--chapter ${number}`).split(' ');
-    const { stdout, stderr } = typedIn(cwd, [...args, '--seed', '1', '--skip-types']);
+    const { stdout, stderr } = runCliIn(cwd, [...args, '--seed', '1', '--skip-types']);
     const [table, toCheck = ''] = (stdout + stderr).split('Please check:');
     return { table, toCheck };
   }

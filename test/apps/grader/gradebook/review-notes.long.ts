@@ -5,14 +5,14 @@ import { join } from 'node:path';
 import test from 'tape';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { graded } from '../../cli/short-gradings.ts';
+import { gradeBriefly } from '../../cli/short-gradings.ts';
 import { solutionText } from '../../cli/solutions.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 async function gradeClass(chapter, files) {
-  const out = holding({});
+  const out = createFolderWith({});
   const flags = ['--all', '--chapter', chapter, '--seed', '1', '--skip-types', '--out', out];
-  const { text } = await graded(holding(files), ...flags);
+  const { text } = await gradeBriefly(createFolderWith(files), ...flags);
   const [table, toCheck = ''] = text.split('Please check:');
   return { table, toCheck, read: (name) => readFileSync(join(out, name), 'utf8') };
 }
@@ -80,16 +80,16 @@ test('a backup is listed only if points are missing', async (t) => {
 
 test('mailed work that is named like a student is listed, and not merged', async (t) => {
   const downloads = ['leeada_4012_90013_exercise.ts', 'Lee, Ada.ts'].map((name) =>
-    holding({ [name]: 'const (' }),
+    createFolderWith({ [name]: 'const (' }),
   );
-  const { text } = await graded(
+  const { text } = await gradeBriefly(
     ...downloads,
     '--all',
     '--chapter',
     '1',
     '--skip-types',
     '--out',
-    holding({}),
+    createFolderWith({}),
   );
   t.match(text, /matches the name of the student who submitted leeada_4012/);
   t.equal(text.match(/ 0 \/ 20 /g).length, 2);

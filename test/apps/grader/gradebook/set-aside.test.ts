@@ -6,16 +6,16 @@ import test from 'tape';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { randomFrom } from '../../../../lib/cluster/random.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
-import { outcomeOf } from '../../cli/solutions.ts';
-import { holding } from '../handed-in.ts';
+import { gradeWithArguments } from '../../cli/solutions.ts';
+import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const tests = ['leader-crashes', 'recovery', 'paper', 'safety'];
 const points = { '01-roles': Object.fromEntries(tests.map((name) => [name, 1])) };
-const course = holding({ 'points.json': JSON.stringify(points) });
+const course = createFolderWith({ 'points.json': JSON.stringify(points) });
 const node = (earns, draft = 0) => `export const node${draft} = nodeFromRules(); // earns ${earns}`;
 
-async function grade(downloads, { out = holding({}), flags = ['--chapter', '1'] } = {}) {
+async function grade(downloads, { out = createFolderWith({}), flags = ['--chapter', '1'] } = {}) {
   let gradings = 0;
   // Stands in for the judge, which is not the subject here: a program says how many tests it passes.
   const workers = Object.assign(new Workers(0), {
@@ -31,7 +31,10 @@ async function grade(downloads, { out = holding({}), flags = ['--chapter', '1'] 
     },
   });
   const usual = ['--all', '--continue', '--skip-types', '--seed', '1', '--course', course];
-  const { text } = await outcomeOf([...downloads, ...usual, '--out', out, ...flags], workers);
+  const { text } = await gradeWithArguments(
+    [...downloads, ...usual, '--out', out, ...flags],
+    workers,
+  );
   return { text, gradings, out };
 }
 
@@ -57,8 +60,8 @@ longTest(
         }
       return { name, best };
     });
-    const folders = downloads.map(holding);
-    const out = holding({});
+    const folders = downloads.map(createFolderWith);
+    const out = createFolderWith({});
     const outcomes = new Set();
     for (const order of ['012', '210', '102', '021', '120', '201']) {
       const { text } = await grade(
@@ -81,8 +84,8 @@ longTest(
 
 test('better work comes first and last in the output, is in no file, and counts once the teacher follows the advice', async (t) => {
   const [ada, bob] = ['Ada_101', 'Bob_102'].map((name) => `${name}_assignsubmission_file`);
-  const mailed = holding({ [`${bob}/exercise.ts`]: node(4) });
-  const later = holding({
+  const mailed = createFolderWith({ [`${bob}/exercise.ts`]: node(4) });
+  const later = createFolderWith({
     [`${ada}/exercise.ts`]: node(2),
     [`${ada}/exercise-fixed.ts`]: node(3),
     [`${bob}/exercise.ts`]: node(1),
@@ -101,7 +104,7 @@ test('better work comes first and last in the output, is in no file, and counts 
     'kept results',
   );
 
-  const chosen = holding({});
+  const chosen = createFolderWith({});
   cpSync(join(mailed, bob), join(chosen, bob), { recursive: true });
   cpSync(join(later, ada), join(chosen, ada), { recursive: true });
   renameSync(join(chosen, ada, 'exercise-fixed.ts'), join(chosen, ada, 'exercise.ts'));
@@ -113,13 +116,13 @@ test('better work comes first and last in the output, is in no file, and counts 
 test('a chapter that a late hand-in drops is flagged, and the advice brings it back', async (t) => {
   const flags = ['--chapter', '1', '--chapter', '2'];
   const first = { 'ada_4001_90001_01-roles.ts': node(1), 'bob_4002_90002_01-roles.ts': node(4) };
-  const downloads = [first, { 'ada_LATE_4001_90011_02-terms.ts': node(4) }].map(holding);
+  const downloads = [first, { 'ada_LATE_4001_90011_02-terms.ts': node(4) }].map(createFolderWith);
   const { text } = await grade(downloads, { flags });
   t.match(
     text,
     /in 01-roles. The version that is currently used earns 0, .* earns 1\.\n {2}To make.*\n( {2}\d\. .*\n){4}.*must have LATE_, or none/,
   );
-  const chosen = holding({ ...first, 'ada_4001_90011_02-terms.ts': node(4) });
+  const chosen = createFolderWith({ ...first, 'ada_4001_90011_02-terms.ts': node(4) });
   t.doesNotMatch(
     (await grade([...downloads, chosen], { flags })).text,
     /other version|another submission from/i,
@@ -129,7 +132,7 @@ test('a chapter that a late hand-in drops is flagged, and the advice brings it b
 test('a fixed helper is tried with the exercise that imports it', async (t) => {
   const exercise = `import './helper.ts'; ${node('what its helper does')}`;
   const { text } = await grade([
-    holding({
+    createFolderWith({
       'bob/exercise.ts': exercise,
       'bob/helper.ts': '// earns 1',
       'bob/helper (1).ts': '// earns 4',
@@ -146,7 +149,7 @@ test('a forgotten helper that comes late is not merged, and counts once the teac
     'hal_4008_90008_exercise.ts': importing('./helpers.ts'),
   };
   const late = { 'hal_LATE_4008_90020_helpers.ts': 'export const quorum = 2; // earns 3' };
-  const downloads = [first, late].map(holding);
+  const downloads = [first, late].map(createFolderWith);
   const { text, out } = await grade(downloads);
   t.match(
     text,
@@ -157,7 +160,7 @@ test('a forgotten helper that comes late is not merged, and counts once the teac
   t.equal(gradedFiles(), 'helpers.ts');
   t.match(text, /Add any missing chapters or imported files.*\n.*\n.*must have LATE_, or none/);
 
-  const both = holding({
+  const both = createFolderWith({
     'hal_4008_90008_exercise.ts': first['hal_4008_90008_exercise.ts'],
     'hal_4008_90020_helpers.ts': late['hal_LATE_4008_90020_helpers.ts'],
   });
@@ -183,14 +186,14 @@ test('hand-ins are to be tried together only if one has a file that the other im
   ];
   for (const [name, isAdvised, ...downloads] of cases) {
     const { text } = await grade(
-      downloads.map((files) => holding({ 'ada/exercise.ts': node(4), ...files })),
+      downloads.map((files) => createFolderWith({ 'ada/exercise.ts': node(4), ...files })),
     );
     t.equal(text.includes('together with'), isAdvised, name);
   }
 });
 
 test('three other versions are graded, once, and the rest are listed', async (t) => {
-  const downloads = [0, 1, 2, 3, 4].map((draft) => holding({ 'ada.ts': node(1, draft) }));
+  const downloads = [0, 1, 2, 3, 4].map((draft) => createFolderWith({ 'ada.ts': node(1, draft) }));
   const first = await grade(downloads);
   const second = await grade(downloads, { out: first.out });
   t.deepEqual([first.gradings, second.gradings], [4, 0]);
@@ -204,7 +207,7 @@ test('three other versions are graded, once, and the rest are listed', async (t)
 
 test('full marks, identical copies, and our own files cost no grading', async (t) => {
   const solution = readPackageFile('chapters/01-roles/roles.ts');
-  const download = holding({
+  const download = createFolderWith({
     'ada/exercise.ts': node(4),
     'ada/exercise-old.ts': node(1),
     'bob/chapters/01-roles/exercise.ts': node(1),
@@ -219,7 +222,7 @@ test('full marks, identical copies, and our own files cost no grading', async (t
 test('with --exec, other work is listed, and not run', async (t) => {
   const downloads = [{ 'ada/node.js': '1' }, { 'ada/node.js': '2', 'ada/node-1.js': '3' }];
   const flags = ['--chapter', '1', '--exec', 'node node.js'];
-  const { text, gradings } = await grade(downloads.map(holding), { flags });
+  const { text, gradings } = await grade(downloads.map(createFolderWith), { flags });
   t.match(
     text,
     /did not try these other versions of this student's work: node-1.js from the same submission; ada in .*With `--exec`/,
@@ -228,13 +231,13 @@ test('with --exec, other work is listed, and not run', async (t) => {
 });
 
 test('an earlier Go program needs --allow-unsandboxed, and its parts are no other work', async (t) => {
-  const inGo = holding({
+  const inGo = createFolderWith({
     'ada/raft.go': 'package main\nfunc step() { vote() }',
     'ada/raft-2.go': 'package main\nfunc vote() {}',
     'ada/main.go': 'package main\nfunc main() { step() }',
   });
   const flags = ['--chapter', 'capstone'];
-  const { text } = await grade([inGo, holding({ 'ada/raft.ts': node(0) })], { flags });
+  const { text } = await grade([inGo, createFolderWith({ 'ada/raft.ts': node(0) })], { flags });
   t.match(
     text,
     /did not try these other versions of this student's work: raft.go from ada .*--allow-unsandboxed/,

@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import test from 'tape';
 import { preparePlatformExports } from '../../../../apps/grader/gradebook/platform-exports.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 const line = (name, id, points) => [
   { student: { name, id, platform: 'canvas' } },
@@ -11,7 +11,7 @@ const line = (name, id, points) => [
 ];
 
 test('only a student with exactly one submission, which has points, gets a row', async (t) => {
-  const out = holding({});
+  const out = createFolderWith({});
   const { files, advice } = await preparePlatformExports(
     [line('doe', '1', 20), line('doe', '1', 5), line('poe', '2', null), line('roe', '3', 0)],
     out,

@@ -9,13 +9,13 @@ import {
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 const exercise = readPackageFile('chapters/10-snapshots/exercise.ts');
 const plans = readPackageFile('chapters/teaching/exercises/exercise-plans.ts');
 
 async function notesOn(more) {
-  const folder = holding({
+  const folder = createFolderWith({
     'chapters/chapters.ts': readPackageFile('chapters/chapters.ts'),
     'chapters/10-snapshots/exercise.ts': exercise,
     ...more,
@@ -42,7 +42,7 @@ test("of a student's files that tie, the higher Canvas attachment ID wins, with 
   const voting = { chapters: [chapterNamed('03-voting')] };
   const capstone = { chapters: [milestones[0]], isCapstone: true };
   const packed = (name, text, util) =>
-    name.endsWith('.zip') ? zipped({ 'exercise.ts': text, 'util.ts': util }) : text;
+    name.endsWith('.zip') ? zipFiles({ 'exercise.ts': text, 'util.ts': util }) : text;
   for (const [first, second, util, asked = voting] of [
     ['exercise-1.ts', 'exercise-2.ts', 'util-1.ts'],
     ['exercise.ts', 'exercise-1.ts', 'util-1.ts'],
@@ -57,7 +57,7 @@ test("of a student's files that tie, the higher Canvas attachment ID wins, with 
       [`bob_4002_90008_${second}`]: await packed(second, latest, '// new'),
       [`bob_4002_90009_${util}`]: '// new',
     };
-    const [, bob] = (await openClassDownload(holding(files), 'graded')).handedIn;
+    const [, bob] = (await openClassDownload(createFolderWith(files), 'graded')).handedIn;
     const [{ submitted, notes }] = (
       await openSubmissionInFolder('bob', bob.folder, asked)
     ).exercises.values();
@@ -80,7 +80,7 @@ test('in a tie, the path that we assigned wins over a backup, which the result n
     ['work/exercise.ts', 'work/exercise.backup.ts'],
     ['capstone/raft.ts', 'backup/raft.ts', { chapters: [milestones[0]], isCapstone: true }],
   ]) {
-    const folder = holding({ [assigned]: node, [backup]: node.replace('node', 'copy') });
+    const folder = createFolderWith({ [assigned]: node, [backup]: node.replace('node', 'copy') });
     const [{ notes }] = (await openSubmissionAtPath(folder, asked)).exercises.values();
     t.match(notes.join(), new RegExp(`chose ${assigned} over ${backup}`));
   }
@@ -88,7 +88,10 @@ test('in a tie, the path that we assigned wins over a backup, which the result n
 
 test('a capstone that is barely begun in the assigned path does not beat a longer one elsewhere', async (t) => {
   const begun = 'export const node = nodeFromRules();';
-  const folder = holding({ 'capstone/raft.ts': begun, 'src/raft.ts': `${begun} elect();` });
+  const folder = createFolderWith({
+    'capstone/raft.ts': begun,
+    'src/raft.ts': `${begun} elect();`,
+  });
   const asked = { chapters: [milestones[0]], isCapstone: true };
   const [{ notes }] = (await openSubmissionAtPath(folder, asked)).exercises.values();
   t.match(notes.join(), /chose src\/raft.ts over capstone\/raft.ts/);

@@ -11,7 +11,7 @@ import {
 } from '../../../../apps/grader/intake/choose-program.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const ts = readPackageFile('test/plain/figure-2.ts');
@@ -30,7 +30,7 @@ const figure2 = { chapters: [withFeatures([])] };
 
 /** The name of the script that is taken with its notes, or why there is none. */
 async function taken(files, asked, path = 'ada.zip') {
-  const home = holding({ ...files, 'ada.zip': await zipped(files) });
+  const home = createFolderWith({ ...files, 'ada.zip': await zipFiles(files) });
   try {
     const { exercises } = await openSubmissionAtPath(join(home, path), asked);
     const [{ submitted, notes }] = exercises.values();
@@ -51,7 +51,11 @@ test('a starter is blank, also from an earlier release, reformatted, or with a c
     );
     t.notOk(isBlankStarter(text.replace('follower', 'leader')), ending);
     const untouched = { [`raft.${ending}`]: text.replaceAll("'../../", "'raft-notebook/") };
-    t.equal(findBegunCapstoneFile(holding(untouched)), undefined, `raft.${ending} is not begun`);
+    t.equal(
+      findBegunCapstoneFile(createFolderWith(untouched)),
+      undefined,
+      `raft.${ending} is not begun`,
+    );
   }
   t.end();
 });

@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import test from 'tape';
 import { openClassDownload } from '../../../../apps/grader/intake/class-download.ts';
 import { formatSummaryCsv } from '../../../../apps/grader/gradebook/summary.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 const empty = (...names) => Object.fromEntries(names.map((name) => [name, '']));
 
 async function inZip(files) {
   const all = await openClassDownload(
-    join(holding({ 'all.zip': await zipped(files) }), 'all.zip'),
+    join(createFolderWith({ 'all.zip': await zipFiles(files) }), 'all.zip'),
     'graded',
   );
   all.close();
@@ -142,7 +142,7 @@ test('everything is a submission or is listed, except for litter', async (t) => 
     'roster.csv: it is not a source file, and its name does not identify a student',
   ]);
   t.match(
-    await openClassDownload(holding(empty('readme.md')), 'graded').catch(String),
+    await openClassDownload(createFolderWith(empty('readme.md')), 'graded').catch(String),
     /No submissions were found/,
   );
 });

@@ -12,11 +12,11 @@ import {
 import { openIntakeItem } from '../../../../apps/grader/intake/items.ts';
 import { untar } from '../../../../apps/grader/intake/tar.ts';
 import { packageRoot } from '../../../../lib/root.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 async function found(files) {
-  const contents = await listSubmissionContents(openIntakeItem(holding(files)));
+  const contents = await listSubmissionContents(openIntakeItem(createFolderWith(files)));
   const texts = contents.files.map(
     async ({ path, file }) => `${path.join('/')}: ${await file.read().catch(String)}`,
   );
@@ -24,7 +24,7 @@ async function found(files) {
 }
 
 function tarOf(files) {
-  const cwd = holding(files);
+  const cwd = createFolderWith(files);
   symlinkSync('nowhere', join(cwd, 'link.ts'));
   return create({ cwd, sync: true }, ['.']).read();
 }

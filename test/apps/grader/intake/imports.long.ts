@@ -11,7 +11,7 @@ import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../cli/solutions.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 const replication = chapterNamed('04-replication');
 const folder = 'chapters/04-replication';
@@ -37,10 +37,10 @@ const bundleAt = async (path, chapter) =>
 
 test("a student's own storing.ts is imported from a folder, a zip, or beside a file", async (t) => {
   const paths = {
-    folder: holding(project),
-    zip: join(holding({ 'ada.zip': await zipped(project) }), 'ada.zip'),
-    file: join(holding(project), folder, 'exercise.ts'),
-    index: holding({ 'exercise.ts': importing('./storing'), 'storing/index.ts': ownFile }),
+    folder: createFolderWith(project),
+    zip: join(createFolderWith({ 'ada.zip': await zipFiles(project) }), 'ada.zip'),
+    file: join(createFolderWith(project), folder, 'exercise.ts'),
+    index: createFolderWith({ 'exercise.ts': importing('./storing'), 'storing/index.ts': ownFile }),
   };
 
   for (const [layout, path] of Object.entries(paths)) {
@@ -51,7 +51,7 @@ test("a student's own storing.ts is imported from a folder, a zip, or beside a f
 test("the type check and the quoted source use the student's storing.ts", async (t) => {
   const wronglyTyped = "export const mine: number = 'text';";
   const submitted = await submittedAt(
-    holding({ ...project, [`${folder}/storing.ts`]: wronglyTyped }),
+    createFolderWith({ ...project, [`${folder}/storing.ts`]: wronglyTyped }),
   );
 
   const mistakes = await typeCheck(submitted);
@@ -66,7 +66,7 @@ test("the type check and the quoted source use the student's storing.ts", async 
 
 test("no file of a clone's chapter becomes importable, even in a subfolder", async (t) => {
   for (const file of ['storing.ts', 'teaching/hints.ts']) {
-    const clone = holding({
+    const clone = createFolderWith({
       [`${folder}/exercise.ts`]: importing(`./${file}`),
       [`${folder}/teaching/chapter.ts`]: '',
       [`${folder}/${file}`]: ownFile,
@@ -77,11 +77,11 @@ test("no file of a clone's chapter becomes importable, even in a subfolder", asy
 });
 
 test('our storing.ts is refused by its path in the package, or if the student has none', async (t) => {
-  const byPackage = holding({
+  const byPackage = createFolderWith({
     ...project,
     [`${folder}/exercise.ts`]: importing(`raft-notebook/${folder}/storing.ts`),
   });
-  const withoutOwn = holding({ 'exercise.ts': importing('./storing.ts') });
+  const withoutOwn = createFolderWith({ 'exercise.ts': importing('./storing.ts') });
 
   t.match(await bundleAt(byPackage), /storing\.ts cannot be imported/);
   t.match(await bundleAt(withoutOwn), /storing\.ts cannot be imported/);
@@ -89,7 +89,7 @@ test('our storing.ts is refused by its path in the package, or if the student ha
 
 test('a file that an exercise may import stays ours, even if the student has one', async (t) => {
   for (const path of ['./state.ts', './finished.ts', '../03-voting/voting.ts']) {
-    const submission = holding({
+    const submission = createFolderWith({
       [`${folder}/exercise.ts`]: `export * from '${path}';`,
       [join(folder, path)]: ownFile,
     });
@@ -103,7 +103,7 @@ test('a file that an exercise may import stays ours, even if the student has one
 
 test('chapter 5 builds on a chapter 4 with its own storing.ts, and still gets ours', async (t) => {
   const backoff = chapterNamed('05-conflict-backoff');
-  const path = holding({
+  const path = createFolderWith({
     ...project,
     [`${folder}/exercise.ts`]: `${solutionText(replication)}\nexport * from './storing.ts';`,
     'chapters/05-conflict-backoff/exercise.ts': solutionText(backoff),
@@ -125,7 +125,7 @@ test('chapter 5 builds on a chapter 4 with its own storing.ts, and still gets ou
 });
 
 test('the teacher is told of a copy of any file of our solution', async (t) => {
-  const copied = holding({
+  const copied = createFolderWith({
     'exercise.ts': "export * from './storing.ts';",
     'storing.ts': readPackageFile(`${folder}/storing.ts`),
   });

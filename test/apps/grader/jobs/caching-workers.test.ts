@@ -5,11 +5,11 @@ import { join } from 'node:path';
 import test from 'tape';
 import { CachingWorkers } from '../../../../apps/grader/jobs/caching-workers.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 /** Here, the text of a program is the status that it gets. */
 function watching(t) {
-  const root = holding({ 'state.ts': '', 'lib/log.ts': '', 'runs/index.html': '' });
+  const root = createFolderWith({ 'state.ts': '', 'lib/log.ts': '', 'runs/index.html': '' });
   let gradings = 0;
   t.capture(Workers.prototype, 'run', async ({ submitted }, { onAttacks }) => {
     gradings++;

@@ -9,8 +9,8 @@ import { judgeJob } from '../../../../apps/grader/jobs/judge-job.ts';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
 import { pythonWith } from '../../../plain/python.ts';
 import { chapterNamed } from '../../../support.ts';
-import { briefly } from '../../cli/short-gradings.ts';
-import { holding } from '../handed-in.ts';
+import { withShortGradings } from '../../cli/short-gradings.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 const roles = chapterNamed('01-roles');
 const course = `import test from 'tape';
@@ -23,10 +23,10 @@ test('secret', async (t) => {
 test('open', async () => { start('X', 'Y', 'Z').timeout('X'); start('X', 'Y', 'N0'); });`;
 
 async function judged(submitted: GradingJob['submitted'], hidden = ['01-roles/secret']) {
-  const suite = join(holding({ 'course.ts': course }), 'course.ts');
+  const suite = join(createFolderWith({ 'course.ts': course }), 'course.ts');
   const job = { kind: 'runs', chapter: roles.name, seed: 1, waived: [], tellsCrash: true };
   const early = [];
-  const { results } = await briefly(() =>
+  const { results } = await withShortGradings(() =>
     judgeJob({ ...job, submitted, suite, hidden }, (told) => early.push(told)),
   );
   const [secret] = results.splice(-2, 1);

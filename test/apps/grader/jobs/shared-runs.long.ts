@@ -10,12 +10,12 @@ import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts
 import { Lookahead } from '../../../../lib/grader/judge/lookahead.ts';
 import { isPassed } from '../../../../lib/grader/report/report.ts';
 import { nodeAfter } from '../../../chapters/capstone/partial.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 test('in the sandbox, a milestone skips most runs that it shares with the one before', async (t) => {
   const stages = milestones.slice(2, 4);
   const calls = t.capture(Lookahead.prototype, 'play', Lookahead.prototype.play);
-  const path = join(holding({ 'raft.ts': nodeAfter(4) }), 'raft.ts');
+  const path = join(createFolderWith({ 'raft.ts': nodeAfter(4) }), 'raft.ts');
   const course = await loadCourse(undefined, stages);
   const grading = { course, workers: new Workers(0), seed: 1, skipTypes: true };
   const steps = [];

@@ -7,7 +7,7 @@ import test from 'tape';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 const job = { kind: 'runs', chapter: '01-roles', seed: 1, waived: [] };
 
@@ -20,7 +20,7 @@ const running = (command: string, folder: string) => ({
 test('a job that runs alone waits for those before it, and holds back those after it', async (t) => {
   const workers = new Workers(3);
   t.teardown(() => workers.stop());
-  const folder = holding({});
+  const folder = createFolderWith({});
   const logging = (name) => running(`printf ${name} >>log; sleep 1; printf ${name} >>log`, folder);
   await Promise.all(
     [...'abc'].map((name) => workers.run({ ...logging(name), isAlone: name === 'b' })),
@@ -34,7 +34,7 @@ test(
   async (t) => {
     const workers = new Workers(2, 3000);
     t.teardown(() => workers.stop());
-    const folder = holding({});
+    const folder = createFolderWith({});
     const waiting = workers.run(running('until [ -e go ]; do sleep 0.1; done', folder));
     // The engine cannot interrupt a single call.
     const submitted = buildSubmittedFromText(

@@ -8,8 +8,8 @@ import { loadChosenNode } from '../../../../apps/cli/database/custom-node.ts';
 import { findBegunCapstoneFile } from '../../../../apps/grader/capstone.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
-import { typedIn } from '../../cli/short-gradings.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { runCliIn } from '../../cli/short-gradings.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 const skip = spawnSync('go', ['version']).status !== 0 && !process.env.NO_SKIPS;
 
@@ -27,7 +27,7 @@ const withTags = {
 };
 
 const projectWith = (files: object) =>
-  holding(
+  createFolderWith(
     Object.fromEntries(Object.entries(files).map(([name, text]) => [`capstone/${name}`, text])),
   );
 
@@ -37,7 +37,7 @@ test(
   async (t) => {
     for (const files of [split, besideDraft, withTags]) {
       const home = projectWith(files);
-      t.match(typedIn(home, ['grade', 'capstone', 'elect']).stdout, /raft.go passes Elect/);
+      t.match(runCliIn(home, ['grade', 'capstone', 'elect']).stdout, /raft.go passes Elect/);
       const { rules, stop } = await loadChosenNode({
         exec: quoteForShell(join(home, 'capstone/raft')),
       });
@@ -53,19 +53,19 @@ test('watch follows the file that was saved last, and shows its error', { skip }
   utimesSync(join(home, 'capstone/raft.py'), 2, 2);
   t.equal(findBegunCapstoneFile(join(home, 'capstone')), join(home, 'capstone/raft.go'));
   t.match(
-    typedIn(home, ['watch', 'capstone', '--once']).stdout,
+    runCliIn(home, ['watch', 'capstone', '--once']).stdout,
     /capstone\/step.go[^]*var x = missing/,
   );
   t.end();
 });
 
 test('a class is graded by the latest upload of each file', { skip }, async (t) => {
-  const home = holding({
+  const home = createFolderWith({
     'class/ada_11_101_raft.go': rest,
     'class/ada_11_102_step.go': typo,
     'class/ada_11_103_step-1.go': step,
-    'class/bo_12_104_raft.zip': await zipped(besideDraft),
-    'class/cy_13_105_raft.zip': await zipped({
+    'class/bo_12_104_raft.zip': await zipFiles(besideDraft),
+    'class/cy_13_105_raft.zip': await zipFiles({
       'raft.go': step,
       'main.go': rest,
       'on.go': withTags['on.go'],
@@ -73,7 +73,7 @@ test('a class is graded by the latest upload of each file', { skip }, async (t) 
       'go.mod': 'module raft\ngo 1.18\n',
     }),
   });
-  const { stdout } = typedIn(
+  const { stdout } = runCliIn(
     home,
     'grade class --all --chapter elect --allow-unsandboxed'.split(' '),
   );
@@ -84,6 +84,6 @@ test('a class is graded by the latest upload of each file', { skip }, async (t) 
   );
   t.doesNotMatch(stdout, /main\.go/, 'main.go is no second program');
   for (const other of ['bo_12_104', 'cy_13_105']) rmSync(join(home, `class/${other}_raft.zip`));
-  const alone = typedIn(home, 'grade class --chapter elect --allow-unsandboxed'.split(' '));
+  const alone = runCliIn(home, 'grade class --chapter elect --allow-unsandboxed'.split(' '));
   t.equal(alone.status, 0, 'so are the uploads of one student');
 });

@@ -2,10 +2,14 @@
 
 import test from 'tape';
 import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 
 test('a build that fails without any output still gets a reason', async (t) => {
-  const program = { build: 'exit 1', command: './a.out', folder: holding({ 'raft.c': '' }) };
+  const program = {
+    build: 'exit 1',
+    command: './a.out',
+    folder: createFolderWith({ 'raft.c': '' }),
+  };
 
   const message = await loadSubmittedNode(program).catch((error) => error.message);
 

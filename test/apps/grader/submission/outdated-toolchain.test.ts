@@ -9,7 +9,7 @@ import { describeOutdatedToolchain } from '../../../../apps/grader/submission/ou
 import { parseProgramCommands } from '../../../../apps/grader/submission/programs.ts';
 import { buildGradebookRow } from '../../../../apps/grader/gradebook/summary.ts';
 import { quoteForShell } from '../../../../lib/terminal/format-command.ts';
-import { holding } from '../handed-in.ts';
+import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const skip = process.platform === 'win32';
@@ -18,7 +18,7 @@ const chapter = assignmentNamed('01-roles');
 /** What is under "Please check". A script stands in for the tool: it tells its version, and fails at anything else. */
 async function notesWith(tool: string, version: string, error: string) {
   const script = `#!/bin/sh\ncase $1 in *version) echo '${version}';; *) echo '${error}' >&2; exit 1;; esac`;
-  const folder = holding({ [tool]: script });
+  const folder = createFolderWith({ [tool]: script });
   chmodSync(join(folder, tool), 0o755);
   const command = `${quoteForShell(join(folder, tool))} raft`;
   const flags = tool === 'go' ? { build: command, exec: './raft' } : { exec: command };

@@ -13,7 +13,7 @@ import {
 import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const [terms, voting] = [chapterNamed('02-terms'), chapterNamed('03-voting')];
@@ -37,7 +37,10 @@ async function outcomeOf(submission) {
 
 /** As the only student of a class, beside a classmate. */
 async function inClass(files) {
-  const { handedIn } = await openClassDownload(holding({ ...files, 'zoe.ts': solution }), 'graded');
+  const { handedIn } = await openClassDownload(
+    createFolderWith({ ...files, 'zoe.ts': solution }),
+    'graded',
+  );
   return openSubmissionInFolder('ada', handedIn[0].folder, asked);
 }
 
@@ -55,7 +58,7 @@ test('an exercise is found under any name, in any folder, and in zip files', asy
     'ada/raft-main/chapters/03-voting/exercise.ts',
     'ada/03-Voting.ts',
   ];
-  const zip = await zipped({
+  const zip = await zipFiles({
     'hw/exercise.ts': solution,
     '__MACOSX/hw/._exercise.ts': 'x',
     'hw/node_modules/x/exercise.ts': '',
@@ -65,7 +68,7 @@ test('an exercise is found under any name, in any folder, and in zip files', asy
     { 'ada/chapters/03-voting/exercise.ts': solution, 'ada/test/old/exercise.ts': 'init step' },
     { 'ada.zip': zip },
     { 'ada/hw3.ZIP': zip },
-    { 'ada.zip': await zipped({ 'inner.zip': zip }) },
+    { 'ada.zip': await zipFiles({ 'inner.zip': zip }) },
     { 'ada.ts': Buffer.from(`\uFEFF${solution}`, 'utf16le') },
     { 'ada.ts': Buffer.from(solution, 'utf16le').swap16() },
     { 'ada.ts': `\uFEFF${solution.replaceAll('\n', '\r\n')}` },
@@ -85,7 +88,11 @@ test('of two copies, the finished one is graded, and the other is named', async 
 });
 
 test('a path says of which chapter it is, and a folder counts for all', async (t) => {
-  const home = holding({ '03-voting/exercise.ts': solution, '02-terms.ts': '', 'mine.ts': '' });
+  const home = createFolderWith({
+    '03-voting/exercise.ts': solution,
+    '02-terms.ts': '',
+    'mine.ts': '',
+  });
   const seen = async (path) => {
     const { chapters, exercises } = await openSubmissionAtPath(join(home, path), { chapters: [] });
     return [chapters.length, ...[...exercises.keys()].map(({ name }) => name)];
@@ -168,10 +175,10 @@ longTest(
       'ada/chapters/02-terms/exercise.ts': own,
       'ada/shared.ts': "export const role = 'own';",
     };
-    const home = holding(project);
+    const home = createFolderWith(project);
     for (const path of ['ada/chapters/03-voting/exercise.ts', 'ada/chapters', 'ada'])
       t.equal(await outcomeOf(await openSubmissionAtPath(join(home, path), asked)), 'own!', path);
-    t.equal(await outcomeOf(await inClass({ 'ada.zip': await zipped(project) })), 'own!');
+    t.equal(await outcomeOf(await inClass({ 'ada.zip': await zipFiles(project) })), 'own!');
     const canvas = {
       'ada_1_10_exercise-2.ts': exercise,
       'ada_1_11_util-2.ts': "export const role = 'own';",
@@ -181,7 +188,7 @@ longTest(
     const { 'ada_1_11_util-2.ts': util, ...others } = canvas;
     const ninth = { ...others, 'ada_1_11_util-0f8fad5b-d9cb-469f-a165-70867728950e.ts': util };
     t.equal(await outcomeOf(await inClass(ninth)), 'own!');
-    t.equal(await outcomeOf(await inClass({ 'ada.tar.gz': await zipped(project) })), 'own!');
+    t.equal(await outcomeOf(await inClass({ 'ada.tar.gz': await zipFiles(project) })), 'own!');
     const alone = await inClass({
       'ada.ts': solution.replaceAll('02-terms/terms.ts', '02-terms/exercise.ts'),
     });
@@ -210,15 +217,15 @@ test("a submission gets neither a classmate's file, nor our solution", async (t)
     'ada/teaching/chapter.ts': '',
   };
   t.match(await outcomeOf(await inClass(clone)), /voting.ts cannot be imported/);
-  const home = holding({ 'ada/notes.md': '', 'zoe.ts': solution });
+  const home = createFolderWith({ 'ada/notes.md': '', 'zoe.ts': solution });
   symlinkSync(join(home, 'zoe.ts'), join(home, 'ada/exercise.ts'));
   t.match(await messageOf(openSubmissionAtPath(join(home, 'ada'), asked)), /exercise.ts is a link/);
 });
 
 test('what cannot be graded is refused with its cause', async (t) => {
-  let nested = await zipped({ 'exercise.ts': solution });
+  let nested = await zipFiles({ 'exercise.ts': solution });
   const whole = nested;
-  for (let depth = 0; depth < 3; depth++) nested = await zipped({ 'again.zip': nested });
+  for (let depth = 0; depth < 3; depth++) nested = await zipFiles({ 'again.zip': nested });
   /** A zip file whose directory claims another number. */
   const claiming = (signature, offset, bytes, value) => {
     const copy = Buffer.from(whole);
@@ -236,7 +243,7 @@ test('what cannot be graded is refused with its cause', async (t) => {
     [{ 'ada.zip': claiming('PK\x01\x02', 24, 4, 4e9) }, /unpacks to more than 500 MB/],
     [{ 'ada.zip': claiming('PK\x05\x06', 10, 2, 40_000) }, /exceeds the limit of 30,000 files/],
     [
-      { 'ada.zip': await zipped({ [`${'a/'.repeat(40)}exercise.ts`]: '' }) },
+      { 'ada.zip': await zipFiles({ [`${'a/'.repeat(40)}exercise.ts`]: '' }) },
       /nested more than 30 levels deep/,
     ],
   ]) {
@@ -254,13 +261,13 @@ test('what cannot be graded is refused with its cause', async (t) => {
 
 test('a top folder may be called test or dist, but one beside the work is skipped', async (t) => {
   for (const top of ['test', 'dist']) {
-    const zip = await zipped({
+    const zip = await zipFiles({
       'notes.txt': 'Hello',
       [`${top}/chapters/03-voting/exercise.ts`]: solution,
       [`${top}/capstone/raft.ts`]: solution,
       [`${top}/suites/02-terms.ts`]: solution,
     });
-    const path = join(holding({ 'ada.zip': zip }), 'ada.zip');
+    const path = join(createFolderWith({ 'ada.zip': zip }), 'ada.zip');
     t.deepEqual(
       [...(await openSubmissionAtPath(path, { chapters: [] })).exercises.keys()],
       [voting],

@@ -6,7 +6,7 @@ import { exerciseTextOf } from '../../../../apps/grader/submission/submissions.t
 import { openTestedSubmission } from '../../../../apps/grader/submission/suite-submission.ts';
 import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts';
 import { chapterNamed } from '../../../support.ts';
-import { holding, zipped } from '../handed-in.ts';
+import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const voting = { chapters: [chapterNamed('03-voting')] };
@@ -27,8 +27,8 @@ const textsAt = (path, asked) =>
   );
 
 async function expectTested(t, files, expected, asked = voting) {
-  const zip = join(holding({ 'all.zip': await zipped(files, 0) }), 'all.zip');
-  for (const path of [holding(files), zip])
+  const zip = join(createFolderWith({ 'all.zip': await zipFiles(files, 0) }), 'all.zip');
+  for (const path of [createFolderWith(files), zip])
     t.deepEqual(
       await textsAt(path, asked),
       expected,
@@ -51,7 +51,7 @@ longTest('no student hides behind one with fewer todos or a plainer name', async
   ])
     await expectTested(t, { [first]: ada, [second]: unfinished }, [ada, unfinished]);
   await expectTested(t, { 'exercise.ts': ada, 'bob.ts': bob, 'cat.ts': cat }, [ada, bob, cat]);
-  await expectTested(t, { 'ada.ts': ada, 'bob.zip': await zipped({ 'exercise.ts': bob }) }, [
+  await expectTested(t, { 'ada.ts': ada, 'bob.zip': await zipFiles({ 'exercise.ts': bob }) }, [
     ada,
     bob,
   ]);
@@ -72,7 +72,7 @@ longTest('a project has one exercise, whatever lies beside it', async (t) => {
     { 'my-01-roles.ts': bob, 'my-02-terms.ts': cat },
   ])
     await expectTested(t, { 'exercise.ts': ada, ...more }, [ada]);
-  const home = holding({ 'chapters/03-voting/exercise.ts': ada, 'capstone/raft.ts': bob });
+  const home = createFolderWith({ 'chapters/03-voting/exercise.ts': ada, 'capstone/raft.ts': bob });
   t.equal(
     (await openTestedSubmission(home, voting, String)).title,
     join(basename(home), 'chapters/03-voting/exercise.ts'),

@@ -5,7 +5,7 @@ import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import { isNodeReport } from '../../../../apps/stress/judge/recording.ts';
 import { describeApplyCoverage } from '../../../../apps/stress/report/applied.ts';
 import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
-import { markedUp, Tape } from '../report/moments.ts';
+import { htmlInjection, RecordedScript } from '../report/moments.ts';
 import { Script } from './script.ts';
 import { longTest } from '../../../tiers.ts';
 
@@ -194,10 +194,10 @@ test('a report that lacks a field is none', (t) => {
 });
 
 test('a moment shows the applies of the proof and no others, with commands as text', async (t) => {
-  const tape = new Tape();
+  const tape = new RecordedScript();
   for (const [node, last] of [
     ['n1', 'b'],
-    ['n2', markedUp],
+    ['n2', htmlInjection],
   ]) {
     tape.see({ type: 'boot', node, takenAt: 0, isStrict: true });
     tape.see({ type: 'apply', node, index: 1, command: 'a' });
@@ -208,7 +208,7 @@ test('a moment shows the applies of the proof and no others, with commands as te
     moment.rows.flatMap(({ says, message }) =>
       message ? `${message.exhibit.number} ${says}` : [],
     ),
-    ['1 n1 applies entry 2: b', `2 n2 applies entry 2: ${markedUp}`],
+    ['1 n1 applies entry 2: b', `2 n2 applies entry 2: ${htmlInjection}`],
   );
   t.notOk(renderExcerptPage(moment).includes('<img'));
 });

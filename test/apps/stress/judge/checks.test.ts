@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
-import { begun, Script } from './script.ts';
+import { scriptWithTwoEntries, Script } from './script.ts';
 import { stillActed } from '../../../phrases.ts';
 
 const [yes, no, vote] = [{ success: true }, { success: false }, { vote_granted: true }];
@@ -194,7 +194,7 @@ const broken: readonly (readonly [keyof typeof stressChecks, says: string, Story
 
 test('a broken rule is named, with one sentence and the messages that prove it', (t) => {
   for (const [rule, says, story] of broken) {
-    const run = begun();
+    const run = scriptWithTwoEntries();
     story(run);
     const { finding } = run.judge;
     t.deepEqual([run.broken, finding?.says], [stressChecks[rule].name, says]);
@@ -224,9 +224,12 @@ test('a broken rule is named, with one sentence and the messages that prove it',
 });
 
 test('a proof names a restart only if the node may have forgotten something in it', (t) => {
-  const first = () => begun().elect('n1', 2, 'n2', [2, 1]);
+  const first = () => scriptWithTwoEntries().elect('n1', 2, 'n2', [2, 1]);
   t.ok(first().restart('n2').elect('n3', 2, 'n2', [2, 1]).judge.finding?.restartMs);
-  const before = begun().restart('n2').elect('n1', 2, 'n2', [2, 1]).elect('n3', 2, 'n2', [2, 1]);
+  const before = scriptWithTwoEntries()
+    .restart('n2')
+    .elect('n1', 2, 'n2', [2, 1])
+    .elect('n3', 2, 'n2', [2, 1]);
   t.deepEqual(
     [before.broken, before.judge.finding?.restartMs],
     [stressChecks.oneVote.name, undefined],
@@ -336,7 +339,7 @@ const correct: Readonly<Record<string, Story>> = {
 
 test('a correct program is not accused', (t) => {
   for (const [what, story] of Object.entries(correct)) {
-    const run = begun();
+    const run = scriptWithTwoEntries();
     story(run);
     t.equal(run.judge.finding?.says, undefined, what);
   }
@@ -385,7 +388,7 @@ test('logs from an earlier run are taken as given', (t) => {
 test('a reply without in_reply_to counts only if it is certain what it answers', (t) => {
   const answer = (run: Script, fields: object) =>
     run.send('n3', 'n1', { type: 'append_entries_reply', term: 1, ...fields });
-  const [sure, unsure] = [begun(), begun()];
+  const [sure, unsure] = [scriptWithTwoEntries(), scriptWithTwoEntries()];
   sure.deliver(sure.append('n1', 'n3', 1, [2, 1], [1]));
   answer(sure, yes);
   t.equal(sure.broken, stressChecks.previousEntry.name);
@@ -398,7 +401,7 @@ test('a reply without in_reply_to counts only if it is certain what it answers',
 });
 
 test('a leader that crashes before its first AppendEntries may have made an entry', (t) => {
-  const run = begun();
+  const run = scriptWithTwoEntries();
   run.store('n1', 'n3', 1, [0, 0], [1, 1]).elect('n3', 2, 'n2', [2, 1]).restart('n3');
   run.elect('n3', 3, 'n2', [3, 2]).store('n3', 'n2', 3, [2, 1], [2]);
   run.elect('n2', 4, 'n1', [3, 2]).store('n2', 'n3', 4, [3, 2], [4]);

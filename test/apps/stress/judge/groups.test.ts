@@ -3,9 +3,9 @@
 import test from 'tape';
 import type { RecordedEvent } from '../../../../apps/stress/judge/recording.ts';
 import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
-import { losesEntry, Tape } from '../report/moments.ts';
+import { losesEntry, RecordedScript } from '../report/moments.ts';
 
-class GroupTape extends Tape {
+class GroupTape extends RecordedScript {
   private group: string | undefined;
 
   constructor(...groups: string[]) {

@@ -7,7 +7,7 @@ import {
   computeStressVerdict,
 } from '../../../../apps/stress/report/summary.ts';
 import type { Mail } from './script.ts';
-import { begun, Script } from './script.ts';
+import { scriptWithTwoEntries, Script } from './script.ts';
 import { longTest } from '../../../tiers.ts';
 
 const ask = (run: Script, client: string, body: MessageBody) =>
@@ -110,7 +110,7 @@ test('a cluster that never serves again is reported, with the nodes that hang', 
 });
 
 test('after a wrong answer, a heartbeat that was accepted without its previous entry is named as the cause', (t) => {
-  const run = begun();
+  const run = scriptWithTwoEntries();
   run.store('n1', 'n3', 1, [2, 1], [], 2);
   t.equal(run.broken, 'nothing');
   tell(run, ask(run, 'c1', read), { value: 1 });

@@ -107,7 +107,7 @@ export class Script {
 }
 
 /** Three nodes, of which n1 leads term 1, and n2 has acknowledged two entries. */
-export function begun() {
+export function scriptWithTwoEntries() {
   const run = new Script().elect('n1', 1, 'n2').store('n1', 'n2', 1, [0, 0], [1, 1]);
   // Otherwise, each story would need an idle leader first.
   run.judge.numbering.isCommitAnIndex = true;

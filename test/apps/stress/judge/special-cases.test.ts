@@ -3,7 +3,7 @@
 import test from 'tape';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import type { MessageBody } from '../../../../apps/stress/judge/recording.ts';
-import { begun, Script } from './script.ts';
+import { scriptWithTwoEntries, Script } from './script.ts';
 
 const [yes, no, vote] = [{ success: true }, { success: false }, { vote_granted: true }];
 
@@ -186,7 +186,7 @@ const exchanges: Stories = {
 for (const [about, stories] of Object.entries({ followerLogs, elections, leaders, exchanges }))
   test(`no special case of ${about} leads to an accusation`, (t) => {
     for (const [what, story] of Object.entries(stories)) {
-      const run = begun();
+      const run = scriptWithTwoEntries();
       const told = story(run);
       t.equal((told instanceof Script ? told : run).judge.finding?.says, undefined, what);
     }
@@ -194,7 +194,7 @@ for (const [about, stories] of Object.entries({ followerLogs, elections, leaders
   });
 
 test('replies without in_reply_to prove something again once an older request is answered', (t) => {
-  const run = begun();
+  const run = scriptWithTwoEntries();
   const old = run.append('n1', 'n3', 1, [2, 1], []);
   run.elect('n1', 2, 'n2', [2, 1]).deliver(old);
   tell(run, 'n3', { ...no, term: 2 });
@@ -208,7 +208,7 @@ test('the proof of a lost entry cites every late request that may have deleted i
   const snapshot = { type: 'install_snapshot', term: 1, last_included_index: 1 };
   const unreadable = { type: 'install_snapshot', term: 1, upto: 1 };
   const cited = (bodies: MessageBody[], appends: number) => {
-    const run = begun().store('n1', 'n2', 1, [2, 1], [1, 1]);
+    const run = scriptWithTwoEntries().store('n1', 'n2', 1, [2, 1], [1, 1]);
     for (const body of bodies) run.answer(run.call('n1', 'n2', body), {});
     for (let count = 0; count < appends; count++) run.store('n1', 'n2', 1, [0, 0], [1]);
     run.ask('n2', 'n3', 2, [1, 1]);

@@ -7,7 +7,7 @@ import {
   summarizeStressRun,
   computeStressVerdict,
 } from '../../../../apps/stress/report/summary.ts';
-import { begun, Script } from '../judge/script.ts';
+import { scriptWithTwoEntries, Script } from '../judge/script.ts';
 import { couldNotJudge, linearizability, nothingIsBroken } from '../../../phrases.ts';
 
 const told = ({ judge }: Script) =>
@@ -32,12 +32,13 @@ test('the headline counts the rules, and says that nothing is broken only if ele
   const mute = new Script().elect('n1', 1, 'n2');
   mute.append('n1', 'n2', 1, [0, 0], [1]);
   const cases: [Script, RegExp][] = [
-    [begun(), /^Nothing is broken in this run, and all \d+ message rules/],
+    [scriptWithTwoEntries(), /^Nothing is broken in this run, and all \d+ message rules/],
     [mute, /^Nothing is broken in this run, but only \d+ of the \d+ message rules/],
     [withEpochs(), /^Only \d+ of the \d+ message rules could be checked \(none about logs\)\n/],
     [new Script(), /^None of the \d+ message rules/],
   ];
-  for (const claim of [nothingIsBroken, linearizability]) t.match(told(finished(begun())), claim);
+  for (const claim of [nothingIsBroken, linearizability])
+    t.match(told(finished(scriptWithTwoEntries())), claim);
   for (const [run, headline] of cases) {
     t.match(told(finished(run)), headline);
     t.equal(computeStressVerdict(run.judge), 'holds');
@@ -46,8 +47,11 @@ test('the headline counts the rules, and says that nothing is broken only if ele
 });
 
 test('a run that could not be judged claims no more than was checked', (t) => {
-  t.match(told(begun()), /^Could not judge\n.*Nothing was broken up to that point, and all/);
-  t.match(told(begun()), couldNotJudge);
+  t.match(
+    told(scriptWithTwoEntries()),
+    /^Could not judge\n.*Nothing was broken up to that point, and all/,
+  );
+  t.match(told(scriptWithTwoEntries()), couldNotJudge);
   const blind = withEpochs();
   t.doesNotMatch(told(blind), /(is|was) broken/);
   blind.see({ type: 'end', reason: 'trouble', says: 'The run was interrupted.' });

@@ -6,7 +6,7 @@ import { judgeRecording } from '../../../../apps/stress/judge/groups.ts';
 import { readRecordingHeader } from '../../../../apps/stress/judge/recording.ts';
 import { readRecordingExcerpt } from '../../../../apps/stress/report/excerpt.ts';
 import { renderExcerptPage } from '../../../../apps/stress/report/page.ts';
-import { losesEntry, ofLab, Tape, votesTwice } from './moments.ts';
+import { losesEntry, asLabRecording, RecordedScript, votesTwice } from './moments.ts';
 import { longTest } from '../../../tiers.ts';
 
 const signs = { entry: '', lacks: '≠', 'past-end': '-', unknown: '?' };
@@ -51,7 +51,7 @@ test('only a certain acknowledgment shows the log of a follower', async (t) => {
 });
 
 test('entries that a new leader may have replaced become unknown', async (t) => {
-  const tape = new Tape().elect('n1', 1, 'n2');
+  const tape = new RecordedScript().elect('n1', 1, 'n2');
   tape.store('n1', 'n2', 1, [0, 0], [1]).store('n1', 'n3', 1, [0, 0], [1]);
   tape.deliver(tape.append('n1', 'n2', 1, [1, 1], [1, 1]));
   tape.elect('n3', 2, 'n2', [1, 1]);
@@ -95,7 +95,7 @@ test('a proof about votes has no table', async (t) => {
 });
 
 test("a lab's nodes have its own numbers, if the recording tells them", async (t) => {
-  const moment = await ofLab(losesEntry(3)).moment();
+  const moment = await asLabRecording(losesEntry(3)).moment();
   t.ok(
     moment.summary[0].lines.some(([, text]) => text.startsWith('n1 is server 0, n2 is server 1')),
   );

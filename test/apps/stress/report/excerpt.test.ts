@@ -2,7 +2,7 @@
 
 import test from 'tape';
 import { formatBodyAsJson } from '../../../../apps/stress/report/excerpt-messages.ts';
-import { Tape, votesTwice } from './moments.ts';
+import { RecordedScript, votesTwice } from './moments.ts';
 import { longTest } from '../../../tiers.ts';
 
 test('a moment shows the proof, its deliveries, and the faults, and counts the heartbeats', async (t) => {
@@ -48,7 +48,7 @@ longTest('a moment stays small however much happens between its exhibits', async
 });
 
 test('a heartbeat that is part of the proof is not folded', async (t) => {
-  const tape = new Tape().elect('n1', 1, 'n2');
+  const tape = new RecordedScript().elect('n1', 1, 'n2');
   for (let beat = 0; beat < 20; beat++) tape.beat('n1', 'n2', 1);
   tape.beat('n3', 'n2', 1);
   const { rows } = await tape.moment();
@@ -68,7 +68,7 @@ test('a moment knows of a node only what its own messages have shown since it st
 longTest(
   'a run that could not be judged shows the last message to each node, and its last words',
   async (t) => {
-    const tape = new Tape().elect('n1', 1, 'n2');
+    const tape = new RecordedScript().elect('n1', 1, 'n2');
     for (let beat = 0; beat < 1000; beat++) tape.beat('n1', 'n2', 1);
     tape.deliver(tape.call('c1', 'n2', { type: 'read', key: 1 }));
     tape.see({ type: 'stderr', node: 'n2', text: '\u001b[31mpanic\u001b[0m' });
@@ -82,7 +82,7 @@ longTest(
 );
 
 test('a recording without events, or with damage after its proof, has a moment', async (t) => {
-  t.equal((await new Tape().moment()).rows.at(-1).says, 'The recording stops.');
+  t.equal((await new RecordedScript().moment()).rows.at(-1).says, 'The recording stops.');
   const tape = votesTwice(1);
   tape.lines.splice(-1, 0, 'damaged');
   t.equal((await tape.moment()).summary[0].heading, 'Broken: A node voted twice in one term');

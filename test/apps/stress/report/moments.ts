@@ -5,11 +5,11 @@ import { readRecordingExcerpt } from '../../../../apps/stress/report/excerpt.ts'
 import type { MessageBody, RecordedEvent } from '../../../../apps/stress/judge/recording.ts';
 import { readRecordingHeader } from '../../../../apps/stress/judge/recording.ts';
 import { buildLessonSitePath } from '../../../../apps/stress/report/lessons.ts';
-import { sourceOf } from '../../etcd-logs/logs.ts';
+import { toLineSource } from '../../etcd-logs/logs.ts';
 import { Script } from '../judge/script.ts';
 
 /** A script that is also written down as a recording. */
-export class Tape extends Script {
+export class RecordedScript extends Script {
   ms = 0;
   readonly lines = [JSON.stringify({ ...this.judge.header, program: 'ruby <b>raft.rb</b>' })];
 
@@ -23,15 +23,15 @@ export class Tape extends Script {
   }
 
   async moment() {
-    const source = sourceOf('recording.jsonl', this.lines);
+    const source = toLineSource('recording.jsonl', this.lines);
     const judge = await judgeRecording(source, await readRecordingHeader(source));
     return readRecordingExcerpt(source, judge, buildLessonSitePath);
   }
 }
 
 /** n2 acknowledges entries of n1, and later refuses the next one. n3 gets them, too, and answers with `fromN3`. */
-export function losesEntry(count: number, fromN3?: MessageBody): Tape {
-  const tape = new Tape().elect('n1', 1, 'n2');
+export function losesEntry(count: number, fromN3?: MessageBody): RecordedScript {
+  const tape = new RecordedScript().elect('n1', 1, 'n2');
   for (let index = 0; index < count; index++) {
     const prev = [index, Math.min(index, 1)] as const;
     const request = tape.deliver(tape.append('n1', 'n3', 1, prev, [1]));
@@ -43,20 +43,23 @@ export function losesEntry(count: number, fromN3?: MessageBody): Tape {
 }
 
 /** Makes it the recording of a lab. */
-export function ofLab(tape: Tape): Tape {
+export function asLabRecording(tape: RecordedScript): RecordedScript {
   tape.lines[0] = JSON.stringify({ ...JSON.parse(tape.lines[0]), firstServer: 0 });
   return tape;
 }
 
-export const markedUp = '<img src=x onerror="alert(1)">';
+export const htmlInjection = '<img src=x onerror="alert(1)">';
 
 /** n2 votes for n1, is restarted, and votes for n3 in the same term. In between, n1 sends heartbeats. */
-export function votesTwice(beats: number, between: (tape: Tape) => void = () => {}): Tape {
-  const tape = new Tape();
+export function votesTwice(
+  beats: number,
+  between: (tape: RecordedScript) => void = () => {},
+): RecordedScript {
+  const tape = new RecordedScript();
   tape.see({ type: 'partition', groups: [['n1', 'n2'], ['n3']] });
   tape.ms += 5000;
-  tape.answer(tape.ask('n1', 'n2', 1), { vote_granted: true, gob: 'AAAA', note: markedUp });
-  tape.see({ type: 'stderr', node: 'n2', text: `voted ${markedUp}` });
+  tape.answer(tape.ask('n1', 'n2', 1), { vote_granted: true, gob: 'AAAA', note: htmlInjection });
+  tape.see({ type: 'stderr', node: 'n2', text: `voted ${htmlInjection}` });
   for (let beat = 0; beat < beats; beat++) {
     tape.beat('n1', 'n2', 1);
     between(tape);

@@ -4,12 +4,12 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Test } from 'tape';
 import { packageRoot } from '../../../../lib/root.ts';
-import { ownLab, scratchFolder } from '../command.ts';
+import { testLabFolder, scratchFolder } from '../command.ts';
 
 /** Returns the folder that has raft, kvraft, and shardkv. */
 export function labWithServices(t: Test) {
   const src = join(scratchFolder(t), 'src');
-  cpSync(join(ownLab, 'src'), src, { recursive: true });
+  cpSync(join(testLabFolder, 'src'), src, { recursive: true });
   cpSync(join(packageRoot, 'test/apps/stress/services'), src, { recursive: true });
   return src;
 }

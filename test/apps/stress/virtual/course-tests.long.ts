@@ -7,21 +7,21 @@ import type { Test } from 'tape';
 import { packageRoot } from '../../../../lib/root.ts';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
 import {
-  edit,
-  ownLab,
+  replaceInFile,
+  testLabFolder,
   recordingOf,
   runStress,
   scratchFolder,
   stressLab,
-  unzipped,
+  readGzipped,
 } from '../command.ts';
-import { withNewGo } from './new-go.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 import { couldNotJudge, linearizability } from '../../../phrases.ts';
 
 /** Our test lab with our tester. `change` changes each of its files. */
 function labWithTester(t: Test, change = (text: string) => text) {
   const lab = scratchFolder(t);
-  cpSync(ownLab, lab, { recursive: true });
+  cpSync(testLabFolder, lab, { recursive: true });
   for (const file of ['labrpc/labrpc.go', 'raft/config.go', 'raft/raft_test.go']) {
     const text = readFileSync(join(packageRoot, 'test/apps/stress/tester', file), 'utf8');
     writeFileSync(join(lab, 'src', file), change(text));
@@ -29,9 +29,9 @@ function labWithTester(t: Test, change = (text: string) => text) {
   return lab;
 }
 
-const eventsOf = (run: { cwd: string }) => unzipped(recordingOf(run));
+const eventsOf = (run: { cwd: string }) => readGzipped(recordingOf(run));
 
-test('a correct lab passes, and the judge has seen what it applies', withNewGo, async (t) => {
+test('a correct lab passes, and the judge has seen what it applies', skipUnlessNewGo, async (t) => {
   // As in the days of GOPATH.
   const lab = labWithTester(t, (text) => text.replace('"6.5840/labrpc"', '"labrpc"'));
   const { says, code } = await stressLab(t, lab, '--tests 3C --runs 5 --seed 1');
@@ -42,7 +42,7 @@ test('a correct lab passes, and the judge has seen what it applies', withNewGo, 
   t.equal(code, 0);
 });
 
-test("a failure has the tester's words, and its command repeats it", withNewGo, async (t) => {
+test("a failure has the tester's words, and its command repeats it", skipUnlessNewGo, async (t) => {
   const lab = labWithTester(t);
   const first = await stressLab(t, lab, '--tests 3B --runs 10 --seed 1');
   t.match(first.says, /TestSometimesNoMajority3B [1-9] of 10 runs failed/);
@@ -60,11 +60,11 @@ test("a failure has the tester's words, and its command repeats it", withNewGo, 
 function labWithCircle(t: Test, change?: (text: string) => string) {
   const lab = labWithTester(t, change);
   const refusal = 'prev <= rf.base && rf.base > 0';
-  edit(join(lab, 'src/raft/replication.go'), /prev < .* "ping-pong"/, refusal);
+  replaceInFile(join(lab, 'src/raft/replication.go'), /prev < .* "ping-pong"/, refusal);
   return lab;
 }
 
-test('a test that fails in a circle gets one turn of it', withNewGo, async (t) => {
+test('a test that fails in a circle gets one turn of it', skipUnlessNewGo, async (t) => {
   const { says } = await stressLab(t, labWithCircle(t), '--tests 3C --seed 1');
   t.match(
     says,
@@ -72,28 +72,32 @@ test('a test that fails in a circle gets one turn of it', withNewGo, async (t) =
   );
 });
 
-test('a test that hangs in a circle is stopped early', withNewGo, async (t) => {
+test('a test that hangs in a circle is stopped early', skipUnlessNewGo, async (t) => {
   const lab = labWithCircle(t, (text) => text.replace(/try < \d+/, 'true'));
   const { says, code } = await stressLab(t, lab, '--tests 3C --seed 1');
   t.match(says, /TestRestarts3C could not be finished .* flooded the network.* around in circles/);
   t.equal(code, 1);
 });
 
-test('the judge names a broken rule in a run that the tester passes', withNewGo, async (t) => {
-  const flags = '--tests 3C --runs 3 --seed 1';
-  const { says, code } = await stressLab(t, labWithTester(t), flags, { BUG: 'asyncapply' });
-  t.ok(says.includes(`tester: passed judge: ${stressChecks.appliesInOrder.wrong}`));
-  const heading = `Broken: ${stressChecks.appliesInOrder.wrong}`;
-  t.ok(says.includes(`(in virtual time) ${heading}`), 'the headline');
-  t.match(says, /TestRestarts3C a rule is broken in \d of 3 runs;.* the tester passed 3/);
-  t.match(says, new RegExp(`seed \\d ${heading} .* TestRestarts3C passed`));
-  t.equal(code, 1);
-});
+test(
+  'the judge names a broken rule in a run that the tester passes',
+  skipUnlessNewGo,
+  async (t) => {
+    const flags = '--tests 3C --runs 3 --seed 1';
+    const { says, code } = await stressLab(t, labWithTester(t), flags, { BUG: 'asyncapply' });
+    t.ok(says.includes(`tester: passed judge: ${stressChecks.appliesInOrder.wrong}`));
+    const heading = `Broken: ${stressChecks.appliesInOrder.wrong}`;
+    t.ok(says.includes(`(in virtual time) ${heading}`), 'the headline');
+    t.match(says, /TestRestarts3C a rule is broken in \d of 3 runs;.* the tester passed 3/);
+    t.match(says, new RegExp(`seed \\d ${heading} .* TestRestarts3C passed`));
+    t.equal(code, 1);
+  },
+);
 
-test('a loop that polls fails no test, and go test is offered', withNewGo, async (t) => {
+test('a loop that polls fails no test, and go test is offered', skipUnlessNewGo, async (t) => {
   const lab = labWithTester(t);
   const polls = 'ticker() { for at := time.Now(); time.Since(at) < time.Millisecond; {}';
-  edit(join(lab, 'src/raft/raft.go'), 'ticker() {', polls);
+  replaceInFile(join(lab, 'src/raft/raft.go'), 'ticker() {', polls);
   const { says, code } = await stressLab(t, lab, '--tests 3C --runs 2 --seed 1');
   t.match(
     says,
@@ -106,7 +110,7 @@ test('a loop that polls fails no test, and go test is offered', withNewGo, async
 
 test(
   'a test that hangs fails, and an unusual use of applyCh is not judged',
-  withNewGo,
+  skipUnlessNewGo,
   async (t) => {
     const lab = labWithTester(t, (text) =>
       text.replace('m := range applyCh {', 'x := range applyCh { m := x'),

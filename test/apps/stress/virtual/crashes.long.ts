@@ -18,10 +18,10 @@ import {
 import { runInVirtualTime } from '../../../../apps/stress/virtual/run-once.ts';
 import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { goRuntimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
-import { withNewGo } from './new-go.ts';
-import { ownLab, sharedFolder } from '../command.ts';
+import { skipUnlessNewGo } from './new-go.ts';
+import { testLabFolder, sharedFolder } from '../command.ts';
 
-const lab = findLab(ownLab);
+const lab = findLab(testLabFolder);
 const folder = sharedFolder('crashes-');
 
 const nodes = ['n1', 'n2', 'n3'];
@@ -55,32 +55,36 @@ const marked = (comment: string) =>
 const resultOf = (judge) => summarizeStressRun(judge, lessonOf)[0];
 const placesOf = (stack) => stack.frames.map(({ file, line }) => `${basename(file)}:${line}`);
 
-test("a crash is a result, with Go's words and only the student's lines", withNewGo, async (t) => {
-  for (const [bug, says] of [
-    ['panic', /^panic: runtime error: index out of range/],
-    ['unlocks-twice', /^fatal error: sync: unlock of unlocked mutex$/],
-    ['fatal', /^os\.Exit\(1\).* giving up$/],
-    ['recursion', /^fatal error: stack overflow$/],
-  ] as const) {
-    const judge = await run(bug);
-    const [stack] = judge.ending.stacks;
-    t.deepEqual([computeStressVerdict(judge), judge.ending.reason], ['broken', 'panic'], bug);
-    t.match(judge.finding.says, says);
-    // Go's own limit for a stack is higher than ours.
-    t.match(resultOf(judge).heading, bug === 'recursion' ? /^Check this: / : /^Broken: /);
-    t.ok(placesOf(stack).includes(marked(bug)));
-    t.ok(stack.frames.every(({ file }) => file.startsWith(lab.raft)));
-    t.deepEqual(
-      [stack.node],
-      [...judge.elections.leaders.values()].map((each) => each.from),
-    );
-  }
-  t.notOk(existsSync('left-behind.txt') || existsSync(join(lab.raft, 'left-behind.txt')));
-});
+test(
+  "a crash is a result, with Go's words and only the student's lines",
+  skipUnlessNewGo,
+  async (t) => {
+    for (const [bug, says] of [
+      ['panic', /^panic: runtime error: index out of range/],
+      ['unlocks-twice', /^fatal error: sync: unlock of unlocked mutex$/],
+      ['fatal', /^os\.Exit\(1\).* giving up$/],
+      ['recursion', /^fatal error: stack overflow$/],
+    ] as const) {
+      const judge = await run(bug);
+      const [stack] = judge.ending.stacks;
+      t.deepEqual([computeStressVerdict(judge), judge.ending.reason], ['broken', 'panic'], bug);
+      t.match(judge.finding.says, says);
+      // Go's own limit for a stack is higher than ours.
+      t.match(resultOf(judge).heading, bug === 'recursion' ? /^Check this: / : /^Broken: /);
+      t.ok(placesOf(stack).includes(marked(bug)));
+      t.ok(stack.frames.every(({ file }) => file.startsWith(lab.raft)));
+      t.deepEqual(
+        [stack.node],
+        [...judge.elections.leaders.values()].map((each) => each.from),
+      );
+    }
+    t.notOk(existsSync('left-behind.txt') || existsSync(join(lab.raft, 'left-behind.txt')));
+  },
+);
 
 test(
   'a panic is the same with a recording, in the recording, and on its page',
-  withNewGo,
+  skipUnlessNewGo,
   async (t) => {
     const file = join(folder, 'panic.jsonl.gz');
     const summary = summarizeStressRun(await run('panic', file), lessonOf);
@@ -100,26 +104,30 @@ test(
   },
 );
 
-test('a deadlock on applyCh shows who has the lock, and who waits for it', withNewGo, async (t) => {
-  const { ending } = await run('applies-with-lock', join(folder, 'deadlock.jsonl.gz'));
-  const [taken, holder, ...waiters] = ending.stacks;
-  t.equal(ending.reason, 'deadlock');
-  t.equal(placesOf(taken)[0], marked('takes the lock'));
-  t.deepEqual(
-    [holder.says, placesOf(holder)[0]],
-    [
-      'the goroutine that took the lock now waits to send on a channel',
-      marked('applies-with-lock'),
-    ],
-  );
-  t.ok(
-    waiters.some(
-      ({ says, frames }) => /for a lock/.test(says) && frames[0].name === '(*Raft).Snapshot',
-    ),
-  );
-});
+test(
+  'a deadlock on applyCh shows who has the lock, and who waits for it',
+  skipUnlessNewGo,
+  async (t) => {
+    const { ending } = await run('applies-with-lock', join(folder, 'deadlock.jsonl.gz'));
+    const [taken, holder, ...waiters] = ending.stacks;
+    t.equal(ending.reason, 'deadlock');
+    t.equal(placesOf(taken)[0], marked('takes the lock'));
+    t.deepEqual(
+      [holder.says, placesOf(holder)[0]],
+      [
+        'the goroutine that took the lock now waits to send on a channel',
+        marked('applies-with-lock'),
+      ],
+    );
+    t.ok(
+      waiters.some(
+        ({ says, frames }) => /for a lock/.test(says) && frames[0].name === '(*Raft).Snapshot',
+      ),
+    );
+  },
+);
 
-test('a goroutine that waits for its own lock is told so', withNewGo, async (t) => {
+test('a goroutine that waits for its own lock is told so', skipUnlessNewGo, async (t) => {
   const judge = await run('locks-twice');
   const { ending } = judge;
   t.equal(resultOf(judge).heading, 'Check this: A server hangs');
@@ -129,7 +137,7 @@ test('a goroutine that waits for its own lock is told so', withNewGo, async (t) 
   t.deepEqual([ending.reason, placesOf(holder)[0]], ['deadlock', marked('locks-twice')]);
 });
 
-test('a loop that never waits is stopped, and its line is named', withNewGo, async (t) => {
+test('a loop that never waits is stopped, and its line is named', skipUnlessNewGo, async (t) => {
   for (const bug of ['spin', 'floods-prints', 'floods-calls']) {
     const judge = await run(bug);
     const [{ ending }, { heading, lines }] = [judge, resultOf(judge)];
@@ -142,7 +150,7 @@ test('a loop that never waits is stopped, and its line is named', withNewGo, asy
   }
 });
 
-test('a lab that leaks is stopped, but not accused', withNewGo, async (t) => {
+test('a lab that leaks is stopped, but not accused', skipUnlessNewGo, async (t) => {
   const judge = await run('leak');
   t.equal(computeStressVerdict(judge), 'undecided');
   t.match(judge.ending.says, /more than \d+ MB of memory\. Look for goroutines/);

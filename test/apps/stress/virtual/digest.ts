@@ -1,7 +1,7 @@
 // Sums up a run by its messages and their times. Prints, and the events and fields that later versions add, don't count.
 
 import { createHash } from 'node:crypto';
-import { unzipped } from '../command.ts';
+import { readGzipped } from '../command.ts';
 
 /** Those of the test lab and of our clients. */
 const fields = [
@@ -11,7 +11,7 @@ const fields = [
 ];
 
 export function digestOf(recording: string): string {
-  const lines = unzipped(recording).trimEnd().split('\n');
+  const lines = readGzipped(recording).trimEnd().split('\n');
   const hash = createHash('sha256');
   /** Other events take up lines, so a message goes by its place among the messages. */
   const places = new Map();

@@ -10,9 +10,9 @@ import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
 import { buildCourseTests } from '../../../../apps/stress/virtual/course-tests.ts';
 import { runCourseTest } from '../../../../apps/stress/virtual/test-run.ts';
-import { buildFolder, runStress, scratchFolder, unzipped } from '../command.ts';
+import { buildFolder, runStress, scratchFolder, readGzipped } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
-import { withNewGo } from './new-go.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 
 /** Builds once. The function that it returns runs one test, with these variables in the environment. */
 async function built(t: Test, src: string) {
@@ -24,12 +24,12 @@ async function built(t: Test, src: string) {
     const running = runCourseTest(job, undefined, recording);
     for (const variable of Object.keys(env)) delete process.env[variable];
     const { judge } = await running;
-    const events = unzipped(recording);
+    const events = readGzipped(recording);
     return { judge, recording, events, says: JSON.stringify(summarizeStressRun(judge, () => '')) };
   };
 }
 
-test('each group has a judge, and its own prints and panics', withNewGo, async (t) => {
+test('each group has a judge, and its own prints and panics', skipUnlessNewGo, async (t) => {
   const src = labWithServices(t);
   cpSync(join(packageRoot, 'test/apps/stress/virtual/groups'), src, { recursive: true });
   const run = await built(t, src);
@@ -60,14 +60,18 @@ test('each group has a judge, and its own prints and panics', withNewGo, async (
   t.equal(again.code, 1);
 });
 
-test('with a tester that we only half understand, no group is judged', withNewGo, async (t) => {
-  const src = labWithServices(t);
-  const network = join(src, 'labrpc/labrpc.go');
-  writeFileSync(network, readFileSync(network, 'utf8').replaceAll('servername', 'to'));
-  const { says, judge } = await (await built(t, src))('TestTwoGroups5A');
-  t.match(
-    says,
-    /TestTwoGroups5A passed.*None of the 13 message rules.*The judge did not see any server start/,
-  );
-  t.equal(judge.messages, 0);
-});
+test(
+  'with a tester that we only half understand, no group is judged',
+  skipUnlessNewGo,
+  async (t) => {
+    const src = labWithServices(t);
+    const network = join(src, 'labrpc/labrpc.go');
+    writeFileSync(network, readFileSync(network, 'utf8').replaceAll('servername', 'to'));
+    const { says, judge } = await (await built(t, src))('TestTwoGroups5A');
+    t.match(
+      says,
+      /TestTwoGroups5A passed.*None of the 13 message rules.*The judge did not see any server start/,
+    );
+    t.equal(judge.messages, 0);
+  },
+);

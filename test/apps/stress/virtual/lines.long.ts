@@ -11,16 +11,24 @@ import { describeLabLines } from '../../../../apps/stress/report/format.ts';
 import { summarizeStressRun } from '../../../../apps/stress/report/summary.ts';
 import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { edit, ownLab, recordingOf, sharedFolder, stressLab, unzipped } from '../command.ts';
-import { withNewGo } from './new-go.ts';
+import {
+  replaceInFile,
+  testLabFolder,
+  recordingOf,
+  sharedFolder,
+  stressLab,
+  readGzipped,
+} from '../command.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 import { stillActed } from '../../../phrases.ts';
 
 const folder = sharedFolder('lines-');
 const raft = join(folder, 'lab/src/raft');
-cpSync(ownLab, join(folder, 'lab'), { recursive: true });
+cpSync(testLabFolder, join(folder, 'lab'), { recursive: true });
 cpSync(join(packageRoot, 'test/apps/stress/tester'), join(folder, 'lab/src'), { recursive: true });
 
-const plant = (file: string, at: string, becomes: string) => edit(join(raft, file), at, becomes);
+const plant = (file: string, at: string, becomes: string) =>
+  replaceInFile(join(raft, file), at, becomes);
 
 plant(
   'replication.go',
@@ -90,7 +98,7 @@ function includes(t, says: string, ...parts: string[]) {
   for (const part of parts) t.ok(says.includes(part), `${part} is in: ${says}`);
 }
 
-test('a lost entry leads to the senders, the returns, and the cut', withNewGo, async (t) => {
+test('a lost entry leads to the senders, the returns, and the cut', skipUnlessNewGo, async (t) => {
   const says = await proofOf(
     t,
     'truncates-on-late-append',
@@ -102,57 +110,69 @@ test('a lost entry leads to the senders, the returns, and the cut', withNewGo, a
   for (const words of [/snapshot|changed/, assumption]) t.doesNotMatch(says, words);
 });
 
-test('a second vote leads to the line that cleared the first', withNewGo, async (t) => {
+test('a second vote leads to the line that cleared the first', skipUnlessNewGo, async (t) => {
   const says = await proofOf(t, 'clears-vote', 'voted twice');
   const cleared = `changes its vote at ${lineOf('election.go', 'rf.votedFor = -1')} in RequestVote`;
   const asked = `sent at ${lineOf('election.go', 'rf.sendRequestVote(')} in startElection`;
   includes(t, says, cleared, asked);
 });
 
-test('a request that changed leads to its slice, and not to terms', withNewGo, async (t) => {
+test('a request that changed leads to its slice, and not to terms', skipUnlessNewGo, async (t) => {
   const says = await proofOf(t, 'alias', 'Only a leader sends entries');
   const remedy = `Copy the entries at ${lineOf('replication.go', 'entries = rf.log[')}`;
   includes(t, says, 'Broken: A request changed after it was made', 'had changed from term', remedy);
   for (const words of [/a lesson/, stillActed]) t.doesNotMatch(says, words);
 });
 
-test('a wrong term at the edge of a snapshot leads to that snapshot', withNewGo, async (t) => {
-  const taken = await proofOf(t, 'edge', 'has called Snapshot');
-  includes(t, taken, `Snapshot ran to its end at ${lineOf('snapshot.go', 'rf.compact(index', 2)}`);
-  t.match(
-    taken,
-    /Entry (\d+) is the last entry in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
-  );
-  const installed = await proofOf(t, 'installed-edge', "reported that entry's term as");
-  const end = lineOf('snapshot.go', 'rf.commit(args.Last', 2);
-  includes(
-    t,
-    installed,
-    'this snapshot ends with entry',
-    `InstallSnapshot ran to its end at ${end}`,
-  );
-});
+test(
+  'a wrong term at the edge of a snapshot leads to that snapshot',
+  skipUnlessNewGo,
+  async (t) => {
+    const taken = await proofOf(t, 'edge', 'has called Snapshot');
+    includes(
+      t,
+      taken,
+      `Snapshot ran to its end at ${lineOf('snapshot.go', 'rf.compact(index', 2)}`,
+    );
+    t.match(
+      taken,
+      /Entry (\d+) is the last entry in a snapshot.*called Snapshot\(\1\).*is wrong for entry \1/,
+    );
+    const installed = await proofOf(t, 'installed-edge', "reported that entry's term as");
+    const end = lineOf('snapshot.go', 'rf.commit(args.Last', 2);
+    includes(
+      t,
+      installed,
+      'this snapshot ends with entry',
+      `InstallSnapshot ran to its end at ${end}`,
+    );
+  },
+);
 
-test('a log that is not applied again is reported with an assumption', withNewGo, async (t) => {
-  const says = await proofOf(t, 'keepapplied', 'After a restart');
-  includes(t, says, "replays Raft's log by itself");
-  t.match(says, assumption);
-  t.doesNotMatch(
-    await proofOf(t, 'asyncapply', 'Send each entry on applyCh exactly once'),
-    assumption,
-  );
-});
+test(
+  'a log that is not applied again is reported with an assumption',
+  skipUnlessNewGo,
+  async (t) => {
+    const says = await proofOf(t, 'keepapplied', 'After a restart');
+    includes(t, says, "replays Raft's log by itself");
+    t.match(says, assumption);
+    t.doesNotMatch(
+      await proofOf(t, 'asyncapply', 'Send each entry on applyCh exactly once'),
+      assumption,
+    );
+  },
+);
 
-test("the course's tests and the page have the lines, too", withNewGo, async (t) => {
+test("the course's tests and the page have the lines, too", skipUnlessNewGo, async (t) => {
   const flags = '--tests Restarts --seed 1 --runs 10';
   const { says, cwd } = await stressLab(t, raft, flags, { BUG: 'truncates-on-late-append' });
   const page = readFileSync(join(cwd, 'out/moment.html'), 'utf8');
   for (const text of [says, page]) includes(t, text, sentEntries, acknowledged, 'cuts rf.log');
 });
 
-test('in real time, messages and snapshots have their lines', withNewGo, async (t) => {
+test('in real time, messages and snapshots have their lines', skipUnlessNewGo, async (t) => {
   const run = await stressLab(t, raft, '--real-time --faults none --nodes 3 --seconds 3');
-  const events = unzipped(recordingOf(run));
+  const events = readGzipped(recordingOf(run));
   const places = events.split('\n').map((line) => describeLabLines(JSON.parse(line || '{}').code));
   const sent = `sent at ${lineOf('replication.go', '.Call(')} in sendEntries`;
   includes(t, [...new Set(places)].join(), sent, acknowledged, 'Snapshot ran to its end');

@@ -5,4 +5,4 @@ import { minGoMinorVersion } from '../../../../apps/stress/virtual/toolchain.ts'
 
 const installed = Number(/go1\.(\d+)/.exec(String(spawnSync('go', ['version']).stdout))?.[1] ?? 0);
 
-export const withNewGo = { skip: installed < minGoMinorVersion, timeout: 300_000 };
+export const skipUnlessNewGo = { skip: installed < minGoMinorVersion, timeout: 300_000 };

@@ -10,9 +10,9 @@ import { parseFaultList } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { ownLab, recordingOf, scratchFolder, stressLab } from '../command.ts';
+import { testLabFolder, recordingOf, scratchFolder, stressLab } from '../command.ts';
 import { digestOf } from './digest.ts';
-import { withNewGo } from './new-go.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 
 const release = '41a1adc4';
 
@@ -77,12 +77,12 @@ func init() { addedSituations = append(addedSituations, situation{[]string{"new"
 
 test(
   'the pinned runs of our scenario stay the same, also after a fault is added',
-  withNewGo,
+  skipUnlessNewGo,
   async (t) => {
     const build = scratchFolder(t);
     mkdirSync(join(build, 'adapter/virtual/scenario'), { recursive: true });
     writeFileSync(join(build, 'adapter/virtual/scenario/new-fault.go'), newFault);
-    const scenario = { program: await buildLabScenario(findLab(ownLab), build), title: '' };
+    const scenario = { program: await buildLabScenario(findLab(testLabFolder), build), title: '' };
     const [compare, recording] = [comparer(t), join(scratchFolder(t), 'recording.jsonl.gz')];
     for (const [seed, nodes, faults, pinned] of scenarios) {
       const plan = { seed, nodes, seconds, faults: parseFaultList(faults) };
@@ -99,9 +99,9 @@ test(
   },
 );
 
-test("the pinned runs of the course's tests stay the same", withNewGo, async (t) => {
+test("the pinned runs of the course's tests stay the same", skipUnlessNewGo, async (t) => {
   const [compare, lab] = [comparer(t), scratchFolder(t)];
-  cpSync(ownLab, lab, { recursive: true });
+  cpSync(testLabFolder, lab, { recursive: true });
   cpSync(join(packageRoot, 'test/apps/stress/tester'), join(lab, 'src'), { recursive: true });
   for (const [seed, name, pinned] of tests) {
     const flags = `--tests ${name} --seed ${seed}`;

@@ -11,11 +11,11 @@ import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
 import { goRuntimeEnvironment } from '../../../../apps/stress/virtual/toolchain.ts';
-import { buildFolder, ownLab, scratchFolder } from '../command.ts';
-import { withNewGo } from './new-go.ts';
+import { buildFolder, testLabFolder, scratchFolder } from '../command.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 
 /** Another lab can be tried, too. */
-const labFolder = process.env.REPEAT_LAB ?? ownLab;
+const labFolder = process.env.REPEAT_LAB ?? testLabFolder;
 const seconds = process.env.REPEAT_SECONDS ?? '20';
 
 /** A debug log such as students write, with a lock, a map, the time, and much garbage. */
@@ -66,7 +66,7 @@ async function run(program: string, env = {}) {
   return { hash: hash.digest('hex'), events: places.size, prints };
 }
 
-test('ten runs of one seed give the same messages', withNewGo, async (t) => {
+test('ten runs of one seed give the same messages', skipUnlessNewGo, async (t) => {
   const plain = await buildLabScenario(findLab(labFolder), buildFolder(t));
   const copy = scratchFolder(t);
   cpSync(labFolder, copy, { recursive: true });

@@ -5,8 +5,14 @@ import { allFaults } from '../../../../apps/stress/faults.ts';
 import { findLab } from '../../../../apps/stress/lab/find.ts';
 import { runLabScenario } from '../../../../apps/stress/virtual/scenario-run.ts';
 import { buildLabScenario } from '../../../../apps/stress/virtual/scenario.ts';
-import { describedBy, labOnly, ownLab, sharedFolder, virtualOnly } from '../command.ts';
-import { withNewGo } from './new-go.ts';
+import {
+  rulesByBug,
+  rulesByLabOnlyBug,
+  testLabFolder,
+  sharedFolder,
+  rulesByVirtualTimeBug,
+} from '../command.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 
 const folder = sharedFolder('scenario-');
 let program: Promise<string> | undefined;
@@ -16,7 +22,7 @@ const maxSeeds = 400;
 const onlyForMaelstrom = new Set(['stale-read', 'stops-campaigning']);
 
 async function run(plan, { bug = '', onlyElections = '' } = {}) {
-  program ??= buildLabScenario(findLab(ownLab), folder);
+  program ??= buildLabScenario(findLab(testLabFolder), folder);
   const job = {
     scenario: { program: await program, title: 'lab' },
     plan: { seed: 1, seconds: 15, nodes: 5, faults: allFaults, ...plan },
@@ -38,15 +44,19 @@ async function firstFinding(lab, plan = {}) {
   return undefined;
 }
 
-test('each planted bug is found, and called by its name', withNewGo, async (t) => {
-  for (const [bug, rules] of Object.entries({ ...describedBy, ...labOnly, ...virtualOnly })) {
+test('each planted bug is found, and called by its name', skipUnlessNewGo, async (t) => {
+  for (const [bug, rules] of Object.entries({
+    ...rulesByBug,
+    ...rulesByLabOnlyBug,
+    ...rulesByVirtualTimeBug,
+  })) {
     if (onlyForMaelstrom.has(bug)) continue;
     const finding = await firstFinding({ bug });
     t.ok(rules.includes(finding?.rule), `${bug}: ${finding?.says}`);
   }
 });
 
-test('the correct lab is clean, with any number of servers', withNewGo, async (t) => {
+test('the correct lab is clean, with any number of servers', skipUnlessNewGo, async (t) => {
   const seen = new Set();
   for (let seed = 1; seed <= Number(process.env.RAFT_SEEDS ?? 18); seed++) {
     const judge = await run({ seed, nodes: 1 + (seed % 9), seconds: 10 });
@@ -63,7 +73,7 @@ test('the correct lab is clean, with any number of servers', withNewGo, async (t
   );
 });
 
-test('a run has only the faults that were asked for', withNewGo, async (t) => {
+test('a run has only the faults that were asked for', skipUnlessNewGo, async (t) => {
   const typesWith = async (faults) => {
     const types = [...(await run({ faults, seconds: 10 })).faults.keys()];
     return types.filter((type) => type !== 'calm').sort();
@@ -73,10 +83,10 @@ test('a run has only the faults that were asked for', withNewGo, async (t) => {
   t.deepEqual(await typesWith(['partition']), ['drop', 'heal', 'partition']);
 });
 
-test('a lab with only elections gets faults, and is judged', withNewGo, async (t) => {
+test('a lab with only elections gets faults, and is judged', skipUnlessNewGo, async (t) => {
   const { finding, ending, electionsOnly, elections } = await run({}, { onlyElections: '1' });
   t.deepEqual([finding, ending.reason, electionsOnly.isShown], [undefined, 'done', true]);
   t.ok(elections.leaders.size > 3);
   const wrong = await firstFinding({ bug: 'votes-twice', onlyElections: '1' });
-  t.equal(wrong?.rule, describedBy['votes-twice'][0]);
+  t.equal(wrong?.rule, rulesByBug['votes-twice'][0]);
 });

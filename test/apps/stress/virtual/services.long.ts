@@ -10,7 +10,7 @@ import { runCourseTest } from '../../../../apps/stress/virtual/test-run.ts';
 import { runStress, scratchFolder, sharedFolder, stressLab } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
 import { digestOf } from './digest.ts';
-import { withNewGo } from './new-go.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 
 const build = sharedFolder('raft-lab-');
 let built;
@@ -30,7 +30,7 @@ async function runSharded(t, bug = '', seed = 1) {
 
 test(
   'naming a service runs its tests, and a failure repeats with its prints',
-  withNewGo,
+  skipUnlessNewGo,
   async (t) => {
     const kvraft = join(labWithServices(t), 'kvraft');
     const env = { BUG: 'service-repeats', PRINTS: '1' };
@@ -53,7 +53,7 @@ test(
   },
 );
 
-test('the clock moves for clerks and Porcupine, whose page is kept', withNewGo, async (t) => {
+test('the clock moves for clerks and Porcupine, whose page is kept', skipUnlessNewGo, async (t) => {
   const env = { ILLEGAL_HISTORY: 'get(a) -> 1', PRINTS: '1', IDS_FROM_CLOCK: '1' };
   const args = [join(labWithServices(t), 'kvraft'), '--tests', '4A', '--seed', '1', '--out', 'out'];
   const { says, code, cwd } = await runStress(t, args, env);
@@ -66,7 +66,7 @@ test('the clock moves for clerks and Porcupine, whose page is kept', withNewGo, 
   t.equal(code, 1);
 });
 
-test('a pass says so if Porcupine has run out of time', withNewGo, async (t) => {
+test('a pass says so if Porcupine has run out of time', skipUnlessNewGo, async (t) => {
   const args = [join(labWithServices(t), 'kvraft'), '--tests', '4A', '--seed', '1', '--runs', '2'];
   const { says, code } = await runStress(t, [...args, '--out', 'out'], { HARD_HISTORY: '1' });
   t.match(says, /TestRestarts4A 2 runs passed; Porcupine timed out in 2/);
@@ -77,17 +77,21 @@ test('a pass says so if Porcupine has run out of time', withNewGo, async (t) => 
   t.equal(code, 0);
 });
 
-test('ten runs of one seed have the same messages, although they compete', withNewGo, async (t) => {
-  const other = await runSharded(t, '', 2);
-  t.match(other.says, /^TestTwoGroups5A passed/);
-  const runs = await Promise.all(Array.from({ length: 10 }, () => runSharded(t)));
-  const digests = [...new Set(runs.map(({ recording }) => digestOf(recording)))];
-  t.equal(digests.length, 1);
-  t.match(digests[0], /^\d{3,} messages/);
-  t.notEqual(digests[0], digestOf(other.recording));
-});
+test(
+  'ten runs of one seed have the same messages, although they compete',
+  skipUnlessNewGo,
+  async (t) => {
+    const other = await runSharded(t, '', 2);
+    t.match(other.says, /^TestTwoGroups5A passed/);
+    const runs = await Promise.all(Array.from({ length: 10 }, () => runSharded(t)));
+    const digests = [...new Set(runs.map(({ recording }) => digestOf(recording)))];
+    t.equal(digests.length, 1);
+    t.match(digests[0], /^\d{3,} messages/);
+    t.notEqual(digests[0], digestOf(other.recording));
+  },
+);
 
-test("a crash or a hang names the lines in the service's files", withNewGo, async (t) => {
+test("a crash or a hang names the lines in the service's files", skipUnlessNewGo, async (t) => {
   const cases = {
     'service-panics': [
       /nil map .* in gid 10\d it happened here \S+server\.go:\d+ in \(\*KVServer\)\.apply/,
@@ -114,19 +118,23 @@ test("a crash or a hang names the lines in the service's files", withNewGo, asyn
   }
 });
 
-test('a service that cannot be run gets one message, and exit code 2', withNewGo, async (t) => {
-  const kvraft = join(labWithServices(t), 'kvraft');
-  writeFileSync(join(kvraft, 'more.go'), 'package kvraft\n\nvar x = missing\n');
-  for (const [args, message] of [
-    [
-      [kvraft, '--nodes', '3'],
-      /`--nodes` applies only to the Raft lab.* pass the folder \S+src\/raft instead\./,
-    ],
-    [[kvraft, '--tests', '5A'], /No test matches '5A'\. The lab's tests are TestRestarts4A, /],
-    [[kvraft], /The service in \S+ does not compile: \S+more\.go:3:9: undefined: missing/],
-  ] as const) {
-    const { says, code } = await runStress(t, [...args]);
-    t.match(says, message);
-    t.equal(code, 2);
-  }
-});
+test(
+  'a service that cannot be run gets one message, and exit code 2',
+  skipUnlessNewGo,
+  async (t) => {
+    const kvraft = join(labWithServices(t), 'kvraft');
+    writeFileSync(join(kvraft, 'more.go'), 'package kvraft\n\nvar x = missing\n');
+    for (const [args, message] of [
+      [
+        [kvraft, '--nodes', '3'],
+        /`--nodes` applies only to the Raft lab.* pass the folder \S+src\/raft instead\./,
+      ],
+      [[kvraft, '--tests', '5A'], /No test matches '5A'\. The lab's tests are TestRestarts4A, /],
+      [[kvraft], /The service in \S+ does not compile: \S+more\.go:3:9: undefined: missing/],
+    ] as const) {
+      const { says, code } = await runStress(t, [...args]);
+      t.match(says, message);
+      t.equal(code, 2);
+    }
+  },
+);

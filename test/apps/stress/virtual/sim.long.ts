@@ -11,7 +11,7 @@ import {
   goRuntimeEnvironment,
   prepareVirtualToolchain,
 } from '../../../../apps/stress/virtual/toolchain.ts';
-import { withNewGo } from './new-go.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 import { sharedFolder } from '../command.ts';
 
 const raft = join(packageRoot, 'test/apps/stress/virtual/probe');
@@ -45,38 +45,46 @@ async function run(probe: string, env = {}) {
   return { events: lines.map((line) => JSON.parse(line)), stdout, stderr, status };
 }
 
-test('a print becomes an event of its server, with the virtual time', withNewGo, async (t) => {
-  const { events, stdout } = await run('prints', { RAFT_PRINTS: '1' });
-  t.deepEqual(
-    events.slice(0, -1).map(({ ms, node, text }) => [Math.round(ms), node, text]),
-    [
-      [0, 'n2', 'log'],
-      [0, 'n2', 'println 2'],
-      [1000, 'n1', 'in two parts'],
-      [3_601_000, 'n1', 'from a "timer"'],
-    ],
-  );
-  t.equal(stdout, 'of no server\n');
-  const quiet = await run('prints');
-  t.deepEqual([quiet.events, quiet.stderr], [events.slice(-1), ''], 'unless nobody asks for it');
-});
+test(
+  'a print becomes an event of its server, with the virtual time',
+  skipUnlessNewGo,
+  async (t) => {
+    const { events, stdout } = await run('prints', { RAFT_PRINTS: '1' });
+    t.deepEqual(
+      events.slice(0, -1).map(({ ms, node, text }) => [Math.round(ms), node, text]),
+      [
+        [0, 'n2', 'log'],
+        [0, 'n2', 'println 2'],
+        [1000, 'n1', 'in two parts'],
+        [3_601_000, 'n1', 'from a "timer"'],
+      ],
+    );
+    t.equal(stdout, 'of no server\n');
+    const quiet = await run('prints');
+    t.deepEqual([quiet.events, quiet.stderr], [events.slice(-1), ''], 'unless nobody asks for it');
+  },
+);
 
-test('a flood of prints is cut short, and later prints still show', withNewGo, async (t) => {
+test('a flood of prints is cut short, and later prints still show', skipUnlessNewGo, async (t) => {
   const { events } = await run('flood', { RAFT_PRINTS: '1' });
   t.ok(JSON.stringify(events).length < 300_000);
   t.match(events.at(-3).text, /Too many prints/);
   t.equal(events.at(-2).text, 'later');
 });
 
-test('a server does nothing while it is paused, or once it is stopped', withNewGo, async (t) => {
-  const { events } = await run('lives');
-  t.deepEqual(
-    events.map(({ ms }) => Math.round(ms)),
-    [0, 1000, 2000, 5000, 6000, 7000, 10_000],
-  );
-});
+test(
+  'a server does nothing while it is paused, or once it is stopped',
+  skipUnlessNewGo,
+  async (t) => {
+    const { events } = await run('lives');
+    t.deepEqual(
+      events.map(({ ms }) => Math.round(ms)),
+      [0, 1000, 2000, 5000, 6000, 7000, 10_000],
+    );
+  },
+);
 
-test('a message shows the fields that gob would send', withNewGo, async (t) => {
+test('a message shows the fields that gob would send', skipUnlessNewGo, async (t) => {
   t.deepEqual((await run('json')).events[0].body, {
     id: 1,
     Term: 3,
@@ -87,7 +95,7 @@ test('a message shows the fields that gob would send', withNewGo, async (t) => {
   });
 });
 
-test("some seeds stall a Lock, but only a server's own and first", withNewGo, async (t) => {
+test("some seeds stall a Lock, but only a server's own and first", skipUnlessNewGo, async (t) => {
   const runs = [];
   for (let seed = 1; seed <= 40; seed++)
     runs.push((await run('stalls', { RAFT_SEED: `${seed}` })).events[0].Ms);
@@ -97,19 +105,23 @@ test("some seeds stall a Lock, but only a server's own and first", withNewGo, as
   t.ok(runs.every(({ inner, off, global }) => inner < 1 && off < 1 && global === 0));
 });
 
-test('time passes while a goroutine polls', withNewGo, async (t) => {
+test('time passes while a goroutine polls', skipUnlessNewGo, async (t) => {
   t.equal(Math.round((await run('polls')).events[0].ms), 3000);
 });
 
-test('a gigabyte of garbage is collected, also that of killed servers', withNewGo, async (t) => {
-  t.ok((await run('garbage')).events[0].megabytes < 100);
-});
+test(
+  'a gigabyte of garbage is collected, also that of killed servers',
+  skipUnlessNewGo,
+  async (t) => {
+    t.ok((await run('garbage')).events[0].megabytes < 100);
+  },
+);
 
-test('a channel stays whole after killed servers have waited on it', withNewGo, async (t) => {
+test('a channel stays whole after killed servers have waited on it', skipUnlessNewGo, async (t) => {
   t.equal((await run('waiters')).events[0]?.count, 100);
 });
 
-test("a panic and log.Fatal name the student's own line", withNewGo, async (t) => {
+test("a panic and log.Fatal name the student's own line", skipUnlessNewGo, async (t) => {
   const file = join(raft, 'probe.go');
   const lines = readFileSync(file, 'utf8').split('\n');
   for (const [probe, words] of [
@@ -122,7 +134,7 @@ test("a panic and log.Fatal name the student's own line", withNewGo, async (t) =
   }
 });
 
-test('os.Exit loses no event', withNewGo, async (t) => {
+test('os.Exit loses no event', skipUnlessNewGo, async (t) => {
   const { events, status } = await run('fatal');
   t.deepEqual([events.map(({ type }) => type), status], [['before'], 1]);
 });

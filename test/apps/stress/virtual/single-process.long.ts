@@ -6,9 +6,9 @@ import test from 'tape';
 import type { Test } from 'tape';
 import { packageRoot } from '../../../../lib/root.ts';
 import { stressChecks } from '../../../../apps/stress/judge/checks.ts';
-import { edit, recordingOf, stressLab, unzipped } from '../command.ts';
+import { replaceInFile, recordingOf, stressLab, readGzipped } from '../command.ts';
 import { labWithServices } from '../services/lab.ts';
-import { withNewGo } from './new-go.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 
 function labOf2026(t: Test) {
   const src = labWithServices(t);
@@ -16,7 +16,7 @@ function labOf2026(t: Test) {
   return src;
 }
 
-test('the judge watches Rafts in processes, and a seed repeats', withNewGo, async (t) => {
+test('the judge watches Rafts in processes, and a seed repeats', skipUnlessNewGo, async (t) => {
   const lab = labOf2026(t);
   const first = await stressLab(t, lab, '--tests . --runs 3 --seed 1');
   t.match(first.says, /TestRestarts3C 3 runs passed TestNoMajority3B 3 of 3 runs failed/);
@@ -26,7 +26,7 @@ test('the judge watches Rafts in processes, and a seed repeats', withNewGo, asyn
   t.doesNotMatch(first.says, accusation);
   t.match(first.says, /share any package-level variables.* bug \(raft\.go:\d+\)/);
   const again = await stressLab(t, lab, '--tests 3B --seed 1');
-  t.ok(unzipped(recordingOf(again)) === unzipped(recordingOf(first)));
+  t.ok(readGzipped(recordingOf(again)) === readGzipped(recordingOf(first)));
   t.deepEqual([first.code, again.code], [1, 1]);
 
   const { says } = await stressLab(t, lab, '--tests 3C --runs 3 --seed 1', { BUG: 'asyncapply' });
@@ -34,7 +34,7 @@ test('the judge watches Rafts in processes, and a seed repeats', withNewGo, asyn
   t.match(says, accusation);
 });
 
-test('a service runs in processes, and its panic has its line', withNewGo, async (t) => {
+test('a service runs in processes, and its panic has its line', skipUnlessNewGo, async (t) => {
   const lab = join(labOf2026(t), 'kvraft');
   const correct = await stressLab(t, lab, '--seed 1');
   t.match(correct.says, /TestRestarts4A passed .* all 13 message rules .* 7 restarts/);
@@ -46,7 +46,7 @@ test('a service runs in processes, and its panic has its line', withNewGo, async
 
 test('a tester that has changed gets one message, and exit code 2', async (t) => {
   const changed = labOf2026(t);
-  edit(join(changed, 'tester1/config.go'), 'exec.Command', 'spawn');
+  replaceInFile(join(changed, 'tester1/config.go'), 'exec.Command', 'spawn');
   const withoutProgram = labOf2026(t);
   rmSync(join(withoutProgram, 'main/raft1d.go'));
   for (const [lab, message] of [

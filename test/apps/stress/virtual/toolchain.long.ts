@@ -10,8 +10,8 @@ import {
   NoVirtualTimeError,
   prepareVirtualToolchain,
 } from '../../../../apps/stress/virtual/toolchain.ts';
-import { edit, ownLab, scratchFolder } from '../command.ts';
-import { withNewGo } from './new-go.ts';
+import { replaceInFile, testLabFolder, scratchFolder } from '../command.ts';
+import { skipUnlessNewGo } from './new-go.ts';
 
 const goRoot = () => execFileSync('go', ['env', 'GOROOT'], { encoding: 'utf8' }).trim();
 
@@ -33,7 +33,7 @@ async function refusal(
   const { PATH } = process.env;
   process.env.PATH = `${folder}${delimiter}${PATH}`;
   try {
-    await prepareVirtualToolchain(findLab(ownLab), folder, platform);
+    await prepareVirtualToolchain(findLab(testLabFolder), folder, platform);
     return 'none';
   } catch (error) {
     if (error instanceof NoVirtualTimeError) return error.message;
@@ -51,7 +51,7 @@ test('Windows and an old Go have no virtual time', async (t) => {
   );
 });
 
-test('a Go that the patch does not fit is refused', withNewGo, async (t) => {
+test('a Go that the patch does not fit is refused', skipUnlessNewGo, async (t) => {
   const source = scratchFolder(t);
   t.match(
     await refusal(t, { source }),
@@ -61,7 +61,7 @@ test('a Go that the patch does not fit is refused', withNewGo, async (t) => {
   mkdirSync(join(source, 'src/runtime'), { recursive: true });
   for (const file of ['runtime2.go', 'proc.go'])
     cpSync(join(goRoot(), 'src/runtime', file), join(source, 'src/runtime', file));
-  edit(join(source, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
+  replaceInFile(join(source, 'src/runtime/proc.go'), 'newg.startpc =', 'other =');
   t.match(
     await refusal(t, { source }),
     /^Virtual time needs a patch .*proc\.go has unexpected contents\.$/,
@@ -73,18 +73,22 @@ test('a Go that the patch does not fit is refused', withNewGo, async (t) => {
   );
 });
 
-test('a Go is trusted only if the seed, and nothing else, decides a run', withNewGo, async (t) => {
-  const source = goRoot();
-  t.equal(await refusal(t, { source, check: 'echo $RAFT_SEED' }), 'none');
-  for (const check of [
-    'echo $$',
-    'echo same',
-    'echo $RAFT_SEED$CHECK_PRINTS',
-    'echo $RAFT_SEED; exit 2',
-  ])
-    t.match(
-      await refusal(t, { source, check }),
-      /the same seed does not always produce the same run\.$/,
-      check,
-    );
-});
+test(
+  'a Go is trusted only if the seed, and nothing else, decides a run',
+  skipUnlessNewGo,
+  async (t) => {
+    const source = goRoot();
+    t.equal(await refusal(t, { source, check: 'echo $RAFT_SEED' }), 'none');
+    for (const check of [
+      'echo $$',
+      'echo same',
+      'echo $RAFT_SEED$CHECK_PRINTS',
+      'echo $RAFT_SEED; exit 2',
+    ])
+      t.match(
+        await refusal(t, { source, check }),
+        /the same seed does not always produce the same run\.$/,
+        check,
+      );
+  },
+);

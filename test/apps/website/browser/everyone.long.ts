@@ -8,7 +8,15 @@ import { formatTraceUnchecked } from '../../../../lib/trace/format.ts';
 import { parseRunAddress } from '../../../../apps/website/browser/run/address.ts';
 import { playLiveRun } from '../../../../apps/website/browser/run/live-run.ts';
 import { isNightly } from '../../../tiers.ts';
-import { smallPhone, openDetails, press, roleOf, share, tabTo, visit } from './in-browser.ts';
+import {
+  smallPhone,
+  openDetails,
+  pressButton,
+  roleOf,
+  chooseFromShareMenu,
+  tabTo,
+  visit,
+} from './in-browser.ts';
 
 const lessonOf = (chapter: string) => `chapters/${chapter}/index.html`;
 
@@ -80,8 +88,11 @@ const playAtRandom = (seed: number) => `(async () => {
 /** Saves the run, and replays its address in Node. */
 async function isReplayed(t: Test, live: Locator, page: Page, name: string): Promise<void> {
   await openDetails(live);
-  await share(live);
-  const [saved] = await Promise.all([page.waitForEvent('download'), press(live, 'Save this run')]);
+  await chooseFromShareMenu(live);
+  const [saved] = await Promise.all([
+    page.waitForEvent('download'),
+    pressButton(live, 'Save this run'),
+  ]);
   const address = new URL(page.url()).hash.slice(1);
   // A lesson may begin with a figure of the chapter before it.
   const owner = new URLSearchParams(address).get('from') ?? name;

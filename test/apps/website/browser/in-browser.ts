@@ -125,18 +125,18 @@ export function stay(name: string, act: Act): void {
 }
 
 /** A lesson's pictures become figures one by one. */
-export const figuresShown = (page: Page) =>
+export const waitForFigures = (page: Page) =>
   page.locator('main p:not(.print-only) img[src*=".step-"]').first().waitFor({ state: 'detached' });
 
 /** A slider's marks are named after what happens, which may contain the name of any button. A prompt may have its own Next. */
-export const press = (live: Locator, name: string) =>
+export const pressButton = (live: Locator, name: string) =>
   live
     .getByRole('button', { name })
     .and(live.locator(':not(.slider *, .invitation .next)'))
     .click();
 
 export async function openDetails(live: Locator): Promise<void> {
-  if ((await live.locator('.details').count()) === 0) await press(live, 'Details');
+  if ((await live.locator('.details').count()) === 0) await pressButton(live, 'Details');
 }
 
 export const sliderOf = (live: Locator) => live.getByRole('slider', { name: 'Step', exact: true });
@@ -144,13 +144,13 @@ export const sliderOf = (live: Locator) => live.getByRole('slider', { name: 'Ste
 export const verdictOf = (page: Page) => page.locator('aside[aria-label=Verdict]');
 
 /** Replaces all that is in the editor. */
-export async function write(page: Page, text: string): Promise<void> {
+export async function replaceEditorText(page: Page, text: string): Promise<void> {
   await page.locator('.cm-content').press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
 }
 
 /** Opens a workshop in another tab, without the checker, which takes seconds to start. */
-export async function editorBeside(page: Page, address: string): Promise<Page> {
+export async function openEditorInNewTab(page: Page, address: string): Promise<Page> {
   const tab = await page.context().newPage();
   await tab.addInitScript('Worker = class extends EventTarget { postMessage() {} terminate() {} }');
   await tab.goto(address);
@@ -158,7 +158,7 @@ export async function editorBeside(page: Page, address: string): Promise<Page> {
 }
 
 /** Waits until the workshop's check has ended, or until it shows `early`. */
-export async function checked(page: Page, early?: Locator): Promise<void> {
+export async function waitForCheck(page: Page, early?: Locator): Promise<void> {
   // By the next frame, the workshop has noticed the latest change.
   await page.evaluate('new Promise((done) => requestAnimationFrame(() => setTimeout(done)))');
   const final = page.locator('aside[data-final=true]');
@@ -166,10 +166,10 @@ export async function checked(page: Page, early?: Locator): Promise<void> {
 }
 
 /** Waits for this part of a workshop, and throws as soon as the check has ended without it. */
-export async function appears(part: Locator): Promise<void> {
+export async function waitForPart(part: Locator): Promise<void> {
   const page = part.page();
   for (let isFinal = false; !isFinal;) {
-    await checked(page, part);
+    await waitForCheck(page, part);
     isFinal = (await verdictOf(page).getAttribute('data-final')) === 'true';
     if (await part.isVisible()) return;
   }
@@ -177,25 +177,25 @@ export async function appears(part: Locator): Promise<void> {
 }
 
 /** Waits for the final verdict, and throws unless it has these words. */
-export async function says(page: Page, words: string | RegExp): Promise<void> {
-  await checked(page);
-  await appears(verdictOf(page).getByText(words));
+export async function waitForVerdict(page: Page, words: string | RegExp): Promise<void> {
+  await waitForCheck(page);
+  await waitForPart(verdictOf(page).getByText(words));
 }
 
-export const stepOf = async (live: Locator) => Number(await sliderOf(live).inputValue());
+export const readShownStep = async (live: Locator) => Number(await sliderOf(live).inputValue());
 
 /** Goes to a step, with the details open. The slider begins at the first turning point. */
-export async function at(live: Locator, step: number): Promise<void> {
+export async function goToStep(live: Locator, step: number): Promise<void> {
   await openDetails(live);
   const first = Number(await sliderOf(live).getAttribute('min'));
   await sliderOf(live).fill(String(Math.max(first, step)));
-  for (let back = first; back > step; back--) await press(live, 'One step back');
+  for (let back = first; back > step; back--) await pressButton(live, 'One step back');
 }
 
 /** Chooses from the Share menu. */
-export async function share(live: Locator, what = 'Copy a link'): Promise<void> {
-  await press(live, 'Share');
-  await press(live, what);
+export async function chooseFromShareMenu(live: Locator, what = 'Copy a link'): Promise<void> {
+  await pressButton(live, 'Share');
+  await pressButton(live, what);
 }
 
 /** Opens the fold of a lesson that has this link, and follows it. */
@@ -206,19 +206,19 @@ export async function openWhatBreaks(page: Page, address: string): Promise<void>
 }
 
 /** The nodes in words. */
-export const nodesIn = (live: Locator) =>
+export const describeNodesIn = (live: Locator) =>
   live.locator('.target.node').evaluateAll((all) => all.map((each) => each.ariaDescription));
 
 export const roleOf = (live: Locator, node: string) =>
   live.locator(`.target[data-target="${node}"]`).getAttribute('data-role');
 
 /** Makes a move by clicking, given its name: `crash A`, `deliver RequestVote A B`, `talk A B`. */
-export async function click(live: Locator, move: string): Promise<void> {
+export async function clickMove(live: Locator, move: string): Promise<void> {
   const [verb, ...words] = move.split(' ');
   if (verb === 'talk') {
     for (const box of await live.locator('.talk label').all())
       await box.locator('input').setChecked(words.includes(await box.innerText()));
-    return press(live, 'Let them talk');
+    return pressButton(live, 'Let them talk');
   }
   const target = /deliver|drop|copy/.test(verb) ? `${words[1]}>${words[2]}` : words[0];
   if (target) await live.locator(`[data-target="${target}"]`).click();
@@ -234,7 +234,7 @@ export const screens = [
 export const smallPhone = { width: 375, height: 667 };
 
 /** Those of these parts that are not wholly on the screen, below the bar at the top. */
-export async function outOfSight(...parts: Locator[]): Promise<string[]> {
+export async function listOutOfSight(...parts: Locator[]): Promise<string[]> {
   const page = parts[0].page();
   // On a small phone, the bar scrolls away.
   const barPx = await page.evaluate<number>(
@@ -257,7 +257,10 @@ export async function outOfSight(...parts: Locator[]): Promise<string[]> {
 }
 
 /** What axe-core finds serious in the page, in light and in dark. */
-export async function barriersIn(page: Page, context = 'document'): Promise<string[]> {
+export async function findAccessibilityProblems(
+  page: Page,
+  context = 'document',
+): Promise<string[]> {
   if (await page.evaluate('!window.axe'))
     await page.addScriptTag({ path: require.resolve('axe-core/axe.min.js') });
   const lesser = `axe._audit.rules.filter(({ impact }) => /minor|moderate/.test(impact))`;

@@ -1,16 +1,16 @@
 // Opens each lesson once, follows the prompts of its figures, and looks for barriers.
 
 import { chapters } from '../../../../chapters/chapters.ts';
-import { clickIn, figuresOf, mostPresses } from './figure/figures.ts';
+import { clickIn, figuresOf, maxPresses } from './figure/figures.ts';
 import {
-  at,
-  barriersIn,
-  figuresShown,
-  outOfSight,
-  press,
+  goToStep,
+  findAccessibilityProblems,
+  waitForFigures,
+  listOutOfSight,
+  pressButton,
   screens,
   stay,
-  stepOf,
+  readShownStep,
   visit,
 } from './in-browser.ts';
 
@@ -30,7 +30,7 @@ for (const { name } of chapters) {
     `whenever the first prompt of ${name} is in view, so is Next`,
     `chapters/${name}/index.html`,
     async (t, _, page) => {
-      await figuresShown(page);
+      await waitForFigures(page);
       const figure = page.locator('.live.figure').first();
       const prompt = figure.locator('.invitation [aria-live]');
       const next = figure.getByRole('button', { name: 'Next', exact: true }).first();
@@ -40,16 +40,20 @@ for (const { name } of chapters) {
         // What is in view at both edges of the screen is also in view between them.
         for (const block of ['start', 'end'] as const) {
           await prompt.evaluate((each, edge) => each.scrollIntoView({ block: edge }), block);
-          t.deepEqual(await outOfSight(prompt, next), [], `${screen.width} wide, at the ${block}`);
+          t.deepEqual(
+            await listOutOfSight(prompt, next),
+            [],
+            `${screen.width} wide, at the ${block}`,
+          );
         }
       }
       const stateOf = async () =>
-        `${await stepOf(figure)} ${await figure.locator('.story').innerText()}`;
+        `${await readShownStep(figure)} ${await figure.locator('.story').innerText()}`;
       const before = await stateOf();
       await next.click();
       t.notEqual(await stateOf(), before, 'the run goes on');
       const main = figure.locator('.main');
-      t.deepEqual(await outOfSight(main), [], 'the controls have come into view');
+      t.deepEqual(await listOutOfSight(main), [], 'the controls have come into view');
       t.ok(await main.evaluate((each) => each === document.activeElement), 'and have the focus');
     },
   );
@@ -66,9 +70,9 @@ for (const { name } of chapters) {
         t.doesNotMatch(await live.locator('header').innerText(), /step \d/);
         const opening = await live.locator('.story').innerText();
         t.doesNotMatch(await live.evaluate(watch), /click/i);
-        await press(live, 'Go back to the start');
+        await pressButton(live, 'Go back to the start');
         for (
-          let left = mostPresses;
+          let left = maxPresses;
           left > 0 && (await words()) !== invitation.outcome.says;
           left--
         ) {
@@ -77,14 +81,14 @@ for (const { name } of chapters) {
           if (asked) await live.getByRole('button', { name: asked.label, exact: true }).click();
         }
         t.equal(await words(), invitation.outcome.says, run);
-        await press(live, 'Back to the story');
+        await pressButton(live, 'Back to the story');
         t.equal(await live.locator('.story').innerText(), opening);
       }
     },
   );
 
   stay(`${name} can be read in every way, in light and dark`, async (t, live, page) => {
-    await at(live, 3);
+    await goToStep(live, 3);
     await page.setViewportSize({ width: 390, height: 844 });
     const width = await page.evaluate('document.documentElement.scrollWidth');
     t.equal(width, 390, 'on a phone, nothing is wider than the screen');
@@ -94,7 +98,10 @@ for (const { name } of chapters) {
     );
     // Code looks the same everywhere, and has thousands of words.
     t.deepEqual(
-      await barriersIn(page, name === '01-roles' ? 'document' : "{ exclude: ['pre'] }"),
+      await findAccessibilityProblems(
+        page,
+        name === '01-roles' ? 'document' : "{ exclude: ['pre'] }",
+      ),
       [],
     );
   });

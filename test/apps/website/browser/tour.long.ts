@@ -3,9 +3,9 @@
 import { stops } from '../../../../chapters/tour/stops.ts';
 import { smallestFontPx } from '../../../../lib/presentation/picture/shapes.ts';
 import {
-  barriersIn,
-  outOfSight,
-  press,
+  findAccessibilityProblems,
+  listOutOfSight,
+  pressButton,
   roleOf,
   screens,
   smallPhone,
@@ -28,7 +28,10 @@ visit(
   'index.html',
   async (t, live, page) => {
     const parts = ['.cluster', '.says', '.choices'].map((part) => live.locator(part));
-    const faults = async () => [...(await outOfSight(...parts)), ...(await live.evaluate(covered))];
+    const faults = async () => [
+      ...(await listOutOfSight(...parts)),
+      ...(await live.evaluate(covered)),
+    ];
     await page.locator('.hero .action.main').click();
     for (const screen of [screens[0], smallPhone]) {
       await page.setViewportSize(screen);
@@ -39,7 +42,7 @@ visit(
           t.deepEqual(await faults(), [], name);
           if (task) await live.locator('.row button').first().click();
           while (/choosing|failed/.test(await live.getAttribute('data-state')))
-            await press(live, 'Show me');
+            await pressButton(live, 'Show me');
           t.deepEqual(await faults(), [], name);
           await live.locator('.choices .main').click();
         }
@@ -70,7 +73,7 @@ visit(
       await page.reload();
       t.ok(await page.locator(`#${anchor}`).isVisible(), anchor);
       t.equal(await page.locator('main > section:visible').count(), 1);
-      t.deepEqual(await barriersIn(page), [], anchor);
+      t.deepEqual(await findAccessibilityProblems(page), [], anchor);
     }
   },
 );
@@ -100,10 +103,10 @@ visit(
   'a menu closes when the reader presses a button outside of the picture',
   'tour.html#election',
   async (t, live) => {
-    for (const name of ['Show me', 'Continue']) await press(live, name);
+    for (const name of ['Show me', 'Continue']) await pressButton(live, name);
     await live.locator('.node[data-target="A"]').click();
     t.equal(await live.locator('.menu').count(), 1);
-    await press(live, 'Show me');
+    await pressButton(live, 'Show me');
     t.equal(await live.locator('.menu').count(), 0);
   },
 );
@@ -113,7 +116,7 @@ visit(
   'tour.html#restriction',
   async (t, live) => {
     for (const name of ['Show me', 'Continue', 'Show me', 'Continue', 'Continue'])
-      await press(live, name);
+      await pressButton(live, name);
     t.match(
       await live.locator('.part.overlap').textContent(),
       /stored Ann’s write.*elected B.*No: B.* in both/,

@@ -6,7 +6,7 @@ import test from 'tape';
 import { listProjectFilesIn } from '../../../../apps/website/markdown/files.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
 import { builtSite } from '../built.ts';
-import { outOfSight, screens, visit } from './in-browser.ts';
+import { listOutOfSight, screens, visit } from './in-browser.ts';
 
 const figure8 = 'traces/05-conflict-backoff/figure-8.html';
 
@@ -18,14 +18,14 @@ visit(
       await page.setViewportSize(screen);
       await page.evaluate('scrollTo(0, 0)');
       const link = page.locator('main').getByRole('link', { name: 'Step through it' });
-      t.deepEqual(await outOfSight(link), []);
+      t.deepEqual(await listOutOfSight(link), []);
       await link.click();
-      t.deepEqual(await outOfSight(live.locator('header')), []);
+      t.deepEqual(await listOutOfSight(live.locator('header')), []);
       const picture = page.locator('img[src*=".step-"]').first();
       await picture.evaluate((image) =>
         image.decode().then(() => image.scrollIntoView({ block: 'center' })),
       );
-      t.deepEqual(await outOfSight(picture), []);
+      t.deepEqual(await listOutOfSight(picture), []);
       t.ok(
         await picture.evaluate((image) => image.width >= 0.95 * image.naturalWidth),
         'it is not shrunk',

@@ -12,7 +12,7 @@ import {
   snapshotMatchesAppliedState,
   lastIncludedTermIsCorrect,
 } from '../../../../lib/checks/properties/snapshot.ts';
-import { compacted, entries, isBroken, send, step } from '../written-steps.ts';
+import { compactedLog, entries, isViolated, send, step } from '../written-steps.ts';
 
 const tick = { type: 'HeartbeatTimeout' };
 
@@ -21,7 +21,7 @@ test('a leader whose removal is not committed may step down for CheckQuorum, how
   const removing = { configuration, log: [{ term: 2, command: 'voters B', configuration }] };
   const leads = (event) => step('A', { ...removing, role: 'leader' }, event);
   const isAccused = (heard, event) =>
-    isBroken(leaderStaysUntilRemoved, leads(), leads(heard), step('A', removing, event));
+    isViolated(leaderStaysUntilRemoved, leads(), leads(heard), step('A', removing, event));
   const accepts = { type: 'AppendEntriesReply', from: 'B', to: 'A', term: 2, success: true };
   const votes = { type: 'RequestVoteReply', from: 'B', to: 'A', term: 2, voteGranted: true };
   t.ok(isAccused(accepts, tick));
@@ -41,7 +41,7 @@ test('at an election timeout, a voter asks all other voters, and a node without 
     };
     const requests = asked.split('').map((to) => send({ type: 'PreVote', from: 'A', to }));
     const restart = { type: 'restartTimer', timer: 'election' };
-    return isBroken(
+    return isViolated(
       timeoutsStartElections,
       step('A', fields),
       step('A', fields, { type: 'ElectionTimeout' }, restart, ...requests),
@@ -59,7 +59,7 @@ test('without hearsLeader, the timers of a follower tell whether it may adopt th
   const append = { type: 'AppendEntries', from: 'A', to: 'B', term: 2 };
   const asks = { type: 'RequestVote', from: 'C', to: 'B', term: 3 };
   const isAccused = (timers: string[], ...between) =>
-    isBroken(
+    isViolated(
       candidatesDoNotDisruptLeader,
       step('B'),
       step('A', { role: 'leader' }, tick, send(append)),
@@ -77,7 +77,7 @@ test('without hearsLeader, the timers of a follower tell whether it may adopt th
 test('without matchIndex, the logs tell whether a majority of the voters stores an entry', (t) => {
   const fields = { log: entries(2), configuration: [['A', 'B', 'C', 'D']] };
   const isAccused = (...followers: string[]) =>
-    isBroken(
+    isViolated(
       commitNeedsJointQuorum,
       step('A', { ...fields, role: 'leader' }),
       ...followers.map((id) => step(id, fields)),
@@ -91,7 +91,7 @@ test('without matchIndex, the logs tell whether a majority of the voters stores 
 test('an extra field excuses a heartbeat from the consistency check only if it sets it apart from entries', (t) => {
   const request = { type: 'AppendEntries', from: 'A', to: 'B', prevLogIndex: 1, prevLogTerm: 2 };
   const isAccused = (ofEntries, ofHeartbeat) =>
-    isBroken(
+    isViolated(
       heartbeatsGetConsistencyCheck,
       step('B'),
       step('B', {}, { ...request, entries: entries(2), ...ofEntries }),
@@ -106,7 +106,11 @@ test('an extra field excuses a heartbeat from the consistency check only if it s
 test('a snapshot is compared with a state machine that has no sessions', (t) => {
   const applied = step('A', { log: entries(2), lastApplied: 1, machine: { x: '2' } });
   const isAccused = (machine) =>
-    isBroken(snapshotMatchesAppliedState, applied, step('B', compacted(1, 1, [], { machine })));
+    isViolated(
+      snapshotMatchesAppliedState,
+      applied,
+      step('B', compactedLog(1, 1, [], { machine })),
+    );
   t.ok(isAccused({}));
   t.notOk(isAccused({ x: '2' }));
   t.end();
@@ -114,10 +118,10 @@ test('a snapshot is compared with a state machine that has no sessions', (t) => 
 
 test('a snapshot that arrives has the term of the committed entry, whoever has compacted that since', (t) => {
   const isAccused = (term: number) =>
-    isBroken(
+    isViolated(
       lastIncludedTermIsCorrect,
       step('A', { role: 'leader', log: entries(term), commitIndex: 1 }),
-      step('B', compacted(1, 1, []), { type: 'InstallSnapshot', from: 'C', to: 'B' }),
+      step('B', compactedLog(1, 1, []), { type: 'InstallSnapshot', from: 'C', to: 'B' }),
     );
   t.ok(isAccused(1));
   t.notOk(isAccused(2));

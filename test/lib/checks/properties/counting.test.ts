@@ -7,7 +7,7 @@ import {
 } from '../../../../lib/checks/requirements/followers.ts';
 import { halfDoesNotCommit } from '../../../../lib/checks/properties/leader.ts';
 import { electionsNeedPreVotes } from '../../../../lib/checks/properties/pre-vote.ts';
-import { entries, isBroken, send, step, violationIn } from '../written-steps.ts';
+import { entries, isViolated, send, step, violationIn } from '../written-steps.ts';
 
 const tick = { type: 'HeartbeatTimeout' };
 
@@ -17,7 +17,7 @@ test('a follower has to commit up to leaderCommit or the end of the request, whi
     const request = { type: 'AppendEntries', from: 'A', prevLogIndex, entries: [], leaderCommit };
     const state = { log, commitIndex: 1 };
     const replies = step('B', state, request, send({ type: 'AppendEntriesReply', success }));
-    return isBroken(
+    return isViolated(
       commitsAreLearned,
       step('A', { role: 'leader', log }, tick, send(request)),
       step('B', state),
@@ -34,7 +34,7 @@ test('a follower has to commit up to leaderCommit or the end of the request, whi
 test('a commit by half of the voters gets its note as long as the voters have not changed', (t) => {
   const state = { role: 'leader', log: entries(2), configuration: [['A', 'B']] };
   const breaks = (...first) =>
-    isBroken(
+    isViolated(
       halfDoesNotCommit,
       step('A', { ...state, configuration: [first] }),
       step('A', state, tick),

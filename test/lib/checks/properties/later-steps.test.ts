@@ -21,7 +21,7 @@ import { readsAreConfirmed } from '../../../../lib/checks/properties/read.ts';
 import { staleRejectionsDoNotDepose } from '../../../../lib/checks/properties/append-replies.ts';
 import { snapshotIsApplied } from '../../../../lib/checks/properties/snapshot.ts';
 import { noLeaseAfterTransfer } from '../../../../lib/checks/properties/transfer.ts';
-import { compacted, entries, isBroken, send, step, withDisk } from '../written-steps.ts';
+import { compactedLog, entries, isViolated, send, step, withDisk } from '../written-steps.ts';
 
 const tick = { type: 'HeartbeatTimeout' };
 const append = { type: 'AppendEntries', from: 'A', to: 'B' };
@@ -30,30 +30,30 @@ const stale = { ...append, from: 'C' };
 const staleLeader = step('C', { role: 'leader', currentTerm: 1 }, tick, send(stale));
 
 test('a follower may load a snapshot later, or apply the entries that it has kept', (t) => {
-  const state = { ...compacted(3, 1, entries(2, 2)), commitIndex: 3, lastApplied: 1 };
+  const state = { ...compactedLog(3, 1, entries(2, 2)), commitIndex: 3, lastApplied: 1 };
   const start = [step('B', { lastApplied: 1 }), step('B', state, install)];
   const applies = (index) =>
     step('B', { ...state, lastApplied: index }, append, { type: 'apply', index, command: 'x=2' });
-  t.notOk(isBroken(appliesInOrder, ...start, applies(2), applies(3)));
-  t.ok(isBroken(appliesInOrder, ...start, applies(2), applies(2)));
-  t.ok(isBroken(snapshotIsApplied, ...start, applies(1)), 'it has discarded that entry');
+  t.notOk(isViolated(appliesInOrder, ...start, applies(2), applies(3)));
+  t.ok(isViolated(appliesInOrder, ...start, applies(2), applies(2)));
+  t.ok(isViolated(snapshotIsApplied, ...start, applies(1)), 'it has discarded that entry');
   const waits = step('B', state, append);
-  t.notOk(isBroken(snapshotIsApplied, ...start, waits, waits, applies(2), waits));
-  t.ok(isBroken(snapshotIsApplied, ...start, waits, waits, waits));
+  t.notOk(isViolated(snapshotIsApplied, ...start, waits, waits, applies(2), waits));
+  t.ok(isViolated(snapshotIsApplied, ...start, waits, waits, waits));
   t.end();
 });
 
 test('a follower may acknowledge a snapshot on disk before it discards the log there', (t) => {
-  const state = compacted(3, 3, []);
+  const state = compactedLog(3, 3, []);
   const replies = step('B', state, install, send({ type: 'InstallSnapshotReply', to: 'A' }));
-  t.notOk(isBroken(persistedBeforePromised, withDisk(replies, { ...state, log: entries(1) })));
-  t.ok(isBroken(persistedBeforePromised, withDisk(replies, { log: entries(1) })));
+  t.notOk(isViolated(persistedBeforePromised, withDisk(replies, { ...state, log: entries(1) })));
+  t.ok(isViolated(persistedBeforePromised, withDisk(replies, { log: entries(1) })));
   t.end();
 });
 
 test('a follower may catch up on its work while it rejects a stale leader', (t) => {
   const breaks = (property, after) =>
-    isBroken(
+    isViolated(
       property,
       staleLeader,
       step('B'),
@@ -81,7 +81,7 @@ test('a removed leader may resign while it handles any event', (t) => {
     [refusalKeepsTimer, preVote],
   ]) {
     const breaks = (...voters) =>
-      isBroken(
+      isViolated(
         property,
         staleLeader,
         step('B', { currentTerm: 1 }, tick, send(old)),
@@ -106,7 +106,7 @@ test('a removed leader may go on until it has applied its removal', (t) => {
     commitIndex: 1,
   };
   const breaks = (lastApplied) =>
-    isBroken(removedLeaderLeaves, ...Array(20).fill(step('A', { ...state, lastApplied }, tick)));
+    isViolated(removedLeaderLeaves, ...Array(20).fill(step('A', { ...state, lastApplied }, tick)));
   t.notOk(breaks(0));
   t.ok(breaks(1));
   t.end();
@@ -123,7 +123,7 @@ test('an earlier read may be answered in the step in which a lease read arrives'
   const state = { peers: ['B', 'C'] };
   for (const property of [noLeaseAfterTransfer, readsAreConfirmed]) {
     const breaks = (asker, answered) =>
-      isBroken(
+      isViolated(
         property,
         step('A', state, read('Ann'), send({ type: 'TimeoutNow', to: 'B' })),
         step('A', state, read(asker), { ...read(answered), type: 'answer', applied: true }),
@@ -141,7 +141,7 @@ test('a node that leads by now may still commit what its former leader had commi
   const state = { log: entries(1), peers: ['A', 'C'] };
   const leads = { ...state, role: 'leader', currentTerm: 3 };
   const breaks = (commitIndex) =>
-    isBroken(
+    isViolated(
       commitNeedsOwnTerm,
       step('A', { log: entries(1), commitIndex }),
       step('B', state, append),
@@ -156,7 +156,7 @@ test('a new voter has caught up, even if a later leader has since replaced its e
   const leads = { role: 'leader', log: entries(2), configuration: [['A']] };
   const configuration = [['A', 'B']];
   const breaks = (log) =>
-    isBroken(
+    isViolated(
       newVotersHaveCaughtUp,
       step('A', leads),
       step('A', leads, { type: 'ChangeConfiguration', voters: ['A', 'B'] }),
@@ -176,7 +176,7 @@ test('a successor that has not begun its term yet may grant a pre-vote', (t) => 
   const preVote = { type: 'PreVote', from: 'C', to: 'B' };
   const takeOver = { type: 'TimeoutNow', from: 'A', to: 'B', term: 2 };
   const breaks = (event) =>
-    isBroken(
+    isViolated(
       preVotesPredictVotes,
       step('B'),
       step('A', { role: 'leader' }, tick, send(append)),

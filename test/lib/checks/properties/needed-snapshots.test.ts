@@ -2,14 +2,14 @@
 
 import test from 'tape';
 import { neededSnapshotsAreInstalled } from '../../../../lib/checks/requirements/snapshots.ts';
-import { compacted, entries, send, step, violationIn } from '../written-steps.ts';
+import { compactedLog, entries, send, step, violationIn } from '../written-steps.ts';
 
 /** B's log is longer than A's snapshot, which ends at index 4 of term 2, but is from term 1. */
 const conflicting = { log: entries(1, 1, 1, 1, 1) };
 
 /** Two steps: the leader A sends InstallSnapshot with a heartbeat, and B installs nothing. */
 function offer(fields, { end = 4, term = 2, follower = conflicting, hasTimer = false } = {}) {
-  const leader = { role: 'leader', currentTerm: term, ...compacted(end, end, []) };
+  const leader = { role: 'leader', currentTerm: term, ...compactedLog(end, end, []) };
   const message = {
     type: 'InstallSnapshot',
     from: 'A',
@@ -46,7 +46,11 @@ test('a follower may refuse a snapshot that is stale, or that it does not need',
 
   t.equal(blamedIn(...again(whole({ term: 1 }))), undefined, 'from an earlier leader');
   t.equal(blamedIn(...again(whole({ follower: matching }))), undefined, 'its log has the entry');
-  t.equal(blamedIn(...again(whole({ follower: compacted(6, 6, []) }))), undefined, 'it is ahead');
+  t.equal(
+    blamedIn(...again(whole({ follower: compactedLog(6, 6, []) }))),
+    undefined,
+    'it is ahead',
+  );
   t.equal(blamedIn(chunk(0, false, { end: 8 }), ...again(whole())), undefined, 'a newer has begun');
   t.end();
 });

@@ -27,7 +27,7 @@ import {
   snapshotsReplaceConflicts,
 } from '../../../../lib/checks/properties/snapshot.ts';
 import { successorHasCaughtUp } from '../../../../lib/checks/properties/transfer.ts';
-import { compacted, entries, isBroken, send, step, withDisk } from '../written-steps.ts';
+import { compactedLog, entries, isViolated, send, step, withDisk } from '../written-steps.ts';
 
 const tick = { type: 'HeartbeatTimeout' };
 const install = { type: 'InstallSnapshot', from: 'A', to: 'B', term: 2 };
@@ -38,11 +38,11 @@ const change = (...groups: string[]) => ({ term: 2, command: 'voters', ...voters
 
 test('a snapshot of a new configuration is not taken for the configuration before it', (t) => {
   const breaks = (old: string) =>
-    isBroken(
+    isViolated(
       changesOverlap,
       leader({ log: entries(2), ...voters(old) }),
       leader(
-        { ...compacted(2, 1, [change('A', 'A')], voters('A', 'A')), ...voters('A', 'A') },
+        { ...compactedLog(2, 1, [change('A', 'A')], voters('A', 'A')), ...voters('A', 'A') },
         tick,
       ),
     );
@@ -56,7 +56,7 @@ const commitChecks = [commitNeedsMajority, committedIsOnDisk, commitNeedsJointQu
 /** Which checks object if A appends these changes, and commits the first although nobody else has it. */
 const objections = (was: object, ...log) =>
   commitChecks.filter((property) =>
-    isBroken(
+    isViolated(
       property,
       withDisk(leader({ ...was, matchIndex: {} })),
       withDisk(
@@ -83,7 +83,7 @@ test('the only voter is not unsafe if it commits a joint configuration alone', (
 
 test('a leader may forget a follower in the step that removes it', (t) => {
   const breaks = (group: string) =>
-    isBroken(
+    isViolated(
       matchIndexOnlyGrows,
       leader({ peers: ['B'], ...voters('AB'), matchIndex: { B: 1 } }),
       leader({ peers: ['B'], ...voters(group), matchIndex: {} }, tick),
@@ -95,12 +95,12 @@ test('a leader may forget a follower in the step that removes it', (t) => {
 
 test('a follower may install a snapshot, keep entries behind it, and apply the next one', (t) => {
   const breaks = (index: number) =>
-    isBroken(
+    isViolated(
       appliesInOrder,
       step('B'),
       step(
         'B',
-        { ...compacted(2, 1, entries(2, 2, 2)), commitIndex: 4, lastApplied: index },
+        { ...compactedLog(2, 1, entries(2, 2, 2)), commitIndex: 4, lastApplied: index },
         install,
         apply(index),
       ),
@@ -112,11 +112,11 @@ test('a follower may install a snapshot, keep entries behind it, and apply the n
 
 test('a snapshot may come with the entries after it', (t) => {
   const breaks = (property, log, after) =>
-    isBroken(
+    isViolated(
       property,
-      leader(compacted(2, 2, entries(3)), tick, send(install)),
+      leader(compactedLog(2, 2, entries(3)), tick, send(install)),
       step('B', { log }),
-      step('B', compacted(2, 2, after), install),
+      step('B', compactedLog(2, 2, after), install),
     );
   t.notOk(breaks(snapshotsReplaceConflicts, entries(1, 1, 1), entries(3)));
   t.ok(breaks(snapshotsReplaceConflicts, entries(1, 1, 1), entries(1)));
@@ -126,11 +126,11 @@ test('a snapshot may come with the entries after it', (t) => {
   t.end();
 });
 
-const firstIsDone = { ...compacted(1, 1, []), commitIndex: 1, lastApplied: 1 };
+const firstIsDone = { ...compactedLog(1, 1, []), commitIndex: 1, lastApplied: 1 };
 
 test('an empty command may be applied under a name in the step that discards it', (t) => {
   const breaks = (command: string) =>
-    isBroken(
+    isViolated(
       stateMachineSafety,
       step('B', { log: [{ term: 2, command }], lastApplied: 1 }),
       leader(firstIsDone, tick, apply(1, 'no-op')),
@@ -143,7 +143,7 @@ test('an empty command may be applied under a name in the step that discards it'
 test('a node may answer from a snapshot whose entry no step has shown', (t) => {
   const answer = { type: 'answer', command: 'x=7', applied: true };
   const breaks = (log) =>
-    isBroken(
+    isViolated(
       answersFollowCommit,
       leader({ log }),
       step('B'),
@@ -158,7 +158,7 @@ test('a node may answer from a snapshot whose entry no step has shown', (t) => {
 test('an entry is not committed if the only voter crashes before it writes it', (t) => {
   const lost = leader({ log: entries(1), commitIndex: 1 }).state;
   const breaks = (x: string) =>
-    isBroken(
+    isViolated(
       machineFollowsLog,
       leader({}),
       { ...leader({}), lost },
@@ -172,7 +172,7 @@ test('an entry is not committed if the only voter crashes before it writes it', 
 
 test('a removed node may win, send heartbeats, and resign in one step', (t) => {
   const breaks = (property, group: string) =>
-    isBroken(
+    isViolated(
       property,
       step('A', { role: 'candidate' }),
       step(
@@ -191,7 +191,7 @@ test('a removed node may win, send heartbeats, and resign in one step', (t) => {
 test('the only voter may win in the step in which its timer runs out', (t) => {
   const asks = { type: 'RequestVote', from: 'A', to: 'B' };
   const breaks = (property, role: string) =>
-    isBroken(
+    isViolated(
       property,
       step('A'),
       step('B', { currentTerm: 0 }),
@@ -209,7 +209,7 @@ test('the only voter may win in the step in which its timer runs out', (t) => {
 
 test('a leader may append an entry in the step in which it sends TimeoutNow', (t) => {
   const breaks = (log) =>
-    isBroken(
+    isViolated(
       successorHasCaughtUp,
       step('B', { log }),
       leader({ log: entries(2) }),

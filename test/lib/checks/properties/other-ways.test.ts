@@ -9,7 +9,7 @@ import {
   onlyConflictsTruncate,
   onlyLeadersCreateEntries,
 } from '../../../../lib/checks/properties/follower.ts';
-import { isBroken, send, step } from '../written-steps.ts';
+import { isViolated, send, step } from '../written-steps.ts';
 
 const tick = { type: 'HeartbeatTimeout' };
 const append = { type: 'AppendEntries', from: 'A', to: 'B', term: 2 };
@@ -18,7 +18,7 @@ const leads = step('A', { role: 'leader', log: [entry], commitIndex: 1 }, tick, 
 
 test('a follower may store and commit later what its leader has sent, but nothing else', (t) => {
   const later = (property, was, is) =>
-    isBroken(
+    isViolated(
       property,
       step('A'),
       step('B', was),
@@ -41,7 +41,7 @@ test('a voter may measure its wait by any timer, and a pre-vote is no vote', (t)
   const asks = { type: 'RequestVote', from: 'C', to: 'B', term: 3 };
   const vote = { type: 'RequestVoteReply', from: 'B', to: 'C', term: 3, voteGranted: true };
   const votes = (message, ...between) =>
-    isBroken(
+    isViolated(
       votersHonorLeases,
       step('B', {}, append, send(reply)),
       ...between,
@@ -60,7 +60,7 @@ test('a voter may measure its wait by any timer, and a pre-vote is no vote', (t)
 test('an entry without a command may be applied as a no-op, but not as a write', (t) => {
   const state = { log: [{ term: 2 }], commitIndex: 1, lastApplied: 1 };
   const applies = (command) =>
-    isBroken(
+    isViolated(
       appliesInOrder,
       step('B'),
       step('B', state, append, { type: 'apply', index: 1, command }),
@@ -72,7 +72,7 @@ test('an entry without a command may be applied as a no-op, but not as a write',
 
 test('a candidate may yield to a rival only if it cannot win, or only asks for pre-votes', (t) => {
   const yields = (peers, term, ...effects) =>
-    isBroken(
+    isViolated(
       candidatesDoNotGiveUpEarly,
       step('A', { role: 'candidate', votedFor: 'A', peers }, tick, ...effects),
       step('A', { votedFor: 'A', peers }, { type: 'RequestVote', from: 'B', to: 'A', term }),

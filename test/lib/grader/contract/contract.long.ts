@@ -10,17 +10,17 @@ import { recordFailureTrace } from '../../../../lib/grader/render/trace.ts';
 import { logOf } from '../../../../lib/node/log.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
 import { graded } from '../../../../tools/zoo.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { pythonWith } from '../../../plain/python.ts';
-import { troubleWith } from './malformed.ts';
+import { findGraderProblem } from './malformed.ts';
 
-const folder = holding({});
+const folder = createFolderWith({});
 
 test('a node with malformed states and effects always gets a result', (t) => {
   const seeds = Array.from({ length: 30 }, (_, seed) => seed);
   t.deepEqual(
-    seeds.flatMap((seed) => troubleWith(seed, folder) ?? []),
+    seeds.flatMap((seed) => findGraderProblem(seed, folder) ?? []),
     [],
   );
   t.end();

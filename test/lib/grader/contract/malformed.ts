@@ -32,7 +32,7 @@ export const wrongValues = [...scalars, [], [null], [1], [['Z']], {}, { entries:
 /** What only a node outside of the sandbox can return. */
 const unsendable = [1n, () => 1, new Map(), new Set(['A'])];
 
-export const plain = (value) => JSON.parse(JSON.stringify(value));
+export const throughJson = (value) => JSON.parse(JSON.stringify(value));
 
 /** The paths to all parts of a value. An effect goes by its type, and other items of a list by `*`. */
 export const pathsIn = (value) =>
@@ -71,7 +71,7 @@ function kindsIn(assignment) {
   const found = new Set();
   const step = (state, event) => {
     const result = assignment.node.step(state, event);
-    for (const [kind] of pathsIn(plain({ state: result.state, effects: result.effects })))
+    for (const [kind] of pathsIn(throughJson({ state: result.state, effects: result.effects })))
       found.add(kind.replace(/\.[A-G]\b/, '.A'));
     return result;
   };
@@ -91,7 +91,7 @@ function malformedNode(assignment, random) {
   const oneIn = random.pick([1, 3, 20]);
   const spoiled = (result, given) => {
     if (hashOf(JSON.stringify(given)) % oneIn !== 0) return result;
-    const copy = plain(result);
+    const copy = throughJson(result);
     const found = pathsIn(copy).find(([each]) => each === kind)?.[1];
     const keys = found ?? (/^state\.\w+$/.test(kind) ? kind.split('.') : undefined);
     if (!keys) return result;
@@ -114,7 +114,7 @@ function malformedNode(assignment, random) {
 }
 
 /** What goes wrong in the grader with the node of this seed. Undefined if nothing does. */
-export function troubleWith(seed, folder) {
+export function findGraderProblem(seed, folder) {
   const random = randomFrom(seed);
   const assignment = random.pick(assignments);
   const { node, about } = malformedNode(assignment, random);

@@ -7,7 +7,7 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { computeVerdict } from '../../../../lib/grader/judge/judge.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { packageRoot } from '../../../../lib/root.ts';
-import { renamed } from './renamed.ts';
+import { withRenamedFields } from './renamed.ts';
 
 const [, section] = /^## What the grader reads$(.*?)^## /ms.exec(
   readFileSync(join(packageRoot, 'docs/protocol.md'), 'utf8'),
@@ -29,7 +29,9 @@ const fewPlans = planRuns(assignment, 1).filter(
 );
 
 function outcomeOf(isRenamed, plans = fewPlans) {
-  const verdict = computeVerdict(assignment, renamed(assignment.node, isRenamed), 1, { plans });
+  const verdict = computeVerdict(assignment, withRenamedFields(assignment.node, isRenamed), 1, {
+    plans,
+  });
   const { contract, unsafe, exhausted, missed, departures } = verdict;
   const failure = unsafe ?? [...missed.values()][0] ?? departures[0];
   return {

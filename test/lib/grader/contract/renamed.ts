@@ -22,7 +22,7 @@ const restored = (value) =>
 const withLog = (fields) => (fields.log ? { ...fields, log: Log.of(fields.log) } : fields);
 
 /** `isRenamed` gets the place of each field, such as `entry.client`. */
-export function renamed(node, isRenamed) {
+export function withRenamedFields(node, isRenamed) {
   const originals = new WeakMap();
   /** What has not changed stays the same object, as it does in the node. */
   const once = (change) => {

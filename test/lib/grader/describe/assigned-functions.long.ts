@@ -1,9 +1,9 @@
 // A verdict names the function that an exercise asks for beside the rule that uses it, and doesn't claim to know which is wrong.
 
 import test from 'tape';
-import { typedIn } from '../../../apps/cli/short-gradings.ts';
+import { runCliIn } from '../../../apps/cli/short-gradings.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const voting = solutionText(chapterNamed('03-voting'));
@@ -15,7 +15,7 @@ const lineWith = (part: string, text: string) => text.split(part)[0].split('\n')
 const condition = "'has votes from a majority'";
 
 const outputOf = (text: string, command: string) =>
-  typedIn(holding({ 'ada.ts': text }), command.split(' ')).stdout;
+  runCliIn(createFolderWith({ 'ada.ts': text }), command.split(' ')).stdout;
 const unwrapped = (text: string, command: string) =>
   outputOf(text, command).replace(/[\s│]+/g, ' ');
 

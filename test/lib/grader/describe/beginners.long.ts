@@ -13,7 +13,7 @@ import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { withEdits } from '../../../bugs/edited.ts';
 
 const assignment = assignmentNamed('figure-2');
@@ -85,7 +85,7 @@ async function gradeScript(text: string, run?: string) {
 }
 
 async function gradeProgram(file: string, text: string, beside = {}) {
-  const folder = holding({ [file]: text, ...beside });
+  const folder = createFolderWith({ [file]: text, ...beside });
   const commands = parseProgramCommands(inferProgramFlags(join(folder, file)), {
     chapters: [assignment],
   });

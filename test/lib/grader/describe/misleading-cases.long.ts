@@ -10,7 +10,7 @@ import { assessNode } from '../../../../lib/grader/assess.ts';
 import { describeUnchargedFailure } from '../../../../lib/grader/describe/sentences.ts';
 import { describeSharedVariable } from '../../../../lib/grader/describe/variables.ts';
 import { planRuns } from '../../../../lib/grader/judge/plans.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { figure2With } from '../../../bugs/plain.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
@@ -33,7 +33,7 @@ function read(results) {
 
 async function gradeVoting(code, edit = (text: string) => text) {
   const text = edit(writeExercise(voting, { ...student(() => true), ...code }));
-  const file = `${holding({ 'exercise.ts': text })}/exercise.ts`;
+  const file = `${createFolderWith({ 'exercise.ts': text })}/exercise.ts`;
   const [{ submitted }] = (
     await openSubmissionAtPath(file, { chapters: [voting] })
   ).exercises.values();

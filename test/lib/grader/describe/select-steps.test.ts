@@ -14,7 +14,7 @@ import { layOutSteps } from '../../../../lib/grader/render/steps.ts';
 import { formatReplayCommands, quoteBehindBar } from '../../../../lib/grader/report/text.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { describeStep } from '../../../../lib/trace/describe.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import figure2 from '../../../plain/figure-2.ts';
 import { chapterNamed } from '../../../support.ts';
 
@@ -176,7 +176,7 @@ test('a stall shows the request, the reply, and the step that receives it', (t) 
 
 test('if the fault can be in either of two steps, each has a command to debug it', (t) => {
   const requests = new Map([3, 5].map((step) => [step, '{}']));
-  const runs = { folder: holding({}), program: 'raft.py' };
+  const runs = { folder: createFolderWith({}), program: 'raft.py' };
   t.match(
     formatReplayCommands(writeDebugSteps(requests, runs, 'elect', [5, 3]), false).join('\n'),
     /^Debug step 3: .*3\.json'?\nDebug step 5: .*5\.json'?$/,

@@ -11,11 +11,11 @@ import { openSubmissionAtPath } from '../../../../apps/grader/submission/submiss
 import { readPackageFile } from '../../../../lib/root.ts';
 import { ProgramEnded } from '../../../../lib/grader/sandbox/process.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-const folder = holding({});
+const folder = createFolderWith({});
 
 const lineOf = (text: string, part: string) =>
   1 + text.split('\n').findIndex((line) => line.includes(part));

@@ -6,7 +6,7 @@ import { loadSubmittedNode } from '../../../../apps/grader/submission/load.ts';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { beaten } from '../../../../lib/chapter/attack.ts';
 import { assessNode } from '../../../../lib/grader/assess.ts';
-import { briefly } from '../../../apps/cli/short-gradings.ts';
+import { withShortGradings } from '../../../apps/cli/short-gradings.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
 
@@ -44,7 +44,9 @@ async function resultsWith(inEnding: string) {
     'grant-vote': [when, `if (request.from === 'Z') ${inEnding};\n${then}`],
   });
   const node = await loadSubmittedNode(buildSubmittedFromText(voting, text));
-  const results = await briefly(async () => assessNode(assignment, node, 1).unexplained());
+  const results = await withShortGradings(async () =>
+    assessNode(assignment, node, 1).unexplained(),
+  );
   const attacks = results.flatMap((each) => each.attacks ?? []);
   return {
     story: attacks[0].problem?.story.join(' '),

@@ -12,7 +12,7 @@ import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
 import { packageRoot } from '../../../../lib/root.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 const voting = assignmentNamed('03-voting');
 
@@ -46,7 +46,7 @@ test('a loop that allocates gets its step and a limit, and runs at most five tim
 
 test('a program that has run out of memory five times is not asked again', (t) => {
   const node = new ProcessNode(
-    { command: 'read -r line; echo MemoryError >&2', folder: holding({}) },
+    { command: 'read -r line; echo MemoryError >&2', folder: createFolderWith({}) },
     { secondsPerAnswer: 600, secondsInAll: 600 },
   );
   t.teardown(() => node.stop());
@@ -98,7 +98,7 @@ test('a node that keeps flooding plays ten such runs, and earns nothing by skipp
 const onLinux = { skip: process.platform !== 'linux' };
 
 test('under a limit on virtual memory, grade names it, and its advice works', onLinux, (t) => {
-  const cwd = holding({ 'raft.js': nodeText('return { state: me, effects: [] }') });
+  const cwd = createFolderWith({ 'raft.js': nodeText('return { state: me, effects: [] }') });
   const script = 'ulimit -v 4000000; exec "$@" grade raft.js --chapter 1 --skip-types';
   const graded = (options: string) =>
     spawnSync(

@@ -10,13 +10,13 @@ import { replacing } from '../../../../lib/rules/node.ts';
 import { rulesFor } from '../../../../lib/rules/rule.ts';
 import { graded } from '../../../../tools/zoo.ts';
 import { bugs } from '../../../bugs/bugs.ts';
-import { rewardedIn } from './stopping.ts';
+import { listRewardedStops } from './stopping.ts';
 import { longTest } from '../../../tiers.ts';
 
 longTest(
   'a node that stops after its first election, or knows runs by heart, gets at most a third',
   (t) => {
-    t.deepEqual(rewardedIn(assignmentNamed('01-roles')), []);
+    t.deepEqual(listRewardedStops(assignmentNamed('01-roles')), []);
     t.end();
   },
 );

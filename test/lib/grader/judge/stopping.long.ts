@@ -6,7 +6,7 @@ import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts
 import { gradedChapters as chapters } from '../../../../chapters/chapters.ts';
 import { featureNames } from '../../../../chapters/teaching/feature-names.ts';
 import { inThisPart, isNightly } from '../../../tiers.ts';
-import { rewardedIn } from './stopping.ts';
+import { listRewardedStops } from './stopping.ts';
 
 test('a node that stops after its first election, or knows runs by heart, never gets more than a third', (t) => {
   const names = [...chapters, ...milestones].map(({ name }) => name);
@@ -14,6 +14,6 @@ test('a node that stops after its first election, or knows runs by heart, never 
   for (const name of isNightly
     ? inThisPart(all)
     : ['03-voting', '06-partitions', '12-paxos', 'capstone-elect'])
-    t.deepEqual(rewardedIn(assignmentNamed(name)), [], name);
+    t.deepEqual(listRewardedStops(assignmentNamed(name)), [], name);
   t.end();
 });

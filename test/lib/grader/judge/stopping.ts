@@ -39,7 +39,7 @@ function byHeart(assignment, plans) {
 }
 
 /** The ways to stop that get more than a third of the points. */
-export function rewardedIn(assignment) {
+export function listRewardedStops(assignment) {
   const fixed = planRuns(assignment, 1).filter(({ kind }) => kind !== 'drawn');
   const nodes = {
     throws: afterFirstElection(assignment, fail),

@@ -17,8 +17,8 @@ import { judgeAttacks } from '../../../../lib/grader/judge/attacks.ts';
 import { reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { assignPoints } from '../../../../lib/grader/report/manifest.ts';
 import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
-import { graded } from '../../../apps/cli/in-process.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { gradeInProcess } from '../../../apps/cli/in-process.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { loadExercise } from '../../../bugs/edited.ts';
 import { writeExercise } from '../../../chapters/attacks/student.ts';
 import { student } from '../../../chapters/attacks/students/03-voting.ts';
@@ -29,7 +29,7 @@ const counting = (code?: string) =>
   writeExercise(voting, { ...otherRules, ...(code && { 'count-vote': [code] }) });
 
 test('an attempt earns at least as much as a todo, and the same from the command and the API', async (t) => {
-  const folder = holding({});
+  const folder = createFolderWith({});
   for (const [code, points] of [
     [undefined, 7.5],
     ['false', 7.5],
@@ -38,7 +38,7 @@ test('an attempt earns at least as much as a todo, and the same from the command
   ] as const) {
     const file = join(folder, 'exercise.ts');
     writeFileSync(file, counting(code));
-    const { text } = await graded(file, '--chapter', '3', '--skip-types', '--runs', folder);
+    const { text } = await gradeInProcess(file, '--chapter', '3', '--skip-types', '--runs', folder);
     t.match(text, new RegExp(`^${points} of 30 points`, 'm'), code);
     t.equal(grade(await loadExercise(voting, counting(code)), 3).points, points);
   }
@@ -98,7 +98,7 @@ function reportAfter(end, options = {}) {
 const story = { network: 'A asks.', node: 'Your B answers.', risk: 'C is left out.' };
 
 test('a safe node that comes to harm fails paper, with the story and its run', (t) => {
-  const folder = holding({});
+  const folder = createFolderWith({});
   const showAttack = ({ trace, step }) => writeRunTraceText(trace, { folder }, step);
   const report = reportAfter(() => beaten(story), { showAttack });
   t.equal(computeScore(report.tests).points, 28);

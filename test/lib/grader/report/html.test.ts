@@ -2,10 +2,10 @@
 
 import test from 'tape';
 import { formatHtmlReport } from '../../../../lib/grader/report/html.ts';
-import { honest } from './reports.ts';
+import { typicalReport } from './reports.ts';
 
 test('failures come first, and an exception is explained once, at whatever step it comes', (t) => {
-  const [passed] = honest.tests;
+  const [passed] = typicalReport.tests;
   const failed = (name, more) => ({
     ...passed,
     name,
@@ -33,7 +33,7 @@ test('failures come first, and an exception is explained once, at whatever step 
 });
 
 test('code between backticks in a note is shown as code, and is still escaped', (t) => {
-  const [passed] = honest.tests;
+  const [passed] = typicalReport.tests;
   const tests = [{ ...passed, notes: ['The type `Set<string>` is not allowed.'] }];
 
   const page = formatHtmlReport({ submission: 'ada', tests });

@@ -14,18 +14,18 @@ import { formatGradescopeReport } from '../../../../lib/grader/report/gradescope
 import { isPassed, computeScore } from '../../../../lib/grader/report/report.ts';
 import type { TestResult } from '../../../../lib/grader/report/report.ts';
 import {
-  allMissing,
-  allPassed,
-  brokenSubmission,
-  empty,
+  allMissingReport,
+  allPassedReport,
+  brokenSubmissionReport,
+  emptyReport,
   everyReport,
-  failed,
+  failedResult,
   fromClassroom50,
-  hostile,
-  honest,
-  long,
+  createHostileReport,
+  typicalReport,
+  longReport,
 } from './reports.ts';
-import { misread } from './same-verdict.ts';
+import { listMisreadReports } from './same-verdict.ts';
 
 /** Reads JSON and throws unless it fits the schema. */
 function readerOf<T>(schema: string): (text: string) => T {
@@ -67,7 +67,7 @@ interface Gradescope {
 const readGradescope = readerOf<Gradescope>('gradescope');
 
 test("a reader of Gradescope's results sees every verdict and every point of every report", (t) => {
-  const wrong = misread((report) => {
+  const wrong = listMisreadReports((report) => {
     const { score, tests, output_format } = readGradescope(formatGradescopeReport(report));
     const passed = tests.filter(({ status }) => status === 'passed').length;
     const points = sum(tests.map((each) => each.score));
@@ -88,7 +88,7 @@ test("a reader of Gradescope's results sees every verdict and every point of eve
 });
 
 test("Gradescope's tests are numbered by chapter, and a failure says what is known", (t) => {
-  const { tests, execution_time } = readGradescope(formatGradescopeReport(honest));
+  const { tests, execution_time } = readGradescope(formatGradescopeReport(typicalReport));
   t.deepEqual(
     tests.map(({ number }) => number),
     ['3.1', '3.2', '3.3', '4.1'],
@@ -96,8 +96,8 @@ test("Gradescope's tests are numbered by chapter, and a failure says what is kno
   t.equal(execution_time, 0.036, 'in seconds');
   t.ok(tests[2]?.output.startsWith('it votes for two candidates in one term\n\n  votedFor'));
   t.equal(tests[1]?.output, 'as recorded');
-  t.equal(readGradescope(formatGradescopeReport(empty)).score, 0);
-  t.ok(readGradescope(formatGradescopeReport(brokenSubmission)).output?.includes('TS1005'));
+  t.equal(readGradescope(formatGradescopeReport(emptyReport)).score, 0);
+  t.ok(readGradescope(formatGradescopeReport(brokenSubmissionReport)).output?.includes('TS1005'));
   t.end();
 });
 
@@ -109,7 +109,7 @@ interface Classroom {
 const readClassroom = readerOf<Classroom>('classroom');
 
 test("a reader of GitHub Classroom's result sees every verdict and every point of every report", (t) => {
-  const wrong = misread((report) => {
+  const wrong = listMisreadReports((report) => {
     const { status, max_score, tests } = readClassroom(formatClassroomReport(report));
     const passed = tests.filter((each) => each.status === 'pass').length;
     if ((status === 'pass') !== (passed === report.tests.length && passed > 0 && !report.error)) {
@@ -123,7 +123,13 @@ test("a reader of GitHub Classroom's result sees every verdict and every point o
 });
 
 test("the step's output for GitHub Classroom is one line that decodes to the result", (t) => {
-  for (const report of [honest, empty, brokenSubmission, long, hostile(1)]) {
+  for (const report of [
+    typicalReport,
+    emptyReport,
+    brokenSubmissionReport,
+    longReport,
+    createHostileReport(1),
+  ]) {
     const line = formatClassroomOutput(report);
     const [, encoded = ''] = /^result=([A-Za-z0-9+/]+=*)\n$/.exec(line) ?? [];
     t.equal(
@@ -138,15 +144,15 @@ test("the step's output for GitHub Classroom is one line that decodes to the res
 
 test("GitHub Classroom's reporter prints nothing that the runner would take for a command", (t) => {
   for (let seed = 0; seed < 300; seed++) {
-    const { tests } = readClassroom(formatClassroomReport(hostile(seed)));
+    const { tests } = readClassroom(formatClassroomReport(createHostileReport(seed)));
     const printed = tests.flatMap(({ name, message }) => `${name}\n${message}`.split('\n'));
     const commands = printed.filter((each) => /^\s*::|##\[/.test(each));
     if (commands.length > 0) t.fail(`seed ${seed}: ${JSON.stringify(commands)}`);
   }
-  t.equal(readClassroom(formatClassroomReport(allPassed)).status, 'pass');
-  t.equal(readClassroom(formatClassroomReport(brokenSubmission)).status, 'error');
-  t.equal(readClassroom(formatClassroomReport(empty)).status, 'error');
-  t.equal(readClassroom(formatClassroomReport(honest)).status, 'fail');
+  t.equal(readClassroom(formatClassroomReport(allPassedReport)).status, 'pass');
+  t.equal(readClassroom(formatClassroomReport(brokenSubmissionReport)).status, 'error');
+  t.equal(readClassroom(formatClassroomReport(emptyReport)).status, 'error');
+  t.equal(readClassroom(formatClassroomReport(typicalReport)).status, 'fail');
   t.end();
 });
 
@@ -156,7 +162,13 @@ const hasWholePoints = ({ score, 'max-score': most }) =>
   Number.isInteger(score) && Number.isInteger(most) && 0 <= score && score <= most;
 
 test("Classroom 50's result says whose it is, and has no field of our own", (t) => {
-  const { datetime, tests: _, score: __, 'max-score': ___, ...about } = readClassroom50(honest);
+  const {
+    datetime,
+    tests: _,
+    score: __,
+    'max-score': ___,
+    ...about
+  } = readClassroom50(typicalReport);
   t.match(datetime, /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/);
   t.deepEqual(about, {
     schema: 'classroom50/result/v1',
@@ -191,7 +203,7 @@ test('Classroom 50 gets named tests and whole points, and sees a success only if
 });
 
 test('for Classroom 50, small points add up before they are rounded', (t) => {
-  const small = { ...allPassed.tests[0], points: 0.4, maxPoints: 1.4 };
+  const small = { ...allPassedReport.tests[0], points: 0.4, maxPoints: 1.4 };
   const result = readClassroom50({ submission: 'ada', tests: Array(5).fill(small) });
   t.deepEqual([result.score, result['max-score']], [2, 7]);
   t.end();
@@ -205,7 +217,7 @@ interface Exercism {
 const readExercism = readerOf<Exercism>('exercism');
 
 test("a reader of Exercism's results sees every verdict of every report", (t) => {
-  const wrong = misread((report) => {
+  const wrong = listMisreadReports((report) => {
     const { status, message, tests = [] } = readExercism(formatExercismReport(report));
     const longest = Math.max(0, ...[message, ...tests.map((each) => each.message)].map(bytes));
     if (longest > 65_535) throw new Error(`a message of ${longest} bytes`);
@@ -226,7 +238,7 @@ test("a reader of Exercism's results sees every verdict of every report", (t) =>
 const bytes = (text = ''): number => Buffer.byteLength(text);
 
 test("Exercism's tests say what is known of a failure", (t) => {
-  const { status, message, tests = [] } = readExercism(formatExercismReport(honest));
+  const { status, message, tests = [] } = readExercism(formatExercismReport(typicalReport));
   t.deepEqual(
     [status, ...tests.map((each) => each.status)],
     ['fail', 'pass', 'pass', 'fail', 'error'],
@@ -234,13 +246,13 @@ test("Exercism's tests say what is known of a failure", (t) => {
   t.equal(message, undefined);
   t.equal(tests[0]?.message, undefined);
   t.ok(tests[2]?.message?.startsWith('it votes for two candidates in one term'));
-  t.equal(readExercism(formatExercismReport(allPassed)).status, 'pass');
+  t.equal(readExercism(formatExercismReport(allPassedReport)).status, 'pass');
   t.end();
 });
 
 test('the first failure, which is all that Exercism shows, also explains the main failure', (t) => {
   const consequence = {
-    ...failed,
+    ...failedResult,
     id: 'paper',
     finding: undefined,
     isMain: undefined,
@@ -248,7 +260,7 @@ test('the first failure, which is all that Exercism shows, also explains the mai
     verdict: 'It also fails this test.',
   };
   const cause = {
-    ...failed,
+    ...failedResult,
     id: 'safety',
     name: 'Safety',
     verdict: 'It counts twice.',
@@ -266,20 +278,24 @@ test('the first failure, which is all that Exercism shows, also explains the mai
 
 test('a submission of which no test can run is one error for Exercism', (t) => {
   const verdict = 'it does not type-check: line 40: TS2322';
-  const alike = ['a', 'b'].map((id) => ({ ...failed, id, name: id, verdict }));
+  const alike = ['a', 'b'].map((id) => ({ ...failedResult, id, name: id, verdict }));
   const resultOf = (tests: readonly TestResult[]) =>
     readExercism(formatExercismReport({ submission: 'ada', tests }));
   const { status, message, tests } = resultOf(alike);
   t.deepEqual([status, tests], ['error', undefined]);
   t.ok(message?.startsWith(`${verdict}\n`), 'that says why');
   t.equal(
-    resultOf([...alike, ...allMissing.tests]).status,
+    resultOf([...alike, ...allMissingReport.tests]).status,
     'error',
     "a course's own tests are missing",
   );
-  t.equal(resultOf([...alike, failed]).status, 'fail', 'two different failures are no error');
-  t.equal(resultOf([...alike, ...allPassed.tests]).status, 'fail', 'nor is one beside a pass');
-  t.equal(readExercism(formatExercismReport(allMissing)).message, 'No test ran.');
-  t.ok(readExercism(formatExercismReport(brokenSubmission)).message?.includes('TS1005'));
+  t.equal(resultOf([...alike, failedResult]).status, 'fail', 'two different failures are no error');
+  t.equal(
+    resultOf([...alike, ...allPassedReport.tests]).status,
+    'fail',
+    'nor is one beside a pass',
+  );
+  t.equal(readExercism(formatExercismReport(allMissingReport)).message, 'No test ran.');
+  t.ok(readExercism(formatExercismReport(brokenSubmissionReport)).message?.includes('TS1005'));
   t.end();
 });

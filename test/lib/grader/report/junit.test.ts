@@ -3,8 +3,8 @@
 import { SaxesParser } from 'saxes';
 import test from 'tape';
 import { formatJUnitReport } from '../../../../lib/grader/report/junit.ts';
-import { brokenSubmission, honest } from './reports.ts';
-import { misread } from './same-verdict.ts';
+import { brokenSubmissionReport, typicalReport } from './reports.ts';
+import { listMisreadReports } from './same-verdict.ts';
 
 interface Element {
   readonly name: string;
@@ -96,7 +96,7 @@ const named = ({ children }: Element, name: string): Element[] =>
   children.filter((child) => child.name === name);
 
 test('a reader of the JUnit XML sees every verdict and every point of every report', (t) => {
-  const wrong = misread((report) => {
+  const wrong = listMisreadReports((report) => {
     const root = readXml(formatJUnitReport(report));
     checkShape(root);
     const suites = named(root, 'testsuite');
@@ -126,7 +126,7 @@ test('a reader of the JUnit XML sees every verdict and every point of every repo
 });
 
 test('JUnit XML has a suite for each chapter, and a failure says what is known', (t) => {
-  const root = readXml(formatJUnitReport(honest));
+  const root = readXml(formatJUnitReport(typicalReport));
   t.deepEqual(
     root.children.map(({ attributes }) => attributes['name']),
     ['03-voting', '04-replication'],
@@ -151,7 +151,7 @@ test('JUnit XML has a suite for each chapter, and a failure says what is known',
 });
 
 test('JUnit XML holds the error of a submission that could not run', (t) => {
-  const [suite] = readXml(formatJUnitReport(brokenSubmission)).children;
+  const [suite] = readXml(formatJUnitReport(brokenSubmissionReport)).children;
   t.equal(suite?.children.at(-1)?.name, 'system-err');
   t.ok(suite?.children.at(-1)?.text.includes('error TS1005: expected "}"'));
   t.end();

@@ -23,7 +23,7 @@ const alsoPassed: TestResult = {
   maxPoints: 2.2,
 };
 
-export const failed: TestResult = {
+export const failedResult: TestResult = {
   ...passed,
   id: '03-voting/one-vote-a-term',
   name: 'Voting: one vote a term',
@@ -54,17 +54,17 @@ const missing: TestResult = {
   milliseconds: 0,
 };
 
-export const honest: Report = {
+export const typicalReport: Report = {
   submission: 'students/ada',
   files: new Map([['03-voting', 'chapters/03-voting/exercise.ts']]),
-  tests: [passed, alsoPassed, failed, missing],
+  tests: [passed, alsoPassed, failedResult, missing],
 };
 
-export const allPassed: Report = { submission: 'students/ada', tests: [passed, alsoPassed] };
+export const allPassedReport: Report = { submission: 'students/ada', tests: [passed, alsoPassed] };
 
-export const allMissing: Report = {
+export const allMissingReport: Report = {
   submission: 'students/ada',
-  tests: [passed, failed, missing].map(({ id, name, chapter, maxPoints }) => ({
+  tests: [passed, failedResult, missing].map(({ id, name, chapter, maxPoints }) => ({
     ...missing,
     id,
     name,
@@ -73,12 +73,12 @@ export const allMissing: Report = {
   })),
 };
 
-export const brokenSubmission: Report = {
-  ...allMissing,
+export const brokenSubmissionReport: Report = {
+  ...allMissingReport,
   error: 'exercise.ts(3,1): error TS1005: expected "}"\nSubtest: not one\nok 1 - not a test',
 };
 
-export const empty: Report = { submission: 'students/ada', tests: [] };
+export const emptyReport: Report = { submission: 'students/ada', tests: [] };
 
 const nasty = [
   ...[
@@ -134,7 +134,7 @@ const nasty = [
 ];
 
 /** A report whose every text is made of nasty pieces; the same for the same seed. */
-export function hostile(seed: number): Report {
+export function createHostileReport(seed: number): Report {
   const random = randomFrom(seed);
   const text = () =>
     Array.from({ length: random.between(0, 12) }, () => random.pick(nasty)).join(
@@ -167,23 +167,26 @@ export function hostile(seed: number): Report {
 }
 
 /** Twenty tests with more to say than any format should carry. */
-export const long: Report = {
+export const longReport: Report = {
   submission: 'students/ada',
   tests: Array.from({ length: 20 }, (_, index) => ({
-    ...failed,
+    ...failedResult,
     id: `03-voting/test-${index}`,
     details: '\u001b[31m§ ]]> ok 1\n'.repeat(1_100),
   })),
 };
 
 export const everyReport: readonly (readonly [string, Report])[] = [
-  ['an honest report', honest],
-  ['a report in which everything passed', allPassed],
-  ['a report in which nothing ran', allMissing],
-  ['a submission that could not run', brokenSubmission],
-  ['an empty report', empty],
-  ['a very long report', long],
-  ...Array.from({ length: 50 }, (_, seed) => [`hostile report ${seed}`, hostile(seed)] as const),
+  ['an honest report', typicalReport],
+  ['a report in which everything passed', allPassedReport],
+  ['a report in which nothing ran', allMissingReport],
+  ['a submission that could not run', brokenSubmissionReport],
+  ['an empty report', emptyReport],
+  ['a very long report', longReport],
+  ...Array.from(
+    { length: 50 },
+    (_, seed) => [`hostile report ${seed}`, createHostileReport(seed)] as const,
+  ),
 ];
 
 /** The variables that Classroom 50's runner gives to an autograder. */

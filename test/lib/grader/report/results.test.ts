@@ -4,8 +4,8 @@ import test from 'tape';
 import { assignmentNamed } from '../../../../chapters/teaching/assignments.ts';
 import { markResultsUnfinished, buildTestResults } from '../../../../lib/grader/report/results.ts';
 import { ThrownError } from '../../../../lib/grader/sandbox/errors.ts';
-import { assignment, departure, difference, idea, missing, second, third } from '../made-up.ts';
-import { thrown, unsafe, verdictWith } from '../made-up.ts';
+import { assignment, departure, difference, idea, missedGoals, second, third } from '../made-up.ts';
+import { throwFailure, unsafe, verdictWith } from '../made-up.ts';
 
 const names = ['idea', 'second', 'third', 'paper', 'safety'];
 
@@ -35,9 +35,9 @@ test('there is a result for each goal, then for paper, and then for safety', (t)
 test('a result fails if the policy has something against it, and names what was found', (t) => {
   for (const [found, context, failed, named] of [
     [{}, {}, []],
-    [missing(second), {}, ['second'], 'No second.'],
-    [missing(idea), {}, ['idea', 'safety'], idea.title],
-    [missing(idea), { waived: ['idea'] }, ['idea'], 'No idea.'],
+    [missedGoals(second), {}, ['second'], 'No second.'],
+    [missedGoals(idea), {}, ['idea', 'safety'], idea.title],
+    [missedGoals(idea), { waived: ['idea'] }, ['idea'], 'No idea.'],
     [{ departures: [departure] }, {}, ['paper'], departure.harm],
     [{ unsafe }, {}, ['paper', 'safety'], unsafe.harm],
     [{ gap: 'grant-vote' }, {}, names, 'grant-vote'],
@@ -69,14 +69,14 @@ test('only a gap makes the results wait for a todo', (t) => {
 
 test('what costs no points is a note, of paper or of the goal that it may have cost', (t) => {
   const departs = { departures: [departure] };
-  const both = { ...departs, ...missing(second, third) };
+  const both = { ...departs, ...missedGoals(second, third) };
   for (const [about, found, context, noted, text = departure.harm] of [
     ['a difference', { differences: [difference] }, {}, ['paper'], difference.harm],
     ['a type error', {}, { notes: ['A type error.'] }, ['paper'], 'A type error.'],
     ['a departure that has cost paper', departs, {}, []],
-    ['a second departure', { departures: [thrown, departure] }, {}, ['paper']],
+    ['a second departure', { departures: [throwFailure, departure] }, {}, ['paper']],
     ['a departure of an unsafe node', { ...both, unsafe }, {}, ['paper']],
-    ['a missed goal alone', missing(second), {}, []],
+    ['a missed goal alone', missedGoals(second), {}, []],
     ['a departure and missed goals', both, {}, ['second']],
     ['the first of them is worth nothing', both, { waived: ['second'] }, ['third']],
     ['all of them are worth nothing', both, { waived: ['second', 'third'] }, ['second']],
@@ -94,19 +94,19 @@ test('what costs no points is a note, of paper or of the goal that it may have c
 });
 
 test('if paper passes in spite of a departure, it says so, and where that is listed', (t) => {
-  const paper = resultsFor({ departures: [departure], ...missing(second) })[3];
+  const paper = resultsFor({ departures: [departure], ...missedGoals(second) })[3];
   t.equal(paper.status, 'passed');
   t.ok(
     paper.details.includes(
       `departs from the Raft paper, as described under the test "${second.title}"`,
     ),
   );
-  t.equal(resultsFor(missing(second))[3].details, '');
+  t.equal(resultsFor(missedGoals(second))[3].details, '');
   t.end();
 });
 
 test('only the explained failure is the main one, and has the run, the rule, and its line', (t) => {
-  const found = { unsafe, ...missing(second) };
+  const found = { unsafe, ...missedGoals(second) };
   const diagnosis = { original: unsafe, shortest: unsafe, cause };
   const results = resultsFor(found, { diagnosis, source, shown: { trace: 'the run' } });
   for (const field of ['isMain', 'trace', 'problem', 'finding', 'line'])
@@ -154,7 +154,7 @@ test('a throw points at the line that throws, in the shortest run if it is expla
     throw new ThrownError('oops', [{ file: 'ada.ts', line: Number(command) }]);
   };
   const [long, short] = ['7', '9'].map((command) => ({
-    ...thrown,
+    ...throwFailure,
     acts: [{ type: 'request', node: 'A', command }],
   }));
   const traced = { ...assignment.node, step };
@@ -194,7 +194,7 @@ test('the code of a test names its goal, or the checks that can fail it', (t) =>
 });
 
 test('with a todo, safety earns nothing, and other passes earn the share of the gaps that are filled', (t) => {
-  const results = resultsFor(missing(second));
+  const results = resultsFor(missedGoals(second));
   for (const [unwritten, gaps, share] of [
     [['grant-vote'], 2, 0.5],
     [['grant-vote'], 4, 0.75],

@@ -17,7 +17,7 @@ const seenIn = ({ tests }: Report): Seen => {
 };
 
 /** The reports of which a reader sees something other than what they hold, and what it sees; empty when all is well. */
-export function misread(read: (report: Report) => Seen): string[] {
+export function listMisreadReports(read: (report: Report) => Seen): string[] {
   return everyReport.flatMap(([name, report]) => {
     const wanted = JSON.stringify(ordered(seenIn(report)));
     let seen: string;

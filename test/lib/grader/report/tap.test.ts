@@ -4,8 +4,8 @@ import { Parser } from 'tap-parser';
 import type { FinalResults, Result } from 'tap-parser';
 import test from 'tape';
 import { formatTapReport } from '../../../../lib/grader/report/tap.ts';
-import { allPassed, brokenSubmission, empty, honest } from './reports.ts';
-import { misread } from './same-verdict.ts';
+import { allPassedReport, brokenSubmissionReport, emptyReport, typicalReport } from './reports.ts';
+import { listMisreadReports } from './same-verdict.ts';
 import { longTest } from '../../../tiers.ts';
 
 interface Tap {
@@ -39,7 +39,7 @@ function readTap(text: string): Tap {
 }
 
 longTest('a reader of the TAP sees every verdict and every point of every report', (t) => {
-  const wrong = misread((report) => {
+  const wrong = listMisreadReports((report) => {
     const { ok, chapters, extra, bailedOut } = readTap(formatTapReport(report));
     if (extra.length > 0) throw new Error(`not TAP: ${extra.join('')}`);
     if (bailedOut) throw new Error('bailed out');
@@ -63,7 +63,7 @@ longTest('a reader of the TAP sees every verdict and every point of every report
 });
 
 test('TAP has a subtest for each chapter, and says what is known of a failure', (t) => {
-  const { chapters } = readTap(formatTapReport(honest));
+  const { chapters } = readTap(formatTapReport(typicalReport));
   t.deepEqual([...chapters.keys()], ['03-voting', '04-replication']);
   const [plain, , failure] = chapters.get('03-voting') ?? [];
   t.equal(plain?.diag, null, 'a plain pass needs no words');
@@ -83,11 +83,14 @@ test('TAP has a subtest for each chapter, and says what is known of a failure', 
 });
 
 test('TAP passes when every test counts, and neither for an empty report nor for a broken submission', (t) => {
-  t.ok(readTap(formatTapReport(allPassed)).ok);
-  t.notOk(readTap(formatTapReport(empty)).ok);
-  t.notOk(readTap(formatTapReport(brokenSubmission)).ok);
-  t.ok(formatTapReport(brokenSubmission).includes('error TS1005'), 'the error is there to read');
-  const subtests = formatTapReport(brokenSubmission).match(/^# Subtest.*$/gm);
+  t.ok(readTap(formatTapReport(allPassedReport)).ok);
+  t.notOk(readTap(formatTapReport(emptyReport)).ok);
+  t.notOk(readTap(formatTapReport(brokenSubmissionReport)).ok);
+  t.ok(
+    formatTapReport(brokenSubmissionReport).includes('error TS1005'),
+    'the error is there to read',
+  );
+  const subtests = formatTapReport(brokenSubmissionReport).match(/^# Subtest.*$/gm);
   t.deepEqual(subtests, ['# Subtest: 03-voting', '# Subtest: 04-replication'], 'and starts none');
   t.end();
 });
@@ -97,17 +100,20 @@ test('a reader that skips subtests finds the cause in the YAML of the chapter', 
     Parser.parse(formatTapReport(report)).flatMap(([type, point]) =>
       type === 'assert' ? (point.diag?.stack ?? []) : [],
     );
-  t.match(causesIn(honest)[0], /^Voting: one vote a term: it votes for two[^]*votedFor +expected/);
-  t.match(causesIn(brokenSubmission)[0], /error TS1005/);
-  t.deepEqual(causesIn(empty), ['There is no test.\n']);
-  t.deepEqual(causesIn(allPassed), []);
+  t.match(
+    causesIn(typicalReport)[0],
+    /^Voting: one vote a term: it votes for two[^]*votedFor +expected/,
+  );
+  t.match(causesIn(brokenSubmissionReport)[0], /error TS1005/);
+  t.deepEqual(causesIn(emptyReport), ['There is no test.\n']);
+  t.deepEqual(causesIn(allPassedReport), []);
   t.end();
 });
 
 test('a name keeps its # and its \\ in TAP', (t) => {
-  const [first] = honest.tests;
+  const [first] = typicalReport.tests;
   const name = 'C:\\#1 # SKIP \\\\# {';
-  const report = { ...honest, tests: first ? [{ ...first, name }] : [] };
+  const report = { ...typicalReport, tests: first ? [{ ...first, name }] : [] };
   const [point] = readTap(formatTapReport(report)).chapters.get('03-voting') ?? [];
   t.equal(point?.name, `${name} (1.1 of 1.1 points)`);
   t.notOk(point?.skip);

@@ -4,13 +4,19 @@ import test from 'tape';
 import { reportFormatNames, reportFormats } from '../../../../lib/grader/report/formats.ts';
 import { splitChaptersByWhetherRan } from '../../../../lib/grader/report/report.ts';
 import { formatTextReport } from '../../../../lib/grader/report/text.ts';
-import { allPassed, brokenSubmission, empty, failed, honest } from './reports.ts';
-import { misread } from './same-verdict.ts';
+import {
+  allPassedReport,
+  brokenSubmissionReport,
+  emptyReport,
+  failedResult,
+  typicalReport,
+} from './reports.ts';
+import { listMisreadReports } from './same-verdict.ts';
 import { longTest } from '../../../tiers.ts';
 
 test('people see every test that ran in a line, the first failure in full, and the score', (t) => {
   t.equal(
-    formatTextReport(honest),
+    formatTextReport(typicalReport),
     `students/ada
 Graded file: chapters/03-voting/exercise.ts
 
@@ -35,7 +41,12 @@ Graded file: chapters/03-voting/exercise.ts
   t.end();
 });
 
-const inChapter = (chapter: string, more = {}) => ({ ...failed, chapter, isMain: true, ...more });
+const inChapter = (chapter: string, more = {}) => ({
+  ...failedResult,
+  chapter,
+  isMain: true,
+  ...more,
+});
 
 test('what never ran has one line below the verdict, for people, and each test for programs', (t) => {
   const skipped = { status: 'missing', verdict: 'never ran; A comes first', details: '' };
@@ -66,7 +77,7 @@ test('a mistake is explained once, and the one in the main chapter last', (t) =>
 });
 
 test('a submission that could not run says why', (t) => {
-  const text = formatTextReport(brokenSubmission);
+  const text = formatTextReport(brokenSubmissionReport);
   t.ok(
     text.includes(
       'The submission could not be run:\n  │ exercise.ts(3,1): error TS1005: expected "}"\n',
@@ -74,14 +85,14 @@ test('a submission that could not run says why', (t) => {
   );
   t.ok(text.endsWith('\n0 of 6.1 points: 0 passed, 0 failed, 3 never ran.\n'));
   t.equal(
-    formatTextReport(empty),
+    formatTextReport(emptyReport),
     'students/ada\n\n0 of 0 points: 0 passed, 0 failed, 0 never ran.\n',
   );
   t.end();
 });
 
 test('color changes no word, and there is none unless it is asked for', (t) => {
-  for (const report of [honest, allPassed, brokenSubmission]) {
+  for (const report of [typicalReport, allPassedReport, brokenSubmissionReport]) {
     const colored = formatTextReport(report, { color: true });
     t.ok(colored.includes('\u001b['));
     // eslint-disable-next-line no-control-regex
@@ -92,7 +103,7 @@ test('color changes no word, and there is none unless it is asked for', (t) => {
 });
 
 longTest('nothing that a submission says looks like a verdict or a score', (t) => {
-  const wrong = misread((report) => {
+  const wrong = listMisreadReports((report) => {
     const lines = formatTextReport(report).trimEnd().split('\n');
     const marked = (mark: RegExp) => lines.filter((each) => mark.test(each)).length;
     const [, points, maxPoints] = /^([\d.]+) of ([\d.]+) points: /.exec(lines.at(-1) ?? '') ?? [];
@@ -114,7 +125,7 @@ test('every format has a file extension, and ends its text with a line end', (t)
   for (const name of reportFormatNames) {
     const { write, extension } = reportFormats[name];
     t.ok(/^[a-z]+$/.test(extension), name);
-    t.ok(write(honest).endsWith('\n'), `${name} ends with a line end`);
+    t.ok(write(typicalReport).endsWith('\n'), `${name} ends with a line end`);
   }
   t.end();
 });

@@ -7,7 +7,7 @@ import { formatGradescopeReport } from '../../../../lib/grader/report/gradescope
 import { writeAtomically } from '../../../../lib/trace/files.ts';
 import type { UnscoredResult } from '../../../../lib/grader/report/manifest.ts';
 import { validatePointsManifest, assignPoints } from '../../../../lib/grader/report/manifest.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 test('results written after each test are whole each time, and what has not run is missing', (t) => {
   const manifest = validatePointsManifest({ '03-voting': { a: 1, b: 2, c: 3 } }, 'points.json');
@@ -20,7 +20,7 @@ test('results written after each test are whole each time, and what has not run 
     details: '',
     milliseconds: 1,
   });
-  const folder = holding({});
+  const folder = createFolderWith({});
   const file = join(folder, 'results.json');
   const results: UnscoredResult[] = [];
   const scores = ['', '03-voting/a', '03-voting/b', '03-voting/c'].map((id) => {
@@ -36,7 +36,7 @@ test('results written after each test are whole each time, and what has not run 
 });
 
 test('a file that cannot be written is left as it was, and nothing is left beside it', (t) => {
-  const folder = holding({});
+  const folder = createFolderWith({});
   mkdirSync(join(folder, 'taken'));
   t.throws(() => writeAtomically(join(folder, 'taken'), 'text'));
   t.throws(() => writeAtomically(join(folder, 'no-such-folder', 'file'), 'text'), /ENOENT/);

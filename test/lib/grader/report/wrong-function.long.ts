@@ -6,14 +6,14 @@ import { exerciseFile } from '../../../../lib/chapter/files.ts';
 import { findWrongFunction } from '../../../../lib/grader/report/wrong-function.ts';
 import { bundleSubmission } from '../../../../lib/grader/sandbox/bundle.ts';
 import { Sandbox } from '../../../../lib/grader/sandbox/sandbox.ts';
-import { answerTo } from '../../../apps/cli/exposed-later.ts';
-import { typedIn } from '../../../apps/cli/short-gradings.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { solvedExerciseOf } from '../../../apps/cli/exposed-later.ts';
+import { runCliIn } from '../../../apps/cli/short-gradings.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../../support.ts';
 
 const voting = chapterNamed('03-voting');
 const declaring = (declaration: string) =>
-  answerTo(voting.name).replace(/export const majority =[^;]*;/, declaration);
+  solvedExerciseOf(voting.name).replace(/export const majority =[^;]*;/, declaration);
 const returning = (code: string) =>
   declaring(`export const majority = (me: NodeState) => ${code};`);
 
@@ -45,12 +45,12 @@ test('the first wrong size is told, with what the function returns there', async
 });
 
 test('watch and progress do not call it solved, and grade notes it at no cost', (t) => {
-  const home = holding({ [exerciseFile(voting)]: returning('me.peers.length / 2 + 1') });
-  const watched = typedIn(home, ['watch', '3', '--once']);
+  const home = createFolderWith({ [exerciseFile(voting)]: returning('me.peers.length / 2 + 1') });
+  const watched = runCliIn(home, ['watch', '3', '--once']);
   t.equal(watched.status, 0);
   t.match(watched.stdout, /30 of 30 points\s+✗ Not solved yet.*4 and 6 nodes.*const majority/s);
-  t.match(typedIn(home, ['progress']).stdout, /7 of 7\n +✗ Not solved yet.*1\.5/);
-  const graded = typedIn(home, ['grade', exerciseFile(voting), '--chapter', '3']).stdout;
+  t.match(runCliIn(home, ['progress']).stdout, /7 of 7\n +✗ Not solved yet.*1\.5/);
+  const graded = runCliIn(home, ['grade', exerciseFile(voting), '--chapter', '3']).stdout;
   t.match(graded, /30 of 30 points.*Note: In a cluster of 2 nodes/s);
   t.end();
 });

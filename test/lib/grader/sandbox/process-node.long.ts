@@ -7,9 +7,9 @@ import test from 'tape';
 import { ContractError } from '../../../../lib/grader/sandbox/errors.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
 import { spawnWithPipes } from '../../../../lib/grader/sandbox/process.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
-const folder = holding({});
+const folder = createFolderWith({});
 
 const answer = (term: string | number) =>
   `printf '{"state":{"id":"A","currentTerm":%s},"effects":[]}\\n' ${term}`;

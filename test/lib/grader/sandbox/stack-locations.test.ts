@@ -4,9 +4,13 @@ import { join } from 'node:path';
 import test from 'tape';
 import { selectFramesInFolder } from '../../../../lib/grader/sandbox/own-frames.ts';
 import { parseCrash } from '../../../../lib/grader/sandbox/stack-locations.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
-const folder = holding({ 'src/main.rs': '', 'Raft.java': '', 'src/main/java/raft/Log.java': '' });
+const folder = createFolderWith({
+  'src/main.rs': '',
+  'Raft.java': '',
+  'src/main/java/raft/Log.java': '',
+});
 
 function parsed(report) {
   const errors = `debugging\n${report}\n`;

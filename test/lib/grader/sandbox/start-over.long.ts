@@ -11,7 +11,7 @@ import { milestones } from '../../../../chapters/capstone/teaching/milestones.ts
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
 import { ProgramProcess, spawnWithPipes } from '../../../../lib/grader/sandbox/process.ts';
 import { readPackageFile } from '../../../../lib/root.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 const oldStarter = (ending: string, code: string) =>
   readPackageFile(`test/released/6ed37a5d/starter.${ending}.txt`).replace(
@@ -45,7 +45,7 @@ for (const [what, tool, files] of [
     `after ${what}, a program starts over, and fails only where it did before`,
     { skip: process.platform === 'win32' || !isCommandInstalled(tool) },
     (t) => {
-      const folder = holding(files);
+      const folder = createFolderWith(files);
       const commands = parseProgramCommands(inferProgramFlags(Object.keys(files)[0]), {
         chapters: milestones,
       });
@@ -81,7 +81,7 @@ const needsFork = { skip: process.platform === 'win32' || !isCommandInstalled('p
 
 /** A program that evaluates each line, in the loop or with plain starts. The result says what a line gives, or how it fails. */
 function evaluator(t: test.Test, files: Record<string, string>, isLoop: boolean) {
-  const folder = holding({
+  const folder = createFolderWith({
     'raft.py': `import atexit, fileinput, json, os, sys
 for line in fileinput.input(): print(eval(line), flush=True)`,
     ...files,
@@ -204,7 +204,7 @@ test('neither a crash nor a hang leaves a process behind', needsFork, async (t) 
 
 test("looking for a program's imports repeats none of its warnings", needsFork, async (t) => {
   const code = 'pattern = "\\d"';
-  const cwd = holding({
+  const cwd = createFolderWith({
     'raft.py': `import own\n${code}\nimport os\nos._exit(113)`,
     'own.py': code,
   });

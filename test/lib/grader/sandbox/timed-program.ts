@@ -2,7 +2,7 @@
 
 import { inside } from '../../../../lib/grader/sandbox/guest-runtime.ts';
 import { ProcessNode } from '../../../../lib/grader/sandbox/process-node.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 
 /** Each request takes `secondsFor` it, and gets no answer if that is Infinity. What the node throws is the standard error of a crash. */
 export function timedProgram(t, node, secondsFor, limits = {}) {
@@ -36,5 +36,9 @@ export function timedProgram(t, node, secondsFor, limits = {}) {
       stop() {},
     };
   }
-  return new ProcessNode({ command: '', folder: holding({ 'main.rs': '' }) }, limits, connect);
+  return new ProcessNode(
+    { command: '', folder: createFolderWith({ 'main.rs': '' }) },
+    limits,
+    connect,
+  );
 }

@@ -7,7 +7,7 @@ import { typeCheck } from '../../../../lib/grader/sandbox/type-check.ts';
 import { buildSubmittedFromText } from '../../../../apps/grader/intake/imports.ts';
 import { chapterNamed } from '../../../support.ts';
 import { solutionText } from '../../../apps/cli/solutions.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
 const chapter = chapterNamed('03-voting');
@@ -59,7 +59,7 @@ ${solution}`;
 
 longTest('no import and no reference shows the compiler a file of somebody else', async (t) => {
   const other = 'export type Secret = 1;\ndeclare global { type Leaked = 1 }\n';
-  const file = join(holding({ 'other.ts': other }), 'other.ts');
+  const file = join(createFolderWith({ 'other.ts': other }), 'other.ts');
   const fromOurs = `${packageRoot}/lib/${relative(join(packageRoot, 'lib'), file)}`;
   // Each of these has no mistake if the file is read.
   for (const text of [

@@ -9,8 +9,8 @@ import {
   findSafetyFailureReason,
 } from '../../../../lib/grader/score/score.ts';
 import { LimitError } from '../../../../lib/grader/sandbox/errors.ts';
-import { assignment, departure, difference, idea, missing, second, third } from '../made-up.ts';
-import { thrown, unsafe, verdictWith } from '../made-up.ts';
+import { assignment, departure, difference, idea, missedGoals, second, third } from '../made-up.ts';
+import { throwFailure, unsafe, verdictWith } from '../made-up.ts';
 
 const { goals } = assignment.rubric;
 
@@ -26,8 +26,8 @@ const failedBy = (verdict, waived?: string[]) =>
 
 const all = 'idea second third paper safety';
 const departs = { departures: [departure] };
-const throws = { threw: thrown, departures: [thrown] };
-const throwsInGoal = { threw: thrown, missed: new Map([[second, thrown]]) };
+const throws = { threw: throwFailure, departures: [throwFailure] };
+const throwsInGoal = { threw: throwFailure, missed: new Map([[second, throwFailure]]) };
 const stalls = (isTotal: boolean) => ({ noProgress: { says: 'It stalls.', isTotal } });
 
 test('a node fails the tests that its mistakes cost, and no others', (t) => {
@@ -35,19 +35,19 @@ test('a node fails the tests that its mistakes cost, and no others', (t) => {
     ['does nothing wrong', {}, ''],
     ['differs from our lesson', { differences: [difference] }, ''],
     ['departs from the paper', departs, 'paper'],
-    ['misses a goal', missing(second), 'second'],
-    ['misses two goals', missing(second, third), 'second third'],
-    ['misses a goal and departs', { ...missing(second), ...departs }, 'second'],
-    ['lacks the new idea', missing(idea), 'idea safety'],
-    ['reaches no goal', missing(...goals), all],
+    ['misses a goal', missedGoals(second), 'second'],
+    ['misses two goals', missedGoals(second, third), 'second third'],
+    ['misses a goal and departs', { ...missedGoals(second), ...departs }, 'second'],
+    ['lacks the new idea', missedGoals(idea), 'idea safety'],
+    ['reaches no goal', missedGoals(...goals), all],
     ['is unsafe', { unsafe }, 'paper safety'],
-    ['is unsafe and misses a goal', { unsafe, ...missing(second) }, 'second paper safety'],
+    ['is unsafe and misses a goal', { unsafe, ...missedGoals(second) }, 'second paper safety'],
     ['throws', throws, 'paper'],
-    ['throws and misses a goal', { ...throws, ...missing(second) }, 'second paper'],
+    ['throws and misses a goal', { ...throws, ...missedGoals(second) }, 'second paper'],
     ['misses a goal because it throws', throwsInGoal, 'second paper'],
     ['stops making progress', stalls(false), 'safety'],
     ['elects nobody in the random runs', stalls(true), all],
-    ['keeps flooding', { keepsFlooding: true, ...missing(idea) }, 'idea paper safety'],
+    ['keeps flooding', { keepsFlooding: true, ...missedGoals(idea) }, 'idea paper safety'],
     ['uses up a limit before its safety is known', { exhausted: 'it loops' }, 'safety'],
   ])
     t.equal(failedBy(verdictWith(found)), failed, node);
@@ -56,11 +56,11 @@ test('a node fails the tests that its mistakes cost, and no others', (t) => {
 
 test('a course that gives no points for the new idea waives only that for safety', (t) => {
   for (const [node, found, waived, failed] of [
-    ['lacks the idea', missing(idea), ['idea'], 'idea'],
-    ['lacks the idea, and another goal is waived', missing(idea), ['second'], 'idea safety'],
-    ['is also unsafe', { unsafe, ...missing(idea) }, ['idea'], 'idea paper safety'],
-    ['also floods', { keepsFlooding: true, ...missing(idea) }, ['idea'], 'idea paper safety'],
-    ['reaches no goal', missing(...goals), ['idea'], all],
+    ['lacks the idea', missedGoals(idea), ['idea'], 'idea'],
+    ['lacks the idea, and another goal is waived', missedGoals(idea), ['second'], 'idea safety'],
+    ['is also unsafe', { unsafe, ...missedGoals(idea) }, ['idea'], 'idea paper safety'],
+    ['also floods', { keepsFlooding: true, ...missedGoals(idea) }, ['idea'], 'idea paper safety'],
+    ['reaches no goal', missedGoals(...goals), ['idea'], all],
   ])
     t.equal(failedBy(verdictWith(found), waived), failed, node);
   t.end();
@@ -68,12 +68,12 @@ test('a course that gives no points for the new idea waives only that for safety
 
 test('a test fails with the run that shows why, unless a goal has shown that run already', (t) => {
   const paper = (found) => findPaperFailureReason(goals, verdictWith(found));
-  const worst = verdictWith({ unsafe, ...missing(...goals), ...stalls(true) });
+  const worst = verdictWith({ unsafe, ...missedGoals(...goals), ...stalls(true) });
   t.equal(findSafetyFailureReason(assignment, worst), unsafe);
   t.equal(findGoalFailureReason(second, worst), worst.missed.get(second));
-  t.equal(paper({ departures: [departure, thrown], threw: thrown }), departure);
-  t.equal(paper({ ...throws, ...missing(second) }), thrown);
-  t.equal(paper(throwsInGoal), thrown.harm);
+  t.equal(paper({ departures: [departure, throwFailure], threw: throwFailure }), departure);
+  t.equal(paper({ ...throws, ...missedGoals(second) }), throwFailure);
+  t.equal(paper(throwsInGoal), throwFailure.harm);
   t.end();
 });
 

@@ -7,9 +7,9 @@ import test from 'tape';
 import { compileSuiteFile } from '../../../../apps/grader/course/suite-file.ts';
 import { runSuite } from '../../../../lib/grader/suite.ts';
 import { packageRoot } from '../../../../lib/root.ts';
-import { bin, outsideNpm, typedIn } from '../../../apps/cli/command.ts';
-import { withShortPlans } from '../../../apps/cli/short-gradings.ts';
-import { holding } from '../../../apps/grader/handed-in.ts';
+import { cliPath, envOutsideNpm, runCliIn } from '../../../apps/cli/command.ts';
+import { shortGradingEnv } from '../../../apps/cli/short-gradings.ts';
+import { createFolderWith } from '../../../apps/grader/handed-in.ts';
 import { chapterNamed } from '../../../support.ts';
 import type { Row } from './suite-table.ts';
 import { rows } from './suite-table.ts';
@@ -21,7 +21,7 @@ export const step = (state) => ({ state, effects: [] });`;
 
 /** In `plain.js`, `start` does nothing, so that tape runs without any of our code. */
 const courseFor = ({ tests, files }: Row) =>
-  holding({
+  createFolderWith({
     [suite]: `const test = require('tape');
       const start = () => require('raft-notebook').underTest(1).start();\n${tests}`,
     'plain.js': `const test = require('tape'); const start = () => {};\n${tests}`,
@@ -37,16 +37,17 @@ const runNode = (cwd: string, args: readonly string[], variables = {}) =>
   spawnSync(process.execPath, args, {
     cwd,
     // Our own test runner forbids `test.only`.
-    env: { ...outsideNpm, NODE_TAPE_NO_ONLY_TEST: '', ...variables },
+    env: { ...envOutsideNpm, NODE_TAPE_NO_ONLY_TEST: '', ...variables },
     encoding: 'utf8',
     timeout: 60_000,
   });
 
 const grading = ['--chapter', '1', '--course', '.', '--skip-types'];
 const commands = {
-  test: (cwd, { submission = [] }) => runNode(cwd, [bin, 'test', suite].concat(submission)),
-  grade: (cwd) => runNode(cwd, [bin, 'grade', 'idle.ts', ...grading], withShortPlans),
-  gradeAll: (cwd) => runNode(cwd, [bin, 'grade', 'class', '--all', ...grading], withShortPlans),
+  test: (cwd, { submission = [] }) => runNode(cwd, [cliPath, 'test', suite].concat(submission)),
+  grade: (cwd) => runNode(cwd, [cliPath, 'grade', 'idle.ts', ...grading], shortGradingEnv),
+  gradeAll: (cwd) =>
+    runNode(cwd, [cliPath, 'grade', 'class', '--all', ...grading], shortGradingEnv),
 };
 
 /** The assertions, the totals, and the suite's own comments, which all start with "my". */
@@ -107,17 +108,21 @@ test('the exit code is the same on a terminal as in a pipe', async (t) => {
   ]) {
     const cwd = courseFor({ tests });
     const args = ['test', suite];
-    const terminal = spawn(process.execPath, [bin, ...args], { cwd, env: outsideNpm });
+    const terminal = spawn(process.execPath, [cliPath, ...args], { cwd, env: envOutsideNpm });
     const { exitCode } = await new Promise((resolve) => terminal.onExit(resolve));
-    t.deepEqual([exitCode, typedIn(cwd, args).status], [expected, expected], tests);
+    t.deepEqual([exitCode, runCliIn(cwd, args).status], [expected, expected], tests);
   }
 });
 
 test('a failure cites its line after a garbage collection', async (t) => {
-  const cwd = holding({
+  const cwd = createFolderWith({
     'suite.ts': `import test from 'tape';\ntest('x', async (t) => { gc(); t.fail(); });`,
   });
-  const args = ['--expose-gc', bin, 'test', 'suite.ts', '--chapter', '1'];
-  const { stdout } = spawnSync(process.execPath, args, { cwd, env: outsideNpm, encoding: 'utf8' });
+  const args = ['--expose-gc', cliPath, 'test', 'suite.ts', '--chapter', '1'];
+  const { stdout } = spawnSync(process.execPath, args, {
+    cwd,
+    env: envOutsideNpm,
+    encoding: 'utf8',
+  });
   t.match(stdout, /at: .*suite\.ts:2:/);
 });

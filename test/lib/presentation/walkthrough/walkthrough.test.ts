@@ -12,9 +12,9 @@ import { narrateStep } from '../../../../lib/presentation/narrator/narrator.ts';
 import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { readTrace } from '../../../../lib/trace/files.ts';
 import { escapeMarkdown } from '../../../../lib/presentation/walkthrough/markdown.ts';
-import { emptyFolder } from '../../../apps/database/folders.ts';
+import { createEmptyFolder } from '../../../apps/database/folders.ts';
 import { longTest } from '../../../tiers.ts';
-import { typed } from '../../../released/files.ts';
+import { runCli } from '../../../released/files.ts';
 
 /** What GitHub shows before any fold is opened. */
 function unfolded(text: string): string {
@@ -173,7 +173,7 @@ const votesTwice = () =>
   );
 
 test('a run without an author gets its turning points from what happens in it', (t) => {
-  const file = join(emptyFolder(t), 'my report', 'run (1).md');
+  const file = join(createEmptyFolder(t), 'my report', 'run (1).md');
   const files = writeWalkthrough(votesTwice(), file);
   const text = readFileSync(file, 'utf8');
   t.deepEqual(headingsIn(text), [
@@ -204,7 +204,7 @@ const sectionsIn = (text: string) =>
   );
 
 const pageOf = (t, trace) =>
-  readFileSync(writeWalkthrough(trace, join(emptyFolder(t), 'run.md'))[0], 'utf8');
+  readFileSync(writeWalkthrough(trace, join(createEmptyFolder(t), 'run.md'))[0], 'utf8');
 
 test("the page of anybody's run asks its questions last, and links each to the scene before it", (t) => {
   const text = pageOf(t, readTrace(join(packageRoot, 'traces/03-voting/even-cluster.trace.jsonl')));
@@ -389,9 +389,9 @@ test('the API explains the steps of a myth by the rules of that myth', (t) => {
 });
 
 longTest('the page of a challenge tells the moves, and whether they win', (t) => {
-  const page = join(emptyFolder(t), 'run.md');
+  const page = join(createEmptyFolder(t), 'run.md');
   const after = (moves: string) => {
-    typed('run', '3', '--challenge', '--moves', moves, '--out', page);
+    runCli('run', '3', '--challenge', '--moves', moves, '--out', page);
     return readFileSync(page, 'utf8');
   };
   t.match(
@@ -409,9 +409,10 @@ longTest('the traces of all releases get a page, with the same bytes each time',
   t.ok(traces.length >= 4);
   for (const file of traces) {
     const [first, second] = [1, 2].map(() =>
-      writeWalkthrough(readTrace(join(packageRoot, file)), join(emptyFolder(t), 'run.md')).map(
-        (each) => readFileSync(each, 'utf8'),
-      ),
+      writeWalkthrough(
+        readTrace(join(packageRoot, file)),
+        join(createEmptyFolder(t), 'run.md'),
+      ).map((each) => readFileSync(each, 'utf8')),
     );
     t.ok(first.length > 2 && first.join() === second.join(), file);
   }
@@ -419,7 +420,7 @@ longTest('the traces of all releases get a page, with the same bytes each time',
 });
 
 longTest('run --out writes a page, or says why it cannot, and then writes nothing', (t) => {
-  const folder = emptyFolder(t);
+  const folder = createEmptyFolder(t);
   const page = join(folder, 'run.md');
   writeFileSync(join(folder, 'file'), '');
   for (const [flags, says] of [
@@ -427,12 +428,12 @@ longTest('run --out writes a page, or says why it cannot, and then writes nothin
     [['--out', page, '--print'], /cannot use `--print` with `--out`/],
     [['--out', join(folder, 'file', 'run.md')], /Cannot write/],
   ]) {
-    const { status, stderr } = typed('run', '3', ...flags);
+    const { status, stderr } = runCli('run', '3', ...flags);
     t.equal(status, 2);
     t.match(stderr, says);
   }
   t.deepEqual(readdirSync(folder), ['file']);
-  t.equal(typed('run', 'a-vote-stays-on-disk', '--out', page).status, 0);
+  t.equal(runCli('run', 'a-vote-stays-on-disk', '--out', page).status, 0);
   t.ok(headingsIn(readFileSync(page, 'utf8')).some((each) => each.includes('Election Safety')));
   t.end();
 });

@@ -6,14 +6,14 @@ import test from 'tape';
 import '../../../../bin/refresh.js';
 import { createMarkdownParser } from '../../../../apps/website/html/markdown.ts';
 import { packageRoot } from '../../../../lib/root.ts';
-import { typedIn } from '../../../apps/cli/short-gradings.ts';
-import { emptyFolder } from '../../../apps/database/folders.ts';
-import { forgetful } from '../../../grading-guide.ts';
+import { runCliIn } from '../../../apps/cli/short-gradings.ts';
+import { createEmptyFolder } from '../../../apps/database/folders.ts';
+import { forgetfulVoterSource } from '../../../grading-guide.ts';
 
 /** Writes the page of a trace, moves its folder, follows each link, and returns the text. */
 function handedIn(t, cwd: string, trace: string): string {
-  t.equal(typedIn(cwd, ['run', trace, '--out', 'report/my-run.md']).status, 0);
-  const copy = emptyFolder(t);
+  t.equal(runCliIn(cwd, ['run', trace, '--out', 'report/my-run.md']).status, 0);
+  const copy = createEmptyFolder(t);
   cpSync(join(cwd, 'report'), copy, { recursive: true });
   const text = readFileSync(join(copy, 'my-run.md'), 'utf8');
   const html = createMarkdownParser().render(text);
@@ -35,18 +35,18 @@ function handedIn(t, cwd: string, trace: string): string {
 }
 
 test('the links of a page work in a copy of its folder', (t) => {
-  const cwd = emptyFolder(t);
-  typedIn(cwd, ['run', '3', '--out', 'my-run.trace.jsonl']);
+  const cwd = createEmptyFolder(t);
+  runCliIn(cwd, ['run', '3', '--out', 'my-run.trace.jsonl']);
   handedIn(t, cwd, 'my-run.trace.jsonl');
   t.end();
 });
 
 test('so do those of a run that fails a grade in a project, and it opens with what is at stake', (t) => {
-  const folder = emptyFolder(t);
-  typedIn(folder, ['init', 'mine']);
+  const folder = createEmptyFolder(t);
+  runCliIn(folder, ['init', 'mine']);
   const cwd = join(folder, 'mine');
-  writeFileSync(join(cwd, 'ada.ts'), forgetful);
-  typedIn(cwd, ['grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--runs', 'runs']);
+  writeFileSync(join(cwd, 'ada.ts'), forgetfulVoterSource);
+  runCliIn(cwd, ['grade', 'ada.ts', '--chapter', '3', '--seed', '1', '--runs', 'runs']);
   const text = handedIn(t, cwd, 'runs/03-voting/safety.trace.jsonl');
   t.match(text, /^# .*\n\nTwo nodes can lead the same /);
   t.end();

@@ -33,7 +33,7 @@ export async function withEdit(file: string, text: string, use, name = file.spli
 }
 
 /** What the command prints, without line breaks. */
-export async function printed(chapter, flags: object = { print: true }): Promise<string> {
+export async function printChapter(chapter, flags: object = { print: true }): Promise<string> {
   let text = '';
   await openStepper(chapter, flags, { write: (more) => (text += more) });
   return text.replace(/\s+/g, ' ');

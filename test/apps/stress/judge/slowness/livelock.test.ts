@@ -4,7 +4,7 @@ import test from 'tape';
 import { stressChecks } from '../../../../../apps/stress/judge/checks.ts';
 import { summarizeStressRun } from '../../../../../apps/stress/report/summary.ts';
 import type { TimedScript } from './timed-script.ts';
-import { led, times } from './timed-script.ts';
+import { scriptWithLeader, repeatRounds } from './timed-script.ts';
 
 const circles = stressChecks.catchesUp.name;
 
@@ -13,7 +13,7 @@ const snapshot = (run: TimedScript, more = {}) =>
 
 /** Each turn takes 100 ms. */
 function turning(run: TimedScript, turns: number, turn: (run: TimedScript, at: number) => unknown) {
-  times(turns, (at) => turn(run.wait(100), at));
+  repeatRounds(turns, (at) => turn(run.wait(100), at));
   return run;
 }
 
@@ -26,7 +26,7 @@ function pingPong(run: TimedScript) {
 
 /** Like a lab, n2 reports what it applies. */
 function reporting(takenAt: number) {
-  const run = led();
+  const run = scriptWithLeader();
   run.see({ type: 'boot', node: 'n2', takenAt, isStrict: true });
   run.see({ type: 'apply', node: 'n2', index: takenAt + 1, command: 'x' });
   return run;
@@ -35,7 +35,7 @@ function reporting(takenAt: number) {
 const failure = { words: 'no agreement', lines: '' };
 
 test('two refusals that alternate get one turn, its count, and the lesson on backing up', (t) => {
-  const { finding } = turning(led(), 40, alternate).judge;
+  const { finding } = turning(scriptWithLeader(), 40, alternate).judge;
   t.equal(finding.rule, stressChecks.catchesUp);
   t.match(finding.says, /30 times in 3\.0 s.*refused prevLogIndex 100, and then refused \w+ 90\./);
   t.deepEqual(
@@ -43,7 +43,7 @@ test('two refusals that alternate get one turn, its count, and the lesson on bac
     [100, false, 90, false, 100],
   );
   t.equal(finding.lesson, 'circle');
-  t.equal(turning(led(), 25, alternate).broken, 'nothing', 'too few');
+  t.equal(turning(scriptWithLeader(), 25, alternate).broken, 'nothing', 'too few');
   t.end();
 });
 
@@ -53,14 +53,14 @@ test('a success that brings nothing new does not end a circle, and a new entry d
     run.store('n1', 'n2', 2, [10, 1], Array(count(at)).fill(1));
   };
   const [same, growing] = [withEntries(() => 1), withEntries((at) => at + 1)];
-  t.equal(turning(led(), 40, same).broken, circles);
-  t.equal(turning(led(), 80, growing).broken, 'nothing');
+  t.equal(turning(scriptWithLeader(), 40, same).broken, circles);
+  t.equal(turning(scriptWithLeader(), 80, growing).broken, 'nothing');
   t.end();
 });
 
 test('of a long turn, the middle is left out', (t) => {
-  const { finding } = turning(led(), 40, (run) =>
-    times(20, (back) => run.refuse(run.probe(100 - back))),
+  const { finding } = turning(scriptWithLeader(), 40, (run) =>
+    repeatRounds(20, (back) => run.refuse(run.probe(100 - back))),
   ).judge;
   t.match(finding.says, /99, and then answered 17 more requests, and then refused \w+ 81\./);
   t.equal(finding.exhibits.length, 7);
@@ -80,7 +80,7 @@ test("a circle with a snapshot names the follower's own only if that covers the 
 
 test('the remedy for a circle leaves out what the turn shows to be right', (t) => {
   const adviceFor = (turn) => {
-    const run = turning(led(), 15, turn);
+    const run = turning(scriptWithLeader(), 15, turn);
     run.see({ type: 'end', reason: 'trouble' });
     const { remedy } = run.advice('circle');
     return ['past the entries', 'follower accepts', 'lowers', 'only past entries'].filter((each) =>
@@ -105,8 +105,12 @@ test('the remedy for a circle leaves out what the turn shows to be right', (t) =
 });
 
 test('a follower has time to install a snapshot', (t) => {
-  t.equal(turning(led(), 95, pingPong).broken, 'nothing', 'if we do not see what it applies');
-  t.equal(turning(led(), 110, pingPong).broken, circles, 'but not forever');
+  t.equal(
+    turning(scriptWithLeader(), 95, pingPong).broken,
+    'nothing',
+    'if we do not see what it applies',
+  );
+  t.equal(turning(scriptWithLeader(), 110, pingPong).broken, circles, 'but not forever');
   const busy = turning(reporting(0), 300, (run, at) => {
     pingPong(run);
     if (at % 15 === 0) run.see({ type: 'apply', node: 'n2', index: 2 + at / 15, command: 'x' });
@@ -117,7 +121,7 @@ test('a follower has time to install a snapshot', (t) => {
 
 test('a leader that makes headway beside its refused heartbeats is in no circle', (t) => {
   const beside = (step) =>
-    turning(led(), 99, (run, at) => {
+    turning(scriptWithLeader(), 99, (run, at) => {
       run.wait(100).refuse(run.probe(100));
       step(run, at);
     }).broken;
@@ -132,14 +136,14 @@ test('a leader that makes headway beside its refused heartbeats is in no circle'
 });
 
 test('a leader may wait for a lost attempt, and silence or a pause is no part of a circle', (t) => {
-  const waiting = turning(led(), 2, alternate);
+  const waiting = turning(scriptWithLeader(), 2, alternate);
   waiting.drop(waiting.probe(50));
   t.equal(turning(waiting, 90, alternate).broken, 'nothing');
   t.equal(turning(waiting, 20, alternate).broken, circles);
-  const quick = led();
-  times(100, () => alternate(quick.wait(1)));
+  const quick = scriptWithLeader();
+  repeatRounds(100, () => alternate(quick.wait(1)));
   t.equal(turning(quick.wait(5000), 3, alternate).broken, 'nothing');
-  const paused = turning(led(), 20, alternate);
+  const paused = turning(scriptWithLeader(), 20, alternate);
   for (const type of ['pause', 'resume'] as const) paused.see({ type, node: 'n2' });
   t.equal(turning(paused, 20, alternate).broken, 'nothing');
   t.end();
@@ -158,7 +162,7 @@ test('one snapshot again and again is shown only if the cluster is down', (t) =>
 
 test('a shorter circle is advice, if it still turns when a run ends badly', (t) => {
   const shown = (ending, waitMs = 0) => {
-    const run = turning(led(), 15, pingPong).wait(waitMs);
+    const run = turning(scriptWithLeader(), 15, pingPong).wait(waitMs);
     run.see({ type: 'end', ...ending });
     return JSON.stringify(summarizeStressRun(run.judge, String)).includes(
       'cycled back to the same request',

@@ -5,10 +5,10 @@ import {
   summarizeStressRun,
   computeStressVerdict,
 } from '../../../../../apps/stress/report/summary.ts';
-import { led, TimedScript, times } from './timed-script.ts';
+import { scriptWithLeader, TimedScript, repeatRounds } from './timed-script.ts';
 
 function backedUp(indexes: number[], pauseMs = 1) {
-  const run = led();
+  const run = scriptWithLeader();
   for (const index of indexes) run.refuse(run.wait(pauseMs).probe(index));
   return run.store('n1', 'n2', 2, [10, 1], []);
 }
@@ -64,7 +64,7 @@ const failures = {
 
 /** Terms from 2 on fail, and then n2 wins. */
 function failed(count: number, fail: typeof failures.split, run = new TimedScript()) {
-  times(count, (round) => fail(run.wait(300), round + 2));
+  repeatRounds(count, (round) => fail(run.wait(300), round + 2));
   return run.elect('n2', 200, 'n3', [1, 1]).store('n2', 'n3', 200, [1, 1], []);
 }
 
@@ -140,7 +140,7 @@ test('a cluster that does not serve again is told why its last elections failed'
 function refusing(act: (run: TimedScript) => unknown) {
   const run = new TimedScript();
   const campaign = (term: number) => run.drop(run.ask('n2', 'n3', term, [1, 1]));
-  times(30, (round) => [run.wait(300), campaign(round + 1)]);
+  repeatRounds(30, (round) => [run.wait(300), campaign(round + 1)]);
   for (const term of [31, 33, 35]) {
     run.answer(run.wait(200).ask('n1', 'n2', term), no);
     act(run);
@@ -171,7 +171,7 @@ test('a node that puts off its election after it refuses a vote is told about it
 
 function written(waitMs: number, { answerMs = 1, isFollowerReady = true, heartbeatMs = 0 } = {}) {
   const run = new TimedScript().elect('n1', 1, 'n2').store('n1', 'n2', 1, [0, 0], [1]);
-  times(10, (round) => {
+  repeatRounds(10, (round) => {
     if (heartbeatMs > 0) run.wait(heartbeatMs).store('n1', 'n2', 1, [round + 1, 1], []);
     if (!isFollowerReady) run.drop(run.append('n1', 'n2', 1, [round + 1, 1], []));
     const write = run.deliver(run.call('c1', 'n1', { type: 'write', key: 1, value: round }));

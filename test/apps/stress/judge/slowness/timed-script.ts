@@ -36,8 +36,8 @@ export class TimedScript extends Script {
 }
 
 /** n1 leads term 2, with 100 entries of term 1. */
-export const led = () => new TimedScript(3).elect('n1', 2, 'n3', [100, 1]);
+export const scriptWithLeader = () => new TimedScript(3).elect('n1', 2, 'n3', [100, 1]);
 
-export function times(count: number, act: (round: number) => unknown) {
+export function repeatRounds(count: number, act: (round: number) => unknown) {
   for (let round = 0; round < count; round++) act(round);
 }

@@ -6,13 +6,13 @@ import { findChallengeFlaw } from '../../../../../lib/chapter/challenge.ts';
 import { challengePage } from '../../../../../lib/chapter/files.ts';
 import { listChallengeHints } from '../../../../../lib/chapter/game/hints.ts';
 import {
-  barriersIn,
-  click,
-  outOfSight,
-  press,
+  findAccessibilityProblems,
+  clickMove,
+  listOutOfSight,
+  pressButton,
   roleOf,
   screens,
-  share,
+  chooseFromShareMenu,
   stay,
   tabTo,
   visit,
@@ -25,18 +25,21 @@ visit(
     for (const { name, solution } of chapters.flatMap(({ challenges = [] }) => challenges)) {
       await page.setViewportSize(screens[1]);
       await page.goto(address + challengePage(name));
-      const hidden = await outOfSight(live.locator('footer'), live.locator('.target.node').first());
+      const hidden = await listOutOfSight(
+        live.locator('footer'),
+        live.locator('.target.node').first(),
+      );
       t.match(await live.locator('header').innerText(), /challenge [1-9]\d* of [1-9]/);
       for (const [place, screen] of screens.entries()) {
         await page.setViewportSize(screen);
-        await click(live, solution[place]);
-        hidden.push(...(await outOfSight(live.locator('.cluster'), live.locator('footer'))));
+        await clickMove(live, solution[place]);
+        hidden.push(...(await listOutOfSight(live.locator('.cluster'), live.locator('footer'))));
       }
       t.deepEqual(hidden, [], name);
       const chapter = chapters.findIndex(({ challenges }) => challenges?.at(-1)?.name === name);
       if (chapter < 0) continue;
       await page.setViewportSize(screens[chapter % 2]);
-      for (const move of solution.slice(screens.length)) await click(live, move);
+      for (const move of solution.slice(screens.length)) await clickMove(live, move);
       t.match(await live.getByRole('heading', { level: 2 }).innerText(), /won at par/, name);
     }
   },
@@ -56,7 +59,7 @@ visit(
     await page.waitForURL(/rival-leader/);
     await page.goto(`${address}challenges/index.html`);
     t.match(await page.locator('.cards .won').innerText(), /won in 3/);
-    t.deepEqual(await barriersIn(page), []);
+    t.deepEqual(await findAccessibilityProblems(page), []);
     await page.goto(address);
     t.match(await page.locator('#continue').getAttribute('href'), /rival-leader/);
   },
@@ -68,25 +71,25 @@ visit(
   'a reader undoes, takes a hint, shares a win, and watches it fail against the real rules',
   { address: challengePage(flawed.name), moves: true, hasOwnPage: true },
   async (t, live, page) => {
-    await press(live, 'Hint');
+    await pressButton(live, 'Hint');
     await live.getByText(listChallengeHints(chapters[2], flawed, [])[0]).waitFor();
-    await click(live, flawed.solution[0]);
-    t.deepEqual(await barriersIn(page), []);
-    await press(live, 'Undo');
-    for (const move of flawed.solution) await click(live, move);
-    await share(live);
+    await clickMove(live, flawed.solution[0]);
+    t.deepEqual(await findAccessibilityProblems(page), []);
+    await pressButton(live, 'Undo');
+    for (const move of flawed.solution) await clickMove(live, move);
+    await chooseFromShareMenu(live);
     await page.reload();
     await live.getByText('stops you').waitFor();
     await page.clock.install();
-    await press(live, 'against the real rules');
+    await pressButton(live, 'against the real rules');
     const playUntil = async (words: string) => {
       while ((await live.getByText(words).count()) === 0) await page.clock.runFor(2000);
     };
     await playUntil('Here Raft saves you');
     await page.clock.runFor(20_000);
     t.match(await live.getByRole('status').innerText(), /A does not count this vote.*count-vote/);
-    t.deepEqual(await barriersIn(page), []);
-    await press(live, 'Play');
+    t.deepEqual(await findAccessibilityProblems(page), []);
+    await pressButton(live, 'Play');
     await playUntil('With the real rules, your moves do not reach the goal');
     t.equal(await live.locator('.target.leader').count(), 1);
   },
@@ -98,14 +101,14 @@ visit(
   async (t, live, page) => {
     t.match(await live.getByRole('status').innerText(), /You can no longer win/);
     t.equal(await live.locator('.goals .right').count(), 0);
-    t.deepEqual(await barriersIn(page), []);
-    await press(live, 'Watch a solution');
-    for (const _ of await live.locator('.solution li').all()) await press(live, 'Next');
+    t.deepEqual(await findAccessibilityProblems(page), []);
+    await pressButton(live, 'Watch a solution');
+    for (const _ of await live.locator('.solution li').all()) await pressButton(live, 'Next');
     t.match(await live.getByRole('status').innerText(), /At index 3, A applied x=1, but E/);
     t.equal(await page.evaluate('localStorage.won'), undefined);
-    await press(live, 'Back to my game');
+    await pressButton(live, 'Back to my game');
     t.match(await live.locator('.count').innerText(), /^3 moves/);
-    await press(live, 'Go back to before move 2');
+    await pressButton(live, 'Go back to before move 2');
     t.match(await live.locator('.count').innerText(), /^1 move/);
     t.equal(await live.getByRole('status').innerText(), '');
   },
@@ -115,7 +118,8 @@ visit(
   'a talk that ends in a refusal names the condition and shows the logs, also after a reload',
   challengePage('vote-twice'),
   async (t, live, page) => {
-    for (const move of ['talk A B', 'crash B', 'restart B', 'talk B C']) await click(live, move);
+    for (const move of ['talk A B', 'crash B', 'restart B', 'talk B C'])
+      await clickMove(live, move);
     await page.reload();
 
     t.match(await live.locator('.story').innerText(), /B refuses to vote for C.*as up to date”/);
@@ -144,9 +148,9 @@ visit(
   async (t, live, page) => {
     await page.setViewportSize(screens[0]);
 
-    for (let count = 0; count < 4; count++) await press(live, 'Hint');
+    for (let count = 0; count < 4; count++) await pressButton(live, 'Hint');
 
-    t.deepEqual(await outOfSight(live.locator('.after .note').last()), []);
+    t.deepEqual(await listOutOfSight(live.locator('.after .note').last()), []);
   },
 );
 
@@ -158,11 +162,11 @@ visit(
     const main = live.locator('a.main');
     await page.goto(`${site}chapters/03-voting/index.html`);
     await page.locator(`#challenge-${flawed.name}`).click();
-    for (const move of flawed.solution) await click(live, move);
+    for (const move of flawed.solution) await clickMove(live, move);
     await main.click();
     const link = page.locator(`#challenge-${flawed.name}:focus`);
     await link.waitFor();
-    t.deepEqual(await outOfSight(link), []);
+    t.deepEqual(await listOutOfSight(link), []);
     const ways = { tour: '../tour.html#next', '../elsewhere': 'expired-vote.html' };
     for (const [from, href] of Object.entries(ways)) {
       await page.goto(`${site}${challengePage(flawed.name)}?from=${from}#moves=${flawed.solution}`);
@@ -181,8 +185,8 @@ visit(
     t.equal(await roleOf(live, first), 'down');
     await leader.dragTo(page.locator('h1'), { timeout: 90_000 });
     await live.getByRole('button', { name: 'Heal' }).waitFor();
-    await press(live, 'Pause');
-    t.deepEqual(await barriersIn(page), []);
+    await pressButton(live, 'Pause');
+    t.deepEqual(await findAccessibilityProblems(page), []);
   },
 );
 

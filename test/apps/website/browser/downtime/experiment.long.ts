@@ -3,7 +3,13 @@
 import { pathToFileURL } from 'node:url';
 import { downtimes } from '../../../../../chapters/experiment/downtime.ts';
 import { sayResult } from '../../../../../chapters/experiment/result.ts';
-import { barriersIn, outOfSight, press, screens, visit } from '../in-browser.ts';
+import {
+  findAccessibilityProblems,
+  listOutOfSight,
+  pressButton,
+  screens,
+  visit,
+} from '../in-browser.ts';
 
 const lesson = 'chapters/03-voting/index.html';
 
@@ -33,13 +39,13 @@ visit(
     const progress = experiment.getByText('Crashing the leader');
     await progress.filter({ hasText: /\d+ crash(es)? so far/ }).waitFor();
     await experiment.locator('rect.beyond').waitFor();
-    await press(experiment, 'Very short');
+    await pressButton(experiment, 'Very short');
     t.equal(await result(), expected(12, 24), 'a newer choice ends the slow experiment');
     await page.waitForTimeout(500);
     t.equal(await progress.count(), 0, 'for good');
-    t.deepEqual(await barriersIn(page, "'.experiment'"), []);
+    t.deepEqual(await findAccessibilityProblems(page, "'.experiment'"), []);
 
-    await press(experiment, 'Not random');
+    await pressButton(experiment, 'Not random');
     await low.press('ArrowRight');
     t.deepEqual(await values(), [150, 150], 'the handles do not cross');
     await high.press('ArrowRight');
@@ -48,7 +54,7 @@ visit(
     for (const screen of screens) {
       await page.setViewportSize(screen);
       for (const side of [-1, 1]) {
-        await press(experiment, 'Not random');
+        await pressButton(experiment, 'Not random');
         const { x, y, width, height } = await experiment.locator('.range').boundingBox();
         const between = x + 28 + ((width - 56) * (150 - 10)) / (400 - 10);
         await page.mouse.move(between + side * 14, y + height / 2);
@@ -59,11 +65,11 @@ visit(
         t.deepEqual(moved, side < 0 ? [-1, 0] : [0, 1], 'handles that touch can be pulled apart');
       }
       await experiment.evaluate((element) => element.scrollIntoView());
-      t.deepEqual(await outOfSight(experiment), []);
+      t.deepEqual(await listOutOfSight(experiment), []);
     }
 
     await page.goto(`${pathToFileURL(folder).href}/${lesson}`);
-    await press(experiment, 'Recommended');
+    await pressButton(experiment, 'Recommended');
     t.equal(await result(), expected(150, 300), 'from a disk');
   },
 );

@@ -18,7 +18,7 @@ import { invitationsIn } from '../../../../../chapters/teaching/invitations.ts';
 import { hasOutcomeFields } from '../../../../../lib/chapter/invitation.ts';
 import { lessonFile } from '../../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../../lib/root.ts';
-import { allFigures, clickIn, commitsOldEntry, figuresOf, mostPresses } from './figures.ts';
+import { allFigures, clickIn, commitsOldEntry, figuresOf, maxPresses } from './figures.ts';
 
 const experiments = async () => (await allFigures()).filter(({ invitation }) => invitation);
 
@@ -31,7 +31,7 @@ const choose = (position, { node, label }) =>
 /** The positions of a reader who does what the figure says. */
 function obey(figure, start = figure.original) {
   const way = [start];
-  while (way.length <= mostPresses) {
+  while (way.length <= maxPresses) {
     const position = way.at(-1);
     const { kind, says } = choosePrompt(figure, position, 'invited');
     if (kind === 'conclusion') break;

@@ -11,17 +11,17 @@ import { parseRunAddress } from '../../../../../apps/website/browser/run/address
 import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
 import { packageRoot } from '../../../../../lib/root.ts';
 import {
-  at,
-  click,
-  figuresShown,
-  nodesIn,
+  goToStep,
+  clickMove,
+  waitForFigures,
+  describeNodesIn,
   openWhatBreaks,
-  press,
+  pressButton,
   roleOf,
   screens,
-  share,
+  chooseFromShareMenu,
   stay,
-  stepOf,
+  readShownStep,
   visit,
 } from '../in-browser.ts';
 
@@ -32,21 +32,21 @@ visit(
   { address: lesson, moves: true },
   async (t, live) => {
     const story = live.locator('.story');
-    await at(live, 0);
-    await press(live, 'One step forward');
+    await goToStep(live, 0);
+    await pressButton(live, 'One step forward');
     t.equal(await roleOf(live, 'A'), 'candidate');
-    await at(live, 2);
-    await press(live, 'Play');
+    await goToStep(live, 2);
+    await pressButton(live, 'Play');
     await live.getByRole('group', { name: 'Your answer' }).waitFor();
     await live.getByRole('button', { name: 'Play' }).waitFor();
-    await press(story, 'Yes');
+    await pressButton(story, 'Yes');
     t.match(
       await story.innerText(),
       /Not quite\. If C could change its vote, both A and B would count it\. The answer: No\. C votes for A and refuses B\./,
     );
-    await press(live, 'One step back');
-    await press(live, 'One step forward');
-    await press(story, 'No');
+    await pressButton(live, 'One step back');
+    await pressButton(live, 'One step forward');
+    await pressButton(story, 'No');
     t.match(await story.innerText(), /Right: No\. C votes for A/);
   },
 );
@@ -55,7 +55,7 @@ visit(
   'a click on a node answers a question',
   'traces/03-voting/clean-election.html#step-2',
   async (t, live) => {
-    await press(live, 'One step forward');
+    await pressButton(live, 'One step forward');
     await live.locator('.node[data-target="A"]').click();
     t.match(await live.locator('.story').innerText(), /Right: A\./);
   },
@@ -67,11 +67,11 @@ visit(
   async (t, live, page) => {
     for (const screen of screens) {
       await page.setViewportSize(screen);
-      await at(live, 12);
-      await click(live, 'crash A');
-      await press(live, 'One step forward');
-      await press(live, 'Back to the story');
-      t.deepEqual([await stepOf(live), await roleOf(live, 'A')], [12, 'leader']);
+      await goToStep(live, 12);
+      await clickMove(live, 'crash A');
+      await pressButton(live, 'One step forward');
+      await pressButton(live, 'Back to the story');
+      t.deepEqual([await readShownStep(live), await roleOf(live, 'A')], [12, 'leader']);
     }
   },
 );
@@ -83,7 +83,7 @@ const [askedAtOnce] = chapters.flatMap((chapter) =>
 );
 
 visit('a reader is asked even before the first step', askedAtOnce, async (t, live) => {
-  await press(live, 'Play');
+  await pressButton(live, 'Play');
   await live.locator('.choices button').first().click();
   t.match(await live.locator('header').innerText(), /step 1 of/);
 });
@@ -94,7 +94,7 @@ visit(
   async (t, _, page) => {
     await openWhatBreaks(page, 'what-breaks.html#send-heartbeats');
     const live = page.locator('.broken-run .live');
-    await press(live, 'Play');
+    await pressButton(live, 'Play');
     await live.getByLabel('Speed').selectOption('20');
     t.match(await live.getByText('In the end').innerText(), /lead/);
   },
@@ -105,11 +105,11 @@ visit(
   'chapters/02-terms/index.html#run=fresh-3&step=0',
   async (t, borrowed, page) => {
     const titles = async () => {
-      await figuresShown(page);
+      await waitForFigures(page);
       return (await page.locator('.live header strong').allInnerTexts()).slice(0, 2);
     };
     t.deepEqual(await titles(), ['Two leaders at once', 'A fresh cluster of 3']);
-    await share(borrowed);
+    await chooseFromShareMenu(borrowed);
     const link = await page.evaluate<string>('navigator.clipboard.readText()');
     await page.goto('about:blank');
     await page.goto(link.replace('two-leaders', 'fresh-3'));
@@ -136,30 +136,30 @@ visit(
 );
 
 visit('a reader crashes the leader, and another one is elected', lesson, async (t, live) => {
-  await at(live, 12);
-  await click(live, 'crash A');
+  await goToStep(live, 12);
+  await clickMove(live, 'crash A');
   t.equal(await roleOf(live, 'A'), 'down');
   const leader = live.locator('.target.leader');
   for (let step = 0; step < 60 && (await leader.count()) === 0; step++) {
-    await press(live, 'One step forward');
+    await pressButton(live, 'One step forward');
   }
   t.equal(await leader.count(), 1);
-  await press(live, 'Undo');
+  await pressButton(live, 'Undo');
   t.equal(await roleOf(live, 'A'), 'leader');
 });
 
 stay('a reader splits the network and heals it', async (t, live) => {
-  await at(live, 12);
-  await click(live, 'cut A');
+  await goToStep(live, 12);
+  await clickMove(live, 'cut A');
   t.equal(await live.locator('.crack').count(), 1);
-  await click(live, 'heal');
+  await clickMove(live, 'heal');
   t.equal(await live.locator('.crack').count(), 0);
 });
 
 stay('a run that has come to rest says where the cluster stands', async (t, live) => {
-  await click(live, 'crash B');
-  await click(live, 'crash C');
-  await press(live, 'Next');
+  await clickMove(live, 'crash B');
+  await clickMove(live, 'crash C');
+  await pressButton(live, 'Next');
   t.match(await live.locator('.story').innerText(), /stands: A leads term 1\. B and C are down\./);
 });
 
@@ -170,18 +170,18 @@ visit(
     const live = page.locator('.live:has(.invitation [role=switch])').first();
     await live.getByRole('switch').click();
     t.doesNotMatch(await live.locator('.story').innerText(), /without your moves/);
-    await click(live, 'crash C');
+    await clickMove(live, 'crash C');
     await live.getByRole('switch').click();
     t.match(await live.locator('.story').innerText(), /without your moves/);
-    await press(live, 'Undo');
+    await pressButton(live, 'Undo');
     t.equal(await roleOf(live, 'C'), 'down');
   },
 );
 
 visit('without a condition, the right property turns red', lesson, async (t, live) => {
-  await at(live, 3);
+  await goToStep(live, 3);
   await live.getByRole('switch', { name: 'has not voted for another' }).click();
-  await at(live, 12);
+  await goToStep(live, 12);
   const broken = await live.locator('.properties .broken').allTextContents();
   t.deepEqual(broken, ['✗ Election Safety', '✗ One vote per term']);
   await live.getByRole('button', { name: 'step 8', exact: true }).click();
@@ -189,12 +189,12 @@ visit('without a condition, the right property turns red', lesson, async (t, liv
 });
 
 visit('a search finds a run that breaks something, and opens it', lesson, async (t, live) => {
-  await at(live, 3);
+  await goToStep(live, 3);
   await live
     .getByLabel('Switch off a rule')
     .selectOption('grant-vote / has not voted for another candidate this term');
-  await press(live, 'Find the shortest run');
-  await press(live, 'Show the run');
+  await pressButton(live, 'Find the shortest run');
+  await pressButton(live, 'Show the run');
   const broken = await live.locator('.properties .broken').allTextContents();
   t.deepEqual(broken, ['✗ One vote per term']);
 });
@@ -203,13 +203,13 @@ visit(
   'an address opens the same moment in another browser',
   lesson,
   async (t, live, page, { browser }) => {
-    await at(live, 12);
-    await click(live, 'crash A');
-    await share(live);
+    await goToStep(live, 12);
+    await clickMove(live, 'crash A');
+    await chooseFromShareMenu(live);
     const other = await browser.newPage();
     await other.goto(page.url());
     await other.locator('.node').first().waitFor();
-    t.deepEqual(await nodesIn(other.locator('.live').first()), await nodesIn(live));
+    t.deepEqual(await describeNodesIn(other.locator('.live').first()), await describeNodesIn(live));
     await other.close();
   },
 );
@@ -218,13 +218,13 @@ visit(
   'a saved run has the same bytes as its replay in Node, and opens again',
   lesson,
   async (t, live, page) => {
-    await at(live, 12);
-    await click(live, 'crash A');
-    await press(live, 'One step forward');
-    await share(live);
+    await goToStep(live, 12);
+    await clickMove(live, 'crash A');
+    await pressButton(live, 'One step forward');
+    await chooseFromShareMenu(live);
     const [saved] = await Promise.all([
       page.waitForEvent('download'),
-      press(live, 'Save this run'),
+      pressButton(live, 'Save this run'),
     ]);
     const file = await saved.path();
     const place = parseRunAddress(new URL(page.url()).hash.slice(1), voting);
@@ -234,7 +234,7 @@ visit(
     );
     await live.getByLabel('Open').setInputFiles(file);
     await live.getByText('step 0 of 14').waitFor();
-    await press(live, 'Share');
+    await pressButton(live, 'Share');
     t.deepEqual(
       await live.locator('.ways button').allInnerTexts(),
       ['Download this picture (SVG)', 'Download for slides (PNG)'],
@@ -259,11 +259,11 @@ visit(
     await page.route('http://localhost:8008/', (route) =>
       route.fulfill({ json: states, headers: { 'Access-Control-Allow-Origin': '*' } }),
     );
-    await press(live, 'Details');
-    await press(live, 'Watch a real cluster');
+    await pressButton(live, 'Details');
+    await pressButton(live, 'Watch a real cluster');
     await live.locator('.target.down').waitFor();
     t.deepEqual([await roleOf(live, 'A'), await roleOf(live, 'B')], ['down', 'leader']);
-    await click(live, 'restart A');
+    await clickMove(live, 'restart A');
     t.equal(await roleOf(live, 'A'), 'follower');
   },
 );
@@ -272,7 +272,7 @@ visit(
   'what a reader does is not undone by a real cluster that answers at that moment',
   'chapters/13-database/index.html',
   async (t, live, page) => {
-    const before = await nodesIn(live);
+    const before = await describeNodesIn(live);
     const isAsked = page.evaluate(`new Promise((isAsked) => {
       const answer = { text: async () => '{ "A": null }' };
       window.fetch = () => {
@@ -282,12 +282,12 @@ visit(
         });
       };
     })`);
-    await press(live, 'Details');
-    await press(live, 'Watch a real cluster');
+    await pressButton(live, 'Details');
+    await pressButton(live, 'Watch a real cluster');
     await isAsked;
-    await press(live, 'One step forward');
+    await pressButton(live, 'One step forward');
     await page.evaluate('new Promise((resolve) => setTimeout(resolve, 10))');
-    t.equal((await nodesIn(live)).length, before.length, 'the recorded run is still there');
+    t.equal((await describeNodesIn(live)).length, before.length, 'the recorded run is still there');
   },
 );
 
@@ -305,11 +305,11 @@ visit(
     t.deepEqual(await stored(), ['raft-notebook']);
     await page.context().setOffline(true);
     await page.goto(address + lesson);
-    await at(live, 0);
-    await press(live, 'One step forward');
+    await goToStep(live, 0);
+    await pressButton(live, 'One step forward');
     t.equal(await roleOf(live, 'A'), 'candidate');
     await page.goto(`${address}challenges/first-leader.html`);
-    await click(live, 'timeout A');
+    await clickMove(live, 'timeout A');
     await page.goto(`${address}chapters/04-replication/exercise.ts.html`);
     await page.locator('.cm-content').waitFor();
     // The workshop may still be loading its checker, which fails with neither a copy nor a network.
@@ -336,7 +336,7 @@ visit(
     const read = (response) => response.url().endsWith('.js') && scripts.push(response.text());
     page.on('response', read);
     await page.goto(`${address}chapters/11-membership/index.html`);
-    await figuresShown(page);
+    await waitForFigures(page);
     // A script that is still being read when the page closes would be an unhandled rejection.
     page.off('response', read);
     const code = (await Promise.all(scripts)).join();
@@ -355,11 +355,11 @@ visit(
 
 visit('a log of a real cluster opens, also gzipped', lesson, async (t, live, page) => {
   const file = join(packageRoot, 'docs/etcd-logs/two-leaders.ndjson.gz');
-  await press(live, 'Details');
+  await pressButton(live, 'Details');
   await live.locator('input[type=file]').setInputFiles(file);
   const log = page.getByRole('article', { name: 'two-leaders.ndjson.gz' });
   await log.getByText('Broken: Election Safety').waitFor();
-  await press(log, 'Forward');
+  await pressButton(log, 'Forward');
   t.ok(await log.getByText('step 1 of 14').isVisible());
 });
 
@@ -367,7 +367,7 @@ visit(
   'in a chapter without rules of its own, a rule links to its code in the earlier one',
   'chapters/14-operations/index.html',
   async (t, live) => {
-    await press(live, 'Details');
+    await pressButton(live, 'Details');
     const link = live.locator('.rules a[href*="#code-"]').first();
     t.match(await link.getAttribute('href'), /traces\/11-membership\/protocol\.html#code-/);
   },

@@ -35,7 +35,7 @@ export const allFigures = async () =>
   (await Promise.all([...chapters.map(({ name }) => name), 'overview'].map(figuresOf))).flat();
 
 /** A reader gives up on an experiment or a switch that takes more moves and presses of Next. */
-export const mostPresses = 6;
+export const maxPresses = 6;
 
 /** What these words tell a reader to click right now. */
 export function clickIn(words: string) {

@@ -1,11 +1,11 @@
 // The live figure of the overview.
 
-import { figuresShown, sliderOf, stepOf, visit } from '../in-browser.ts';
+import { waitForFigures, sliderOf, readShownStep, visit } from '../in-browser.ts';
 
 const overview = 'chapters/overview/index.html';
 
 visit("the overview's figure ends with x=1 on C", overview, async (t, _, page) => {
-  await figuresShown(page);
+  await waitForFigures(page);
   const live = page.locator('.live');
   await sliderOf(live).press('End');
   await live.getByText('Now all three logs have it').first().waitFor();
@@ -19,7 +19,7 @@ visit(
   `${overview}#run=lost-after-commit&step=3&from=04-replication&rules=7`,
   async (t, _, page) => {
     const live = page.locator('.live', { hasText: 'The leader crashes after it commits' });
-    t.equal(await stepOf(live), 3);
+    t.equal(await readShownStep(live), 3);
     t.match(await live.innerText(), /chapter 4’s rules/);
   },
 );

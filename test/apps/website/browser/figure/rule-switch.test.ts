@@ -12,7 +12,7 @@ import { playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts
 import { hasOutcomeFields } from '../../../../../lib/chapter/invitation.ts';
 import { differences } from '../../../../../lib/node/canonical.ts';
 import { hasPart } from '../../../../../lib/rules/node.ts';
-import { allFigures, mostPresses } from './figures.ts';
+import { allFigures, maxPresses } from './figures.ts';
 import { longTest } from '../../../../tiers.ts';
 
 const switches = async () => (await allFigures()).filter(({ marker }) => marker.rule);
@@ -20,7 +20,7 @@ const switches = async () => (await allFigures()).filter(({ marker }) => marker.
 /** Where a reader gets to who flips the switch, and keeps pressing Next. */
 function endOf(figure) {
   let position = flipRuleSwitch(figure, figure.original);
-  for (let press = 0; press < mostPresses; press++) position = positionAfterNext(figure, position);
+  for (let press = 0; press < maxPresses; press++) position = positionAfterNext(figure, position);
   return position;
 }
 

@@ -1,7 +1,7 @@
 // Goes through every figure of every lesson on a laptop and on a phone, as a reader does.
 
 import { chapters } from '../../../../../chapters/chapters.ts';
-import { figuresShown, newPage, screens, smallPhone, visit } from '../in-browser.ts';
+import { waitForFigures, newPage, screens, smallPhone, visit } from '../in-browser.ts';
 
 /** Runs in the browser. Presses Next to the end, once for each place of an answer, and flips the switch. Says what is wrong on the way. */
 async function faultsIn(figure: HTMLElement) {
@@ -80,7 +80,7 @@ visit(
       await page.addInitScript('globalThis.__name = (named) => named');
       for (const { name } of chapters) {
         await page.goto(`${notebook.address}chapters/${name}/index.html`);
-        await figuresShown(page);
+        await waitForFigures(page);
         // A transparent page has the same layout, and no pixels to draw.
         await page.addStyleTag({ content: 'html { opacity: 0 }' });
         for (const figure of await page.locator('.live.figure').all())

@@ -1,7 +1,7 @@
 // Chapter 9's figure of linearizability, in a real browser.
 
 import { pathToFileURL } from 'node:url';
-import { barriersIn, outOfSight, visit } from '../in-browser.ts';
+import { findAccessibilityProblems, listOutOfSight, visit } from '../in-browser.ts';
 
 const lesson = 'chapters/09-clients/index.html';
 
@@ -30,8 +30,8 @@ visit(
     await type('End', 'Tab', 'Home');
     t.match(await said(stale), /Ann reads 1, but x is 2.*No placement works/s);
     await stale.evaluate((element) => element.scrollIntoView());
-    t.deepEqual(await outOfSight(stale, ...(await stale.getByRole('slider').all())), []);
-    t.deepEqual(await barriersIn(page, "'.instants'"), []);
+    t.deepEqual(await listOutOfSight(stale, ...(await stale.getByRole('slider').all())), []);
+    t.deepEqual(await findAccessibilityProblems(page, "'.instants'"), []);
 
     await page.goto(`${pathToFileURL(folder).href}/${lesson}`);
     await stale.evaluate((element) => element.scrollIntoView());

@@ -6,13 +6,13 @@ import { challengePage } from '../../../../../lib/chapter/files.ts';
 import { variantMyths } from '../../../../../myths/myths.ts';
 import { isNightly } from '../../../../tiers.ts';
 import {
-  barriersIn,
-  click,
-  nodesIn,
+  findAccessibilityProblems,
+  clickMove,
+  describeNodesIn,
   openWhatBreaks,
-  press,
-  share,
-  stepOf,
+  pressButton,
+  chooseFromShareMenu,
+  readShownStep,
   visit,
 } from '../in-browser.ts';
 
@@ -21,7 +21,7 @@ const size = { width: 720, height: 480 };
 
 /** Puts the embed code of a figure into an empty page. In this sandbox, touching the storage throws. */
 async function embedded(page: Page, live): Promise<Frame> {
-  await share(live, 'Copy the embed code');
+  await chooseFromShareMenu(live, 'Copy the embed code');
   await live.getByText('Embed code copied').waitFor();
   const code = await page.evaluate<string>('navigator.clipboard.readText()');
   // Chromium lets only a local page embed a local one.
@@ -61,16 +61,16 @@ for (const [what, [address, link]] of Object.entries(figures)) {
       const moment = async (some) => [
         // A lesson shows the number of the step only once it is shared.
         (await some.locator('header .name').innerText()).replace(/ step \d+ of \d+$/, ''),
-        await nodesIn(some),
+        await describeNodesIn(some),
       ];
-      const [shown, step] = [await moment(live), await stepOf(live)];
+      const [shown, step] = [await moment(live), await readShownStep(live)];
       const frame = await embedded(page, live);
       t.match(
         await frame.evaluate('try { localStorage } catch ({ name }) { name }'),
         /SecurityError/,
       );
       t.deepEqual(await moment(frame.locator('.live')), shown);
-      t.equal(await stepOf(frame.locator('.live')), step);
+      t.equal(await readShownStep(frame.locator('.live')), step);
       t.deepEqual(
         await frame.locator('body *:visible:not(.live, .live *)').count(),
         0,
@@ -79,7 +79,7 @@ for (const [what, [address, link]] of Object.entries(figures)) {
       t.equal(await frame.getByRole('alert').count(), 0);
       await frame.locator('header strong').click();
       await page.keyboard.press('Shift+PageUp');
-      t.equal(await stepOf(frame), step - 1, 'it follows a clicker');
+      t.equal(await readShownStep(frame), step - 1, 'it follows a clicker');
       const [tab] = await Promise.all([
         page.waitForEvent('popup'),
         frame.getByRole('link').click(),
@@ -96,11 +96,11 @@ visit(
   'an embedded challenge can be won with blocked storage',
   { address: challengePage(first.name), moves: true, hasOwnPage: true },
   async (t, live, page) => {
-    await click(live, first.solution[0]);
+    await clickMove(live, first.solution[0]);
     const frame = await embedded(page, live);
-    for (const move of first.solution.slice(1)) await click(frame, move);
+    for (const move of first.solution.slice(1)) await clickMove(frame, move);
     await frame.getByText('You won at par').waitFor();
-    await press(frame, 'Present');
+    await pressButton(frame, 'Present');
     await frame.waitForFunction('document.fullscreenElement');
     t.ok(await frame.getByRole('button', { name: 'Exit' }).isVisible());
   },
@@ -116,7 +116,7 @@ visit(
     Object.defineProperties(navigator, { serviceWorker: refuse, clipboard: refuse });`);
     await page.goto(address);
     await page.goto(address + lesson);
-    await share(live);
+    await chooseFromShareMenu(live);
     t.equal(await live.getByLabel('Copy this text yourself').inputValue(), page.url());
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
     await page.locator('.cm-content').press('a');
@@ -137,7 +137,7 @@ visit(
     for (const each of [`${challengePage('figure-8')}?embed`, `${lesson}?embed#run=gone&step=3`]) {
       await page.goto(address + each);
       await live.waitFor();
-      t.deepEqual(await barriersIn(page), []);
+      t.deepEqual(await findAccessibilityProblems(page), []);
     }
     t.ok(await page.getByRole('alert').isVisible(), 'a damaged link says so');
     t.equal(await page.evaluate('localStorage.continue'), undefined, 'it is no place to continue');

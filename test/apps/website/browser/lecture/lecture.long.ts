@@ -10,16 +10,16 @@ import { challengePage } from '../../../../../lib/chapter/files.ts';
 import { listChallengeHints } from '../../../../../lib/chapter/game/hints.ts';
 import { createLiveRun, playLiveRun } from '../../../../../apps/website/browser/run/live-run.ts';
 import {
-  at,
-  barriersIn,
-  click,
-  figuresShown,
-  nodesIn,
-  outOfSight,
-  press,
-  share,
+  goToStep,
+  findAccessibilityProblems,
+  clickMove,
+  waitForFigures,
+  describeNodesIn,
+  listOutOfSight,
+  pressButton,
+  chooseFromShareMenu,
   stay,
-  stepOf,
+  readShownStep,
   visit,
 } from '../in-browser.ts';
 
@@ -50,7 +50,7 @@ const isFullScreen = (page: Page, is = true) =>
 visit('Next stops at each turning point and at a question', address, async (t, live, page) => {
   const [main, story] = [live.locator('.main'), live.locator('.story')];
   for (const stop of stops) {
-    t.equal(await stepOf(live), stop);
+    t.equal(await readShownStep(live), stop);
     const point = played.points.find(({ step }) => step === stop);
     const { asks, answer } = steps[asked].question;
     const says = stop === asked ? asks : stop === asked + 1 ? answer : (point?.title ?? '');
@@ -62,7 +62,7 @@ visit('Next stops at each turning point and at a question', address, async (t, l
     t.equal(await page.evaluate('document.getAnimations().length'), 0, 'nothing moves');
     await main.click();
   }
-  t.equal(await stepOf(live), points[0]);
+  t.equal(await readShownStep(live), points[0]);
 });
 
 visit(
@@ -71,14 +71,14 @@ visit(
   async (t, live, page) => {
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 60_000);
-    await press(live, 'Next');
-    t.equal(await stepOf(live), points[0] + 1);
+    await pressButton(live, 'Next');
+    t.equal(await readShownStep(live), points[0] + 1);
     await page.clock.runFor(10_000);
-    t.equal(await stepOf(live), points[1]);
-    await at(live, points[0]);
-    await press(live, 'Next');
-    await press(live, 'Next');
-    t.equal(await stepOf(live), points[1]);
+    t.equal(await readShownStep(live), points[1]);
+    await goToStep(live, points[0]);
+    await pressButton(live, 'Next');
+    await pressButton(live, 'Next');
+    t.equal(await readShownStep(live), points[1]);
   },
 );
 
@@ -89,7 +89,7 @@ visit('each mark leads to its turning point, and gives nothing away', address, a
   for (const [place, mark] of marks.entries()) {
     await mark.click();
     t.deepEqual(
-      [await stepOf(live), await mark.getAttribute('aria-current')],
+      [await readShownStep(live), await mark.getAttribute('aria-current')],
       [points[place], 'step'],
     );
     t.ok((await mark.getAttribute('aria-label')).endsWith(played.points[place].title));
@@ -101,10 +101,10 @@ visit(
   'chapters/03-voting/index.html#run=fresh-3&step=0',
   async (t, live) => {
     const leader = () => live.locator('.target.leader').getAttribute('data-target');
-    await press(live, 'Next');
+    await pressButton(live, 'Next');
     const first = await leader();
-    await click(live, `crash ${first}`);
-    await press(live, 'Next');
+    await clickMove(live, `crash ${first}`);
+    await pressButton(live, 'Next');
     t.notEqual(await leader(), first);
   },
 );
@@ -114,7 +114,7 @@ visit(
   address,
   async (t, live, page) => {
     await page.setViewportSize({ width: 1920, height: 1080 });
-    await press(live, 'Present');
+    await pressButton(live, 'Present');
     await isFullScreen(page);
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, width: 1920, height: 1080 });
     t.notOk(await page.locator('.top').isVisible());
@@ -124,7 +124,7 @@ visit(
       .first()
       .boundingBox();
     t.ok(entry.height >= 20, `an entry's text is ${entry.height} pixels high`);
-    t.deepEqual(await barriersIn(page), []);
+    t.deepEqual(await findAccessibilityProblems(page), []);
 
     const focused = ['.tools button', '.slider input', '.play', '.target.node'];
     const seen = async (keys: string[], presses: number) => {
@@ -135,7 +135,7 @@ visit(
           .first()
           .focus();
         await page.keyboard.press(keys[count % keys.length]);
-        found.push(await stepOf(live));
+        found.push(await readShownStep(live));
       }
       return found;
     };
@@ -154,12 +154,12 @@ visit(
     await isFullScreen(page, false);
     t.ok(await page.locator('.top').isVisible());
     await page.keyboard.press('PageDown');
-    t.equal(await stepOf(live), points[0] + 1, 'the keys belong to the page again');
+    t.equal(await readShownStep(live), points[0] + 1, 'the keys belong to the page again');
   },
 );
 
 stay('when the browser leaves full screen, the presentation ends', async (t, live, page) => {
-  await press(live, 'Present');
+  await pressButton(live, 'Present');
   await isFullScreen(page);
   await page.evaluate('document.exitFullscreen()');
   await page.locator('.top').waitFor();
@@ -173,9 +173,9 @@ visit(
     await page.evaluate(
       `void (Element.prototype.requestFullscreen = () => Promise.reject(new TypeError()))`,
     );
-    await figuresShown(page);
+    await waitForFigures(page);
     const live = page.locator('.live.figure').last();
-    await press(live, 'Present');
+    await pressButton(live, 'Present');
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, ...page.viewportSize() });
     await live.locator('.target.node').first().click();
     await page.keyboard.press('Escape');
@@ -184,7 +184,7 @@ visit(
       [0, 1],
     );
     await page.keyboard.press('Escape');
-    t.deepEqual(await outOfSight(live), [], 'the reader is back at the figure');
+    t.deepEqual(await listOutOfSight(live), [], 'the reader is back at the figure');
   },
 );
 
@@ -196,11 +196,11 @@ visit(
   async (t, live, page) => {
     const { solution, lesson, goals } = challenge;
     const says = async (words: string) => t.ok((await live.innerText()).includes(words), words);
-    await press(live, 'Present');
-    await press(live, 'Hint');
+    await pressButton(live, 'Present');
+    await pressButton(live, 'Hint');
     await says(listChallengeHints(chapters[2], challenge, [])[0]);
-    t.deepEqual(await barriersIn(page), []);
-    await click(live, solution[0]);
+    t.deepEqual(await findAccessibilityProblems(page), []);
+    await clickMove(live, solution[0]);
     for (let move = 2; move <= solution.length; move++) {
       await page.keyboard.press(move % 2 ? 'Space' : 'PageDown');
       await says(`Move ${move} of ${solution.length}`);
@@ -209,7 +209,7 @@ visit(
     t.equal(await page.evaluate('localStorage.won'), undefined, 'that is no win');
     await page.keyboard.press('PageUp');
     await says(goals.at(-1).says);
-    await click(live, solution.at(-1));
+    await clickMove(live, solution.at(-1));
     await says('You won at par');
     await isFullScreen(page);
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, ...page.viewportSize() });
@@ -217,7 +217,10 @@ visit(
 );
 
 async function downloaded(page: Page, what = 'Download this', encoding: BufferEncoding = 'utf8') {
-  const [file] = await Promise.all([page.waitForEvent('download'), share(page, what)]);
+  const [file] = await Promise.all([
+    page.waitForEvent('download'),
+    chooseFromShareMenu(page, what),
+  ]);
   return { name: file.suggestedFilename(), text: readFileSync(await file.path(), encoding) };
 }
 
@@ -237,18 +240,18 @@ visit(
     const [, width] = / width="(\d+)"/.exec(renderSceneSvg(scene, scenario.title));
     t.equal(bytes.readUInt32BE(16), 3 * Number(width));
     t.ok(bytes.length > 30_000, 'it is not blank');
-    await press(live, 'Share');
-    t.deepEqual(await barriersIn(page, "'.live'"), []);
+    await pressButton(live, 'Share');
+    t.deepEqual(await findAccessibilityProblems(page, "'.live'"), []);
     for (const other of [challengePage(challenge.name), 'playground.html']) {
       await page.goto(notebook.address + other);
-      await click(page, other === 'playground.html' ? 'expire A' : 'timeout A');
+      await clickMove(page, other === 'playground.html' ? 'expire A' : 'timeout A');
       const { text } = await downloaded(page);
       const described = await page.evaluate(
         (svg) =>
           new DOMParser().parseFromString(svg, 'image/svg+xml').querySelector('desc').textContent,
         text,
       );
-      for (const node of await nodesIn(page)) t.ok(described.includes(node), node);
+      for (const node of await describeNodesIn(page)) t.ok(described.includes(node), node);
     }
   },
 );

@@ -3,7 +3,13 @@
 import { pathToFileURL } from 'node:url';
 import { logPresets } from '../../../../../apps/website/browser/logs/presets.ts';
 import { generatePracticeProblem } from '../../../../../lib/log-puzzles/practice.ts';
-import { barriersIn, outOfSight, press, screens, visit } from '../in-browser.ts';
+import {
+  findAccessibilityProblems,
+  listOutOfSight,
+  pressButton,
+  screens,
+  visit,
+} from '../in-browser.ts';
 
 const address = 'chapters/06-partitions/why-raft-is-safe.html';
 
@@ -23,11 +29,11 @@ visit('a reader edits, pastes, and shares logs', address, async (t, live, page) 
   t.equal((await marked(grid, 'safe')).length, 5);
   for (const node of ['S2', 'S3'])
     for (const name of [`Add an entry to ${node}`, 'Raise term', 'Raise term'])
-      await press(grid, name);
+      await pressButton(grid, name);
   t.equal(await grid.getByRole('button', { pressed: true }).innerText(), 'Figure 8 (e)');
   t.match(await resultIn(grid), /S1, S2, and S3 can win.*index 3/);
 
-  await press(grid, 'S3, index 3');
+  await pressButton(grid, 'S3, index 3');
   for (const key of ['Delete', 'ArrowDown', ...'24 3 5', 'Backspace'])
     await page.keyboard.press(key);
   t.equal(await textIn(grid), 'S1: 1 2 4\nS2: 1 2 4\nS3: 1 2\nS4: 1 2 4 3\nS5: 1 3');
@@ -38,11 +44,11 @@ visit('a reader edits, pastes, and shares logs', address, async (t, live, page) 
   await page.keyboard.press('ControlOrMeta+V');
   t.match(await resultIn(grid), /L and A can win/);
   await grid.getByText("The first 9 entries aren't shown").waitFor();
-  await press(grid, 'Add a node');
+  await pressButton(grid, 'Add a node');
   await grid.getByRole('textbox').fill('1 21, 1');
   t.match(await grid.getByRole('alert').innerText(), /21 at index 2/);
 
-  await press(grid, 'Copy a link');
+  await pressButton(grid, 'Copy a link');
   await grid.getByText('Link copied').waitFor();
   const link = await page.evaluate<string>('navigator.clipboard.readText()');
   t.equal(new URL(link).hash, '#logs=1.2_1_-_-&names=L.A.B.C&first=10&nodes=4');
@@ -59,7 +65,7 @@ visit('a reader edits, pastes, and shares logs', address, async (t, live, page) 
   );
 
   for (const { name } of logPresets) {
-    await press(grid, name);
+    await pressButton(grid, name);
     t.match(await resultIn(grid), /^These logs can occur.*safe up to/, name);
   }
 });
@@ -74,12 +80,12 @@ visit(
       ['S5, can win', /^S5 can win\./, /gets 4 \(from itself, S2, S3, and S4/],
       ['S2, index 2', /^Entry 2 \(term 2\) can be lost/, /no node has entry 2/],
     ]) {
-      await press(gridIn(page), name);
+      await pressButton(gridIn(page), name);
       t.match(await page.locator('.log-answer').innerText(), reason);
-      await press(gridIn(page), 'Show me');
+      await pressButton(gridIn(page), 'Show me');
       const caption = () => live.locator('.caption').innerText();
       for (let presses = 0; presses < 30 && !end.test(await caption()); presses++)
-        await press(live, 'Next');
+        await pressButton(live, 'Next');
       t.match(await caption(), end);
     }
     t.equal(
@@ -89,8 +95,8 @@ visit(
       '2',
       'the run ends on that index',
     );
-    t.deepEqual(await barriersIn(page), []);
-    for (const name of ['Details', 'Present']) await press(live, name);
+    t.deepEqual(await findAccessibilityProblems(page), []);
+    for (const name of ['Details', 'Present']) await pressButton(live, name);
     t.equal((await live.boundingBox()).width, page.viewportSize().width);
   },
 );
@@ -101,7 +107,7 @@ visit(
   async (t, live, page) => {
     const practice = page.getByRole('region', { name: 'Practice' });
     const check = async () => {
-      await press(practice, 'Check my answer');
+      await pressButton(practice, 'Check my answer');
       return practice.getByRole('status').textContent();
     };
     const box = ({ label }) => practice.locator('fieldset').getByLabel(label, { exact: true });
@@ -128,9 +134,9 @@ visit(
       }
       for (const right of choices.filter(({ isRight }) => isRight)) await box(right).check();
       t.match(await check(), /That’s right/);
-      if (kinds.size < 3) await press(practice, 'Next problem');
+      if (kinds.size < 3) await pressButton(practice, 'Next problem');
     }
-    t.deepEqual(await barriersIn(page, "'[data-practice]'"), []);
+    t.deepEqual(await findAccessibilityProblems(page, "'[data-practice]'"), []);
     await practice.getByRole('link', { name: 'Edit these logs' }).click();
     await gridIn(page).getByRole('button', { pressed: true }).waitFor({ state: 'detached' });
     const terms = (part) => part.locator('.term:not(.new)').allInnerTexts();
@@ -152,7 +158,10 @@ visit(
     t.equal(await page.evaluate('document.documentElement.scrollWidth'), screens[1].width);
     await tap('Show me');
     await page.waitForTimeout(600);
-    t.deepEqual(await outOfSight(grid.locator('footer').getByRole('button', { name: 'Next' })), []);
+    t.deepEqual(
+      await listOutOfSight(grid.locator('footer').getByRole('button', { name: 'Next' })),
+      [],
+    );
     for (const name of [
       '8 (a)',
       'S2, index 2',

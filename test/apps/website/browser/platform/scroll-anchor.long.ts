@@ -1,7 +1,7 @@
 // The reader keeps their place in a browser without scroll anchoring, such as Safari.
 
 import type { Page } from 'playwright-core';
-import { figuresShown, screens, stay, visit } from '../in-browser.ts';
+import { waitForFigures, screens, stay, visit } from '../in-browser.ts';
 
 const lesson = 'chapters/05-conflict-backoff/index.html';
 
@@ -26,7 +26,7 @@ visit(
       [`${lesson}#run=figure-8&step=3`, '.live[aria-label^="Figure 8"]'],
     ]) {
       await page.goto(address + link);
-      await figuresShown(page);
+      await waitForFigures(page);
       const topPx = await topOf(page, place);
       t.ok(topPx > -2 && topPx < 70, `${link} is at ${topPx} px`);
     }
@@ -47,7 +47,7 @@ stay('the text stays in place when the figures come late', async (t, _, page, { 
     await route.continue();
   });
   await page.goto(address + lesson);
-  await figuresShown(page);
+  await waitForFigures(page);
   const movedPx = (await topOf(page, heading)) - beforePx;
   t.ok(Math.abs(movedPx) < 2, `it has moved by ${movedPx} px`);
 });

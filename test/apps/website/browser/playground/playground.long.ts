@@ -1,14 +1,14 @@
 // The playground in a real browser: rewinding, single links, and sharing.
 
 import {
-  barriersIn,
-  click,
-  nodesIn,
-  outOfSight,
-  press,
+  findAccessibilityProblems,
+  clickMove,
+  describeNodesIn,
+  listOutOfSight,
+  pressButton,
   roleOf,
   screens,
-  share,
+  chooseFromShareMenu,
   smallPhone,
   tabTo,
   visit,
@@ -23,17 +23,17 @@ visit(
   async (t, _, page) => {
     await page.getByLabel('Speed').selectOption('20');
     await page.locator('.target.leader').waitFor();
-    await press(page, 'Pause');
-    await click(page, 'crash A');
-    const [last, crashed] = [await stepIn(page).inputValue(), await nodesIn(page)];
-    await press(page, 'One step back');
+    await pressButton(page, 'Pause');
+    await clickMove(page, 'crash A');
+    const [last, crashed] = [await stepIn(page).inputValue(), await describeNodesIn(page)];
+    await pressButton(page, 'One step back');
     t.equal(await page.locator('.target.down').count(), 0);
     await stepIn(page).fill('0');
     t.equal(await page.locator('.target.leader').count(), 0);
     await stepIn(page).fill(last);
-    t.deepEqual(await nodesIn(page), crashed);
+    t.deepEqual(await describeNodesIn(page), crashed);
     await stepIn(page).fill('2');
-    await click(page, 'crash B');
+    await clickMove(page, 'crash B');
     t.equal(await stepIn(page).getAttribute('max'), '3');
   },
 );
@@ -44,15 +44,15 @@ visit(
   async (t, _, page) => {
     const marks = page.locator('.slider button');
     const untilMarks = async (count: number) => {
-      await press(page, 'Play');
+      await pressButton(page, 'Play');
       await marks.nth(count - 1).waitFor();
-      await press(page, 'Pause');
+      await pressButton(page, 'Pause');
     };
     t.equal(await marks.count(), 0);
     await page.getByLabel('Speed').selectOption('20');
     await untilMarks(1);
     const first = await page.locator('.target.leader').getAttribute('data-target');
-    await click(page, `crash ${first}`);
+    await clickMove(page, `crash ${first}`);
     await untilMarks(3);
     const labels = await marks.evaluateAll((all) => all.map((each) => each.ariaLabel));
     t.match(
@@ -67,7 +67,7 @@ visit(
     await marks.first().click();
     t.equal(await roleOf(page, first), 'leader');
     t.equal(await marks.count(), labels.length, 'rewinding keeps the later marks');
-    await click(page, `cut ${first}`);
+    await clickMove(page, `cut ${first}`);
     t.equal(await marks.count(), 1, 'a new move removes them');
   },
 );
@@ -85,7 +85,7 @@ visit(
     t.equal(await page.locator('.picture .cut:not(.part)').count(), 1);
     await use('One step forward');
     t.match(await page.locator('.rewind p').innerText(), /^Step 2\. .*runs out\. Cut: A to B\.$/);
-    t.deepEqual(await barriersIn(page), []);
+    t.deepEqual(await findAccessibilityProblems(page), []);
     await page.locator('[data-target="A"]').press('Enter');
     await use('Mend link to B');
     t.equal(await page.locator('.picture .cut:not(.part)').count(), 0);
@@ -102,17 +102,17 @@ visit(
     await page.getByLabel('Nodes', { exact: true }).selectOption('4');
     await page.getByLabel('Switch off a rule').selectOption({ index: 1 });
     await page.getByLabel('Speed').selectOption('5');
-    await click(page, 'cut B C');
-    await share(page);
+    await clickMove(page, 'cut B C');
+    await chooseFromShareMenu(page);
     for (const viewport of screens) {
       const other = await browser.newPage({ viewport });
       await other.goto(page.url());
       await other.locator('.node').first().waitFor();
-      t.deepEqual(await nodesIn(other), await nodesIn(page));
+      t.deepEqual(await describeNodesIn(other), await describeNodesIn(page));
       for (const part of ['.rewind p', '.parts button'])
         t.equal(await other.locator(part).innerText(), await page.locator(part).innerText());
       t.equal(await other.getByLabel('Rules', { exact: true }).inputValue(), '04-replication');
-      t.deepEqual(await outOfSight(other.locator('.rewind .controls')), []);
+      t.deepEqual(await listOutOfSight(other.locator('.rewind .controls')), []);
       await other.close();
     }
   },
@@ -140,9 +140,9 @@ visit(
     const zoom = await page.evaluate("document.querySelector('.picture').getScreenCTM().a");
     t.ok(zoom > 0.89, `the picture has ${zoom} of its size`);
     const parts = [page.locator('.story'), page.locator('.controls .main')];
-    t.deepEqual(await outOfSight(...parts, ...(await page.locator('.target.node').all())), []);
+    t.deepEqual(await listOutOfSight(...parts, ...(await page.locator('.target.node').all())), []);
     await page.evaluate("scrollBy(0, document.querySelector('.options').offsetHeight)");
-    t.deepEqual(await outOfSight(...parts, page.locator('.picture')), [], 'with all the logs');
+    t.deepEqual(await listOutOfSight(...parts, page.locator('.picture')), [], 'with all the logs');
     t.ok((await page.locator('.top').boundingBox()).y < 0, 'the bar covers no menu');
     await page.setViewportSize({ width: 320, height: 568 });
     t.equal(await page.evaluate('document.documentElement.scrollWidth'), 320, 'nothing overflows');

@@ -4,8 +4,19 @@ import { readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { serveSiteFolder } from '../../../../../apps/cli/notebook.ts';
 import { renderExcerptPage } from '../../../../../apps/stress/report/page.ts';
-import { losesEntry, markedUp, ofLab, votesTwice } from '../../../stress/report/moments.ts';
-import { barriersIn, openDetails, press, screens, visit } from '../in-browser.ts';
+import {
+  losesEntry,
+  htmlInjection,
+  asLabRecording,
+  votesTwice,
+} from '../../../stress/report/moments.ts';
+import {
+  findAccessibilityProblems,
+  openDetails,
+  pressButton,
+  screens,
+  visit,
+} from '../in-browser.ts';
 
 visit(
   'the moment of a stress run opens in the notebook and as a page, for everyone',
@@ -21,19 +32,19 @@ visit(
     await live
       .locator('input[type=file]')
       .setInputFiles({ name: 'recording.jsonl.gz', mimeType: 'application/gzip', buffer });
-    await press(stepper, 'Next in the proof');
+    await pressButton(stepper, 'Next in the proof');
     t.match(await stepper.locator('.story').innerText(), /n2 votes for n1/);
-    await press(stepper, 'Close the recording');
+    await pressButton(stepper, 'Close the recording');
     t.ok(await live.locator('.details').isVisible(), 'the run is back as it was');
 
     const moment = await tape.moment();
     const server = await serveSiteFolder(folder, 0, moment);
     t.teardown(server.stop);
     await page.goto(`${server.address}recording.html`);
-    await press(stepper, 'Next in the proof');
-    await press(stepper, 'Forward');
+    await pressButton(stepper, 'Next in the proof');
+    await pressButton(stepper, 'Forward');
     const written = await stepper.getByRole('log', { name: 'Standard error of n2' }).innerText();
-    t.ok(written.includes(markedUp), 'standard error is beside the stage, as text');
+    t.ok(written.includes(htmlInjection), 'standard error is beside the stage, as text');
     t.equal(
       await stepper.locator('[data-target=n3]').getAttribute('aria-description'),
       'n3, not seen lately',
@@ -42,7 +53,7 @@ visit(
     const check = async (what: string) => {
       for (const screen of screens) {
         await page.setViewportSize(screen);
-        t.deepEqual(await barriersIn(page), [], `${what} at ${screen.width}`);
+        t.deepEqual(await findAccessibilityProblems(page), [], `${what} at ${screen.width}`);
         t.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
       }
     };
@@ -56,7 +67,7 @@ visit(
     t.ok(await page.getByText('"vote_granted":true').first().isVisible(), 'JSON opens on request');
     await check('the page');
 
-    const withLogs = await ofLab(losesEntry(120)).moment();
+    const withLogs = await asLabRecording(losesEntry(120)).moment();
     const logs = page.getByRole('region', { name: 'The logs' });
     await page.setContent(renderExcerptPage(withLogs));
     const table = await logs.innerText();

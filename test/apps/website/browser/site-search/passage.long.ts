@@ -1,6 +1,6 @@
 // A result of the search leads to its passage, even if that is in a fold.
 
-import { figuresShown, outOfSight, screens, visit } from '../in-browser.ts';
+import { waitForFigures, listOutOfSight, screens, visit } from '../in-browser.ts';
 
 const lesson = 'chapters/09-clients/index.html';
 
@@ -17,8 +17,8 @@ visit(
       await result.click();
       await note.waitFor();
       // The figures above the passage take the place of their pictures, and must not push it away.
-      await figuresShown(page);
-      t.deepEqual(await outOfSight(note), [], how);
+      await waitForFigures(page);
+      t.deepEqual(await listOutOfSight(note), [], how);
     };
     t.notOk(await note.isVisible(), 'the fold is closed at first');
     await choose('on the same page');

@@ -6,21 +6,21 @@ import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../../lib/root.ts';
 import { filesOf } from '../../../../released/files.ts';
 import { chapterNamed } from '../../../../support.ts';
-import { solutionText, withRules } from '../../../cli/solutions.ts';
+import { solutionText, fillInRules } from '../../../cli/solutions.ts';
 import {
-  appears,
-  barriersIn,
-  checked,
+  waitForPart,
+  findAccessibilityProblems,
+  waitForCheck,
   openDetails,
-  outOfSight,
-  press,
-  says,
+  listOutOfSight,
+  pressButton,
+  waitForVerdict,
   screens,
   stay,
-  stepOf,
+  readShownStep,
   verdictOf,
   visit,
-  write,
+  replaceEditorText,
 } from '../in-browser.ts';
 
 const voting = chapterNamed('03-voting');
@@ -36,7 +36,7 @@ const [twice, earlier] = Object.keys(guards).map((name) =>
 
 /** Today's exercise, in which `count-vote` has these guards. */
 const counting = (...some: string[]) =>
-  withRules(
+  fillInRules(
     readPackageFile(exerciseFile(voting)),
     ['grant-vote', 'adopt-newer-term', 'become-leader'],
     solutionText(voting),
@@ -44,8 +44,8 @@ const counting = (...some: string[]) =>
 
 /** Replaces all that is in the editor, and waits for the final verdict. */
 async function submit(page: Page, text: string): Promise<void> {
-  await write(page, text);
-  await checked(page);
+  await replaceEditorText(page, text);
+  await waitForCheck(page);
 }
 
 async function nextHint(page: Page): Promise<string> {
@@ -62,17 +62,17 @@ visit(
   'work from an earlier release is judged and has hints, in view on a laptop and a phone',
   { address: third, saved: { '03-voting': saved } },
   async (t, _, page) => {
-    await says(page, twice.name);
+    await waitForVerdict(page, twice.name);
     for (const [level, screen] of screens.entries()) {
       await page.setViewportSize(screen);
       if (screen.width < 1000)
         await page.getByRole('button', { name: 'Code', exact: true }).click();
       const parts = ['h2', '.hints button', '.hint'].map((each) => verdictOf(page).locator(each));
       t.ok((await nextHint(page)).includes(twice.hints[level]));
-      t.deepEqual(await outOfSight(...parts), []);
+      t.deepEqual(await listOutOfSight(...parts), []);
     }
-    t.deepEqual(await barriersIn(page), []);
-    for (const name of ['Next hint', 'Hide hint']) await press(verdictOf(page), name);
+    t.deepEqual(await findAccessibilityProblems(page), []);
+    for (const name of ['Next hint', 'Hide hint']) await pressButton(verdictOf(page), name);
   },
 );
 
@@ -136,9 +136,12 @@ for (const screen of screens) {
       await page.setViewportSize(screen);
       const isPhone = screen.width < 1000;
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
-      await write(page, counting().replace('=> reply.voteGranted', "=> todo('count-vote')"));
+      await replaceEditorText(
+        page,
+        counting().replace('=> reply.voteGranted', "=> todo('count-vote')"),
+      );
       const won = attacks.filter(({ rule }) => rule !== 'count-vote');
-      await appears(verdictOf(page).getByText(`${won.length} of ${attacks.length} attacks`));
+      await waitForPart(verdictOf(page).getByText(`${won.length} of ${attacks.length} attacks`));
       if (isPhone) await page.getByRole('button', { name: 'Task', exact: true }).click();
       await page.getByTitle('count-vote', { exact: true }).click();
       if (isPhone) await page.getByRole('button', { name: 'Code', exact: true }).click();
@@ -146,16 +149,16 @@ for (const screen of screens) {
       const line = page.locator('.cm-line', { hasText: 'the vote counts' });
       await line.evaluate((element) => element.scrollIntoView({ block: 'end' }));
       await page.keyboard.insertText('reply.voteGranted');
-      await appears(verdictOf(page).getByText(twice.name));
+      await waitForPart(verdictOf(page).getByText(twice.name));
       const parts = ['.won', '.attack-story'].map((each) => verdictOf(page).locator(each));
-      t.deepEqual(await outOfSight(line, ...parts), []);
+      t.deepEqual(await listOutOfSight(line, ...parts), []);
       const below = page.locator(isPhone ? '.finding' : '.next-steps');
       const [edited, verdict] = [await line.boundingBox(), await below.boundingBox()];
       t.ok(edited.y + edited.height <= verdict.y, 'the verdict is below the line');
       if (isPhone) await page.getByRole('button', { name: 'See the run' }).click();
-      const last = await stepOf(live);
-      await press(live, 'One step back');
-      t.equal(await stepOf(live), last - 1);
+      const last = await readShownStep(live);
+      await pressButton(live, 'One step back');
+      t.equal(await readShownStep(live), last - 1);
     },
   );
 }

@@ -2,7 +2,7 @@
 
 import { capstoneStarter } from '../../../../../lib/chapter/files.ts';
 import { forgettingTimer, nodeAfter } from '../../../../chapters/capstone/partial.ts';
-import { appears, press, verdictOf, visit, write } from '../in-browser.ts';
+import { waitForPart, pressButton, verdictOf, visit, replaceEditorText } from '../in-browser.ts';
 import { breaksContract } from '../../../../phrases.ts';
 
 const solved = /Solved/;
@@ -13,16 +13,16 @@ visit(
   async (t, live, page) => {
     const success = page.locator('aside.passes', { hasText: 'Your node passes Elect' });
     const leader = live.locator('[data-role=leader]');
-    await write(page, `// @ts-nocheck\n${nodeAfter(1)}`);
-    await appears(success);
+    await replaceEditorText(page, `// @ts-nocheck\n${nodeAfter(1)}`);
+    await waitForPart(success);
     await page.keyboard.insertText('// Tidying up does not begin the next milestone.');
-    await appears(success);
-    await press(live, 'Play');
+    await waitForPart(success);
+    await pressButton(live, 'Play');
     await leader.waitFor({ timeout: 180_000 });
     for (const words of [breaksContract, solved]) t.doesNotMatch(await success.innerText(), words);
     t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
-    await press(success, 'Next milestone: Replicate');
-    await appears(page.locator('aside h2', { hasText: 'needs the field log' }));
+    await pressButton(success, 'Next milestone: Replicate');
+    await waitForPart(page.locator('aside h2', { hasText: 'needs the field log' }));
     t.ok(await leader.isVisible(), 'the same cluster runs on');
     t.ok(await page.getByText('1 of 5 milestones').isVisible());
   },
@@ -33,37 +33,37 @@ visit(
   `${capstoneStarter}.html`,
   async (t, live, page) => {
     const current = page.locator('.milestones [aria-current=true] b');
-    await appears(page.locator('aside.fails'));
+    await waitForPart(page.locator('aside.fails'));
     t.equal(await current.innerText(), 'Elect');
     // What is cut out leaves type errors, which would fold the verdict away.
-    await write(page, `// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
-    await appears(page.getByText('You have reached Elect'));
+    await replaceEditorText(page, `// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
+    await waitForPart(page.getByText('You have reached Elect'));
     // Both clicks are in one task, so that all verdicts on Replicate come after the choice of Elect.
     await page.evaluate(`for (const name of ['Next milestone: Replicate', 'can wait forever'])
       [...document.querySelectorAll('button')].find((each) => each.textContent.includes(name)).click()`);
     const replicate = page.locator('.milestones [aria-current=true] button');
-    await appears(replicate);
+    await waitForPart(replicate);
     t.match(await verdictOf(page).textContent(), /can wait forever/, 'the clicked milestone stays');
     await replicate.click();
-    await appears(verdictOf(page).locator('h2', { hasText: 'needs the field log' }));
+    await waitForPart(verdictOf(page).locator('h2', { hasText: 'needs the field log' }));
     t.equal(
       await current.innerText(),
       'Replicate',
       'a departure from the paper holds nothing back',
     );
     await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
-    await appears(page.locator('aside .details', { hasText: 'can wait forever' }));
+    await waitForPart(page.locator('aside .details', { hasText: 'can wait forever' }));
     await live.getByText('This is where your node goes wrong').waitFor({ timeout: 60_000 });
-    await write(page, `// @ts-nocheck\n${nodeAfter(2)}`);
+    await replaceEditorText(page, `// @ts-nocheck\n${nodeAfter(2)}`);
     // A new page doesn't know which milestone was begun.
     await page.reload();
-    await appears(page.getByText('2 of 5 milestones'));
+    await waitForPart(page.getByText('2 of 5 milestones'));
     t.equal(await current.innerText(), 'Repair');
-    await appears(page.locator('aside.passes'));
-    await press(page.locator('aside.passes'), 'Next milestone: Repair');
-    await press(live, 'Details');
-    await write(page, nodeAfter(5));
-    await appears(page.getByText('5 of 5 milestones'));
+    await waitForPart(page.locator('aside.passes'));
+    await pressButton(page.locator('aside.passes'), 'Next milestone: Repair');
+    await pressButton(live, 'Details');
+    await replaceEditorText(page, nodeAfter(5));
+    await waitForPart(page.getByText('5 of 5 milestones'));
     t.match(await page.locator('aside h2').innerText(), solved);
   },
 );

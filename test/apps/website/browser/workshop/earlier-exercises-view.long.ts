@@ -5,17 +5,17 @@ import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../../lib/root.ts';
 import { chapterNamed } from '../../../../support.ts';
 import { commitsToLogEnd } from '../../../cli/exposed-later.ts';
-import { solutionText, withRules } from '../../../cli/solutions.ts';
+import { solutionText, fillInRules } from '../../../cli/solutions.ts';
 import {
-  barriersIn,
-  editorBeside,
+  findAccessibilityProblems,
+  openEditorInNewTab,
   openDetails,
-  says,
+  waitForVerdict,
   sliderOf,
   stay,
-  stepOf,
+  readShownStep,
   visit,
-  write,
+  replaceEditorText,
 } from '../in-browser.ts';
 
 const replication = chapterNamed('04-replication');
@@ -27,8 +27,8 @@ async function saidWith(page: Page, open: string, work: Record<string, string>):
   for (const [name, text] of Object.entries(work))
     await page.evaluate(`localStorage.setItem('exercise:${name}', ${JSON.stringify(text)})`);
   // The same text again might be no change.
-  for (const text of ['(', solved(open)]) await write(page, text);
-  await says(page, 'Your code is in');
+  for (const text of ['(', solved(open)]) await replaceEditorText(page, text);
+  await waitForVerdict(page, 'Your code is in');
   return ownRaftIn(page).innerText();
 }
 
@@ -41,17 +41,17 @@ visit(
     const blank = readPackageFile(exerciseFile(replication));
     const { attacks } = replication;
     const won = attacks.filter(({ rule }) => rule === attacks[0].rule);
-    await says(page, 'Once you replace every');
-    await write(page, withRules(blank, [attacks[0].rule], solutionText(replication)));
-    await says(page, 'Your node now survives');
-    await says(page, `${won.length} of ${attacks.length} attacks`);
+    await waitForVerdict(page, 'Once you replace every');
+    await replaceEditorText(page, fillInRules(blank, [attacks[0].rule], solutionText(replication)));
+    await waitForVerdict(page, 'Your node now survives');
+    await waitForVerdict(page, `${won.length} of ${attacks.length} attacks`);
     t.equal(await page.locator('.attack-progress .passes').count(), won.length);
   },
 );
 
 stay('a mistake that the next chapter exposes keeps this one unsolved', async (t, _, page) => {
-  await write(page, commitsToLogEnd);
-  await says(page, /^Not solved yet/);
+  await replaceEditorText(page, commitsToLogEnd);
+  await waitForVerdict(page, /^Not solved yet/);
   const place = page.locator('.place').first();
   t.match(await place.innerText(), /^exercise.ts:\d+ in learn-commit-index/);
   await place.getByRole('button').click();
@@ -72,7 +72,7 @@ stay('its run is shown, without a condition of either exercise', async (t, _, pa
   const given = conditionsOf(next.node.rules.filter(({ name }) => !tasks[name]));
   const secrets = conditionsOf(next.node.rules).filter((name) => !given.includes(name));
   let said = '';
-  for (let step = await stepOf(cluster); step > 0; step--) {
+  for (let step = await readShownStep(cluster); step > 0; step--) {
     await sliderOf(cluster).fill(String(step));
     said += await cluster.textContent();
   }
@@ -86,8 +86,8 @@ stay('its run is shown, without a condition of either exercise', async (t, _, pa
 stay('if the check in the next chapter breaks down, this one is not solved', async (t, _, page) => {
   const data = '**/05-conflict-backoff/exercise.json';
   await page.route(data, (route) => route.fulfill({ body: 'cut off' }));
-  await write(page, solved('04-replication'));
-  await says(page, /JSON/);
+  await replaceEditorText(page, solved('04-replication'));
+  await waitForVerdict(page, /JSON/);
   t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
   await page.unroute(data);
 });
@@ -96,7 +96,7 @@ stay('a solved chapter says how much is the student’s, and what stands in', as
   const blank = readPackageFile(exerciseFile({ name: '03-voting' }));
   const said = await saidWith(page, '04-replication', {
     '02-terms': `${solved('02-terms')}\nif (`,
-    '03-voting': withRules(blank, ['count-vote'], solved('03-voting')),
+    '03-voting': fillInRules(blank, ['count-vote'], solved('03-voting')),
   });
   t.match(said, /^Your code also passes with your earlier chapters. Your code is in \d+ of/);
   t.match(
@@ -144,11 +144,11 @@ for (const [what, mistake] of [
         const [question] = chapterNamed('02-terms').hints['refuse-stale-leader'];
         t.ok((await page.locator('aside .hint').innerText()).includes(question), 'it has hints');
       }
-      t.deepEqual(await barriersIn(page), []);
+      t.deepEqual(await findAccessibilityProblems(page), []);
       const link = ownRaftIn(page).getByRole('link', {
         name: `chapters/02-terms/exercise.ts:${line}`,
       });
-      const tab = await editorBeside(page, await link.evaluate(({ href }) => href));
+      const tab = await openEditorInNewTab(page, await link.evaluate(({ href }) => href));
       await tab.locator('.cm-activeLine', { hasText: mistake }).waitFor();
       await tab.close();
     },

@@ -4,8 +4,8 @@ import type { Page } from 'playwright-core';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { readPackageFile } from '../../../../../lib/root.ts';
 import { chapterNamed } from '../../../../support.ts';
-import { solutionText, withRules } from '../../../cli/solutions.ts';
-import { appears, checked, press, stay, verdictOf, visit } from '../in-browser.ts';
+import { solutionText, fillInRules } from '../../../cli/solutions.ts';
+import { waitForPart, waitForCheck, pressButton, stay, verdictOf, visit } from '../in-browser.ts';
 
 const voting = chapterNamed('03-voting');
 const address = `${exerciseFile(voting)}.html`;
@@ -13,7 +13,7 @@ const address = `${exerciseFile(voting)}.html`;
 const blank = readPackageFile(exerciseFile(voting));
 
 /** The exercise with a `grant-vote` that forgets its vote. */
-const forgetful = withRules(blank, ['grant-vote'], solutionText(voting)).replace(
+const forgetful = fillInRules(blank, ['grant-vote'], solutionText(voting)).replace(
   / *me\.votedFor = request\.from;\n/,
   '',
 );
@@ -41,15 +41,15 @@ visit(
   async (t, _, page) => {
     const verdict = verdictOf(page);
     const failure = verdict.getByRole('heading', { name: /^Attack/ });
-    await appears(failure);
+    await waitForPart(failure);
 
-    await press(verdict, 'Skip to adopt-newer-term');
+    await pressButton(verdict, 'Skip to adopt-newer-term');
 
     await verdict.getByText('which still fails').waitFor();
     t.equal(await failure.count(), 0);
     t.equal(await verdict.getAttribute('class'), 'open');
 
-    await press(verdict, 'grant-vote');
+    await pressButton(verdict, 'grant-vote');
 
     await failure.waitFor();
     t.equal(await verdict.getAttribute('class'), 'fails');
@@ -59,7 +59,7 @@ visit(
 stay(
   'typing over two lines above the note of a failure keeps all other line breaks',
   async (t, _, page) => {
-    await appears(page.locator('.values'));
+    await waitForPart(page.locator('.values'));
     await page.locator('.suspect', { hasText: 'act.restartElectionTimer();' }).click();
 
     for (const key of ['Home', 'Shift+ArrowDown', 'x']) await page.keyboard.press(key);
@@ -70,7 +70,7 @@ stay(
 
 stay('typing in the line right above the note keeps its line break', async (t, _, page) => {
   await page.keyboard.press('ControlOrMeta+z');
-  await checked(page);
+  await waitForCheck(page);
   await page.locator('.cm-line:has(+ .values)').click();
 
   for (const key of ['End', 'x']) await page.keyboard.press(key);

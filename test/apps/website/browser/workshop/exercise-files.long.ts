@@ -4,9 +4,15 @@ import { join } from 'node:path';
 import { chapter as roles } from '../../../../../chapters/01-roles/teaching/chapter.ts';
 import { chapter as voting } from '../../../../../chapters/03-voting/teaching/chapter.ts';
 import { chapter as replication } from '../../../../../chapters/04-replication/teaching/chapter.ts';
-import { graded, solutionText } from '../../../cli/solutions.ts';
-import { emptyFolder } from '../../../database/folders.ts';
-import { checked, editorBeside, verdictOf, visit, write } from '../in-browser.ts';
+import { gradeWithThreads, solutionText } from '../../../cli/solutions.ts';
+import { createEmptyFolder } from '../../../database/folders.ts';
+import {
+  waitForCheck,
+  openEditorInNewTab,
+  verdictOf,
+  visit,
+  replaceEditorText,
+} from '../in-browser.ts';
 import { changesState, typeError } from '../../../../phrases.ts';
 
 const pageOf = ({ name }) => `chapters/${name}/exercise.ts.html`;
@@ -19,7 +25,7 @@ const asInThePaper = solutionText(replication).replace(
 );
 
 async function verdictIn(page) {
-  await checked(page);
+  await waitForCheck(page);
   const texts = await verdictOf(page)
     .locator('.attack-progress, h2, .details > p')
     .allTextContents();
@@ -49,7 +55,7 @@ visit(
     const verdicts = [];
     for (const [chapter, text] of work) {
       await page.goto(address + pageOf(chapter));
-      await write(page, text);
+      await replaceEditorText(page, text);
       verdicts.push(await verdictIn(page));
       t.equal(await page.locator('.mistake').count(), 0);
     }
@@ -63,12 +69,12 @@ visit(
       page.getByRole('button', { name: 'Download all work' }).click(),
     ]);
     t.ok(await hasLibrary());
-    const folder = emptyFolder(t);
+    const folder = createEmptyFolder(t);
     const zip = join(folder, download.suggestedFilename());
     await download.saveAs(zip);
 
     const out = ['--seed', '1', '--out', join(folder, 'graded')];
-    const { text: result } = await graded(zip, ...out);
+    const { text: result } = await gradeWithThreads(zip, ...out);
     const isFull = ({ name }) => new RegExp(`^${name}: (\\d+) of \\1 points`, 'm').test(result);
     t.deepEqual([...work.keys()].map(isFull), [true, false, true]);
     t.deepEqual(
@@ -93,8 +99,8 @@ visit(
   'loading asks before it replaces different work, also in another tab',
   { address: 'about:blank', hasOwnPage: true },
   async (t, _, first, { address }) => {
-    const other = await editorBeside(first, address + pageOf(voting));
-    const page = await editorBeside(first, address + pageOf(roles));
+    const other = await openEditorInNewTab(first, address + pageOf(voting));
+    const page = await openEditorInNewTab(first, address + pageOf(roles));
     const answers = [false, true];
     const asked = [];
     page.on('dialog', (dialog) => {

@@ -12,7 +12,7 @@ import * as handedIn from '../../../grader/handed-in.ts';
 const code = "// é\nimport { Log } from '../../lib/node/log.ts';\nnodeFromRules({});\n";
 const voting = 'chapters/03-voting/exercise.ts';
 
-const zipOf = (files) => handedIn.zipped(files, 0);
+const zipOf = (files) => handedIn.zipFiles(files, 0);
 
 /** What is loaded while chapter 1 is open, or the message. */
 const loaded = (content, name = 'work.zip') =>

@@ -6,14 +6,14 @@ import { writeExercise } from '../../../../chapters/attacks/student.ts';
 import { student } from '../../../../chapters/attacks/students/04-replication.ts';
 import { chapterNamed } from '../../../../support.ts';
 import {
-  appears,
-  outOfSight,
-  press,
+  waitForPart,
+  listOutOfSight,
+  pressButton,
   screens,
   stay,
   verdictOf,
   visit,
-  write,
+  replaceEditorText,
 } from '../in-browser.ts';
 
 const replication = chapterNamed('04-replication');
@@ -28,7 +28,7 @@ const { 'advance-commit-index': _, ...begun } = codeFacing(1);
 const saved = writeExercise(replication, begun);
 
 const shows = (page: Page, place: number) =>
-  appears(verdictOf(page).getByRole('heading', { name: `Attack ${place + 1}:` }));
+  waitForPart(verdictOf(page).getByRole('heading', { name: `Attack ${place + 1}:` }));
 
 /** The rows that the editor has room for, and the median size of the picture's text, as it is rendered. */
 async function measure(page: Page): Promise<{ rows: number; textPx: number }> {
@@ -56,7 +56,7 @@ visit(
     const [line, values] = [page.locator('.suspect').last(), page.locator('.values')];
     t.match(await line.innerText(), /me\.log = me\.log\.append/);
     t.match(await values.innerText(), /^step \d+: B receives AppendEntries/);
-    t.deepEqual(await outOfSight(line, values), []);
+    t.deepEqual(await listOutOfSight(line, values), []);
     t.equal(await page.getByRole('button', { name: 'Hint' }).count(), 1);
     t.equal(await page.locator('.excerpt').count(), 0);
   },
@@ -67,7 +67,7 @@ stay(
   async (t, live, page) => {
     await page.setViewportSize(laptop);
     const progress = await page.locator('.attack-progress').innerText();
-    await press(verdictOf(page), 'Skip to count-acknowledgment');
+    await pressButton(verdictOf(page), 'Skip to count-acknowledgment');
     await shows(
       page,
       attacks.findIndex(({ rule }) => rule === 'count-acknowledgment'),
@@ -75,7 +75,10 @@ stay(
     await live.getByText('Your count-acknowledgment on').waitFor();
     await page.getByTitle('advance-commit-index', { exact: true }).click();
     await page.getByText('What you can use').waitFor();
-    t.deepEqual(await outOfSight(page.locator('.purpose'), page.locator('.needs dt').first()), []);
+    t.deepEqual(
+      await listOutOfSight(page.locator('.purpose'), page.locator('.needs dt').first()),
+      [],
+    );
     t.equal(await page.getByRole('button', { name: 'Hint' }).count(), 1);
     t.equal(await page.locator('.attack-progress').innerText(), progress);
     t.deepEqual(
@@ -92,22 +95,22 @@ stay(
   async (t, live, page) => {
     for (const [place, { name, rule }] of attacks.entries()) {
       await page.setViewportSize(laptop);
-      await write(page, writeExercise(replication, codeFacing(place)));
+      await replaceEditorText(page, writeExercise(replication, codeFacing(place)));
       await page.locator('.old').waitFor({ state: 'detached' });
       await page.getByTitle(rule, { exact: true }).click();
       await shows(page, place);
       const plain = await measure(page);
-      for (const label of ['Hint', 'Next hint']) await press(verdictOf(page), label);
+      for (const label of ['Hint', 'Next hint']) await pressButton(verdictOf(page), label);
       const { rows, textPx } = await measure(page);
       t.ok(
         rows >= 24 && textPx >= 11,
         `${name}: ${plain.rows} rows, ${rows} with a hint, ${textPx} px`,
       );
-      t.deepEqual(await outOfSight(live.locator('.main')), []);
+      t.deepEqual(await listOutOfSight(live.locator('.main')), []);
       await page.setViewportSize({ ...laptop, height: 650 });
       const low = await measure(page);
       t.deepEqual(
-        await outOfSight(live.locator('.main')),
+        await listOutOfSight(live.locator('.main')),
         [],
         `Next is in view at a height of 650, with ${low.rows} rows and ${low.textPx} px`,
       );

@@ -12,19 +12,19 @@ import { buildSubmittedFromText } from '../../../../../apps/grader/intake/import
 import { readPackageFile as textOfFile } from '../../../../../lib/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { typeCheck } from '../../../../../lib/grader/sandbox/type-check.ts';
-import { solutionText, withRules } from '../../../cli/solutions.ts';
+import { solutionText, fillInRules } from '../../../cli/solutions.ts';
 import {
-  appears,
-  barriersIn,
-  checked,
-  outOfSight,
-  press,
-  says,
+  waitForPart,
+  findAccessibilityProblems,
+  waitForCheck,
+  listOutOfSight,
+  pressButton,
+  waitForVerdict,
   stay,
-  stepOf,
+  readShownStep,
   verdictOf,
   visit,
-  write,
+  replaceEditorText,
 } from '../in-browser.ts';
 
 const first = 'chapters/01-roles/exercise.ts.html';
@@ -60,7 +60,7 @@ visit(
     await page.locator('.cm-content').press('ControlOrMeta+End');
     await fold.waitFor();
     t.equal(await listed.count(), 0);
-    t.deepEqual(await barriersIn(page), []);
+    t.deepEqual(await findAccessibilityProblems(page), []);
     await fold.click();
     await listed.first().waitFor();
   },
@@ -80,13 +80,13 @@ stay(
   'the task and its hints stay while a student types, and completion offers what the chapter has',
   async (t, _, page) => {
     const task = paneOf(page, 'Task');
-    await says(page, 'Once you replace every');
+    await waitForVerdict(page, 'Once you replace every');
     await task.getByRole('button', { name: 'become-leader' }).click();
     await task.getByRole('button', { name: 'Hint' }).click();
     // This gives the editor the focus, with the rule's todo selected.
     await task.getByRole('button', { name: 'become-leader' }).click();
     await page.keyboard.type('me.');
-    await says(page, 'A name is missing here');
+    await waitForVerdict(page, 'A name is missing here');
     await page.locator('.cm-completionLabel').first().waitFor();
     t.deepEqual(await page.locator('.cm-completionLabel').allTextContents(), [
       'id',
@@ -107,7 +107,7 @@ stay(
     await page.keyboard.type('ro');
     await page.locator('.cm-completionLabel').nth(1).waitFor({ state: 'detached' });
     // CodeMirror ignores a key that comes right after its list has opened.
-    await says(page, /line \d+/i);
+    await waitForVerdict(page, /line \d+/i);
     await page.keyboard.press('Tab');
     const completed = await textOf(line);
     t.match(completed, /me\.role,$/);
@@ -126,7 +126,7 @@ stay('Ctrl+S and Cmd+S check the code, instead of saving the page', async (t, _,
     `addEventListener('keydown', (event) => { window.isTaken = event.defaultPrevented; })`,
   );
   for (const keys of ['Control+s', 'Meta+s']) {
-    await checked(page);
+    await waitForCheck(page);
     await page.evaluate(`{
       window.isChecked = false;
       new MutationObserver(() => { isChecked = true; })
@@ -148,8 +148,8 @@ stay('Ctrl+S closes the list of completions', async (t, _, page) => {
 });
 
 stay('the run of a missed goal shows what fails to happen', async (t, live, page) => {
-  await write(page, withoutTimer);
-  await says(page, 'A healthy leader loses its leadership');
+  await replaceEditorText(page, withoutTimer);
+  await waitForVerdict(page, 'A healthy leader loses its leadership');
   t.match(await textOf(live), /A is follower, B is leader/);
   t.doesNotMatch(await textOf(live), /goes wrong/, 'it is not at the first, healthy step');
   await paneOf(page, 'Code').getByRole('button', { name: 'step 1', exact: true }).first().click();
@@ -159,13 +159,19 @@ stay('the run of a missed goal shows what fails to happen', async (t, live, page
 stay(
   'rules that pass every check are solved despite a type error, unless a name is misspelled',
   async (t, _, page) => {
-    await write(page, `${solutionText(roles)}\nexport const count = () => Math.flor(1);\n`);
-    await says(page, 'No run has failed. Fix the code above first.');
+    await replaceEditorText(
+      page,
+      `${solutionText(roles)}\nexport const count = () => Math.flor(1);\n`,
+    );
+    await waitForVerdict(page, 'No run has failed. Fix the code above first.');
     await page.getByText('Not solved yet').waitFor({ state: 'attached' });
     t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
     t.equal(await page.locator('.cm-lintRange-error').count(), 1);
-    await write(page, `${solutionText(roles)}\nexport const next = (term?: number) => term + 1;\n`);
-    await says(page, 'Solved');
+    await replaceEditorText(
+      page,
+      `${solutionText(roles)}\nexport const next = (term?: number) => term + 1;\n`,
+    );
+    await waitForVerdict(page, 'Solved');
     t.match(await textOf(page.locator('.type-note')), /term might be undefined/);
     t.deepEqual(await page.locator('.cm-lintRange-warning').allTextContents(), ['term']);
     t.equal(await page.locator('.mistake, .cm-lintRange-error').count(), 0);
@@ -176,28 +182,28 @@ stay('an unknown field blocks until the rules both write and read it', async (t,
   const withCode = (code: string) =>
     solutionText(roles).replace("me.role = 'leader';", `$& ${code}`);
 
-  await write(page, withCode('me.hasLed = true;'));
-  await says(page, 'No run has failed. Fix the code above first.');
+  await replaceEditorText(page, withCode('me.hasLed = true;'));
+  await waitForVerdict(page, 'No run has failed. Fix the code above first.');
   t.match(
     await textOf(page.locator('.mistake')),
     /no field hasLed, and nothing ever reads that field/,
   );
 
-  await write(page, withCode('if (!me.hasLed) me.hasLed = true;'));
-  await says(page, 'Solved');
+  await replaceEditorText(page, withCode('if (!me.hasLed) me.hasLed = true;'));
+  await waitForVerdict(page, 'Solved');
   t.match(await textOf(page.locator('.type-note')), /hasLed/);
 });
 
 stay('console.log shows its first lines', async (t, _, page) => {
   const log = "console.log('now', me.role, me.peers); me.role = 'leader';";
   const printed = page.getByRole('group', { name: 'Console' });
-  await write(page, withoutTimer.replace("me.role = 'leader';", log));
-  await says(page, 'A healthy leader loses its leadership');
+  await replaceEditorText(page, withoutTimer.replace("me.role = 'leader';", log));
+  await waitForVerdict(page, 'A healthy leader loses its leadership');
   t.match(await textOf(printed), /^step 1, A: now candidate \["B","C","D".*\]\nstep \d+, /);
   t.equal(await page.locator('.mistake').count(), 0, 'it type-checks');
   const loop = `for (let i = 0; i < 1000; i++) ${log}`;
-  await write(page, solutionText(roles).replace("me.role = 'leader';", loop));
-  await says(page, 'Solved');
+  await replaceEditorText(page, solutionText(roles).replace("me.role = 'leader';", loop));
+  await waitForVerdict(page, 'Solved');
   t.equal((await textOf(printed)).split('\n').length, 50);
 });
 
@@ -211,7 +217,7 @@ for (const [width, height] of [
       await page.setViewportSize({ width, height });
       const open = async (name: string) => {
         if (width < 1000) await page.getByRole('button', { name, exact: true }).click();
-        t.deepEqual(await barriersIn(page), [], name);
+        t.deepEqual(await findAccessibilityProblems(page), [], name);
       };
       if (width < 1000) await open('Task');
       for (const [text, verdict] of [
@@ -219,8 +225,8 @@ for (const [width, height] of [
         [solutionText(roles), 'Solved'],
       ] as const) {
         if (width < 1000) await open('Code');
-        await write(page, text);
-        await says(page, verdict);
+        await replaceEditorText(page, text);
+        await waitForVerdict(page, verdict);
         const scroller = `document.querySelector('.cm-scroller')`;
         t.ok(
           await page.evaluate(`${scroller}.scrollWidth <= ${scroller}.clientWidth`),
@@ -255,14 +261,14 @@ visit(
   'a student goes on with saved work, breaks it, and sees the run that shows why',
   { address: third, saved: { '03-voting': withTodo(solution) } },
   async (t, live, page) => {
-    await says(page, 'pass every check so far');
+    await waitForVerdict(page, 'pass every check so far');
     t.match(
       await textOf(paneOf(page, 'Task')),
       /grant-vote.*rule \d of 7.*A node answers a candidate/s,
     );
 
-    await write(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
-    await says(page, 'Attack 1: two candidates in one term');
+    await replaceEditorText(page, solution.replace(/me.votedFor === null \|\| .*from/, 'true'));
+    await waitForVerdict(page, 'Attack 1: two candidates in one term');
     await live.getByText('Two leaders in term').first().waitFor();
     await page.locator('.place button').first().click();
     await page.locator('.values').getByRole('button', { name: 'step' }).first().click();
@@ -270,8 +276,11 @@ visit(
 
     // Without rules to swap, no run of its own is known to have the same mistake.
     const plain = 'export default { init: voting.init, step: voting.step };';
-    await write(page, `${solution.replace('me.votedFor = request.from;', '')}\n${plain}`);
-    await says(page, '▶ step');
+    await replaceEditorText(
+      page,
+      `${solution.replace('me.votedFor = request.from;', '')}\n${plain}`,
+    );
+    await waitForVerdict(page, '▶ step');
     await verdictOf(page).getByText('The full verdict').click();
     const harm = verdictOf(page).getByRole('link', {
       name: 'Watch an example of the harm that this kind of mistake can do',
@@ -303,8 +312,8 @@ stay('common type errors are put into plain words', async (t, _, page) => {
     'ballot = null;': 'The name ballot is not defined here.',
   };
   const text = solution.replace(line, Object.keys(mistakes).join('\n'));
-  await write(page, text);
-  await says(page, 'is not defined here');
+  await replaceEditorText(page, text);
+  await waitForVerdict(page, 'is not defined here');
   const said = await textOf(verdictOf(page));
   for (const words of Object.values(mistakes)) t.ok(said.includes(words), words);
   const inTerminal = await typeCheck(buildSubmittedFromText(voting, text));
@@ -319,26 +328,29 @@ stay('common type errors are put into plain words', async (t, _, page) => {
 
 stay('a rule that breaks the contract has its dot marked', async (t, _, page) => {
   const breach = `$& me.role = JSON.parse('"voter"');`;
-  await write(page, solution.replace('me.votedFor = request.from;', breach));
-  await says(page, 'violates the contract');
+  await replaceEditorText(page, solution.replace('me.votedFor = request.from;', breach));
+  await waitForVerdict(page, 'violates the contract');
   t.equal(await page.locator('.dots .fails').getAttribute('title'), 'grant-vote');
 });
 
 stay('an exception has its line, also while our rules stand in', async (t, _, page) => {
   const throwing = solution.replace('me.votedFor = me.id;', "throw new Error('no');");
   for (const text of [throwing, withTodo(throwing)]) {
-    await write(page, text);
+    await replaceEditorText(page, text);
     const line = 1 + text.split('\n').findIndex((each) => each.includes("Error('no')"));
-    await appears(verdictOf(page).getByRole('button', { name: `exercise.ts:${line}` }));
-    await press(verdictOf(page), `exercise.ts:${line}`);
+    await waitForPart(verdictOf(page).getByRole('button', { name: `exercise.ts:${line}` }));
+    await pressButton(verdictOf(page), `exercise.ts:${line}`);
     t.match(await textOf(page.locator('.suspect.cm-activeLine')), /throw new Error/);
   }
 });
 
 stay('a mistake is told once, with its code and its dot marked', async (t, live, page) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await write(page, solution.replace('me.votedFor = me.id;', '$& me.currentTerm += 1;'));
-  await says(page, 'The cause is in start-election');
+  await replaceEditorText(
+    page,
+    solution.replace('me.votedFor = me.id;', '$& me.currentTerm += 1;'),
+  );
+  await waitForVerdict(page, 'The cause is in start-election');
   await live.getByText('Broken: A rule of the protocol').first().waitFor();
   const shown = await page.locator('.workshop').innerText();
   t.equal(shown.match(/starts an election in term 2/g)?.length, 1);
@@ -346,7 +358,7 @@ stay('a mistake is told once, with its code and its dot marked', async (t, live,
   await verdictOf(page).getByRole('button', { name: 'exercise.ts:' }).click();
   t.match(await textOf(page.locator('.cm-activeLine')), /also\(/);
   const code = page.locator('.suspect', { hasText: 'me.currentTerm += 1;' });
-  t.deepEqual(await outOfSight(code, page.locator('.values')), []);
+  t.deepEqual(await listOutOfSight(code, page.locator('.values')), []);
 });
 
 stay('the verdict comes in two stages, and a change cancels the old work', async (t, _, page) => {
@@ -359,8 +371,8 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
   }`);
   const { length } = voting.attacks;
   const said = async () => (await page.evaluate<string[]>('said.splice(0)')).join('\n');
-  await write(page, solution.replace('me.votedFor = request.from;', ''));
-  await says(page, 'Attack 1');
+  await replaceEditorText(page, solution.replace('me.votedFor = request.from;', ''));
+  await waitForVerdict(page, 'Attack 1');
   t.match(
     await said(),
     RegExp(
@@ -368,12 +380,12 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
     ),
   );
 
-  await write(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
+  await replaceEditorText(page, solution.replace('me.votedFor = request.from;', 'for (;;);'));
   await verdictOf(page)
     .getByText('This result is for your old code')
     .waitFor({ state: 'detached', timeout: 300_000 });
-  await write(page, solution);
-  await says(page, 'Solved');
+  await replaceEditorText(page, solution);
+  await waitForVerdict(page, 'Solved');
   t.match(
     await said(),
     RegExp(
@@ -383,23 +395,23 @@ stay('the verdict comes in two stages, and a change cancels the old work', async
 });
 
 stay('a majority that is no whole number keeps the exercise unsolved', async (t, _, page) => {
-  await write(
+  await replaceEditorText(
     page,
     solution.replace(/(?<=const majority =)[^;]*/, '(me: NodeState) => me.peers.length / 2 + 1'),
   );
-  await says(page, /Not solved yet.*returns 1\.5/);
+  await waitForVerdict(page, /Not solved yet.*returns 1\.5/);
   await paneOf(page, 'Cluster').getByText('Your rules, running').waitFor();
   t.equal(await page.getByRole('link', { name: /On to chapter/ }).count(), 0);
-  await write(page, solution);
-  await says(page, 'Solved');
+  await replaceEditorText(page, solution);
+  await waitForVerdict(page, 'Solved');
 });
 
 stay('a typo in a solved chapter leaves the student’s own rules running', async (t, _, page) => {
   await page.keyboard.insertText('export const count = () => Math.flor(1);');
-  await says(page, 'No run has failed');
+  await waitForVerdict(page, 'No run has failed');
   t.equal(await textOf(page.locator('.cluster-pane > h2')), 'Your rules, before your last change');
-  await write(page, solution);
-  await says(page, 'Solved');
+  await replaceEditorText(page, solution);
+  await waitForVerdict(page, 'Solved');
 });
 
 stay('a solved exercise is remembered, and leads on to the next chapter', async (t, _, page) => {
@@ -418,7 +430,7 @@ visit(
     const task = paneOf(page, 'Task');
     const [rule, { note }] = Object.entries(backoff.tasks).find(([, each]) => each.note);
     const lettersOf = (text: string) => text.replace(/\W/g, '');
-    await says(page, 'Once you replace every');
+    await waitForVerdict(page, 'Once you replace every');
     await task.getByRole('button', { name: rule, exact: true }).click();
     t.ok(lettersOf(await textOf(task)).includes(lettersOf(note)));
   },
@@ -429,24 +441,27 @@ stay(
   async (t, _, page) => {
     const [blank, solved] = [textOfFile(exerciseFile(backoff)), solutionText(backoff)];
     const [task, moodOf] = [paneOf(page, 'Task'), () => verdictOf(page).getAttribute('class')];
-    await write(page, withRules(blank, ['truncate-conflict'], solved));
+    await replaceEditorText(page, fillInRules(blank, ['truncate-conflict'], solved));
     await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
-    await says(page, 'Next rule: check-consistency');
-    await press(verdictOf(page), 'Next rule');
-    await says(page, 'check-consistency has not been checked yet');
+    await waitForVerdict(page, 'Next rule: check-consistency');
+    await pressButton(verdictOf(page), 'Next rule');
+    await waitForVerdict(page, 'check-consistency has not been checked yet');
     t.equal(await moodOf(), 'open');
     t.doesNotMatch(await textOf(verdictOf(page)), /Next rule/);
 
-    const finished = withRules(blank, ['truncate-conflict', 'check-consistency'], solved);
-    await write(page, finished.replace(/if \(conflictTerm === 0\) return .*/, '// Too short?'));
+    const finished = fillInRules(blank, ['truncate-conflict', 'check-consistency'], solved);
+    await replaceEditorText(
+      page,
+      finished.replace(/if \(conflictTerm === 0\) return .*/, '// Too short?'),
+    );
     await task.getByRole('button', { name: 'truncate-conflict, written' }).click();
     await page.getByText('// Too short?').click();
     await task.getByRole('heading', { name: 'check-consistency' }).waitFor();
-    await says(page, /^Attack \d/);
+    await waitForVerdict(page, /^Attack \d/);
     t.equal(await moodOf(), 'fails');
 
-    await write(page, finished);
-    await says(page, 'Next rule: jump-back');
+    await replaceEditorText(page, finished);
+    await waitForVerdict(page, 'Next rule: jump-back');
     t.equal(await moodOf(), 'passes');
   },
 );
@@ -455,15 +470,15 @@ visit(
   'the student keeps their place in an attack when the rest of the grading ends',
   'chapters/07-prevote/exercise.ts.html',
   async (t, live, page) => {
-    await write(
+    await replaceEditorText(
       page,
       solutionText(prevote).replace(/'is still a pre-candidate'.*\n.*voteGranted,/, ''),
     );
-    await appears(verdictOf(page).getByText(/^Attack \d/));
-    await press(live, 'One step back');
-    const step = await stepOf(live);
-    await says(page, 'The full verdict');
-    t.equal(await stepOf(live), step);
+    await waitForPart(verdictOf(page).getByText(/^Attack \d/));
+    await pressButton(live, 'One step back');
+    const step = await readShownStep(live);
+    await waitForVerdict(page, 'The full verdict');
+    t.equal(await readShownStep(live), step);
   },
 );
 
@@ -471,8 +486,8 @@ visit(
   'a student can import what our own rules import',
   'chapters/12-paxos/exercise.ts.html',
   async (t, _, page) => {
-    await write(page, solutionText(paxos));
-    await says(page, 'Solved');
+    await replaceEditorText(page, solutionText(paxos));
+    await waitForVerdict(page, 'Solved');
     t.equal(await page.locator('.mistake').count(), 0);
   },
 );
