@@ -88,6 +88,10 @@ async function runBundler(submitted: SubmittedProgram, { withMap }: { withMap: b
     const map = outputFiles.find(({ path }) => path.endsWith('.map'));
     return { program: script?.text ?? '', map: map?.text ?? '' };
   } catch (error) {
+    // Without `errors`, the code is not at fault: esbuild's process may have failed to start, as it
+    // does if our working folder is missing. After `stop`, the next build starts a new process.
+    if (!(error as Partial<BuildFailure>).errors) void stop();
+
     throw (
       explainUnclosedBrace(error, submitted) ??
       toProgramError(error, (path) => findFileByBundlerPath(submitted, path)?.name)
