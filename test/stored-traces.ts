@@ -1,4 +1,5 @@
-// Replays the traces that are stored in traces/ as tests. A failure names the file, the first difference, and how to record it again.
+// Replays the traces (recorded runs) that are stored in traces/ as tests. A failure names the file,
+// the first difference, and the command that records the trace again.
 
 import { existsSync, readdirSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -15,27 +16,28 @@ import { withFrozenInputs } from './support.ts';
 interface Expected {
   readonly name: string;
   readonly node: RaftNode;
-  /** What recording it again gives. That also has the words, the times, and the names of the rules. */
+  /** Records the run anew, to compare what a replay doesn't: texts, times, and names of rules. */
   readonly again: () => Trace;
 }
 
-function problemIn(path: string, { node, again }: Expected): string | undefined {
+function findProblem(path: string, { node, again }: Expected): string | undefined {
   if (!existsSync(path)) return 'The file is missing.';
   try {
     const stored = readTrace(path);
     const mismatch =
-      findReplayMismatch(stored, withFrozenInputs(node)) ?? firstChange(stored, again());
+      findReplayMismatch(stored, withFrozenInputs(node)) ?? findFirstChange(stored, again());
     return mismatch && describeReplayMismatch(stored, mismatch);
   } catch (error) {
+    // "TraceError: <path>:3: …" becomes "Line 3: …".
     return String(error).replace(`TraceError: ${path}:`, 'Line ');
   }
 }
 
-const firstChange = (stored: Trace, now: Trace) =>
+const findFirstChange = (stored: Trace, now: Trace) =>
   stored.steps.map((step, at) => findValueMismatch(at + 1, step, now.steps[at])).find(Boolean) ??
   findValueMismatch(0, stored.header, now.header);
 
-/** The folder must have exactly these traces. Returns how many of them repeat. */
+/** Asserts that the folder has exactly these traces, unchanged. Returns how many of them pass. */
 export function replayFolder(
   t: Test,
   folder: string,
@@ -45,19 +47,27 @@ export function replayFolder(
   const expected = new Map(runs.map((run) => [`${run.name}.trace.jsonl`, run]));
   const path = resolve(packageRoot, folder);
   const stored = existsSync(path) ? readdirSync(path).filter((name) => !isJunkFile({ name })) : [];
-  for (const name of stored.filter((each) => each.endsWith('.jsonl') && !expected.has(each)))
+
+  const unexpected = stored.filter((name) => name.endsWith('.jsonl') && !expected.has(name));
+  for (const name of unexpected) {
     t.fail(
       `${folder}/${name}\nNo run of the book records this file. Move it elsewhere, or delete it.`,
     );
-  return [...expected].filter(([name, run]) => {
-    const problem = problemIn(resolve(path, name), run);
-    if (problem === undefined) t.pass(`${folder}/${name} repeats`);
-    else
+  }
+
+  let passedCount = 0;
+  for (const [name, run] of expected) {
+    const problem = findProblem(resolve(path, name), run);
+    if (problem === undefined) {
+      t.pass(`${folder}/${name} repeats`);
+      passedCount++;
+    } else {
       t.fail(
         `${folder}/${name}\n${problem}\nIf today's rules are right, record it again: ${command}`,
       );
-    return problem === undefined;
-  }).length;
+    }
+  }
+  return passedCount;
 }
 
 /** `8 traces`, or `7 of 8 traces`. */

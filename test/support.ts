@@ -1,4 +1,5 @@
-// What many tests need: the runs of every chapter, and nodes that notice when they are tampered with.
+// What many tests need: chapters by name, their runs, and nodes that must not change their inputs.
+// A scenario is the script of a run, and a trace is the recording of one.
 
 import { chapters } from '../chapters/chapters.ts';
 import type { NodeState, RaftNode } from '../lib/node/contract.ts';
@@ -12,19 +13,19 @@ export interface Recorded {
   readonly trace: Trace;
 }
 
-const known = new Map<string, Recorded>();
+const recordedByName = new Map<string, Recorded>();
 
 /** Every run of a chapter, also those that only tests need. */
 export const runsOf = (chapter: Chapter): readonly Recorded[] =>
-  listAllScenarios(chapter).map((scenario) => recorded(chapter, scenario));
+  listAllScenarios(chapter).map((scenario) => recordOnce(chapter, scenario));
 
 /** The runs that a chapter shows. */
 export const shownRuns = (chapter: Chapter): readonly Recorded[] =>
-  chapter.scenarios.map((scenario) => recorded(chapter, scenario));
+  chapter.scenarios.map((scenario) => recordOnce(chapter, scenario));
 
 export function runNamed(chapterName: string, scenario: string): Recorded {
   const chapter = chapterNamed(chapterName);
-  return recorded(chapter, getScenarioByName(chapter, scenario));
+  return recordOnce(chapter, getScenarioByName(chapter, scenario));
 }
 
 /** The trace of a test's own script, with the rules of a chapter. */
@@ -35,18 +36,22 @@ export function traceOf(chapter: string, script: Scenario['script'], nodes = ['A
 }
 
 /** Records each run only once, because many tests need it. */
-function recorded(chapter: Chapter, scenario: Scenario): Recorded {
+function recordOnce(chapter: Chapter, scenario: Scenario): Recorded {
   const name = `${chapter.name}/${scenario.name}`;
-  const run = known.get(name) ?? {
+  const run = recordedByName.get(name) ?? {
     chapter,
     scenario,
     trace: recordScenario(chapter, scenario).trace,
   };
-  known.set(name, run);
+  recordedByName.set(name, run);
   return run;
 }
 
-/** The traces of a chapter's own list of rules. Chapter 5 shows its repairs in a variant, but their scripts work without it. */
+/**
+ * The traces of a chapter's own rules, without those of its variants (alternative rules). Chapter 5
+ * shows its log repairs in the variant `own-term-commits`, but their scripts also work without it,
+ * so they are recorded again with the chapter's own rules.
+ */
 export const ownRuns = (chapter: Chapter): readonly Trace[] =>
   runsOf(chapter).flatMap(({ scenario: { variant, ...scenario }, trace }) => {
     if (variant === 'own-term-commits') return recordScenario(chapter, scenario).trace;

@@ -1,4 +1,5 @@
-// Each of the notebook's three uses works from end to end, with the real commands.
+// The notebook has three uses: a student steps through a chapter, a grader tests a submission, and
+// a reader gets a walkthrough (a page that narrates a run). Each is tried with its real command.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -10,36 +11,50 @@ import { createFolderWith } from './apps/grader/handed-in.ts';
 import { forgetfulVoterSource, checkSampleMatches, tapSample } from './grading-guide.ts';
 
 const tsx = require.resolve('tsx/cli');
+
+// Ada's node grants votes without recording them in `votedFor`.
 const cwd = createFolderWith({ 'ada.ts': forgetfulVoterSource });
-const node = (args: string[], env = {}) =>
+
+const runNode = (args: string[], env = {}) =>
   spawnSync(process.execPath, args, { cwd, env: { ...envOutsideNpm, ...env }, encoding: 'utf8' });
 
-test('a student steps through a chapter under tsx', (t) => {
-  const { status, stdout } = node([tsx, join(packageRoot, 'chapters/03-voting/run.ts'), '--print']);
+test("a chapter's run.ts prints the steps of an election under tsx", (t) => {
+  const script = join(packageRoot, 'chapters/03-voting/run.ts');
+
+  const { status, stdout } = runNode([tsx, script, '--print']);
+
   t.equal(status, 0);
+  // Somewhere after "Step 1", two rows show the role and the term of A and B:
+  //   A  LEADER    1
+  //   B  follower  1     voted for A
   t.match(stdout, /^Step 1\b[^]*A +LEADER +1\n.*B +follower +1 +voted for A/m);
   t.end();
 });
 
-test('a grader runs a tape suite on a faulty submission, and sees what the guide shows', (t) => {
-  const { status, stdout } = node([tsx, join(packageRoot, 'suites/03-voting.ts')], {
-    SUBMISSION: 'ada.ts',
-  });
+test('a tape suite fails a faulty submission, with the output that docs/grading.md shows', (t) => {
+  const suite = join(packageRoot, 'suites/03-voting.ts');
+
+  const { status, stdout } = runNode([tsx, suite], { SUBMISSION: 'ada.ts' });
+
   t.equal(status, 1);
   checkSampleMatches(t, tapSample, stdout);
   t.end();
 });
 
-test('a reader gets a walkthrough of a recorded run, with its pictures', (t) => {
+test('`run --out` writes a walkthrough of a recorded run, and all of its pictures', (t) => {
   const trace = join(packageRoot, 'traces/05-conflict-backoff/figure-8.trace.jsonl');
-  t.equal(node([cliPath, 'run', trace, '--out', 'report/figure-8.md']).status, 0);
+
+  const { status } = runNode([cliPath, 'run', trace, '--out', 'report/figure-8.md']);
+
+  t.equal(status, 0);
   const page = readFileSync(join(cwd, 'report/figure-8.md'), 'utf8');
+  // "## E overwrites x=2, and commits x=3"
   t.match(page, /^## .*E overwrites x=2, and commits x=3/m);
+
+  // In Markdown, a picture is `![description](path.svg)`.
   const pictures = [...page.matchAll(/\]\(([^)]+\.svg)\)/g)].map(([, path]) => path);
+  const missingPictures = pictures.filter((path) => !existsSync(join(cwd, 'report', path)));
   t.ok(pictures.length > 0);
-  t.deepEqual(
-    pictures.filter((path) => !existsSync(join(cwd, 'report', path))),
-    [],
-  );
+  t.deepEqual(missingPictures, []);
   t.end();
 });

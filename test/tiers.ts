@@ -1,4 +1,6 @@
-// What a test needs to know about the run that it is part of: its tier, and what other tests have built.
+// What a test needs to know about the run that it is part of: its tier, and what other tests have
+// built. The tiers are `test` (quick), `long` (CI), and `nightly`, and each includes the quicker
+// ones. tools/test.ts sets the tier. A file that is run by itself gets `long`.
 
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -14,40 +16,49 @@ export const isNightly = tier === 'nightly';
 /** False in a plain `npm test`. */
 export const isLong = tier !== 'test';
 
-/** For a test in a quick file that belongs to CI, such as one that starts the command or another language. */
+/** For a slow test in a quick file, such as one that starts the command or another language. */
 export const longTest = isLong ? test : () => {};
 
 export const nightlyTest = isNightly ? test : () => {};
 
-/** The cases for this part of a file that tools/test-files.ts splits. Otherwise, all of them. */
+/** If tools/test-files.ts splits this file into parts, this part's cases. Otherwise, all cases. */
 export const inThisPart = <T>(cases: readonly T[]): T[] =>
   inShard(cases, parseShard(process.env.TESTS_PART ?? '1/1'));
 
-/** For a test file that is run by itself. */
-function ownFolder(): string {
+/** Stands in for the folder that `npm test` provides, if a test file is run by itself. */
+function createOwnFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'raft-tests-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
 
-/** A folder that the first process to ask for it fills, while the others wait. Tests must not change it. */
+/**
+ * Returns a folder that all test processes share. The first to ask for it fills it with `build`,
+ * while the others wait. Tests must not change it.
+ */
 export async function builtOnce(name: string, build: (folder: string) => Promise<void>) {
-  const home = join((process.env.TESTS_SHARE ??= ownFolder()), name);
-  const [folder, builder, outcome] = ['built', 'builder', 'outcome'].map((each) =>
-    join(home, each),
-  );
+  process.env.TESTS_SHARE ??= createOwnFolder();
+  const home = join(process.env.TESTS_SHARE, name);
+  const folder = join(home, 'built');
+  const builderPidFile = join(home, 'builder');
+  // This file appears when the build has ended. It has the error, or is empty.
+  const outcomeFile = join(home, 'outcome');
+
   // Only the call that makes a folder returns its path.
-  if (mkdirSync(home, { recursive: true }) !== undefined) {
-    writeFileSync(builder, String(process.pid));
+  const isFirst = mkdirSync(home, { recursive: true }) !== undefined;
+  if (isFirst) {
+    writeFileSync(builderPidFile, String(process.pid));
     const problem = await build(folder).then(() => '', String);
-    writeFileSync(outcome, problem);
+    writeFileSync(outcomeFile, problem);
   }
-  while (!existsSync(outcome)) {
-    // This throws if the builder has been killed, so that no test waits for it in vain.
-    if (existsSync(builder)) process.kill(Number(readFileSync(builder, 'utf8')), 0);
+
+  while (!existsSync(outcomeFile)) {
+    // Signal 0 kills nothing. It throws if the builder is gone, so that no test waits in vain.
+    if (existsSync(builderPidFile)) process.kill(Number(readFileSync(builderPidFile, 'utf8')), 0);
     await sleep(100);
   }
-  const problem = readFileSync(outcome, 'utf8');
+
+  const problem = readFileSync(outcomeFile, 'utf8');
   if (problem !== '') throw new Error(`the ${name} could not be built: ${problem}`);
   return folder;
 }

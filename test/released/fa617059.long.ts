@@ -1,5 +1,7 @@
-// What commit fa617059 wrote for a student or a teacher still works. That commit has made the files
-// in the folder of its name. A file that an earlier release wrote, too, is in that one's folder.
+// What release 0.13.0 (commit fa617059) wrote for students and teachers must work with today's
+// code: exercises, projects, courses, results, traces, links, and work saved in the browser. Those
+// files are in fa617059/, so a failure calls for a fix in the code, not in the files. A file that
+// an earlier release wrote byte for byte is read from the folder of that release.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -24,8 +26,10 @@ import { differenceFrom, happenedIn } from './steps.ts';
 
 const { stored, storedJson } = filesOf('fa617059');
 
-// Ada handed in the first, and Bob the second.
+/** What Ada handed in for chapter 1. */
 const solvedRoles = stored('solved/chapters/01-roles/exercise.ts.gz');
+
+/** What Bob handed in. His node doesn't become a follower when it hears from a leader. */
 const faultyRoles = solvedRoles.replace("me.role = 'follower';", '');
 
 const blankDatabase = filesOf('37762a6f').stored('blank/chapters/13-database/exercise.ts.gz');
@@ -53,6 +57,7 @@ function install(t: test.Test, name: string, files: Record<string, string>): str
   return folder;
 }
 
+/** A student's project, with chapter 1 solved. */
 const installProject = (t: test.Test) =>
   install(t, 'project', {
     'tsconfig.json': filesOf('c97c0d0e').stored('project/tsconfig.json.gz'),
@@ -61,7 +66,7 @@ const installProject = (t: test.Test) =>
     'capstone/raft.ts': filesOf('f3cd4f9e').stored('starters/raft.ts.gz'),
   });
 
-/** Its teacher has copied our suite of chapter 1, and has given each of its tests 5 points. */
+/** A course whose teacher has copied our tape suite of chapter 1, with 5 points for each test. */
 const installCourse = (t: test.Test) =>
   install(t, 'course', {
     'tsconfig.json': filesOf('c97c0d0e').stored('course/tsconfig.json.gz'),
@@ -85,11 +90,12 @@ test('the blank exercise of chapter 13 loads, and is graded as unfinished', asyn
 
   const { text } = await gradeBriefly(file, '--chapter', '13', '--seed', '1', '--skip-types');
 
+  // "0 of 150 points: 0 passed, 24 failed, 0 never ran."
   t.match(text, /^0 of \d+ points/m);
   t.match(text, /The rule begin-read-round is still to be written/);
 });
 
-test('the solved exercise of chapter 13 takes the stored steps', async (t) => {
+test('the solved exercise of chapter 13 takes the same steps as in that release', async (t) => {
   const node = nodeIn(await loadTrusted(writeExercise(solvedDatabase)));
   const { runs } = storedJson('steps/13-database.json.gz');
 
@@ -105,6 +111,7 @@ test('the solved exercise of chapter 13 gets full marks, without a type error', 
 
   const { text } = await gradeBriefly(file, '--chapter', '13', '--seed', '1');
 
+  // "150 of 150 points: 24 passed, 0 failed, 0 never ran."
   t.match(text, /^(\d+) of \1 points: \d+ passed, 0 failed/m);
   t.doesNotMatch(text, /type error/i);
 });
@@ -144,6 +151,7 @@ for (const [name, runner] of Object.entries(scriptRunners)) {
     const { status, stdout, stderr } = runNode(project, runner, ...args);
 
     t.equal(status, 0, stderr);
+    // "Step 3, 160 ms: C receives AppendEntries from A."
     t.match(stdout, /^Step 3\b/m);
     t.end();
   });
@@ -172,7 +180,7 @@ test("a course's copy of a suite passes Ada and fails Bob, with the course's see
   t.end();
 });
 
-test("a class's results continue with Bob's repair, and no file counts as edited", (t) => {
+test("--continue regrades Bob's repair in stored results, and finds no edits by the teacher", (t) => {
   const course = installCourse(t);
   const out = copyReleasedFolder(t, 'fa617059/class');
   const download = createFolderWith({
@@ -184,31 +192,37 @@ test("a class's results continue with Bob's repair, and no file counts as edited
 
   const { stdout, stderr } = runCli('grade', download, ...flags, '--course', course, '--out', out);
 
+  // "bob: 72.76 → 100, because the work changed."
   t.match(stdout, /bob: [\d.]+ → 100\b/, stderr);
   t.doesNotMatch(stdout, /edited|your edits/);
-  t.ok(readFileSync(join(out, 'summary.csv'), 'utf8').includes(`,${seed},`));
+  const summary = readFileSync(join(out, 'summary.csv'), 'utf8');
+  t.ok(summary.includes(`,${seed},`), 'the seed is still that of the stored results');
   t.end();
 });
 
+// A turning point is a moment of a trace that has a caption. Each row has the name of a trace, a
+// field of a turning point, and the messages in that field. 'A>B' is a message from A to B.
 for (const [name, field, messages] of [
   ['reply-too-early', 'arrived', ['A>B']],
   ['reply-too-early', 'lost', ['A>C']],
   ['read-together', 'inFlight', ['A>B', 'A>C']],
 ] as const) {
-  test(`a trace with \`${field}\` in a turning point keeps it, and prints whole`, (t) => {
+  test(`a trace keeps \`${field}\` in its turning point, and prints up to its last step`, (t) => {
     const file = join(copyReleasedFolder(t, 'fa617059/traces'), `${name}.trace.jsonl`);
     const text = readFileSync(file, 'utf8');
+    const lastStep = happenedIn(text).length;
 
     const { turningPoints } = parseTrace(text, file).header;
     const { stdout } = runCli('run', file, '--print');
 
     t.deepEqual(turningPoints.find((point) => point[field])?.[field], messages);
-    t.match(stdout, new RegExp(`^Step ${happenedIn(text).length}\\b`, 'm'));
+    t.match(stdout, new RegExp(`^Step ${lastStep}\\b`, 'm'));
     t.end();
   });
 }
 
-// A link to a challenge has only its name and the moves.
+// A challenge is a puzzle in which the reader plays the network. A link to one has only its name
+// and the reader's moves.
 test('the moves that won each challenge still win the challenge of that name', (t) => {
   const released = Object.entries<{ chapter; moves }>(storedJson('challenges.json.gz'));
 
@@ -218,11 +232,12 @@ test('the moves that won each challenge still win the challenge of that name', (
     return !challenge || playAttempt(chapter, challenge, moves).wonAt === undefined;
   });
 
-  t.equal(released.length, 34);
+  t.equal(released.length, 34, 'the release had 34 challenges');
   t.deepEqual(notWon, []);
   t.end();
 });
 
+/** The browser's localStorage after a reader has won three challenges and worked on exercises. */
 const saved = storedJson('local-storage.json.gz');
 
 function visitWithSavedWork(title: string, act: Parameters<typeof visit>[2]): void {
@@ -237,8 +252,9 @@ visitWithSavedWork(
   async (t, _live, page, { address }) => {
     await page.goto(`${address}challenges/index.html`);
 
-    for (const [name, moves] of Object.entries(JSON.parse(saved.won)))
-      await page.locator(`[data-challenge="${name}"]`).getByText(`won in ${moves}`).waitFor();
+    for (const [name, moveCount] of Object.entries(JSON.parse(saved.won))) {
+      await page.locator(`[data-challenge="${name}"]`).getByText(`won in ${moveCount}`).waitFor();
+    }
     t.equal(await page.locator('.cards .won').count(), 3);
   },
 );
@@ -251,6 +267,7 @@ visitWithSavedWork(
       `${address}chapters/13-database/exercise.ts.html`,
     );
 
+    // The editor renders only the lines in view, so the whole code is read from the clipboard.
     await editor.locator('.cm-content').press('ControlOrMeta+a');
     await editor.keyboard.press('ControlOrMeta+c');
 

@@ -1,4 +1,5 @@
-// Reads the files that a release has written. They are in the folder that is named after its commit.
+// Reads the files that an earlier release has written. They are in the folder that is named after
+// the release's commit. compat/README.md gives the version of each commit.
 
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -14,6 +15,7 @@ import { happenedIn } from './steps.ts';
 
 export function filesOf(release: string) {
   const pathOf = (name: string) => join(__dirname, release, name);
+  /** The text of a file, which is unpacked if its name ends in .gz. */
   const stored = (name: string) => {
     const bytes = readFileSync(pathOf(name));
     return String(name.endsWith('.gz') ? gunzipSync(bytes) : bytes);
@@ -27,11 +29,14 @@ export function filesOf(release: string) {
       listFilesRecursively(pathOf('steps'))
         .map((file) => basename(file, '.json.gz'))
         .sort(),
+    /** Asserts that a trace has the steps of a stored one. Shows only the first that differs. */
     hasStepsOf(t: Test, trace: Trace, file: string): void {
-      const [now, then] = [formatTraceUnchecked(trace), stored(file)].map(happenedIn);
-      const at = then.findIndex((step, place) => !sameContent(step, now[place]));
-      if (at >= 0) t.deepEqual(now[at], then[at], `${file} first differs at step ${at + 1}`);
-      else t.equal(now.length, then.length, file);
+      const actual = happenedIn(formatTraceUnchecked(trace));
+      const expected = happenedIn(stored(file));
+
+      const at = expected.findIndex((step, index) => !sameContent(step, actual[index]));
+      if (at >= 0) t.deepEqual(actual[at], expected[at], `${file} first differs at step ${at + 1}`);
+      else t.equal(actual.length, expected.length, file);
     },
   };
 }

@@ -1,4 +1,6 @@
-// What people wrote against commit 140f19b3, or stored with it, still works. That commit has made the files beside this one.
+// What people wrote against the first release (commit 140f19b3), or stored with it, must still
+// work. That release was used as a checkout, with npm scripts. Its files, such as points.json and
+// search.trace.jsonl, are next to this one.
 
 import { execFile } from 'node:child_process';
 import {
@@ -23,83 +25,110 @@ import { chapterNamed } from '../support.ts';
 import { runCli } from './files.ts';
 
 const stored = (name: string) => readFileSync(join(__dirname, name), 'utf8');
-const node = (args: string[], cwd = packageRoot) =>
+
+const runNode = (args: string[], cwd = packageRoot) =>
   promisify(execFile)(process.execPath, args, { cwd, env: { ...process.env, INIT_CWD: cwd } });
 
-test("an exercise gets full marks with a course's own test and its points, in the course's copy of the notebook", async (t) => {
+/** Copies what grading needs of this checkout. The copy is removed when the test ends. */
+function copyNotebook(t: test.Test): string {
   const copy = mkdtempSync(join(tmpdir(), 'raft-released-'));
   t.teardown(() => rmSync(copy, { recursive: true }));
   for (const part of ['apps/api', 'bin', 'chapters', 'compat', 'dist', 'lib', 'package.json']) {
     cpSync(join(packageRoot, part), join(copy, part), {
       recursive: true,
+      // Leave out the built website, and the compiler's temporary files, which end in a number.
       filter: (path) => !/dist.site|\.\d+$/.test(path),
     });
   }
   symlinkSync(join(packageRoot, 'node_modules'), join(copy, 'node_modules'), 'junction');
+  return copy;
+}
+
+test("a course's copy of the notebook grades an old exercise with its own test and points", async (t) => {
+  // The teacher adds the test "Elects one of five" for 10 points, and lowers `successor` from 5.
+  const copy = copyNotebook(t);
   const points = JSON.parse(stored('points.json'));
   Object.assign(points['04-replication'], { 'elects-one-of-five': 10, successor: 1 });
   writeFileSync(join(copy, 'chapters/points.json'), JSON.stringify(points));
   writeFileSync(join(copy, 'chapters/04-replication/course.ts'), stored('course.ts.txt'));
+
+  // Ada has solved the exercise.
   mkdirSync(join(copy, 'ada'));
   writeFileSync(join(copy, 'ada/exercise.ts'), stored('exercise.ts.txt'));
-  const grading = ['grade', 'ada', '--chapter', '4', '--format', 'gradescope'];
-  const { score, tests } = JSON.parse(
-    (await node(['bin/raft-notebook.js', ...grading], copy)).stdout,
-  );
-  t.equal(score, 51);
+
+  const args = ['grade', 'ada', '--chapter', '4', '--format', 'gradescope'];
+  const { stdout } = await runNode(['bin/raft-notebook.js', ...args], copy);
+
+  const { score, tests } = JSON.parse(stdout);
+  // points.json gives the chapter 45 points. `successor` loses 4, and the new test adds 10.
+  t.equal(score, 45 - 4 + 10);
   t.ok(tests.some(({ name, score }) => name === 'Replication: Elects one of five' && score === 10));
 });
 
-test('a trace opens, also with the command of its time', async (t) => {
+test("an old trace prints the same with that release's command as with today's", async (t) => {
   const file = join(__dirname, 'search.trace.jsonl');
-  const [old, now] = await Promise.all([
-    node(['--import', 'tsx', 'chapters/08-persistence/run.ts', '--trace', file, '--print']),
-    node(['bin/raft-notebook.js', 'run', file, '--print']),
+
+  const [withOldCommand, withNewCommand] = await Promise.all([
+    runNode(['--import', 'tsx', 'chapters/08-persistence/run.ts', '--trace', file, '--print']),
+    runNode(['bin/raft-notebook.js', 'run', file, '--print']),
   ]);
-  t.match(old.stdout, /One vote per term/);
-  t.equal(now.stdout, old.stdout);
+
+  t.match(withOldCommand.stdout, /One vote per term is violated/);
+  t.equal(withNewCommand.stdout, withOldCommand.stdout);
 });
 
-test('a share link leads to the same run', (t) => {
-  const place = parseRunAddress(stored('share-link.txt').trim(), chapterNamed('03-voting'));
-  t.equal(place?.step, 10);
-  const { header, steps } = playLiveRun(place.live).trace;
-  // These only say how to tell and draw the run.
-  const { story: _story, shows: _shows, turningPoints: _points, ...run } = header;
-  t.equal(
-    formatTraceUnchecked({ header: run, steps }),
-    formatTraceUnchecked(parseTrace(stored('share-link.trace.jsonl'), 'share-link')),
-  );
+test('an old share link leads to the same step of the same run', (t) => {
+  // The link begins with `run=clean-election&step=10`.
+  const link = stored('share-link.txt').trim();
+  const expected = parseTrace(stored('share-link.trace.jsonl'), 'share-link');
+
+  const position = parseRunAddress(link, chapterNamed('03-voting'));
+  const { header, steps } = playLiveRun(position.live).trace;
+
+  t.equal(position.step, 10);
+  // These three fields only say how to tell and draw the run, so they are not compared.
+  const { story: _story, shows: _shows, turningPoints: _points, ...comparedHeader } = header;
+  t.equal(formatTraceUnchecked({ header: comparedHeader, steps }), formatTraceUnchecked(expected));
   t.end();
 });
 
-test('every npm script is there, with all of its flags', async (t) => {
+/** The help of an npm script, given its command, such as `node bin/raft-notebook.js watch`. */
+async function readHelp(command: string): Promise<string> {
+  const nodeArgs = [...command.split(' ').slice(1), '--help'];
+  const isSubcommand = nodeArgs[0].startsWith('bin/');
+  const { stdout } = isSubcommand ? runCli(...nodeArgs.slice(1)) : await runNode(nodeArgs);
+  return stdout;
+}
+
+test('every npm script of that release is still there, with all of its flags', async (t) => {
   const { scripts } = JSON.parse(readPackageFile('package.json'));
-  for (const [script, flags] of Object.entries<string[]>(JSON.parse(stored('commands.json')))) {
+  const released = Object.entries<string[]>(JSON.parse(stored('commands.json')));
+
+  for (const [script, flags] of released) {
     t.ok(scripts[script], script);
     if (flags.length === 0) continue;
-    const words = [...scripts[script].split(' ').slice(1), '--help'];
-    const { stdout } = words[0].startsWith('bin/') ? runCli(...words.slice(1)) : await node(words);
-    t.deepEqual(
-      flags.filter((flag) => !stdout.includes(`  ${flag}`)),
-      [],
-      `the flags of ${script}`,
-    );
+
+    const help = await readHelp(scripts[script]);
+
+    const missingFlags = flags.filter((flag) => !help.includes(`  ${flag}`));
+    t.deepEqual(missingFlags, [], `the flags of ${script}`);
   }
 });
 
-test('a script that is typed in a subfolder finds a path from the root, and one from there', async (t) => {
+test('an npm script that is typed in docs/ takes a path from the root, or from docs/', async (t) => {
   for (const file of ['docs/etcd-logs/two-leaders.ndjson.gz', 'etcd-logs/two-leaders.ndjson.gz']) {
     const { code, stdout } = await promisify(execFile)('npm', ['run', 'check-log', '--', file], {
       cwd: join(packageRoot, 'docs'),
     }).catch((error) => error);
+
+    // The log shows two leaders, and exit code 1 means that a violation was found.
     t.equal(code, 1, `${file} is judged: ${stdout}`);
   }
 });
 
-test('scripts find the client where it was', async (t) => {
-  t.equal(
-    (await import('../../tools/client.ts')).Client,
-    (await import('../../apps/database/client.ts')).Client,
-  );
+test("the database's Client can still be imported from tools/client.ts", async (t) => {
+  const fromOldPath = await import('../../tools/client.ts');
+  const fromNewPath = await import('../../apps/database/client.ts');
+
+  t.equal(fromOldPath.Client, fromNewPath.Client);
 });

@@ -1,4 +1,4 @@
-// Loads the solved exercises that the releases have written.
+// Loads the solved exercises that earlier releases have written. They are in <commit>/solved/.
 
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -13,16 +13,20 @@ export const releases = readdirSync(__dirname).filter((name) =>
   existsSync(join(__dirname, name, 'solved')),
 );
 
-/** The solved exercises of a release, with today's code behind their imports. */
+/** Returns a function that loads a chapter's solved exercise, with today's code as its imports. */
 export function solvedIn(t: Test, release: string) {
   let folder: string;
   return async (chapter: string) => {
-    // A release that changed no solution has no such folder.
+    // The folder is copied on first use, because a release that changed no solution has none.
     folder ??= copyReleasedFolder(t, `${release}/solved`);
     const file = join(folder, 'chapters', chapter, 'exercise.ts');
-    // The first two releases wrote them in a checkout.
-    const inPackage = (path: string) => posix.join('raft-notebook/chapters', chapter, path);
-    writeFileSync(file, readFileSync(file, 'utf8').replace(/(?<=from ')\.[^']+/g, inPackage));
+
+    // The first two releases wrote their exercises in a checkout, with imports such as
+    // `from '../../lib/…'`. Those are pointed at the package.
+    const relativeImports = /(?<=from ')\.[^']+/g;
+    const toPackagePath = (path: string) => posix.join('raft-notebook/chapters', chapter, path);
+    writeFileSync(file, readFileSync(file, 'utf8').replace(relativeImports, toPackagePath));
+
     return nodeIn(await loadTrusted(file));
   };
 }

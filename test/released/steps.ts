@@ -1,4 +1,5 @@
-// Compares a run with one that a release has stored: its acts, and a short digest of each step.
+// Compares a run with one that an earlier release has stored. A stored run has its acts (what was
+// done to the cluster, such as delivering a message), and a short digest of what came of each.
 
 import { createHash } from 'node:crypto';
 import type { Run, RunOptions } from '../../lib/cluster/run.ts';
@@ -8,7 +9,7 @@ export interface StoredRun {
   readonly name: string;
   readonly nodes: readonly string[];
   readonly start?: RunOptions['start'];
-  /** The fields of a state in that release. Only they are compared, so a later release may add others. */
+  /** The fields of a state in that release. Only they are compared, so others may be added. */
   readonly fields: readonly string[];
   readonly acts: readonly Act[];
   /** For each step, the digest of the state of its node afterward, and that of its effects. */
@@ -16,34 +17,36 @@ export interface StoredRun {
   readonly effects: readonly string[];
 }
 
-const inOrder = (_: string, value: unknown) =>
+/** A replacer for JSON.stringify that sorts the keys of each object. */
+const sortKeys = (_: string, value: unknown) =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
     ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
     : value;
 
-/** Not `canonical`, because stored digests must outlast every change to our own code. */
+/** This avoids lib/node/canonical.ts, because stored digests must outlast changes to our code. */
 export const digestOf = (value: unknown, digits = 4) =>
-  createHash('sha1').update(JSON.stringify(value, inOrder)).digest('hex').slice(0, digits);
+  createHash('sha1').update(JSON.stringify(value, sortKeys)).digest('hex').slice(0, digits);
 
 export const digestsOf = ({ after, effects = [] }: Step, fields: readonly string[]) => ({
   state: digestOf(fields.map((field) => after?.[field])),
   effects: digestOf(effects),
 });
 
-/** Carries out the stored acts in a new run. Says at which step it first differs; undefined if it doesn't. */
+/** Carries out the stored acts in a new run. Describes the first step that differs, if any. */
 export function differenceFrom(stored: StoredRun, run: Run): string | undefined {
   for (const [place, act] of stored.acts.entries()) {
     const step = run.attempt(act);
-    const problem = step ? problemIn(step, stored, place) : 'this act is not possible';
+    const problem = step ? describeStepDifference(step, stored, place) : 'this act is not possible';
     if (problem)
       return `the run "${stored.name}" first differs at step ${place + 1}, ${JSON.stringify(act)}: ${problem}`;
   }
   return undefined;
 }
 
-function problemIn(step: Step, stored: StoredRun, place: number): string | undefined {
+function describeStepDifference(step: Step, stored: StoredRun, place: number): string | undefined {
   const { node, error, after, fired = [] } = step;
   if (error !== undefined) return `${node} throws: ${error}`;
+
   const { state, effects } = digestsOf(step, stored.fields);
   const problems = [];
   if (state !== stored.states[place])
@@ -51,11 +54,16 @@ function problemIn(step: Step, stored: StoredRun, place: number): string | undef
   if (effects !== stored.effects[place])
     problems.push(`${node} has other effects, ${JSON.stringify(step.effects)}.`);
   if (problems.length === 0) return undefined;
+
   const rules = fired.flatMap(({ rule, refused }) => (refused ? [] : rule));
   return `${problems.join(' ')} Rules that fired: ${rules.join(', ') || 'none'}.`;
 }
 
-/** What happened in the text of a trace. Its steps also list the rules that did not fire, and a later release has more. */
+/**
+ * What happened in each step of a trace's text, whose first line is its header. This leaves out the
+ * rules that a step lists, because they include those that did not fire, and later releases have
+ * more of them.
+ */
 export const happenedIn = (text: string) =>
   text
     .trim()

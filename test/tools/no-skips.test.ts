@@ -14,13 +14,16 @@ test('every tool that a test needs is installed', { skip: !process.env.NO_SKIPS 
   t.end();
 });
 
-test('looking for a tool that is missing prints nothing', (t) => {
+test('looking for a browser and for Go prints nothing if they are missing', (t) => {
   const script = `require('./tools/browser.ts').hasBrowser();
     console.log(require('./test/apps/stress/virtual/new-go.ts').skipUnlessNewGo.skip);`;
+
+  // With an empty PATH, no tool is found by its name.
   const { stdout } = spawnSync(process.execPath, ['-r', './tools/register.js', '-e', script], {
     cwd: packageRoot,
     env: { PATH: '' },
   });
-  t.equal(String(stdout), 'true\n');
+
+  t.equal(String(stdout), 'true\n', "the only output is the script's own: Go is skipped");
   t.end();
 });

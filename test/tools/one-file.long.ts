@@ -1,4 +1,6 @@
-// Each chapter's raft.ts is the same Raft as its rules. `npm run lint` checks its types.
+// A chapter defines its Raft as a list of rules. Chapters 1 to 8 also have the same Raft as plain
+// functions in one file, traces/<chapter>/raft.ts. That file must behave like the rules, and the
+// pages that quote it or link to it must be right. `npm run lint` checks its types.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +19,7 @@ import { findReplayMismatch } from '../../lib/chapter/replay.ts';
 import { Run } from '../../lib/cluster/run.ts';
 import { sameContent } from '../../lib/node/canonical.ts';
 import { packageRoot, readPackageFile } from '../../lib/root.ts';
-import { parseAndRunCommand as runCommand } from '../../lib/terminal/flags.ts';
+import { parseAndRunCommand } from '../../lib/terminal/flags.ts';
 import { gradeInProcess, gradeInSandbox } from '../apps/cli/in-process.ts';
 import { createEmptyFolder } from '../apps/database/folders.ts';
 import { withFrozenInputs, ownRuns } from '../support.ts';
@@ -33,7 +35,10 @@ const faults = {
   requestEveryMs: 60,
 };
 
-/** The first line of code that a reader should see after following the link of a rule. */
+/**
+ * For each rule, the first line of code that a reader should see after following its link. An
+ * alternative, as in `(hasWon|becomeLeader)`, is for a line that differs between chapters.
+ */
 const firstLineOf = {
   'adopt-newer-term': /function adoptNewerTerm/,
   'start-election': /function (onElectionTimeout|startElection)/,
@@ -68,7 +73,7 @@ const firstLineOf = {
 };
 
 /** What a node did in each step of a seeded run, halfway through which all nodes restart. */
-function randomSteps(node, nodes: string[], seed: number) {
+function recordRandomRun(node, nodes: string[], seed: number) {
   const steps: object[] = [];
   const step = (before, event) => {
     const { state, effects } = node.step(before, event);
@@ -76,6 +81,7 @@ function randomSteps(node, nodes: string[], seed: number) {
     return { state, effects };
   };
   const run = new Run({ init: node.init, step }, { nodes, seed, properties: [] });
+
   run.runFor(2000, faults);
   for (const type of ['crash', 'restart'] as const)
     for (const id of nodes) run.attempt({ type, node: id });
@@ -83,101 +89,136 @@ function randomSteps(node, nodes: string[], seed: number) {
   return steps;
 }
 
-/** The arguments that grade this text as the solution of a chapter. */
-function handIn(t, text: string, chapter: number): string[] {
+/** Saves this text as a submission. Returns the arguments that grade it for this chapter. */
+function saveSubmission(t, text: string, chapter: number): string[] {
   const folder = createEmptyFolder(t);
   writeFileSync(join(folder, 'raft.ts'), text);
   return [join(folder, 'raft.ts'), '--chapter', `${chapter}`, '--runs', join(folder, 'runs')];
 }
 
+/** The first line from this line number on that is not part of a comment. */
+function findCodeFrom(lines: string[], lineNumber: number) {
+  const commentStart = /^ *(\/\/|\/?\*)/;
+  return lines.slice(lineNumber - 1).find((line) => !commentStart.test(line));
+}
+
+/** Applies a unified diff to a text, and returns the resulting lines. */
+function applyDiff(text: string, diff: string): string[] {
+  const lines = text.split('\n');
+  // A hunk is a line such as `@@ -1,4 +1,4 @@`, and then lines that begin with a space, +, or -.
+  const hunks = diff.matchAll(/^@@ -\d+,(\d+) \+(\d+).*\n((?:[ +-].*\n)+)/gm);
+  for (const [, oldLength, newStart, body] of hunks) {
+    const keptAndAddedLines = body.match(/(?<=^[ +]).*/gm);
+    lines.splice(Number(newStart) - 1, Number(oldLength), ...keptAndAddedLines);
+  }
+  return lines;
+}
+
 for (const [index, chapter] of chapters.filter(({ name }) => hasSingleFileRaft(name)).entries()) {
   const file = singleFileRaftPath(chapter.name);
   const node = require(join(packageRoot, file)).default;
-  const lines = readPackageFile(file).split('\n');
-  const solution =
-    readPackageFile(lessonFile(chapter.name))
-      .split(/^## /m)
-      .find((section) => section.startsWith('Solution: the code')) ?? '';
+  const source = readPackageFile(file);
+  const lines = source.split('\n');
+  const lessonSections = readPackageFile(lessonFile(chapter.name)).split(/^## /m);
+  const solutionSection =
+    lessonSections.find((section) => section.startsWith('Solution: the code')) ?? '';
 
-  test(`${file} replays the traces of its chapter`, (t) => {
-    for (const trace of ownRuns(chapter))
-      t.equal(findReplayMismatch(trace, withFrozenInputs(node)), undefined, trace.header.scenario);
+  test(`${file} replays the recorded runs of its chapter`, (t) => {
+    for (const trace of ownRuns(chapter)) {
+      const mismatch = findReplayMismatch(trace, withFrozenInputs(node));
+
+      t.equal(mismatch, undefined, trace.header.scenario);
+    }
     t.end();
   });
 
-  test(`${file} agrees with the rules in random runs with restarts, also with one node`, (t) => {
-    for (const nodes of ['A', 'AB', 'ABC', 'ABCDE']) {
+  test(`${file} agrees with the rules in random runs of 1, 2, 3, and 5 nodes`, (t) => {
+    for (const ids of ['A', 'AB', 'ABC', 'ABCDE']) {
       for (let seed = 1; seed <= (isNightly ? 50 : 3); seed++) {
-        const expected = randomSteps(chapter.node, [...nodes], seed);
-        t.ok(
-          expected.length > 20 && sameContent(randomSteps(node, [...nodes], seed), expected),
-          `${nodes}, seed ${seed}`,
-        );
+        const expected = recordRandomRun(chapter.node, [...ids], seed);
+        const actual = recordRandomRun(node, [...ids], seed);
+
+        // Two runs in which hardly anything happens would prove nothing.
+        const isLongEnough = expected.length > 20;
+        t.ok(isLongEnough && sameContent(actual, expected), `${ids}, seed ${seed}`);
       }
     }
     t.end();
   });
 
   test(`${file} gets full marks`, async (t) => {
-    const { text } = await gradeInProcess(...handIn(t, readPackageFile(file), index + 1));
+    const args = saveSubmission(t, source, index + 1);
+
+    const { text } = await gradeInProcess(...args);
+
+    // "20 of 20 points: 4 passed, 0 failed, 0 never ran."
     t.match(text, /\b(\d+) of \1 points: \d+ passed/);
   });
 
-  test(`the protocol links each rule to its line in ${file}`, (t) => {
-    const links = readPackageFile(protocolFile(chapter.name)).matchAll(
-      /id="code-([\w-]+)".*\(raft\.ts#L(\d+)\)/g,
-    );
-    const linked = [...links].map(([, name, line]) => {
-      const code = lines.slice(Number(line) - 1).find((each) => !/^ *(\/\/|\/?\*)/.test(each));
-      t.match(code, firstLineOf[name], name);
-      return name;
-    });
-    t.deepEqual(
-      linked,
-      chapter.node.rules.map(({ name }) => name),
-    );
+  test(`the protocol page links each rule to its line in ${file}`, (t) => {
+    const page = readPackageFile(protocolFile(chapter.name));
+    // <a id="code-adopt-newer-term"></a>[The code of `adopt-newer-term`](raft.ts#L46)
+    const links = [...page.matchAll(/id="code-([\w-]+)".*\(raft\.ts#L(\d+)\)/g)];
+
+    for (const [, rule, lineNumber] of links) {
+      t.match(findCodeFrom(lines, Number(lineNumber)), firstLineOf[rule], rule);
+    }
+
+    const linkedRules = links.map(([, rule]) => rule);
+    const allRules = chapter.node.rules.map(({ name }) => name);
+    t.deepEqual(linkedRules, allRules);
     t.end();
   });
 
   test(`the lesson warns of the solution, and then shows parts of ${file} in plain view`, (t) => {
-    t.match(solution.split('```')[0], /gives away the exercise/);
-    t.ok(solution.includes(`(../../${file})`));
-    t.notOk(solution.includes('<details>'));
-    const listings = [...solution.matchAll(/^```ts\n(.*?)^```/gms)].map(([, code]) => code);
+    const [textBeforeCode] = solutionSection.split('```');
+    const listings = [...solutionSection.matchAll(/^```ts\n(.*?)^```/gms)].map(([, code]) => code);
+
+    t.match(textBeforeCode, /gives away the exercise/);
+    t.ok(solutionSection.includes(`(../../${file})`), 'it links to the file');
+    t.notOk(solutionSection.includes('<details>'), 'nothing is folded away');
     t.ok(listings.length >= 2);
-    for (const part of listings.flatMap((code) => code.split('\n\n')))
-      t.ok(readPackageFile(file).includes(part), part.split('\n')[0]);
+
+    // A listing may join distant parts of the file, so each paragraph is looked up by itself.
+    for (const paragraph of listings.flatMap((code) => code.split('\n\n'))) {
+      t.ok(source.includes(paragraph), paragraph.split('\n')[0]);
+    }
     t.end();
   });
 
+  // The first chapter has no earlier file to compare with.
   if (index === 0) continue;
-  test(`the lesson links to a diff that turns the file before into ${file}`, (t) => {
-    t.ok(solution.includes(`(../../${raftDiffFile(chapter.name)})`));
-    const patched = readPackageFile(singleFileRaftPath(chapters[index - 1].name)).split('\n');
-    const hunks = readPackageFile(raftDiffFile(chapter.name)).matchAll(
-      /^@@ -\d+,(\d+) \+(\d+).*\n((?:[ +-].*\n)+)/gm,
-    );
-    for (const [, length, start, body] of hunks)
-      patched.splice(Number(start) - 1, Number(length), ...body.match(/(?<=^[ +]).*/gm));
-    t.deepEqual(patched, lines);
+
+  test(`the lesson links to a diff that turns the previous chapter's file into ${file}`, (t) => {
+    const previousSource = readPackageFile(singleFileRaftPath(chapters[index - 1].name));
+    const diffFile = raftDiffFile(chapter.name);
+
+    const patchedLines = applyDiff(previousSource, readPackageFile(diffFile));
+
+    t.ok(solutionSection.includes(`(../../${diffFile})`), 'it links to the diff');
+    t.deepEqual(patchedLines, lines);
     t.end();
   });
 }
 
-test('a submission cannot import a raft.ts', async (t) => {
-  for (const from of ['../..', 'raft-notebook']) {
-    const borrowed = `export { default } from '${from}/${singleFileRaftPath('03-voting')}';`;
-    const { text } = await gradeInSandbox(...handIn(t, borrowed, 3));
+test('a submission that imports our raft.ts is refused, and gets no points', async (t) => {
+  for (const root of ['../..', 'raft-notebook']) {
+    const borrowed = `export { default } from '${root}/${singleFileRaftPath('03-voting')}';`;
+    const args = saveSubmission(t, borrowed, 3);
+
+    const { text } = await gradeInSandbox(...args);
+
+    // "the code cannot be loaded: traces/03-voting/raft.ts cannot be imported: …"
     t.match(text, /raft\.ts\s+cannot\s+be\s+imported/);
     t.match(text, /\b0 of 30 points/);
   }
 });
 
-test("init copies no raft.ts but the capstone's blank", async (t) => {
+test("init gives a student no chapter's raft.ts or diff, only the capstone's blank one", async (t) => {
   const folder = createEmptyFolder(t);
-  await runCommand(init, [folder, '--from', 'https://example.com/raft.tgz']);
-  t.deepEqual(
-    listFilesRecursively(folder).filter((file) => /raft(\.ts|-diff)/.test(file)),
-    ['capstone/raft.ts'],
-  );
+
+  await parseAndRunCommand(init, [folder, '--from', 'https://example.com/raft.tgz']);
+
+  const raftFiles = listFilesRecursively(folder).filter((file) => /raft(\.ts|-diff)/.test(file));
+  t.deepEqual(raftFiles, ['capstone/raft.ts']);
 });
