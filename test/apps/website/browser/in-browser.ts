@@ -1,4 +1,7 @@
-// Opens the notebook in a real browser for a test.
+// Runs tests in a real browser: `visit` declares a test that opens a page of the notebook (our
+// website), and `stay` one that continues there. The other exports operate or inspect a page.
+// A "figure" is an interactive run in a lesson, the "workshop" is the editor for the exercises, and
+// a parameter `live` is the element that shows an interactive run, which has the class `.live`.
 
 import type { Browser, Locator, Page } from 'playwright-core';
 import test from 'tape';
@@ -13,11 +16,13 @@ interface Notebook {
   readonly address: string;
 }
 
-type Act = (t: test.Test, live: Locator, page: Page, notebook: Notebook) => Promise<void>;
+/** The body of a test. `live` is the first interactive run on the page. */
+type TestBody = (t: test.Test, live: Locator, page: Page, notebook: Notebook) => Promise<void>;
 
+/** All tests of a process share one server and one browser, which the first test starts. */
 let started: Promise<Notebook & { readonly stop: () => Promise<void> }> | undefined;
 
-async function start() {
+async function startNotebook() {
   const folder = await builtSite();
   const [server, browser] = await Promise.all([serveSiteFolder(folder), startBrowser()]);
   const stop = async () => {
@@ -28,32 +33,45 @@ async function start() {
 
 test.onFinish(() => void started?.then(({ stop }) => stop()));
 
-/** The notebook loads its runs after the page. This lets `goto` and `reload` also wait until it shows the first one. */
+/**
+ * The notebook loads its runs after the page. This makes `goto` and `reload` also wait until the
+ * first run is shown, if the page has any.
+ */
 function waitForNotebookIn(page: Page): void {
-  const places = '#challenge, #playground, [data-run], main img[src*=".step-"]';
-  const isShown = `!document.querySelector('script[src$="notebook.js"]') || document.querySelector('.live') || !document.querySelector('${places}')`;
+  const placesForRuns = '#challenge, #playground, [data-run], main img[src*=".step-"]';
+  const hasNoScript = `!document.querySelector('script[src$="notebook.js"]')`;
+  const showsRun = `document.querySelector('.live')`;
+  const hasNoRuns = `!document.querySelector('${placesForRuns}')`;
+  const isReady = `${hasNoScript} || ${showsRun} || ${hasNoRuns}`;
+
   for (const name of ['goto', 'reload'] as const) {
     const load = page[name].bind(page);
     page[name] = async (...given) => {
       const response = await load(...given);
-      await page.waitForFunction(isShown);
+      await page.waitForFunction(isReady);
       return response;
     };
   }
 }
 
-interface Start {
+interface VisitOptions {
+  /** Relative to the website's root, or `about:blank` for a test that opens its pages itself. */
   readonly address: string;
-  /** Without a GPU, animation takes more CPU time than all else, so motion is reduced unless a test asks for it. */
+  /** Turns animations on. Without a GPU, they take more CPU time than everything else. */
   readonly moves?: boolean;
   /** For a workshop: the work that the student has saved, by chapter. */
   readonly saved?: Record<string, string>;
-  /** For a test that leaves more behind than storage, such as a clock, a route, a listener, or a full screen. */
+  /**
+   * Shares the page with no other visit. A test needs this if it leaves more behind than storage,
+   * such as a clock, a route, a listener, or a full screen. It is the default for a workshop.
+   */
   readonly hasOwnPage?: boolean;
 }
 
 /** Tests take turns in one page, because a new one has to compile all scripts again. */
 let sparePage: Page | undefined;
+
+/** The uncaught errors and console errors of all pages since the last check. */
 const errors: string[] = [];
 
 /** A page with its own storage. Any error in its console fails the test that is running. */
@@ -76,41 +94,60 @@ export async function newPage({ browser, address }: Notebook, saved = {}): Promi
   return page;
 }
 
+/** Closes the page, or clears it and keeps it for the next visit. */
 async function leave(page: Page, { address }: Notebook, isReusable: boolean): Promise<void> {
   // Only closing a workshop ends its grading at once.
-  if (!isReusable || !page.url().startsWith(address) || page.workers().length > 0)
+  if (!isReusable || !page.url().startsWith(address) || page.workers().length > 0) {
     return page.context().close();
+  }
+
+  // The icon has the website's origin, and thus its storage, but runs no script.
   await page.goto(`${address}icon.svg`);
   await page.evaluate('localStorage.clear()');
   await page.mouse.move(0, 0);
   sparePage = page;
 }
 
-let latestVisit: Start & { page?: Page; lastAct?: Act };
+/** What the latest `visit` shares with each `stay` after it. The last of them leaves the page. */
+let latestVisit: VisitOptions & { page?: Page; lastBody?: TestBody };
 
-/** Opens a page, does something there, and fails at any error in the console. */
-export function visit(name: string, where: string | Start, act: Act): void {
+/** Declares a test that opens a page and runs `body` there. An error in the console fails it. */
+export function visit(name: string, where: string | VisitOptions, body: TestBody): void {
   latestVisit = typeof where === 'string' ? { address: where } : { ...where };
-  stay(name, act);
+  stay(name, body);
 }
 
-/** Goes on in the page as the test above has left it, which saves loading it again. Only the screen is reset. */
-export function stay(name: string, act: Act): void {
+/**
+ * Declares a test that continues in the page as the test above has left it, which saves loading it
+ * again. Only the screen's size, color scheme, and motion are reset.
+ */
+export function stay(name: string, body: TestBody): void {
   if (!hasBrowser()) {
     test.skip(`${name}: set CHROMIUM to the path of a Chromium to run this`, () => {});
     return;
   }
-  const shared = Object.assign(latestVisit, { lastAct: act });
+
+  const shared = latestVisit;
+  shared.lastBody = body;
   const { address, moves, saved, hasOwnPage = address.endsWith('.ts.html') } = shared;
+
   test(name, async (t) => {
-    const notebook = await (started ??= start());
+    started ??= startNotebook();
+    const notebook = await started;
+
     const isFirst = !shared.page;
     if (isFirst) errors.length = 0;
-    if (isFirst && !hasOwnPage) [shared.page, sparePage] = [sparePage, undefined];
-    const page = (shared.page ??= await newPage(notebook, saved));
+    if (isFirst && !hasOwnPage) {
+      shared.page = sparePage;
+      sparePage = undefined;
+    }
+    shared.page ??= await newPage(notebook, saved);
+    const { page } = shared;
+
+    // The page is left even if the test throws, or its animations would slow all later tests.
     let isReusable = false;
-    // Also after a failure, or the page's animations would slow all later tests.
-    if (act === shared.lastAct) t.teardown(() => leave(page, notebook, isReusable));
+    if (body === shared.lastBody) t.teardown(() => leave(page, notebook, isReusable));
+
     page.setDefaultTimeout(30_000);
     await page.setViewportSize({ width: 1200, height: 900 });
     await page.emulateMedia({
@@ -118,17 +155,23 @@ export function stay(name: string, act: Act): void {
       reducedMotion: moves ? 'no-preference' : 'reduce',
     });
     if (isFirst) await page.goto(new URL(address, notebook.address).href);
-    await act(t, page.locator('.live').first(), page, notebook);
-    t.deepEqual(errors.splice(0), [], 'the console shows no error');
+
+    await body(t, page.locator('.live').first(), page, notebook);
+
+    const newErrors = errors.splice(0);
+    t.deepEqual(newErrors, [], 'the console shows no error');
     isReusable = !hasOwnPage;
   });
 }
 
-/** A lesson's pictures become figures one by one. */
+/** Waits until all still pictures of a lesson have become figures, which happens one by one. */
 export const waitForFigures = (page: Page) =>
   page.locator('main p:not(.print-only) img[src*=".step-"]').first().waitFor({ state: 'detached' });
 
-/** A slider's marks are named after what happens, which may contain the name of any button. A prompt may have its own Next. */
+/**
+ * Clicks the button with this name. It ignores the slider's marks, whose names describe events and
+ * may contain the name of any button, and the second Next that a figure's prompt may have.
+ */
 export const pressButton = (live: Locator, name: string) =>
   live
     .getByRole('button', { name })
@@ -184,7 +227,10 @@ export async function waitForVerdict(page: Page, words: string | RegExp): Promis
 
 export const readShownStep = async (live: Locator) => Number(await sliderOf(live).inputValue());
 
-/** Goes to a step, with the details open. The slider begins at the first turning point. */
+/**
+ * Opens the details and goes to a step. The slider begins at the first turning point (the first
+ * step with a caption), so earlier steps are reached with "One step back".
+ */
 export async function goToStep(live: Locator, step: number): Promise<void> {
   await openDetails(live);
   const first = Number(await sliderOf(live).getAttribute('min'));
@@ -192,7 +238,6 @@ export async function goToStep(live: Locator, step: number): Promise<void> {
   for (let back = first; back > step; back--) await pressButton(live, 'One step back');
 }
 
-/** Chooses from the Share menu. */
 export async function chooseFromShareMenu(live: Locator, what = 'Copy a link'): Promise<void> {
   await pressButton(live, 'Share');
   await pressButton(live, what);
@@ -205,7 +250,7 @@ export async function openWhatBreaks(page: Page, address: string): Promise<void>
   await page.locator(link).click();
 }
 
-/** The nodes in words. */
+/** Returns what a screen reader says about each node in the picture. */
 export const describeNodesIn = (live: Locator) =>
   live.locator('.target.node').evaluateAll((all) => all.map((each) => each.ariaDescription));
 
@@ -220,34 +265,40 @@ export async function clickMove(live: Locator, move: string): Promise<void> {
       await box.locator('input').setChecked(words.includes(await box.innerText()));
     return pressButton(live, 'Let them talk');
   }
+
+  // A move is in the menu of its target: a node, such as `A`, or a message's link, such as `A>B`.
   const target = /deliver|drop|copy/.test(verb) ? `${words[1]}>${words[2]}` : words[0];
   if (target) await live.locator(`[data-target="${target}"]`).click();
   await live.locator(`[data-move="${move}"]`).click();
 }
 
+/** A laptop and a phone. */
 export const screens = [
   { width: 1366, height: 768 },
   { width: 390, height: 844 },
 ];
 
-/** The smallest screen on which a cluster, its caption, and the main button must be in view together. */
+/** The smallest screen that must show a cluster, its caption, and the main button together. */
 export const smallPhone = { width: 375, height: 667 };
 
-/** Those of these parts that are not wholly on the screen, below the bar at the top. */
+/** Describes each part that is not wholly on the screen, below the navigation bar at the top. */
 export async function listOutOfSight(...parts: Locator[]): Promise<string[]> {
   const page = parts[0].page();
-  // On a small phone, the bar scrolls away.
+  // The bar is measured after the next frame, because on a small phone, it scrolls away.
   const barPx = await page.evaluate<number>(
     `new Promise((done) => requestAnimationFrame(() => setTimeout(done)))
       .then(() => document.querySelector('.top')?.getBoundingClientRect().bottom ?? 50)`,
   );
   const { width, height } = page.viewportSize();
+  // A part may start right below the bar, or at 50 px in any case. Edges get 1 px for rounding.
+  const minTopPx = Math.max(-1, Math.min(50, barPx - 1));
+
   const hidden = [];
   for (const part of parts) {
     const box = await part.boundingBox();
     const isSeen =
       box &&
-      box.y >= Math.max(-1, Math.min(50, barPx - 1)) &&
+      box.y >= minTopPx &&
       box.y + box.height <= height + 1 &&
       box.x >= 0 &&
       box.x + box.width <= width + 1;
@@ -256,23 +307,27 @@ export async function listOutOfSight(...parts: Locator[]): Promise<string[]> {
   return hidden;
 }
 
-/** What axe-core finds serious in the page, in light and in dark. */
+/**
+ * Lists the serious problems that axe-core finds in the light and in the dark color scheme.
+ * `context` is JavaScript for the part of the page to check, so a selector needs its own quotes.
+ */
 export async function findAccessibilityProblems(
   page: Page,
   context = 'document',
 ): Promise<string[]> {
   if (await page.evaluate('!window.axe'))
     await page.addScriptTag({ path: require.resolve('axe-core/axe.min.js') });
-  const lesser = `axe._audit.rules.filter(({ impact }) => /minor|moderate/.test(impact))`;
+  const lesserRules = `axe._audit.rules.filter(({ impact }) => /minor|moderate/.test(impact))`;
   const rulesIn = {
-    light: `rules: Object.fromEntries(${lesser}.map(({ id }) => [id, { enabled: false }]))`,
+    light: `rules: Object.fromEntries(${lesserRules}.map(({ id }) => [id, { enabled: false }]))`,
     // Only colors differ in the dark.
     dark: `runOnly: ['color-contrast', 'link-in-text-block']`,
   };
+
   const found = [];
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' });
-    // Otherwise, axe would describe each element that passes.
+    // Without `resultTypes`, axe would describe each element that passes.
     const violations = await page.evaluate(
       `axe.run(${context}, { resultTypes: ['violations'], ${rulesIn[colorScheme]} }).then(({ violations }) => violations)`,
     );

@@ -1,4 +1,7 @@
-// Opens each lesson once, follows the prompts of its figures, and looks for barriers.
+// Opens each lesson once, follows the prompts of its figures, and checks its accessibility. A
+// "figure" is an interactive run that plays a "story" as the reader presses Next. Its "prompt" says
+// what to do now. Its "invitation" is an experiment, such as crashing a node, which the prompts
+// lead through once the story has ended.
 
 import { chapters } from '../../../../chapters/chapters.ts';
 import { clickIn, figuresOf, maxPresses } from './figure/figures.ts';
@@ -15,8 +18,9 @@ import {
 } from './in-browser.ts';
 
 /** Runs in the browser. Presses Next to the end, and returns the prompts on the way. */
-async function watch(figure: HTMLElement): Promise<string> {
+async function watchStory(figure: HTMLElement): Promise<string> {
   let prompts = '';
+  // `.main` is the button that says Next, or Again at the end.
   while (figure.querySelector<HTMLElement>('.main').innerText !== 'Again') {
     prompts += figure.querySelector<HTMLElement>('.invitation p').innerText;
     figure.querySelector<HTMLElement>('.main').click();
@@ -25,84 +29,104 @@ async function watch(figure: HTMLElement): Promise<string> {
   return prompts;
 }
 
+const readPrompt = (figure) => figure.locator('.invitation p').innerText();
+const readCaption = (figure) => figure.locator('.story').innerText();
+const readStepAndCaption = async (figure) =>
+  `${await readShownStep(figure)} ${await readCaption(figure)}`;
+
+/** Does what the prompts say until one is the conclusion, or gives up after `maxPresses`. */
+async function followPrompts(figure, conclusion: string) {
+  for (let press = 0; press < maxPresses; press++) {
+    const prompt = await readPrompt(figure);
+    if (prompt === conclusion) return;
+
+    // A prompt either asks for Next, or for a move: "Click A and choose “Crash.”"
+    const move = clickIn(prompt);
+    if (move) {
+      await figure.locator(`[data-target="${move.node}"]`).click();
+      await figure.getByRole('button', { name: move.label, exact: true }).click();
+    } else {
+      await figure.locator('.main').click();
+    }
+  }
+}
+
 for (const { name } of chapters) {
   visit(
-    `whenever the first prompt of ${name} is in view, so is Next`,
+    `whenever the first prompt of ${name} is in view, so is a Next button that works`,
     `chapters/${name}/index.html`,
     async (t, _, page) => {
       await waitForFigures(page);
       const figure = page.locator('.live.figure').first();
       const prompt = figure.locator('.invitation [aria-live]');
-      const next = figure.getByRole('button', { name: 'Next', exact: true }).first();
+      // The prompt may have a Next of its own, besides the main one among the controls.
+      const firstNext = figure.getByRole('button', { name: 'Next', exact: true }).first();
+      const mainNext = figure.locator('.main');
       t.match(await prompt.innerText(), /Press Next/);
+
       for (const screen of screens) {
         await page.setViewportSize(screen);
         // What is in view at both edges of the screen is also in view between them.
-        for (const block of ['start', 'end'] as const) {
-          await prompt.evaluate((each, edge) => each.scrollIntoView({ block: edge }), block);
-          t.deepEqual(
-            await listOutOfSight(prompt, next),
-            [],
-            `${screen.width} wide, at the ${block}`,
-          );
+        for (const edge of ['start', 'end'] as const) {
+          await prompt.evaluate((element, block) => element.scrollIntoView({ block }), edge);
+
+          const outOfSight = await listOutOfSight(prompt, firstNext);
+          t.deepEqual(outOfSight, [], `${screen.width} wide, at the ${edge}`);
         }
       }
-      const stateOf = async () =>
-        `${await readShownStep(figure)} ${await figure.locator('.story').innerText()}`;
-      const before = await stateOf();
-      await next.click();
-      t.notEqual(await stateOf(), before, 'the run goes on');
-      const main = figure.locator('.main');
-      t.deepEqual(await listOutOfSight(main), [], 'the controls have come into view');
-      t.ok(await main.evaluate((each) => each === document.activeElement), 'and have the focus');
+
+      const before = await readStepAndCaption(figure);
+      await firstNext.click();
+
+      t.notEqual(await readStepAndCaption(figure), before, 'the run goes on');
+      t.deepEqual(await listOutOfSight(mainNext), [], 'the controls have come into view');
+      const hasFocus = await mainNext.evaluate((button) => button === document.activeElement);
+      t.ok(hasFocus, 'the main Next has the focus');
     },
   );
 
+  // This inherits the lesson with its figures loaded, and Next pressed once in the first.
   stay(
-    `a reader of ${name} who watches first, and then does what a figure says, sees its conclusion, and can return to the story`,
-    async (t, first, page) => {
-      // This takes back the Next above.
-      await first.locator('.slider button').first().click();
+    `in ${name}, the prompts lead to each experiment's conclusion, and a button back to the story`,
+    async (t, firstFigure, page) => {
+      // The slider's first mark takes that press back.
+      await firstFigure.locator('.slider button').first().click();
+
       for (const { name: run, original, invitation } of await figuresOf(name)) {
         if (!invitation) continue;
-        const live = page.getByRole('article', { name: original.live.scenario.title, exact: true });
-        const words = () => live.locator('.invitation p').innerText();
-        t.doesNotMatch(await live.locator('header').innerText(), /step \d/);
-        const opening = await live.locator('.story').innerText();
-        t.doesNotMatch(await live.evaluate(watch), /click/i);
-        await pressButton(live, 'Go back to the start');
-        for (
-          let left = maxPresses;
-          left > 0 && (await words()) !== invitation.outcome.says;
-          left--
-        ) {
-          const asked = clickIn(await words());
-          await live.locator(asked ? `[data-target="${asked.node}"]` : '.main').click();
-          if (asked) await live.getByRole('button', { name: asked.label, exact: true }).click();
-        }
-        t.equal(await words(), invitation.outcome.says, run);
-        await pressButton(live, 'Back to the story');
-        t.equal(await live.locator('.story').innerText(), opening);
+        const { title } = original.live.scenario;
+        const figure = page.getByRole('article', { name: title, exact: true });
+        const header = await figure.locator('header').innerText();
+        const openingCaption = await readCaption(figure);
+        t.doesNotMatch(header, /step \d/, 'the header has no count such as "step 3 of 12"');
+
+        const storyPrompts = await figure.evaluate(watchStory);
+        t.doesNotMatch(storyPrompts, /click/i, 'no prompt asks for a move during the story');
+
+        await pressButton(figure, 'Go back to the start');
+        await followPrompts(figure, invitation.outcome.says);
+        t.equal(await readPrompt(figure), invitation.outcome.says, run);
+
+        await pressButton(figure, 'Back to the story');
+        t.equal(await readCaption(figure), openingCaption);
       }
     },
   );
 
-  stay(`${name} can be read in every way, in light and dark`, async (t, live, page) => {
+  // This inherits the lesson with all figures at the start of their stories.
+  stay(`${name} fits on a phone, and is accessible in light and dark`, async (t, live, page) => {
+    // Going to a step also opens the figure's details, so that they are checked, too.
     await goToStep(live, 3);
     await page.setViewportSize({ width: 390, height: 844 });
     const width = await page.evaluate('document.documentElement.scrollWidth');
     t.equal(width, 390, 'on a phone, nothing is wider than the screen');
-    // The other runs of a lesson have the same parts.
+
+    // To save time, only the first figure is checked. The others have the same parts.
     await page.evaluate(
       `[...document.querySelectorAll('.live')].slice(1).forEach((each) => each.remove())`,
     );
-    // Code looks the same everywhere, and has thousands of words.
-    t.deepEqual(
-      await findAccessibilityProblems(
-        page,
-        name === '01-roles' ? 'document' : "{ exclude: ['pre'] }",
-      ),
-      [],
-    );
+    // Code looks the same in every lesson, and has thousands of words, so it is checked only once.
+    const checkedPart = name === '01-roles' ? 'document' : "{ exclude: ['pre'] }";
+    t.deepEqual(await findAccessibilityProblems(page, checkedPart), []);
   });
 }

@@ -1,112 +1,157 @@
-// Goes through every figure of every lesson on a laptop and on a phone, as a reader does.
+// Clicks through every figure (an interactive run in a lesson) on a laptop and on a phone, and
+// checks the layout after each click. A "turning point" is a step with a caption, and has a mark on
+// the slider. Some figures ask multiple-choice questions, or have a switch that turns a rule off.
 
 import { chapters } from '../../../../../chapters/chapters.ts';
 import { waitForFigures, newPage, screens, smallPhone, visit } from '../in-browser.ts';
 
-/** Runs in the browser. Presses Next to the end, once for each place of an answer, and flips the switch. Says what is wrong on the way. */
-async function faultsIn(figure: HTMLElement) {
+/**
+ * Presses Next to the end, tries every answer to each question, flips the switch off and on, and
+ * returns what is wrong on the way. This runs in the browser, so its helpers must be inside it.
+ */
+async function findFaultsInFigure(figure: HTMLElement) {
   const one = (selector: string) => figure.querySelector<HTMLElement>(selector);
   const all = (selector: string) => [...figure.querySelectorAll<HTMLElement>(selector)];
-  const faults = new Set<string>();
-  const verdicts = new Set<string>();
-  const fail = (what: string) => faults.add(`${one('header .name').innerText}: ${what}`);
   const isPhone = innerWidth < 500;
-  const faultsAfter = (control: HTMLElement) => {
-    // The switch stays under the finger.
-    if (isPhone && figure.offsetHeight > innerHeight && control.closest('header')) return [];
+  // `.main` is the button that says Next, or Again at the end.
+  const isAtEnd = () => one('.main').innerText === 'Again';
+
+  const faults = new Set<string>();
+  const report = (fault: string) => faults.add(`${one('header .name').innerText}: ${fault}`);
+
+  function listLayoutFaults(pressed: HTMLElement) {
+    // The switch in the header must stay under the finger, even if a tall figure is then cut off.
+    if (isPhone && figure.offsetHeight > innerHeight && pressed.closest('header')) return [];
+
+    const found = [];
     const barPx = Math.max(0, document.querySelector('.top').getBoundingClientRect().bottom);
-    const needed = isPhone ? [one('.cluster'), one('.story'), one('.main')] : [figure];
-    const found = [...needed, ...all('.invitation :is(.right, .wrong)')].flatMap((part) => {
+    const neededParts = isPhone ? [one('.cluster'), one('.story'), one('.main')] : [figure];
+    const markedAnswers = all('.invitation :is(.right, .wrong)');
+    for (const part of [...neededParts, ...markedAnswers]) {
+      // Each edge gets a pixel or two for rounding.
       const { top, bottom } = part.getBoundingClientRect();
-      const isCutOff = bottom > innerHeight + 1;
-      return top < barPx - 2 || isCutOff ? `${part.className} is at ${top} to ${bottom}` : [];
-    });
-    const captionPx = one('.caption').getBoundingClientRect().top;
+      const isCutOff = top < barPx - 2 || bottom > innerHeight + 1;
+      if (isCutOff) found.push(`${part.className} is at ${top} to ${bottom}`);
+    }
+
+    const captionTopPx = one('.caption').getBoundingClientRect().top;
     const picture = one('.cluster').getBoundingClientRect();
-    if (picture.bottom > captionPx + 1) found.push('the caption covers the picture');
-    // Only a picture that fills most of the screen may shrink to make room for its caption.
-    const leastZoom = picture.height > 0.6 * innerHeight ? 0.65 : 0.89;
-    if (isPhone && figure.querySelector<SVGSVGElement>('.picture').getScreenCTM().a < leastZoom)
-      found.push('the labels are too small');
+    if (picture.bottom > captionTopPx + 1) found.push('the caption covers the picture');
+
+    if (isPhone) {
+      // Only a picture that fills most of the screen may shrink much to make room for its caption.
+      const minZoom = picture.height > 0.6 * innerHeight ? 0.65 : 0.89;
+      const zoom = figure.querySelector<SVGSVGElement>('.picture').getScreenCTM().a;
+      if (zoom < minZoom) found.push('the labels are too small');
+    }
     return found;
-  };
-  const press = async (control: HTMLElement) => {
+  }
+
+  async function pressAndCheckLayout(control: HTMLElement) {
     control.click();
     // The figure measures itself, and then the picture fits itself in.
     for (let frame = 0; frame < 4; frame++) await new Promise(requestAnimationFrame);
     // A figure that barely fits may take longer to settle.
-    for (let frame = 0; frame < 4 && faultsAfter(control).length > 0; frame++)
+    for (let frame = 0; frame < 4 && listLayoutFaults(control).length > 0; frame++) {
       await new Promise(requestAnimationFrame);
-    faultsAfter(control).forEach(fail);
-  };
-  const answer = async (choice: HTMLElement) => {
-    await press(choice);
-    const { innerText } = one('.story');
-    verdicts.add(innerText[0]);
-    const title = one('.slider [aria-current]')?.ariaLabel.replace(/^.*?: /, '') ?? '';
-    if (!innerText.includes(title)) fail('the answer hides the turning point');
-  };
-  while (one('.main').innerText !== 'Again') {
-    const { length } = all('.choices button');
-    if (length === 0) await press(one('.main'));
-    verdicts.clear();
-    for (let place = 0; place < length; place++) {
-      if (place > 0)
-        for (const way of ['back', 'forward']) await press(one(`[title="One step ${way}"]`));
-      await answer(all('.choices button')[place]);
     }
-    if (length > 0 && verdicts.size !== 2) fail('it is not answered both ways');
+    for (const fault of listLayoutFaults(control)) report(fault);
   }
-  for (const words of one('[role=switch]') ? ['Without the rule: ', 'With the rule: '] : []) {
-    await press(one('[role=switch]'));
-    while (one('.main').innerText !== 'Again') await press(one('.main'));
-    if (!one('.invitation span[aria-live]').innerText.startsWith(words)) fail(`no “${words}”`);
+
+  async function tryEveryAnswer(choiceCount: number) {
+    // The first character of the caption tells a right answer from a wrong one.
+    const verdicts = new Set<string>();
+    for (let choice = 0; choice < choiceCount; choice++) {
+      if (choice > 0) {
+        // Going back and forward brings the question up again.
+        await pressAndCheckLayout(one('[title="One step back"]'));
+        await pressAndCheckLayout(one('[title="One step forward"]'));
+      }
+      await pressAndCheckLayout(all('.choices button')[choice]);
+
+      const caption = one('.story').innerText;
+      verdicts.add(caption[0]);
+      // If this step is a turning point, its mark's label has its title after a colon.
+      const title = one('.slider [aria-current]')?.ariaLabel.replace(/^.*?: /, '') ?? '';
+      if (!caption.includes(title)) report('the answer hides the turning point');
+    }
+    if (verdicts.size !== 2) report('it is not answered both ways');
   }
-  if (isPhone && all('.slider button').some(({ offsetWidth }) => offsetWidth < 24))
-    fail('a turning point is too small for a finger');
+
+  while (!isAtEnd()) {
+    const choiceCount = all('.choices button').length;
+    if (choiceCount > 0) await tryEveryAnswer(choiceCount);
+    else await pressAndCheckLayout(one('.main'));
+  }
+
+  if (one('[role=switch]')) {
+    for (const expectedStart of ['Without the rule: ', 'With the rule: ']) {
+      await pressAndCheckLayout(one('[role=switch]'));
+      while (!isAtEnd()) await pressAndCheckLayout(one('.main'));
+
+      const prompt = one('.invitation span[aria-live]').innerText;
+      if (!prompt.startsWith(expectedStart)) report(`no “${expectedStart}”`);
+    }
+  }
+
+  // WCAG asks for touch targets of at least 24 pixels.
+  if (isPhone && all('.slider button').some(({ offsetWidth }) => offsetWidth < 24)) {
+    report('a turning point is too small for a finger');
+  }
   return [...faults];
 }
+
+/** The compiler wraps the helpers of `findFaultsInFigure` in `__name()`, which a page lacks. */
+const defineNameHelper = 'globalThis.__name = (named) => named';
+
+const [laptop, tallPhone] = screens;
 
 visit(
   'every figure is seen whole, or on a small phone at least its picture, its caption, and Next',
   'about:blank',
-  async (t, _, __, notebook) => {
-    // Both at once, because much of the time goes into waiting for frames.
-    const readings = [screens[0], smallPhone].map(async (screen) => {
+  async (t, _live, _page, notebook) => {
+    async function checkAllLessons(screen) {
       const page = await newPage(notebook);
       t.teardown(() => page.context().close());
       await page.setViewportSize(screen);
-      // The test's compiler names functions with a helper that the page lacks.
-      await page.addInitScript('globalThis.__name = (named) => named');
+      await page.addInitScript(defineNameHelper);
+
       for (const { name } of chapters) {
         await page.goto(`${notebook.address}chapters/${name}/index.html`);
         await waitForFigures(page);
         // A transparent page has the same layout, and no pixels to draw.
         await page.addStyleTag({ content: 'html { opacity: 0 }' });
-        for (const figure of await page.locator('.live.figure').all())
-          t.deepEqual(await figure.evaluate(faultsIn), [], `${name} at ${screen.width}`);
+
+        for (const figure of await page.locator('.live.figure').all()) {
+          const faults = await figure.evaluate(findFaultsInFigure);
+          t.deepEqual(faults, [], `${name} at ${screen.width}`);
+        }
       }
-    });
-    await Promise.all(readings);
+    }
+
+    // Both screens run at once, because much of the time goes into waiting for frames.
+    await Promise.all([checkAllLessons(laptop), checkAllLessons(smallPhone)]);
   },
 );
 
 visit(
-  'a tall phone shows all of Figure 7, and need not zoom into a field',
+  "on a tall phone with touch, Figure 7 fits, and the search field's text is 16 px",
   'about:blank',
-  async (t, _, __, { browser, address }) => {
+  async (t, _live, _page, { browser, address }) => {
     const page = await browser.newPage({
-      viewport: screens[1],
+      viewport: tallPhone,
       hasTouch: true,
       reducedMotion: 'reduce',
     });
     t.teardown(() => page.close());
-    await page.addInitScript('globalThis.__name = (named) => named');
+    await page.addInitScript(defineNameHelper);
     await page.goto(`${address}chapters/05-conflict-backoff/index.html`);
-    t.deepEqual(await page.locator('.live[aria-label^="Figure 7"]').evaluate(faultsIn), []);
-    t.equal(
-      await page.getByRole('searchbox').evaluate((field) => getComputedStyle(field).fontSize),
-      '16px',
-    );
+
+    const faults = await page.locator('.live[aria-label^="Figure 7"]').evaluate(findFaultsInFigure);
+    const searchField = page.getByRole('searchbox');
+    const fontSize = await searchField.evaluate((field) => getComputedStyle(field).fontSize);
+
+    t.deepEqual(faults, []);
+    t.equal(fontSize, '16px', 'an iPhone would zoom into a field with smaller text');
   },
 );

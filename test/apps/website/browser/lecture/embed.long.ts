@@ -1,4 +1,7 @@
-// Figures and challenges in a frame of 720×480 on another page, also where the browser refuses to store anything.
+// With `?embed`, a page shows only its figure (an interactive run) or its challenge (a puzzle in
+// which the reader makes the network's moves), for a frame of 720×480 on another site. It must fit,
+// and must work although the browser may refuse to store anything there. A "myth" is a page with a
+// run that shows how a misconception fails.
 
 import type { Frame, Page } from 'playwright-core';
 import { chapters } from '../../../../../chapters/chapters.ts';
@@ -17,13 +20,17 @@ import {
 } from '../in-browser.ts';
 
 const lesson = 'chapters/04-replication/index.html';
-const size = { width: 720, height: 480 };
+const frameSize = { width: 720, height: 480 };
 
-/** Puts the embed code of a figure into an empty page. In this sandbox, touching the storage throws. */
-async function embedded(page: Page, live): Promise<Frame> {
+/**
+ * Copies the embed code of `live`, replaces the page with it, and returns the frame. The frame is
+ * sandboxed, so that touching the storage throws.
+ */
+async function embedInEmptyPage(page: Page, live): Promise<Frame> {
   await chooseFromShareMenu(live, 'Copy the embed code');
   await live.getByText('Embed code copied').waitFor();
   const code = await page.evaluate<string>('navigator.clipboard.readText()');
+
   // Chromium lets only a local page embed a local one.
   await page.goto(new URL('/about.html', page.url()).href);
   await page.setContent(code.replace('<iframe', '<iframe sandbox="allow-scripts allow-popups"'));
@@ -32,54 +39,62 @@ async function embedded(page: Page, live): Promise<Frame> {
   return frame;
 }
 
-const figures = {
-  'the last figure of a lesson': [lesson],
-  'a myth': [`traces/myths/${variantMyths[0].name}.html`],
-  'what breaks without a condition': [
-    'chapters/03-voting/index.html',
-    'what-breaks.html#grant-vote',
-  ],
-};
+/** Returns the figure's title, and the descriptions of its nodes. */
+async function readTitleAndNodes(live) {
+  const header = await live.locator('header .name').innerText();
+  // A lesson adds " step 3 of 12" only once the figure is shared.
+  const title = header.replace(/ step \d+ of \d+$/, '');
+  return [title, await describeNodesIn(live)];
+}
 
-for (const [what, [address, link]] of Object.entries(figures)) {
+const figures = [
+  { name: 'the last figure of a lesson', address: lesson },
+  { name: 'a myth', address: `traces/myths/${variantMyths[0].name}.html` },
+  {
+    name: 'a run that shows what breaks without a condition',
+    address: 'chapters/03-voting/index.html',
+    whatBreaksLink: 'what-breaks.html#grant-vote',
+  },
+];
+
+for (const { name, address, whatBreaksLink } of figures) {
   visit(
-    `${what} is embedded at the reader's moment, with blocked storage`,
+    `${name} is embedded as the reader has left it, with blocked storage`,
     address,
     async (t, _, page) => {
-      // A lesson's pictures become figures one by one, and a walkthrough has a place for one.
+      // Figures replace a lesson's pictures one by one, or the placeholder on the page of a run.
       await page
         .locator('main p:not(.print-only) a > img[src*=".step-"], [data-run]:not(.print-only)')
         .first()
         .waitFor({ state: 'detached' });
-      if (link) {
-        await openWhatBreaks(page, link);
+      if (whatBreaksLink) {
+        await openWhatBreaks(page, whatBreaksLink);
         await page.getByLabel('What is missing').selectOption({ index: 1 });
       }
-      const live = page.locator(link ? '.broken-run .live' : '.live.figure').last();
+      const live = page.locator(whatBreaksLink ? '.broken-run .live' : '.live.figure').last();
+
+      // The reader crashes a node, so that the run differs from the recorded one.
       await live.locator('.target.node:not(.down)').first().click();
       await live.locator('[data-move^=crash]').first().click();
-      const moment = async (some) => [
-        // A lesson shows the number of the step only once it is shared.
-        (await some.locator('header .name').innerText()).replace(/ step \d+ of \d+$/, ''),
-        await describeNodesIn(some),
-      ];
-      const [shown, step] = [await moment(live), await readShownStep(live)];
-      const frame = await embedded(page, live);
-      t.match(
-        await frame.evaluate('try { localStorage } catch ({ name }) { name }'),
-        /SecurityError/,
-      );
-      t.deepEqual(await moment(frame.locator('.live')), shown);
+      const titleAndNodes = await readTitleAndNodes(live);
+      const step = await readShownStep(live);
+
+      const frame = await embedInEmptyPage(page, live);
+
+      const storageError = await frame.evaluate('try { localStorage } catch ({ name }) { name }');
+      t.match(storageError, /SecurityError/, 'the storage is blocked');
+      t.deepEqual(await readTitleAndNodes(frame.locator('.live')), titleAndNodes);
       t.equal(await readShownStep(frame.locator('.live')), step);
-      t.deepEqual(
-        await frame.locator('body *:visible:not(.live, .live *)').count(),
-        0,
-        'nothing else is there',
-      );
-      t.equal(await frame.getByRole('alert').count(), 0);
+      const outsideFigure = frame.locator('body *:visible:not(.live, .live *)');
+      t.deepEqual(await outsideFigure.count(), 0, 'nothing else is there');
+      t.equal(await frame.getByRole('alert').count(), 0, 'there is no warning');
+
+      // Once a click has given it the focus, the frame follows the keys of a presenter's remote.
       await frame.locator('header strong').click();
       await page.keyboard.press('Shift+PageUp');
-      t.equal(await readShownStep(frame), step - 1, 'it follows a clicker');
+      t.equal(await readShownStep(frame), step - 1, 'Shift+PageUp goes one step back');
+
+      // The frame's only link opens the whole page in a new tab.
       const [tab] = await Promise.all([
         page.waitForEvent('popup'),
         frame.getByRole('link').click(),
@@ -90,16 +105,19 @@ for (const [what, [address, link]] of Object.entries(figures)) {
   );
 }
 
-const [first] = chapters[0].challenges;
+const [firstChallenge] = chapters[0].challenges;
 
 visit(
-  'an embedded challenge can be won with blocked storage',
-  { address: challengePage(first.name), moves: true, hasOwnPage: true },
+  'an embedded challenge can be won and presented with blocked storage',
+  { address: challengePage(firstChallenge.name), moves: true, hasOwnPage: true },
   async (t, live, page) => {
-    await clickMove(live, first.solution[0]);
-    const frame = await embedded(page, live);
-    for (const move of first.solution.slice(1)) await clickMove(frame, move);
+    const [firstMove, ...otherMoves] = firstChallenge.solution;
+    await clickMove(live, firstMove);
+    const frame = await embedInEmptyPage(page, live);
+
+    for (const move of otherMoves) await clickMove(frame, move);
     await frame.getByText('You won at par').waitFor();
+
     await pressButton(frame, 'Present');
     await frame.waitForFunction('document.fullscreenElement');
     t.ok(await frame.getByRole('button', { name: 'Exit' }).isVisible());
@@ -107,17 +125,23 @@ visit(
 );
 
 visit(
-  'whole pages work with blocked storage, too',
+  'pages that are not embedded also work with blocked storage and a blocked clipboard',
   { address: 'about:blank', hasOwnPage: true },
   async (t, live, page, { address }) => {
     await page.addInitScript(`
     const refuse = { get() { throw new DOMException('Blocked', 'SecurityError'); } };
     Object.defineProperties(window, { localStorage: refuse, sessionStorage: refuse });
     Object.defineProperties(navigator, { serviceWorker: refuse, clipboard: refuse });`);
+
+    // The front page only has to load without an error in the console, which `visit` checks.
     await page.goto(address);
+
+    // A lesson shows the link that it can't copy.
     await page.goto(address + lesson);
     await chooseFromShareMenu(live);
     t.equal(await live.getByLabel('Copy this text yourself').inputValue(), page.url());
+
+    // The editor for an exercise warns when the student types.
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
     await page.locator('.cm-content').press('a');
     await page.getByText('can’t save your code').waitFor();
@@ -125,29 +149,41 @@ visit(
 );
 
 visit(
-  'an embed shows no navigation while it loads, and is accessible',
+  'a page with ?embed is blank while it loads, is accessible, and warns about a damaged link',
   'about:blank',
   async (t, live, page, { address, browser }) => {
+    // Without its scripts, a page stays as it looks while it loads.
     const loading = await browser.newPage();
     await loading.route('**/*.js', (route) => route.abort());
     await loading.goto(`${address}${lesson}?embed`);
     t.equal(await loading.locator('body *:visible').count(), 0);
     await loading.close();
-    await page.setViewportSize(size);
-    for (const each of [`${challengePage('figure-8')}?embed`, `${lesson}?embed#run=gone&step=3`]) {
-      await page.goto(address + each);
+
+    await page.setViewportSize(frameSize);
+    const challenge = `${challengePage('figure-8')}?embed`;
+    const lessonWithUnknownRun = `${lesson}?embed#run=gone&step=3`;
+    for (const path of [challenge, lessonWithUnknownRun]) {
+      await page.goto(address + path);
       await live.waitFor();
-      t.deepEqual(await findAccessibilityProblems(page), []);
+      t.deepEqual(await findAccessibilityProblems(page), [], path);
     }
-    t.ok(await page.getByRole('alert').isVisible(), 'a damaged link says so');
-    t.equal(await page.evaluate('localStorage.continue'), undefined, 'it is no place to continue');
+    t.ok(await page.getByRole('alert').isVisible(), 'the unknown run gets a warning');
+
+    const pageToContinue = await page.evaluate('localStorage.continue');
+    t.equal(pageToContinue, undefined, 'an embed is not saved as the page to continue reading');
+
+    // The playground ignores `?embed`, and keeps its navigation bar.
     await page.goto(`${address}playground.html?embed`);
     await page.locator('.top').waitFor();
   },
 );
 
-/** In the page: `look` notes whatever scrolls or is cut off now, and `press` presses a button if it is there. */
-const helpers = `
+/**
+ * Code for the page. `look(when)` adds to `faults` whatever scrolls, is cut off, or is too small.
+ * `press(pattern)` clicks the enabled button whose text matches, looks, and returns the button. If
+ * there is no such button, it returns undefined.
+ */
+const pageHelpers = `
   const faults = new Set();
   const look = async (when) => {
     // The stage measures itself, and then draws.
@@ -168,25 +204,31 @@ const helpers = `
   };
   await look('at first');`;
 
-const faultsIn = (page: Page, presses: string) =>
-  page.evaluate(`(async () => { ${helpers} ${presses}; return [...faults]; })()`);
+/** Runs `script`, which may call `press`, in the page. Returns the layout's faults on the way. */
+const pressAndListFaults = (page: Page, script: string) =>
+  page.evaluate(`(async () => { ${pageHelpers} ${script}; return [...faults]; })()`);
 
 visit(
-  'a figure fits into its frame at every stop',
+  'a figure fits into its frame after every press of Next',
   'about:blank',
   async (t, live, page, { address }) => {
-    await page.setViewportSize(size);
-    const pages = [
+    await page.setViewportSize(frameSize);
+    const allRuns = [
       ...chapters.flatMap((chapter) =>
         chapter.scenarios.map(({ name }) => `${chapter.name}/${name}`),
       ),
       ...variantMyths.map(({ name }) => `myths/${name}`),
     ];
-    // Nearly all the time goes into loading the pages, of which there are about 150.
-    for (const name of pages.filter((_, place) => isNightly || place % 4 === 0)) {
-      await page.goto(`${address}traces/${name}.html?embed`);
+    // Loading about 150 pages is slow, so only the nightly tests open more than every fourth.
+    const runs = allRuns.filter((_, position) => isNightly || position % 4 === 0);
+
+    for (const run of runs) {
+      await page.goto(`${address}traces/${run}.html?embed`);
       await live.waitFor();
-      t.deepEqual(await faultsIn(page, 'while (await press(/^(Next|Reveal)$/));'), [], name);
+
+      const faults = await pressAndListFaults(page, 'while (await press(/^(Next|Reveal)$/));');
+
+      t.deepEqual(faults, [], run);
     }
   },
 );
@@ -195,20 +237,23 @@ visit(
   'every challenge fits into its frame, with its hints, its solution, and its win',
   'about:blank',
   async (t, live, page, { address }) => {
-    await page.setViewportSize(size);
-    const next = 'while (await press(/^Next$/));';
+    await page.setViewportSize(frameSize);
+    const pressNextToEnd = 'while (await press(/^Next$/));';
+    const readHintsAndWatchSolution = `while (await press(/^Hint/)); await press(/^Watch a/); ${pressNextToEnd}`;
+    const replayWithRealRules = `await press(/real rules/); ${pressNextToEnd}`;
+
     for (const { name, solution } of chapters.flatMap(({ challenges = [] }) => challenges)) {
-      await page.goto(`${address}${challengePage(name)}?embed`);
-      const playing = await faultsIn(
-        page,
-        `while (await press(/^Hint/)); await press(/^Watch a/); ${next}`,
-      );
-      await page.goto(
-        `${address}${challengePage(name)}?embed=#moves=${encodeURIComponent(`${solution}`)}`,
-      );
+      const url = address + challengePage(name);
+      await page.goto(`${url}?embed`);
+      const faultsBeforeWin = await pressAndListFaults(page, readHintsAndWatchSolution);
+
+      // This link has the winning moves. With `?embed=`, more than the hash changes, so the page
+      // loads again.
+      await page.goto(`${url}?embed=#moves=${encodeURIComponent(solution.join(','))}`);
       await live.getByText('You did it').or(live.getByText('You won')).first().waitFor();
-      const won = await faultsIn(page, `await press(/real rules/); ${next}`);
-      t.deepEqual([...playing, ...won], [], name);
+      const faultsAfterWin = await pressAndListFaults(page, replayWithRealRules);
+
+      t.deepEqual([...faultsBeforeWin, ...faultsAfterWin], [], name);
     }
   },
 );

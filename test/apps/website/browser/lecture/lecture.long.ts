@@ -1,4 +1,6 @@
-// A figure or a challenge in a lecture: turning points, Present, and the picture as a file.
+// What a lecturer does with a figure (an interactive run) or a challenge (a puzzle in which the
+// reader makes the network's moves): pressing Next, presenting in full screen, and downloading the
+// picture. A "turning point" is a step with a caption, and has a mark on the figure's slider.
 
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
@@ -23,7 +25,21 @@ import {
   visit,
 } from '../in-browser.ts';
 
-/** A run with logs, a long way between its first two turning points, and one question, which is between two later ones. */
+/**
+ * Whether a run suits these tests: it shows logs, and its first two turning points are at least
+ * three steps apart. It has one question, which is asked later, at a step that is no turning point.
+ */
+function isSuitable({ points, trace, setting }) {
+  const [first, second] = points.map(({ step }) => step);
+  const stepsWithQuestion = trace.steps.filter(({ question }) => question);
+  if (!setting.features.logs || stepsWithQuestion.length !== 1) return false;
+
+  const answeredAt = stepsWithQuestion[0].step;
+  const isAskedAtTurningPoint = points.some(({ step }) => step === answeredAt - 1);
+  return second > first + 2 && answeredAt > second && !isAskedAtTurningPoint;
+}
+
+/** Most tests open the page of this run. */
 const { address, scenario, played } = chapters
   .flatMap((chapter) =>
     chapter.scenarios.map((scenario) => ({
@@ -32,142 +48,189 @@ const { address, scenario, played } = chapters
       played: playLiveRun(createLiveRun(chapter, scenario)),
     })),
   )
-  .find(({ played: { points, trace, setting } }) => {
-    const [asked, ...others] = trace.steps.filter(({ question }) => question);
-    const [first, second] = points.map(({ step }) => step);
-    const isBetween = asked?.step > second && points.every(({ step }) => step !== asked.step - 1);
-    return setting.features.logs && second > first + 2 && isBetween && others.length === 0;
-  });
-const { steps } = played.trace;
-const points = played.points.map(({ step }) => step);
-const asked = steps.findIndex(({ question }) => question);
-/** Where Next stops: at each turning point, at the question, at its answer, and at the end. */
-const stops = [...new Set([...points, asked, asked + 1, steps.length])].sort((a, b) => a - b);
+  .find((run) => isSuitable(run.played));
 
-const isFullScreen = (page: Page, is = true) =>
-  page.waitForFunction(`Boolean(document.fullscreenElement) === ${is}`);
+const { steps } = played.trace;
+const lastStep = steps.length;
+const turningPoints = played.points.map(({ step }) => step);
+// A question is asked one step before the step that has it. Steps are counted from 1, so that is
+// the index of the step that has it.
+const questionStep = steps.findIndex(({ question }) => question);
+const answerStep = questionStep + 1;
+/** The steps at which Next stops, in order. */
+const stops = [...new Set([...turningPoints, questionStep, answerStep, lastStep])].sort(
+  (a, b) => a - b,
+);
+
+const waitForFullScreen = (page: Page) =>
+  page.waitForFunction('Boolean(document.fullscreenElement)');
+const waitForEndOfFullScreen = (page: Page) => page.waitForFunction('!document.fullscreenElement');
+
+/** A part of the caption at this stop. Any caption will do at an end that is no turning point. */
+function expectedCaptionAt(stop: number) {
+  const { asks, answer } = steps[questionStep].question;
+  if (stop === questionStep) return asks;
+  if (stop === answerStep) return answer;
+  return played.points.find(({ step }) => step === stop)?.title ?? '';
+}
+
+function expectedButtonAt(stop: number) {
+  if (stop === questionStep) return 'Reveal';
+  return stop === lastStep ? 'Again' : 'Next';
+}
 
 visit('Next stops at each turning point and at a question', address, async (t, live, page) => {
-  const [main, story] = [live.locator('.main'), live.locator('.story')];
+  const mainButton = live.locator('.main');
+
   for (const stop of stops) {
+    const caption = await live.locator('.story').innerText();
     t.equal(await readShownStep(live), stop);
-    const point = played.points.find(({ step }) => step === stop);
-    const { asks, answer } = steps[asked].question;
-    const says = stop === asked ? asks : stop === asked + 1 ? answer : (point?.title ?? '');
-    t.ok((await story.innerText()).includes(says), says);
-    t.equal(
-      await main.innerText(),
-      stop === asked ? 'Reveal' : stop === steps.length ? 'Again' : 'Next',
-    );
+    t.ok(caption.includes(expectedCaptionAt(stop)), expectedCaptionAt(stop));
+    t.equal(await mainButton.innerText(), expectedButtonAt(stop));
     t.equal(await page.evaluate('document.getAnimations().length'), 0, 'nothing moves');
-    await main.click();
+
+    await mainButton.click();
   }
-  t.equal(await readShownStep(live), points[0]);
+
+  t.equal(await readShownStep(live), turningPoints[0], 'Again goes back to the start');
 });
 
 visit(
-  'Next shows the steps on its way, unless it is pressed again',
+  'Next animates the steps up to a turning point, and a second press skips the animation',
   { address, moves: true, hasOwnPage: true },
   async (t, live, page) => {
+    const [first, second] = turningPoints;
+    // The clock runs until it is paused, so the pause must be safely in the future.
     await page.clock.install();
     await page.clock.pauseAt(Date.now() + 60_000);
+
     await pressButton(live, 'Next');
-    t.equal(await readShownStep(live), points[0] + 1);
+    t.equal(await readShownStep(live), first + 1, 'only one step is taken at once');
     await page.clock.runFor(10_000);
-    t.equal(await readShownStep(live), points[1]);
-    await goToStep(live, points[0]);
+    t.equal(await readShownStep(live), second, 'the others follow in time');
+
+    await goToStep(live, first);
     await pressButton(live, 'Next');
     await pressButton(live, 'Next');
-    t.equal(await readShownStep(live), points[1]);
+    t.equal(await readShownStep(live), second, 'two presses get there while the clock stands');
   },
 );
 
-visit('each mark leads to its turning point, and gives nothing away', address, async (t, live) => {
-  const marks = await live.locator('.slider button').all();
-  t.equal(marks.length, points.length);
-  t.equal(await marks.at(-1).getAttribute('aria-label'), `Turning point at step ${points.at(-1)}`);
-  for (const [place, mark] of marks.entries()) {
-    await mark.click();
-    t.deepEqual(
-      [await readShownStep(live), await mark.getAttribute('aria-current')],
-      [points[place], 'step'],
-    );
-    t.ok((await mark.getAttribute('aria-label')).endsWith(played.points[place].title));
-  }
-});
+visit(
+  'a mark on the slider leads to its turning point, and hides its title until that is reached',
+  address,
+  async (t, live) => {
+    const marks = await live.locator('.slider button').all();
+    t.equal(marks.length, turningPoints.length);
+    const unvisitedLabel = await marks.at(-1).getAttribute('aria-label');
+    t.equal(unvisitedLabel, `Turning point at step ${turningPoints.at(-1)}`);
+
+    for (const [position, mark] of marks.entries()) {
+      const { step, title } = played.points[position];
+
+      await mark.click();
+
+      t.deepEqual(
+        [await readShownStep(live), await mark.getAttribute('aria-current')],
+        [step, 'step'],
+        "the mark's step is shown, and the mark is the current one",
+      );
+      const label = await mark.getAttribute('aria-label');
+      t.ok(label.endsWith(title), title);
+    }
+  },
+);
 
 visit(
   'after a reader has crashed the leader, Next leads to the next election',
+  // The run `fresh-3` is a cluster of three nodes that has just started.
   'chapters/03-voting/index.html#run=fresh-3&step=0',
   async (t, live) => {
-    const leader = () => live.locator('.target.leader').getAttribute('data-target');
+    const readLeader = () => live.locator('.target.leader').getAttribute('data-target');
     await pressButton(live, 'Next');
-    const first = await leader();
-    await clickMove(live, `crash ${first}`);
+    const firstLeader = await readLeader();
+
+    await clickMove(live, `crash ${firstLeader}`);
     await pressButton(live, 'Next');
-    t.notEqual(await leader(), first);
+
+    t.notEqual(await readLeader(), firstLeader);
   },
 );
+
+/**
+ * Presses the keys in turn, `count` times in all, each time with the focus on another control.
+ * Returns the step that is shown after each press.
+ */
+async function pressKeysInTurn(live, keys: string[], count: number) {
+  const controls = ['.tools button', '.slider input', '.play', '.target.node'];
+  const shownSteps = [];
+  for (let press = 0; press < count; press++) {
+    // Each round starts one control later, so that a key doesn't always meet the same one.
+    const round = Math.floor(press / controls.length);
+    const control = controls[(press + round) % controls.length];
+    await live.locator(control).first().focus();
+    await live.page().keyboard.press(keys[press % keys.length]);
+    shownSteps.push(await readShownStep(live));
+  }
+  return shownSteps;
+}
 
 visit(
   'Present fills the screen, and follows the keys whatever has the focus',
   address,
   async (t, live, page) => {
+    const navigationBar = page.locator('.top');
+    const [start] = turningPoints;
     await page.setViewportSize({ width: 1920, height: 1080 });
+
     await pressButton(live, 'Present');
-    await isFullScreen(page);
+    await waitForFullScreen(page);
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, width: 1920, height: 1080 });
-    t.notOk(await page.locator('.top').isVisible());
+    t.notOk(await navigationBar.isVisible());
+
+    // The picture grows, so that a log entry such as `x=1` can be read from afar.
     await page.waitForFunction(`document.querySelector('.cluster').offsetWidth > 1900`);
-    const entry = await live
-      .locator('.logs text', { hasText: /=|no-op/ })
-      .first()
-      .boundingBox();
-    t.ok(entry.height >= 20, `an entry's text is ${entry.height} pixels high`);
+    const entries = live.locator('.logs text', { hasText: /=|no-op/ });
+    const { height } = await entries.first().boundingBox();
+    t.ok(height >= 20, `an entry's text is ${height} pixels high`);
     t.deepEqual(await findAccessibilityProblems(page), []);
 
-    const focused = ['.tools button', '.slider input', '.play', '.target.node'];
-    const seen = async (keys: string[], presses: number) => {
-      const found = [];
-      for (let count = 0; count < presses; count++) {
-        await live
-          .locator(focused[(count + (count >> 2)) % focused.length])
-          .first()
-          .focus();
-        await page.keyboard.press(keys[count % keys.length]);
-        found.push(await readShownStep(live));
-      }
-      return found;
-    };
-    const onward = await seen(['Space', 'PageDown', 'ArrowRight', 'ArrowDown'], stops.length);
-    t.deepEqual(onward, [...stops.slice(1), steps.length], 'it stays at the end');
-    const earlier = points.filter((step) => step < steps.length).toReversed();
-    const back = await seen(['PageUp', 'ArrowLeft', 'ArrowUp'], earlier.length + 1);
-    t.deepEqual(back, [...earlier, points[0]]);
-    const single = await seen(['Shift+ArrowRight', 'Shift+ArrowDown', 'Shift+ArrowLeft'], 3);
-    t.deepEqual(
-      single,
-      [1, 2, 1].map((by) => points[0] + by),
-    );
+    // Forward keys go from stop to stop. There is one press too many.
+    const forwardKeys = ['Space', 'PageDown', 'ArrowRight', 'ArrowDown'];
+    const forward = await pressKeysInTurn(live, forwardKeys, stops.length);
+    t.deepEqual(forward, [...stops.slice(1), lastStep], 'it stays at the end');
+
+    // Backward keys stop only at turning points. Again, there is one press too many.
+    const backwardKeys = ['PageUp', 'ArrowLeft', 'ArrowUp'];
+    const earlierPoints = turningPoints.filter((step) => step < lastStep).toReversed();
+    const backward = await pressKeysInTurn(live, backwardKeys, earlierPoints.length + 1);
+    t.deepEqual(backward, [...earlierPoints, start], 'it stays at the start');
+
+    const shiftKeys = ['Shift+ArrowRight', 'Shift+ArrowDown', 'Shift+ArrowLeft'];
+    const withShift = await pressKeysInTurn(live, shiftKeys, shiftKeys.length);
+    t.deepEqual(withShift, [start + 1, start + 2, start + 1], 'Shift takes single steps');
 
     await page.keyboard.press('Escape');
-    await isFullScreen(page, false);
-    t.ok(await page.locator('.top').isVisible());
+    await waitForEndOfFullScreen(page);
+    t.ok(await navigationBar.isVisible());
     await page.keyboard.press('PageDown');
-    t.equal(await readShownStep(live), points[0] + 1, 'the keys belong to the page again');
+    t.equal(await readShownStep(live), start + 1, 'the keys belong to the page again');
   },
 );
 
+// This inherits the page of the run, which is no longer being presented.
 stay('when the browser leaves full screen, the presentation ends', async (t, live, page) => {
   await pressButton(live, 'Present');
-  await isFullScreen(page);
+  await waitForFullScreen(page);
+
   await page.evaluate('document.exitFullscreen()');
+
   await page.locator('.top').waitFor();
   t.equal(await page.locator('.full-size').count(), 0);
 });
 
 visit(
-  'without full screen, Present fills the window, and Escape closes a menu first',
+  'if full screen is refused, Present fills the window, and Escape closes a menu before it exits',
   'chapters/04-replication/index.html',
   async (t, _, page) => {
     await page.evaluate(
@@ -175,83 +238,116 @@ visit(
     );
     await waitForFigures(page);
     const live = page.locator('.live.figure').last();
+
     await pressButton(live, 'Present');
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, ...page.viewportSize() });
+
+    // A click on a node opens its menu.
     await live.locator('.target.node').first().click();
     await page.keyboard.press('Escape');
-    t.deepEqual(
-      [await live.locator('.menu').count(), await page.locator('.full-size').count()],
-      [0, 1],
-    );
+    const menus = await live.locator('.menu').count();
+    const presentations = await page.locator('.full-size').count();
+    t.deepEqual([menus, presentations], [0, 1], 'the menu closes, and the presentation stays');
+
     await page.keyboard.press('Escape');
     t.deepEqual(await listOutOfSight(live), [], 'the reader is back at the figure');
   },
 );
 
-const challenge = chapters[2].challenges.find(findChallengeFlaw);
+const votingChapter = chapters[2];
+/** A challenge against nodes with a flaw in their rules. */
+const challenge = votingChapter.challenges.find(findChallengeFlaw);
 
 visit(
   'in a presented challenge, the keys walk through the solution, and the mouse plays',
   { address: challengePage(challenge.name), hasOwnPage: true },
   async (t, live, page) => {
     const { solution, lesson, goals } = challenge;
-    const says = async (words: string) => t.ok((await live.innerText()).includes(words), words);
+    const [firstHint] = listChallengeHints(votingChapter, challenge, []);
+    async function assertShows(words: string) {
+      const text = await live.innerText();
+      t.ok(text.includes(words), words);
+    }
+
     await pressButton(live, 'Present');
     await pressButton(live, 'Hint');
-    await says(listChallengeHints(chapters[2], challenge, [])[0]);
+    await assertShows(firstHint);
     t.deepEqual(await findAccessibilityProblems(page), []);
+
+    // The mouse makes the first move, and the two keys take turns showing the others.
     await clickMove(live, solution[0]);
     for (let move = 2; move <= solution.length; move++) {
-      await page.keyboard.press(move % 2 ? 'Space' : 'PageDown');
-      await says(`Move ${move} of ${solution.length}`);
+      await page.keyboard.press(move % 2 === 1 ? 'Space' : 'PageDown');
+      await assertShows(`Move ${move} of ${solution.length}`);
     }
-    await says(lesson);
-    t.equal(await page.evaluate('localStorage.won'), undefined, 'that is no win');
+    await assertShows(lesson);
+    t.equal(await page.evaluate('localStorage.won'), undefined, 'watching is not saved as a win');
+
+    // The reader takes the last move back, and makes it with the mouse.
     await page.keyboard.press('PageUp');
-    await says(goals.at(-1).says);
+    await assertShows(goals.at(-1).says);
     await clickMove(live, solution.at(-1));
-    await says('You won at par');
-    await isFullScreen(page);
+    await assertShows('You won at par');
+
+    // The win doesn't end the presentation.
+    await waitForFullScreen(page);
     t.deepEqual(await live.boundingBox(), { x: 0, y: 0, ...page.viewportSize() });
   },
 );
 
-async function downloaded(page: Page, what = 'Download this', encoding: BufferEncoding = 'utf8') {
+/** Chooses this item from the Share menu, and returns the file that the browser gets. */
+async function download(page: Page, menuItem: string) {
   const [file] = await Promise.all([
     page.waitForEvent('download'),
-    chooseFromShareMenu(page, what),
+    chooseFromShareMenu(page, menuItem),
   ]);
-  return { name: file.suggestedFilename(), text: readFileSync(await file.path(), encoding) };
+  return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
+}
+
+async function downloadSvg(page: Page) {
+  const { name, bytes } = await download(page, 'Download this');
+  return { name, text: bytes.toString('utf8') };
 }
 
 visit(
-  'the moment that is shown can be downloaded as SVG and as PNG',
-  { address: `${address}#step-${points[1]}`, moves: true },
+  'the picture that is shown can be downloaded as SVG and as PNG',
+  { address: `${address}#step-${turningPoints[1]}`, moves: true },
   async (t, live, page, notebook) => {
-    const scene = buildSceneAtStep(played.setting, played.moments, played.points, points[1]);
-    t.deepEqual(await downloaded(page), {
-      name: `${scenario.name}.step-${points[1]}.svg`,
-      text: renderSceneSvg(scene, scenario.title),
-    });
-    const png = await downloaded(page, 'Download for slides', 'base64');
-    t.equal(png.name, `${scenario.name}.step-${points[1]}.png`);
-    const bytes = Buffer.from(png.text, 'base64');
-    t.equal(bytes.toString('latin1', 1, 4), 'PNG');
-    const [, width] = / width="(\d+)"/.exec(renderSceneSvg(scene, scenario.title));
-    t.equal(bytes.readUInt32BE(16), 3 * Number(width));
-    t.ok(bytes.length > 30_000, 'it is not blank');
+    const step = turningPoints[1];
+    const scene = buildSceneAtStep(played.setting, played.moments, played.points, step);
+    const expectedSvg = renderSceneSvg(scene, scenario.title);
+    // The first `width="…"` is that of the <svg> element.
+    const svgWidth = Number(/ width="(\d+)"/.exec(expectedSvg)[1]);
+
+    const svg = await downloadSvg(page);
+    t.deepEqual(svg, { name: `${scenario.name}.step-${step}.svg`, text: expectedSvg });
+
+    // A PNG file has its signature in bytes 1 to 3, and its width from byte 16 on.
+    const png = await download(page, 'Download for slides');
+    t.equal(png.name, `${scenario.name}.step-${step}.png`);
+    t.equal(png.bytes.toString('latin1', 1, 4), 'PNG');
+    t.equal(png.bytes.readUInt32BE(16), 3 * svgWidth, 'it has three times the resolution');
+    t.ok(png.bytes.length > 30_000, 'it is not blank');
+
     await pressButton(live, 'Share');
-    t.deepEqual(await findAccessibilityProblems(page, "'.live'"), []);
-    for (const other of [challengePage(challenge.name), 'playground.html']) {
-      await page.goto(notebook.address + other);
-      await clickMove(page, other === 'playground.html' ? 'expire A' : 'timeout A');
-      const { text } = await downloaded(page);
-      const described = await page.evaluate(
-        (svg) =>
-          new DOMParser().parseFromString(svg, 'image/svg+xml').querySelector('desc').textContent,
-        text,
-      );
-      for (const node of await describeNodesIn(page)) t.ok(described.includes(node), node);
+    t.deepEqual(await findAccessibilityProblems(page, "'.live'"), [], 'with the menu open');
+
+    // On other kinds of page, the SVG's description has the nodes as they are after a move.
+    const otherPages = [
+      { path: challengePage(challenge.name), move: 'timeout A' },
+      { path: 'playground.html', move: 'expire A' },
+    ];
+    for (const { path, move } of otherPages) {
+      await page.goto(notebook.address + path);
+      await clickMove(page, move);
+
+      const { text } = await downloadSvg(page);
+
+      const description = await page.evaluate((source) => {
+        const picture = new DOMParser().parseFromString(source, 'image/svg+xml');
+        return picture.querySelector('desc').textContent;
+      }, text);
+      for (const node of await describeNodesIn(page)) t.ok(description.includes(node), node);
     }
   },
 );

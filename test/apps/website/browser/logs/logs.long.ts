@@ -1,4 +1,7 @@
-// The page "Why Raft is safe", in a real browser.
+// The page "Why Raft is safe", in a real browser. In its "grid", a reader edits the logs of a
+// cluster, and learns whether they can occur, which nodes can win an election (they get a crown),
+// and which entries are safe. A log is written as its entries' terms. The grid starts with the
+// paper's Figure 8 (c): S1: 1 2 4, S2: 1 2, S3: 1 2, S4: 1, S5: 1 3.
 
 import { pathToFileURL } from 'node:url';
 import { logPresets } from '../../../../../apps/website/browser/logs/presets.ts';
@@ -14,165 +17,228 @@ import {
 const address = 'chapters/06-partitions/why-raft-is-safe.html';
 
 const gridIn = (page) => page.getByRole('region', { name: 'Your own logs' });
-const textIn = (grid) => grid.getByRole('textbox').inputValue();
-const resultIn = async (grid) =>
-  (await grid.locator('[role=status]:not([inert]) ul').innerText()).replaceAll('\n', ' ');
-const marked = (grid, mark) =>
+
+/** The grid has a text field with the same logs. */
+const readLogsText = (grid) => grid.getByRole('textbox').inputValue();
+
+/** Waits until the grid's result is up to date, and returns it as one line. */
+async function readResult(grid) {
+  const text = await grid.locator('[role=status]:not([inert]) ul').innerText();
+  return text.replaceAll('\n', ' ');
+}
+
+/** Names the entries that have this mark, as in `S4, index 3`. */
+const listMarkedEntries = (grid, mark) =>
   grid
     .locator(`.term[data-mark=${mark}]`)
-    .evaluateAll((all) => all.map((each) => each.ariaLabel.split(':')[0]));
+    .evaluateAll((entries) => entries.map((entry) => entry.ariaLabel.split(':')[0]));
 
-visit('a reader edits, pastes, and shares logs', address, async (t, live, page) => {
+visit('a reader edits, pastes, and shares logs', address, async (t, _, page) => {
   const grid = gridIn(page);
-  t.match(await resultIn(grid), /can occur\. +S1, S2, S3, and S5 can win.*index 1/);
-  t.equal(await grid.locator('table .log-crown').count(), 4);
-  t.equal((await marked(grid, 'safe')).length, 5);
-  for (const node of ['S2', 'S3'])
-    for (const name of [`Add an entry to ${node}`, 'Raise term', 'Raise term'])
-      await pressButton(grid, name);
+
+  // "These logs can occur. S1, S2, S3, and S5 can win. S1's log is safe up to index 1."
+  t.match(await readResult(grid), /can occur\. +S1, S2, S3, and S5 can win.*index 1/);
+  t.equal(await grid.locator('table .log-crown').count(), 4, 'each of those nodes has a crown');
+  const safeEntries = await listMarkedEntries(grid, 'safe');
+  t.equal(safeEntries.length, 5, 'the first entry of each log is safe');
+
+  // Buttons give S2 and S3 an entry of term 4. The grid recognizes these logs as a preset.
+  for (const node of ['S2', 'S3']) {
+    await pressButton(grid, `Add an entry to ${node}`);
+    await pressButton(grid, 'Raise term');
+    await pressButton(grid, 'Raise term');
+  }
   t.equal(await grid.getByRole('button', { pressed: true }).innerText(), 'Figure 8 (e)');
-  t.match(await resultIn(grid), /S1, S2, and S3 can win.*index 3/);
+  // "These logs can occur. S1, S2, and S3 can win. S1's log is safe up to index 3."
+  t.match(await readResult(grid), /S1, S2, and S3 can win.*index 3/);
 
+  // Keys delete that entry of S3, add four terms to S4 in the row below, and delete the last one.
   await pressButton(grid, 'S3, index 3');
-  for (const key of ['Delete', 'ArrowDown', ...'24 3 5', 'Backspace'])
+  for (const key of ['Delete', 'ArrowDown', '2', '4', ' ', '3', ' ', '5', 'Backspace']) {
     await page.keyboard.press(key);
-  t.equal(await textIn(grid), 'S1: 1 2 4\nS2: 1 2 4\nS3: 1 2\nS4: 1 2 4 3\nS5: 1 3');
-  t.match(await resultIn(grid), /can.t occur/);
-  t.deepEqual(await marked(grid, 'contradiction'), ['S4, index 3', 'S4, index 4']);
+  }
+  t.equal(await readLogsText(grid), 'S1: 1 2 4\nS2: 1 2 4\nS3: 1 2\nS4: 1 2 4 3\nS5: 1 3');
+  t.match(await readResult(grid), /These logs can't occur/);
+  const contradiction = await listMarkedEntries(grid, 'contradiction');
+  t.deepEqual(contradiction, ['S4, index 3', 'S4, index 4'], 'term 3 must not follow term 4');
 
+  // Pasted logs replace the grid's. These start at index 10.
   await page.evaluate('navigator.clipboard.writeText("idx 10 11\\nL: [1, 2]\\nA: [1]\\nB: []")');
   await page.keyboard.press('ControlOrMeta+V');
-  t.match(await resultIn(grid), /L and A can win/);
+  t.match(await readResult(grid), /L and A can win/);
   await grid.getByText("The first 9 entries aren't shown").waitFor();
   await pressButton(grid, 'Add a node');
-  await grid.getByRole('textbox').fill('1 21, 1');
-  t.match(await grid.getByRole('alert').innerText(), /21 at index 2/);
 
+  // A term above 20 is refused, and the grid keeps its logs.
+  await grid.getByRole('textbox').fill('1 21, 1');
+  t.match(await grid.getByRole('alert').innerText(), /log has 21 at index 2/);
+
+  // A link has the pasted logs and the added node. It is also the page's address now.
   await pressButton(grid, 'Copy a link');
   await grid.getByText('Link copied').waitFor();
   const link = await page.evaluate<string>('navigator.clipboard.readText()');
   t.equal(new URL(link).hash, '#logs=1.2_1_-_-&names=L.A.B.C&first=10&nodes=4');
   await page.reload();
-  t.equal(await textIn(grid), 'index 10 11\nL: 1 2\nA: 1\nB: -\nC: -');
+  t.equal(await readLogsText(grid), 'index 10 11\nL: 1 2\nA: 1\nB: -\nC: -');
+
+  // A link that is cut off gets a warning.
   await page.goto(link.slice(0, -10));
   await grid.getByText('This link is incomplete').waitFor();
 
+  // The row `1 2 3` could be a log, or a heading with the indexes.
   await grid.getByRole('textbox').fill('1 2 3\n1 1 1\n1 1\n1');
-  t.match(await resultIn(grid), /^These logs can occur/);
-  t.match(
-    await grid.getByRole('alert').innerText(),
-    /The first row was read as a log\. If it lists the indexes/,
-  );
+  t.match(await readResult(grid), /^These logs can occur/);
+  const warning = await grid.getByRole('alert').innerText();
+  t.match(warning, /The first row was read as a log\. If it lists the indexes/);
 
   for (const { name } of logPresets) {
     await pressButton(grid, name);
-    t.match(await resultIn(grid), /^These logs can occur.*safe up to/, name);
+    // "These logs can occur. L, A, C, and D can win. D's log is safe up to index 9."
+    t.match(await readResult(grid), /^These logs can occur.*safe up to/, name);
   }
 });
 
+/** Presses Next until the caption matches, but at most 30 times. Returns the last caption. */
+async function pressNextUntil(live, pattern: RegExp) {
+  const readCaption = () => live.locator('.caption').innerText();
+  for (let press = 0; press < 30 && !pattern.test(await readCaption()); press++) {
+    await pressButton(live, 'Next');
+  }
+  return readCaption();
+}
+
 visit(
-  'the grid explains what the reader picks, and Show me plays each kind of proof',
+  'the grid explains a result, a crown, or an entry, and "Show me" plays a run that proves it',
   address,
   async (t, live, page) => {
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    for (const [name, reason, end] of [
-      ['These logs can occur', /S1 leads term 1, elected by/, /the logs in question/],
-      ['S5, can win', /^S5 can win\./, /gets 4 \(from itself, S2, S3, and S4/],
-      ['S2, index 2', /^Entry 2 \(term 2\) can be lost/, /no node has entry 2/],
-    ]) {
-      await pressButton(gridIn(page), name);
+    const grid = gridIn(page);
+    const cases = [
+      {
+        button: 'These logs can occur',
+        reason: /S1 leads term 1, elected by/,
+        finalCaption: /the logs in question/,
+      },
+      {
+        button: 'S5, can win',
+        reason: /^S5 can win\./,
+        finalCaption: /gets 4 \(from itself, S2, S3, and S4/,
+      },
+      {
+        button: 'S2, index 2',
+        reason: /^Entry 2 \(term 2\) can be lost/,
+        finalCaption: /no node has entry 2/,
+      },
+    ];
+
+    for (const { button, reason, finalCaption } of cases) {
+      await pressButton(grid, button);
       t.match(await page.locator('.log-answer').innerText(), reason);
-      await pressButton(gridIn(page), 'Show me');
-      const caption = () => live.locator('.caption').innerText();
-      for (let presses = 0; presses < 30 && !end.test(await caption()); presses++)
-        await pressButton(live, 'Next');
-      t.match(await caption(), end);
+
+      await pressButton(grid, 'Show me');
+      const caption = await pressNextUntil(live, finalCaption);
+      t.match(caption, finalCaption);
     }
-    t.equal(
-      await live
-        .locator('text[font-weight=bold][font-size="11"]', { hasText: /^\d$/ })
-        .textContent(),
-      '2',
-      'the run ends on that index',
-    );
+
+    // The last run is still open. Among the indexes over its logs, the lost entry's is bold.
+    const boldIndex = live.locator('text[font-weight=bold][font-size="11"]', { hasText: /^\d$/ });
+    t.equal(await boldIndex.textContent(), '2');
     t.deepEqual(await findAccessibilityProblems(page), []);
-    for (const name of ['Details', 'Present']) await pressButton(live, name);
-    t.equal((await live.boundingBox()).width, page.viewportSize().width);
+
+    await pressButton(live, 'Details');
+    await pressButton(live, 'Present');
+    const { width } = await live.boundingBox();
+    t.equal(width, page.viewportSize().width, 'the presented run is as wide as the screen');
   },
 );
 
 visit(
-  'practice gives the reason for a wrong answer, and then a new problem',
+  'each kind of practice problem refuses no answer and a wrong one, and accepts the right one',
   `${address}#problem=1`,
-  async (t, live, page) => {
+  async (t, _, page) => {
     const practice = page.getByRole('region', { name: 'Practice' });
-    const check = async () => {
+    const inputFor = ({ label }) => practice.locator('fieldset').getByLabel(label, { exact: true });
+    async function submitAnswer() {
       await pressButton(practice, 'Check my answer');
       return practice.getByRole('status').textContent();
-    };
-    const box = ({ label }) => practice.locator('fieldset').getByLabel(label, { exact: true });
-    for (let seed = 1, kinds = new Set(); kinds.size < 3; seed++) {
+    }
+
+    // A problem's number is its seed, so the test can generate the problem that the page shows.
+    const kindCount = 3;
+    const kindsSeen = new Set();
+    for (let seed = 1; kindsSeen.size < kindCount; seed++) {
       const { kind, choices, isMultiple } = generatePracticeProblem(seed);
-      kinds.add(kind);
-      t.equal(await check(), 'Choose an answer first.');
-      t.equal(
-        await practice.locator('.log-answer, .log-crown, [data-mark]').count(),
-        0,
-        'nothing is given away',
-      );
-      const wrong = choices.find(({ isRight }) => !isRight);
-      if (wrong) {
-        await box(wrong).check();
-        t.match(await check(), /^✗ Not quite/, kind);
-        t.equal(await practice.locator('label.wrong').innerText(), wrong.label);
-        if (isMultiple)
-          t.match(
-            await practice.locator('.log-answer').innerText(),
-            RegExp(`^${wrong.label} can't win`),
-          );
-        if (isMultiple) await box(wrong).uncheck();
+      kindsSeen.add(kind);
+
+      const replyToNothing = await submitAnswer();
+      t.equal(replyToNothing, 'Choose an answer first.');
+      const spoilers = practice.locator('.log-answer, .log-crown, [data-mark]');
+      t.equal(await spoilers.count(), 0, 'nothing is given away');
+
+      const wrongChoice = choices.find(({ isRight }) => !isRight);
+      if (wrongChoice) {
+        await inputFor(wrongChoice).check();
+        const replyToWrong = await submitAnswer();
+        t.match(replyToWrong, /^✗ Not quite/, kind);
+        t.equal(await practice.locator('label.wrong').innerText(), wrongChoice.label);
+
+        // A problem with checkboxes asks which nodes can win.
+        if (isMultiple) {
+          // "B can't win. B needs 3 votes and gets 1 (from itself alone)."
+          const reason = await practice.locator('.log-answer').innerText();
+          t.match(reason, RegExp(`^${wrongChoice.label} can't win`));
+          await inputFor(wrongChoice).uncheck();
+        }
       }
-      for (const right of choices.filter(({ isRight }) => isRight)) await box(right).check();
-      t.match(await check(), /That’s right/);
-      if (kinds.size < 3) await pressButton(practice, 'Next problem');
+
+      for (const choice of choices.filter(({ isRight }) => isRight)) await inputFor(choice).check();
+      const replyToRight = await submitAnswer();
+      t.match(replyToRight, /That’s right/);
+
+      if (kindsSeen.size < kindCount) await pressButton(practice, 'Next problem');
     }
     t.deepEqual(await findAccessibilityProblems(page, "'[data-practice]'"), []);
+
+    // A link copies the last problem's logs into the grid, where no preset is selected then.
     await practice.getByRole('link', { name: 'Edit these logs' }).click();
     await gridIn(page).getByRole('button', { pressed: true }).waitFor({ state: 'detached' });
-    const terms = (part) => part.locator('.term:not(.new)').allInnerTexts();
-    t.deepEqual(await terms(gridIn(page)), await terms(practice));
+    const readTerms = (region) => region.locator('.term:not(.new)').allInnerTexts();
+    t.deepEqual(await readTerms(gridIn(page)), await readTerms(practice));
   },
 );
 
 visit(
-  'the grid works with a finger and from a disk, and the lesson does not load it',
+  "the grid works on a phone, opened from a file, and the lesson doesn't load its script",
   'chapters/06-partitions/index.html',
-  async (t, live, lesson, { browser, folder }) => {
+  async (t, _, lesson, { browser, folder }) => {
     t.equal(await lesson.locator('script[src$="logs.js"]').count(), 0);
-    const page = await browser.newPage({ viewport: screens[1], hasTouch: true, isMobile: true });
+
+    const [, phone] = screens;
+    const page = await browser.newPage({ viewport: phone, hasTouch: true, isMobile: true });
     await page.goto(pathToFileURL(`${folder}/${address}`).href);
     const grid = gridIn(page);
     const tap = (name) => grid.getByRole('button', { name }).tap();
+
+    // Figure 7 has the longest logs, and must not widen the page.
     await tap('Figure 7');
-    t.match(await resultIn(grid), /L, A, C, and D can win/);
-    t.equal(await page.evaluate('document.documentElement.scrollWidth'), screens[1].width);
+    t.match(await readResult(grid), /L, A, C, and D can win/);
+    t.equal(await page.evaluate('document.documentElement.scrollWidth'), phone.width);
+
+    // The pause lets the page scroll to the run.
     await tap('Show me');
     await page.waitForTimeout(600);
-    t.deepEqual(
-      await listOutOfSight(grid.locator('footer').getByRole('button', { name: 'Next' })),
-      [],
-    );
-    for (const name of [
-      '8 (a)',
-      'S2, index 2',
-      'Remove entry',
-      'S1, index 2',
-      'Lower term',
-      'Remove node S5',
-      'Add a node',
-    ])
-      await tap(name);
-    t.equal(await textIn(grid), 'S1: 1 1\nS2: 1\nS3: 1\nS4: 1\nS5: -');
+    const next = grid.locator('footer').getByRole('button', { name: 'Next' });
+    t.deepEqual(await listOutOfSight(next), []);
+
+    // Figure 8 (a) is S1: 1 2, S2: 1 2, S3: 1, S4: 1, S5: 1.
+    await tap('8 (a)');
+    await tap('S2, index 2');
+    await tap('Remove entry');
+    await tap('S1, index 2');
+    await tap('Lower term');
+    await tap('Remove node S5');
+    await tap('Add a node');
+    t.equal(await readLogsText(grid), 'S1: 1 1\nS2: 1\nS3: 1\nS4: 1\nS5: -');
+
     await page.close();
   },
 );

@@ -1,4 +1,4 @@
-// What the browser remembers of a reader's challenges.
+// What the browser remembers of the challenges (puzzles) that a reader has won.
 
 import test from 'tape';
 import {
@@ -6,12 +6,24 @@ import {
   saveChallengeWin,
 } from '../../../../../apps/website/browser/platform/progress.ts';
 
-test('only a shorter win replaces the best one', (t) => {
+/** Provides an empty `localStorage` until the test ends. */
+function fakeLocalStorage(t) {
   const items = new Map();
   const value = { getItem: (key) => items.get(key), setItem: (key, text) => items.set(key, text) };
   Object.defineProperty(globalThis, 'localStorage', { value, configurable: true });
   t.teardown(() => delete globalThis.localStorage);
-  const bests = [5, 7, 4].map((moves) => (saveChallengeWin('tie', moves), readFewestMoves('tie')));
-  t.deepEqual(bests, [5, 5, 4]);
+}
+
+test('only a win with fewer moves replaces the best one', (t) => {
+  fakeLocalStorage(t);
+  const challenge = 'tie';
+
+  const bestAfterEachWin = [];
+  for (const moves of [5, 7, 4]) {
+    saveChallengeWin(challenge, moves);
+    bestAfterEachWin.push(readFewestMoves(challenge));
+  }
+
+  t.deepEqual(bestAfterEachWin, [5, 5, 4]);
   t.end();
 });

@@ -1,4 +1,7 @@
-// Tests the moment of a stress run in a real browser: served, as a page of its own, and dropped on a run.
+// A stress run records the messages of a student's cluster. If it fails, its "moment" is the
+// excerpt of that recording that proves the failure. A reader can step through the moment in the
+// notebook (our website), or read it as a page without the notebook. A "lab" is a student's Go code
+// for MIT 6.5840, whose servers are numbered from 0.
 
 import { readdirSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
@@ -18,17 +21,31 @@ import {
   visit,
 } from '../in-browser.ts';
 
+/** Checks on a laptop and on a phone that the page is accessible, and no wider than the screen. */
+async function assertReadable(t, page, what: string) {
+  for (const screen of screens) {
+    await page.setViewportSize(screen);
+    t.deepEqual(await findAccessibilityProblems(page), [], `${what} at ${screen.width}`);
+    t.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'), `${what} fits`);
+  }
+}
+
 visit(
-  'the moment of a stress run opens in the notebook and as a page, for everyone',
+  "a stress run's moment opens from a file, from the local server, and as a page of its own",
   'chapters/03-voting/index.html',
   async (t, live, page, { folder }) => {
-    const tape = votesTwice(50);
+    // n2 votes for n1, and after 50 heartbeats and a restart, for n3 in the same term.
+    const recording = votesTwice(50);
     const stepper = page.getByRole('article', { name: 'The moment, step by step' });
-    const loads =
-      "performance.getEntriesByType('resource').some(({ name }) => /recording/.test(name))";
+
     await openDetails(live);
-    t.notOk(await page.evaluate(loads), 'a lesson does not load the code for recordings');
-    const buffer = gzipSync(tape.lines.join('\n'));
+    const hasLoadedRecordingCode = await page.evaluate(
+      "performance.getEntriesByType('resource').some(({ name }) => /recording/.test(name))",
+    );
+    t.notOk(hasLoadedRecordingCode, 'a lesson does not load the code for recordings');
+
+    // 1. The reader opens the recording's file in the details of a lesson's run.
+    const buffer = gzipSync(recording.lines.join('\n'));
     await live
       .locator('input[type=file]')
       .setInputFiles({ name: 'recording.jsonl.gz', mimeType: 'application/gzip', buffer });
@@ -37,46 +54,49 @@ visit(
     await pressButton(stepper, 'Close the recording');
     t.ok(await live.locator('.details').isVisible(), 'the run is back as it was');
 
-    const moment = await tape.moment();
+    // 2. The notebook's server serves the moment. Port 0 means any free port.
+    const moment = await recording.moment();
     const server = await serveSiteFolder(folder, 0, moment);
     t.teardown(server.stop);
     await page.goto(`${server.address}recording.html`);
+
+    // Right after its first vote, n2 prints some HTML. n3 is cut off at that time.
     await pressButton(stepper, 'Next in the proof');
     await pressButton(stepper, 'Forward');
-    const written = await stepper.getByRole('log', { name: 'Standard error of n2' }).innerText();
-    t.ok(written.includes(htmlInjection), 'standard error is beside the stage, as text');
-    t.equal(
-      await stepper.locator('[data-target=n3]').getAttribute('aria-description'),
-      'n3, not seen lately',
-    );
-    t.notOk(readdirSync(folder).includes('moment.json'), 'the website is not written to');
-    const check = async (what: string) => {
-      for (const screen of screens) {
-        await page.setViewportSize(screen);
-        t.deepEqual(await findAccessibilityProblems(page), [], `${what} at ${screen.width}`);
-        t.ok(await page.evaluate('document.documentElement.scrollWidth <= innerWidth'));
-      }
-    };
-    await check('the notebook');
+    const stderr = await stepper.getByRole('log', { name: 'Standard error of n2' }).innerText();
+    t.ok(stderr.includes(htmlInjection), 'HTML in standard error is shown as text');
+    const n3Description = await stepper
+      .locator('[data-target=n3]')
+      .getAttribute('aria-description');
+    t.equal(n3Description, 'n3, not seen lately');
+    t.notOk(readdirSync(folder).includes('moment.json'), 'the moment is served from memory');
+    await assertReadable(t, page, 'the notebook');
+
+    // A link leads to the section of the lesson about the broken rule.
     await page.getByRole('link', { name: 'Chapter 3 (voting): vote' }).click();
     await page.locator('#vote:target').waitFor();
 
+    // 3. The moment is a page of its own.
     await page.goto('about:blank');
     await page.setContent(renderExcerptPage(moment));
     await page.getByText('n2 → n1 request_vote_res').click();
-    t.ok(await page.getByText('"vote_granted":true').first().isVisible(), 'JSON opens on request');
-    await check('the page');
+    const messageJson = page.getByText('"vote_granted":true').first();
+    t.ok(await messageJson.isVisible(), 'a click on a message shows its JSON');
+    await assertReadable(t, page, 'the page');
 
-    const withLogs = await asLabRecording(losesEntry(120)).moment();
+    // 4. In a lab, n2 acknowledges 120 entries, and then refuses the next. This moment has a table
+    // of the logs, both on its own page and in the notebook.
+    const momentWithLogs = await asLabRecording(losesEntry(120)).moment();
     const logs = page.getByRole('region', { name: 'The logs' });
-    await page.setContent(renderExcerptPage(withLogs));
-    const table = await logs.innerText();
-    await check('the page with logs');
-    const second = await serveSiteFolder(folder, 0, withLogs);
-    t.teardown(second.stop);
-    await page.goto(`${second.address}recording.html`);
-    t.equal(await logs.innerText(), table, 'the stepper has the same table');
-    t.match(await stepper.innerText(), /n2 stderr · server 1/);
-    await check('the notebook with logs');
+    await page.setContent(renderExcerptPage(momentWithLogs));
+    const tableOnOwnPage = await logs.innerText();
+    await assertReadable(t, page, 'the page with logs');
+
+    const labServer = await serveSiteFolder(folder, 0, momentWithLogs);
+    t.teardown(labServer.stop);
+    await page.goto(`${labServer.address}recording.html`);
+    t.equal(await logs.innerText(), tableOnOwnPage, 'the stepper has the same table');
+    t.match(await stepper.innerText(), /n2 stderr · server 1/, "it adds the lab's name for n2");
+    await assertReadable(t, page, 'the notebook with logs');
   },
 );

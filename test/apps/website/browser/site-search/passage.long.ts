@@ -1,36 +1,49 @@
-// A result of the search leads to its passage, even if that is in a fold.
+// A result of the website's search leads to the passage (such as a paragraph or a list item) that
+// matched, even if that is in a closed fold (a <details> element).
 
 import { waitForFigures, listOutOfSight, screens, visit } from '../in-browser.ts';
 
 const lesson = 'chapters/09-clients/index.html';
+const [laptop, phone] = screens;
 
 visit(
-  'a result in a fold opens it, and scrolls to the passage',
+  'choosing a result that is in a fold opens the fold, and scrolls to the passage',
   lesson,
   async (t, _, page, { address }) => {
-    const note = page.locator('main details li').last();
-    const words = await note.textContent();
-    const choose = async (how: string) => {
-      await page.getByRole('searchbox').fill(words);
-      const result = page.locator('search a').first();
-      t.match(await result.textContent(), /Chapter 9: Clients/);
-      await result.click();
-      await note.waitFor();
-      // The figures above the passage take the place of their pictures, and must not push it away.
+    // The query is the whole text of the last list item in the lesson's folds.
+    const passage = page.locator('main details li').last();
+    const query = await passage.textContent();
+
+    async function searchAndAssertPassageIsShown(situation: string) {
+      await page.getByRole('searchbox').fill(query);
+      const firstResult = page.locator('search a').first();
+      t.match(await firstResult.textContent(), /Chapter 9: Clients/);
+
+      await firstResult.click();
+      await passage.waitFor();
+      // Interactive figures replace the pictures above the passage, and must not push it away.
       await waitForFigures(page);
-      t.deepEqual(await listOutOfSight(note), [], how);
-    };
-    t.notOk(await note.isVisible(), 'the fold is closed at first');
-    await choose('on the same page');
-    await note.evaluate((each) => {
-      each.closest('details').open = false;
+      t.deepEqual(await listOutOfSight(passage), [], situation);
+    }
+
+    t.notOk(await passage.isVisible(), 'the fold is closed at first');
+    await searchAndAssertPassageIsShown('on the same page');
+
+    // The result must work again, although the page's address already names the passage.
+    await passage.evaluate((element) => {
+      element.closest('details').open = false;
       scrollTo(0, 0);
     });
-    await choose('a second time');
-    for (const [place, screen] of screens.entries()) {
+    await searchAndAssertPassageIsShown('a second time');
+
+    const otherPages = [
+      { path: 'index.html', screen: laptop },
+      { path: 'about.html', screen: phone },
+    ];
+    for (const { path, screen } of otherPages) {
       await page.setViewportSize(screen);
-      await page.goto(address + ['index.html', 'about.html'][place]);
-      await choose(`from another page, at ${screen.width}×${screen.height}`);
+      await page.goto(address + path);
+      await searchAndAssertPassageIsShown(`from ${path}, at ${screen.width}×${screen.height}`);
     }
   },
 );

@@ -1,5 +1,8 @@
-// What learners may ask the search, each with a pattern for the addresses of the sections that answer it.
+// What learners may ask the website's search, for find-sections.test.ts. Each question has a
+// pattern for the addresses of the sections that answer it. For example, /09-.*#more/ matches
+// "chapters/09-clients/index.html#more", and `html$` stands for the top of a page.
 
+/** The ranking was tuned on these questions. */
 export const questions: Record<string, RegExp> = {
   'why is commitIndex volatile': /08-.*#the-idea|#why-are-commitindex/,
   'uncommitted entry leader crashes':
@@ -45,7 +48,7 @@ export const questions: Record<string, RegExp> = {
   'commit index vs last applied': /04-.*(step-2|#committed)|figure-2.*#state|between-committed-and/,
 };
 
-/** Written after the ranking was tuned on those above. */
+/** The ranking was not tuned on these questions. */
 export const laterQuestions: Record<string, RegExp> = {
   'can a follower vote twice in one term':
     /03-.*#(vote|the-idea|quorums)|08-.*#(the-term-and|the-idea|the-problem)/,
@@ -67,10 +70,16 @@ export const laterQuestions: Record<string, RegExp> = {
   'what does a snapshot contain': /10-.*#compact-the-log|#snapshot$/,
 };
 
-/** A question, the page that answers it, and a word of the answer. */
+/**
+ * A question, a pattern for the address of a page that answers it, and a pattern for the text of
+ * the answer. One such as /(?=.*timer).*grant/ asks for both words, in either order.
+ */
 type Answered = readonly [question: string, page: RegExp, word: RegExp];
 
-/** Many of these are answered only by a myth, or by a note in a fold. The search was tuned on this half. */
+/**
+ * Many of these are answered only by the page about a misconception (a "myth"), or by a note in a
+ * <details> element. The ranking was tuned on them.
+ */
 export const detailedQuestions: readonly Answered[] = [
   [
     'Does CheckQuorum give a valid lease?',
@@ -113,7 +122,7 @@ export const detailedQuestions: readonly Answered[] = [
   ['Can the leader send entries before its own fsync?', /08-pers|11-memb|13-data/, /10\.2\.1/],
 ];
 
-/** Written at the same time, and not looked at while the search was tuned. */
+/** These are of the same kind, but the ranking was not tuned on them. */
 export const heldOutQuestions: readonly Answered[] = [
   ['Why not let the candidate with the biggest term win?', /highest-term-wins/, /term/],
   [
