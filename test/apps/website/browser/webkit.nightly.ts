@@ -1,4 +1,6 @@
-// The website works in Safari's engine. Playwright can't drive Debian's WebKit, so this speaks WebDriver.
+// The website works in WebKit, Safari's engine: a lesson with its figures (interactive runs), and
+// the workshop (the editor for the exercises). Playwright can't drive Debian's WebKit, so this file
+// speaks the WebDriver protocol itself.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,24 +18,33 @@ const skip =
   !existsSync('/usr/bin/WebKitWebDriver') &&
   'install webkit2gtk-driver, xvfb, and xauth to run this';
 
-async function eventually(what: string, holds: () => Promise<unknown>): Promise<void> {
+/** Polls for about five minutes. */
+async function waitUntil(what: string, holds: () => Promise<unknown>): Promise<void> {
   for (let tries = 0; !(await holds()); tries++) {
     if (tries === 1000) throw new Error(`Gave up waiting for ${what}`);
     await sleep(300);
   }
 }
 
-async function startWebKit(t: test.Test) {
+async function findFreePort(): Promise<number> {
   const probe = createServer().listen(0, '127.0.0.1');
   await once(probe, 'listening');
   const { port } = probe.address() as AddressInfo;
   await once(probe.close(), 'close');
+  return port;
+}
+
+/** Starts WebKit on a virtual screen, until the test ends. */
+async function startWebKit(t: test.Test) {
+  const port = await findFreePort();
   const driver = spawn('xvfb-run', ['-a', 'WebKitWebDriver', `--port=${port}`], {
     env: { ...process.env, NO_AT_BRIDGE: '1', WEBKIT_DISABLE_COMPOSITING_MODE: '1' },
     detached: true,
     stdio: 'ignore',
   });
+  // A negative ID stands for the whole process group.
   t.teardown(() => void process.kill(-driver.pid));
+
   const address = `http://127.0.0.1:${port}`;
   const post = async (path: string, body: object) => {
     const response = await fetch(address + path, { method: 'POST', body: JSON.stringify(body) });
@@ -41,44 +52,54 @@ async function startWebKit(t: test.Test) {
     if (!response.ok) throw new Error(`${value.error}: ${value.message}`);
     return value;
   };
-  await eventually('WebKitWebDriver', () => fetch(`${address}/status`).catch(() => false));
+
+  await waitUntil('WebKitWebDriver', () => fetch(`${address}/status`).catch(() => false));
   const { sessionId } = await post('/session', {
     capabilities: { alwaysMatch: { timeouts: { script: 300_000 } } },
   });
-  const run = (code: string, ...args: string[]) =>
+
+  const goto = (url: string) => post(`/session/${sessionId}/url`, { url });
+  /** Evaluates an expression in the page, where `args` are its `arguments`. */
+  const evaluate = (code: string, ...args: string[]) =>
     post(`/session/${sessionId}/execute/sync`, { script: `return ${code}`, args });
-  /** Waits for an element, and evaluates code in which it is `found`. */
-  const at = async (selector: string, code = 'true') => {
-    await eventually(selector, () => run('!!document.querySelector(arguments[0])', selector));
-    return run(`((found) => ${code})(document.querySelector(arguments[0]))`, selector);
+  const waitFor = (selector: string) =>
+    waitUntil(selector, () => evaluate('!!document.querySelector(arguments[0])', selector));
+  /** Waits for an element, and evaluates an expression in which it is called `found`. */
+  const evaluateOn = async (selector: string, code: string) => {
+    await waitFor(selector);
+    return evaluate(`((found) => ${code})(document.querySelector(arguments[0]))`, selector);
   };
-  return { run, at, goto: (url: string) => post(`/session/${sessionId}/url`, { url }) };
+  return { goto, evaluate, waitFor, evaluateOn };
 }
 
-test('in WebKit, a link lands, a figure runs, and chapter 1 is solved', { skip }, async (t) => {
-  const site = await serveSiteFolder(await builtSite());
-  const { run, at, goto } = await startWebKit(t);
-  t.teardown(() => site.stop());
+test(
+  'in WebKit, a link scrolls to its section, a figure takes clicks, and the workshop grades',
+  { skip },
+  async (t) => {
+    const site = await serveSiteFolder(await builtSite());
+    const { goto, evaluate, waitFor, evaluateOn } = await startWebKit(t);
+    t.teardown(() => site.stop());
 
-  await goto(`${site.address}chapters/05-conflict-backoff/index.html#what-is-still-broken`);
-  await at('main:not(:has(p:not(.print-only) img[src*=".step-"])) .picture');
-  for (let frame = 0; frame < 8; frame++) await run('new Promise(requestAnimationFrame)');
-  const topPx = await at(':target', 'found.getBoundingClientRect().top');
-  t.ok(topPx > -2 && topPx < 70, `the section is at ${topPx} px`);
-  t.equal(
-    await at('.stage', 'getComputedStyle(found).webkitUserSelect'),
-    'none',
-    'a drag selects nothing',
-  );
-  await at('.node[data-target=B]', 'found.click()');
-  await at('[data-move="crash B"]', 'found.click()');
-  t.equal(await at('.node[data-target=B]', 'found.dataset.role'), 'down');
+    // The linked section is still at the top once figures have replaced all still pictures.
+    await goto(`${site.address}chapters/05-conflict-backoff/index.html#what-is-still-broken`);
+    await waitFor('main:not(:has(p:not(.print-only) img[src*=".step-"])) .picture');
+    for (let frame = 0; frame < 8; frame++) await evaluate('new Promise(requestAnimationFrame)');
+    const topPx = await evaluateOn(':target', 'found.getBoundingClientRect().top');
+    t.ok(topPx > -2 && topPx < 70, `the section is at ${topPx} px`);
 
-  await run(
-    'localStorage.setItem(...arguments)',
-    'exercise:01-roles',
-    readPackageFile('chapters/01-roles/roles.ts'),
-  );
-  await goto(`${site.address}chapters/01-roles/exercise.ts.html#L1`);
-  t.match(await at('aside[data-final=true]', 'found.textContent'), /Solved/);
-});
+    const userSelect = await evaluateOn('.stage', 'getComputedStyle(found).webkitUserSelect');
+    t.equal(userSelect, 'none', 'a drag in a figure selects no text');
+
+    // The reader crashes B from its menu.
+    await evaluateOn('.node[data-target=B]', 'found.click()');
+    await evaluateOn('[data-move="crash B"]', 'found.click()');
+    t.equal(await evaluateOn('.node[data-target=B]', 'found.dataset.role'), 'down');
+
+    // The workshop opens with our solution as the student's saved work.
+    const solution = readPackageFile('chapters/01-roles/roles.ts');
+    await evaluate('localStorage.setItem(...arguments)', 'exercise:01-roles', solution);
+    await goto(`${site.address}chapters/01-roles/exercise.ts.html#L1`);
+    const finalVerdict = await evaluateOn('aside[data-final=true]', 'found.textContent');
+    t.match(finalVerdict, /Solved/);
+  },
+);

@@ -1,4 +1,4 @@
-// The colors of code on the website.
+// The website's syntax highlighting turns TypeScript and diffs into HTML with a class per color.
 
 import test from 'tape';
 import { highlightTypeScript, highlightDiff } from '../../../../apps/website/html/highlight.ts';
@@ -6,8 +6,10 @@ import { readPackageFile } from '../../../../lib/root.ts';
 
 test('keywords, strings, numbers and comments get a color, and names do not', (t) => {
   const html = highlightTypeScript("// say\nconst text: string = `a ${x} b` + 'c' + 1; /* end */");
+
+  // <span class="keyword">const</span> is listed as "keyword const".
   const colored = [...html.matchAll(/<span class="(\w+)">([^<]*)<\/span>/g)].map(
-    ([, look, text]) => `${look} ${text?.trim()}`,
+    ([, className, text]) => `${className} ${text?.trim()}`,
   );
   t.deepEqual(colored, [
     'comment // say',
@@ -22,18 +24,20 @@ test('keywords, strings, numbers and comments get a color, and names do not', (t
   t.end();
 });
 
-test('code keeps every character', (t) => {
+test('highlighted code is the original again once its tags and escapes are removed', (t) => {
   const text = readPackageFile('chapters/09-clients/clients.ts');
+
   const plain = highlightTypeScript(text)
     .replace(/<[^>]+>/g, '')
     .replaceAll('&lt;', '<')
     .replaceAll('&gt;', '>')
     .replaceAll('&amp;', '&');
+
   t.equal(plain, text);
   t.end();
 });
 
-test('a diff marks added and removed lines, and its code stays text', (t) => {
+test('a diff marks added and removed lines, and escapes the HTML in them', (t) => {
   t.equal(
     highlightDiff('-a <b\n+c\n'),
     '<span class="removed">-a &lt;b\n</span><span class="added">+c\n</span>',

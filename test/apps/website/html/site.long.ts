@@ -1,4 +1,5 @@
-// The website: every link in it leads somewhere, and all markup of the pages becomes HTML.
+// The HTML files of the built website: every link leads somewhere, all Markdown has become HTML,
+// and a reader is told where to do the exercises and how to get the code.
 
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -9,58 +10,106 @@ import {
 } from '../../../../apps/website/markdown/files.ts';
 import { builtSite, repository } from '../built.ts';
 
-/** A browser shows or uses these files, and offers to save all others. */
-const isShown = /\.(html|svg|png|css|js)$/;
-
-test('every link leads to a file that a browser shows, and to an anchor in it', async (t) => {
+async function readSite() {
   const folder = await builtSite();
   const files = new Set(listFilesRecursively(folder));
-  const shown = new Map(
+  const htmlByFile = new Map(
     [...files]
       .filter((file) => file.endsWith('.html'))
       .map((file) => [file, readFileSync(join(folder, file), 'utf8')]),
   );
-  t.ok(shown.size >= listMarkdownPages().length, 'every page is there');
-  t.match(
-    shown.get('index.html'),
-    /action main" href="tour.html/,
-    'the first page offers the tour',
-  );
-  const idsIn = new Map(
-    [...shown].map(([file, text]) => [
-      file,
-      new Set([...text.matchAll(/\bid="([^"]+)"/g)].map(([, id]) => id)),
-    ]),
-  );
-  for (const [file, text] of shown) {
-    const broken = [...text.matchAll(/\b(?:href|src)="([^"]+)"/g)]
-      .map(([, address = '']) => address)
-      .filter((address) => !/^[a-z]+:/.test(address))
-      .filter((address) => {
-        const [path = '', anchor] = address.replace(/\?[^#]*/, '').split('#');
-        const target = path === '' ? file : posix.join(posix.dirname(file), path);
-        if (!files.has(target) || !isShown.test(target)) return true;
-        return anchor !== undefined && !idsIn.get(target)?.has(anchor);
-      });
-    const plain = text.replace(/<(code|pre|svg|script)\b.*?<\/\1>/gs, '').replace(/<[^>]+>/g, '\n');
-    const unread = plain.split('\n').filter((line) => /\*\*|~~|\]\(|^\|/.test(line));
-    t.equal([...broken, ...unread].join('\n'), '', file);
+  // For example, chapters/03-voting/index.html
+  const lessons = [...htmlByFile].filter(([file]) => /^chapters\/[^/]+\/index/.test(file));
+  return { files, htmlByFile, lessons };
+}
+
+let cachedSite;
+const getSite = () => (cachedSite ??= readSite());
+
+/** A browser shows or uses these files, and offers to save all others. */
+const shownByBrowser = /\.(html|svg|png|css|js)$/;
+
+const idsIn = (html) => new Set([...html.matchAll(/\bid="([^"]+)"/g)].map(([, id]) => id));
+
+/** The values of all `href` and `src` attributes, except those with a scheme such as `https:`. */
+const localAddressesIn = (html) =>
+  [...html.matchAll(/\b(?:href|src)="([^"]+)"/g)]
+    .map(([, address]) => address)
+    .filter((address) => !/^[a-z]+:/.test(address));
+
+/** The lines of prose that still have `**bold**`, `~~deleted~~`, a `[link](…)`, or a `| table`. */
+function listLeftoverMarkdown(html) {
+  const withoutCode = html.replace(/<(code|pre|svg|script)\b.*?<\/\1>/gs, '');
+  const lines = withoutCode.replace(/<[^>]+>/g, '\n').split('\n');
+  return lines.filter((line) => /\*\*|~~|\]\(|^\|/.test(line));
+}
+
+test('the site has at least as many HTML pages as there are Markdown pages', async (t) => {
+  const { htmlByFile } = await getSite();
+
+  t.ok(htmlByFile.size >= listMarkdownPages().length);
+});
+
+test("the front page's main button leads to the tour", async (t) => {
+  const { htmlByFile } = await getSite();
+
+  t.match(htmlByFile.get('index.html'), /action main" href="tour.html/);
+});
+
+test('no page has a broken link, a missing anchor, or leftover Markdown', async (t) => {
+  const { files, htmlByFile } = await getSite();
+  const idsByFile = new Map([...htmlByFile].map(([file, html]) => [file, idsIn(html)]));
+  const isBroken = (address, fromFile) => {
+    const withoutQuery = address.replace(/\?[^#]*/, '');
+    const [path, anchor] = withoutQuery.split('#');
+    const target = path === '' ? fromFile : posix.join(posix.dirname(fromFile), path);
+    if (!files.has(target) || !shownByBrowser.test(target)) return true;
+    return anchor !== undefined && !idsByFile.get(target)?.has(anchor);
+  };
+
+  for (const [file, html] of htmlByFile) {
+    const brokenLinks = localAddressesIn(html).filter((address) => isBroken(address, file));
+
+    t.equal([...brokenLinks, ...listLeftoverMarkdown(html)].join('\n'), '', file);
   }
-  const lessons = [...shown].filter(([file]) => /^chapters\/[^/]+\/index/.test(file));
-  const forTerminals = lessons.filter(([, text]) => /raft-notebook (watch|hint) \d/.test(text));
-  t.deepEqual(forTerminals, [], 'no lesson sends its reader to a terminal for the exercise');
-  t.deepEqual(
-    lessons
-      .filter(([, text]) => /<\/h1>\n<p[^>]*><a class="to-exercise"/.test(text))
-      .map(([file]) => file),
-    lessons.map(([file]) => file).filter((file) => files.has(file.replace('index', 'exercise.ts'))),
-    'a lesson with an exercise offers it below its title',
-  );
-  const unexplained = [...shown]
-    .filter(([, text]) => />np[mx] /.test(text) && !text.includes(`git clone ${repository}`))
+});
+
+test('no lesson sends its reader to a terminal for the exercise', async (t) => {
+  const { lessons } = await getSite();
+  const exerciseCommand = /raft-notebook (watch|hint) \d/;
+
+  const withCommand = lessons.filter(([, html]) => exerciseCommand.test(html));
+
+  t.deepEqual(withCommand, []);
+});
+
+test('exactly the lessons with an exercise link to it right below their title', async (t) => {
+  const { files, lessons } = await getSite();
+  // </h1>\n<p …><a class="to-exercise" …
+  const linkBelowTitle = /<\/h1>\n<p[^>]*><a class="to-exercise"/;
+
+  const withLink = lessons.filter(([, html]) => linkBelowTitle.test(html)).map(([file]) => file);
+  const withExercise = lessons
+    .map(([file]) => file)
+    .filter((file) => files.has(file.replace('index', 'exercise.ts')));
+
+  t.deepEqual(withLink, withExercise);
+});
+
+test('every page with an npm or npx command says how to get the code', async (t) => {
+  const { htmlByFile } = await getSite();
+
+  const unexplained = [...htmlByFile]
+    .filter(([, html]) => />np[mx] /.test(html) && !html.includes(`git clone ${repository}`))
     .map(([file]) => file);
-  t.deepEqual(unexplained, [], 'every page with commands says how to get the code');
-  const contributing = shown.get('CONTRIBUTING.html')?.replace(/<[^>]+>/g, '') ?? '';
-  t.ok(contributing.includes('&lt;!-- terminal --&gt;'), 'a marker in code stays');
-  t.end();
+
+  t.deepEqual(unexplained, []);
+});
+
+test('a marker comment that a page quotes as code is shown, and not acted on', async (t) => {
+  const { htmlByFile } = await getSite();
+
+  const withoutTags = htmlByFile.get('CONTRIBUTING.html').replace(/<[^>]+>/g, '');
+
+  t.ok(withoutTags.includes('&lt;!-- terminal --&gt;'));
 });

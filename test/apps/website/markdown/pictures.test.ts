@@ -1,4 +1,5 @@
-// The stills in the Markdown of the lessons.
+// In a lesson's Markdown, a still picture with a caption stands for each interactive figure. It is
+// generated between the markers <!-- picture: … --> and <!-- /picture -->.
 
 import test from 'tape';
 import { listMarkdownPages } from '../../../../apps/website/markdown/files.ts';
@@ -6,28 +7,33 @@ import { renderMainPicture } from '../../../../apps/website/markdown/pictures.ts
 import { readPackageFile } from '../../../../lib/root.ts';
 import { runNamed } from '../../../support.ts';
 
-test('each still of a lesson has its caption', (t) => {
+test("each still picture is followed by a caption that repeats the picture's alt text", (t) => {
   const stills = listMarkdownPages()
     .filter((file) => file.startsWith('chapters/'))
     .flatMap((file) => readPackageFile(file).match(/^<!-- picture:.*?^<!-- \/picture/gms) ?? []);
-  const captioned = /!\[(.+?)\]\(.*\n\n\1\n\n/s;
-  t.ok(stills.length > 50);
-  t.deepEqual(
-    stills.filter((still) => !captioned.test(still.replaceAll('**', ''))),
-    [],
-  );
+  // [![Each side of a partition has a leader. A was …](…
+  //
+  // **Each side of a partition has a leader.** A was …
+  const altTextThenCaption = /!\[(.+?)\]\(.*\n\n\1\n\n/s;
+  const withoutBold = (markdown) => markdown.replaceAll('**', '');
+
+  const uncaptioned = stills.filter((still) => !altTextThenCaption.test(withoutBold(still)));
+
+  t.ok(stills.length > 50, 'the pictures were found');
+  t.deepEqual(uncaptioned, []);
   t.end();
 });
 
 test('a caption is folded only if the paragraph above asks a question or sets a task', (t) => {
   const { trace } = runNamed('04-replication', 'one-entry');
-  const isFolded = (above) =>
-    renderMainPicture('README.md', trace, `${above}\n\n<!-- picture: one-entry -->`).includes(
-      '<details>',
-    );
-  t.ok(isFolded('Who wins?'), 'a question');
-  t.ok(isFolded('Try to elect B.'), 'a task');
-  t.notOk(isFolded('Who wins?\n\nA does:'), 'a question that is answered already');
-  t.notOk(isFolded('See [this](page.html?run=1):'), 'an address');
+  const isFoldedAfter = (textAbove) => {
+    const lesson = `${textAbove}\n\n<!-- picture: one-entry -->`;
+    return renderMainPicture('README.md', trace, lesson).includes('<details>');
+  };
+
+  t.ok(isFoldedAfter('Who wins?'), 'a question');
+  t.ok(isFoldedAfter('Try to elect B.'), 'a task');
+  t.notOk(isFoldedAfter('Who wins?\n\nA does:'), 'a question that is answered already');
+  t.notOk(isFoldedAfter('See [this](page.html?run=1):'), 'a question mark in an address');
   t.end();
 });

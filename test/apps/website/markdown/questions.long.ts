@@ -1,4 +1,5 @@
-// The page of questions: each answer links to what shows it, and the search finds it.
+// docs/questions.md answers common questions, each under a ### heading. Every answer links to a run
+// or a lesson that shows it, and the website's search finds the answer.
 
 import { posix } from 'node:path';
 import test from 'tape';
@@ -12,33 +13,41 @@ const entries = buildSiteSearchEntries();
 const search = createSectionSearch(entries);
 const answers = entries.filter(({ address }) => address.startsWith('docs/questions.html#'));
 
-/** Whether the page exists, and has the heading or the anchor. */
-function lands(link) {
+/** Whether a link from docs/ leads to an existing page, and to a heading or an ID in it. */
+function hasTarget(link) {
   const [path, anchor] = link.split('#');
   const text = readProjectFileIfExists(posix.join('docs', path));
   if (text === undefined || anchor === undefined) return text !== undefined;
+
   const hasHeading = createMarkdownParser()
     .parse(text, {})
     .some((token) => token.attrGet('id') === anchor);
   return hasHeading || text.includes(`id="${anchor}"`);
 }
 
-test('every answer links to a run or to a section of a lesson, and the links land', (t) => {
+// Captures the address in `](../traces/…)` or in `](../chapters/…#section)`.
+const linkToRunOrSection = /\]\((\.\.\/(?:traces\/|chapters\/[^)]+#)[^)]+)\)/g;
+
+test('every answer links to a run or to a section of a lesson, and those links work', (t) => {
   const written = readPackageFile('docs/questions.md').split(/^### /m).slice(1);
   t.equal(written.length, answers.length, 'the search has every answer');
+
   for (const answer of written) {
     const [question] = answer.split('\n');
-    const links = [...answer.matchAll(/\]\((\.\.\/(?:traces\/|chapters\/[^)]+#)[^)]+)\)/g)];
+    const links = [...answer.matchAll(linkToRunOrSection)];
+
     t.ok(links.length > 0, question);
-    for (const [, link] of links) t.ok(lands(link), link);
+    for (const [, link] of links) t.ok(hasTarget(link), link);
   }
   t.end();
 });
 
-test('each question finds its own answer first, and shows how that begins', (t) => {
-  t.ok(answers.length >= 30);
+test('a search for a question finds its answer first, and shows how that begins', (t) => {
+  t.ok(answers.length >= 30, 'the answers were found');
+
   for (const { address, title, text } of answers) {
     const [first] = search(title);
+
     t.equal(first.address, address, title);
     t.equal(first.excerpt.slice(0, 40), text.slice(0, 40));
   }
@@ -46,7 +55,7 @@ test('each question finds its own answer first, and shows how that begins', (t) 
 });
 
 test('a question in other words finds the same answer first', (t) => {
-  const otherWords = {
+  const queriesByQuestion = {
     'How is Raft different from two-phase commit?': [
       'raft vs 2PC',
       'is log replication just a two phase commit',
@@ -84,7 +93,9 @@ test('a question in other words finds the same answer first', (t) => {
       'is matchindex the same as commitindex',
     ],
   };
-  for (const [question, queries] of Object.entries(otherWords))
+
+  for (const [question, queries] of Object.entries(queriesByQuestion)) {
     for (const query of queries) t.equal(search(query)[0].title, question, query);
+  }
   t.end();
 });

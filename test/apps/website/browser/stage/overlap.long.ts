@@ -1,4 +1,6 @@
-// Nothing on the stage covers anything else. All figures are in one page, which is much faster than visiting the lessons.
+// In a figure (an interactive run in a lesson), nothing covers anything else. all-figures.tsx
+// draws each figure at each turning point (a step with a caption) and at its last step, and
+// measures it. It puts them all in one page, which is much faster than visiting the lessons.
 
 import { join } from 'node:path';
 import { buildSync } from 'esbuild';
@@ -6,13 +8,13 @@ import test from 'tape';
 import { packageRoot } from '../../../../../lib/root.ts';
 import { hasBrowser, startBrowser } from '../../../../../tools/browser.ts';
 
-/** The width of a screen, and that of a figure in a lesson there. */
-const widths = [
-  [1366, 736],
-  [390, 356],
+/** `figureWidth` is the room that a lesson has for a figure on such a screen. */
+const screens = [
+  { width: 1366, figureWidth: 736, isPhone: false },
+  { width: 390, figureWidth: 356, isPhone: true },
 ];
 
-const bundled = (file: string) =>
+const bundle = (file: string) =>
   buildSync({
     entryPoints: [join(packageRoot, file)],
     bundle: true,
@@ -29,17 +31,20 @@ test(
     t.teardown(() => browser.close());
     const page = await browser.newPage({ reducedMotion: 'reduce' });
     await page.setContent('<!doctype html><body>');
-    for (const file of ['apps/website/html/site.css', 'apps/website/browser/notebook.css'])
-      await page.addStyleTag({ content: bundled(file) });
-    await page.addScriptTag({
-      content: bundled('test/apps/website/browser/stage/all-figures.tsx'),
-    });
-    for (const [width, figureWidth] of widths) {
+    for (const file of ['apps/website/html/site.css', 'apps/website/browser/notebook.css']) {
+      await page.addStyleTag({ content: bundle(file) });
+    }
+    // This script defines the global function `overlaps`.
+    await page.addScriptTag({ content: bundle('test/apps/website/browser/stage/all-figures.tsx') });
+
+    for (const { width, figureWidth, isPhone } of screens) {
       await page.setViewportSize({ width, height: 844 });
+
       const { drawn, figures, faults, tiny } = await page.evaluate(`overlaps(${figureWidth})`);
+
       t.ok(drawn > 0 && drawn === figures, `${drawn} of ${figures} pictures are drawn`);
-      t.deepEqual(faults, [], `at ${width} pixels`);
-      if (width < 500) t.deepEqual(tiny, [], 'no text is too small');
+      t.deepEqual(faults, [], `nothing overlaps or is cut off at ${width} pixels`);
+      if (isPhone) t.deepEqual(tiny, [], 'no text is smaller than about 10 pixels');
     }
   },
 );

@@ -1,7 +1,13 @@
-// The capstone in the workshop: a whole node, judged milestone by milestone.
+// The capstone in the workshop (the editor in the browser). A student writes a whole node in five
+// stages, called milestones, which begin with Elect, Replicate, and Repair. `nodeAfter(n)` is a
+// correct node with only what the first n need. `live` is the picture of the running cluster.
 
 import { capstoneStarter } from '../../../../../lib/chapter/files.ts';
-import { forgettingTimer, nodeAfter } from '../../../../chapters/capstone/partial.ts';
+import {
+  forgettingTimer,
+  nodeAfter,
+  withoutTypeCheck,
+} from '../../../../chapters/capstone/partial.ts';
 import { waitForPart, pressButton, verdictOf, visit, replaceEditorText } from '../in-browser.ts';
 import { breaksContract } from '../../../../phrases.ts';
 
@@ -13,16 +19,24 @@ visit(
   async (t, live, page) => {
     const success = page.locator('aside.passes', { hasText: 'Your node passes Elect' });
     const leader = live.locator('[data-role=leader]');
-    await replaceEditorText(page, `// @ts-nocheck\n${nodeAfter(1)}`);
+
+    // A partial node has type errors, which would fold the verdict away.
+    await replaceEditorText(page, withoutTypeCheck(nodeAfter(1)));
     await waitForPart(success);
     await page.keyboard.insertText('// Tidying up does not begin the next milestone.');
     await waitForPart(success);
     await pressButton(live, 'Play');
     await leader.waitFor({ timeout: 180_000 });
-    for (const words of [breaksContract, solved]) t.doesNotMatch(await success.innerText(), words);
+
+    // The node is neither blamed for what later milestones need, nor taken for finished.
+    const verdict = await success.innerText();
+    t.doesNotMatch(verdict, breaksContract);
+    t.doesNotMatch(verdict, solved);
     t.equal(await page.evaluate(`localStorage.getItem('solved')`), null);
+
     await pressButton(success, 'Next milestone: Replicate');
     await waitForPart(page.locator('aside h2', { hasText: 'needs the field log' }));
+
     t.ok(await leader.isVisible(), 'the same cluster runs on');
     t.ok(await page.getByText('1 of 5 milestones').isVisible());
   },
@@ -32,36 +46,44 @@ visit(
   'a student gets from the blank file to the last milestone',
   `${capstoneStarter}.html`,
   async (t, live, page) => {
-    const current = page.locator('.milestones [aria-current=true] b');
+    const currentName = page.locator('.milestones [aria-current=true] b');
+    const currentButton = page.locator('.milestones [aria-current=true] button');
+
+    // The blank file fails the first milestone.
     await waitForPart(page.locator('aside.fails'));
-    t.equal(await current.innerText(), 'Elect');
-    // What is cut out leaves type errors, which would fold the verdict away.
-    await replaceEditorText(page, `// @ts-nocheck\n${forgettingTimer(nodeAfter(1))}`);
+    t.equal(await currentName.innerText(), 'Elect');
+
+    // In this node, a leader that steps down starts no election timer. That is safe, so it reaches
+    // Elect, but with the finding that "a node can wait forever".
+    await replaceEditorText(page, withoutTypeCheck(forgettingTimer(nodeAfter(1))));
     await waitForPart(page.getByText('You have reached Elect'));
-    // Both clicks are in one task, so that all verdicts on Replicate come after the choice of Elect.
+
+    // The student begins Replicate, and at once clicks on Elect's finding. Both clicks are in one
+    // task of the event loop, so that all verdicts on Replicate arrive after the second.
     await page.evaluate(`for (const name of ['Next milestone: Replicate', 'can wait forever'])
       [...document.querySelectorAll('button')].find((each) => each.textContent.includes(name)).click()`);
-    const replicate = page.locator('.milestones [aria-current=true] button');
-    await waitForPart(replicate);
+    await waitForPart(currentButton);
     t.match(await verdictOf(page).textContent(), /can wait forever/, 'the clicked milestone stays');
-    await replicate.click();
+
+    await currentButton.click();
     await waitForPart(verdictOf(page).locator('h2', { hasText: 'needs the field log' }));
-    t.equal(
-      await current.innerText(),
-      'Replicate',
-      'a departure from the paper holds nothing back',
-    );
+    t.equal(await currentName.innerText(), 'Replicate', "Elect's finding holds nothing back");
+
+    // Back at Elect's finding, the student sees its run.
     await page.locator('.milestones').getByRole('button', { name: 'can wait forever' }).click();
     await waitForPart(page.locator('aside .details', { hasText: 'can wait forever' }));
     await live.getByText('This is where your node goes wrong').waitFor({ timeout: 60_000 });
-    await replaceEditorText(page, `// @ts-nocheck\n${nodeAfter(2)}`);
-    // A new page doesn't know which milestone was begun.
+
+    // A reloaded page doesn't know which milestone was begun, and offers the first unreached one.
+    await replaceEditorText(page, withoutTypeCheck(nodeAfter(2)));
     await page.reload();
     await waitForPart(page.getByText('2 of 5 milestones'));
-    t.equal(await current.innerText(), 'Repair');
+    t.equal(await currentName.innerText(), 'Repair');
     await waitForPart(page.locator('aside.passes'));
     await pressButton(page.locator('aside.passes'), 'Next milestone: Repair');
     await pressButton(live, 'Details');
+
+    // The complete node passes all the rest.
     await replaceEditorText(page, nodeAfter(5));
     await waitForPart(page.getByText('5 of 5 milestones'));
     t.match(await page.locator('aside h2').innerText(), solved);

@@ -1,4 +1,6 @@
-// Typing in the workshop replaces exactly what is selected, and a skipped failure makes room.
+// Typing in the workshop (the editor for the exercises) replaces exactly what is selected, even
+// next to the note (`.values`) that a failure puts below its marked lines (`.suspect`). A student
+// can also skip a failure. `visit` opens a page, and `stay` goes on in the page of the test above.
 
 import type { Page } from 'playwright-core';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
@@ -18,6 +20,8 @@ const forgetful = fillInRules(blank, ['grant-vote'], solutionText(voting)).repla
   '',
 );
 
+const countTodos = (text: string) => text.split("todo('grant-vote')").length - 1;
+
 const savedText = (page: Page) =>
   page.evaluate<string>(`localStorage.getItem('exercise:${voting.name}')`);
 
@@ -30,8 +34,8 @@ visit(
     await page.keyboard.type('true');
 
     const text = await savedText(page);
-    t.match(text, /=> true,/);
-    t.equal(text.split("todo('grant-vote')").length, blank.split("todo('grant-vote')").length - 1);
+    t.match(text, /'the candidate gets my vote': \(me, request\) => true,/);
+    t.equal(countTodos(text), countTodos(blank) - 1);
   },
 );
 
@@ -47,7 +51,7 @@ visit(
 
     await verdict.getByText('which still fails').waitFor();
     t.equal(await failure.count(), 0);
-    t.equal(await verdict.getAttribute('class'), 'open');
+    t.equal(await verdict.getAttribute('class'), 'open', 'the verdict is undecided');
 
     await pressButton(verdict, 'grant-vote');
 
@@ -56,18 +60,21 @@ visit(
   },
 );
 
+// The editor holds `forgetful`, and shows the failure of grant-vote.
 stay(
   'typing over two lines above the note of a failure keeps all other line breaks',
   async (t, _, page) => {
     await waitForPart(page.locator('.values'));
     await page.locator('.suspect', { hasText: 'act.restartElectionTimer();' }).click();
 
+    // The selection runs from the start of this statement to the start of the next.
     for (const key of ['Home', 'Shift+ArrowDown', 'x']) await page.keyboard.press(key);
 
     t.equal(await savedText(page), forgetful.replace('act.restartElectionTimer();\n    ', 'x'));
   },
 );
 
+// The test above has typed an x into `forgetful`, which this one undoes first.
 stay('typing in the line right above the note keeps its line break', async (t, _, page) => {
   await page.keyboard.press('ControlOrMeta+z');
   await waitForCheck(page);

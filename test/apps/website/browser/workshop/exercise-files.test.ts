@@ -1,108 +1,164 @@
-// Loading a student's work from a zip file or from one exercise.
+// "Load work" in the workshop (the editor in the browser) takes a zip file or a single exercise.
+// It must find out which chapter each text belongs to, or say why the file can't be loaded.
 
 import test from 'tape';
-import { gradedChapters as chapters } from '../../../../../chapters/chapters.ts';
+import { gradedChapters } from '../../../../../chapters/chapters.ts';
 import { readPackageFile } from '../../../../../lib/root.ts';
 import { exerciseFile } from '../../../../../lib/chapter/files.ts';
 import { readExercisesFromFile } from '../../../../../apps/website/browser/workshop/load-exercises.ts';
 import { zipExercises } from '../../../../../apps/website/browser/workshop/exercise-zip.ts';
 import { UnloadableFileError } from '../../../../../apps/website/browser/workshop/exercise-files.ts';
-import * as handedIn from '../../../grader/handed-in.ts';
+import { zipFiles } from '../../../grader/handed-in.ts';
 
+/** Code that looks like an exercise, but names no chapter. The é tests the decoding. */
 const code = "// é\nimport { Log } from '../../lib/node/log.ts';\nnodeFromRules({});\n";
-const voting = 'chapters/03-voting/exercise.ts';
+const votingPath = 'chapters/03-voting/exercise.ts';
 
-const zipOf = (files) => handedIn.zipFiles(files, 0);
+/** Zips without compression, so that a test can edit the archive's bytes. */
+const zipOf = (files) => zipFiles(files, 0);
 
-/** What is loaded while chapter 1 is open, or the message. */
-const loaded = (content, name = 'work.zip') =>
-  readExercisesFromFile(new File([content], name), '01-roles').then(Object.fromEntries, (error) => {
+/** Loads a file while chapter 1 is open. Returns the texts by chapter, or the error message. */
+async function load(content, fileName = 'work.zip') {
+  try {
+    const texts = await readExercisesFromFile(new File([content], fileName), '01-roles');
+    return Object.fromEntries(texts);
+  } catch (error) {
     if (error instanceof UnloadableFileError) return error.message;
     throw error;
-  });
+  }
+}
 
-test('a download loads again as it was', async (t) => {
+test('a downloaded zip file loads again as it was', async (t) => {
   const work = { '03-voting': code, '11-membership': `${code}// more`, capstone: 'not finished' };
-  t.deepEqual(await loaded(await zipExercises(new Map(Object.entries(work)))), work);
+
+  const zip = await zipExercises(new Map(Object.entries(work)));
+
+  t.deepEqual(await load(zip), work);
 });
 
 test('work loads after macOS or Windows has zipped it again', async (t) => {
-  const mac = await zipOf({
-    'raft-work 2/.DS_Store': '\0\0\0\x01Bud1',
-    [`raft-work 2/${voting}`]: code,
-    '__MACOSX/raft-work 2/chapters/03-voting/._exercise.ts': '\0\x05\x16\x07',
-  });
-  // Windows PowerShell writes backslashes, and Notepad a BOM and carriage returns.
-  const saved = `\uFEFF${code.replaceAll('\n', '\r\n')}`;
-  const windows = await zipOf({ 'chapters/03-voting/Exercise.ts.txt': saved });
-  const utf16 = await zipOf({ [voting]: Buffer.from(saved, 'utf16le') });
-  const backslashes = Buffer.from(
-    windows.toString('latin1').replaceAll('s/03-voting/', 's\\03-voting\\'),
-    'latin1',
-  );
-  const project = await zipOf({
-    [`my-raft/${voting}`]: code.replace('../../', 'raft-notebook/'),
-    'my-raft/chapters/03-voting/bug.ts': 'a bug',
-    [`my-raft/node_modules/raft-notebook/${voting}`]: 'ours',
-  });
-  for (const zip of [mac, windows, utf16, backslashes, project])
-    t.deepEqual(await loaded(zip), { '03-voting': code });
-  t.deepEqual(await loaded(await zipOf({ 'exercise.ts': code }), '03-voting.zip'), {
-    '03-voting': code,
-  });
-});
+  // Notepad writes a byte order mark and carriage returns, and may add .txt to the name.
+  const fromNotepad = `\uFEFF${code.replaceAll('\n', '\r\n')}`;
+  const windowsZip = await zipOf({ 'chapters/03-voting/Exercise.ts.txt': fromNotepad });
+  const zips = {
+    "with the Finder's hidden files": await zipOf({
+      'raft-work 2/.DS_Store': '\0\0\0\x01Bud1',
+      [`raft-work 2/${votingPath}`]: code,
+      '__MACOSX/raft-work 2/chapters/03-voting/._exercise.ts': '\0\x05\x16\x07',
+    }),
+    'saved by Notepad': windowsZip,
+    'saved as UTF-16': await zipOf({ [votingPath]: Buffer.from(fromNotepad, 'utf16le') }),
+    "with PowerShell's backslashes in the paths": Buffer.from(
+      windowsZip.toString('latin1').replaceAll('s/03-voting/', 's\\03-voting\\'),
+      'latin1',
+    ),
+  };
 
-test('one exercise goes to its own chapter, whichever is open', async (t) => {
-  for (const chapter of chapters) {
-    const text = readPackageFile(exerciseFile(chapter));
-    t.deepEqual(await loaded(text, 'exercise (1).ts'), { [chapter.name]: text });
+  for (const [label, zip] of Object.entries(zips)) {
+    t.deepEqual(await load(zip), { '03-voting': code }, label);
   }
-  const withoutComments = readPackageFile('chapters/05-conflict-backoff/exercise.ts').replace(
-    /^\/\/.*\n/gm,
-    '',
-  );
-  t.deepEqual(await loaded(withoutComments, 'exercise.ts'), {
-    '05-conflict-backoff': withoutComments,
+});
+
+test("of a zipped project, only the student's exercise loads, with relative imports", async (t) => {
+  const project = await zipOf({
+    [`my-raft/${votingPath}`]: code.replace('../../', 'raft-notebook/'),
+    'my-raft/chapters/03-voting/bug.ts': 'a bug',
+    [`my-raft/node_modules/raft-notebook/${votingPath}`]: 'ours',
   });
-  t.deepEqual(await loaded(code, '03-voting.ts'), { '03-voting': code });
-  t.deepEqual(await loaded(code, 'raft.ts'), { capstone: code });
-  t.deepEqual(await loaded(code, 'mine.ts'), { '01-roles': code });
+
+  t.deepEqual(await load(project), { '03-voting': code });
 });
 
-test('a file that cannot be loaded gets one message with the cause', async (t) => {
-  const good = await zipOf({ [voting]: code });
-  const flipped = Buffer.from(good.toString('latin1').replace('Log', 'Leg'), 'latin1');
-  for (const zip of ['', 'text', good.subarray(0, 100), flipped])
-    t.equal(await loaded(zip), 'The file work.zip is damaged or is not a zip file.');
-  t.match(
-    await loaded(await zipOf({ 'notes.txt': code })),
-    /^No exercise was found in work\.zip\. Expected a file such as/,
-  );
-  t.match(
-    await loaded(await zipOf({ [voting]: code, 'chapters/03-voting/exercise copy.ts': 'other' })),
-    /two versions of chapter 3: .*exercise.ts and .*exercise copy.ts/,
-  );
-  t.match(await loaded(await zipOf({ [voting]: 'x'.repeat(100_001) })), /is too long/);
-  t.match(await loaded(`{\\rtf1 ${code}`, 'exercise.ts'), /is not plain text/);
-  for (const [content, name] of [
-    ['', 'raft.ts'],
-    ['Buy milk.', 'notes.txt'],
-    ['%PDF', 'paper.pdf'],
-    [code, 'raft.py'],
-  ])
-    t.equal(await loaded(content, name), `The file ${name} is neither a zip file nor an exercise.`);
+test("a bare exercise.ts in a zip file goes to the chapter in the zip file's name", async (t) => {
+  const zip = await zipOf({ 'exercise.ts': code });
+
+  t.deepEqual(await load(zip, '03-voting.zip'), { '03-voting': code });
 });
 
-test('work loads from a top folder called test or dist, and from a Markdown fence', async (t) => {
+test('a single exercise goes to the chapter that its first comment names', async (t) => {
+  for (const chapter of gradedChapters) {
+    const text = readPackageFile(exerciseFile(chapter));
+
+    t.deepEqual(await load(text, 'exercise (1).ts'), { [chapter.name]: text });
+  }
+});
+
+test('an exercise without comments goes to the chapter whose type it uses', async (t) => {
+  // The clue that is left is `nodeFromRules<ConflictBackoff>`.
+  const exercise = readPackageFile('chapters/05-conflict-backoff/exercise.ts');
+  const withoutComments = exercise.replace(/^\/\/.*\n/gm, '');
+
+  const loaded = await load(withoutComments, 'exercise.ts');
+
+  t.deepEqual(loaded, { '05-conflict-backoff': withoutComments });
+});
+
+test("code that names no chapter goes by its file's name, or else to the open chapter", async (t) => {
+  t.deepEqual(await load(code, '03-voting.ts'), { '03-voting': code });
+  t.deepEqual(await load(code, 'raft.ts'), { capstone: code });
+  t.deepEqual(await load(code, 'mine.ts'), { '01-roles': code });
+});
+
+test('a damaged zip file is refused with the same message, whatever the damage', async (t) => {
+  const intact = await zipOf({ [votingPath]: code });
+  const damaged = {
+    empty: '',
+    'plain text': 'text',
+    'cut off': intact.subarray(0, 100),
+    'a wrong checksum': Buffer.from(intact.toString('latin1').replace('Log', 'Leg'), 'latin1'),
+  };
+
+  for (const [label, zip] of Object.entries(damaged)) {
+    t.equal(await load(zip), 'The file work.zip is damaged or is not a zip file.', label);
+  }
+});
+
+test('a zip file without an exercise is refused', async (t) => {
+  const zip = await zipOf({ 'notes.txt': code });
+
+  t.match(await load(zip), /^No exercise was found in work\.zip\. Expected a file such as/);
+});
+
+test('a zip file with two versions of a chapter is refused, and both are named', async (t) => {
+  const zip = await zipOf({ [votingPath]: code, 'chapters/03-voting/exercise copy.ts': 'other' });
+
+  // "… chapters/03-voting/exercise.ts and chapters/03-voting/exercise copy.ts. Remove one of …"
+  t.match(await load(zip), /two versions of chapter 3: .*exercise.ts and .*exercise copy.ts/);
+});
+
+test('an exercise of more than 100,000 characters is refused', async (t) => {
+  const zip = await zipOf({ [votingPath]: 'x'.repeat(100_001) });
+
+  t.match(await load(zip), /exercise\.ts is too long/);
+});
+
+test('an exercise that was saved as rich text is refused', async (t) => {
+  t.match(await load(`{\\rtf1 ${code}`, 'exercise.ts'), /exercise\.ts is not plain text/);
+});
+
+test('a file that is empty, is not code, or has the wrong extension is refused', async (t) => {
+  const files = { 'raft.ts': '', 'notes.txt': 'Buy milk.', 'paper.pdf': '%PDF', 'raft.py': code };
+
+  for (const [name, content] of Object.entries(files)) {
+    t.equal(await load(content, name), `The file ${name} is neither a zip file nor an exercise.`);
+  }
+});
+
+test('work loads from a zip file whose top folder is called test or dist', async (t) => {
   for (const top of ['test', 'dist']) {
     const zip = await zipOf({
-      [`${top}/${voting}`]: code,
+      [`${top}/${votingPath}`]: code,
+      // These two must still be ignored.
       [`${top}/suites/02-terms.ts`]: 'ours',
       [`__MACOSX/${top}/chapters/03-voting/._exercise.ts`]: '\0',
     });
-    t.deepEqual(await loaded(zip), { '03-voting': code });
+
+    t.deepEqual(await load(zip), { '03-voting': code }, top);
   }
-  t.deepEqual(await loaded(`\`\`\`ts\n${code}\`\`\``, '03-voting.ts'), {
-    '03-voting': `\n${code}`,
-  });
+});
+
+test('code in a Markdown fence loads without the fence, and keeps its line numbers', async (t) => {
+  const fenced = '```ts\n' + code + '```';
+
+  t.deepEqual(await load(fenced, '03-voting.ts'), { '03-voting': `\n${code}` });
 });

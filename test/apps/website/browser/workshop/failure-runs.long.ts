@@ -1,4 +1,6 @@
-// The figure of each attack that a simulated student loses in chapters 1 to 7, played without a browser.
+// When a student's rule loses an attack (a script that exposes one mistake), the workshop shows the
+// run as an interactive figure. These tests play such figures without a browser. A "live" run is
+// one in which a reader can make moves, and `playOnToHarm` continues a loss until it does damage.
 
 import test from 'tape';
 import { positionAfterNext, isAtEnd } from '../../../../../apps/website/browser/figure/position.ts';
@@ -15,63 +17,74 @@ import { studentOf } from '../../../../chapters/attacks/student-of.ts';
 import { writeExercise } from '../../../../chapters/attacks/student.ts';
 
 const stepsOf = (live) => playLiveRun(live).trace.steps;
+const actsOf = (steps) => steps.map(({ act }) => act);
+const statesAt = (live, step) => playLiveRun(live).moments[step].world.states;
+
+/** The exercise of a simulated student who has made only the repairs that earlier attacks teach. */
+async function writeExerciseFacing(chapter, attack) {
+  const student = await studentOf(chapter);
+  const earlierAttacks = chapter.attacks.slice(0, chapter.attacks.indexOf(attack));
+  const code = student((name) => earlierAttacks.some((earlier) => earlier.name === name));
+  return writeExercise(chapter, code);
+}
+
+/** Presses Next from the first stop to the end, and returns the steps where the figure stops. */
+function listStopsOfNext(live, lastStep) {
+  const figure = { original: { live, step: lastStep } };
+  const stops = [];
+  let position = { live, step: playLiveRun(live).points[0].step };
+  while (!isAtEnd(figure, position)) {
+    position = positionAfterNext(figure, position);
+    stops.push(position.step);
+  }
+  return stops;
+}
 
 for (const chapter of gradedChapters.slice(0, 7)) {
   test(`in a lost attack of ${chapter.name}, Next stops at the mistake, and a move continues that very run`, async (t) => {
-    const student = await studentOf(chapter);
-    for (const [place, attack] of chapter.attacks.entries()) {
-      const known = chapter.attacks.slice(0, place).map(({ name }) => name);
-      const code = student((name) => known.includes(name));
-      const node = await loadExercise(chapter, writeExercise(chapter, code));
+    for (const attack of chapter.attacks) {
+      const node = await loadExercise(chapter, await writeExerciseFacing(chapter, attack));
       const { loss } = playOnToHarm(judgeAttack(chapter, attack, node, node.byRule()));
+      const blamedStep = loss.blamed.step;
+      const lastStep = loss.steps.length;
+
       const live = buildAttackLiveRun({ attack, loss, printed: [] }, chapter);
-      const { length } = loss.steps;
-      t.deepEqual(
-        stepsOf(live).map(({ act }) => act),
-        loss.steps.map(({ act }) => act),
-        attack.name,
-      );
 
-      const figure = { original: { live, step: length } };
-      const stops = [];
-      for (let at = { live, step: playLiveRun(live).points[0].step }; !isAtEnd(figure, at);) {
-        at = positionAfterNext(figure, at);
-        stops.push(at.step);
-      }
-      t.ok(stops.includes(loss.blamed.step), `${stops} has step ${loss.blamed.step}`);
-      t.equal(stops.at(-1), length);
+      // The figure plays the run that the grader saw.
+      t.deepEqual(actsOf(stepsOf(live)), actsOf(loss.steps), attack.name);
 
-      for (const step of new Set([loss.blamed.step, length])) {
-        const { act } = listMovesAt({ live, step }).find((move) => move.act.type === 'crash');
-        for (const move of [act, 1]) {
+      const stops = listStopsOfNext(live, lastStep);
+      t.ok(stops.includes(blamedStep), `${stops} has step ${blamedStep}`);
+      t.equal(stops.at(-1), lastStep);
+
+      // A reader's move, at the mistake or at the end, changes nothing that came before it.
+      for (const step of new Set([blamedStep, lastStep])) {
+        const crash = listMovesAt({ live, step }).find(({ act }) => act.type === 'crash').act;
+        const runOneStep = 1; // As a move, a number lets the cluster run for that many steps.
+        for (const move of [crash, runOneStep]) {
           const moved = positionAfterMove({ live, step }, move).live;
+
           t.deepEqual(stepsOf(moved).slice(0, step), stepsOf(live).slice(0, step));
-          t.deepEqual(
-            playLiveRun(moved).moments[step].world.states,
-            playLiveRun(live).moments[step].world.states,
-          );
+          t.deepEqual(statesAt(moved, step), statesAt(live, step));
         }
       }
     }
   });
 }
 
-test('an attack that is lost only once safety has failed plays on to its harm, too', async (t) => {
+test('a disputed attack that is reported as lost is also played on to its harm', async (t) => {
+  // "Disputed" means that the rule loses among our rules, but the student's whole node survives.
+  // Such an attack counts as lost only if the node has also failed a check of safety.
   const chapter = gradedChapters[1];
-  const { name } = chapter.attacks[5];
-  const known = chapter.attacks.slice(0, 5).map((each) => each.name);
-  const text = writeExercise(
-    chapter,
-    (await studentOf(chapter))((each) => known.includes(each)),
-  );
+  const attack = chapter.attacks[5];
+  const text = await writeExerciseFacing(chapter, attack);
   const node = await loadExercise(chapter, text);
-  const judged = judgeAttack(chapter, chapter.attacks[5], node, node.byRule());
+  const judged = judgeAttack(chapter, attack, node, node.byRule());
   t.equal(judged.status, 'disputed');
+
   const program = await bundleSubmission(buildSubmittedFromText(chapter, text));
-  const { loss } = await replayFirstLostAttack(
-    chapter,
-    [{ name, status: 'lost', problem: {} }],
-    program,
-  );
-  t.ok(loss.steps.length > judged.loss.steps.length);
+  const reported = [{ name: attack.name, status: 'lost', problem: {} }];
+  const replayed = await replayFirstLostAttack(chapter, reported, program);
+
+  t.ok(replayed.loss.steps.length > judged.loss.steps.length, 'the replay goes on for longer');
 });

@@ -1,40 +1,55 @@
-// The workshop asks a worker about a program only once, and never reuses a worker that it has cancelled.
+// The workshop (the editor in the browser) grades programs in a pool of web workers. The pool asks
+// about a program only once, and never reuses a worker whose work it has canceled.
 
 import test from 'tape';
 import { GradingWorkerPool } from '../../../../../apps/website/browser/workshop/grading-worker-pool.ts';
 
-function workshop() {
-  const asked = [];
-  let started = 0;
-  const graders = new GradingWorkerPool(() => {
-    const [worker, number] = [new EventTarget(), ++started];
+/**
+ * A pool of fake workers, which are numbered from 1 as they start. Each answers with the program's
+ * name, and claims a timeout for the program 'slow'. `requests` logs "a in 1" when worker 1 is
+ * asked about program a.
+ */
+function createFakePool() {
+  const requests = [];
+  let workerCount = 0;
+
+  function startFakeWorker() {
+    workerCount += 1;
+    const workerNumber = workerCount;
+    const worker = new EventTarget();
     const postMessage = ({ id, asks: { program } }) => {
-      asked.push(`${program} in ${number}`);
+      requests.push(`${program} in ${workerNumber}`);
       const data = { id, answer: { program, wasTooSlow: program === 'slow' } };
       setImmediate(() => worker.dispatchEvent(new MessageEvent('message', { data })));
     };
     return Object.assign(worker, { postMessage, terminate() {} });
-  });
-  const judge = (program, { signal } = new AbortController()) => graders.judge({ program }, signal);
-  return { asked, judge };
+  }
+
+  const pool = new GradingWorkerPool(startFakeWorker);
+  const judge = (program, signal = new AbortController().signal) => pool.judge({ program }, signal);
+  return { requests, judge };
 }
 
-test('an unchanged program gets its earlier answer, unless the clock decided that', async (t) => {
-  const { asked, judge } = workshop();
-  for (const program of ['a', 'b', 'a', 'slow', 'slow'])
-    t.equal((await judge(program)).program, program);
-  t.deepEqual(asked, ['a in 1', 'b in 1', 'slow in 1', 'slow in 1']);
+test('an unchanged program gets its earlier answer, unless that was a timeout', async (t) => {
+  const { requests, judge } = createFakePool();
+
+  for (const program of ['a', 'b', 'a', 'slow', 'slow']) {
+    const answer = await judge(program);
+    t.equal(answer.program, program);
+  }
+
+  t.deepEqual(requests, ['a in 1', 'b in 1', 'slow in 1', 'slow in 1']);
 });
 
-test('a second worker helps while the first is busy, and a cancelled one is replaced', async (t) => {
-  const { asked, judge } = workshop();
-  const edit = new AbortController();
-  const both = Promise.allSettled([judge('a', edit), judge('b', edit)]);
-  edit.abort();
-  t.deepEqual(
-    (await both).map(({ status }) => status),
-    ['rejected', 'rejected'],
-  );
+test('a second worker helps while the first is busy, and a canceled one is replaced', async (t) => {
+  const { requests, judge } = createFakePool();
+  const controller = new AbortController();
+
+  const both = Promise.allSettled([judge('a', controller.signal), judge('b', controller.signal)]);
+  controller.abort();
+  const statuses = (await both).map(({ status }) => status);
   await judge('a');
-  t.deepEqual(asked, ['a in 1', 'b in 2', 'a in 3']);
+
+  t.deepEqual(statuses, ['rejected', 'rejected']);
+  t.deepEqual(requests, ['a in 1', 'b in 2', 'a in 3']);
 });
