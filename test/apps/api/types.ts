@@ -1,15 +1,20 @@
-// Programs that must compile under --strict: those that use the types of states, and those from before the API had them.
+// Code that users of the API might write, which must compile under --strict. It is never run, and
+// a line after an expect-error comment must not compile. The sections for earlier releases stand
+// for existing programs, so if one of them fails, fix the API's types and not this file.
 
 import type { Against, Log, NodeState, RaftNode, TestRun } from '../../../apps/api/index.ts';
 import { logOf, record, Run, solution, underTest } from '../../../apps/api/index.ts';
 
 const options = { nodes: ['A', 'B', 'C'], seed: 1 };
 
+/** The state of a user's own node. None of our nodes has `beats`. */
 interface Mine extends NodeState {
   currentTerm: number;
   beats: number;
 }
 declare const mine: RaftNode<Mine>;
+
+// A run infers the type of its states from its node, however that node is named or built.
 
 export const typed: boolean[] = [
   new Run(solution(3), options).stateOf('B').currentTerm > 1,
@@ -31,7 +36,7 @@ export const noLog: object = new Run(solution(3), options).stateOf('B').log;
 // @ts-expect-error: there is no such field
 export const noField: unknown = new Run(mine, options).stateOf('B').beets;
 
-// As programs were written for 0.2.0.
+// Programs for release 0.2.0. A plain `Run`, without a type argument, accepts a run of any node.
 
 const lastIndexIn = (run: Run): number => logOf(run.stateOf('A')).lastIndex;
 const started: TestRun = underTest(3).start();
@@ -46,6 +51,7 @@ export const eitherState = (isOurs: boolean) =>
   new Run(isOurs ? solution(8) : mine, options).stateOf('A').role;
 export const each = [mine, solution(3), solution(12)].map((node) => new Run(node, options));
 
+// One variable can hold the solutions of different chapters.
 let ours = solution(4);
 ours = solution(3);
 ours = ours.without('grant-vote');
@@ -55,6 +61,7 @@ export const wrapped: RaftNode = {
 };
 export const stored: ReturnType<typeof solution> = ours;
 
+// Run can be extended, with or without a type argument.
 export class Counting extends Run {
   termOf(id: string): number {
     return this.stateOf(id).currentTerm ?? 0;
@@ -70,6 +77,8 @@ export class Asking extends Run<Mine> {
     return super.stateOf(id);
   }
 }
+
+// The result types of stateOf() and leader() survive generics, chaining, bind, and ReturnType.
 const lastOf = <State extends NodeState>(run: Run<State>): State => run.stateOf('C');
 export const inferred: number = lastOf(new Run(mine, options)).beats;
 export const letters = named
@@ -81,10 +90,11 @@ declare const returned: [ReturnType<Run['leader']>, ReturnType<Run<Mine>['stateO
 export const fromReturned: [string, Mine] = returned;
 // @ts-expect-error: a leader is a name
 export const noNumber: number = named.leader();
-// @ts-expect-error: the result does not adapt to what is expected
+// @ts-expect-error: the variable's type does not change the type that stateOf() returns
 export const notMine: Mine = new Run(solution(3), options).stateOf('A');
 
-// As programs were written for 0.1.0, whose runs had no type of state and no helpers.
+// Programs for release 0.1.0, whose runs had no type of state and no helpers such as leader().
+// Such a program may reuse a variable for any run, or define a leader() of its own.
 
 export let reused = new Run(solution(8), options);
 reused = new Run(solution(3), options);
@@ -97,7 +107,8 @@ export class Searching extends Run {
 }
 lastIndexIn(new Searching(solution(3), options));
 
-// A suite knows the counters that every submission must have, and no field that only ours has.
+// In a test suite, `underTest` runs a student's node. Its state has the counters that every
+// submission must have, and no field that only our solution has.
 
 export const counters: number[] = [
   underTest(2).start().stateOf('A').currentTerm,
@@ -106,12 +117,12 @@ export const counters: number[] = [
   underTest('capstone-elect').start().stateOf('A').currentTerm,
   underTest('capstone-restart').start().stateOf('A').lastApplied,
 ];
-// @ts-expect-error: nothing is committed in the first milestone
+// @ts-expect-error: nothing is committed in the capstone's first stage
 export const noIndex: number = underTest('capstone-elect').start().stateOf('A').commitIndex;
 // @ts-expect-error: a student's log may be a plain list
 export const noLogObject: Log = underTest(4).start().stateOf('A').log;
 
-// As suites were written for 0.13.0, whose runs all had the same type.
+// Suites for release 0.13.0, whose runs all had the same type, so that a variable could hold any.
 
 export let restarted = underTest(4).start();
 restarted = started;

@@ -1,4 +1,4 @@
-// Runs the command the way somebody does in a folder of their own.
+// Helpers that run the `raft-notebook` command as a user does, in a folder outside this checkout.
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -10,48 +10,68 @@ import { nextCheck, withMarks } from './watch/marks.js';
 
 export const cliPath = join(packageRoot, 'bin/raft-notebook.js');
 
-/** After an npm script, the command would work in the checkout. */
+/** If the command saw this package's name from an npm script, it would work in the checkout. */
 export const envOutsideNpm = { ...process.env, npm_package_name: '' };
 
 /**
- * Waits for its end. `more` has more variables. It runs in a warm process if it can: test/tools/scripts.long.ts and
- * test/package.long.ts give each command a real start.
+ * Runs the command to its end, and returns its exit code and output. If it can, it reuses a process
+ * that has run other commands (see warm.ts). test/tools/scripts.long.ts and test/package.long.ts
+ * give each command a real start.
  */
-export function runCliIn(cwd: string, args: readonly string[], more = {}) {
-  const env = { ...envOutsideNpm, ...more };
-  // `init` would pack this checkout, which builds dist/ again while other tests use it. test/package.long.ts packs a copy.
+export function runCliIn(cwd: string, args: readonly string[], extraEnv = {}) {
+  const env = { ...envOutsideNpm, ...extraEnv };
+
+  // Without `--from`, `init` would pack this checkout, which rebuilds dist/ while other tests use
+  // it. test/package.long.ts packs a copy instead.
   if (args[0] === 'init' && !args.includes('--from')) args = [...args, '--from', '0.0.0'];
-  // Tape runs only once in a process, and Windows has no `mkfifo`.
-  return args[0] === 'test' || process.platform === 'win32'
+
+  // Tape runs only once in a process, and Windows lacks the `mkfifo` that warm.ts needs.
+  const needsNewProcess = args[0] === 'test' || process.platform === 'win32';
+  return needsNewProcess
     ? spawnSync(process.execPath, [cliPath, ...args], { cwd, env, encoding: 'utf8' })
     : runWarm(resolve(cwd), args, env);
 }
 
-/** Runs `watch` until the test ends. Call `until` right after the start or a save: it returns all that was printed up to a text, and throws if the check ends without it. */
+/**
+ * Runs `watch` until the test ends. Call `until(text)` right after the start or a save. It waits
+ * for the text, and returns all output so far. It throws if the next check ends without the text.
+ */
 export function startWatchIn(
   t: Test,
   cwd: string,
   args: readonly string[],
-  more = {},
+  extraEnv = {},
   command = cliPath,
 ) {
   const child = spawn(process.execPath, [command, 'watch', ...args], {
     cwd,
-    env: withMarks({ ...envOutsideNpm, ...more }),
+    // With this environment, `watch` prints a mark after each check, which `nextCheck` looks for.
+    env: withMarks({ ...envOutsideNpm, ...extraEnv }),
   });
   t.teardown(() => void child.kill());
-  let said = '';
-  for (const stream of [child.stdout, child.stderr])
-    stream.setEncoding('utf8').on('data', (chunk: string) => (said += chunk));
+
+  let output = '';
+  for (const stream of [child.stdout, child.stderr]) {
+    stream.setEncoding('utf8').on('data', (chunk: string) => {
+      output += chunk;
+    });
+  }
+
   let hasEnded = false;
-  const ended = once(child, 'close').then(() => (hasEnded = true));
-  const until = async (text: string) => {
-    const isChecked = nextCheck();
-    while (!said.includes(text)) {
-      if (hasEnded || isChecked(said)) throw new Error(`watch did not say "${text}":\n${said}`);
+  const ended = once(child, 'close').then(() => {
+    hasEnded = true;
+  });
+
+  async function until(text: string) {
+    const hasFinishedCheck = nextCheck();
+    while (!output.includes(text)) {
+      if (hasEnded || hasFinishedCheck(output)) {
+        throw new Error(`watch did not say "${text}":\n${output}`);
+      }
       await Promise.race([once(child.stdout, 'data'), ended]);
     }
-    return said;
-  };
+    return output;
+  }
+
   return { child, until };
 }

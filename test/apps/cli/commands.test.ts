@@ -1,4 +1,6 @@
-// The command lines: each mistake gets one line that says what is right, and perhaps a command, before any work is done.
+// How the commands and the project's tools parse their arguments. A usage mistake must get one line
+// that says what would be right, and at most a command to run. In the messages, a gap is a rule
+// left to the student, and a milestone is a stage of the capstone (a Raft written from scratch).
 
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,62 +18,75 @@ import { command as cluster } from '../../../apps/cli/database/cluster.ts';
 import { generate } from '../../../tools/generate.ts';
 import { createGradeCommand } from '../../../apps/cli/grade/grade.ts';
 import { command as hint } from '../../../apps/cli/hint.ts';
-import { command as node } from '../../../apps/cli/database/node.ts';
+import { command as nodeCommand } from '../../../apps/cli/database/node.ts';
 import { command as progress } from '../../../apps/cli/progress.ts';
 import { command as replay } from '../../../apps/cli/database/replay.ts';
 import { command as search } from '../../../apps/cli/search.ts';
 import { command as stress } from '../../../apps/cli/stress/stress.ts';
 import { site } from '../../../tools/site.ts';
-import { test as tests } from '../../../tools/test.ts';
+import { test as testCommand } from '../../../tools/test.ts';
 import { command as watch } from '../../../apps/cli/watch/watch.ts';
 import { zoo } from '../../../tools/zoo.ts';
 import { chapterNamed } from '../../support.ts';
 import { longTest } from '../../tiers.ts';
 
 const grade = createGradeCommand(() => undefined);
-const steps = buildStepperCommand(chapterNamed('03-voting'));
+/** The command that steps through the runs of chapter 3. */
+const stepper = buildStepperCommand(chapterNamed('03-voting'));
 
 const stressNeedsOneThing =
   "`stress` needs exactly one thing to test: the folder of a 6.5840 lab, a recording, or a program, as in `--exec 'ruby raft.rb'`. For instructions, run:\n  " +
   formatPageCommand('stress');
 
-const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
-  ...[
-    bench,
-    checkLogCommand,
-    cluster,
-    generate,
-    grade,
-    node,
-    progress,
-    replay,
-    site,
-    steps,
-    stress,
-    tests,
-    zoo,
-  ].map((command) => [command, '--hepl', "Unknown option '--hepl'. Did you mean --help?"] as const),
-  ...[hint, search, watch].flatMap((command) => [
-    [command, '', "Missing required argument 'chapter'. Use `--help` to see the usage."] as const,
-    [command, 'votng', "There is no chapter 'votng'. Did you mean 03-voting?"] as const,
-  ]),
+/** The error must contain `expectedText`, and have exactly as many lines. */
+type Mistake = readonly [command: Command, args: string, expectedText: string];
+
+const misspelledHelp = [
+  bench,
+  checkLogCommand,
+  cluster,
+  generate,
+  grade,
+  nodeCommand,
+  progress,
+  replay,
+  site,
+  stepper,
+  stress,
+  testCommand,
+  zoo,
+].map((command): Mistake => [command, '--hepl', "Unknown option '--hepl'. Did you mean --help?"]);
+
+const missingOrMisspelledChapter = [hint, search, watch].flatMap((command): Mistake[] => [
+  [command, '', "Missing required argument 'chapter'. Use `--help` to see the usage."],
+  [command, 'votng', "There is no chapter 'votng'. Did you mean 03-voting?"],
+]);
+
+// The columns are the command, its arguments, and the expected text. Paths are relative to this
+// checkout: README.md stands for a file of the wrong kind, and docs for a folder of the wrong kind.
+const mistakes: readonly Mistake[] = [
+  ...misspelledHelp,
+  ...missingOrMisspelledChapter,
   [
     bench,
     '3',
     'Too many arguments. Expected 0 arguments but got 1. Use `--help` to see the usage.',
   ],
+
   [
     checkLogCommand,
     'README.md',
     "README.md: expected an etcd log or trace events from etcd's Raft library, but found neither. For instructions, run:\n  npx raft-notebook notebook etcd-logs",
   ],
   [checkLogCommand, 'nowhere', 'The file nowhere does not exist.'],
+
   [cluster, '--nodes 8', 'Expected a whole number from 1 to 7.'],
   [
     generate,
     'page',
     'Allowed choices are types, exercises, myths, harm, points, zoo, suites, what-breaks, programs, pages, samples.',
   ],
+
   [
     grade,
     '--format xml',
@@ -97,9 +112,12 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   [grade, 'chapters --all --out README.md', 'README.md already exists and is not a result'],
   [grade, 'chapters/01-roles --out docs', 'Without `--all`, `--out` must be a file.'],
   [grade, 'chapters/01-roles --runs README.md/x', "not a directory, mkdir 'README.md/x'"],
+
   [hint, '3 grant-vot', "There is no gap 'grant-vot'. Did you mean grant-vote?"],
+  // Every object inherits `constructor`, so a careless lookup would find it.
   [hint, '3 constructor', "There is no gap 'constructor'."],
   [hint, '3 grant-vote 4', 'Allowed choices are 1, 2, 3.'],
+
   [progress, 'docs', 'Expected files such as docs/03-voting/exercise.ts.'],
   [
     replay,
@@ -107,6 +125,7 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
     'the file nowhere/cluster.json does not exist. Use `--data` to choose the folder of an existing cluster, or create a new cluster with:\n  ' +
       `${formatCommand('cluster')} --data nowhere`,
   ],
+
   [search, '3 --without grant-vot', "There is no rule 'grant-vot'. Did you mean grant-vote?"],
   [search, '3 --without grant-vote/may', "There is no condition 'may'. Did you mean has not voted"],
   [search, '3 --property Safety', "There is no property 'Safety'. Did you mean Election Safety?"],
@@ -117,16 +136,24 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
   ],
   [search, '3 --nodes 8', "`--nodes` expects a whole number up to 7, but got '8'."],
   [search, '3 --terms 2 --random', "'--terms <number>' cannot be used with option '--random'."],
-  [steps, '--scenario one-vote', "There is no scenario 'one-vote'. Did you mean one-vote-a-term?"],
-  [steps, '--moves heal', '--moves needs --challenge.'],
-  [steps, '--challenge --step 1', 'a challenge is a separate run. Remove `--step`.'],
-  [steps, '--step 1000', "has no step '1000'."],
-  [steps, '--trace README.md', 'README.md:1: expected a line of JSON'],
+
   [
-    steps,
+    stepper,
+    '--scenario one-vote',
+    "There is no scenario 'one-vote'. Did you mean one-vote-a-term?",
+  ],
+  [stepper, '--moves heal', '--moves needs --challenge.'],
+  [stepper, '--challenge --step 1', 'a challenge is a separate run. Remove `--step`.'],
+  [stepper, '--step 1000', "has no step '1000'."],
+  [stepper, '--trace README.md', 'README.md:1: expected a line of JSON'],
+  // This trace is from chapter 1, and not from the stepper's chapter.
+  [
+    stepper,
     '--trace traces/01-roles/two-leaders.trace.jsonl',
     'Open it with:\n  npx raft-notebook run traces/01-roles/two-leaders.trace.jsonl',
   ],
+
+  // `stress` gets nothing to test, and then two things.
   [stress, '', stressNeedsOneThing],
   [stress, 'docs --exec ./node', stressNeedsOneThing],
   [stress, 'nowhere', 'The file or folder nowhere does not exist.'],
@@ -144,34 +171,40 @@ const mistakes: readonly (readonly [Command, args: string, says: string])[] = [
     '--exec ./node --names package.json',
     'expected the key "types" or "fields", but got "name".\nTo read about the format, run:\n  ',
   ],
-  [tests, 'no-such-test', 'There are no test files to run that match "no-such-test".'],
+
+  [testCommand, 'no-such-test', 'There are no test files to run that match "no-such-test".'],
   [watch, '3 no-such.ts', 'The file no-such.ts does not exist.'],
 ];
 
-longTest('a mistake on a command line is answered with what is right', async (t) => {
-  for (const [command, args, says] of mistakes) {
-    const words = Array.from(args.matchAll(/"(.+)"|\S+/g), ([word, quoted = word]) => quoted);
-    const error: unknown = await parseAndRunCommand(command, words).catch(
-      (error: unknown) => error,
-    );
+/** Splits at spaces, except in double quotes: `3 --property "A vote is kept"` is three words. */
+const splitArguments = (args: string) =>
+  Array.from(args.matchAll(/"(.+)"|\S+/g), ([word, quoted]) => quoted ?? word);
+
+const countLines = (message: string) => message.split('\n').length;
+
+longTest('each usage mistake gets a short message that says what would be right', async (t) => {
+  for (const [command, args, expectedText] of mistakes) {
+    const error = await parseAndRunCommand(command, splitArguments(args)).catch((thrown) => thrown);
+
     const message = error instanceof UsageError ? error.message : `no mistake: ${String(error)}`;
-    t.ok(message.includes(says), `${command.name()} ${args}: ${message}`);
-    t.equal(
-      message.split('\n').length,
-      says.split('\n').length,
-      'in one line, apart from a command',
-    );
+    t.ok(message.includes(expectedText), `${command.name()} ${args}: ${message}`);
+    t.equal(countLines(message), countLines(expectedText), 'in one line, apart from a command');
   }
 });
 
-longTest('the help of grade names every milestone, and loads no chapter', (t) => {
+longTest('`grade --help` names every milestone, without loading a chapter or the grader', (t) => {
+  // This script prints the help to stdout, and the paths of all loaded modules to stderr.
   const code = `process.argv = ['node', 'raft-notebook', 'grade', '--help'];
     process.on('exit', () => console.error(Object.keys(require.cache).join('\\n')));
     require('./dist/apps/cli/main.js');`;
-  const { stdout, stderr } = spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
   const names = milestones.map(({ name }) => name.replace('capstone-', ''));
-  t.ok(stdout.replace(/\s+/g, ' ').includes(`(${names.join(', ')})`), stdout);
-  t.match(stderr, /cli.grade.grade\.js/);
+
+  const { stdout, stderr } = spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
+
+  const unwrappedHelp = stdout.replace(/\s+/g, ' ');
+  t.ok(unwrappedHelp.includes(`(${names.join(', ')})`), stdout);
+  // A dot stands for either path separator, as in "…/dist/apps/cli/grade/grade.js".
+  t.match(stderr, /cli.grade.grade\.js/, 'the loaded modules are listed');
   t.doesNotMatch(stderr, /chapters.\d|apps.grader/);
   t.end();
 });
@@ -183,21 +216,25 @@ test('a chapter is found by its number, its topic, and its folder', (t) => {
   t.end();
 });
 
-/** The exit code and what is written to stderr. Nobody reads stdout. */
-const outcomeOf = async (...args: string[]): Promise<[code: number | null, errors: string]> => {
+/** Runs a script whose stdout nobody reads. Returns its exit code and its stderr. */
+async function runWithClosedStdout(...args: string[]) {
   const child = spawn(process.execPath, ['--import', 'tsx', ...args]);
   child.stdout.destroy();
   const closed = once(child, 'close');
-  const errors = await text(child.stderr);
+  const stderr = await text(child.stderr);
   await closed;
-  return [child.exitCode, errors];
-};
+  return [child.exitCode, stderr];
+}
 
-longTest('a mistake leads to exit code 2, and a reader that stops early to no error', async (t) => {
-  const [mistake, unread] = await Promise.all([
-    outcomeOf('chapters/01-roles/run.ts', '--hepl'),
-    outcomeOf('chapters/01-roles/run.ts'),
-  ]);
-  t.deepEqual(mistake, [2, "Unknown option '--hepl'. Did you mean --help?\n"]);
-  t.deepEqual(unread, [0, '']);
-});
+longTest(
+  "with stdout closed, a chapter's run.ts exits quietly, or with 2 after a mistake",
+  async (t) => {
+    const [withMistake, withoutMistake] = await Promise.all([
+      runWithClosedStdout('chapters/01-roles/run.ts', '--hepl'),
+      runWithClosedStdout('chapters/01-roles/run.ts'),
+    ]);
+
+    t.deepEqual(withMistake, [2, "Unknown option '--hepl'. Did you mean --help?\n"]);
+    t.deepEqual(withoutMistake, [0, '']);
+  },
+);

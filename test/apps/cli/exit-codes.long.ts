@@ -1,4 +1,4 @@
-// The exit code says what a command has found, also if nobody reads what it prints.
+// A command's exit code must say what it has found, even if its output is closed, as by `| head`.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,19 +9,26 @@ import { scratchFolder } from '../stress/command.ts';
 import { votesTwice } from '../stress/report/moments.ts';
 import { cliPath, envOutsideNpm } from './command.ts';
 
-test('a reader that stops early changes no exit code, and ends a watch', async (t) => {
+test('closed output changes no exit code, and ends a `watch`', async (t) => {
   const cwd = scratchFolder(t);
+  // This is a recording of a stress run in which a node votes twice in one term.
   writeFileSync(join(cwd, 'run.jsonl'), votesTwice(1).lines.join('\n'));
-  for (const [args, expected] of [
-    ['init . --from 0.0.0', 0],
-    ['stress run.jsonl', 1],
-    ['grade 1 --skip-types', 1],
-    ['watch 1 --once', 1],
-    ['watch 1', 0],
-    ['--help', 0],
-    ['hint --hepl', 2],
-    ['no-such-command', 2],
-  ] as const) {
+  const cases = [
+    // This comes first, because it creates the blank exercises for `grade` and `watch`.
+    { args: 'init . --from 0.0.0', exitCode: 0 },
+    // 1 means that the command has found a failure.
+    { args: 'stress run.jsonl', exitCode: 1 },
+    { args: 'grade 1 --skip-types', exitCode: 1 },
+    { args: 'watch 1 --once', exitCode: 1 },
+    // With its output open, this would run until the user quits.
+    { args: 'watch 1', exitCode: 0 },
+    { args: '--help', exitCode: 0 },
+    // 2 means a usage mistake.
+    { args: 'hint --hepl', exitCode: 2 },
+    { args: 'no-such-command', exitCode: 2 },
+  ];
+
+  for (const { args, exitCode } of cases) {
     const child = spawn(process.execPath, [cliPath, ...args.split(' ')], {
       cwd,
       env: envOutsideNpm,
@@ -29,6 +36,9 @@ test('a reader that stops early changes no exit code, and ends a watch', async (
     });
     child.stdout.destroy();
     child.stderr.destroy();
-    t.deepEqual(await once(child, 'exit'), [expected, null], args);
+
+    const [code, signal] = await once(child, 'exit');
+
+    t.deepEqual([code, signal], [exitCode, null], args);
   }
 });

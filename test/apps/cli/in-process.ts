@@ -1,20 +1,27 @@
-// Grades in the process of the test, because a new thread takes longer to warm up than to grade a small chapter.
+// Helpers that run `grade` in the test's own process, because a worker thread takes longer to warm
+// up than to grade a small chapter.
 
 import { runGradingJob } from '../../../apps/grader/jobs/worker.ts';
 import { Workers } from '../../../apps/grader/jobs/workers.ts';
 import { gradeWithArguments } from './solutions.ts';
 
-/** One job at a time, because a job blocks the process, and the limits of the others would run out meanwhile. */
+/**
+ * Returns a stand-in for the grader's worker threads. It runs one job at a time, because a job
+ * blocks the process, and the time limits of the others would run out meanwhile.
+ */
 export function createInProcessWorkers({ skipsSandbox }): Workers {
-  let last: Promise<unknown> = Promise.resolve();
-  const run = (job) => (last = last.then(() => runGradingJob({ ...job, skipsSandbox })));
+  let lastJob: Promise<unknown> = Promise.resolve();
+  function run(job) {
+    lastJob = lastJob.then(() => runGradingJob({ ...job, skipsSandbox }));
+    return lastJob;
+  }
   return Object.assign(new Workers(0), { run });
 }
 
-/** What `npm run grade` makes of these arguments, but with the node running as in `watch`. */
+/** Runs `grade` with these arguments. The node runs without the sandbox, as it does in `watch`. */
 export const gradeInProcess = (...args: string[]) =>
   gradeWithArguments(args, createInProcessWorkers({ skipsSandbox: true }));
 
-/** The same where the sandbox is the subject. */
+/** Runs `grade` with the node in the sandbox, for tests whose result depends on that. */
 export const gradeInSandbox = (...args: string[]) =>
   gradeWithArguments(args, createInProcessWorkers({ skipsSandbox: false }));

@@ -1,4 +1,4 @@
-// What `raft-notebook node` does with a folder that it must not use.
+// `raft-notebook node` runs one node of a real database. It must not start from a damaged disk.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,20 +9,23 @@ import { port } from '../../database/clusters.ts';
 import { packageRoot } from '../../../../lib/root.ts';
 import { createEmptyFolder } from '../../database/folders.ts';
 
-test('a node that refuses its folder says why, changes nothing, and has exit code 2', (t) => {
-  const data = createEmptyFolder(t);
-  const cluster = createClusterConfig(1, port);
-  writeFileSync(join(data, 'cluster.json'), JSON.stringify(cluster));
-  mkdirSync(join(data, 'A'));
-  const disk = join(data, 'A/disk.log');
-  writeFileSync(disk, 'something else\n');
-  const args = [join(packageRoot, 'bin/raft-notebook.js'), 'node', 'A', '--data', data];
+test('a node with a damaged disk.log says so, leaves the file alone, and has exit code 2', (t) => {
+  const dataFolder = createEmptyFolder(t);
+  const oneNodeCluster = createClusterConfig(1, port);
+  writeFileSync(join(dataFolder, 'cluster.json'), JSON.stringify(oneNodeCluster));
+  mkdirSync(join(dataFolder, 'A'));
+  const diskFile = join(dataFolder, 'A/disk.log');
+  writeFileSync(diskFile, 'something else\n');
+
+  const args = [join(packageRoot, 'bin/raft-notebook.js'), 'node', 'A', '--data', dataFolder];
   const { status, stderr } = spawnSync(process.execPath, args, {
     encoding: 'utf8',
     timeout: 60_000,
   });
+
   t.equal(status, 2);
+  // "Node A stopped: …/A/disk.log:1: the checksum does not match, so this file is damaged."
   t.match(stderr, /^Node A stopped: .*this file is damaged/);
-  t.equal(readFileSync(disk, 'utf8'), 'something else\n');
+  t.equal(readFileSync(diskFile, 'utf8'), 'something else\n');
   t.end();
 });

@@ -1,4 +1,6 @@
-// A class of capstones, as an instructor grades it. Most students stop at an early milestone, because a whole Raft takes long.
+// An instructor grades a class's capstones with `grade --all`. A capstone is a Raft written from
+// scratch in TypeScript, Python, or Go, and is graded in stages called milestones: Elect,
+// Replicate, and so on. The programs here stop after Elect, because a whole Raft is slow to grade.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -13,163 +15,227 @@ import { cliPath, envOutsideNpm } from '../command.ts';
 import { runCliIn } from '../short-gradings.ts';
 
 const skip = spawnSync('sh', ['-c', 'command -v python3 && command -v go']).status !== 0;
-const temporary = createFolderWith({});
 
-const typed = (cwd: string, line: string) =>
-  runCliIn(cwd, line.split(' '), { TMPDIR: temporary, SECRET: 'secret' });
+/** The grader's folder for temporary files, which must be empty after each command. */
+const tempFolder = createFolderWith({});
 
-const jsonAt = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
-const rowsIn = (home: string) =>
-  Object.fromEntries(jsonAt(home, 'graded/.rows.json').map((row) => [row.name, row]));
-const within = (folder: string, files: object) =>
-  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
+/** Runs a command line. SECRET is a variable that no student's program may see. */
+const runCommand = (cwd: string, line: string) =>
+  runCliIn(cwd, line.split(' '), { TMPDIR: tempFolder, SECRET: 'secret' });
 
+const commonFlags = '--seed 1 --skip-types --format gradescope';
+const gradeClass = `grade class --all --chapter capstone ${commonFlags}`;
+
+const readJson = (...path: string[]) => JSON.parse(readFileSync(join(...path), 'utf8'));
+
+/** Returns the rows of the gradebook, by the student's name. */
+const readRows = (home: string) =>
+  Object.fromEntries(readJson(home, 'graded/.rows.json').map((row) => [row.name, row]));
+
+const listScores = ({ tests }) =>
+  tests.map(({ name, score, max_score }) => [name, score, max_score]);
+
+/** Programs that pass only the first milestone, by file extension. */
 const programs = {
   ts: nodeAfter(1).replaceAll('../../', 'raft-notebook/'),
-  // These two elect a leader. Then they lack a field, which is quick to find.
+  // These are whole Rafts, but with a required field renamed, so they fail Replicate at once.
   py: readPackageFile('test/cases/capstone/correct.py').replaceAll('commitIndex', 'committed'),
   go: readPackageFile('test/cases/capstone/correct.go').replaceAll('commitIndex', 'committed'),
 };
-const folderWith = (ending: string) => ({
+
+/** The same files, with this folder in front of their paths. */
+const inFolder = (folder: string, files: object) =>
+  Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text]));
+
+/** One program, and the other languages' starter files with Windows line endings. */
+const capstoneFiles = (extension: string) => ({
   ...Object.fromEntries(
     readCapstoneStarters().map(([name, text]) => [name, text.replaceAll('\n', '\r\n')]),
   ),
-  [`raft.${ending}`]: programs[ending],
+  [`raft.${extension}`]: programs[extension],
 });
-const projectWith = (ending: string) => ({
-  ...within('capstone', folderWith(ending)),
+
+/** A student's project, which also has a chapter's exercise that must not be graded instead. */
+const projectFiles = (extension: string) => ({
+  ...inFolder('capstone', capstoneFiles(extension)),
   'chapters/08-persistence/exercise.ts': readPackageFile('chapters/08-persistence/exercise.ts'),
 });
-const usual = '--seed 1 --skip-types --format gradescope';
-const scoresOf = ({ tests }) => tests.map(({ name, score, max_score }) => [name, score, max_score]);
 
 test(
-  'each student gets the points that they saw, in any language and form',
+  'a file, folder, or zip file in any language gets the points that its author saw at home',
   { skip },
   async (t) => {
+    // Each student's name starts with the extension of their language.
     const home = createFolderWith({
       'class/ts-file.ts': programs.ts,
-      'class/ts-project.zip': await zipFiles(within('my-raft', projectWith('ts'))),
+      'class/ts-project.zip': await zipFiles(inFolder('my-raft', projectFiles('ts'))),
       'class/py-file.py': programs.py,
-      ...within('class/py-project', projectWith('py')),
-      'class/go-folder.zip': await zipFiles(within('capstone', folderWith('go'))),
+      ...inFolder('class/py-project', projectFiles('py')),
+      'class/go-folder.zip': await zipFiles(inFolder('capstone', capstoneFiles('go'))),
     });
-    const line = `grade class --all --chapter capstone --allow-unsandboxed ${usual}`;
-    const { status, stdout } = typed(home, line);
+
+    const { status, stdout } = runCommand(home, `${gradeClass} --allow-unsandboxed`);
+
+    const rows = readRows(home);
     t.equal(status, 1);
     t.doesNotMatch(stdout, /Please check/);
-    const rows = rowsIn(home);
     t.equal(Object.keys(rows).length, 5);
-    for (const ending of Object.keys(programs)) {
-      const saw = JSON.parse(
-        typed(createFolderWith(projectWith(ending)), `grade capstone ${usual}`).stdout,
-      );
-      t.ok(saw.score > 0 && saw.tests.at(-1).score === 0, `${ending} has partial credit`);
-      for (const name of Object.keys(rows).filter((each) => each.startsWith(ending))) {
-        t.equal(rows[name].points, saw.score, name);
-        t.deepEqual(scoresOf(jsonAt(home, `graded/${name}.json`)), scoresOf(saw), name);
+
+    for (const extension of Object.keys(programs)) {
+      const project = createFolderWith(projectFiles(extension));
+      const ownResult = JSON.parse(runCommand(project, `grade capstone ${commonFlags}`).stdout);
+
+      const hasPartialCredit = ownResult.score > 0 && ownResult.tests.at(-1).score === 0;
+      t.ok(hasPartialCredit, `${extension} has partial credit`);
+      for (const name of Object.keys(rows).filter((each) => each.startsWith(extension))) {
+        const classResult = readJson(home, `graded/${name}.json`);
+        t.equal(rows[name].points, ownResult.score, name);
+        t.deepEqual(listScores(classResult), listScores(ownResult), name);
       }
     }
-    t.deepEqual(readdirSync(temporary), []);
-    t.deepEqual(readdirSync(join(home, 'class/py-project/capstone')).length, 3);
+
+    t.deepEqual(readdirSync(tempFolder), [], 'no temporary file is left');
+    const studentFiles = readdirSync(join(home, 'class/py-project/capstone'));
+    t.deepEqual(studentFiles.length, 3, 'nothing is added to raft.ts, raft.py, and raft.go');
   },
 );
 
-test('without the flag, Python and Go do not run, and get neither points nor a result', (t) => {
+test('without --allow-unsandboxed, Python and Go do not run, and get no points or result', (t) => {
   const home = createFolderWith({ 'class/bo/raft.go': programs.go });
-  const ran = join(home, 'ran');
-  writeFileSync(join(home, 'class/ada.py'), `open('${ran}', 'w')\n${programs.py}`);
-  const { stdout } = typed(home, `grade class --all --chapter capstone ${usual}`);
+  // Ada's program creates this file if it ever runs.
+  const markerFile = join(home, 'ran');
+  writeFileSync(join(home, 'class/ada.py'), `open('${markerFile}', 'w')\n${programs.py}`);
+
+  const { stdout } = runCommand(home, gradeClass);
+
+  // "Please check:\n  ada.py: The program ada.py was not run, because the grader has no sandbox …"
   t.match(
     stdout,
     /Please check:\n.*ada.py was not run, because the grader has no sandbox for Python.*`--allow-unsandboxed`.\n.*raft.go was not run, because the grader has no sandbox for Go/,
   );
-  for (const { name, points } of Object.values(rowsIn(home))) {
-    t.equal(points, null);
-    t.notOk(existsSync(join(home, `graded/${name}.json`)));
+  for (const { name, points } of Object.values(readRows(home))) {
+    t.equal(points, null, name);
+    t.notOk(existsSync(join(home, `graded/${name}.json`)), name);
   }
-  const alone = typed(home, `grade class/ada.py --chapter capstone ${usual} --out results.json`);
+
+  // Grading Ada by herself is refused, too.
+  const alone = runCommand(
+    home,
+    `grade class/ada.py --chapter capstone ${commonFlags} --out results.json`,
+  );
+
   t.equal(alone.status, 2);
-  t.match(alone.stderr, /--allow-unsandboxed/);
-  t.notOk(existsSync(join(home, 'results.json')) || existsSync(ran));
+  t.match(alone.stderr, /add `--allow-unsandboxed`/);
+  t.notOk(
+    existsSync(join(home, 'results.json')) || existsSync(markerFile),
+    'there is no result, and the program never ran',
+  );
   t.end();
 });
 
-test("a course's test costs its own points, and no later milestone", (t) => {
+test("a new course's capstone test passes, and a failing hidden test blocks no milestone", (t) => {
   const home = createFolderWith({ 'raft.ts': programs.ts });
-  typed(home, 'init . --course');
-  t.equal(typed(home, 'test capstone-restart/course.ts').status, 0);
-  for (const name of ['capstone', 'figure-2'])
-    t.equal(typed(home, `test capstone-restart/course.ts --chapter ${name}`).status, 0, name);
-  const id = 'capstone-elect/secret';
+  runCommand(home, 'init . --course');
+
+  // The sample test of the new course passes with our solution, however that is chosen.
+  for (const flag of ['', ' --chapter capstone', ' --chapter figure-2']) {
+    const line = `test capstone-restart/course.ts${flag}`;
+    const { status } = runCommand(home, line);
+    t.equal(status, 0, line);
+  }
+
+  // Another course adds a hidden test to Elect. It is worth 7 points, and always fails.
+  const testId = 'capstone-elect/secret';
+  const builtInPoints = readJson(home, 'points.json')['capstone-elect'];
   const course = createFolderWith({
-    'course.json': JSON.stringify({ hidden: [id], solutionFails: [id] }),
-    'points.json': JSON.stringify({
-      'capstone-elect': { ...jsonAt(home, 'points.json')['capstone-elect'], secret: 7 },
-    }),
+    'course.json': JSON.stringify({ hidden: [testId], solutionFails: [testId] }),
+    'points.json': JSON.stringify({ 'capstone-elect': { ...builtInPoints, secret: 7 } }),
     'capstone-elect/course.ts': "export default (test) => test('Secret', (t) => t.fail());",
   });
-  const { stdout } = typed(home, `grade raft.ts --chapter capstone --course ${course} --seed 1`);
+
+  const { stdout } = runCommand(
+    home,
+    `grade raft.ts --chapter capstone --course ${course} --seed 1`,
+  );
+
+  // "✗ Hidden test 1 (0 of 7)". The complaint about `log` shows that Replicate was still graded.
   t.match(stdout, /✗ Hidden test 1[^]*the state needs the field `log`/);
-  t.doesNotMatch(stdout, /secret/i);
+  t.doesNotMatch(stdout, /secret/i, "the test's name stays hidden");
   t.end();
 });
 
-test("the commands in a student's result work from the course's folder", (t) => {
+test("the commands in a student's result work in a shell, even with awkward file names", (t) => {
+  // `2 * count >` is the check for a majority. With `>=`, half of the nodes are enough.
   const home = createFolderWith({
     "class/Zoë O'Neil $HOME.ts": programs.ts.replace('2 * count >', '2 * count >='),
   });
-  const npx = `npx() { shift; "${process.execPath}" "${cliPath}" "$@"; }`;
-  const shell = (line) =>
-    spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env: envOutsideNpm });
   const out = `-week  1's "best"`;
-  shell(
+  // This shell function makes `npx raft-notebook` run this checkout's command.
+  const npx = `npx() { shift; "${process.execPath}" "${cliPath}" "$@"; }`;
+  const runInShell = (line) =>
+    spawnSync('sh', ['-c', `${npx}; ${line}`], { cwd: home, env: envOutsideNpm });
+
+  runInShell(
     `npx raft-notebook grade class --all --chapter elect --skip-types --out ${quoteForShell(`./${out}`)}`,
   );
-  const name = readdirSync(join(home, out)).find((each) => each.endsWith('.txt'));
-  const commands = readFileSync(join(home, out, name), 'utf8').match(/npx raft-notebook .*/g);
-  t.equal(commands.length, 2, 'the run, and the one that shows the harm');
-  for (const command of commands) t.equal(shell(`${command} --print`).status, 0, command);
+
+  const resultFile = readdirSync(join(home, out)).find((each) => each.endsWith('.txt'));
+  const commands = readFileSync(join(home, out, resultFile), 'utf8').match(/npx raft-notebook .*/g);
+  t.equal(commands.length, 2, 'one opens the failing run, and one shows what it can lead to');
+  for (const command of commands) {
+    const { status } = runInShell(`${command} --print`);
+    t.equal(status, 0, command);
+  }
   t.end();
 });
 
-const isLinux = process.platform === 'linux';
+const needsLinux = { skip: skip || process.platform !== 'linux' };
 
-test('a program is stopped at its limits, and leaves nothing', { skip: skip || !isLinux }, (t) => {
-  const pids = join(createFolderWith({}), 'pids');
-  const failing = "raise Exception('it was not stopped')";
+test('a program is stopped at its limits, and leaves no process or file', needsLinux, (t) => {
+  const pidFile = join(createFolderWith({}), 'pids');
+  const failIfReached = "raise Exception('it was not stopped')";
   const home = createFolderWith({
-    'class/memory/raft.py': `bytearray(400_000_000)\n${failing}`,
+    'class/memory/raft.py': `bytearray(400_000_000)\n${failIfReached}`,
     'class/output/raft.py': "print('x' * 500_000)",
-    'class/disk/raft.py': `open('big', 'w').write('x' * 30_000_000)\n${failing}`,
+    'class/disk/raft.py': `open('big', 'w').write('x' * 30_000_000)\n${failIfReached}`,
+    // This one imports a file of its own, which tries to reveal the grader's variable SECRET.
     'class/helper/raft.py': 'from parts.say import say\nsay()',
     'class/helper/parts/say.py':
       "import os\ndef say(): raise Exception(os.getenv('SECRET', 'none'))",
+    // This one starts a detached process, and notes its ID.
     'class/daemon/raft.py': `import subprocess
 child = subprocess.Popen(['sleep', '100'], start_new_session=True, stdout=subprocess.DEVNULL)
-print(child.pid, file=open('${pids}', 'a'))`,
+print(child.pid, file=open('${pidFile}', 'a'))`,
     'class/sleeper/raft.py': 'import time\ntime.sleep(1000)',
     'class/typo/raft.go': 'package main\n\nfunc main() { missing() }\n',
   });
-  typed(home, `grade class --all --chapter capstone --allow-unsandboxed ${usual}`);
-  const rows = rowsIn(home);
-  for (const [name, says] of Object.entries({
+
+  runCommand(home, `${gradeClass} --allow-unsandboxed`);
+
+  const rows = readRows(home);
+  const expectedProblems = {
     memory: /MemoryError/,
+    // "… the program printed this before it got a request: xxxx…"
     output: /printed (more than|this before)/,
+    // "File too large (the size limit is 20 MB per file)"
     disk: /File too large.*20 MB/,
     helper: /Exception: none/,
+    // "./raft.go:3:15: undefined: missing"
     typo: /raft.go:3.*undefined: missing/,
-  }))
-    t.match(rows[name].problem, says);
+  };
+  for (const [name, problem] of Object.entries(expectedProblems)) {
+    t.match(rows[name].problem, problem, name);
+  }
   t.match(rows.sleeper.notes.join(), /timed out, even when nothing else was being graded/);
   t.deepEqual(rows.memory.notes, [
     'raft.py cannot be loaded: MemoryError (the memory limit is 250 MB per process).',
   ]);
-  for (const pid of readFileSync(pids, 'utf8').trim().split('\n')) {
-    // Nobody may have collected its exit code yet.
+
+  for (const pid of readFileSync(pidFile, 'utf8').trim().split('\n')) {
+    // The process is gone (no output), or it is a zombie (state Z) that nobody has collected yet.
     const { stdout } = spawnSync('cat', [`/proc/${pid}/stat`], { encoding: 'utf8' });
-    t.match(stdout, /^$|\) Z /);
+    t.match(stdout, /^$|\) Z /, 'the detached process has ended');
   }
-  t.deepEqual(readdirSync(temporary), []);
+  t.deepEqual(readdirSync(tempFolder), [], 'no temporary file is left');
   t.end();
 });

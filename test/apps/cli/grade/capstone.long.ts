@@ -1,7 +1,9 @@
-// The capstone in a student's project, from the blank files on.
+// A student works on the capstone, a Raft written from scratch, with `grade`, `watch`, and
+// `progress`. It has five stages, called milestones: Elect, Replicate, Repair, Commit safely, and
+// Restart. `nodeAfter(n)` is the source of a node that passes only the first n of them.
 
 import { spawnSync } from 'node:child_process';
-import { appendFileSync, cpSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, readdirSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { packageRoot } from '../../../../lib/root.ts';
@@ -14,80 +16,142 @@ import { runCliIn, startWatchIn } from '../short-gradings.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { typeError } from '../../../phrases.ts';
 
-const project = createFolderWith({});
+const blankProject = createFolderWith({});
+runCliIn(blankProject, ['init', '.']);
 
-const typed = (...args: string[]) => runCliIn(project, args);
-const write = (text: string) =>
-  writeFileSync(
-    join(project, 'capstone/raft.ts'),
-    withoutTypeCheck(text).replaceAll('../../', 'raft-notebook/'),
-  );
+/** Returns a new student's project, with the untouched starter files in its folder `capstone`. */
+function createProject(): string {
+  const project = createFolderWith({});
+  cpSync(blankProject, project, { recursive: true });
+  return project;
+}
 
-test('a folder that is only called capstone is graded like any other', (t) => {
-  const folder = join(project, 'capstone');
-  cpSync(join(packageRoot, 'chapters/01-roles/exercise.ts'), join(folder, '01-roles/exercise.ts'));
-  t.match(typed('grade', 'capstone', '--skip-types').stdout, /01-roles: 0 of/);
-  rmSync(folder, { recursive: true });
+function saveNode(project: string, source: string) {
+  const text = withoutTypeCheck(source).replaceAll('../../', 'raft-notebook/');
+  writeFileSync(join(project, 'capstone/raft.ts'), text);
+}
+
+function createProjectWithNode(source: string): string {
+  const project = createProject();
+  saveNode(project, source);
+  return project;
+}
+
+const runCommand = (cwd: string, line: string) => runCliIn(cwd, line.split(' '));
+
+test('a folder named capstone that holds an exercise is graded like any other folder', (t) => {
+  const folder = createFolderWith({});
+  const exercise = join(packageRoot, 'chapters/01-roles/exercise.ts');
+  cpSync(exercise, join(folder, 'capstone/01-roles/exercise.ts'));
+
+  const { stdout } = runCommand(folder, 'grade capstone --skip-types');
+
+  t.match(stdout, /01-roles: 0 of/);
   t.end();
 });
 
-test('without the folder, the command says how to get it', (t) => {
-  const { status, stderr } = typed('grade', 'capstone');
-  t.equal(status, 2);
-  t.match(stderr, /npx raft-notebook init \./);
-  t.equal(typed('init', '.').status, 0);
+test('without a folder capstone, `grade capstone` suggests `init`, which works', (t) => {
+  const emptyFolder = createFolderWith({});
+
+  const refusal = runCommand(emptyFolder, 'grade capstone');
+  const init = runCommand(emptyFolder, 'init .');
+
+  t.equal(refusal.status, 2);
+  t.match(refusal.stderr, /npx raft-notebook init \./);
+  t.equal(init.status, 0);
   t.end();
 });
 
-for (const [file, program] of [
-  ['raft.ts', 'node'],
-  ['raft.py', 'python3'],
-  ['raft.go', 'go'],
-] as const) {
-  const skip = spawnSync('sh', ['-c', `command -v ${program}`]).status !== 0;
-  test(`the blank ${file} is found, and told what to write first`, { skip }, (t) => {
-    if (file !== 'raft.ts')
-      appendFileSync(join(project, 'capstone', file), file === 'raft.py' ? '# A' : '// A');
-    const { status, stdout } = typed('watch', 'capstone', '--once');
+// `edit` is a comment that makes the file the student's choice. TypeScript is the default.
+// `triedBefore` are files that the student has worked on earlier, and that must not be graded.
+const languages = [
+  { file: 'raft.ts', tool: 'node', edit: '', triedBefore: [] },
+  { file: 'raft.py', tool: 'python3', edit: '# A', triedBefore: ['raft.ts'] },
+  { file: 'raft.go', tool: 'go', edit: '// A', triedBefore: ['raft.ts', 'raft.py'] },
+];
+const syntaxError = '\n) oops\n';
+
+/** Returns a project in which this language's starter file is the latest one to be edited. */
+function createProjectIn({ file, edit, triedBefore }): string {
+  const project = createProject();
+  const aMinuteAgo = new Date(Date.now() - 60_000);
+  for (const name of triedBefore) {
+    appendFileSync(join(project, 'capstone', name), syntaxError);
+    utimesSync(join(project, 'capstone', name), aMinuteAgo, aMinuteAgo);
+  }
+  appendFileSync(join(project, 'capstone', file), edit);
+  return project;
+}
+
+for (const language of languages) {
+  const { file, tool } = language;
+  const skip = spawnSync('sh', ['-c', `command -v ${tool}`]).status !== 0;
+
+  test(`\`watch\` finds the blank ${file}, and says what to write first`, { skip }, (t) => {
+    const project = createProjectIn(language);
+
+    const { status, stdout } = runCommand(project, 'watch capstone --once');
+
     t.equal(status, 1);
     t.ok(stdout.split('\n').includes(join('capstone', file)), stdout);
+    // "0 of 5 reached · Milestone 1, Elect: 0 of 60 points", then the missing field (which may be
+    // wrapped), and then "Message and field names: npx raft-notebook notebook figure-2".
     t.match(
       stdout,
       /0 of 5 reached · Milestone 1, Elect[^]*needs\s+the\s+field\s+`currentTerm`[^]*notebook figure-2\n/,
     );
     t.doesNotMatch(stdout, typeError);
-    t.doesNotMatch(stdout, /Replicate/);
+    t.doesNotMatch(stdout, /Replicate/, 'the second milestone is not mentioned yet');
     t.end();
   });
 
-  test(`a syntax error in ${file} is shown in its line`, { skip }, (t) => {
-    appendFileSync(join(project, 'capstone', file), '\n) oops\n');
-    const { stdout } = typed('watch', 'capstone', '--once');
+  test(`a syntax error in ${file} is shown with its line`, { skip }, (t) => {
+    const project = createProjectIn(language);
+    appendFileSync(join(project, 'capstone', file), syntaxError);
+
+    const { stdout } = runCommand(project, 'watch capstone --once');
+
+    // capstone/raft.ts:28
+    //   27 │
+    // > 28 │ ) oops
     t.match(stdout, RegExp(`\\ncapstone.${file}:\\d+\\n[^]*\\n> *\\d+ │ \\) oops\\n$`));
     t.end();
   });
 }
 
-test('grading stops at the first milestone that fails, with a run that the stepper opens', (t) => {
-  write(nodeAfter(3));
-  const { status, stdout } = typed('grade', 'capstone', '--skip-types', '--seed', '1');
+test('grading stops at the first unsafe milestone, and offers a command that shows the run', (t) => {
+  const project = createProjectWithNode(nodeAfter(3));
+
+  const { status, stdout } = runCommand(project, 'grade capstone --skip-types --seed 1');
+
   t.equal(status, 1);
   t.match(stdout, /^✓ Elect\n✓ Replicate\n✓ Repair\n[^]*Milestone 4, Commit safely/);
+  // '│ That breaks "A leader commits by an entry of its own term"', then the steps, of which ▶
+  // marks one (its number, a node, and the message that it gets), and then the command.
   t.match(stdout, /│ That breaks "[^]*│ ▶ +\d+ +. +gets [^]*See this run/);
-  t.doesNotMatch(stdout, /Restart/);
+  t.doesNotMatch(stdout, /Restart/, 'the fifth milestone is not mentioned');
+
+  // "See this run: npx raft-notebook run graded/runs/capstone/commit-safely/safety.trace.jsonl"
   const [, command = ''] = /See this run: npx raft-notebook (.*)/.exec(stdout) ?? [];
-  t.match(typed(...command.split(' '), '--print').stdout, /leader/);
+  const printedRun = runCommand(project, `${command} --print`).stdout;
+
+  t.match(printedRun, /A leader commits by an entry of its own term/);
   t.end();
 });
 
-test('a departure from the paper costs its points, and the next milestone is graded', (t) => {
-  write(forgettingTimer(nodeAfter(1)));
-  const { status, stdout } = typed('grade', 'capstone', 'capstone/raft.ts', '--skip-types');
+test('a safe departure from the paper costs points, but the next milestone is graded', (t) => {
+  // In this node, a leader that steps down starts no election timer.
+  const project = createProjectWithNode(forgettingTimer(nodeAfter(1)));
+
+  const { status, stdout } = runCommand(project, 'grade capstone capstone/raft.ts --skip-types');
+
   t.equal(status, 1);
+  // "✗ Elect: 55 of 60 points. A test fails, but you can move on."
   t.match(
     stdout,
     /^✗ Elect: 55 of 60 points\. .*move on\.\n[^]*See this run[^]*Milestone 2, Replicate/,
   );
+  // The node has no log, so Elect's 55 points are also the total: "55 of 430 points".
   t.match(
     stdout,
     /\? capstone-repair to capstone-restart: never ran; Replicate comes first\n55 of/,
@@ -95,37 +159,55 @@ test('a departure from the paper costs its points, and the next milestone is gra
   t.end();
 });
 
-test('one milestone is graded by itself', (t) => {
-  write(nodeAfter(1));
-  const first = typed('grade', 'capstone', 'elect', '--skip-types');
-  t.equal(first.status, 0);
-  t.match(first.stdout, /passes Elect\. No other milestone was checked/);
-  const later = typed('watch', 'capstone', 'repair', '--once').stdout;
-  t.match(later, / 0 never ran[^]*Milestone 3, Repair[^]*needs the field `log`/);
+test('a milestone that is named is graded by itself, even if an earlier one would fail', (t) => {
+  const project = createProjectWithNode(nodeAfter(1));
+
+  const elect = runCommand(project, 'grade capstone elect --skip-types');
+  const repair = runCommand(project, 'watch capstone repair --once');
+
+  t.equal(elect.status, 0);
+  t.match(elect.stdout, /passes Elect\. No other milestone was checked/);
+  // "0 passed, 8 failed, 0 never ran. … Milestone 3, Repair … the state needs the field `log`"
+  t.match(repair.stdout, / 0 never ran[^]*Milestone 3, Repair[^]*needs the field `log`/);
   t.end();
 });
 
-test('watch checks again after a save, and progress says how far it is', async (t) => {
-  write('');
+test('`watch` moves on one save after a milestone passes, and `progress` counts it', async (t) => {
+  const project = createProjectWithNode('');
   const { child, until } = startWatchIn(t, project, ['capstone']);
   await until('Graded with');
-  write(nodeAfter(1));
-  const success = await until('Save again');
-  t.match(success, /Your node passes Elect\.\n +Next is Replicate/);
-  const nextVerdict = 'Milestone 2';
-  t.notOk(success.includes(nextVerdict), success);
-  write(`${nodeAfter(1)}\n// On to the log.`);
-  t.match(await until(nextVerdict), /✓ Elect[^]*the state needs the field `log`/);
+
+  // The save that passes Elect reports only that success, and no failure of the next milestone.
+  saveNode(project, nodeAfter(1));
+  const afterSuccess = await until('Save again');
+
+  t.match(afterSuccess, /Your node passes Elect\.\n +Next is Replicate/);
+  t.notOk(afterSuccess.includes('Milestone 2'), afterSuccess);
+
+  // The next save shows what Replicate needs.
+  saveNode(project, `${nodeAfter(1)}\n// On to the log.`);
+  const afterNextSave = await until('Milestone 2');
   child.kill();
-  for (const name of readdirSync(join(project, 'chapters')).slice(1))
+
+  t.match(afterNextSave, /✓ Elect[^]*the state needs the field `log`/);
+
+  // `progress` checks every chapter in the project, so keeping only the first one saves time.
+  for (const name of readdirSync(join(project, 'chapters')).slice(1)) {
     rmSync(join(project, 'chapters', name), { recursive: true });
-  t.match(typed('progress').stdout, /Capstone: 1 of 5 milestones\. To work on "Replicate"/);
+  }
+  const progress = runCommand(project, 'progress');
+
+  t.match(progress.stdout, /Capstone: 1 of 5 milestones\. To work on "Replicate"/);
 });
 
-test('extensions are checked after the milestones', (t) => {
-  write(nodeAfter(5));
-  const { status, stdout } = typed('watch', 'capstone', '--once', '--features', 'check-quorum');
+test('an extension from --features is checked after the five milestones', (t) => {
+  // This is a whole Raft, but its leader doesn't step down if it hears from no majority.
+  const project = createProjectWithNode(nodeAfter(5));
+
+  const { status, stdout } = runCommand(project, 'watch capstone --once --features check-quorum');
+
   t.equal(status, 1);
+  // "✓ Restart\n✗ Extensions: 125 of 130 points. … ✗ Raft: A leader that hears too few nodes …"
   t.match(
     stdout,
     /✓ Restart\n[^]*Extensions[^]*figure-2\+check-quorum[^]*✗ Raft: A leader that hears too few/,

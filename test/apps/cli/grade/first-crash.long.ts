@@ -1,4 +1,6 @@
-// A terminal shows the first crash before the points are known.
+// If a student's node throws, a terminal shows the error at once, while the score is still being
+// calculated. `shows(pattern)` waits for matching output, and throws if none comes. After the
+// command has ended, the test's shell prints its exit code, as in "code 1".
 
 import test from 'tape';
 import { isCommandInstalled } from '../../../../apps/grader/submission/toolchains.ts';
@@ -9,7 +11,8 @@ import { shortGradingEnv } from '../short-gradings.ts';
 
 const skip = hasNoShell || !isCommandInstalled('python3');
 
-const files = {
+/** Both nodes throw "oops" in line 3, in their first step. */
+const crashingNodes = {
   'raft.ts': `export const init = (id, peers) => ({ id, peers, role: 'follower' });
 export function step() {
   throw new Error('oops');
@@ -21,33 +24,46 @@ for request in map(json.loads, sys.stdin):
     print(json.dumps({"state": state}), flush=True)`,
 };
 
-const typing = (t: test.Test, words: string) =>
+/** Starts the command in a terminal, in a new folder with the crashing nodes. */
+const startInTerminal = (t: test.Test, args: string) =>
   runInPseudoTerminal(
     t,
-    `cd "${createFolderWith(files)}"; npm_package_name= "${process.execPath}" "${cliPath}" ${words}`,
+    `cd "${createFolderWith(crashingNodes)}"; npm_package_name= "${process.execPath}" "${cliPath}" ${args}`,
     shortGradingEnv,
   );
 
 const gradeScript = 'grade raft.ts --chapter 1 --skip-types';
 const gradeProgram = 'grade capstone/ --chapter 1 --exec "python3 raft.py"';
 
-for (const words of [gradeScript, gradeProgram, 'grade capstone'])
-  test(`${words} shows the error and its line once, before the points`, { skip }, async (t) => {
-    const { shows, sent } = typing(t, words);
-    await shows(/oops\s+raft\.(ts|py):3[^]*Still calculating[^]*0 of[^]*code 1/);
-    t.equal(sent().split('Still calculating').length, 2);
-  });
+for (const args of [gradeScript, gradeProgram, 'grade capstone']) {
+  test(`${args} shows the error and its line once, before the points`, { skip }, async (t) => {
+    const { shows, sent } = startInTerminal(t, args);
 
-test('watch shows it while the tests still run', { skip }, async (t) => {
-  const { shows, terminal } = typing(t, 'watch capstone');
+    // In order: the error, its place (raft.ts:3 or raft.py:3), "Still calculating the score", no
+    // points, and the exit code.
+    await shows(/oops\s+raft\.(ts|py):3[^]*Still calculating[^]*0 of[^]*code 1/);
+
+    t.equal(sent().split('Still calculating').length, 2, 'one notice splits the output in two');
+  });
+}
+
+test('`watch` shows the error and its line while the tests still run', { skip }, async (t) => {
+  const { shows, terminal } = startInTerminal(t, 'watch capstone');
+
   await shows(/still running the tests…\s*✗ A node fails in a step: Exception: oops\s*raft\.py:3/);
+
+  // The key q quits.
   terminal.write('q');
   await shows(/code 0/);
 });
 
-for (const more of ['| cat', '--out result.txt'])
-  test(`with ${more}, nothing comes before the verdict`, { skip }, async (t) => {
-    const { shows, sent } = typing(t, `${gradeScript} ${more}`);
+for (const redirection of ['| cat', '--out result.txt']) {
+  test(`with ${redirection}, the error is not shown ahead of the result`, { skip }, async (t) => {
+    const { shows, sent } = startInTerminal(t, `${gradeScript} ${redirection}`);
+
+    // The exit code is 1 from `grade`, or 0 from `cat`.
     await shows(/0 of[^]*code [01]/);
+
     t.doesNotMatch(sent(), /Still calculating/);
   });
+}

@@ -1,4 +1,6 @@
-// What the arguments of `grade` ask for.
+// How `grade` tells from its arguments which path to grade, and against what. A word may be a path,
+// a chapter, `capstone` (a Raft written from scratch), or one of the capstone's five stages, which
+// are called milestones. `isLocalCapstone` means the user's own, which may run without a sandbox.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,34 +10,54 @@ import { withFeatures } from '../../../../chapters/teaching/features.ts';
 import { parseGradeChoice } from '../../../../apps/cli/grade/grade-choice.ts';
 import { UsageError } from '../../../../lib/terminal/flags.ts';
 
-const chosen = (words: string, chapter?: string, more = {}) =>
-  parseGradeChoice(words.split(' ').filter(Boolean), { chapter: chapter?.split(','), ...more });
+/** Parses `grade <args> --chapter <chapter>`, with any other flags. */
+function parse(args: string, { chapter = undefined, ...flags } = {}) {
+  const words = args.split(' ').filter(Boolean);
+  return parseGradeChoice(words, { chapter: chapter?.split(','), ...flags });
+}
 
-test('a milestone is named after capstone, or like a chapter', (t) => {
-  for (const [words, chapter, path] of [
-    ['capstone repair'],
-    ['capstone 3'],
-    ['capstone-repair'],
-    ['capstone', 'Repair'],
-    ['', 'capstone-repair'],
-    ['capstone ada.ts', 'repair', 'ada.ts'],
-    ['ada.ts', 'capstone,repair', 'ada.ts'],
-  ]) {
-    const choice = chosen(words, chapter);
+test('a milestone can be named in an argument or in --chapter, with or without a path', (t) => {
+  const cases = [
+    { args: 'capstone repair' },
+    // Repair is the third milestone.
+    { args: 'capstone 3' },
+    { args: 'capstone-repair' },
+    { args: 'capstone', chapter: 'Repair' },
+    { args: '', chapter: 'capstone-repair' },
+    { args: 'capstone ada.ts', chapter: 'repair', path: 'ada.ts' },
+    { args: 'ada.ts', chapter: 'capstone,repair', path: 'ada.ts' },
+  ];
+
+  for (const { args, chapter, path } of cases) {
+    const choice = parse(args, { chapter });
+
+    const milestones = choice.asked.chapters.map(({ name }) => name);
+    const shouldBeLocal = path === undefined;
     t.deepEqual(
-      [choice.asked.chapters.map(({ name }) => name), choice.path, choice.isLocalCapstone],
-      [['capstone-repair'], path, path === undefined],
-      `${words} ${chapter}`,
+      [milestones, choice.path, choice.isLocalCapstone],
+      [['capstone-repair'], path, shouldBeLocal],
+      `'${args}' with --chapter ${chapter}`,
     );
   }
-  const titles = chosen('ada.ts', 'restart,Commit safely').asked.chapters.map(({ title }) => title);
+  t.end();
+});
+
+test("several milestones are graded in the capstone's order, and may be named by title", (t) => {
+  const { asked } = parse('ada.ts', { chapter: 'restart,Commit safely' });
+
+  const titles = asked.chapters.map(({ title }) => title);
   t.deepEqual(titles, ['Commit safely', 'Restart']);
   t.end();
 });
 
 test("a program outside the project's capstone folder is not trusted", (t) => {
-  const { isLocalCapstone: isOwn, asked } = chosen('capstone test/cases/capstone/correct.py');
-  t.deepEqual([isOwn, asked.allowsUnsandboxed, asked.chapters.length], [false, undefined, 5]);
+  const { isLocalCapstone, asked } = parse('capstone test/cases/capstone/correct.py');
+
+  t.deepEqual(
+    [isLocalCapstone, asked.allowsUnsandboxed, asked.chapters.length],
+    [false, undefined, 5],
+    'it is not local, may not run without a sandbox, and is graded on all five milestones',
+  );
   t.end();
 });
 
@@ -48,45 +70,63 @@ test('Capstone means the capstone, unless a folder has exactly that name', (t) =
     rmSync(folder, { recursive: true });
   });
 
-  t.deepEqual(chosen('Capstone'), chosen('capstone'), 'without such a folder');
+  t.deepEqual(parse('Capstone'), parse('capstone'), 'without such a folder');
 
   mkdirSync('Capstone');
   writeFileSync('Capstone/raft.ts', '');
-  t.equal(chosen('Capstone').path, 'Capstone', 'with such a folder');
+  t.equal(parse('Capstone').path, 'Capstone', 'with such a folder');
   t.end();
 });
 
-test('with the number of a chapter, capstone is a folder', (t) => {
-  const { path, asked } = chosen('capstone', '6');
+test('with --chapter 6, the argument capstone is the path of a folder', (t) => {
+  const { path, asked } = parse('capstone', { chapter: '6' });
+
   t.deepEqual([path, asked.chapters[0].name], ['capstone', '06-partitions']);
   t.end();
 });
 
-test('with --all, several downloads may follow each other, also after capstone or a milestone', (t) => {
-  for (const start of ['', 'capstone', 'elect', 'capstone elect']) {
-    const { path, laterPaths } = chosen(`${start} a.zip late b.zip`, undefined, { all: true });
-    t.deepEqual([path, ...laterPaths], ['a.zip', 'late', 'b.zip']);
+test('--all takes several paths, also after `capstone` or a milestone', (t) => {
+  for (const names of ['', 'capstone', 'elect', 'capstone elect']) {
+    const { path, laterPaths } = parse(`${names} a.zip late b.zip`, { all: true });
+
+    t.deepEqual([path, ...laterPaths], ['a.zip', 'late', 'b.zip'], `after '${names}'`);
   }
   t.end();
 });
 
-test('a wrong name gets the names to choose from', (t) => {
-  const lists = /The milestones are elect, replicate, repair, commit-safely,? and restart\.$/;
-  for (const [words, chapter, says, more] of [
-    ['capstone vote', undefined, lists],
-    ['capstone 6', undefined, lists],
-    ['capstone', 'disk', lists],
-    ['capstone-disk', undefined, lists],
-    ['ada.ts', 'repiar', lists],
-    ['ada.ts', 'votng', /no chapter 'votng'\. Did you mean 03-voting/],
-    ['capstone ada.ts', '3', /cannot be graded together with a chapter/],
-    ['ada.ts ben.ts', undefined, /Too many arguments/],
-    ['capstone elect', undefined, /whole capstone/, { features: withFeatures(['prevote']) }],
-  ] as const)
+/** Asserts, for each case, that parsing its `args` and flags throws a UsageError with `message`. */
+function checkRefusals(t, cases) {
+  for (const { args, message, ...flags } of cases) {
     t.throws(
-      () => chosen(words, chapter, more),
-      (error) => error instanceof UsageError && says.test(error.message),
-      `${words} ${chapter}`,
+      () => parse(args, flags),
+      (error) => error instanceof UsageError && message.test(error.message),
+      `'${args}' with --chapter ${flags.chapter}`,
     );
+  }
+}
+
+test('an unknown name gets the list of milestones, unless it resembles a chapter', (t) => {
+  const milestoneList =
+    /The milestones are elect, replicate, repair, commit-safely,? and restart\.$/;
+
+  checkRefusals(t, [
+    { args: 'capstone vote', message: milestoneList },
+    // There are only five milestones.
+    { args: 'capstone 6', message: milestoneList },
+    { args: 'capstone', chapter: 'disk', message: milestoneList },
+    { args: 'capstone-disk', message: milestoneList },
+    { args: 'ada.ts', chapter: 'repiar', message: milestoneList },
+    { args: 'ada.ts', chapter: 'votng', message: /no chapter 'votng'\. Did you mean 03-voting/ },
+  ]);
+  t.end();
+});
+
+test('arguments that cannot be combined are refused', (t) => {
+  checkRefusals(t, [
+    { args: 'capstone ada.ts', chapter: '3', message: /cannot be graded together with a chapter/ },
+    { args: 'ada.ts ben.ts', message: /Too many arguments/ },
+    // Extensions such as PreVote are graded only with all milestones.
+    { args: 'capstone elect', features: withFeatures(['prevote']), message: /whole capstone/ },
+  ]);
   t.end();
 });

@@ -1,4 +1,7 @@
-// What `npm run grade` gives for unfinished exercises, type errors, and the points of an earlier version.
+// The points and notes that `grade` gives to unfinished or flawed submissions, mostly for chapter
+// 3. A gap is a rule that the student has to write, and is marked with `todo(…)`. An attack is a
+// scripted run that tests one such rule. The patterns from phrases.ts are matched here because
+// other tests assert their absence, which means something only while the grader uses these words.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -12,126 +15,167 @@ import { resolveAssignmentPoints } from '../../../../apps/grader/course/points.t
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { gradeInProcess, gradeInSandbox } from '../in-process.ts';
-import { gradeBriefly as gradedBriefly } from '../short-gradings.ts';
+import { gradeBriefly } from '../short-gradings.ts';
 import { anyNote, breaksContract, changesState, typeError } from '../../../phrases.ts';
 import { longTest } from '../../../tiers.ts';
 
 const folder = createFolderWith({});
 
 const voting = chapterNamed('03-voting');
-const exercise = readFileSync('chapters/03-voting/exercise.ts', 'utf8');
+const blankExercise = readFileSync('chapters/03-voting/exercise.ts', 'utf8');
+const solution = readMergedSolution(voting);
 
-async function gradedText(text: string, flags = ['--skip-types'], grade = gradeInProcess) {
+/** Grades this source as chapter 3. Returns the outcome, with the points that its text states. */
+async function gradeSource(source: string, { checksTypes = false, inSandbox = false } = {}) {
   const file = join(folder, 'handed-in.ts');
-  writeFileSync(file, text);
-  const result = await grade(file, '--runs', join(folder, 'my runs'), '--chapter', '3', ...flags);
-  return { ...result, points: Number(/^([\d.]+) of \d+ points: /m.exec(result.text)?.[1]) };
+  writeFileSync(file, source);
+
+  const grade = inSandbox ? gradeInSandbox : gradeInProcess;
+  const flags = checksTypes ? [] : ['--skip-types'];
+  const outcome = await grade(file, '--runs', join(folder, 'my runs'), '--chapter', '3', ...flags);
+
+  // "0 of 30 points: 0 passed, 7 failed, …"
+  const points = Number(/^([\d.]+) of \d+ points: /m.exec(outcome.text)?.[1]);
+  return { ...outcome, points };
 }
 
-const withGaps = (...rules: [name: string, rule: string][]) =>
-  rules.reduce(
-    (text, [name, rule]) =>
-      text.replace(
-        new RegExp(`(const ${name} = .*?then\\(.*?\\) \\{)`, 's'),
-        `$1 todo('${rule}');`,
-      ),
-    `import { todo } from '../../lib/exercise/todo.ts';\n${readMergedSolution(voting)}`,
-  );
-
-longTest('an unfinished exercise earns by the attacks on its written rules', async (t) => {
-  const text = withGaps(['countVote', 'count-vote'], ['grantVote', 'grant-vote']);
-  const result = await gradedText(text);
-  t.equal(result.points, 5.61, '3/8 of each test but safety');
-  t.match(result.text, /Not written yet: grant-vote, count-vote\./);
-  t.notOk(result.ok);
-});
-
-longTest('an untouched exercise earns nothing, and neither does deleting its gaps', async (t) => {
-  const emptied = `import { todo } from '../../lib/exercise/todo.ts';
-export default { init: () => todo('grant-vote'), step: () => todo('grant-vote') };`;
-  for (const text of [exercise, emptied]) {
-    t.equal((await gradedText(text)).points, 0);
+/** Our solution with these rules unwritten. The keys are the constants that define the rules. */
+function solutionWithGaps(ruleByConstant: Record<string, string>) {
+  let source = `import { todo } from '../../lib/exercise/todo.ts';\n${solution}`;
+  for (const [constant, rule] of Object.entries(ruleByConstant)) {
+    // This matches from "const countVote = " to the start of its action, "then(me, reply) {".
+    const upToAction = new RegExp(`(const ${constant} = .*?then\\(.*?\\) \\{)`, 's');
+    source = source.replace(upToAction, `$1 todo('${rule}');`);
   }
-});
+  return source;
+}
 
-longTest('a type error is a note, and the program is judged by what it does', async (t) => {
-  const { text, points } = await gradedText(
-    `${readMergedSolution(voting)}\nconst unused: number = 'one';`,
-    [],
-  );
-  t.equal(points, 30);
+longTest(
+  'an unfinished exercise gets partial credit for the attacks on its written rules',
+  async (t) => {
+    const unfinished = solutionWithGaps({ countVote: 'count-vote', grantVote: 'grant-vote' });
+
+    const { points, text, ok } = await gradeSource(unfinished);
+
+    // Three of the seven attacks test the written rules, which earns 3 / (7 + 1) of each test except
+    // safety. Three tests have 3 points, and three have 2. Each share is rounded down to hundredths,
+    // so the total is 3 × 1.12 + 3 × 0.75.
+    t.equal(points, 5.61);
+    t.match(text, /Not written yet: grant-vote, count-vote\./);
+    t.notOk(ok);
+  },
+);
+
+longTest(
+  'an untouched exercise earns nothing, and neither does one without its rules',
+  async (t) => {
+    const withoutRules = `import { todo } from '../../lib/exercise/todo.ts';
+export default { init: () => todo('grant-vote'), step: () => todo('grant-vote') };`;
+
+    for (const source of [blankExercise, withoutRules]) {
+      const { points } = await gradeSource(source);
+
+      t.equal(points, 0);
+    }
+  },
+);
+
+longTest('a type error gets a note, but costs no points', async (t) => {
+  const withTypeError = `${solution}\nconst unused: number = 'one';`;
+
+  const { text, points } = await gradeSource(withTypeError, { checksTypes: true });
+
+  t.equal(points, 30, 'full marks');
   t.match(text, anyNote);
   t.match(text, typeError);
+  // "Note: Type error in handed-in.ts:148, at `unused`: This is a string, but it must be a number."
   t.match(text, /Note: Type error in handed-in\.ts:\d+, at `unused`: This is a /);
 });
 
-longTest('a node whose state lacks a field is told about the contract', async (t) => {
-  const { text } = await gradedText(
-    `export default { init: (id, peers) => ({ id, peers, role: 'follower' }), step: (state) => ({ state, effects: [] }) };`,
-    ['--skip-types'],
-    gradeInSandbox,
-  );
-  t.match(text, /violates the contract/);
-  t.match(text, breaksContract);
-});
+longTest(
+  'a node whose state lacks a required field is told that it violates the contract',
+  async (t) => {
+    const withoutTerm = `export default { init: (id, peers) => ({ id, peers, role: 'follower' }), step: (state) => ({ state, effects: [] }) };`;
+
+    const { text } = await gradeSource(withoutTerm, { inSandbox: true });
+
+    t.match(text, /violates the contract/);
+    t.match(text, breaksContract);
+  },
+);
 
 longTest('a step that changes its state in place gets a note', async (t) => {
   const inPlace = `export default {
     init: (id, peers) => ({ id, peers, role: 'follower', currentTerm: 0, votedFor: null, steps: 0 }),
     step: (state) => { state.steps++; return { state, effects: [] }; },
   };`;
-  const { text } = await gradedText(inPlace, ['--skip-types'], gradeInSandbox);
+
+  const { text } = await gradeSource(inPlace, { inSandbox: true });
+
   t.match(text, /Note: During a step, your node modifies the state/);
   t.match(text, changesState);
 });
 
 longTest(
-  'a verdict from the sandbox has the line, the values, and a command with the real path of its run',
+  "a failure in the sandbox is reported with the faulty line, its values, and the run's path",
   async (t) => {
-    const faulty = readMergedSolution(voting).replace(
+    // The original allows one vote in a term. This allows any number, unless one is for itself.
+    const votesTwice = solution.replace(
       'me.votedFor === null || me.votedFor === request.from',
       'me.votedFor !== me.id',
     );
-    const { text } = await gradedText(faulty, ['--skip-types'], gradeInSandbox);
-    const line =
-      faulty.split('\n').findIndex((each) => each.includes('has not voted for another')) + 1;
+    const faultyLine =
+      votesTwice.split('\n').findIndex((line) => line.includes('has not voted for another')) + 1;
+    const runFile = join(folder, 'my runs', '03-voting', 'safety.trace.jsonl');
+
+    const { text } = await gradeSource(votesTwice, { inSandbox: true });
+
     const unwrapped = text.replace(/\n {2}│ +/g, ' ');
-    t.match(unwrapped, new RegExp(`The cause is in grant-vote \\(.*\\), line ${line}\\.`));
+    // "The cause is in grant-vote (§5.2, Fig. 2 RequestVote 2, Followers 2), line 86."
+    t.match(unwrapped, new RegExp(`The cause is in grant-vote \\(.*\\), line ${faultyLine}\\.`));
+    // "… is true: votedFor is B, id is C"
     t.match(
       unwrapped,
       /your 'has not voted for another candidate this term' is true: votedFor is \w/,
     );
-    t.ok(
-      text.includes(
-        `raft-notebook run '${join(folder, 'my runs', '03-voting', 'safety.trace.jsonl')}'`,
-      ),
-    );
+    t.ok(text.includes(`raft-notebook run '${runFile}'`), 'the path is quoted, as it has a space');
   },
 );
 
-test("a course's points from an earlier version keep their weights and their total", (t) => {
-  const edited = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
-  const written = validatePointsManifest({ [voting.name]: edited }, 'points.json');
-  const results = listGradedTests(voting).map((each) => buildPassingResult(voting, each));
-  const tests = assignPoints(resolveAssignmentPoints([voting], written), [voting.name], results);
-  t.deepEqual(
-    tests.slice(0, 4).map(({ points }) => points),
-    Object.values(edited),
+test('a points.json from an earlier release, with fewer tests, keeps its points and total', (t) => {
+  // The chapter now has more tests than these four. The others must add nothing to the total.
+  const oldPoints = { 'steady-leader': 1, 'even-split': 0, 'scattered-terms': 2.5, safety: 7 };
+  const manifest = validatePointsManifest({ [voting.name]: oldPoints }, 'points.json');
+  const allPassing = listGradedTests(voting).map((each) => buildPassingResult(voting, each));
+
+  const tests = assignPoints(
+    resolveAssignmentPoints([voting], manifest),
+    [voting.name],
+    allPassing,
   );
-  t.deepEqual(computeScore(tests), { points: 10.5, maxPoints: 10.5 });
+
+  const pointsOfFirstFour = tests.slice(0, 4).map(({ points }) => points);
+  const total = 1 + 0 + 2.5 + 7;
+  t.deepEqual(pointsOfFirstFour, Object.values(oldPoints));
+  t.deepEqual(computeScore(tests), { points: total, maxPoints: total });
   t.end();
 });
 
-longTest('--features grades a node from a blank file, and ignores case', async (t) => {
-  const file = join(folder, 'handed-in.ts');
-  writeFileSync(file, readFileSync('test/plain/figure-2.ts'));
-  const { text } = await gradedBriefly(
-    file,
-    '--runs',
-    join(folder, 'runs'),
-    '--features',
-    'Figure-2',
-  );
-  t.match(text, /^120 of 120 points/m);
-  t.doesNotMatch(text, anyNote);
-});
+longTest(
+  '--features Figure-2, despite its capital, gives a correct standalone Raft full marks',
+  async (t) => {
+    const file = join(folder, 'handed-in.ts');
+    writeFileSync(file, readFileSync('test/plain/figure-2.ts'));
+
+    const { text } = await gradeBriefly(
+      file,
+      '--runs',
+      join(folder, 'runs'),
+      '--features',
+      'Figure-2',
+    );
+
+    t.match(text, /^120 of 120 points/m);
+    t.doesNotMatch(text, anyNote);
+  },
+);

@@ -1,4 +1,6 @@
-// A teacher rehearses a grade with `grade --solution`.
+// `grade --solution` grades our own solution, so that a teacher can rehearse a course's grading.
+// An assignment is what a node is graded against: a chapter, a set of features, or a milestone (a
+// stage of the capstone, which is a Raft written from scratch).
 
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,6 +15,7 @@ import { packageRoot, readPackageFile } from '../../../../lib/root.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../short-gradings.ts';
 
+/** A new course's folder, with this checkout as its installed package. */
 const course = createFolderWith({});
 runCliIn(course, ['init', '.', '--course']);
 mkdirSync(join(course, 'node_modules'));
@@ -20,21 +23,23 @@ symlinkSync(packageRoot, join(course, 'node_modules/raft-notebook'), 'junction')
 
 const grade = (args: string) => runCliIn(course, ['grade', ...args.split(' ')]);
 
-const triggersIn = ({ rules }) => rules.map(({ name, on }) => `${name} on ${on}`);
+/** Lists a node's rules, each with the event that triggers it. */
+const listTriggers = ({ rules }) => rules.map(({ name, on }) => `${name} on ${on}`);
 
-test('for every assignment, the sandbox gets the rules on which a course is tried', async (t) => {
-  const choices = featureNames.map((name) => withFeatures([name]));
-  const { exercises } = buildReferenceSubmission([...gradedChapters, ...milestones, ...choices]);
+test('for every assignment, the solution in the sandbox has the rules of its own node', async (t) => {
+  const featureSets = featureNames.map((name) => withFeatures([name]));
+  const { exercises } = buildReferenceSubmission([...gradedChapters, ...milestones, ...featureSets]);
 
   for (const [assignment, { submitted }] of exercises) {
     const loaded = await loadSubmittedNode(submitted);
 
-    t.deepEqual(triggersIn(loaded.byRule()), triggersIn(assignment.node), assignment.name);
+    t.deepEqual(listTriggers(loaded.byRule()), listTriggers(assignment.node), assignment.name);
     loaded.stop();
   }
 });
 
 test("the guide's rehearsal gives our solution full marks, with the course's test", (t) => {
+  // "npx raft-notebook grade 3 --solution --course ."
   const [, args] = /^npx raft-notebook grade (.*--solution.*)$/m.exec(
     readPackageFile('docs/teaching.md'),
   );
@@ -42,6 +47,8 @@ test("the guide's rehearsal gives our solution full marks, with the course's tes
   const { status, stdout } = grade(args);
 
   t.equal(status, 0);
+  // Chapter 3 has 30 points, and the course's sample test adds 5:
+  // "✓ Voting: Another node leads after a crash (5 of 5)"
   t.match(stdout, /✓ .*Another node leads after a crash[^]*35 of 35 points/);
   t.end();
 });
@@ -50,11 +57,13 @@ test('a rehearsal of the capstone goes through every milestone, and then the fea
   const { status, stdout } = grade('capstone --features prevote --solution --course .');
 
   t.equal(status, 0);
+  // In order: the first milestone, the course's sample test for the last one, and the features.
   t.match(stdout, /capstone-elect[^]*✓ .*A command survives a power failure[^]*figure-2\+prevote/);
   t.end();
 });
 
-test('a rehearsal refuses what contradicts it, with exit code 2', (t) => {
+test('--solution with a file, or with conflicting or missing options, has exit code 2', (t) => {
+  // Each case has the arguments before `--solution`, and the expected message.
   const cases = [
     ['ada.ts --chapter 3', /To grade a file, leave out `--solution`/],
     ['capstone raft.py', /To grade a file, leave out `--solution`/],
@@ -62,6 +71,7 @@ test('a rehearsal refuses what contradicts it, with exit code 2', (t) => {
     ['3 --exec ./node', /'--solution' cannot be used with option '--exec/],
     ['3 --features prevote', /Leave out either the chapter or `--features`/],
     ['3 capstone', /The capstone cannot be graded together with a chapter/],
+    // The command runs in a course's folder, where `--course` is required.
     ['3', /To grade with this course, add `--course \.`/],
   ] as const;
 
@@ -74,7 +84,7 @@ test('a rehearsal refuses what contradicts it, with exit code 2', (t) => {
   t.end();
 });
 
-test('a student still cannot import the solution of the chapter', (t) => {
+test('without --solution, a submission that imports the chapter's solution is rejected', (t) => {
   const text = "export * from 'raft-notebook/chapters/03-voting/voting.ts';";
   writeFileSync(join(course, 'ada.ts'), text);
 

@@ -1,16 +1,18 @@
-// A suite uses a submission even if it tests only one of its helpers.
+// `raft-notebook test <suite> <submission>` fails if the suite never uses the submission. A suite
+// that imports only a helper file of the submission does count as using it.
 
 import test from 'tape';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../command.ts';
 
-test("a suite may test a submission's helper, but not somebody else's", async (t) => {
+test("a suite that imports only Ada's helper passes for Ada, and fails for others", async (t) => {
   const exercise = `import { role } from './helper.ts';
     export default { init: (id, peers) => ({ id, peers, role }), step: (state) => ({ state, effects: [] }) };`;
   const helper = "export const role = 'follower';";
   const home = createFolderWith({
     'ada/exercise.ts': exercise,
     'ada/helper.ts': helper,
+    // Eve's file is another submission in Ada's folder, so the helper is not hers.
     'ada/eve.ts': exercise,
     'bob/exercise.ts': exercise,
     'bob/helper.ts': helper,
@@ -18,6 +20,12 @@ test("a suite may test a submission's helper, but not somebody else's", async (t
       import { role } from './ada/helper.ts';
       test('role', async (t) => t.equal(role, 'follower'));`,
   });
-  const statusOf = (path) => runCliIn(home, ['test', 'suite.ts', path, '--chapter', '1']).status;
-  t.same(['ada', 'ada/exercise.ts', 'bob', 'ada/eve.ts'].map(statusOf), [0, 0, 1, 1]);
+  const runSuiteOn = (path) => runCliIn(home, ['test', 'suite.ts', path, '--chapter', '1']).status;
+
+  const adasFolder = runSuiteOn('ada');
+  const adasFile = runSuiteOn('ada/exercise.ts');
+  const bobsFolder = runSuiteOn('bob');
+  const evesFile = runSuiteOn('ada/eve.ts');
+
+  t.same([adasFolder, adasFile, bobsFolder, evesFile], [0, 0, 1, 1], 'the exit codes');
 });
