@@ -28,7 +28,11 @@ const listTriggers = ({ rules }) => rules.map(({ name, on }) => `${name} on ${on
 
 test('for every assignment, the solution in the sandbox has the rules of its own node', async (t) => {
   const featureSets = featureNames.map((name) => withFeatures([name]));
-  const { exercises } = buildReferenceSubmission([...gradedChapters, ...milestones, ...featureSets]);
+  const { exercises } = buildReferenceSubmission([
+    ...gradedChapters,
+    ...milestones,
+    ...featureSets,
+  ]);
 
   for (const [assignment, { submitted }] of exercises) {
     const loaded = await loadSubmittedNode(submitted);
@@ -84,7 +88,7 @@ test('--solution with a file, or with conflicting or missing options, has exit c
   t.end();
 });
 
-test('without --solution, a submission that imports the chapter's solution is rejected', (t) => {
+test("without --solution, a submission that imports the chapter's solution is rejected", (t) => {
   const text = "export * from 'raft-notebook/chapters/03-voting/voting.ts';";
   writeFileSync(join(course, 'ada.ts'), text);
 
