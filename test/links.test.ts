@@ -1,4 +1,6 @@
-// Links from outside our pages land: those that our messages print, and those to the walkthroughs of a release.
+// Links that reach our pages from outside must lead to an existing page and anchor: those that the
+// commands print, and those that people have to the walkthroughs (a page for each recorded run)
+// of an earlier release.
 
 import test from 'tape';
 import { resolveNotebookPage } from '../apps/cli/notebook.ts';
@@ -8,39 +10,51 @@ import { readPackageFile } from '../lib/root.ts';
 import { filesOf } from './released/files.ts';
 import { longTest } from './tiers.ts';
 
-function missingIn(file, anchors, text = readPackageFile(file)) {
-  const html = createMarkdownParser().render(text);
+/** Lists the anchors that the page lacks once this Markdown is rendered. */
+function listMissingAnchors(markdown, anchors) {
+  const html = createMarkdownParser().render(markdown);
   return anchors.filter((anchor) => !html.includes(` id="${anchor}"`));
 }
 
-test('each page and heading that a message names exists', (t) => {
-  const printed = /(?:npx raft-notebook notebook '?|pageCommand\(')(?!in )([a-z][\w/#-]+)/g;
-  const names = ['apps', 'lib']
+/** Lists the pages that the messages in our source name, each perhaps with an anchor. */
+function listPagesInMessages() {
+  // Such as: npx raft-notebook notebook 'stress-reference#other-names'
+  // The word "in" after the command is not the name of a page.
+  const pageInMessage = /(?:npx raft-notebook notebook '?|pageCommand\(')(?!in )([a-z][\w/#-]+)/g;
+  return ['apps', 'lib']
     .flatMap(listProjectFilesIn)
     .filter((file) => file.endsWith('.ts'))
-    .flatMap((file) => [...readPackageFile(file).matchAll(printed)].map(([, name]) => name));
-  t.ok(names.length > 5);
+    .flatMap((file) => [...readPackageFile(file).matchAll(pageInMessage)])
+    .map(([, name]) => name);
+}
+
+test('each page and heading that a message names exists', (t) => {
+  const names = listPagesInMessages();
+
+  t.ok(names.length > 5, 'the search still finds the messages');
   for (const name of new Set(names)) {
     const [page, ...anchors] = resolveNotebookPage(name)?.split('#') ?? [];
-    const file = page?.replace('index.html', 'README.md').replace(/html$/, 'md');
-    t.deepEqual(file && missingIn(file, anchors), [], name);
+    const sourceFile = page?.replace('index.html', 'README.md').replace(/html$/, 'md');
+
+    // This is undefined if the page itself is unknown.
+    const missing = sourceFile && listMissingAnchors(readPackageFile(sourceFile), anchors);
+    t.deepEqual(missing, [], name);
   }
   t.end();
 });
 
-longTest('a link to any scene of a released walkthrough still lands', (t) => {
-  const pages = Object.entries(filesOf('957ba086').storedJson('walkthrough-anchors.json.gz'));
-  t.ok(pages.length > 150);
-  // Parsing the steps in the folds would take seconds.
-  const lost = pages.flatMap(([file, anchors]) =>
-    missingIn(
-      file,
-      anchors,
-      readPackageFile(file)
-        .match(/^(#|<a id=).*/gm)
-        .join('\n'),
-    ).map((each) => `${file}#${each}`),
-  );
-  t.deepEqual(lost, []);
+longTest('each anchor that a walkthrough had in commit 957ba086 still exists', (t) => {
+  const anchorsByPage = filesOf('957ba086').storedJson('walkthrough-anchors.json.gz');
+  const pages = Object.entries(anchorsByPage);
+
+  const lostLinks = pages.flatMap(([file, anchors]) => {
+    // Render only the headings and the explicit anchors, because whole pages would take seconds.
+    const linesWithAnchors = readPackageFile(file).match(/^(#|<a id=).*/gm);
+    const missing = listMissingAnchors(linesWithAnchors.join('\n'), anchors);
+    return missing.map((anchor) => `${file}#${anchor}`);
+  });
+
+  t.ok(pages.length > 150, 'the stored list has its pages');
+  t.deepEqual(lostLinks, []);
   t.end();
 });

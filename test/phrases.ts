@@ -1,7 +1,8 @@
-// Words of ours that a test expects to be absent, in a file that cannot easily produce them.
-// The test that is named beside each finds it in real output, so a rewording fails there, and is followed here.
+// Phrases that some tests expect to be absent from our output. If such a phrase were reworded,
+// those tests would pass forever. So the test file that is named above each group finds the phrase
+// in real output: a rewording fails there, and is then fixed here for all tests.
 
-// apps/cli/points.test.ts
+// apps/cli/grade/points.test.ts
 export const anyNote = /Note:/;
 export const typeError = /Type error/;
 export const changesState = /modifies the state/;

@@ -1,4 +1,7 @@
-// Each myth goes wrong as its page says, and the real rules do not.
+// A myth is a misconception about Raft. A "variant" myth edits a chapter's rules accordingly, and
+// has a page and a trace (a recorded run) in traces/myths. It must go wrong as that page says,
+// while the real rules don't: an "unsafe" myth violates a safety property, and the others cost
+// time. An act is one thing that is done to the cluster, such as delivering a message.
 
 import { readFileSync } from 'node:fs';
 import test from 'tape';
@@ -19,134 +22,184 @@ import { costs } from '../../myths/costs.ts';
 import { replayFolder, formatShare } from '../stored-traces.ts';
 import { longTest } from '../tiers.ts';
 
-/** The property that a node breaks under a schedule; acts that cannot happen are left out. */
-const brokenBy = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>
+/** Plays the acts, skipping impossible ones. Returns the violated property of the paper, if any. */
+const findViolation = (node: RaftNode, nodes: readonly string[], acts: readonly Act[]) =>
   runActs({ node, nodes, properties: paperProperties }, acts).violation?.property;
 
-const actsOf = (myth: UnsafeMyth) => readMythTrace(myth).steps.map(({ act }) => act);
+const readStoredActs = (myth: UnsafeMyth) => readMythTrace(myth).steps.map(({ act }) => act);
 
-/** The searches that take a tenth of a second. For the others, the stored acts stand in. */
-const quick = ['lowest-id-is-promoted', 'single-node-mode'];
+const mythNamed = (name: string) => variantMyths.find((each) => each.name === name);
+
+const threeNodes = ['A', 'B', 'C'];
+
+/** The myths whose search for a counterexample takes only a tenth of a second. */
+const quickSearches = ['lowest-id-is-promoted', 'single-node-mode'];
+
+/** Records the myth's trace anew. A slow search is not repeated: its stored acts are played. */
+function recordAgain(myth) {
+  const hasSlowSearch = isSearched(myth) && !quickSearches.includes(myth.name);
+  return hasSlowSearch ? refutingTrace(myth, readStoredActs(myth)) : recordMythTrace(myth);
+}
 
 test("the stored traces of the myths replay through today's rules", (t) => {
-  const runs = variantMyths.map((myth) => ({
-    ...myth,
-    again: () =>
-      isSearched(myth) && !quick.includes(myth.name)
-        ? refutingTrace(myth, actsOf(myth))
-        : recordMythTrace(myth),
-  }));
+  const runs = variantMyths.map((myth) => ({ ...myth, again: () => recordAgain(myth) }));
+
+  // This asserts that each trace repeats. A failure suggests the command.
   const replayed = replayFolder(t, 'traces/myths', runs, 'npm run generate -- myths pages');
+
   t.comment(`Myths: ${formatShare(replayed, runs.length, 'trace')} replayed`);
   t.end();
 });
 
-test('each myth violates its property at the last step of its run, and the real rules do not', (t) => {
+test('an unsafe myth violates its property in the last step, and the real rules do not', (t) => {
   for (const myth of variantMyths.filter(isUnsafe)) {
     const trace = readMythTrace(myth);
     const { nodes } = trace.header;
-    const acts = actsOf(myth);
-    t.equal(brokenBy(myth.node, nodes, acts), myth.breaks, myth.name);
-    t.equal(brokenBy(myth.node, nodes, acts.slice(0, -1)), undefined, 'and no step before does');
-    t.notOk(
-      replayBehavior(trace, baselineNodeOf(myth), paperProperties).violation,
-      'the real rules',
-    );
+    const acts = readStoredActs(myth);
+
+    const afterAllActs = findViolation(myth.node, nodes, acts);
+    const beforeLastAct = findViolation(myth.node, nodes, acts.slice(0, -1));
+    const withRealRules = replayBehavior(trace, baselineNodeOf(myth), paperProperties).violation;
+
+    t.equal(afterAllActs, myth.breaks, myth.name);
+    t.equal(beforeLastAct, undefined, `${myth.name} violates nothing before its last step`);
+    t.notOk(withRealRules, `the real rules survive the run of ${myth.name}`);
   }
   t.end();
 });
 
 test('no step of a counterexample that a search has found can be left out', (t) => {
   for (const myth of searchedMyths) {
-    const acts = actsOf(myth);
-    const superfluous = acts.filter(
-      (act, left) =>
-        brokenBy(
-          myth.node,
-          ['A', 'B', 'C'],
-          acts.filter((_, index) => index !== left),
-        ) !== undefined,
-    );
-    t.deepEqual(superfluous, [], myth.name);
+    const acts = readStoredActs(myth);
+
+    const superfluousActs = acts.filter((_act, omitted) => {
+      const otherActs = acts.filter((_, index) => index !== omitted);
+      return findViolation(myth.node, threeNodes, otherActs) !== undefined;
+    });
+
+    t.deepEqual(superfluousActs, [], myth.name);
   }
   t.end();
 });
 
-const mythNamed = (name: string) => variantMyths.find((each) => each.name === name);
+test('in the myth that the longest log leads, the final leader has the longest log', (t) => {
+  const trace = readMythTrace(mythNamed('longest-log-leads'));
 
-test('the node that wins by the length of its log has the longest one', (t) => {
-  const { A, B, C } = computeStatesByStep(readMythTrace(mythNamed('longest-log-leads'))).at(-1);
+  const { A, B, C } = computeStatesByStep(trace).at(-1);
+
   t.equal(A.role, 'leader');
-  t.ok(A.log.length > Math.max(B.log.length, C.log.length));
+  t.ok(A.log.length > Math.max(B.log.length, C.log.length), "A's log is the longest");
   t.end();
 });
 
 test('in the myth about partitions, each side of a partition commits a write', (t) => {
   const trace = readMythTrace(mythNamed('minority-goes-on-writing'));
+
+  const sides = trace.steps.flatMap(({ act }) => act.groups ?? []);
   const { A, B } = computeStatesByStep(trace).at(-1);
-  t.deepEqual(
-    trace.steps.flatMap(({ act }) => act.groups ?? []),
-    [['A'], ['B', 'C']],
-  );
-  t.deepEqual([A.machine, B.machine], [{ x: '1' }, { x: '2' }]);
+
+  t.deepEqual(sides, [['A'], ['B', 'C']]);
+  t.deepEqual([A.machine, B.machine], [{ x: '1' }, { x: '2' }], 'the state machines of A and B');
   t.end();
 });
 
-test("the run with a guessed matchIndex also needs chapter 5's flaw, as its page says", (t) => {
+// The myth's page says that its run also needs chapter 5's flaw: committing entries of old terms.
+test('the run with a guessed matchIndex is safe if a leader commits only in its own term', (t) => {
   const myth = mythNamed('match-index-is-next-index-minus-one');
-  t.equal(brokenBy(replacing(myth.node, ownTermOnly), ['A', 'B', 'C'], actsOf(myth)), undefined);
+  const withCorrectCommitRule = replacing(myth.node, ownTermOnly);
+
+  const violation = findViolation(withCorrectCommitRule, threeNodes, readStoredActs(myth));
+
+  t.equal(violation, undefined);
   t.end();
 });
 
-test('every note is about an existing step', (t) => {
+test("each of a myth's notes is in its trace, at the step that the note names", (t) => {
   for (const myth of variantMyths) {
     const { steps } = readMythTrace(myth);
-    const told = steps.flatMap(({ step, note }) => (note === undefined ? [] : [[step, note]]));
-    const written = Object.entries(myth.notes ?? {}).map(([step, note]) => [Number(step), note]);
-    t.deepEqual(told, written, myth.name);
+
+    const inTrace = steps.flatMap(({ step, note }) => (note === undefined ? [] : [[step, note]]));
+    const inMyth = Object.entries(myth.notes ?? {}).map(([step, note]) => [Number(step), note]);
+
+    t.deepEqual(inTrace, inMyth, myth.name);
   }
   t.end();
 });
 
-test('the run of each myth has its turning points, in order, and its page tells each once', (t) => {
+/** Reads the myth's page, with each `[text](address)` reduced to its text. */
+const readPageWithoutLinks = (name: string) =>
+  readFileSync(`traces/myths/${name}.md`, 'utf8').replace(/\[([^\]]+)\]\(.*?\)/g, '$1');
+
+// A turning point is a step with a text (`says`) that explains why it matters.
+test("a myth's turning points are in its trace, in order, and its page tells each once", (t) => {
   for (const myth of variantMyths) {
+    const { name, turningPoints, happens: summary } = myth;
     const { header, steps } = readMythTrace(myth);
-    const { name, turningPoints, happens } = myth;
-    const at = turningPoints.map(({ step }) => step);
-    const page = readFileSync(`traces/myths/${name}.md`, 'utf8').replace(
-      /\[([^\]]+)\]\(.*?\)/g,
-      '$1',
-    );
+    const page = readPageWithoutLinks(name);
+
     t.deepEqual(header.turningPoints, turningPoints, name);
-    t.ok(at.length >= 3 && at.every((step, place) => step > (at[place - 1] ?? 0)), 'in order');
-    t.ok(isUnsafe(myth) ? at.at(-1) === steps.length : at.at(-1) <= steps.length, 'to the end');
-    t.equal(turningPoints.filter(({ main }) => main).length, 1, 'one is the main point');
-    t.ok(turningPoints.every(({ says }) => says.length <= 230 && page.split(says).length === 2));
-    t.notOk(page.includes(happens), 'no summary repeats them');
+
+    const stepNumbers = turningPoints.map(({ step }) => step);
+    const isAscending = stepNumbers.every((step, index) => step > (stepNumbers[index - 1] ?? 0));
+    t.ok(stepNumbers.length >= 3 && isAscending, `${name} has at least three, in order`);
+
+    const last = stepNumbers.at(-1);
+    t.ok(
+      isUnsafe(myth) ? last === steps.length : last <= steps.length,
+      `the last one of ${name} is within the run, and is its last step if that is a violation`,
+    );
+    t.equal(turningPoints.filter(({ main }) => main).length, 1, `${name} has one main point`);
+
+    const countOnPage = (text: string) => page.split(text).length - 1;
+    t.ok(
+      turningPoints.every(({ says }) => says.length <= 230 && countOnPage(says) === 1),
+      `each text of ${name} has at most 230 characters, and is on the page once`,
+    );
+    t.notOk(page.includes(summary), `the page of ${name} doesn't repeat them in a summary`);
   }
   t.end();
 });
 
 test('the names of myths are unique', (t) => {
-  t.equal(new Set(myths.map(({ name }) => name)).size, myths.length);
+  const distinctNames = new Set(myths.map(({ name }) => name));
+
+  t.equal(distinctNames.size, myths.length);
   t.end();
 });
 
-const both = (name: string) => {
+/**
+ * Plays five seeded runs with the myth's rules, and five with the real ones. For each run, it
+ * returns the highest term (`terms`), and the number of writes that were `applied`.
+ */
+function measureCosts(name: string) {
   const myth = { ...costs.find((each) => each.name === name), seeds: 5 };
-  return { claimed: measure(myth, myth.node), real: measure(myth, baselineNodeOf(myth)) };
-};
+  return { mythRuns: measure(myth, myth.node), realRuns: measure(myth, baselineNodeOf(myth)) };
+}
 
 longTest('if only followers send heartbeats, leaders are replaced again and again', (t) => {
-  const { claimed, real } = both('followers-send-heartbeats');
-  t.ok(real.every(({ terms }) => terms < 5));
-  t.ok(claimed.every(({ terms }) => terms > 10));
+  const { mythRuns, realRuns } = measureCosts('followers-send-heartbeats');
+
+  t.ok(
+    realRuns.every(({ terms }) => terms < 5),
+    'the real rules need few elections',
+  );
+  t.ok(
+    mythRuns.every(({ terms }) => terms > 10),
+    'the myth needs many',
+  );
   t.end();
 });
 
 test('a leader that waits for all nodes commits nothing while one is down', (t) => {
-  const { claimed, real } = both('leader-waits-for-all');
-  t.ok(claimed.every(({ applied }) => applied === 0));
-  t.ok(real.every(({ applied }) => applied > 5));
+  const { mythRuns, realRuns } = measureCosts('leader-waits-for-all');
+
+  t.ok(
+    mythRuns.every(({ applied }) => applied === 0),
+    'the myth applies no write',
+  );
+  t.ok(
+    realRuns.every(({ applied }) => applied > 5),
+    'the real rules go on applying writes',
+  );
   t.end();
 });

@@ -1,4 +1,7 @@
-// A complete node in Python gets full credit, and ten mistakes in it are found. None is blamed on a wrong rule.
+// Grades a Python node against chapter 7. The correct node must pass every test. Each of ten
+// planted mistakes must fail a test, and the diagnosis must blame either the right rule or none.
+// The node is test/cases/capstone/correct.py, with "edits": pairs of a text and its replacement,
+// in which `$&` stands for that text.
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
@@ -8,6 +11,7 @@ import { graded } from '../../tools/zoo.ts';
 import type { Edit } from '../bugs/edited.ts';
 import { pythonWith } from './python.ts';
 
+/** Adds PreVote, and CheckQuorum: a leader steps down unless it hears from a majority. */
 const subclass = `class Chapter7(Node):
     def step_down(self, term):
         super().step_down(term)
@@ -53,6 +57,7 @@ const subclass = `class Chapter7(Node):
 
 /** Gives the capstone what chapter 7 has beyond Figure 2: a no-op, CheckQuorum, and PreVote. */
 const toChapter7: readonly Edit[] = [
+  // Use the subclass, and add its fields and handlers.
   ['def init(', `${subclass}$&`],
   ['node = Node(', 'node = Chapter7('],
   ['"supporters": [],', '$& "pre_votes": [], "heard_from": [], "hears_leader": False,'],
@@ -61,8 +66,10 @@ const toChapter7: readonly Edit[] = [
     '"RequestVote": self.on_request_vote,',
     '$& "PreVote": self.on_pre_vote, "PreVoteReply": self.on_pre_vote_reply,',
   ],
+  // A follower notes that it hears from a leader, and a leader notes who has replied.
   ['self.known_leader = msg["from"]', '$&; self.hears_leader = True; self.reset_timer("contact")'],
   ['peer = msg["from"]', '$&; self.heard_from = sorted({*self.heard_from, peer})'],
+  // A new leader keeps its election timer running for CheckQuorum, and appends a no-op.
   [
     'self.stop_timer("election")',
     `self.reset_timer("election")
@@ -71,16 +78,19 @@ const toChapter7: readonly Edit[] = [
         self.save_log_from(self.last_index())
         self.advance_commit()`,
   ],
+  // No client waits for an answer to the no-op.
   ['entry["term"] == self.currentTerm', '$& and entry["command"] != "no-op"'],
 ];
 
-function verdictOn(edits: Edit[], seed: number) {
+/** Returns the tests that the edited node fails, and the rule that the diagnosis blames. */
+function gradeWithEdits(edits: Edit[], seed: number) {
   const node = new ProcessNode(
     pythonWith('test/cases/capstone/correct.py', [...toChapter7, ...edits]),
   );
   try {
     const { assignment, verdict, failed } = graded({ chapter: '07-prevote', node }, seed);
-    return { failed, blamed: diagnoseWorstFailure(assignment, node, verdict)?.cause?.rule };
+    const diagnosis = diagnoseWorstFailure(assignment, node, verdict);
+    return { failed, blamedRule: diagnosis?.cause?.rule };
   } finally {
     node.stop();
   }
@@ -88,7 +98,9 @@ function verdictOn(edits: Edit[], seed: number) {
 
 interface Mistake {
   readonly name: string;
+  /** The correct code, and the faulty code that replaces it. */
   readonly edit: Edit;
+  /** The rule of our own node that corresponds to the edited code. */
   readonly rule: string;
 }
 
@@ -149,27 +161,31 @@ const mistakes: readonly Mistake[] = [
 ];
 
 const hasPython = spawnSync('sh', ['-c', 'command -v python3']).status === 0;
-const skip = hasPython ? '' : ': install python3 to run this';
-const play = hasPython ? test : test.skip;
+const skipReason = hasPython ? '' : ': install python3 to run this';
+const pythonTest = hasPython ? test : test.skip;
 
-play(`a node in Python gets full credit with three seeds${skip}`, (t) => {
+pythonTest(`a correct node in Python gets full credit with three seeds${skipReason}`, (t) => {
   for (const seed of [1, 2, 3]) {
-    t.deepEqual(verdictOn([], seed).failed, [], `seed ${seed}`);
+    const { failed } = gradeWithEdits([], seed);
+
+    t.deepEqual(failed, [], `seed ${seed}`);
   }
   t.end();
 });
 
-play(
-  `ten mistakes are found, at least four with their cause, and none with a wrong one${skip}`,
+pythonTest(
+  `ten mistakes are found, at least four with their cause, and none with a wrong one${skipReason}`,
   (t) => {
-    let blamed = 0;
+    let correctlyBlamed = 0;
     for (const { name, edit, rule } of mistakes) {
-      const found = verdictOn([edit], 1);
-      t.ok(found.failed.length > 0, name);
-      if (found.blamed === rule) blamed += 1;
-      else t.equal(found.blamed, undefined, name);
+      const { failed, blamedRule } = gradeWithEdits([edit], 1);
+
+      t.ok(failed.length > 0, `a node that ${name} fails a test`);
+      if (blamedRule === rule) correctlyBlamed += 1;
+      else t.equal(blamedRule, undefined, `no wrong rule is blamed if a node ${name}`);
     }
-    t.ok(blamed >= 4, `${blamed} of 10`);
+
+    t.ok(correctlyBlamed >= 4, `${correctlyBlamed} of 10 are blamed on the right rule`);
     t.end();
   },
 );

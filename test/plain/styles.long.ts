@@ -1,4 +1,6 @@
-// A grade doesn't depend on a node's spelling. CI plays witnesses and first seeds; the nightly tier has more nodes and all runs.
+// A grade must not depend on a node's "style": how it spells empty values in its state and its
+// messages, such as 0, null, or a missing field. `inStyle` respells a node, but keeps its behavior.
+// CI plays only some of the grader's runs. The nightly tier has more nodes and more runs.
 
 import test from 'tape';
 import { assignmentNamed } from '../../chapters/teaching/assignments.ts';
@@ -13,75 +15,102 @@ import { nodeWith } from './family/node.ts';
 import figure2 from './figure-2.ts';
 import { inStyle, styles } from './styles.ts';
 
-function failuresOf(assignment, node, isPlayed) {
-  const plans = planRuns(assignment, 1).filter(isPlayed);
-  const { contract, exhausted, unsafe, missed, departures } = computeVerdict(assignment, node, 1, {
-    plans,
-  });
-  const broken = [unsafe, ...departures].map((each) => each?.violation?.property ?? each?.harm);
-  return [contract, exhausted, ...broken, ...[...missed.keys()].map(({ name }) => name)].filter(
-    Boolean,
+/** Plays those of the grader's runs that `isPlayed` selects, and lists all that goes wrong. */
+function listFailures(assignment, node, isPlayed) {
+  const gradingSeed = 1;
+  const plans = planRuns(assignment, gradingSeed).filter(isPlayed);
+  const verdict = computeVerdict(assignment, node, gradingSeed, { plans });
+
+  const brokenChecks = [verdict.unsafe, ...verdict.departures].map(
+    (failure) => failure?.violation?.property ?? failure?.harm,
   );
+  const missedGoals = [...verdict.missed.keys()].map(({ name }) => name);
+  return [verdict.contract, verdict.exhausted, ...brokenChecks, ...missedGoals].filter(Boolean);
 }
 
+/** Selects one run of each script. */
+const hasFirstSeed = ({ seed }) => seed === 0;
+
 const chapter11 = assignmentNamed('11-membership');
-const correct = [
-  ['Figure 2', assignmentNamed('figure-2'), figure2],
-  ['chapter 11', chapter11, chapter11.node],
-  ...(isNightly ? ['three-numbered', 'with-everything'] : []).map((name) => [
+
+/** Names of correct designs in family/hosts.ts. */
+const hostsToPlay = isNightly ? ['three-numbered', 'with-everything'] : [];
+
+const correctNodes = [
+  { name: 'Figure 2', assignment: assignmentNamed('figure-2'), node: figure2 },
+  { name: 'chapter 11', assignment: chapter11, node: chapter11.node },
+  ...hostsToPlay.map((name) => ({
     name,
-    assignmentFor(hosts[name]),
-    nodeWith(hosts[name]),
-  ]),
+    assignment: assignmentFor(hosts[name]),
+    node: nodeWith(hosts[name]),
+  })),
 ];
 
-for (const [name, assignment, node] of correct)
+for (const { name, assignment, node } of correctNodes) {
   test(`the correct node of ${name} fails nothing in any style`, async (t) => {
-    const isPlayed = ({ seed }) => isNightly || seed === 0;
-    for (const [title, style] of Object.entries(styles))
-      t.deepEqual(failuresOf(assignment, inStyle(node, style), isPlayed), [], title);
+    const isPlayed = (plan) => isNightly || hasFirstSeed(plan);
+
+    for (const [styleName, style] of Object.entries(styles)) {
+      const failures = listFailures(assignment, inStyle(node, style), isPlayed);
+
+      t.deepEqual(failures, [], styleName);
+    }
   });
+}
 
 test('a node that starts with an empty snapshot gets it back after a crash', async (t) => {
-  const empty = { lastIncludedIndex: 0, lastIncludedTerm: 0, machine: {} };
+  const emptySnapshot = { lastIncludedIndex: 0, lastIncludedTerm: 0, machine: {} };
+  // After a crash, this throws unless `saved` has the snapshot.
   function init(id, peers, saved) {
-    const snapshot = saved ? saved.snapshot : empty;
+    const snapshot = saved ? saved.snapshot : emptySnapshot;
     return { ...figure2.init(id, peers, saved), snapshot, lastApplied: snapshot.lastIncludedIndex };
   }
-  const isPlayed = ({ seed }) => seed === 0;
-  t.deepEqual(failuresOf(assignmentNamed('figure-2'), { ...figure2, init }, isPlayed), []);
+
+  const failures = listFailures(assignmentNamed('figure-2'), { ...figure2, init }, hasFirstSeed);
+
+  t.deepEqual(failures, []);
 });
 
-test('a node with voters also gets back an empty snapshot that has none', async (t) => {
+test('a node with membership changes gets back an empty snapshot without voters', async (t) => {
   const empty = { lastIncludedIndex: 0, lastIncludedTerm: 0, machine: {}, configuration: [] };
-  const server = nodeWith(hosts['with-everything']);
-  const written = (state) => ({ ...state, snapshot: state.snapshot ?? empty });
-  const read = (state) =>
+  // The inner node has null for "no snapshot". Its wrapper shows the grader `empty` instead.
+  const inner = nodeWith(hosts['with-everything']);
+  const toOuter = (state) => ({ ...state, snapshot: state.snapshot ?? empty });
+  // After a crash, this throws unless the saved state has the snapshot.
+  const toInner = (state) =>
     state.snapshot.lastIncludedIndex > 0 ? state : { ...state, snapshot: null };
-  const node = {
-    init: (id, peers, saved) => written(server.init(id, peers, saved && read(saved))),
+  const wrapper = {
+    init: (id, peers, saved) => toOuter(inner.init(id, peers, saved && toInner(saved))),
     step(before, event) {
-      const { state, effects } = server.step(read(before), event);
-      return { state: written(state), effects };
+      const { state, effects } = inner.step(toInner(before), event);
+      return { state: toOuter(state), effects };
     },
   };
-  const isPlayed = ({ seed }) => seed === 0;
-  t.deepEqual(failuresOf(chapter11, node, isPlayed), []);
+
+  const failures = listFailures(chapter11, wrapper, hasFirstSeed);
+
+  t.deepEqual(failures, []);
 });
 
-test('a mistake fails the same checks and goals in every style', async (t) => {
-  for (const bug of bugs.filter(({ node }) => isNightly || !node.rules)) {
+test('a faulty node fails the same checks and goals in every style', async (t) => {
+  // CI leaves out the faulty nodes that are built from our rules.
+  const bugsToPlay = bugs.filter(({ node }) => isNightly || !node.rules);
+
+  for (const bug of bugsToPlay) {
+    // A witness is a run that is known to expose the bug, as script and seed: "relay 0".
     const { witnesses } = recordOf(bug);
     const assignment = assignmentNamed(bug.chapter);
-    if (!witnesses || !assignment.rubric.abilities.commands || !bug.node.init('A', []).log)
+    // `inStyle` needs a node with a log.
+    if (!witnesses || !assignment.rubric.abilities.commands || !bug.node.init('A', []).log) {
       continue;
+    }
     const isWitness = ({ script, seed }) => witnesses.includes(`${script.name} ${seed}`);
-    const expected = failuresOf(assignment, bug.node, isWitness);
-    for (const [title, style] of Object.entries(styles))
-      t.deepEqual(
-        failuresOf(assignment, inStyle(bug.node, style), isWitness),
-        expected,
-        `${bug.name}, ${title}`,
-      );
+    const originalFailures = listFailures(assignment, bug.node, isWitness);
+
+    for (const [styleName, style] of Object.entries(styles)) {
+      const failures = listFailures(assignment, inStyle(bug.node, style), isWitness);
+
+      t.deepEqual(failures, originalFailures, `${bug.name}, ${styleName}`);
+    }
   }
 });

@@ -1,4 +1,6 @@
-// What a node keeps under `$private` stays in its trace, is shown nowhere, and has a limit of its own.
+// What a node keeps in the field `$private` of its state stays in its trace (the recorded run), is
+// shown nowhere, and has a size limit of its own. The "wrapped" Python node keeps its history
+// there: the arguments of `init`, and then one line for each event.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,8 +16,8 @@ import { createEmptyFolder } from '../apps/database/folders.ts';
 import { wrappedPython } from './wrapped.ts';
 import { longTest } from '../tiers.ts';
 
-/** A leads, and commits a command. Then B restarts. */
-function runWith(t, edits = []) {
+/** Records how A is elected and commits x=1, and B restarts. `edits` patch the Python source. */
+function recordWrappedNode(t, edits = []) {
   const node = new ProcessNode(wrappedPython(edits));
   t.teardown(() => node.stop());
   return record(node, { nodes: ['A', 'B'] }, (run) => {
@@ -28,43 +30,56 @@ function runWith(t, edits = []) {
   });
 }
 
-longTest(
-  'a history is in the trace, but not in the stepper, the diagram, or the walkthrough',
-  (t) => {
-    const trace = parseTrace(render(runWith(t), 'jsonl'), 'run');
-    t.match(computeStatesByStep(trace).at(-1).A.$private, /"ElectionTimeout"[^]*"x=1"/);
-    const files = writeWalkthrough(trace, join(createEmptyFolder(t), 'run.md'));
-    const pages = files.map((file) => readFileSync(file, 'utf8'));
-    t.match(render(trace, 'text'), /x=1/);
-    for (const shown of [render(trace, 'text'), render(trace, 'svg'), ...pages])
-      t.doesNotMatch(shown, /private|ElectionTimeout"/);
-    t.end();
-  },
-);
+/** Returns an edit that pads the history's first line with spaces. `count` is Python code. */
+function padHistory(count: string) {
+  const firstLine = 'history = json.dumps(request["init"])';
+  return [firstLine, `${firstLine} + " " * ${count}`];
+}
 
-longTest(
-  'a run that is too long for a page only because of $private is put there without it',
-  (t) => {
-    const padded = 'history = json.dumps(request["init"]) + " " * 280_000';
-    const trace = runWith(t, [['history = json.dumps(request["init"])', padded]]);
-    const written = writeRunTrace(trace, { folder: createEmptyFolder(t) });
-    t.equal(parseTrace(written.trace, 'run').steps.length, trace.steps.length);
-    t.doesNotMatch(written.trace, /private/);
-    t.end();
-  },
-);
+longTest('$private is in the saved trace, but not in its text, diagram, or walkthrough', (t) => {
+  const savedTrace = render(recordWrappedNode(t), 'jsonl');
+  const trace = parseTrace(savedTrace, 'run');
 
-test('two processes that differ only in $private are refused, without its content', (t) => {
-  const random = 'history = json.dumps(request["init"]) + " " * (__import__("os").getpid() % 9973)';
+  const history = computeStatesByStep(trace).at(-1).A.$private;
+  const text = render(trace, 'text');
+  const diagram = render(trace, 'svg');
+  const walkthroughFiles = writeWalkthrough(trace, join(createEmptyFolder(t), 'run.md'));
+  const walkthrough = walkthroughFiles.map((file) => readFileSync(file, 'utf8'));
+
+  // {"type":"ElectionTimeout"} … {"type":"ClientRequest","command":"x=1"}
+  t.match(history, /"ElectionTimeout"[^]*"x=1"/);
+  t.match(text, /The client asks A: x=1/);
+  for (const shown of [text, diagram, ...walkthrough]) {
+    // Neither the name of the field appears, nor the JSON in it.
+    t.doesNotMatch(shown, /private|ElectionTimeout"/);
+  }
+  t.end();
+});
+
+longTest('a trace that $private makes too long for an HTML report is embedded without it', (t) => {
+  // One state may have 300,000 characters, and a report embeds a trace of up to 2,000,000.
+  const trace = recordWrappedNode(t, [padHistory('280_000')]);
+
+  const embedded = writeRunTrace(trace, { folder: createEmptyFolder(t) }).trace;
+
+  t.equal(parseTrace(embedded, 'run').steps.length, trace.steps.length, 'no step is lost');
+  t.doesNotMatch(embedded, /private/);
+  t.end();
+});
+
+test('if two processes of a node differ in $private, the error names it without quoting it', (t) => {
+  // The grader compares the answers of two processes. This padding depends on the process ID.
+  const edit = padHistory('(__import__("os").getpid() % 9973)');
+
   t.throws(
-    () => runWith(t, [['history = json.dumps(request["init"])', random]]),
+    () => recordWrappedNode(t, [edit]),
     /their answers differed in \$private\. An answer must depend only on the request, not on earlier requests, the time, random numbers, or the order of a set or a map\.$/,
   );
   t.end();
 });
 
-/** Answers with 290,000 characters in one field. */
-class Large extends JsonNode {
+/** Answers with 290,000 characters in one field, just below the limit for a single answer. */
+class LargeNode extends JsonNode {
   private readonly answer: string;
 
   constructor(field: string) {
@@ -76,15 +91,25 @@ class Large extends JsonNode {
     return this.parseGuestAnswer(this.answer);
   }
 
-  answers(count: number): void {
+  askRepeatedly(count: number): void {
     for (let done = 0; done < count; done++) this.ask();
   }
 }
 
+longTest('an ordinary field counts toward the limit for the size of all states', (t) => {
+  const node = new LargeNode('notes');
+
+  // 1,100 × 290,000 = 319,000,000 characters.
+  t.throws(() => node.askRepeatedly(1100), /states are too large: more than 300,000,000/);
+  t.end();
+});
+
 longTest('$private does not count toward the size of all states, but has its own limit', (t) => {
-  t.throws(() => new Large('notes').answers(1100), /states are too large: more than 300,000,000/);
-  const node = new Large('$private');
-  t.doesNotThrow(() => node.answers(1100));
-  t.throws(() => node.answers(4100), /\$private field is too large: more than 1,500,000,000/);
+  const node = new LargeNode('$private');
+
+  // 1,100 × 290,000 = 319,000,000 characters, which is over the limit of 300,000,000 for states.
+  t.doesNotThrow(() => node.askRepeatedly(1100));
+  // (1,100 + 4,100) × 290,000 = 1,508,000,000 characters.
+  t.throws(() => node.askRepeatedly(4100), /\$private field is too large: more than 1,500,000,000/);
   t.end();
 });

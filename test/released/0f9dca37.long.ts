@@ -1,4 +1,7 @@
-// What people wrote against commit 0f9dca37, or stored with it, still works. That commit has made the files in the folder of its name.
+// What people made with an earlier release, commit 0f9dca37, must still work. That release wrote
+// the files in ./0f9dca37/, so after a failure, fix today's code and leave those files alone.
+// A scenario is a chapter's scripted run, a myth is a misconception with such a run, and a trace is
+// a recorded run. An act is one thing that is done to the cluster, such as delivering a message.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -23,85 +26,104 @@ import { digestOf, happenedIn } from './steps.ts';
 
 const { hasStepsOf, stored, storedJson } = filesOf('0f9dca37');
 
-const scenarioActs = storedJson('scenario-acts.json.gz');
-const digestOfActs = (steps) =>
-  digestOf(
-    steps.map(({ act }) => act),
-    8,
-  );
+/** A hash of the acts of each run in that release: `chapters[chapter][run]`, and `myths[run]`. */
+const releasedDigests = storedJson('scenario-acts.json.gz');
 
-// A link has only the name of a scenario and the number of a step.
+/**
+ * Opens a link of that release, whose rules had revision 4, and hashes the acts that it leads to.
+ * A link only names its run, so it would show something else if the run's script had changed.
+ */
+function digestLinkedActs(runName, chapter) {
+  const { live } = parseRunAddress(`run=${runName}&rules=4`, chapter);
+  const acts = playLiveRun(live).trace.steps.map(({ act }) => act);
+  const digits = 8;
+  return digestOf(acts, digits);
+}
+
 test('an old link to any scenario of a chapter leads to the same acts', (t) => {
-  for (const [chapterName, digests] of Object.entries(scenarioActs.chapters)) {
+  for (const [chapterName, digests] of Object.entries(releasedDigests.chapters)) {
     const chapter = chapterNamed(chapterName);
+
     for (const [name, digest] of Object.entries(digests)) {
-      const { live } = parseRunAddress(`run=${name}&rules=4`, chapter);
-      t.equal(digestOfActs(playLiveRun(live).trace.steps), digest, `${chapterName}/${name}`);
+      t.equal(digestLinkedActs(name, chapter), digest, `${chapterName}/${name}`);
     }
   }
   t.end();
 });
 
 test('an old link to the run of any myth leads to the same acts', (t) => {
-  for (const [name, digest] of Object.entries(scenarioActs.myths)) {
+  for (const [name, digest] of Object.entries(releasedDigests.myths)) {
     const myth = variantMyths.find((each) => each.name === name);
     const { chapter } = parseMythRun(readPackageFile(mythTraceFile(myth)), myth);
-    const { live } = parseRunAddress(`run=${name}&rules=4`, chapter);
-    t.equal(digestOfActs(playLiveRun(live).trace.steps), digest, name);
+
+    t.equal(digestLinkedActs(name, chapter), digest, name);
   }
   t.end();
 });
 
 test('every graded test keeps its id and its name', (t) => {
-  for (const [against, tests] of Object.entries(storedJson('graded-tests.json.gz'))) {
-    const assignment = assignmentNamed(against);
-    const now = listGradedTests(assignment).map((each) => buildPassingResult(assignment, each));
-    for (const { id, name } of tests) t.equal(now.find((each) => each.id === id)?.name, name, id);
+  const testsByAssignment = storedJson('graded-tests.json.gz');
+
+  for (const [assignmentName, releasedTests] of Object.entries(testsByAssignment)) {
+    const assignment = assignmentNamed(assignmentName);
+    const results = listGradedTests(assignment).map((each) => buildPassingResult(assignment, each));
+
+    for (const { id, name } of releasedTests) {
+      t.equal(results.find((result) => result.id === id)?.name, name, id);
+    }
   }
   t.end();
 });
 
-test('a course grades the capstone with its points and its own test', async (t) => {
+test("a teacher's old course folder adds its own test to the grading of the capstone", async (t) => {
   const course = copyReleasedFolder(t, '0f9dca37/course');
-  const file = join(packageRoot, 'test/plain/figure-2.ts');
-  const { text } = await gradeBriefly(
-    file,
-    '--chapter',
-    'capstone',
-    '--course',
-    course,
-    '--skip-types',
-  );
+  const correctNode = join(packageRoot, 'test/plain/figure-2.ts');
+  const flags = ['--chapter', 'capstone', '--course', course, '--skip-types'];
+
+  const { text } = await gradeBriefly(correctNode, ...flags);
+
+  // "✓ Restart: A command survives a power failure (0 of 0)"
   t.match(text, /✓ .*A command survives a power failure/);
 });
 
 for (const name of ['default-chapter', 'other-rules', 'lease', 'violation']) {
-  test(`the trace "${name}" of record() opens with all of its steps`, (t) => {
+  test(`the trace "${name}" from the API's record() opens with all of its steps`, (t) => {
     const file = `recorded/${name}.trace.jsonl.gz`;
-    hasStepsOf(t, playLiveRun(parseLiveRun(stored(file), file, chapters)).trace, file);
+    const lastStep = happenedIn(stored(file)).length;
     const path = join(copyReleasedFolder(t, '0f9dca37/recorded'), `${name}.trace.jsonl`);
-    const { stdout, stderr } = runCli('run', path, '--print');
-    t.equal(stderr, '');
-    t.match(stdout, new RegExp(`^Step ${happenedIn(stored(file)).length}\\b`, 'm'));
+
+    const inNotebook = playLiveRun(parseLiveRun(stored(file), file, chapters));
+    const inTerminal = runCli('run', path, '--print');
+
+    hasStepsOf(t, inNotebook.trace, file);
+    t.equal(inTerminal.stderr, '');
+    // "Step 51, 725 ms: C receives AppendEntriesReply from B"
+    t.match(inTerminal.stdout, new RegExp(`^Step ${lastStep}\\b`, 'm'));
     t.end();
   });
 }
 
 visit(
-  'challenges that were won with timeouts stay won, and a solved exercise stays solved',
+  "the browser's old storage keeps the reader's place, won challenges, and solved exercise",
   'index.html',
   async (t, _live, page, { address }) => {
     const saved = storedJson('local-storage.json.gz');
     await page.evaluate((items) => void Object.assign(localStorage, items), saved);
+
+    // The home page links to where the reader left off.
     await page.reload();
-    const onward = await page.getByRole('link', { name: /Continue/ }).getAttribute('href');
-    t.ok(onward.endsWith(JSON.parse(saved.continue).page), onward);
+    const continueLink = await page.getByRole('link', { name: /Continue/ }).getAttribute('href');
+    t.ok(continueLink.endsWith(JSON.parse(saved.continue).page), continueLink);
+
+    // The challenges, which were won with timeouts as moves, keep their numbers of moves.
     await page.goto(`${address}challenges/index.html`);
-    for (const [name, moves] of Object.entries(JSON.parse(saved.won)))
+    for (const [name, moves] of Object.entries(JSON.parse(saved.won))) {
       await page.locator(`[data-challenge="${name}"]`).getByText(`won in ${moves}`).waitFor();
+    }
+
+    // The saved exercise is graded again, and passes.
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
-    const verdict = verdictOf(page);
-    await verdict.getByText('Solved').waitFor({ timeout: 300_000 });
+    await verdictOf(page).getByText('Solved').waitFor({ timeout: 300_000 });
   },
 );

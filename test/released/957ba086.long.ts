@@ -1,4 +1,7 @@
-// What people stored or shared with commit 957ba086 still opens. That commit has made the files in the folder of its name.
+// What people made with an earlier release, commit 957ba086, must still work. That release wrote
+// the files in ./957ba086/, so after a failure, fix today's code and leave those files alone.
+// A grid is the table of logs on the page about log puzzles. The stepper steps through a run in the
+// terminal, and a lab is a student's Go code for MIT 6.5840.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -13,38 +16,41 @@ const { pathOf, stored, storedJson } = filesOf('957ba086');
 const { grids, problems } = storedJson('links/logs.json');
 
 test('a link to a grid leads to the same logs', (t) => {
-  for (const { hash, logs } of grids)
-    t.deepEqual(parseLogsAddress(new URLSearchParams(hash)), buildLogGrid(logs), hash);
-  t.end();
-});
+  for (const { hash, logs } of grids) {
+    const grid = parseLogsAddress(new URLSearchParams(hash));
 
-test('the seed in a link to a practice problem leads to the same problem', (t) => {
-  for (const then of problems) {
-    const { seed, kind, logs } = generatePracticeProblem(then.seed);
-    t.deepEqual({ seed, kind, logs }, then);
+    t.deepEqual(grid, buildLogGrid(logs), hash);
   }
   t.end();
 });
 
-test('a run that was kept from the stepper passes as a test', (t) => {
+test('the seed in a link to a practice problem leads to the same problem', (t) => {
+  for (const releasedProblem of problems) {
+    const { seed, kind, logs } = generatePracticeProblem(releasedProblem.seed);
+
+    t.deepEqual({ seed, kind, logs }, releasedProblem);
+  }
+  t.end();
+});
+
+test('`test` replays all 51 steps of a run that was saved in the stepper', (t) => {
   const file = 'my-run.trace.jsonl';
-  const { status, stdout } = runCli(
-    'test',
-    join(createFolderWith({ [file]: stored(`${file}.gz`) }), file),
-  );
+  const folder = createFolderWith({ [file]: stored(`${file}.gz`) });
+
+  const { status, stdout } = runCli('test', join(folder, file));
+
   t.equal(status, 0);
   t.match(stdout, /51 steps replayed/);
   t.end();
 });
 
-test('the recording of a lab that hangs shows the line that waits for the lock', (t) => {
-  const { status, stdout } = runCli(
-    'stress',
-    pathOf('hanging-lab.jsonl.gz'),
-    '--out',
-    createEmptyFolder(t),
-  );
+test('for the recording of a lab that hangs, `stress` shows the line that waits for a lock', (t) => {
+  const recording = pathOf('hanging-lab.jsonl.gz');
+
+  const { status, stdout } = runCli('stress', recording, '--out', createEmptyFolder(t));
+
   t.equal(status, 1);
+  // "Check this: A server hangs … /tmp/lab/src/raft/crashes.go:32 in (*Raft).crash"
   t.match(stdout, /A server hangs[^]*crashes\.go:32/);
   t.end();
 });

@@ -1,4 +1,7 @@
-// What commit b404fce8 wrote for a student or a teacher still works. That commit has made the files in the folder of its name.
+// What people made with an earlier release, commit b404fce8, must still work. That release wrote
+// the files in ./b404fce8/, so after a failure, fix today's code and leave those files alone.
+// A trace is a recorded run. `test` replays it against a node (by default ours), and passes if the
+// node acts alike. The stepper steps through a run in the terminal.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,60 +12,104 @@ import { filesOf, runCli } from './files.ts';
 
 const { storedJson } = filesOf('b404fce8');
 
-// Bob handed in the first on time, and the second late.
+// In the stored class, Bob handed in `solved` on time, and `faulty` late.
 const solved = filesOf('0f9dca37').stored('solved/chapters/01-roles/exercise.ts.gz');
+/** A node that hears from a leader no longer becomes a follower. */
 const faulty = solved.replace("me.role = 'follower';", '');
 
-function continued(t: test.Test, results: string, ...args: string[]) {
-  const out = copyReleasedFolder(t, `b404fce8/${results}`);
-  const flags = ['--all', '--continue', '--chapter', '1', '--out', out];
-  const { status, stdout, stderr } = runCli('grade', ...args, ...flags);
-  t.ok([0, 1].includes(status), stderr);
-  const [row] = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8'));
-  return { stdout, row };
-}
+const traces = [
+  {
+    name: 'stepper-move',
+    title: "a run that the stepper saved after a reader's own move",
+    // "Step 3, 150 ms: B crashes."
+    printed: /^Step 3\b.*B crashes/m,
+  },
+  {
+    name: 'challenge',
+    title: 'a challenge that the stepper saved',
+    printed: /^Step 3\b/m, // Its last step.
+  },
+  {
+    name: 'api-notes',
+    title: 'a trace with notes from the API',
+    // The note on step 1, and the title of step 7.
+    printed: /A loses power.*Two are enough/s,
+  },
+  {
+    name: 'arrived',
+    title: 'a trace with the field `arrived` in a turning point (an explained step)',
+    printed: /^Step 16\b/m, // Its last step.
+  },
+];
 
-for (const [name, what, shown] of [
-  ['stepper-move', 'a run that the stepper saved after a move', /^Step 3\b.*B crashes/m],
-  ['challenge', 'a challenge that the stepper saved', /^Step 3\b/m],
-  ['api-notes', 'a trace with notes from the API', /A loses power.*Two are enough/s],
-  ['arrived', 'a trace with `arrived` in a turning point', /^Step 16\b/m],
-] as const) {
-  test(`${what} replays and opens`, (t) => {
+for (const { name, title, printed } of traces) {
+  test(`${title} can be replayed and printed`, (t) => {
     const trace = join(copyReleasedFolder(t, 'b404fce8/traces'), `${name}.trace.jsonl`);
-    const { status, stdout, stderr } = runCli('test', trace);
-    t.equal(status, 0, stderr);
-    t.match(stdout, /steps replayed/);
-    t.match(runCli('run', trace, '--print').stdout, shown);
+
+    const replay = runCli('test', trace);
+    const printout = runCli('run', trace, '--print');
+
+    t.equal(replay.status, 0, replay.stderr);
+    t.match(replay.stdout, /steps replayed, with the same states and effects/);
+    t.match(printout.stdout, printed);
     t.end();
   });
 }
 
-test("the grader's failing run opens, and replays against the faulty node", (t) => {
+test("the grader's failing run can be printed, and replays only against the faulty node", (t) => {
   const runs = copyReleasedFolder(t, 'b404fce8/class/runs/bob_LATE_4002_90004_exercise-1');
   const trace = join(runs, '01-roles/leader-crashes.trace.jsonl');
-  const node = join(createFolderWith({ 'exercise.ts': faulty }), 'exercise.ts');
-  t.equal(runCli('test', trace, node).status, 0);
-  t.equal(runCli('test', trace).status, 1, 'but not against ours');
-  t.match(runCli('run', trace, '--print').stdout, /^Step 57\b/m);
+  const faultyFile = join(createFolderWith({ 'exercise.ts': faulty }), 'exercise.ts');
+
+  const withFaultyNode = runCli('test', trace, faultyFile);
+  const withOurNode = runCli('test', trace);
+  const printout = runCli('run', trace, '--print');
+
+  t.equal(withFaultyNode.status, 0);
+  t.equal(withOurNode.status, 1, 'our node acts differently');
+  t.match(printout.stdout, /^Step 57\b/m, 'the last step is printed');
   t.end();
 });
 
-test("a class's results with work that was set aside can be continued", (t) => {
+/**
+ * Runs `grade --continue` on a copy of a stored folder of results, which has a single student.
+ * Returns the output, and that student's new row.
+ */
+function continueGrading(t: test.Test, resultsFolder: string, ...args: string[]) {
+  const out = copyReleasedFolder(t, `b404fce8/${resultsFolder}`);
+  const flags = ['--all', '--continue', '--chapter', '1', '--out', out];
+
+  const { status, stdout, stderr } = runCli('grade', ...args, ...flags);
+  const hasGraded = [0, 1].includes(status);
+  t.ok(hasGraded, stderr);
+
+  const [row] = JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8'));
+  return { stdout, row };
+}
+
+test("`grade --continue` keeps the seed, and points out a student's better earlier work", (t) => {
+  const [releasedRow] = storedJson('class/.rows.json.gz');
   const onTime = createFolderWith({ 'bob_4002_90002_exercise.ts': solved });
   const late = createFolderWith({ 'bob_LATE_4002_90004_exercise-1.ts': faulty });
-  const { stdout, row } = continued(t, 'class', onTime, late, '--skip-types');
+
+  const { stdout, row } = continueGrading(t, 'class', onTime, late, '--skip-types');
+
+  // "Another version of this student's work earns more points in 01-roles. … earns 20."
   t.match(stdout, /Another version of this student's work earns more.* earns 20/);
-  t.equal(row.seed, storedJson('class/.rows.json.gz')[0].seed);
+  t.equal(row.seed, releasedRow.seed);
   t.end();
 });
 
-test('work that its own program has changed still counts as the same work', (t) => {
+test('a submission keeps its hash, although its program has written a file into it', (t) => {
+  const [releasedRow] = storedJson('exec-class/.rows.json.gz');
+  // The download is as a grading leaves it: node.sh has written log.txt.
   const download = createFolderWith({
     'ada/node.sh': 'echo again > log.txt\n',
     'ada/log.txt': 'again\n',
   });
-  const { row } = continued(t, 'exec-class', download, '--exec', 'sh node.sh');
-  t.equal(row.contentHash, storedJson('exec-class/.rows.json.gz')[0].contentHash);
+
+  const { row } = continueGrading(t, 'exec-class', download, '--exec', 'sh node.sh');
+
+  t.equal(row.contentHash, releasedRow.contentHash);
   t.end();
 });

@@ -1,4 +1,7 @@
-// What commit c97c0d0e wrote for a student or a teacher still works. That commit has made the files in the folder of its name.
+// What people made with an earlier release, commit c97c0d0e, must still work. That release wrote
+// the files in ./c97c0d0e/, so after a failure, fix today's code and leave those files alone.
+// `init` creates a project for a student, or a course for a teacher. A suite is a teacher's file of
+// tape tests for a submission, and a trace is a recorded run.
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync } from 'node:fs';
@@ -17,98 +20,125 @@ import { happenedIn } from './steps.ts';
 
 const { pathOf, stored, storedJson } = filesOf('c97c0d0e');
 
-// Ada handed in the first, and Bob the second.
+// In the stored class, Ada handed in `solved`, and Bob `faulty`.
 const solved = filesOf('0f9dca37').stored('solved/chapters/01-roles/exercise.ts.gz');
+/** A node that hears from a leader no longer becomes a follower. */
 const faulty = solved.replace("me.role = 'follower';", '');
 
-const fileWith = (text: string) => join(createFolderWith({ 'exercise.ts': text }), 'exercise.ts');
+/** Saves the text as exercise.ts in a new folder, and returns the file's path. */
+const saveExercise = (text: string) =>
+  join(createFolderWith({ 'exercise.ts': text }), 'exercise.ts');
 
-/** A folder from `init`, with today's package in it. */
-function installed(t: test.Test, name: string): string {
+/** Copies a stored folder from `init`, and links today's package and tape into it. */
+function copyAndInstall(t: test.Test, name: string): string {
   const folder = copyReleasedFolder(t, `c97c0d0e/${name}`);
-  mkdirSync(join(folder, 'node_modules'));
-  symlinkSync(packageRoot, join(folder, 'node_modules/raft-notebook'), 'junction');
-  symlinkSync(
-    join(packageRoot, 'node_modules/tape'),
-    join(folder, 'node_modules/tape'),
-    'junction',
-  );
+  const modules = join(folder, 'node_modules');
+  mkdirSync(modules);
+  symlinkSync(packageRoot, join(modules, 'raft-notebook'), 'junction');
+  symlinkSync(join(packageRoot, 'node_modules/tape'), join(modules, 'tape'), 'junction');
   return folder;
 }
 
-test("a chapter's finished.ts exports all that it did", (t) => {
+/** Lists the names in statements such as `export { requestVotes } from './voting.ts'`. */
+const listReexportedNames = (text: string) =>
+  parseTypeScript({ file: 'finished.ts', text })
+    .statements.filter(ts.isExportDeclaration)
+    .flatMap(({ exportClause }) => exportClause.elements.map(({ name }) => name.text));
+
+// Old exercises import the rules that students are given from finished.ts.
+test("each chapter's finished.ts still exports all that it did", (t) => {
   const chapters = readdirSync(pathOf('checkout/chapters'));
-  t.equal(chapters.length, 10);
+  t.equal(chapters.length, 10, 'the chapters that had the file');
+
   for (const chapter of chapters) {
-    const text = stored(`checkout/chapters/${chapter}/finished.ts.gz`);
-    const names = parseTypeScript({ file: 'finished.ts', text })
-      .statements.filter(ts.isExportDeclaration)
-      .flatMap(({ exportClause }) => exportClause.elements.map(({ name }) => name.text));
-    const now = require(`raft-notebook/chapters/${chapter}/finished.ts`);
-    t.ok(names.length > 0);
-    t.deepEqual(
-      names.filter((name) => !now[name]),
-      [],
-      chapter,
+    const releasedNames = listReexportedNames(
+      stored(`checkout/chapters/${chapter}/finished.ts.gz`),
     );
+    const todaysExports = require(`raft-notebook/chapters/${chapter}/finished.ts`);
+
+    const lostNames = releasedNames.filter((name) => !todaysExports[name]);
+
+    t.ok(releasedNames.length > 0, `${chapter} had exports`);
+    t.deepEqual(lostNames, [], chapter);
   }
   t.end();
 });
 
 test("a project's run.ts plays its exercise under that project's tsconfig.json", (t) => {
-  const cwd = installed(t, 'project');
-  const folder = join(cwd, 'chapters/01-roles');
-  cpSync(copyReleasedFolder(t, '37762a6f/project'), cwd, { recursive: true });
-  cpSync(fileWith(solved), join(folder, 'exercise.ts'));
-  const args = [require.resolve('tsx/cli'), join(folder, 'run.ts'), '--print', '--exercise'];
-  const options = { cwd, env: envOutsideNpm, encoding: 'utf8' } as const;
+  // Only the tsconfig.json is from this release. The run.ts is from 37762a6f.
+  const project = copyAndInstall(t, 'project');
+  cpSync(copyReleasedFolder(t, '37762a6f/project'), project, { recursive: true });
+  const chapter = join(project, 'chapters/01-roles');
+  cpSync(saveExercise(solved), join(chapter, 'exercise.ts'));
+  const args = [require.resolve('tsx/cli'), join(chapter, 'run.ts'), '--print', '--exercise'];
+  const options = { cwd: project, env: envOutsideNpm, encoding: 'utf8' } as const;
+
   const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
+
   t.equal(status, 0, stderr);
-  t.match(stdout, /^Step 3\b/m);
+  t.match(stdout, /^Step 3\b/m, 'it prints the steps of a run');
   t.end();
 });
 
 test("a course's example test passes with that course's seed", (t) => {
-  const { status, stdout } = runCliIn(installed(t, 'course'), ['test', '03-voting/course.ts']);
+  const course = copyAndInstall(t, 'course');
+  const { seed } = storedJson('course/course.json.gz');
+
+  const { status, stdout } = runCliIn(course, ['test', '03-voting/course.ts']);
+
   t.equal(status, 0, stdout);
-  t.ok(stdout.includes(String(storedJson('course/course.json.gz').seed)));
+  t.ok(stdout.includes(String(seed)), "the output names the course's seed");
   t.end();
 });
 
-test("a teacher's suite runs its hooks, and an exit in one keeps the result", (t) => {
-  const course = installed(t, 'course');
-  const [ada, bob] = [solved, faulty].map((text) =>
-    runCliIn(course, ['test', 'hooks.ts', fileWith(text)]),
-  );
-  t.deepEqual([ada.status, bob.status], [0, 1]);
-  for (const { stdout } of [ada, bob]) t.match(stdout, /# Cleaned up.*# The suite has finished/s);
-  t.doesNotMatch(ada.stdout, /office hours/);
-  t.match(bob.stdout, /office hours/);
+test("a suite's tape hooks run, and process.exit() in one of them keeps the exit code", (t) => {
+  // The suite hooks.ts prints "Cleaned up" in a teardown, and "Come to office hours" in onFailure.
+  // In onFinish, it prints "The suite has finished", and calls process.exit().
+  const course = copyAndInstall(t, 'course');
+
+  const passing = runCliIn(course, ['test', 'hooks.ts', saveExercise(solved)]);
+  const failing = runCliIn(course, ['test', 'hooks.ts', saveExercise(faulty)]);
+
+  t.deepEqual([passing.status, failing.status], [0, 1]);
+  for (const { stdout } of [passing, failing]) {
+    t.match(stdout, /# Cleaned up.*# The suite has finished/s);
+  }
+  t.doesNotMatch(passing.stdout, /office hours/);
+  t.match(failing.stdout, /office hours/);
   t.end();
 });
 
-test('a trace that was saved with --exercise opens, and replays against that exercise', (t) => {
+test('a trace saved with --exercise replays against that exercise, and prints to its end', (t) => {
   const file = 'exercise.trace.jsonl';
   const text = stored(`${file}.gz`);
   const trace = join(createFolderWith({ [file]: text }), file);
-  t.equal(runCli('test', trace, fileWith(faulty)).status, 0);
-  const last = new RegExp(`^Step ${happenedIn(text).length}\\b`, 'm');
-  t.match(runCli('run', trace, '--print').stdout, last);
+  const lastStep = happenedIn(text).length;
+
+  const replay = runCli('test', trace, saveExercise(faulty));
+  const printout = runCli('run', trace, '--print');
+
+  t.equal(replay.status, 0);
+  // "Step 10, 370 ms: AppendEntries from B to A is lost."
+  t.match(printout.stdout, new RegExp(`^Step ${lastStep}\\b`, 'm'));
   t.end();
 });
 
-test("a class's results can be continued with their seed, and no file counts as edited", (t) => {
+test("`grade --continue` regrades a resubmission with the seed of a class's old results", (t) => {
   const out = copyReleasedFolder(t, 'c97c0d0e/class');
+  const [{ seed }] = storedJson('class/.rows.json.gz');
   const download = createFolderWith({
     'ada_4001_90001_exercise.ts': solved,
     'bob_4002_90003_exercise.ts': solved,
   });
   const flags = ['--all', '--continue', '--chapter', '1', '--skip-types', '--out', out];
+
   const { stdout } = runCli('grade', download, ...flags);
+
+  // "bob: 7.76 → 20, because the work and the settings changed."
   t.match(stdout, /bob: [\d.]+ → 20/);
-  t.doesNotMatch(stdout, /edited|your edits/);
-  const [{ seed }] = storedJson('class/.rows.json.gz');
-  t.ok(readFileSync(join(out, 'summary.csv'), 'utf8').includes(`,${seed},`));
+  t.doesNotMatch(stdout, /edited|your edits/, "no old file is mistaken for a teacher's edit");
+  const summary = readFileSync(join(out, 'summary.csv'), 'utf8');
+  t.ok(summary.includes(`,${seed},`), 'the seed is the same');
   t.end();
 });
 
@@ -118,11 +148,16 @@ visit(
   async (t, _live, page, { address }) => {
     const saved = storedJson('local-storage.json.gz');
     await page.evaluate((items) => void Object.assign(localStorage, items), saved);
-    const begun = await openEditorInNewTab(page, `${address}chapters/03-voting/exercise.ts.html`);
-    await begun.locator('.cm-content').press('ControlOrMeta+a');
-    await begun.keyboard.press('ControlOrMeta+c');
-    t.equal(await begun.evaluate('navigator.clipboard.readText()'), saved['exercise:03-voting']);
-    await begun.close();
+
+    // The exercise of chapter 3 is begun. Its code is read from the editor through the clipboard.
+    const tab = await openEditorInNewTab(page, `${address}chapters/03-voting/exercise.ts.html`);
+    await tab.locator('.cm-content').press('ControlOrMeta+a');
+    await tab.keyboard.press('ControlOrMeta+c');
+    const code = await tab.evaluate('navigator.clipboard.readText()');
+    t.equal(code, saved['exercise:03-voting']);
+    await tab.close();
+
+    // That of chapter 1 is solved.
     await page.goto(`${address}chapters/01-roles/exercise.ts.html`);
     await waitForVerdict(page, 'Solved');
   },

@@ -1,4 +1,7 @@
-// The lessons of commit 140f19b3 taught three faults. Our rules no longer have them, and those who followed the lessons lose nothing.
+// The lessons of commit 140f19b3 taught three faults, which our rules must no longer have. Links
+// from before a change to the rules must still open, and say what has changed. A link names the
+// revision of the rules in `rules=` (1 if missing; see compat/revisions.ts). It is replayed
+// `without` the "parts" (rules or conditions) that came later, if they would change its run.
 
 import test from 'tape';
 import { database } from '../../chapters/13-database/database.ts';
@@ -19,54 +22,70 @@ import { openPlaygroundLink } from '../../apps/website/browser/playground/addres
 import { chapterNamed } from '../support.ts';
 import { filesOf } from './files.ts';
 
-const chapters = ['11-membership', '13-database'].map(chapterNamed);
+const membership = chapterNamed('11-membership');
+const chaptersWithTransfers = [membership, chapterNamed('13-database')];
 
-test('clients are served while an administrator keeps asking for a transfer', (t) => {
-  for (const chapter of chapters) {
+test('clients are served while an administrator keeps asking for a transfer that fails', (t) => {
+  for (const chapter of chaptersWithTransfers) {
     for (const fault of ['the target is down', 'the leader hears nobody']) {
       const properties = listChapterProperties(chapter);
       const run = new Run(chapter.node, { nodes: firstNodeIds(3), seed: 1, properties });
       const leader = waitForLeader(run).id;
       const [target, other] = nodesExcept(run, leader);
-      if (fault === 'the target is down') run.crash(target);
-      else for (const id of [target, other]) run.cut(id, leader);
+      if (fault === 'the target is down') {
+        run.crash(target);
+      } else {
+        run.cut(target, leader);
+        run.cut(other, leader);
+      }
       run.request(leader, 'x=0');
+      // Count the answers that confirm a write to y.
       let served = 0;
       run.listen(({ effects = [] }) => {
         served += effects.filter((each) => each.applied && each.command.startsWith('y')).length;
       });
-      for (let count = 0; count < 30; count++) {
+
+      // Every 100 ms, ask for the transfer again, and offer a write to each node.
+      for (let round = 0; round < 30; round++) {
         run.transfer(leader, target);
         run.runFor(90);
-        for (const node of run.cluster.nodes)
+        for (const node of run.cluster.nodes) {
           run.attempt({ type: 'request', node, command: 'y=1' });
+        }
         run.runFor(10);
       }
-      t.ok(served > 3 && !run.violation, `${chapter.name}, ${fault}: ${served}`);
+
+      t.ok(served > 3 && !run.violation, `${chapter.name}, ${fault}: ${served} writes are served`);
     }
   }
   t.end();
 });
 
-test('the successor leads, even if a change is asked for during the transfer', (t) => {
+test('the target of a transfer leads, even if a removal is requested in the meantime', (t) => {
+  // The request is to remove the target itself, or a bystander.
   for (const removed of ['B', 'E']) {
-    const run = new Run(chapters[0].node, { nodes: firstNodeIds(5) });
+    const run = new Run(membership.node, { nodes: firstNodeIds(5) });
     run.timeout('A');
     run.settle();
+
     run.transfer('A', 'B');
     run.change('A', ...nodesExcept(run, removed));
     run.settle();
-    t.equal(run.stateOf('B').role, 'leader');
+
+    t.equal(run.stateOf('B').role, 'leader', `with a request to remove ${removed}`);
   }
   t.end();
 });
 
 test('the cluster serves again after repeated and overlapping requests of administrators', (t) => {
-  for (const chapter of chapters) {
+  for (const chapter of chaptersWithTransfers) {
     for (let seed = 0; seed < 12; seed++) {
       const properties = listChapterProperties(chapter);
       const run = new Run(chapter.node, { nodes: firstNodeIds(5), seed, properties });
+
       repeatTransferRequests(run, randomFrom(seed), chapter.rubric.abilities);
+
+      // This throws unless the cluster answers the command.
       expectAnswered(run, 'last=1');
       t.equal(run.violation, undefined, `${chapter.name}, seed ${seed}`);
     }
@@ -75,138 +94,167 @@ test('the cluster serves again after repeated and overlapping requests of admini
 });
 
 test('a snapshot of 30 chunks takes fewer than 60 messages', (t) => {
+  // A and B start with a snapshot of 30,000 writes, and C with nothing. A chunk has 1,000 keys.
   const keys = 30_000;
   const machine = Object.fromEntries(Array.from({ length: keys }, (_, key) => [`k${key}`, 'v']));
-  const end = { lastIncludedIndex: keys, lastIncludedTerm: 1 };
-  const snapshot = { ...end, machine, sessions: {}, configuration: [firstNodeIds(3)] };
+  const snapshot = {
+    lastIncludedIndex: keys,
+    lastIncludedTerm: 1,
+    machine,
+    sessions: {},
+    configuration: [firstNodeIds(3)],
+  };
   const log = Log.empty.compactedTo(keys, 1);
   const full = { currentTerm: 1, snapshot, machine, log, commitIndex: keys, lastApplied: keys };
   const run = new Run(database, { nodes: firstNodeIds(3), seed: 1, start: { A: full, B: full } });
-  let chunks = 0;
+  let chunksSent = 0;
   run.listen(({ sent = [] }) => {
-    chunks += sent.filter(({ message }) => message.type === 'InstallSnapshot').length;
+    chunksSent += sent.filter(({ message }) => message.type === 'InstallSnapshot').length;
   });
-  while (run.stateOf('C').lastApplied < keys && run.cluster.now < 5000) run.runFor(10);
-  t.ok(run.stateOf('C').lastApplied >= keys && chunks < 60, `${chunks} chunks`);
+  const hasCaughtUp = () => run.stateOf('C').lastApplied >= keys;
+
+  while (!hasCaughtUp() && run.cluster.now < 5000) run.runFor(10);
+
+  t.ok(hasCaughtUp() && chunksSent < 60, `C catches up with ${chunksSent} messages`);
   t.end();
 });
 
-test('an old link says that a rule on its way has been corrected, and shows no fault', (t) => {
-  const [chapter] = chapters;
+// In the links below, `up-to=0` drops the scripted steps of the run, and `moves` has the reader's
+// own: an object is one act, and a number lets the cluster take that many steps.
+
+test('an old link that reaches a corrected rule gets a warning, and shows no violation', (t) => {
   const transfer = { type: 'transfer', node: 'A', target: 'B' };
   const moves = JSON.stringify([transfer, transfer, 20]);
-  const place = parseRunAddress(`run=handed-over&step=2&up-to=0&moves=${moves}`, chapter);
+
+  const oldLink = parseRunAddress(`run=handed-over&step=2&up-to=0&moves=${moves}`, membership);
+  const sharedAgain = parseRunAddress(formatRunAddress(oldLink), membership);
+  const otherOldLink = parseRunAddress('run=changed-at-once&step=2', membership);
+
+  // "The rule transfer-leadership has been corrected since this link was made. From step 1 on, …"
   t.match(
-    describeChangesSinceLink(place),
+    describeChangesSinceLink(oldLink),
     /transfer-leadership has been corrected.*From step 1 on/,
   );
-  t.equal(playLiveRun(place.live).violations.size, 0);
-  t.equal(
-    describeChangesSinceLink(parseRunAddress(formatRunAddress(place), chapter)),
-    undefined,
-    'a new link does not',
-  );
-  t.equal(
-    describeChangesSinceLink(parseRunAddress('run=changed-at-once&step=2', chapter)),
-    undefined,
-    'nor does a link to other rules',
-  );
+  t.equal(playLiveRun(oldLink.live).violations.size, 0);
+  t.equal(describeChangesSinceLink(sharedAgain), undefined, 'a new link gets no warning');
+  t.equal(describeChangesSinceLink(otherOldLink), undefined, 'nor does a run without that rule');
   t.end();
 });
 
+/** The moves that make A the leader. */
+const electA = [{ type: 'timeout', node: 'A', timer: 'election' }, 100];
+
+/** Lists the parts that are switched off in the run that this link opens. */
+const listPartsOff = (link: string, chapter) => parseRunAddress(link, chapter).live.without;
+
 test('a link from before a rule was added opens without that rule, and says so', (t) => {
+  // Revision 3 added skip-old-acknowledgment, which makes a difference in this burst of writes.
   const chapter = chapterNamed('05-conflict-backoff');
   const writes = [...'123456789'].map((value) => ({
     type: 'request',
     node: 'A',
     command: `x=${value}`,
   }));
-  const moves = JSON.stringify([
-    { type: 'timeout', node: 'A', timer: 'election' },
-    100,
-    ...writes,
-    60,
-  ]);
-  const link = `run=late-refusal&step=3&up-to=0&moves=${moves}`;
-  const place = parseRunAddress(link, chapter);
-  t.deepEqual(place.live.without, [{ rule: 'skip-old-acknowledgment' }]);
+  const link = `run=late-refusal&step=3&up-to=0&moves=${JSON.stringify([...electA, ...writes, 60])}`;
+
+  const position = parseRunAddress(link, chapter);
+
+  t.deepEqual(position.live.without, [{ rule: 'skip-old-acknowledgment' }]);
   t.match(
-    describeChangesSinceLink(place),
+    describeChangesSinceLink(position),
     /skip-old-acknowledgment was added after this link was made/,
   );
-  t.deepEqual(parseRunAddress(`${link}&rules=3`, chapter).live.without, [], 'a new link');
+  t.deepEqual(listPartsOff(`${link}&rules=3`, chapter), [], 'a link of revision 3 has the rule');
   t.deepEqual(
-    parseRunAddress('run=figure-7&step=3', chapter).live.without,
+    listPartsOff('run=figure-7&step=3', chapter),
     [],
-    'a run without that rule',
+    "so does a run that it doesn't change",
   );
   t.end();
 });
 
-test('a link from before catch-up got its second condition opens without it, if that changes the run', (t) => {
-  const condition = 'it would not repeat a rejected attempt';
+/** The condition that revision 4 added to catch-up. It matters once a follower loses its disk. */
+const noRepeatedAttempt = {
+  rule: 'catch-up',
+  condition: 'it would not repeat a rejected attempt',
+};
+
+test("a link of revision 3 with a lost disk opens without catch-up's newer condition", (t) => {
   const moves = JSON.stringify([
-    { type: 'timeout', node: 'A', timer: 'election' },
-    100,
+    ...electA,
     { type: 'crash', node: 'B' },
     { type: 'restart', node: 'B', disk: 'lost' },
     { type: 'request', node: 'A', command: 'x=1' },
     40,
   ]);
-  // Links of revision 3 to chapter 14 name no revision.
-  for (const [name, revision] of [
-    ['08-persistence', '&rules=3'],
-    ['14-operations', ''],
-  ]) {
+  const cases = [
+    { name: '08-persistence', revision3: '&rules=3' },
+    // Chapter 14 appeared in revision 3, and its links of that time name no revision.
+    { name: '14-operations', revision3: '' },
+  ];
+
+  for (const { name, revision3 } of cases) {
     const chapter = chapterNamed(name);
-    const link = `run=${chapter.scenarios[0].name}&step=2&up-to=0`;
-    const place = parseRunAddress(`${link}&moves=${moves}${revision}`, chapter);
-    t.deepEqual(place.live.without, [{ rule: 'catch-up', condition }], name);
+    const withoutMoves = `run=${chapter.scenarios[0].name}&step=2&up-to=0`;
+    const withLostDisk = `${withoutMoves}&moves=${moves}`;
+
+    const position = parseRunAddress(withLostDisk + revision3, chapter);
+
+    t.deepEqual(position.live.without, [noRepeatedAttempt], name);
+    // "The condition “it would not repeat a rejected attempt” of catch-up was added after this …"
     t.match(
-      describeChangesSinceLink(place),
+      describeChangesSinceLink(position),
       /condition “it would not repeat.*” of catch-up was added after this link/,
     );
-    t.deepEqual(
-      parseRunAddress(link + revision, chapter).live.without,
-      [],
-      'a run without a lost disk',
-    );
-    t.deepEqual(
-      parseRunAddress(`${link}&moves=${moves}&rules=4`, chapter).live.without,
-      [],
-      'a new link',
-    );
+    t.deepEqual(listPartsOff(withoutMoves + revision3, chapter), [], 'a run without a lost disk');
+    t.deepEqual(listPartsOff(`${withLostDisk}&rules=4`, chapter), [], 'a link of revision 4');
   }
   t.end();
 });
 
 test('a link in which a leader heeded a reply from an older term opens as it was, and says so', (t) => {
+  // Revision 5 made catch-up ignore such replies. The moves are the acts of a released scenario.
   const chapter = chapterNamed('09-clients');
   const { runs } = filesOf('6ed37a5d').storedJson('steps/09-clients.json.gz');
   const { acts } = runs.find(({ name }) => name === 'scenario leads-again');
   const link = `run=fresh-3&step=2&up-to=0&moves=${encodeURIComponent(JSON.stringify(acts))}`;
-  const place = parseRunAddress(`${link}&rules=4`, chapter);
+
+  const position = parseRunAddress(`${link}&rules=4`, chapter);
+
   const condition = 'the reply is from the current term';
-  t.deepEqual(place.live.without, [{ rule: 'catch-up', condition }]);
-  t.match(describeChangesSinceLink(place), /current term” of catch-up was added after this link/);
-  t.deepEqual(parseRunAddress(`${link}&rules=5`, chapter).live.without, [], 'a new link');
+  t.deepEqual(position.live.without, [{ rule: 'catch-up', condition }]);
+  t.match(
+    describeChangesSinceLink(position),
+    /current term” of catch-up was added after this link/,
+  );
+  t.deepEqual(listPartsOff(`${link}&rules=5`, chapter), [], 'a link of revision 5');
   t.end();
 });
 
-test('an old link to the playground has the newer condition switched off only if that changes the run', (t) => {
-  const withoutIn = (moves) =>
-    openPlaygroundLink(`chapter=08-persistence&nodes=3${moves}&step=300&time=100000&rules=3`).shared
-      .options.without;
-  t.deepEqual(withoutIn(''), []);
-  t.deepEqual(withoutIn('&moves=60.900.crash+A_61.900.wipe+A'), [
-    { rule: 'catch-up', condition: 'it would not repeat a rejected attempt' },
-  ]);
+/** Moves in a link to the playground: after 900 ms, A crashes, and restarts with an empty disk. */
+const loseDiskOfA = 'moves=60.900.crash+A_61.900.wipe+A';
+
+const listPartsOffInPlayground = (link: string) => openPlaygroundLink(link).shared.options.without;
+
+test('an old link to the playground switches off a newer condition only if that matters', (t) => {
+  const withoutMoves = 'chapter=08-persistence&nodes=3&step=300&time=100000&rules=3';
+  const withLostDisk = `chapter=08-persistence&nodes=3&${loseDiskOfA}&step=300&time=100000&rules=3`;
+
+  t.deepEqual(listPartsOffInPlayground(withoutMoves), []);
+  t.deepEqual(listPartsOffInPlayground(withLostDisk), [noRepeatedAttempt]);
   t.end();
 });
 
-test('of several newer parts, a link to the playground switches off only those that change its run', (t) => {
-  const link = 'chapter=09-clients&nodes=3&moves=60.900.crash+A_61.900.wipe+A&step=300&time=100000';
-  const off = openPlaygroundLink(`${link}&rules=2`).shared.options.without.map(({ rule }) => rule);
-  t.deepEqual([off.includes('catch-up'), off.includes('read-alone')], [true, false]);
+test('of several newer parts, a link to the playground switches off only those that matter', (t) => {
+  // Both read-alone and catch-up's condition for a lost disk are newer than revision 2.
+  const link = `chapter=09-clients&nodes=3&${loseDiskOfA}&step=300&time=100000&rules=2`;
+
+  const rules = listPartsOffInPlayground(link).map(({ rule }) => rule);
+
+  t.deepEqual(
+    [rules.includes('catch-up'), rules.includes('read-alone')],
+    [true, false],
+    'a part of catch-up is off, but read-alone stays on',
+  );
   t.end();
 });

@@ -1,4 +1,5 @@
-// The run that the API offers points out arguments that would do nothing.
+// WaitingRun is the simulated cluster that the public API offers to a user's tests. It points out
+// arguments that would otherwise silently do nothing.
 
 import test from 'tape';
 import { WaitingRun } from '../../../lib/trials/drivers/waiting-run.ts';
@@ -24,6 +25,6 @@ test('runFor warns once of a fault that does not exist, and runs anyway', (t) =>
     warnings[0],
     /^runFor\(\) ignores the unknown option 'loss'\. The valid options are drop, /,
   );
-  t.equal(run.leaders().length, 1);
+  t.equal(run.leaders().length, 1, 'the run went on, and elected a leader');
   t.end();
 });

@@ -1,4 +1,6 @@
-// A check of safety catches each classic mistake in each design in which it does harm. The nightly run tries all pairs.
+// Plants classic Raft mistakes in "hosts": correct designs of a node that differ in what can hide a
+// mistake. The grader's safety checks must catch each mistake in each host, unless an "exemption"
+// explains why it is harmless there. The nightly tier tries all pairs, and CI a sample.
 
 import test from 'tape';
 import { inThisPart, isNightly } from '../../tiers.ts';
@@ -10,8 +12,8 @@ import { assignmentFor, catchOf, failuresOf } from './marks.ts';
 import type { MistakeName } from './mistakes.ts';
 import { mistakeNames, mistakes } from './mistakes.ts';
 
-/** What CI tries: pairs that random runs don't catch, and one that is harmless. */
-const sample: Partial<Record<HostName, readonly MistakeName[]>> = {
+/** The mistakes that CI plants in each host: those that random runs miss, and a harmless one. */
+const sampleForCi: Partial<Record<HostName, readonly MistakeName[]>> = {
   'as-in-the-paper': ['truncates-to-commit-index', 'commits-past-the-request'],
   'three-numbered': ['counts-old-acknowledgments'],
   'eight-by-term': [
@@ -22,19 +24,23 @@ const sample: Partial<Record<HostName, readonly MistakeName[]>> = {
   'with-pre-votes': ['frees-its-vote-for-a-leader', 'commits-entries-of-old-terms'],
 };
 
-test('each mistake damages rules that our node has, and does harm in some design', (t) => {
+test('the rules that a mistake is said to damage exist in our own node', (t) => {
   const { rules } = assignmentFor(hosts['with-pre-votes']).node;
-  const known = new Set(['init', ...rules.map(({ name }) => name)]);
+  const knownRules = new Set(['init', ...rules.map(({ name }) => name)]);
+
   for (const mistake of mistakeNames) {
-    t.deepEqual(
-      mistakes[mistake].damages.filter((rule) => !known.has(rule)),
-      [],
-      mistake,
-    );
-    t.ok(
-      hostNames.some((name) => !exemptionOf({ ...hosts[name], mistake })),
-      mistake,
-    );
+    const unknownRules = mistakes[mistake].damages.filter((rule) => !knownRules.has(rule));
+
+    t.deepEqual(unknownRules, [], mistake);
+  }
+  t.end();
+});
+
+test('no mistake is exempt in all hosts', (t) => {
+  for (const mistake of mistakeNames) {
+    const isHarmfulSomewhere = hostNames.some((name) => !exemptionOf({ ...hosts[name], mistake }));
+
+    t.ok(isHarmfulSomewhere, mistake);
   }
   t.end();
 });
@@ -42,20 +48,32 @@ test('each mistake damages rules that our node has, and does harm in some design
 for (const name of inThisPart(hostNames)) {
   const host = hosts[name];
   const assignment = assignmentFor(host);
-  if (isNightly)
+
+  if (isNightly) {
     test(`the design ${name} gets full marks without a mistake`, (t) => {
-      t.equal(slownessOf(host), undefined);
-      t.deepEqual(failuresOf(host, 1, assignment), []);
+      const seed = 1;
+
+      t.equal(slownessOf(host), undefined, 'it has no excuse for missing a deadline');
+      t.deepEqual(failuresOf(host, seed, assignment), []);
       t.end();
     });
-  for (const mistake of isNightly ? mistakeNames : (sample[name] ?? [])) {
+  }
+
+  const plantedMistakes = isNightly ? mistakeNames : (sampleForCi[name] ?? []);
+  for (const mistake of plantedMistakes) {
     const design = { ...host, mistake };
     const exemption = exemptionOf(design);
+
     test(`${mistake} is ${exemption ? 'harmless' : 'caught'} in the design ${name}`, (t) => {
-      const caught = catchOf(design, assignment);
-      const { wrong, line } = mistakes[mistake];
-      if (exemption) t.equal(caught, undefined, exemption);
-      else t.ok(caught, caught ?? `${wrong} (Figure 2, ${line})`);
+      // The first safety check that fails, and in which run. It is undefined if none fails.
+      const failedCheck = catchOf(design, assignment);
+
+      if (exemption) {
+        t.equal(failedCheck, undefined, exemption);
+      } else {
+        const { wrong, line } = mistakes[mistake];
+        t.ok(failedCheck, failedCheck ?? `${wrong} (Figure 2, ${line})`);
+      }
       t.end();
     });
   }
