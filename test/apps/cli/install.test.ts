@@ -1,4 +1,6 @@
-// What stands between a new user and the first verdict: the version of Node.js, and what npm needs to be told.
+// Tests what a new user needs before the first grading: a supported version of Node.js, and a
+// project that npm can install. A project's "source" is where npm gets raft-notebook from: the
+// registry, a repository, a URL, or a tarball.
 
 import { spawnSync } from 'node:child_process';
 import { linkSync, readFileSync, writeFileSync } from 'node:fs';
@@ -20,116 +22,165 @@ import { createFolderWith } from '../grader/handed-in.ts';
 import { scratchFolder } from '../stress/command.ts';
 import { longTest } from '../../tiers.ts';
 
-function asVersion(version: string, file: string) {
+/**
+ * Runs a script from bin/ in a process that pretends to be this version of Node.js. On exit, the
+ * process prints how many modules it has loaded.
+ */
+function runAsNodeVersion(version: string, file: string) {
   const code = `Object.defineProperty(process.versions, 'node', { value: '${version}' });
     process.on('exit', () => console.log(String(Object.keys(require.cache).length)));
     require(${JSON.stringify(join(packageRoot, 'bin', file))});`;
   return spawnSync(process.execPath, ['--eval', code], { encoding: 'utf8' });
 }
 
-longTest('a Node.js that is too old gets one line before anything else is loaded', (t) => {
+longTest('an unsupported Node.js is refused in one line, before anything else is loaded', (t) => {
+  // In these versions, require() can't load an ES module.
   for (const version of ['18.20.8', '20.18.3', '21.7.3', '22.0.0', '22.11.0']) {
-    const { status, stdout, stderr } = asVersion(version, 'raft-notebook.js');
+    const { status, stdout, stderr } = runAsNodeVersion(version, 'raft-notebook.js');
+
+    // "raft-notebook does not support Node.js 21.7.3. It needs Node.js 22.12 or newer, or …"
     t.match(
       stderr,
       new RegExp(`^raft-notebook does not support Node.js ${version}. It needs Node.js .*\n$`),
     );
     t.equal(status, 2);
-    t.equal(Number(stdout), 2, 'only the command and the check are loaded');
+    t.equal(Number(stdout), 2, 'only raft-notebook.js and node-version.js are loaded');
   }
-  for (const version of ['20.19.0', '22.12.0', '23.0.0', '26.1.0'])
-    t.equal(asVersion(version, 'node-version.js').status, 0, version);
+  t.end();
+});
+
+longTest('Node.js 20.19, and every version from 22.12 on, passes the version check', (t) => {
+  for (const version of ['20.19.0', '22.12.0', '23.0.0', '26.1.0']) {
+    const { status } = runAsNodeVersion(version, 'node-version.js');
+
+    t.equal(status, 0, version);
+  }
   t.end();
 });
 
 test("a project's .npmrc allows what its source needs, and no more", (t) => {
-  for (const [source, expected] of Object.entries({
+  // Since version 12, npm installs from git or from a URL only if the project allows it.
+  const settingsBySource = {
     'git+file:///srv/raft': ['allow-git=root'],
     'git@example.com:course/raft.git': ['allow-git=root'],
     'github:course/raft#main': ['allow-git=root'],
     'course/raft': ['allow-git=root'],
+    // npm takes an https URL for a tarball or a repository, depending on the host.
     'https://example.com/raft.tgz': ['allow-remote=root', 'allow-git=root'],
     'file:.vendor/raft.tgz': undefined,
     '^0.2.0': undefined,
-  }))
-    t.deepEqual(buildNpmrcFiles(source)['.npmrc']?.match(/^[^#\n].*/gm), expected, source);
+  };
+
+  for (const [source, expected] of Object.entries(settingsBySource)) {
+    const npmrc = buildNpmrcFiles(source)['.npmrc'];
+
+    const linesWithoutComments = npmrc?.match(/^[^#\n].*/gm);
+    t.deepEqual(linesWithoutComments, expected, source);
+  }
   t.end();
 });
 
-test("what a project's own .npmrc lacks is named", (t) => {
+test('the settings that a source needs are listed if an existing .npmrc lacks them', (t) => {
   const folder = scratchFolder(t);
+  // The first setting counts despite the byte order mark and CRLF. The second is commented out.
   writeFileSync(join(folder, '.npmrc'), '\uFEFFallow-remote = all\r\n# allow-git=root\r\n');
+
   t.deepEqual(listMissingNpmSettings(folder, 'https://example.com/raft.tgz'), ['allow-git=root']);
   t.deepEqual(listMissingNpmSettings(folder, '^0.2.0'), []);
   t.end();
 });
 
-test('a project carries the tarball that it is made from, where the grader does not look', async (t) => {
+test("a tarball is copied into the project's .vendor folder, which the grader ignores", async (t) => {
   const home = createFolderWith({ 'raft.tgz': 'packed' });
   const project = join(home, 'new');
-  const source = preparePackageSource(project, relative('', join(home, 'raft.tgz')));
+  const relativeTarballPath = relative('', join(home, 'raft.tgz'));
+
+  const source = preparePackageSource(project, relativeTarballPath);
+
   t.equal(source, 'file:.vendor/raft.tgz');
   t.equal(readFileSync(join(project, '.vendor/raft.tgz'), 'utf8'), 'packed');
-  t.deepEqual(await listSubmissionContents(openIntakeItem(project) as IntakeFolder), {
-    files: [],
-    problems: [],
-  });
+  const seenByGrader = await listSubmissionContents(openIntakeItem(project) as IntakeFolder);
+  t.deepEqual(seenByGrader, { files: [], problems: [] });
   t.end();
 });
 
-test("the tarball of an installation has pnpm's hard links as files, and no dependencies", (t) => {
-  const installed = createFolderWith({
+/** A folder with raft-notebook and one dependency. As under pnpm, equal files are hard links. */
+function createInstallation() {
+  const installation = createFolderWith({
     'package.json': '{ "name": "raft-notebook", "version": "1.2.3" }',
     'a.js': 'equal',
     'node_modules/tar/index.js': '',
   });
-  linkSync(join(installed, 'a.js'), join(installed, 'b.js'));
-  const project = scratchFolder(t);
-  t.equal(preparePackageSource(project, installed), 'file:.vendor/raft-notebook-1.2.3.tgz');
+  linkSync(join(installation, 'a.js'), join(installation, 'b.js'));
+  return installation;
+}
+
+function listTarEntries(file: string) {
   const entries: string[] = [];
-  list({
-    file: join(project, '.vendor/raft-notebook-1.2.3.tgz'),
-    sync: true,
-    onReadEntry: ({ type, path }) => void entries.push(`${type} ${path}`),
-  });
+  list({ file, sync: true, onReadEntry: ({ type, path }) => void entries.push(`${type} ${path}`) });
+  return entries;
+}
+
+test('an installation is packed with its hard links as files, and without dependencies', (t) => {
+  const installation = createInstallation();
+  const project = scratchFolder(t);
+
+  const source = preparePackageSource(project, installation);
+
+  t.equal(source, 'file:.vendor/raft-notebook-1.2.3.tgz');
+  const entries = listTarEntries(join(project, '.vendor/raft-notebook-1.2.3.tgz'));
   t.deepEqual(entries, ['File package/a.js', 'File package/b.js', 'File package/package.json']);
-  t.throws(() => preparePackageSource(project, join(installed, 'node_modules')), /not a copy of/);
   t.end();
 });
 
-test('a source that a clone would lack is found', (t) => {
-  for (const [source, expected] of Object.entries({
+test('a folder that does not hold raft-notebook is refused as a source', (t) => {
+  const otherFolder = join(createInstallation(), 'node_modules');
+  const project = scratchFolder(t);
+
+  t.throws(() => preparePackageSource(project, otherFolder), /not a copy of/);
+  t.end();
+});
+
+test('a source is reported if it is a path outside the project, which a clone would lack', (t) => {
+  const externalPathBySource = {
     'file:../raft.tgz': '../raft.tgz',
     'file:..': '..',
     '/srv/raft.tgz': '/srv/raft.tgz',
     'file:.vendor/raft.tgz': undefined,
     'github:course/raft': undefined,
-  })) {
+  };
+
+  for (const [source, expected] of Object.entries(externalPathBySource)) {
     const manifest = JSON.stringify({ dependencies: { 'raft-notebook': source } });
-    t.equal(
-      findExternalPackagePath(createFolderWith({ 'package.json': manifest })),
-      expected,
-      source,
-    );
+    const project = createFolderWith({ 'package.json': manifest });
+
+    t.equal(findExternalPackagePath(project), expected, source);
   }
   t.end();
 });
 
-longTest('started as an ES module, as a newer Node.js does, a chapter points to tsx', (t) => {
+longTest('if our code is started as an ES module, it tells the user to run it with tsx', (t) => {
+  // A newer Node.js loads a TypeScript file as an ES module. This bundle imitates that.
   const cwd = scratchFolder(t);
   const entryPoints = [join(packageRoot, 'lib/root.ts')];
   const outfile = join(cwd, 'run.mjs');
   buildSync({ entryPoints, outfile, bundle: true, format: 'esm', platform: 'node' });
+
   const { status, stderr } = spawnSync(process.execPath, ['run.mjs'], { cwd, encoding: 'utf8' });
+
+  // "Node.js can't run this file directly. Run it with tsx:\n  npx tsx run.mjs\n"
   t.match(stderr, /^Node\.js can't .*\n {2}npx tsx run\.mjs\n$/);
   t.equal(status, 2);
   t.end();
 });
 
-test('a project that exists keeps its source', (t) => {
+test('if no source is given, an existing project keeps the one in its package.json', (t) => {
   const folder = scratchFolder(t);
   const dependencies = { 'raft-notebook': 'github:course/raft' };
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ dependencies }));
-  t.equal(preparePackageSource(folder), 'github:course/raft');
+
+  const source = preparePackageSource(folder);
+
+  t.equal(source, 'github:course/raft');
   t.end();
 });

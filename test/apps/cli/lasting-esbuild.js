@@ -1,4 +1,5 @@
-// Loads esbuild as if in this folder. It starts its service in the folder in which it was loaded, and a test's own may be gone by then.
+// Loads esbuild as if this were the working folder. esbuild starts its service process in the
+// folder in which it was loaded, and a test's temporary folder may be deleted by then.
 
 const { cwd } = process;
 process.cwd = () => __dirname;

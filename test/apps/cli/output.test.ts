@@ -1,4 +1,5 @@
-// No flag that writes destroys a user's file, and each replaces what it wrote before.
+// Tests the flags that write files, such as `--out`, `--runs`, and `--page`. A command may replace
+// its own earlier output, which it recognizes by the content, but never a file of the user.
 
 import { closeSync, openSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,96 +24,155 @@ import { createEmptyFolder } from '../database/folders.ts';
 import { gradeBriefly } from './short-gradings.ts';
 import { longTest } from '../../tiers.ts';
 
-const story = (file: string) =>
-  parseAndRunCommand(
-    buildStepperCommand(chapterNamed('01-roles'), () => {}),
-    ['--out', file],
-  );
-
-longTest('a file of the user is refused before anything is written', async (t) => {
-  const work = join(createEmptyFolder(t), 'ada.ts');
-  writeFileSync(work, '');
-  const grade = (...args: string[]) => gradeBriefly(...args, '--chapter', '1', '--skip-types');
-  const all = (folder: string) => grade(join(work, '..'), '--all', '--out', folder);
-  const slips: [string, (file: string, folder: string) => Promise<unknown>][] = [
-    ['exercise.ts', (file) => grade(file, '--out', file)],
-    ['notes.txt', (file) => grade(work, '--out', file)],
-    ['raft.ts', (file) => gradeBriefly('capstone', work, '--out', file)],
-    ['index.html', (_, folder) => grade(work, '--runs', folder)],
-    ['ada.ts', (_, folder) => grade(folder, '--all', '--out', folder)],
-    ['ada.html', (_, folder) => all(folder)],
-    ['summary.csv', (_, folder) => all(folder)],
-    ['canvas.csv', (_, folder) => all(folder)],
-    ['README.md', story],
-    ['figure.svg', (_, folder) => story(join(folder, 'figure.md'))],
-    ['figure.step-2.svg', (_, folder) => story(join(folder, 'figure.md'))],
-    ['rules.ts', (file) => parseAndRunCommand(search, ['1', '--out', file])],
-    ['etcd.log', (file) => parseAndRunCommand(checkLog, [file, '--page', file])],
-    ['index.html', (file) => parseAndRunCommand(checkLog, [work, '--page', file])],
-    ['moment.html', (_, folder) => parseAndRunCommand(stress, [work, '--out', folder])],
-  ];
-  for (const [name, slip] of slips) {
-    const folder = createEmptyFolder(t);
-    const file = join(folder, name);
-    writeFileSync(file, '// Mine\n');
-    const error = await slip(file, folder).catch((error: unknown) => error);
-    t.ok(error instanceof UsageError, `${name} ends with exit code 2`);
-    t.match(
-      String(error),
-      /(is also an input of this command|that this command wrote), so it will not be overwritten\. Choose/,
-    );
-    t.deepEqual([readdirSync(folder), readFileSync(file, 'utf8')], [[name], '// Mine\n']);
-  }
-});
+/** Has the stepper, our viewer for runs, write a run of chapter 1 as Markdown with pictures. */
+function writeStory(file: string) {
+  const stepper = buildStepperCommand(chapterNamed('01-roles'), () => {});
+  return parseAndRunCommand(stepper, ['--out', file]);
+}
 
 longTest(
-  'an earlier result, an empty file, and the stand-in of an autograder are replaced',
+  "a command whose output would replace a user's file refuses, and writes nothing",
   async (t) => {
-    const file = join(createEmptyFolder(t), 'earlier.md');
-    const check = (text: string, kind: 'result' | 'page') => () => {
-      writeFileSync(file, text);
-      assertReplaceable(file, kind);
-    };
-    const reports = [
-      typicalReport,
-      allPassedReport,
-      brokenSubmissionReport,
-      emptyReport,
-      { ...emptyReport, isUngraded: true as const },
+    const download = createEmptyFolder(t);
+    const input = join(download, 'ada.ts');
+    writeFileSync(input, '');
+    const grade = (...args: string[]) => gradeBriefly(...args, '--chapter', '1', '--skip-types');
+    const gradeClassInto = (folder: string) => grade(download, '--all', '--out', folder);
+
+    // `name` is the user's file. `run` gets its path, and the folder in which it is the only file.
+    const cases = [
+      // The output is also the command's input.
+      { name: 'exercise.ts', run: ({ file }) => grade(file, '--out', file) },
+      { name: 'ada.ts', run: ({ folder }) => grade(folder, '--all', '--out', folder) },
+      { name: 'etcd.log', run: ({ file }) => parseAndRunCommand(checkLog, [file, '--page', file]) },
+
+      // The flag names the user's file.
+      { name: 'notes.txt', run: ({ file }) => grade(input, '--out', file) },
+      { name: 'raft.ts', run: ({ file }) => gradeBriefly('capstone', input, '--out', file) },
+      { name: 'README.md', run: ({ file }) => writeStory(file) },
+      { name: 'rules.ts', run: ({ file }) => parseAndRunCommand(search, ['1', '--out', file]) },
+      {
+        name: 'index.html',
+        run: ({ file }) => parseAndRunCommand(checkLog, [input, '--page', file]),
+      },
+
+      // The command itself chooses the name that the user's file has.
+      { name: 'index.html', run: ({ folder }) => grade(input, '--runs', folder) },
+      { name: 'ada.html', run: ({ folder }) => gradeClassInto(folder) },
+      { name: 'summary.csv', run: ({ folder }) => gradeClassInto(folder) },
+      { name: 'canvas.csv', run: ({ folder }) => gradeClassInto(folder) },
+      { name: 'figure.svg', run: ({ folder }) => writeStory(join(folder, 'figure.md')) },
+      { name: 'figure.step-2.svg', run: ({ folder }) => writeStory(join(folder, 'figure.md')) },
+      {
+        name: 'moment.html',
+        run: ({ folder }) => parseAndRunCommand(stress, [input, '--out', folder]),
+      },
     ];
-    for (const [name, { write }] of Object.entries(reportFormats))
-      for (const report of reports) t.doesNotThrow(check(write(report), 'result'), name);
-    for (const text of ['', '\n', '{}', '{ "score": 0, "output": "Timed out" }'])
-      t.doesNotThrow(check(text, 'result'), text);
-    t.doesNotThrow(check(renderLogReportPage('etcd.log', []), 'page'));
-    t.doesNotThrow(() =>
-      assertReplaceable(join(__dirname, '../../released/search.trace.jsonl'), 'trace'),
-    );
-    const quoting = `# My report\n\n${reportFormats.text.write(typicalReport)}\nI could not fix it.\n`;
-    for (const text of [
-      quoting,
-      '{ "version": "1.0.0" }',
-      '<!doctype html>\n<title>Raft</title>\n',
-    ])
-      t.throws(check(text, 'result'), UsageError);
-    writeFileSync(file, '');
-    await story(file);
-    await story(file);
-    t.match(readFileSync(file, 'utf8'), /^# /);
+
+    for (const { name, run } of cases) {
+      const folder = createEmptyFolder(t);
+      const file = join(folder, name);
+      writeFileSync(file, '// Mine\n');
+
+      const error = await run({ file, folder }).catch((thrown: unknown) => thrown);
+
+      t.ok(error instanceof UsageError, `${name} causes a usage error`);
+      // "The output path … is also an input of this command, so it will not be overwritten. …"
+      // "The file … already exists and is not a result that this command wrote, so it will not be…"
+      t.match(
+        String(error),
+        /(is also an input of this command|that this command wrote), so it will not be overwritten\. Choose/,
+      );
+      t.deepEqual(
+        [readdirSync(folder), readFileSync(file, 'utf8')],
+        [[name], '// Mine\n'],
+        `${name} is still the only file, and is unchanged`,
+      );
+    }
   },
 );
 
+/** Writes the text to a file in a new folder, and returns the file's path. */
+function createFileWith(t: test.Test, text: string) {
+  const file = join(createEmptyFolder(t), 'earlier.md');
+  writeFileSync(file, text);
+  return file;
+}
+
+longTest('an earlier report may be replaced, whatever its format and its outcome', (t) => {
+  const reports = [
+    typicalReport,
+    allPassedReport,
+    brokenSubmissionReport,
+    emptyReport,
+    { ...emptyReport, isUngraded: true as const },
+  ];
+
+  for (const [format, { write }] of Object.entries(reportFormats)) {
+    for (const report of reports) {
+      const file = createFileWith(t, write(report));
+
+      t.doesNotThrow(() => assertReplaceable(file, 'result'), format);
+    }
+  }
+  t.end();
+});
+
+longTest("an empty file, or an autograder's placeholder for a result, may be replaced", (t) => {
+  for (const text of ['', '\n', '{}', '{ "score": 0, "output": "Timed out" }']) {
+    const file = createFileWith(t, text);
+
+    t.doesNotThrow(() => assertReplaceable(file, 'result'), text);
+  }
+  t.end();
+});
+
+longTest('a page from check-log, or a trace from an earlier release, may be replaced', (t) => {
+  const page = createFileWith(t, renderLogReportPage('etcd.log', []));
+  const trace = join(__dirname, '../../released/search.trace.jsonl');
+
+  t.doesNotThrow(() => assertReplaceable(page, 'page'));
+  t.doesNotThrow(() => assertReplaceable(trace, 'trace'));
+  t.end();
+});
+
+longTest("a user's file may not be replaced if it only quotes or resembles a result", (t) => {
+  const quotesReport = `# My report\n\n${reportFormats.text.write(typicalReport)}\nI could not fix it.\n`;
+  const otherJson = '{ "version": "1.0.0" }';
+  const otherHtml = '<!doctype html>\n<title>Raft</title>\n';
+
+  for (const text of [quotesReport, otherJson, otherHtml]) {
+    const file = createFileWith(t, text);
+
+    t.throws(() => assertReplaceable(file, 'result'), UsageError);
+  }
+  t.end();
+});
+
+longTest("the stepper's --out replaces an empty file, and then its own output", async (t) => {
+  const file = createFileWith(t, '');
+
+  await writeStory(file);
+  await writeStory(file);
+
+  // "# The first to time out leads"
+  t.match(readFileSync(file, 'utf8'), /^# /);
+});
+
 test(
-  'a stream is written to, also if it leads to a file',
+  'output to a stream such as /dev/fd/3 is appended, even if the stream leads to a file',
   { skip: process.platform === 'win32' },
   (t) => {
-    const folder = createEmptyFolder(t);
-    const log = openSync(join(folder, 'job.log'), 'a');
-    writeFileSync(log, 'before\n');
-    assertReplaceable(`/dev/fd/${log}`, 'result');
-    writeAtomically(`/dev/fd/${log}`, 'result\n');
-    closeSync(log);
-    t.equal(readFileSync(join(folder, 'job.log'), 'utf8'), 'before\nresult\n');
+    const logFile = join(createEmptyFolder(t), 'job.log');
+    const descriptor = openSync(logFile, 'a');
+    writeFileSync(descriptor, 'before\n');
+    const stream = `/dev/fd/${descriptor}`;
+
+    assertReplaceable(stream, 'result');
+    writeAtomically(stream, 'result\n');
+    closeSync(descriptor);
+
+    t.equal(readFileSync(logFile, 'utf8'), 'before\nresult\n');
     t.end();
   },
 );

@@ -1,4 +1,6 @@
-// A chapter's run.ts, in a checkout and in a project. test/package.long.ts runs one after a real install.
+// Tests the `run` command, which plays a chapter's runs, and each chapter's run.ts, which does the
+// same. Both work in a checkout of this repository, and in a student's project, which `init` makes.
+// test/package.long.ts runs a run.ts after a real install.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
@@ -9,136 +11,170 @@ import { packageRoot } from '../../../lib/root.ts';
 import { createFolderWith } from '../grader/handed-in.ts';
 import { envOutsideNpm, runCliIn } from './command.ts';
 
+// The tests share this new project.
 const project = createFolderWith({});
-const runText = (name: string) => readFileSync(join(project, 'chapters', name, 'run.ts'), 'utf8');
+const initOutput = runCliIn(project, ['init', '.']).stdout;
 
-test('a new project has a run.ts for every chapter, and needs nothing else', (t) => {
-  t.doesNotMatch(runCliIn(project, ['init', '.']).stdout, /needs tsx|too old/);
-  for (const name of chapterNames)
-    t.ok(runText(name).endsWith(`'raft-notebook/run';\n\nvoid runChapter('${name}');\n`), name);
+const readRunFile = (chapter: string) =>
+  readFileSync(join(project, 'chapters', chapter, 'run.ts'), 'utf8');
+
+test("a new project has a run.ts for every chapter, and init doesn't warn about them", (t) => {
+  t.doesNotMatch(initOutput, /needs tsx|too old/);
+  for (const name of chapterNames) {
+    const expectedEnd = `'raft-notebook/run';\n\nvoid runChapter('${name}');\n`;
+    t.ok(readRunFile(name).endsWith(expectedEnd), name);
+  }
   t.end();
 });
 
-test("a checkout's run.ts has the flags of `run`, and plays an exercise as it does", (t) => {
-  const tsx = (...flags: string[]) =>
-    spawnSync(
-      process.execPath,
-      [require.resolve('tsx/cli'), 'chapters/02-terms/run.ts', ...flags],
-      {
-        cwd: packageRoot,
-        env: envOutsideNpm,
-        encoding: 'utf8',
-      },
-    ).stdout;
-  const run = (...flags: string[]) => runCliIn(packageRoot, ['run', '2', ...flags]).stdout;
-  t.deepEqual(tsx('--help').match(/^ {2}--\w+/gm), run('--help').match(/^ {2}--\w+/gm));
-  const printed = tsx('--own');
-  t.match(printed, /with your node/);
-  t.equal(printed, run('--own'));
+/** Runs chapter 2's run.ts in the checkout, and returns what it prints. */
+function runChapter2File(flag: string) {
+  const command = [require.resolve('tsx/cli'), 'chapters/02-terms/run.ts', flag];
+  const options = { cwd: packageRoot, env: envOutsideNpm, encoding: 'utf8' } as const;
+  return spawnSync(process.execPath, command, options).stdout;
+}
+
+const runChapter2Command = (flag: string) => runCliIn(packageRoot, ['run', '2', flag]).stdout;
+
+test("a checkout's run.ts lists the same flags as `run`", (t) => {
+  // The help has an indented line for each flag, which begins like "  --own".
+  const listFlags = (help: string) => help.match(/^ {2}--\w+/gm);
+
+  const helpOfFile = runChapter2File('--help');
+  const helpOfCommand = runChapter2Command('--help');
+
+  t.deepEqual(listFlags(helpOfFile), listFlags(helpOfCommand));
   t.end();
 });
 
-/** The commands at the end of a printed chapter, without `npx raft-notebook`. */
-const commandsIn = (folder: string, ...args: string[]) =>
-  runCliIn(folder, ['run', ...args])
-    .stdout.split('\nWhat to do next\n')[1]
-    .match(/(?<=^npx raft-notebook ).*/gm)
-    .map((line) => line.split(' '));
+test("with --own, a checkout's run.ts plays the student's exercise just as `run` does", (t) => {
+  const outputOfFile = runChapter2File('--own');
+  const outputOfCommand = runChapter2Command('--own');
 
-test('the commands at the end of a printed chapter work in a checkout and in a project', (t) => {
+  t.match(outputOfFile, /with your node/);
+  t.equal(outputOfFile, outputOfCommand);
+  t.end();
+});
+
+/** Calls `run`, and returns the arguments of each command that it suggests at the end. */
+function collectSuggestedCommands(folder: string, runArgs: readonly string[]) {
+  const { stdout } = runCliIn(folder, ['run', ...runArgs]);
+  const [, suggestions] = stdout.split('\nWhat to do next\n');
+  return suggestions.match(/(?<=^npx raft-notebook ).*/gm).map((line) => line.split(' '));
+}
+
+test('the commands that `run` suggests at its end work in a checkout and in a project', (t) => {
   for (const folder of [packageRoot, project]) {
-    const [step, watch] = commandsIn(folder, '1');
-    t.match(runCliIn(folder, step).stdout, /^Chapter 1: Roles\n.*\(first-to-time-out\)\n/);
-    t.match(runCliIn(folder, [...watch, '--once']).stdout, /01-roles\/exercise\.ts/);
+    const [stepCommand, watchCommand] = collectSuggestedCommands(folder, ['1']);
+
+    const stepped = runCliIn(folder, stepCommand);
+    const watched = runCliIn(folder, [...watchCommand, '--once']);
+
+    // "Chapter 1: Roles\nThe first to time out leads (first-to-time-out)\n"
+    t.match(stepped.stdout, /^Chapter 1: Roles\n.*\(first-to-time-out\)\n/);
+    t.match(watched.stdout, /01-roles\/exercise\.ts/);
   }
   t.end();
 });
 
-test("a chapter without an exercise names none, and one with a student's node goes on with that node", (t) => {
-  for (const [args, opens] of [
-    [['14'], /^Chapter 14: /],
-    [['1', '--own'], /with your node/],
-    [['1', '--exercise'], /with your node/],
-    [['1', '--exercise', 'chapters/01-roles/exercise.ts'], /with your node/],
-  ] as const) {
-    const [step, ...others] = commandsIn(project, ...args);
-    t.deepEqual([step.slice(1, -2), others], [args, []]);
-    t.match(runCliIn(project, step).stdout, opens);
+test("without an exercise, or with the student's node, `run` suggests only to step through it", (t) => {
+  const cases = [
+    // Chapter 14 has no exercise.
+    { args: ['14'], expected: /^Chapter 14: / },
+    { args: ['1', '--own'], expected: /with your node/ },
+    { args: ['1', '--exercise'], expected: /with your node/ },
+    { args: ['1', '--exercise', 'chapters/01-roles/exercise.ts'], expected: /with your node/ },
+  ];
+
+  for (const { args, expected } of cases) {
+    const [stepCommand, ...otherCommands] = collectSuggestedCommands(project, args);
+    const stepped = runCliIn(project, stepCommand);
+
+    // The command consists of `run`, the original arguments, and a flag with its value.
+    const repeatedArgs = stepCommand.slice(1, -2);
+    t.deepEqual([repeatedArgs, otherCommands], [args, []], 'the only command keeps the arguments');
+    t.match(stepped.stdout, expected);
   }
   t.end();
 });
 
-test('a folder with a Python node is sent to `grade`, also if macOS has copied it', (t) => {
+test("--exercise refuses a folder with a Python node, and names node.py, not macOS's ._node.py", (t) => {
+  // When macOS copies a file, it may put the metadata in a binary file that begins with "._".
   const folder = createFolderWith({ 'mine/._node.py': '\0\u0005', 'mine/node.py': 'print()' });
+
   const { status, stderr } = runCliIn(folder, ['run', '3', '--exercise', 'mine']);
+
   t.equal(status, 2);
+  // "… so it can't run mine/node.py. To see a run of this program, grade it with the command below"
   t.match(stderr, /can't\s+run\s+mine\/node\.py\.\s+To see a run of this program, grade it/);
   t.end();
 });
 
-test('an older project gets the files, and is told what they need', (t) => {
+test('init adds the run.ts files to an older project, and says what to install for them', (t) => {
   const manifest = '{ "dependencies": { "raft-notebook": "0.7.0" } }';
-  const older = createFolderWith({
+  const olderProject = createFolderWith({
     'package.json': manifest,
     'node_modules/raft-notebook/package.json': '{ "version": "0.7.0", "exports": {} }',
   });
-  t.match(
-    runCliIn(older, ['init', '.']).stdout,
-    /^Added .*14-operations\/run\.ts[^]*npm install --save-exact tsx@\d[^]*too old/,
-  );
-  t.equal(readFileSync(join(older, 'package.json'), 'utf8'), manifest);
+
+  const { stdout } = runCliIn(olderProject, ['init', '.']);
+
+  // "Added chapters/01-roles/exercise.ts, …", then "npm install --save-exact tsx@4.23.15", and
+  // then "The version of raft-notebook installed in this project is too old for …".
+  t.match(stdout, /^Added .*14-operations\/run\.ts[^]*npm install --save-exact tsx@\d[^]*too old/);
+  t.equal(readFileSync(join(olderProject, 'package.json'), 'utf8'), manifest);
   t.end();
 });
 
 test('the grader does not take a run.ts for an exercise', (t) => {
   for (const name of ['03-voting', '14-operations']) {
-    const handedIn = createFolderWith({ [`ada/chapters/${name}/run.ts`]: runText(name) });
-    const { stdout, stderr } = runCliIn(handedIn, ['grade', 'ada', '--chapter', '3']);
+    const folder = createFolderWith({ [`ada/chapters/${name}/run.ts`]: readRunFile(name) });
+
+    const { stdout, stderr } = runCliIn(folder, ['grade', 'ada', '--chapter', '3']);
+
     t.match(stdout + stderr, /No exercise was found/, name);
   }
   t.end();
 });
 
-test('a node with a faulty init is told so in one line, instead of being played', (t) => {
+test("if a node's init function is faulty, `run` refuses the node in one line", (t) => {
   const solution = readFileSync(join(packageRoot, 'chapters/01-roles/roles.ts'), 'utf8');
-  for (const [fields, says] of [
-    [
-      'peers',
-      /Your `init` function must return a state that includes the `id` it was given and a `peers` array\./,
-    ],
-    [
-      'id',
-      /Your `init` function must return a state that includes the `id` it was given and a `peers` array\./,
-    ],
-    [
-      'id: id.name.first, peers',
-      /Your `init` function threw an error: .*first.*\(exercise\.ts:\d+\)/,
-    ],
-  ] as const) {
-    const folder = createFolderWith({
-      'exercise.ts': solution.replace('({ id, peers', `({ ${fields}`),
-    });
-    const { status, stderr } = runCliIn(folder, [
-      'run',
-      '1',
-      '--exercise',
-      'exercise.ts',
-      '--print',
-    ]);
+  const lacksField =
+    /Your `init` function must return a state that includes the `id` it was given and a `peers` array\./;
+  // "… threw an error: cannot read property 'first' of undefined (exercise.ts:73)."
+  const throws = /Your `init` function threw an error: .*first.*\(exercise\.ts:\d+\)/;
+  // The solution's init returns `{ id, peers, … }`. `fields` takes the place of those two.
+  const cases = [
+    { fields: 'peers', expected: lacksField },
+    { fields: 'id', expected: lacksField },
+    { fields: 'id: id.name.first, peers', expected: throws },
+  ];
+
+  for (const { fields, expected } of cases) {
+    const exercise = solution.replace('({ id, peers', `({ ${fields}`);
+    const folder = createFolderWith({ 'exercise.ts': exercise });
+
+    const args = ['run', '1', '--exercise', 'exercise.ts', '--print'];
+    const { status, stderr } = runCliIn(folder, args);
+
     t.equal(status, 2);
-    t.match(stderr, says);
+    t.match(stderr, expected);
     t.equal(stderr.trim().split('\n').length, 1, stderr);
   }
   t.end();
 });
 
-test('an init that is faulty only at a restart is explained at that step', (t) => {
+test('if an init function is faulty only at a restart, `run` explains that within the run', (t) => {
+  // Only a restart passes `saved`, and then this init returns an empty state.
   const exercise = `export default {
     init: (id, peers, saved) => (saved ? {} : { id, peers, role: 'follower' }),
     step: (state) => ({ state, effects: [{ type: 'persist', currentTerm: 1 }] }),
   };`;
   const folder = createFolderWith({ 'node.ts': exercise });
+
   const { stdout } = runCliIn(folder, ['run', '8', '--exercise', 'node.ts', '--print']);
+
+  // The nodes are named A to E.
   t.match(
     stdout.replace(/\s+/g, ' '),
     /includes the `id` it was given and a `peers` array\. So [A-E] does nothing/,

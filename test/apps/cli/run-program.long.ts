@@ -1,4 +1,5 @@
-// `run --exercise` takes no Python or Go, and says what does.
+// `run --exercise` plays only TypeScript or JavaScript. For a program in another language, such as
+// Python, it suggests a `grade` command instead.
 
 import { spawnSync } from 'node:child_process';
 import test from 'tape';
@@ -9,16 +10,29 @@ import { cliPath, envOutsideNpm } from './command.ts';
 
 const skip = process.platform === 'win32';
 
-test('the command that it recommends for a program grades that program', { skip }, (t) => {
+/** Runs our command through a shell, so that the quotes in the arguments are tested, too. */
+function runInShell(cwd, args) {
+  const command = [process.execPath, cliPath].map((path) => quoteForShell(path)).join(' ');
+  const options = { cwd, env: envOutsideNpm, shell: true, encoding: 'utf8' } as const;
+  return spawnSync(`${command} ${args}`, options);
+}
+
+test('--exercise refuses a Python node, and the command that it suggests works', { skip }, (t) => {
+  // The space in the folder's name has to be quoted in the suggested command.
   const cwd = createFolderWith({ 'my node/node.py': readPackageFile('starters/python/node.py') });
-  const notebook = [process.execPath, cliPath].map((each) => quoteForShell(each)).join(' ');
-  const typed = (line) =>
-    spawnSync(`${notebook} ${line}`, { cwd, env: envOutsideNpm, shell: true, encoding: 'utf8' });
-  const [ofFile, ofFolder] = ['my node/node.py', 'my node'].map((path) =>
-    typed(`run 1 --exercise '${path}'`),
+
+  const withFile = runInShell(cwd, "run 1 --exercise 'my node/node.py'");
+  const withFolder = runInShell(cwd, "run 1 --exercise 'my node'");
+
+  t.deepEqual(
+    [withFile.status, withFolder.stderr],
+    [2, withFile.stderr],
+    'the file is refused, and its folder gets the same message',
   );
-  t.deepEqual([ofFile.status, ofFolder.stderr], [2, ofFile.stderr]);
-  const [, advice] = ofFile.stderr.split('npx raft-notebook ');
-  t.equal(typed(advice).status, 0, advice);
+
+  const [, suggestedArgs] = withFile.stderr.split('npx raft-notebook ');
+  const grading = runInShell(cwd, suggestedArgs);
+
+  t.equal(grading.status, 0, suggestedArgs);
   t.end();
 });

@@ -1,21 +1,23 @@
-// The helpers that run the command, for tests of wording and plumbing: their gradings play only a few runs. Those miss many mistakes,
-// so don't use them to test what a mistake costs, or that a design gets full marks.
+// Faster versions of the helpers in command.ts and in-process.ts, for tests of wording and
+// plumbing. Their gradings play only a few runs (see short-plans.js), and so miss many mistakes.
+// Don't use them to test what a mistake costs, or that a design gets full marks.
 
-import * as whole from './command.ts';
-import { gradeInProcess as gradedWhole } from './in-process.ts';
+import * as command from './command.ts';
+import { gradeInProcess } from './in-process.ts';
 import { shortened } from './short-plans.js';
 
-/** For the environment of a command. */
+/** Environment variables that shorten the gradings of a command in another process. */
 export const shortGradingEnv = {
   NODE_OPTIONS: `--require ${JSON.stringify(require.resolve('./short-plans.js'))}`,
 };
 
 export const runCliIn = (cwd: string, args: readonly string[], more = {}) =>
-  whole.runCliIn(cwd, args, { ...shortGradingEnv, ...more });
+  command.runCliIn(cwd, args, { ...shortGradingEnv, ...more });
 
-export const startWatchIn: typeof whole.startWatchIn = (t, cwd, args) =>
-  whole.startWatchIn(t, cwd, args, shortGradingEnv);
+export const startWatchIn: typeof command.startWatchIn = (t, cwd, args) =>
+  command.startWatchIn(t, cwd, args, shortGradingEnv);
 
+// Unlike an import, `require` returns an object whose exports can be replaced.
 const plans = require('../../../lib/grader/judge/plans.ts');
 const { planRuns } = plans;
 
@@ -25,4 +27,5 @@ export function withShortGradings<T>(work: () => Promise<T>): Promise<T> {
   return work().finally(() => (plans.planRuns = planRuns));
 }
 
-export const gradeBriefly = (...args: string[]) => withShortGradings(() => gradedWhole(...args));
+/** Runs `grade` with these arguments in this process, with only a few runs. */
+export const gradeBriefly = (...args: string[]) => withShortGradings(() => gradeInProcess(...args));

@@ -1,5 +1,11 @@
-// Cuts a grading down to the first run of each script, by patching the grader from outside. The product itself has no way to do that.
+// Makes gradings fast by patching the grader from outside, since the product has no such option.
+// A "plan" is the script and the seed of one run. To patch another process, preload this file
+// with `--require`, as short-gradings.ts does.
 
+/**
+ * Wraps `planRuns` so that it keeps only the first run of each script. It keeps all of the "small
+ * cases", which are short, and none of the "heavy" runs, which have long logs.
+ */
 const shortened =
   (planRuns) =>
   (...given) =>

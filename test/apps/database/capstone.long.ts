@@ -1,4 +1,6 @@
-// A node with only Figure 2 runs as the real database, in TypeScript or as a program.
+// The capstone is a Raft that a student writes from scratch, with only the paper's Figure 2. These
+// tests run such a node as the real database, with a process for each node: either from TypeScript
+// (`--node`), or as a program in another language (`--exec`).
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
@@ -9,81 +11,127 @@ import { packageRoot } from '../../../lib/root.ts';
 import { withCluster } from './clusters.ts';
 import { createEmptyFolder } from './folders.ts';
 
-const python = `python3 "${join(packageRoot, 'test/plain/raft.py')}"`;
+const pythonCommand = `python3 "${join(packageRoot, 'test/plain/raft.py')}"`;
 const needsPython = { skip: spawnSync('python3', ['--version']).status !== 0 };
 const slow = { timeout: 240_000 };
 
-function run(...args: string[]) {
+function runCli(...args: string[]) {
   const program = [join(packageRoot, 'bin/raft-notebook.js'), ...args];
   const { status, stdout, stderr } = spawnSync(process.execPath, program, { encoding: 'utf8' });
   return { status, output: stdout + stderr };
 }
 
 const nodes = [
-  ['TypeScript', ['--node', join(packageRoot, 'test/plain/figure-2.ts')], slow],
-  ['Python', ['--exec', python], { ...slow, ...needsPython }],
-] as const;
+  {
+    language: 'TypeScript',
+    flags: ['--node', join(packageRoot, 'test/plain/figure-2.ts')],
+    options: slow,
+  },
+  { language: 'Python', flags: ['--exec', pythonCommand], options: { ...slow, ...needsPython } },
+];
 
-for (const [language, flags, options] of nodes) {
-  test(`a capstone node in ${language} keeps every acknowledged write`, options, async (t) => {
-    const data = createEmptyFolder(t);
-    const keys = Array.from({ length: 20 }, (_, number) => `key ${number}`);
-    const values = keys.map((key) => `value of ${key}`);
-    await withCluster(data, flags, async (processes, client) => {
-      const writes = keys.map((key, place) => client.set(key, values[place]));
-      await writes[9];
-      const { id } = await processes.leader();
-      await processes.crash(id);
-      await Promise.all(writes);
-      t.deepEqual(await Promise.all(keys.map((key) => client.get(key))), values, 'after kill -9');
+for (const { language, flags, options } of nodes) {
+  test(
+    `a ${language} capstone keeps its writes, and refuses membership changes`,
+    options,
+    async (t) => {
+      const data = createEmptyFolder(t);
+      const keys = Array.from({ length: 20 }, (_, number) => `key ${number}`);
+      const values = keys.map((key) => `value of ${key}`);
+      const readAllKeys = (client) => Promise.all(keys.map((key) => client.get(key)));
 
-      const url = processes.urlOf((await processes.leader()).id);
-      for (const body of ['{"voters":["A","B"]}', '{"leader":"A"}']) {
-        const response = await fetch(url, { method: 'POST', body });
-        t.equal(response.status, 400, body);
-        t.match(
-          await response.text(),
-          /cannot change the cluster membership or transfer leadership/,
-        );
-      }
-    });
-    await withCluster(data, flags, async (_, client) => {
-      t.deepEqual(await Promise.all(keys.map((key) => client.get(key))), values, 'after a restart');
-    });
-    t.match(run('replay', '--data', data, ...flags).output, /^The rules reproduce all/);
-    t.match(
-      run('node', 'D', '--data', data, ...flags).output,
-      /^Node D cannot start, because it is not one of the cluster's initial voters/,
-    );
-  });
+      await withCluster(data, flags, async (processes, client) => {
+        // The leader is killed once the tenth of the 20 writes is acknowledged.
+        const writes = keys.map((key, index) => client.set(key, values[index]));
+        await writes[9];
+        const firstLeader = await processes.leader();
+        await processes.crash(firstLeader.id);
+        await Promise.all(writes);
+
+        t.deepEqual(await readAllKeys(client), values, 'after kill -9');
+
+        // Figure 2 has neither membership changes nor leadership transfer.
+        const newLeader = await processes.leader();
+        const url = processes.urlOf(newLeader.id);
+        for (const body of ['{"voters":["A","B"]}', '{"leader":"A"}']) {
+          const response = await fetch(url, { method: 'POST', body });
+          const reason = await response.text();
+
+          t.equal(response.status, 400, body);
+          t.match(reason, /cannot change the cluster membership or transfer leadership/);
+        }
+      });
+
+      // A new cluster starts from the same data folder.
+      await withCluster(data, flags, async (_, client) => {
+        t.deepEqual(await readAllKeys(client), values, 'after a restart');
+      });
+
+      // The steps that the clusters have recorded can be replayed.
+      const replay = runCli('replay', '--data', data, ...flags);
+      t.match(replay.output, /^The rules reproduce all/);
+
+      // A fourth node can't join, because that takes a membership change.
+      const fourthNode = runCli('node', 'D', '--data', data, ...flags);
+      t.match(
+        fourthNode.output,
+        /^Node D cannot start, because it is not one of the cluster's initial voters/,
+      );
+    },
+  );
 }
 
-test('a program that crashes or prints nonsense gets one message', slow, (t) => {
+test('`cluster` refuses a program that crashes or prints nonsense in one line', slow, (t) => {
   const data = join(createEmptyFolder(t), 'data');
   const state = '"state":{"id":"A","role":"follower"}';
-  for (const [command, message] of [
-    ['read line; echo oops >&2; exit 1', /failed on init: oops\n$/],
-    ['read line; echo hello; read line', /failed on init: expected .* printed: hello\n$/],
-    [`while read line; do echo '{${state},"effects":[{"type":"send"}]}'; done`, /an effect/],
-  ] as const) {
-    const { status, output } = run('cluster', '--data', data, '--exec', command);
+  const cases = [
+    { command: 'read line; echo oops >&2; exit 1', message: /failed on init: oops\n$/ },
+    {
+      command: 'read line; echo hello; read line',
+      // '… failed on init: expected {"state": …, "effects": […]}, but it printed: hello'
+      message: /failed on init: expected .* printed: hello\n$/,
+    },
+    {
+      // This program's `send` effect has no message.
+      command: `while read line; do echo '{${state},"effects":[{"type":"send"}]}'; done`,
+      message: /expected an effect that the protocol defines/,
+    },
+  ];
+
+  for (const { command, message } of cases) {
+    const { status, output } = runCli('cluster', '--data', data, '--exec', command);
+
     t.match(output, message);
-    t.deepEqual([status, output.split('\n').length, existsSync(data)], [2, 2, false]);
+    t.deepEqual(
+      [status, output.split('\n').length, existsSync(data)],
+      [2, 2, false],
+      'the exit code is 2, the output is one line and its newline, and no data folder is made',
+    );
   }
   t.end();
 });
 
-test('a program ends when its node is killed', { ...slow, ...needsPython }, async (t) => {
+/**
+ * Whether any of these comma-separated processes still runs. A zombie (state Z) doesn't count,
+ * because a container may have no process that collects zombies.
+ */
+function isAnyRunning(pids: string) {
+  const states = spawnSync('ps', ['-o', 'stat=', '-p', pids], { encoding: 'utf8' }).stdout;
+  return /^\s*[^Z\s]/m.test(states);
+}
+
+test('a program and its children end with their node', { ...slow, ...needsPython }, async (t) => {
   const data = createEmptyFolder(t);
-  const file = join(data, 'pids');
-  // Unlike Python, `sleep` does not end with its input.
-  const command = `sleep 300 & echo $! $$ >> "${file}"; exec ${python}`;
-  writeFileSync(file, '');
+  const pidFile = join(data, 'pids');
+  writeFileSync(pidFile, '');
+  // Each program starts a `sleep`, and records that child's ID and its own. Unlike Python, `sleep`
+  // does not end when its input closes.
+  const command = `sleep 300 & echo $! $$ >> "${pidFile}"; exec ${pythonCommand}`;
+
   await withCluster(data, ['--exec', command], (_, client) => client.set('x', '1'));
-  const pids = readFileSync(file, 'utf8').trim().split(/\s+/).join(',');
-  // In a container, nobody may collect a process that has ended.
-  const isRunning = () =>
-    /^\s*[^Z\s]/m.test(spawnSync('ps', ['-o', 'stat=', '-p', pids], { encoding: 'utf8' }).stdout);
-  for (let count = 0; count < 100 && isRunning(); count++) await setTimeout(50);
-  t.notOk(isRunning(), pids);
+
+  // The cluster has stopped. The processes get up to five seconds to end.
+  const pids = readFileSync(pidFile, 'utf8').trim().split(/\s+/).join(',');
+  for (let count = 0; count < 100 && isAnyRunning(pids); count++) await setTimeout(50);
+  t.notOk(isAnyRunning(pids), pids);
 });

@@ -1,4 +1,6 @@
-// The settings that give an editor the sandbox's types must not change what a student's test runs.
+// `init` creates a student's project. Its settings give an editor the types of the grader's
+// sandbox, whose `util` and `assert` are smaller than Node's. A test that the student writes and
+// runs with tsx must still get Node's own modules.
 
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -18,6 +20,7 @@ const ownTest = `
 test("under tsx, a student's own test gets Node's util and assert in every folder", (t) => {
   const project = createFolderWith({});
   runCliIn(project, ['init', '.']);
+  // This link takes the place of `npm install`.
   mkdirSync(join(project, 'node_modules'));
   symlinkSync(packageRoot, join(project, 'node_modules/raft-notebook'), 'junction');
 

@@ -1,4 +1,6 @@
-// Tests where `stress` puts the page and the draft of the names for a recording that it judges again.
+// `stress` can judge a recording of an earlier run again. These tests check where it then writes
+// its files: moment.html, a diagram of the failure, and a draft of the file for `--names`, which
+// tells `stress` what a program's unfamiliar message names mean.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,34 +9,52 @@ import { packageRoot } from '../../../../lib/root.ts';
 import { votesTwice } from '../../stress/report/moments.ts';
 import { runStress, scratchFolder } from '../../stress/command.ts';
 
-test('the page goes beside the recording or into --out, and the verdict does not depend on it', async (t) => {
+test('the diagram goes beside the recording or into --out, and the verdict does not need it', async (t) => {
   const cwd = scratchFolder(t);
   writeFileSync(join(cwd, 'run.jsonl'), votesTwice(1).lines.join('\n'));
   const stress = (...flags: string[]) => runStress(t, ['run.jsonl', ...flags], {}, cwd);
-  const elsewhere = await stress('--out', 'out');
-  t.match(elsewhere.says, /diagram out.moment\.html notebook .*notebook run\.jsonl/);
-  t.ok(existsSync(join(cwd, 'out/moment.html')) && !existsSync(join(cwd, 'moment.html')));
+  const exists = (path: string) => existsSync(join(cwd, path));
+
+  const withOut = await stress('--out', 'out');
+
+  // "diagram out/moment.html notebook npx raft-notebook notebook run.jsonl"
+  t.match(withOut.says, /diagram out.moment\.html notebook .*notebook run\.jsonl/);
+  t.ok(exists('out/moment.html') && !exists('moment.html'), 'the diagram is only in --out');
+
   await stress();
-  t.ok(existsSync(join(cwd, 'moment.html')));
-  const { says, code } = await stress('--out', 'run.jsonl/out');
-  t.match(says, /Broken: A node voted twice in one term.*diagram not written/);
-  t.equal(code, 1);
+
+  t.ok(exists('moment.html'), 'without --out, the diagram is beside the recording');
+
+  // This folder can't be created, because run.jsonl is a file.
+  const withBadOut = await stress('--out', 'run.jsonl/out');
+
+  // "Broken: A node voted twice in one term … diagram not written: ENOTDIR: not a directory, …"
+  t.match(withBadOut.says, /Broken: A node voted twice in one term.*diagram not written/);
+  t.equal(withBadOut.code, 1);
 });
 
-test('a draft of the names can be used as it is, and never replaces a file', async (t) => {
+test("the draft for --names does not replace a user's file, and is accepted unedited", async (t) => {
   const cwd = scratchFolder(t);
   const recording = join(packageRoot, 'test/apps/stress/recordings/odd-names.jsonl.gz');
   const stress = (...flags: string[]) => runStress(t, [recording, '--out', '.', ...flags], {}, cwd);
   writeFileSync(join(cwd, 'names-draft.json'), 'mine');
+
+  const withoutNames = await stress();
+
+  // "A draft … Then run: npx raft-notebook stress …/odd-names.jsonl.gz --names names-draft-2.json"
   t.match(
-    (await stress()).says,
+    withoutNames.says,
     /A draft of the file for `--names` is in names-draft-2\.json.*--names names-draft-2\.json/,
   );
   t.equal(readFileSync(join(cwd, 'names-draft.json'), 'utf8'), 'mine');
-  const again = await stress('--names', 'names-draft-2.json');
-  t.equal(again.code, 0);
+
+  const withDraft = await stress('--names', 'names-draft-2.json');
+
+  t.equal(withDraft.code, 0);
+  // The draft's guesses are ignored until the user confirms them, so `stress` still says
+  // "None of the 13 message rules could be checked", and points to the same draft.
   t.match(
-    again.says,
+    withDraft.says,
     /None of the \d+ message rules.*A draft of the file for `--names` is in names-draft-2\.json/,
   );
 });

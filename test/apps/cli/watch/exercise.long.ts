@@ -1,4 +1,6 @@
-// Which one problem `watch --once` ends with.
+// `watch --once` prints the list of tests, and then a single problem: an error, a lost attack, a
+// failing test, the next rule to write, or that the exercise is solved. These tests check which,
+// and how it is shown. An "attack" is a short scripted run that exposes a mistake in one rule.
 
 import test from 'tape';
 import { readPackageFile } from '../../../../lib/root.ts';
@@ -8,124 +10,172 @@ import { createFolderWith } from '../../grader/handed-in.ts';
 import { runCliIn } from '../short-gradings.ts';
 import { solutionText } from '../solutions.ts';
 
-function watched(chapter: string, text: string) {
-  const { status, stdout } = runCliIn(createFolderWith({ 'exercise.ts': text }), [
-    'watch',
-    chapter,
-    'exercise.ts',
-    '--once',
-  ]);
+/** Runs `watch --once` on this text, and splits the output at the heading, "Chapter 3   …". */
+function watchOnce(chapter: string, text: string) {
+  const folder = createFolderWith({ 'exercise.ts': text });
+  const { status, stdout } = runCliIn(folder, ['watch', chapter, 'exercise.ts', '--once']);
   const [list, problem] = stdout.split(/^Chapter \d+ {3}.*\n\n/m);
   return { status, list, problem };
 }
 
-const voting = solutionText(chapterNamed('03-voting'));
-const votingIf = (condition: string) => voting.replace('me.votedFor === null', condition);
+const unwrap = (text: string) => text.replace(/\s+/g, ' ');
 
-test('a syntax error comes before a type error, and that before a failing run', (t) => {
-  const mistyped = votingIf('me.votedFor !== 1');
-  const unclosed = watched('3', mistyped.replace('me.votedFor = request.from;', 'if (me) { $&'));
-  t.match(unclosed.problem, /^✗ [^]*\nexercise.ts:\d+\n[^]*if \(me\) \{/);
-  t.match(watched('3', mistyped).problem, /^✗ Type error[^]*\n> *\d+ │ .*me.votedFor !== 1/);
-  const { status, list, problem } = watched('3', votingIf('me.votedFor !== me.id'));
+const voting = solutionText(chapterNamed('03-voting'));
+
+// The tests patch these parts of the rule grant-vote: its condition, and a line of its action.
+const hasNotVoted = 'me.votedFor === null';
+const recordVote = 'me.votedFor = request.from;';
+
+/** The condition is always true, so this node also votes twice, and fails the tests. */
+const withTypeError = voting.replace(hasNotVoted, 'me.votedFor !== 1');
+
+test('a syntax error is shown in place of a type error', (t) => {
+  const withUnclosedBrace = withTypeError.replace(recordVote, 'if (me) { $&');
+
+  const { problem } = watchOnce('3', withUnclosedBrace);
+
+  // "✗ Your code cannot be loaded: …", then "exercise.ts:92", then "> 92 │     if (me) { …"
+  t.match(problem, /^✗ [^]*\nexercise.ts:\d+\n[^]*if \(me\) \{/);
+  t.end();
+});
+
+test('a type error is shown in place of the failing run that it causes', (t) => {
+  const { problem } = watchOnce('3', withTypeError);
+
+  // "✗ Type error: These two values can never be equal: …", then "> 87 │       me.votedFor !== 1 …"
+  t.match(problem, /^✗ Type error[^]*\n> *\d+ │ .*me.votedFor !== 1/);
+  t.end();
+});
+
+test('a node that votes twice gets its failed tests, and commands for the run and a hint', (t) => {
+  const votesTwice = voting.replace(hasNotVoted, 'me.votedFor !== me.id');
+
+  const { status, list, problem } = watchOnce('3', votesTwice);
+
   t.equal(status, 1);
+  // "✗ Voting: Is safe, whatever the network does …", then "11.25 of 30 points: 5 passed, 2 failed"
   t.match(list, /✗ Voting: Is safe[^]*\n[\d.]+ of \d+ points: \d+ passed, \d+ failed/);
+  // "See this run: npx raft-notebook run …", then "General hint: npx … hint 3 grant-vote"
   t.match(problem, /See this run[^]*General hint: .* grant-vote\n$/);
   t.end();
 });
 
-test('a safe solution that does not do its task is solved, is told so, and can be stepped through', (t) => {
-  const ours = solutionText(chapterNamed('04-replication'));
-  const lazy = ours.replace('while (me.lastApplied < me.commitIndex)', 'while (me.id === "")');
-  const { status, list, problem } = watched('4', lazy);
-  t.equal(status, 0);
-  t.match(list, /45 of 45 points/);
+const replication = solutionText(chapterNamed('04-replication'));
+
+/** The loop that applies committed entries never runs. That is safe. */
+const withoutApplyLoop = replication.replace(
+  'while (me.lastApplied < me.commitIndex)',
+  'while (me.id === "")',
+);
+
+test('a node that leaves committed entries unapplied is solved, but gets a note', (t) => {
+  const withoutLoop = watchOnce('4', withoutApplyLoop);
+  const withLoop = watchOnce('4', replication);
+
+  t.equal(withoutLoop.status, 0);
+  t.match(withoutLoop.list, /45 of 45 points/);
+  // The note follows "✓ Chapter 4 is solved." and the list of the attacks.
   t.match(
-    problem,
+    withoutLoop.problem,
     /is solved[^]*Note \(no points lost\): A node does not apply all its committed entries/,
   );
-  t.doesNotMatch(watched('4', ours).problem, /Note \(/);
-  const home = createFolderWith({ 'exercise.ts': lazy });
-  const { stdout } = runCliIn(home, ['run', '4', '--exercise', 'exercise.ts', '--print']);
+  t.doesNotMatch(withLoop.problem, /Note \(/);
+  t.end();
+});
+
+test('`run` does not stop a node for leaving committed entries unapplied', (t) => {
+  const folder = createFolderWith({ 'exercise.ts': withoutApplyLoop });
+
+  const { stdout } = runCliIn(folder, ['run', '4', '--exercise', 'exercise.ts', '--print']);
+
+  // "Your node took 10 of the 10 steps of this scenario."
   t.match(stdout, /Your node took/);
-  t.doesNotMatch(stdout, /apply-committed has more to do/, 'a note stops no run');
+  t.doesNotMatch(stdout, /apply-committed has more to do/, 'the check behind the note is silent');
   t.end();
 });
 
-test('a blank exercise names one rule to write, and shows its todo', (t) => {
+test('for a blank exercise, watch names only the first rule to write, and shows its todo', (t) => {
   const chapter = chapterNamed('04-replication');
-  const { status, list, problem } = watched(
-    '4',
-    readPackageFile('chapters/04-replication/exercise.ts'),
-  );
-  const first = chapter.attacks[0].rule;
+  const firstRule = chapter.attacks[0].rule;
+  const blank = readPackageFile('chapters/04-replication/exercise.ts');
+
+  const { status, list, problem } = watchOnce('4', blank);
+
   t.equal(status, 1);
-  t.match(problem, RegExp(`^→ Write ${first}\\.[^]*\\n> *\\d+ │ .*todo\\(`));
-  t.deepEqual(
-    Object.keys(chapter.hints).filter(
-      (rule) => rule.includes('-') && (list + problem).includes(rule),
-    ),
-    [first],
-  );
+  // "→ Write check-consistency.", then "> 31 │ … => todo('check-consistency'),"
+  t.match(problem, RegExp(`^→ Write ${firstRule}\\.[^]*\\n> *\\d+ │ .*todo\\(`));
+  // A name without a hyphen could also appear as an ordinary word.
+  const ruleNames = Object.keys(chapter.hints).filter((name) => name.includes('-'));
+  const mentionedRules = ruleNames.filter((name) => (list + problem).includes(name));
+  t.deepEqual(mentionedRules, [firstRule]);
   t.end();
 });
 
-test('a node that is only slower is told so, and the help explains the exit code', (t) => {
-  const text = solutionText(chapterNamed('05-conflict-backoff'));
-  const { status, problem } = watched(
-    '5',
-    text.replace('lastOfTerm > 0 ? lastOfTerm + 1 : conflictIndex', 'conflictIndex'),
+test('a node that is only slower than ours is shown its lost attack, but exits with 0', (t) => {
+  // After a rejection, this leader goes back too far, and resends entries that the follower has.
+  const solution = solutionText(chapterNamed('05-conflict-backoff'));
+  const slower = solution.replace(
+    'lastOfTerm > 0 ? lastOfTerm + 1 : conflictIndex',
+    'conflictIndex',
   );
+
+  const { status, problem } = watchOnce('5', slower);
+
   t.equal(status, 0);
-  t.match(
-    problem.replace(/\s+/g, ' '),
-    /^✗ Attack \d.*can only cause a delay.*:\d+ in jump-back.*nextIndex/,
-  );
-  t.match(
-    runCliIn('.', ['watch', '--help']).stdout.replace(/\s+/g, ' '),
-    /0 if no `todo` is left and every test passes/,
-  );
+  // "✗ Attack 5: logs that part in the middle of a term …", and later the code of jump-back.
+  t.match(unwrap(problem), /^✗ Attack \d.*can only cause a delay.*:\d+ in jump-back.*nextIndex/);
   t.end();
 });
 
-test('a lost attack comes with a guard in the action, its values, and its prints', (t) => {
-  const { problem } = watched(
-    '3',
-    readPackageFile(exerciseFile(chapterNamed('03-voting')))
-      .replace("todo('count-vote')", 'true')
-      .replace(
-        /me\.votesGranted = \[\.\.\./,
-        "console.log('got', reply.from);\nif (me.votedFor) $&",
-      ),
-  );
+test('the help says that the exit code depends only on todos and tests', (t) => {
+  const { stdout } = runCliIn('.', ['watch', '--help']);
+
+  t.match(unwrap(stdout), /0 if no `todo` is left and every test passes/);
+  t.end();
+});
+
+test("a lost attack shows an `if` in the rule's action, the value it reads, and the prints", (t) => {
+  // This count-vote counts every reply, even a refusal. Its action prints, and has an `if`.
+  const exercise = readPackageFile(exerciseFile(chapterNamed('03-voting')))
+    .replace("todo('count-vote')", 'true')
+    .replace(/me\.votesGranted = \[\.\.\./, "console.log('got', reply.from);\nif (me.votedFor) $&");
+
+  const { problem } = watchOnce('3', exercise);
+
+  // "✗ Attack 3: a voter that says no", then the code, then "the rule sees role candidate,
+  // currentTerm 1, votedFor A, …", and then "Your code printed:\n  │ A: got B".
   t.match(problem, /^✗ Attack 3[^]*│ +if \(me\.votedFor\)[^]*sees .*votedFor A[^]*│ A: got B/);
   t.end();
 });
 
-test('a rule that throws in an attack gets its line', (t) => {
-  const { problem } = watched(
-    '3',
-    voting.replace('me.votedFor = request.from;', "JSON.parse('');"),
-  );
+test('if a rule throws in an attack, the line that throws is marked', (t) => {
+  const exercise = voting.replace(recordVote, "JSON.parse('');");
+
+  const { problem } = watchOnce('3', exercise);
+
+  // "> 92 │   JSON.parse('');"
   t.match(problem, /\n> *\d+ │ +JSON\.parse/);
   t.end();
 });
 
-test('a solved exercise comes with a sample of its prints', (t) => {
-  const { status, problem } = watched(
-    '3',
-    voting.replace('me.votedFor = request.from;', "$& console.log('I vote');"),
-  );
+test('a solved exercise is shown a sample of what it has printed', (t) => {
+  const exercise = voting.replace(recordVote, "$& console.log('I vote');");
+
+  const { status, problem } = watchOnce('3', exercise);
+
   t.equal(status, 0);
+  // "✓ Chapter 3 is solved. …", then lines such as "│ B: I vote".
   t.match(problem, /^✓ Chapter 3 is solved[^]*│ .*I vote/);
   t.end();
 });
 
-test('a rule that breaks the contract gets its hint, too', (t) => {
-  const { problem } = watched(
-    '3',
-    voting.replace('me.votedFor = request.from;', `$& me.role = JSON.parse('"voter"');`),
-  );
+test("if a rule sets an invalid role, watch offers that rule's hint", (t) => {
+  // JSON.parse hides the invalid value from the type checker.
+  const exercise = voting.replace(recordVote, `$& me.role = JSON.parse('"voter"');`);
+
+  const { problem } = watchOnce('3', exercise);
+
+  // "✗ The node violates the contract: `role` must be …", then "General hint: … hint 3 grant-vote"
   t.match(problem, /violates the contract[^]*General hint: .* grant-vote\n$/);
   t.end();
 });

@@ -1,18 +1,25 @@
-// `watch` knows the folders that a verdict depends on.
+// `watch` grades a program again whenever one of its source files is saved. This tests which
+// folders it watches for a Python program.
 
 import { join } from 'node:path';
 import test from 'tape';
 import { listProgramFolders } from '../../../../apps/cli/watch/inputs.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 
-test('the packages that a program names are watched, but not its data, other code, or our output', (t) => {
+test('a subfolder is watched if the program mentions it and it has code, unless it is ours', (t) => {
   const folder = createFolderWith({
     'raft.py': 'from parts.log import store  # graded, data',
     'parts/log/store.py': '',
+    // raft.py mentions this folder, but it has no code.
     'data/state.json': '',
+    // This folder has code, but raft.py doesn't mention it.
     'venv/site.py': '',
+    // This folder is mentioned and has code, but `watch` itself writes it in each check.
     'graded/debug.py': '',
   });
-  t.deepEqual(listProgramFolders(folder), [folder, join(folder, 'parts/log')]);
+
+  const watchedFolders = listProgramFolders(folder);
+
+  t.deepEqual(watchedFolders, [folder, join(folder, 'parts/log')]);
   t.end();
 });

@@ -1,6 +1,8 @@
-// Makes `watch` print a mark when it has finished a check, by patching it from outside. A test then knows that more waiting is useless.
+// Patches `watch` from outside, so that it prints a mark such as `<checked 2036238575929>` after
+// each check that wasn't canceled. The number is the time at which the check began. A test that
+// waits for some text can then fail at once if the check ends without it.
 
-const marked = (checkEachSave) => (listFolders, stop, check) =>
+const addMarks = (checkEachSave) => (listFolders, stop, check) =>
   checkEachSave(listFolders, stop, (signal) => {
     const beganNs = process.hrtime.bigint();
     const work = check(signal);
@@ -10,22 +12,26 @@ const marked = (checkEachSave) => (listFolders, stop, check) =>
     };
   });
 
+// Under `--require`, this patches the compiled saves.js when the command loads it.
 if (module.isPreloading) {
   const load = require.extensions['.js'];
   require.extensions['.js'] = (loaded, file) => {
     load(loaded, file);
     if (!/dist.apps.cli.watch.saves\.js$/.test(file)) return;
-    loaded.exports.checkEachSave = marked(loaded.exports.checkEachSave);
+    loaded.exports.checkEachSave = addMarks(loaded.exports.checkEachSave);
   };
 }
 
-/** Adds this file to the environment of a command. */
+/** Returns the environment with an option that makes a command preload this file. */
 const withMarks = (env) => ({
   ...env,
   NODE_OPTIONS: `${env.NODE_OPTIONS ?? ''} --require ${JSON.stringify(__filename)}`,
 });
 
-/** Returns a function that tells from the output whether a check has begun and ended since now. An earlier one may have missed a save. */
+/**
+ * Returns a function that tells from the output whether a check has both begun and ended since
+ * this call. A check that began earlier doesn't count, because it may have missed a save.
+ */
 function nextCheck() {
   const nowNs = process.hrtime.bigint();
   return (output) =>

@@ -1,4 +1,6 @@
-// Chapters 4 and 6 are tried inside our next chapter before they are called solved.
+// Some mistakes in chapters 4 and 6 show only once the next chapter builds on them. So before
+// `watch` or `progress` calls these solved, it runs our solution to the next chapter on top of the
+// student's code. A failure must not reveal that solution, since it is the student's next exercise.
 
 import { stripVTControlCharacters } from 'node:util';
 import test from 'tape';
@@ -21,132 +23,226 @@ import { whyLines } from '../../../../lib/stepper/why.ts';
 import { parseTrace } from '../../../../lib/trace/format.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
-import { runCliIn as typedWithAllRuns } from '../command.ts';
+import * as fullGradings from '../command.ts';
 import { runCliIn } from '../short-gradings.ts';
 import { solvedExerciseOf, commitsToLogEnd, onlySetsRole } from '../exposed-later.ts';
 
-const [four, six] = ['04-replication', '06-partitions'].map((name) => chapterNamed(name));
+// `commitsToLogEnd` (chapter 4) lets a follower commit entries that the leader hasn't confirmed.
+// In `onlySetsRole` (chapter 6), a leader that steps down doesn't call `stopLeading`.
+const chapter4 = chapterNamed('04-replication');
+const chapter6 = chapterNamed('06-partitions');
 
-test('an exercise is tried only if all of its own code runs in the next chapter', (t) => {
-  for (const [about, chapter, from, to, isTried] of [
-    ['chapter 4', four, '', '', true],
-    ['chapter 6', six, '', '', true],
-    ['state of its own', six, 'heardFrom: []', '$&, mine: 0', true],
-    ['an added rule', six, '    stepDown,', "$& rule({ name: 'forget', then() {} }),", false],
-    ['another order', six, /( {4}stepDown,)(\n.*)/, '$2$1', false],
-    ['a rule that is not exported', six, 'export const stepDown', 'const stepDown', false],
-    ['a renamed node, whose init is lost', six, 'const partitions', 'const mine', false],
-    ['a changed action that ours replaces', four, 'act.reply(replyTo(', 'me.mine = 0; $&', false],
-  ]) {
-    const own = buildSubmittedFromText(chapter, solvedExerciseOf(chapter.name).replace(from, to));
-    t.equal(
-      buildNextChapterSubmission(nextChapterCheckFor(chapter), own) !== undefined,
-      isTried,
-      about,
-    );
+test('an exercise is tried in the next chapter only if all of its code would run there', (t) => {
+  // `edit` has the arguments for `replace`, which is applied to the solved exercise.
+  const cases = [
+    { label: 'chapter 4, unchanged', chapter: chapter4, edit: ['', ''], isTried: true },
+    { label: 'chapter 6, unchanged', chapter: chapter6, edit: ['', ''], isTried: true },
+    {
+      label: 'an added field in the state',
+      chapter: chapter6,
+      edit: ['heardFrom: []', '$&, mine: 0'],
+      isTried: true,
+    },
+    {
+      label: 'an added rule',
+      chapter: chapter6,
+      edit: ['    stepDown,', "$& rule({ name: 'forget', then() {} }),"],
+      isTried: false,
+    },
+    {
+      label: 'stepDown swapped with the next rule in the list',
+      chapter: chapter6,
+      edit: [/( {4}stepDown,)(\n.*)/, '$2$1'],
+      isTried: false,
+    },
+    {
+      label: 'a rule that is not exported',
+      chapter: chapter6,
+      edit: ['export const stepDown', 'const stepDown'],
+      isTried: false,
+    },
+    {
+      label: 'a renamed node, whose init is lost',
+      chapter: chapter6,
+      edit: ['const partitions', 'const mine'],
+      isTried: false,
+    },
+    {
+      label: 'a change to the action of check-consistency, which chapter 5 replaces',
+      chapter: chapter4,
+      edit: ['act.reply(replyTo(', 'me.mine = 0; $&'],
+      isTried: false,
+    },
+  ];
+
+  for (const { label, chapter, edit, isTried } of cases) {
+    const exercise = solvedExerciseOf(chapter.name).replace(...edit);
+    const submitted = buildSubmittedFromText(chapter, exercise);
+
+    const combined = buildNextChapterSubmission(nextChapterCheckFor(chapter), submitted);
+
+    t.equal(combined !== undefined, isTried, label);
   }
   t.end();
 });
 
-/** The rules and conditions of the next exercise that are said, although the student's text doesn't have them. */
-const spoilersIn = (said: string, chapter, text: string) =>
+/** Lists the next exercise's rules and conditions that are in the output, but not the text. */
+const findSpoiledNames = (output: string, chapter, studentText: string) =>
   listGaps(nextChapterCheckFor(chapter).next)
     .flatMap(({ rule }) => [rule, ...rule.conditions])
-    .filter(({ name }) => said.includes(name) && !text.includes(name));
+    .filter(({ name }) => output.includes(name) && !studentText.includes(name));
 
-test('watch shows a mistake that chapter 5 exposes, at no cost, and spoils nothing', (t) => {
-  const home = createFolderWith({ [exerciseFile(four)]: commitsToLogEnd });
-  const { status, stdout } = runCliIn(home, ['watch', '4', '--once']);
+/**
+ * "45 of 45 points", then "✗ Not solved yet: your rules fail when combined with our code for
+ * chapter 5.", and later "…/exercise.ts:103 in learn-commit-index".
+ */
+const fullPointsButNotSolved =
+  /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s;
+
+test('watch shows a mistake that chapter 5 exposes, at no cost, and without spoilers', (t) => {
+  const project = createFolderWith({ [exerciseFile(chapter4)]: commitsToLogEnd });
+
+  const { status, stdout } = runCliIn(project, ['watch', '4', '--once']);
+
   t.equal(status, 0);
-  t.match(stdout, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
+  t.match(stdout, fullPointsButNotSolved);
+  // A table with the heading "after step 39  term  #1 …", and a row "▶ C  follower    3 …".
   t.match(stdout, /after step \d+ +term.*▶ \w +follower/s, 'the cluster is drawn');
-  t.deepEqual(spoilersIn(stdout, four, commitsToLogEnd), []);
+  t.deepEqual(findSpoiledNames(stdout, chapter4, commitsToLogEnd), []);
   t.end();
 });
 
-test('watch also shows that mistake if the condition is right, and only the action has it', (t) => {
-  const text = solvedExerciseOf(four.name).replace(
+test("watch shows the wrong commit index even if it is only in the rule's action", (t) => {
+  // `commitsToLogEnd` has this mistake in both the condition and the action of learn-commit-index.
+  const exercise = solvedExerciseOf(chapter4.name).replace(
     '= Math.min(append.leaderCommit, lastIndexOf(append))',
     '= Math.min(append.leaderCommit, me.log.lastIndex)',
   );
-  const home = createFolderWith({ [exerciseFile(four)]: text });
-  const { stdout } = typedWithAllRuns(home, ['watch', '4', '--once']);
-  t.match(stdout, /(\d+) of \1 points\s+✗ Not solved yet.*exercise.ts:\d+ in learn-commit-index/s);
+  const project = createFolderWith({ [exerciseFile(chapter4)]: exercise });
+
+  const { stdout } = fullGradings.runCliIn(project, ['watch', '4', '--once']);
+
+  t.match(stdout, fullPointsButNotSolved);
   t.end();
 });
 
-// `watch` draws its seed, and with some, chapter 6 finds this mistake by itself.
-for (const [chapter, text, rule] of [
-  [four, commitsToLogEnd, 'learn-commit-index'],
-  [six, onlySetsRole, 'step-down'],
-])
+/** Returns all that the stepper, our viewer for runs, can show: each step and its explanation. */
+function printEveryStep(loadedRun) {
+  const columns = 1000;
+  const lines = loadedRun.stops.flatMap((stop) => [
+    ...printedStepLines(loadedRun, stop, columns),
+    ...whyLines(loadedRun, stop, columns),
+  ]);
+  return lines.join('\n');
+}
+
+/**
+ * Lists the condition names and the lines of code in our solution to the next exercise. It leaves
+ * out those that also occur in the student's text, or in a rule that the exercise supplies.
+ */
+function listSecrets(nextChapter, studentText: string) {
+  const solution = readPackageModule(chapterRulesFile(nextChapter.name));
+  const listTextsOf = ({ name, conditions }) => [
+    ...conditions.map((condition) => condition.name),
+    ...conditionsAndActionsOf(findRuleInModule(name, solution)).flatMap(({ lines }) => lines),
+  ];
+  const rulesToWrite = listGaps(nextChapter).map((gap) => gap.rule);
+  const suppliedRules = nextChapter.node.rules.filter((rule) => !rulesToWrite.includes(rule));
+  const publicText = [studentText, ...suppliedRules.flatMap(listTextsOf)].join('\n');
+
+  return rulesToWrite
+    .flatMap(listTextsOf)
+    .map((text) => text.trim())
+    .filter((text) => !publicText.includes(text));
+}
+
+// These tests bypass `watch`, which picks a random seed. With some seeds, chapter 6's own tests
+// already find the mistake.
+for (const { chapter, text, rule } of [
+  { chapter: chapter4, text: commitsToLogEnd, rule: 'learn-commit-index' },
+  { chapter: chapter6, text: onlySetsRole, rule: 'step-down' },
+]) {
   test(`the run that exposes ${rule} shows its code, and none of the next exercise`, async (t) => {
     const workers = new Workers(1);
     t.teardown(() => workers.stop());
     const check = nextChapterCheckFor(chapter);
     const exercises = new Map([[chapter, { submitted: buildSubmittedFromText(chapter, text) }]]);
+
     const { run, ...problem } = await tryInNextChapter(check, { exercises }, { workers });
-    t.deepEqual([problem.rules, problem.code[0].file], [[rule], 'exercise.ts']);
-    t.deepEqual(spoilersIn(JSON.stringify(problem), chapter, text), []);
 
-    const trace = withProblemAsFinding(problem, parseTrace(run.trace, 'the run'), run.step);
-    const everyPage = (loaded) =>
-      loaded.stops
-        .flatMap((each) => [
-          ...printedStepLines(loaded, each, 1000),
-          ...whyLines(loaded, each, 1000),
-        ])
-        .join('\n');
-    const loaded = buildLoadedRun(check.next, trace);
-    const shown = stripVTControlCharacters(
-      everyPage(hideExerciseSpoilers(loaded, await run.exercise())),
+    t.deepEqual(
+      [problem.rules, problem.code[0].file],
+      [[rule], 'exercise.ts'],
+      "it blames the rule, and quotes the student's file",
     );
-    t.match(shown, /^ +exercise\.ts:\d+/m, "the student's code is shown");
-    const ours = readPackageModule(chapterRulesFile(check.next.name));
-    const wordsOf = ({ name, conditions }) => [
-      ...conditions.map((each) => each.name),
-      ...conditionsAndActionsOf(findRuleInModule(name, ours)).flatMap(({ lines }) => lines),
-    ];
-    const asked = listGaps(check.next).map((gap) => gap.rule);
-    // Other rules have some of the same lines and conditions.
-    const publicText = [
-      text,
-      ...check.next.node.rules.filter((each) => !asked.includes(each)).flatMap(wordsOf),
-    ].join('\n');
-    const secrets = asked
-      .flatMap(wordsOf)
-      .map((line) => line.trim())
-      .filter((each) => !publicText.includes(each));
-    const leaksIn = (said) => secrets.filter((each) => said.includes(each));
-    t.deepEqual(leaksIn(shown), []);
-    t.doesNotMatch(shown, /check-consistency did not apply.*yours to find/, 'that one is theirs');
-    if (chapter === four) t.notDeepEqual(leaksIn(everyPage(loaded)), [], 'a reader would see them');
-  });
+    t.deepEqual(findSpoiledNames(JSON.stringify(problem), chapter, text), []);
 
-test('progress holds back such an exercise, an empty one, and one with a misspelled name, but not one with a harmless type error', (t) => {
-  const home = createFolderWith({
+    // The failing run is opened as `watch` opens it in the stepper.
+    const trace = withProblemAsFinding(problem, parseTrace(run.trace, 'the run'), run.step);
+    const runWithSpoilers = buildLoadedRun(check.next, trace);
+    const runForStudent = hideExerciseSpoilers(runWithSpoilers, await run.exercise());
+    const shown = stripVTControlCharacters(printEveryStep(runForStudent));
+    const secrets = listSecrets(check.next, text);
+    const findSecretsIn = (output) => secrets.filter((secret) => output.includes(secret));
+
+    // "  exercise.ts:124"
+    t.match(shown, /^ +exercise\.ts:\d+/m, "the student's code is shown");
+    t.deepEqual(findSecretsIn(shown), []);
+    // A hidden condition is shown as "a condition that is yours to find".
+    t.doesNotMatch(
+      shown,
+      /check-consistency did not apply.*yours to find/,
+      'the condition of check-consistency, from chapter 4, is not hidden',
+    );
+    if (chapter === chapter4) {
+      const unhidden = printEveryStep(runWithSpoilers);
+      t.notDeepEqual(findSecretsIn(unhidden), [], 'without hiding, the secrets would show');
+    }
+  });
+}
+
+test('progress says why each exercise is not solved, and only notes a harmless type error', (t) => {
+  const project = createFolderWith({
     'chapters/01-roles/exercise.ts': `${solvedExerciseOf('01-roles')}\nexport const count = () => Math.flor(1);`,
     'chapters/03-voting/exercise.ts': '',
-    [exerciseFile(four)]: `${commitsToLogEnd}\nexport const same = (value) => value;`,
-    [exerciseFile(six)]: `${solvedExerciseOf(six.name)}\nexport const count: number = 'three';`,
+    // The untyped parameter must not hide the failure in chapter 5.
+    [exerciseFile(chapter4)]: `${commitsToLogEnd}\nexport const same = (value) => value;`,
+    [exerciseFile(chapter6)]:
+      `${solvedExerciseOf(chapter6.name)}\nexport const count: number = 'three';`,
   });
-  t.match(
-    runCliIn(home, ['progress']).stdout,
-    /\d\n +✗ Type error.*\n 3 Voting +0 of .*\n +✗ .*\n 4 \D+(\d+) of \1 .*\d\n +✗ Not solved yet.*\n 6 .*✓ solved\n +Note: Type error.*`count`.*\n+Next: .*watch 1/,
-  );
+
+  const { stdout } = runCliIn(project, ['progress']);
+
+  // Each chapter has a row of counts, and a remark below. Only a solved row ends in "✓ solved".
+  const expectedParts = [
+    // " 1 Roles … 4 of 4", then "✗ Type error: Here, `Math.flor` should be `Math.floor`. …"
+    /\d\n +✗ Type error.*\n/,
+    // " 3 Voting  0 of 4 …", then "✗ Your code cannot be loaded: …"
+    / 3 Voting +0 of .*\n +✗ .*\n/,
+    // " 4 Replication  6 of 6 …", then "✗ Not solved yet: …"
+    / 4 \D+(\d+) of \1 .*\d\n +✗ Not solved yet.*\n/,
+    // " 6 Partitions … ✓ solved", then "Note: Type error in …, at `count`: …"
+    / 6 .*✓ solved\n +Note: Type error.*`count`.*\n+/,
+    // "Next: npx raft-notebook watch 1"
+    /Next: .*watch 1/,
+  ];
+  t.match(stdout, RegExp(expectedParts.map((part) => part.source).join('')));
   t.end();
 });
 
-test('progress holds back an exercise that persists its vote under a name that nothing reads', (t) => {
+test('progress does not call an exercise solved if it persists its vote under a wrong name', (t) => {
+  // The rule adoptNewerTerm persists the field `vote` in place of `votedFor`.
   const persistence = chapterNamed('08-persistence');
   const text = solvedExerciseOf(persistence.name).replace(
     /(const adoptNewerTerm.*?)votedFor:/s,
     '$1vote:',
   );
-  const home = createFolderWith({ [exerciseFile(persistence)]: text });
+  const project = createFolderWith({ [exerciseFile(persistence)]: text });
 
-  const { stdout } = runCliIn(home, ['progress']);
+  const { stdout } = runCliIn(project, ['progress']);
 
+  // All tests pass (" 8 Persistence … 11 of 11"), but the next line says "✗ Type error: The
+  // persisted state has no field `vote`, and nothing ever reads that field, …".
   t.match(stdout, / 8 .* (\d+) of \1\n +✗ Type error: .*`vote`, and nothing ever reads that field/);
   t.end();
 });

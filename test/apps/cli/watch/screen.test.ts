@@ -1,4 +1,6 @@
-// What `watch` shows while it checks, and how an answer fits a screen.
+// Tests what `watch` shows (its "answer") while a check runs, how an answer fits on a screen, and
+// what the hints hold back. The "smoke test" is a few quick runs before the full tests. An "attack"
+// is a scripted run against one rule. In a "bug hunt", the student looks for a planted bug.
 
 import test from 'tape';
 import { buildPlainProblem } from '../../../../apps/cli/watch/answer.ts';
@@ -9,7 +11,11 @@ import { withProblemAsFinding } from '../../../../apps/cli/watch/stepper.ts';
 import { stripStyles } from '../../../../lib/terminal/text.ts';
 import { resultOf } from '../../../lib/grader/made-up.ts';
 
-const mistake = (kind: string) => ({
+/**
+ * The kind is 'misspelling' (a wrong name), 'slip' (any other certain mistake), or 'doubt' (perhaps
+ * no mistake). A type error is shown either as the problem, or as a note beside the problem.
+ */
+const typeErrorOf = (kind: string) => ({
   kind,
   file: 'raft.ts',
   line: 1,
@@ -18,45 +24,85 @@ const mistake = (kind: string) => ({
   problem: buildPlainProblem('No such field.'),
 });
 
-test('a type error is a note until it is known to block', (t) => {
-  const saidAbout = (kind: string) => {
-    const said = [];
-    const early = createEarlyAnswerListener('raft.ts', ({ problem, typeNotes }) =>
-      said.push(typeNotes ? `note, ${problem?.says}` : problem?.says),
-    );
-    early.onTypeErrors([mistake(kind)]);
-    early.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
-    return said.slice(1);
-  };
-  t.deepEqual(saidAbout('misspelling'), ['No such field.']);
-  t.deepEqual(saidAbout('slip'), ['note, undefined', 'No such field.']);
-  t.deepEqual(saidAbout('doubt'), ['note, undefined', 'Two leaders.']);
+/**
+ * Creates a listener for the results that arrive during a check. `answers` collects all that it
+ * shows. The first answer only says "Checking raft.ts…", and has no problem.
+ */
+function startCheck(file = 'raft.ts') {
+  const answers = [];
+  const listener = createEarlyAnswerListener(file, (answer) => answers.push(answer));
+  return { listener, answers };
+}
+
+const formatAsText = (answer) => formatWatchAnswer(answer, false);
+
+/** `view.hint` is the number of the open hint. With `view.scroll`, the list of tests is shown. */
+function drawScreen(answer, view) {
+  const { lines } = layOutWatchScreen(answer, view, { columns: 80, rows: 24 });
+  return lines.map(stripStyles).join('\n');
+}
+
+/** Reports a type error, and then a failed smoke test. Summarizes each answer that follows. */
+function showTypeErrorThenFailure(kind: string) {
+  const { listener, answers } = startCheck();
+  listener.onTypeErrors([typeErrorOf(kind)]);
+  listener.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
+
+  return answers.slice(1).map(({ problem, typeNotes }) => ({
+    problem: problem?.says,
+    hasNote: Boolean(typeNotes),
+  }));
+}
+
+test('a misspelling is the problem at once, and a later failure does not replace it', (t) => {
+  const shown = showTypeErrorThenFailure('misspelling');
+
+  t.deepEqual(shown, [{ problem: 'No such field.', hasNote: false }]);
   t.end();
 });
 
-test('a note stays on a full screen, but does not give a planted bug away', (t) => {
+test('a slip is a note at first, and becomes the problem once a run fails', (t) => {
+  const shown = showTypeErrorThenFailure('slip');
+
+  t.deepEqual(shown, [
+    { problem: undefined, hasNote: true },
+    { problem: 'No such field.', hasNote: false },
+  ]);
+  t.end();
+});
+
+test('a doubt is a note at first, and gives way to a failing run', (t) => {
+  const shown = showTypeErrorThenFailure('doubt');
+
+  t.deepEqual(shown, [
+    { problem: undefined, hasNote: true },
+    { problem: 'Two leaders.', hasNote: false },
+  ]);
+  t.end();
+});
+
+test('a note on a type error stays on a full screen, but is hidden in a bug hunt', (t) => {
   const problem = buildPlainProblem('Two leaders.', ...Array(40).fill('A fact.'));
   const answer = { progress: '', kind: 'wrong', problem, typeNotes: ['Odd.'] };
-  const shown = (isBugHunt: boolean) =>
-    layOutWatchScreen({ ...answer, isBugHunt }, { hint: 0 }, { columns: 80, rows: 24 }).lines.join(
-      '\n',
-    );
-  t.match(shown(false), /Note: Odd/);
-  t.doesNotMatch(shown(true), /Note: Odd/);
+
+  const inExercise = drawScreen({ ...answer, isBugHunt: false }, { hint: 0 });
+  const inBugHunt = drawScreen({ ...answer, isBugHunt: true }, { hint: 0 });
+
+  t.match(inExercise, /Note: Odd/);
+  t.doesNotMatch(inBugHunt, /Note: Odd/, 'the note could give the planted bug away');
   t.end();
 });
 
-test('a slip replaces an early failure, and no failure replaces it', (t) => {
-  const said = [];
-  const early = createEarlyAnswerListener('raft.ts', (answer) =>
-    said.push(formatWatchAnswer(answer, false)),
-  );
+test('a slip replaces a failed smoke test, and no later smoke test replaces the slip', (t) => {
+  const { listener, answers } = startCheck();
   const failure = buildPlainProblem('Two leaders.', 'Why.');
-  early.onSmokeTest({ failure });
-  early.onTypeErrors([mistake('slip')]);
-  early.onSmokeTest({ failure });
-  early.onSmokeTest({ failure: undefined });
-  t.deepEqual(said, [
+
+  listener.onSmokeTest({ failure });
+  listener.onTypeErrors([typeErrorOf('slip')]);
+  listener.onSmokeTest({ failure });
+  listener.onSmokeTest({ failure: undefined });
+
+  t.deepEqual(answers.map(formatAsText), [
     'Checking raft.ts…\n',
     'Checking raft.ts…\n\n✗ Two leaders.\n  Why.\n',
     'raft.ts\n\n✗ No such field.\n',
@@ -64,43 +110,45 @@ test('a slip replaces an early failure, and no failure replaces it', (t) => {
   t.end();
 });
 
-test('a crash stays until a failure explains more', (t) => {
-  const said = [];
-  const early = createEarlyAnswerListener('raft.py', ({ problem }) => said.push(problem?.says));
-  early.onCrash(buildPlainProblem('KeyError'));
-  early.onSmokeTest({ failure: undefined });
-  early.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
-  early.onCrash(buildPlainProblem('KeyError'));
-  t.deepEqual(said, [undefined, 'KeyError', 'Two leaders.']);
+test('a crash stays until a smoke test fails, and a later crash does not replace that', (t) => {
+  const { listener, answers } = startCheck('raft.py');
+
+  listener.onCrash(buildPlainProblem('KeyError'));
+  listener.onSmokeTest({ failure: undefined });
+  listener.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
+  listener.onCrash(buildPlainProblem('KeyError'));
+
+  const problems = answers.map(({ problem }) => problem?.says);
+  t.deepEqual(problems, [undefined, 'KeyError', 'Two leaders.']);
   t.end();
 });
 
-test('a lost attack stays while the tests run, and the screen says that they do', (t) => {
-  const said = [];
-  const early = createEarlyAnswerListener('raft.ts', (answer) =>
-    said.push(formatWatchAnswer(answer, false)),
-  );
-  early.onEarlyAnswer({
-    progress: 'Chapter 3',
-    kind: 'wrong',
-    problem: buildPlainProblem('Attack 1'),
-  });
-  early.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
-  early.onSmokeTest({ failure: undefined });
-  t.deepEqual(said.slice(1), ['Chapter 3   still running the tests…\n\n✗ Attack 1\n']);
+test('a lost attack stays whatever the smoke test finds, and says that tests still run', (t) => {
+  const { listener, answers } = startCheck();
+  const problem = buildPlainProblem('Attack 1');
+
+  listener.onEarlyAnswer({ progress: 'Chapter 3', kind: 'wrong', problem });
+  listener.onSmokeTest({ failure: buildPlainProblem('Two leaders.') });
+  listener.onSmokeTest({ failure: undefined });
+
+  const shown = answers.slice(1).map(formatAsText);
+  t.deepEqual(shown, ['Chapter 3   still running the tests…\n\n✗ Attack 1\n']);
   t.end();
 });
 
-const lines = Array.from({ length: 60 }, (_, index) => `line${index} ${'word '.repeat(20)}`);
-const answer = {
+const clearScreen = '\x1b[2J';
+const longLines = Array.from({ length: 60 }, (_, index) => `line${index} ${'word '.repeat(20)}`);
+
+/** Neither its code nor its list of tests fits on a screen, and its text has an escape sequence. */
+const oversizedAnswer = {
   progress: 'Chapter 3',
   kind: 'wrong',
   problem: {
-    ...buildPlainProblem('Two \x1b[2Jleaders.'),
-    code: [{ file: 'raft.ts', line: 1, lines }],
+    ...buildPlainProblem(`Two ${clearScreen}leaders.`),
+    code: [{ file: 'raft.ts', line: 1, lines: longLines }],
   },
   hints: [{ heading: 'Hint.', text: 'Count the votes.', answer: [] }],
-  tests: lines.join('\n'),
+  tests: longLines.join('\n'),
 } as const;
 
 test('a long problem leaves room for the progress, the hint, and the keys', (t) => {
@@ -108,25 +156,33 @@ test('a long problem leaves room for the progress, the hint, and the keys', (t) 
     { columns: 80, rows: 24 },
     { columns: 36, rows: 14 },
   ]) {
-    const drawn = layOutWatchScreen(answer, { hint: 1 }, size).lines;
-    const shown = drawn.map(stripStyles);
-    t.equal(shown.length, size.rows);
-    t.ok(shown.every(({ length }) => length <= size.columns));
-    t.match(shown.join('\n'), /^Chapter 3\n\n✗ Two[^]*raft.ts:1[^]*Count the votes[^]*q quit$/);
-    t.notOk(drawn.join('').includes('\x1b[2J'), 'what a node says stays text');
+    const { lines } = layOutWatchScreen(oversizedAnswer, { hint: 1 }, size);
+
+    const plainLines = lines.map(stripStyles);
+    t.equal(plainLines.length, size.rows);
+    t.ok(plainLines.every((line) => line.length <= size.columns));
+    // From top to bottom: the progress, the problem, its code, the hint, and the keys.
+    t.match(
+      plainLines.join('\n'),
+      /^Chapter 3\n\n✗ Two[^]*raft.ts:1[^]*Count the votes[^]*q quit$/,
+    );
+    t.notOk(lines.join('').includes(clearScreen), "a node's text can't control the terminal");
   }
   t.end();
 });
 
 test('the list of tests scrolls to its end, and no further', (t) => {
-  t.match(
-    layOutWatchScreen(answer, { hint: 0, scroll: 999 }, { columns: 120, rows: 24 }).lines[22],
-    /line59/,
-  );
+  const view = { hint: 0, scroll: 999 };
+
+  const { lines } = layOutWatchScreen(oversizedAnswer, view, { columns: 120, rows: 24 });
+
+  // The last row has the keys, and the one above it has the last of the 60 lines.
+  t.match(lines.at(-2), /line59/);
   t.end();
 });
 
-const failing = {
+/** Both `details`, which ends the list of tests, and `problem.answer` give the fix away. */
+const failingTest = {
   ...resultOf('a/b', { status: 'failed', isMain: true, details: 'In full: ours asks more.' }),
   problem: {
     says: 'Two leaders.',
@@ -137,48 +193,60 @@ const failing = {
   },
 };
 
-function answerWith(isBugHunt: boolean, result = failing) {
+function buildAnswer(testResult, { isBugHunt }) {
   const chapter = { name: '03-voting', hints: { vote: ['Who?', 'Once.', 'Write it.'] } };
-  const report = { submission: 'ada', tests: [result] };
-  return {
-    ...buildExerciseAnswer({ chapter, text: '', attacks: [], report, isBugHunt }),
-    isBugHunt,
-  };
+  const report = { submission: 'ada', tests: [testResult] };
+  const answer = buildExerciseAnswer({ chapter, text: '', attacks: [], report, isBugHunt });
+  return { ...answer, isBugHunt };
 }
 
-const shownOf = (given, view) =>
-  layOutWatchScreen(given, view, { columns: 80, rows: 24 }).lines.map(stripStyles).join('\n');
+/** Whether the screen matches with no hint open, and with hint 1, hint 2, and hint 3. */
+const isShownAtEachHint = (answer, pattern: RegExp, view = {}) =>
+  [0, 1, 2, 3].map((hint) => pattern.test(drawScreen(answer, { ...view, hint })));
 
-/** With none to three hints open, whether the screen has this. */
-const hasByHint = (given, wanted: RegExp, scroll?: number) =>
-  [0, 1, 2, 3].map((hint) => wanted.test(shownOf(given, { hint, scroll })));
+test('the screen holds back the fix until the second hint, but plain text has it at once', (t) => {
+  const answer = buildAnswer(failingTest, { isBugHunt: false });
+  const testList = { scroll: 0 };
 
-test('the answer waits for the second hint, also in the list of tests, but not in a pipe', (t) => {
-  const given = answerWith(false);
-  t.deepEqual(hasByHint(given, /return true/), [true, true, true, true]);
-  t.deepEqual(hasByHint(given, /Ours asks more/), [false, false, true, false]);
-  t.deepEqual(hasByHint(given, /In full/, 0), [false, false, true, true]);
-  t.match(formatWatchAnswer(given, false), /return true[^]*Ours asks more/);
+  t.deepEqual(isShownAtEachHint(answer, /return true/), [true, true, true, true]);
+  // The fix is a part of hint 2, so hint 3 replaces it.
+  t.deepEqual(isShownAtEachHint(answer, /Ours asks more/), [false, false, true, false]);
+  t.deepEqual(isShownAtEachHint(answer, /In full/, testList), [false, false, true, true]);
+  // Plain text is for a pipe, which has no key for hints. It has the code, and then the fix.
+  t.match(formatAsText(answer), /return true[^]*Ours asks more/);
   t.end();
 });
 
-test('in a bug hunt, the rule, the line, and the answer are hints, but an error is told at once', (t) => {
-  const given = answerWith(true);
-  t.deepEqual(hasByHint(given, /Two leaders/), [true, true, true, true]);
-  t.deepEqual(hasByHint(given, /in vote/), [false, true, true, true]);
-  t.deepEqual(hasByHint(given, /raft\.ts:7/), [false, false, true, true]);
-  t.deepEqual(hasByHint(given, /Ours asks more/), [false, false, false, true]);
-  t.match(formatWatchAnswer(given, false), /in vote[^]*raft\.ts:7[^]*Ours asks more/);
-  const code = [{ ...failing.problem.code[0], markedLine: 7 }];
-  const thrown = answerWith(true, { ...failing, problem: { ...failing.problem, code } });
-  t.match(shownOf(thrown, { hint: 0 }), /in vote[^]*raft\.ts:7/);
+test('in a bug hunt, the hints reveal the rule, then the line, and then the fix', (t) => {
+  const answer = buildAnswer(failingTest, { isBugHunt: true });
+
+  t.deepEqual(isShownAtEachHint(answer, /Two leaders/), [true, true, true, true]);
+  t.deepEqual(isShownAtEachHint(answer, /in vote/), [false, true, true, true]);
+  t.deepEqual(isShownAtEachHint(answer, /raft\.ts:7/), [false, false, true, true]);
+  t.deepEqual(isShownAtEachHint(answer, /Ours asks more/), [false, false, false, true]);
+  // Plain text has all three at once.
+  t.match(formatAsText(answer), /in vote[^]*raft\.ts:7[^]*Ours asks more/);
   t.end();
 });
 
-test('the stepper tells of a failing run what the screen does', (t) => {
+test('in a bug hunt, the rule and the line of an exception are shown without a hint', (t) => {
+  // A marked line is where the node has thrown.
+  const code = [{ ...failingTest.problem.code[0], markedLine: 7 }];
+  const throwingTest = { ...failingTest, problem: { ...failingTest.problem, code } };
+
+  const screen = drawScreen(buildAnswer(throwingTest, { isBugHunt: true }), { hint: 0 });
+
+  // "The cause is in vote.\n\nraft.ts:7"
+  t.match(screen, /in vote[^]*raft\.ts:7/);
+  t.end();
+});
+
+test("a recorded run is given the screen's text in place of its own, which has the fix", (t) => {
   const story = { stake: 'Two leaders.', teaches: 'Vote once.' };
   const trace = { header: { steps: 5, story, findings: [{ step: 3, says: 'Ours asks more.' }] } };
-  const { header } = withProblemAsFinding(failing.problem, trace, 3);
+
+  const { header } = withProblemAsFinding(failingTest.problem, trace, 3);
+
   t.deepEqual(
     header.findings.map(({ step, says }) => [step, says]),
     [[3, 'Two leaders. The cause is in vote.']],

@@ -1,4 +1,6 @@
-// What `watch` says about a solved exercise fits on the screen, and each command that it offers works.
+// For a solved exercise, `watch` lists the attacks (scripted runs against one rule) that the node
+// has survived, and suggests commands to try. All of that must fit on the screen, and each command
+// must work.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -20,82 +22,100 @@ import { solutionText } from '../solutions.ts';
 
 const persistence = chapterNamed('08-persistence');
 
-const findingFor = (chapter: Chapter, submission = exerciseFile(chapter)) =>
-  buildSolvedAnswer({
+/** The text for a solved exercise at this path: a headline (`says`), and lines (`facts`). */
+function describeSolved(chapter: Chapter, submission = exerciseFile(chapter)) {
+  const answer = buildSolvedAnswer({
     chapter,
     next: gradedChapters[gradedChapters.indexOf(chapter) + 1],
     isBugHunt: false,
     attacks: (chapter.attacks ?? []).map(({ name }) => ({ name, status: 'survived' })),
     report: { submission, tests: [] },
   });
+  return answer.problem;
+}
 
-const commandIn = (text: string, name: string) =>
-  new RegExp(`(?:npx raft-notebook|npm run) (${name} .*)`)
-    .exec(text)[1]
-    .split(' ')
-    .filter((word) => word !== '--');
+/**
+ * Finds a suggested command in the text. Both "npx raft-notebook cluster --own" and
+ * "npm run cluster -- --own" give ['cluster', '--own'].
+ */
+function findSuggestedCommand(text: string, name: string) {
+  const [, command] = new RegExp(`(?:npx raft-notebook|npm run) (${name} .*)`).exec(text);
+  return command.split(' ').filter((word) => word !== '--');
+}
 
-test('all of it fits 80 by 24, with the news about earlier chapters', (t) => {
+/** Lets texts be compared however their lines are wrapped. */
+const withoutSpacing = (text: string) => stripStyles(text.replace(/\s/g, ''));
+
+test('for every chapter, the text fits 80 by 24, even with news and earlier chapters', (t) => {
   const background = [
     'Your node also works with your code from chapters 3, 4, 5, 6, 7, 8, 9, and 10.',
     "Your code is in 10 of this node's 20 rules.",
     "Our code is used for chapters 1 and 2, which you haven't written.",
   ];
-  const letters = (text: string) => stripStyles(text.replace(/\s/g, ''));
+
   for (const chapter of gradedChapters) {
-    const { problem } = findingFor(chapter);
+    const problem = describeSolved(chapter);
     const answer = {
       kind: 'solved',
       progress: '',
       news: ['It survives.'],
       problem: { ...problem, background },
     };
-    const screen = letters(
-      layOutWatchScreen(answer, { hint: 0 }, { columns: 80, rows: 24 }).lines.join(''),
-    );
-    const attacks = (chapter.attacks ?? []).map(({ name }) => name);
-    const all = [problem.says, ...problem.facts, ...attacks, ...background];
-    t.deepEqual(
-      all.filter((each) => !screen.includes(letters(each))),
-      [],
-      chapter.name,
-    );
+
+    const { lines } = layOutWatchScreen(answer, { hint: 0 }, { columns: 80, rows: 24 });
+
+    const screen = withoutSpacing(lines.join(''));
+    const attackNames = (chapter.attacks ?? []).map(({ name }) => name);
+    const expectedTexts = [problem.says, ...problem.facts, ...attackNames, ...background];
+    const missingTexts = expectedTexts.filter((text) => !screen.includes(withoutSpacing(text)));
+    t.deepEqual(missingTexts, [], chapter.name);
   }
   t.end();
 });
 
-test('in a project, the challenge opens, the database runs, and the capstone has its page', async (t) => {
+test('in a project, the commands that are suggested after chapter 8 work', async (t) => {
   const project = createFolderWith({});
   runCliIn(project, ['init', '.']);
-  writeFileSync(
-    join(project, exerciseFile(persistence)),
-    solutionText(persistence)
-      .replaceAll("'../../", "'raft-notebook/")
-      .replaceAll("'../", "'raft-notebook/chapters/"),
-  );
-  const said = runCliIn(project, ['watch', '8', '--once']).stdout;
-  for (const { name: attack } of persistence.attacks)
-    t.ok(said.replace(/\s+/g, ' ').includes(attack), attack);
-  t.match(said, /Find a planted bug: .*watch.* 8 --bug/);
-  const [{ title }] = persistence.challenges;
-  t.ok(said.includes(title));
-  for (const folder of [project, packageRoot])
-    t.ok(runCliIn(folder, commandIn(said, 'run')).stdout.includes(title));
-  t.equal(resolveNotebookPage(commandIn(said, 'notebook')[1]), 'chapters/capstone/index.html');
-  const cluster = startInteractiveCli(t, project, [
-    ...commandIn(said, 'cluster'),
-    '--port',
-    `${port}`,
-  ]);
+  // In a project, our files are imported by the package's name.
+  const solution = solutionText(persistence)
+    .replaceAll("'../../", "'raft-notebook/")
+    .replaceAll("'../", "'raft-notebook/chapters/");
+  writeFileSync(join(project, exerciseFile(persistence)), solution);
+
+  const { stdout } = runCliIn(project, ['watch', '8', '--once']);
+
+  for (const attack of persistence.attacks) {
+    t.ok(stdout.replace(/\s+/g, ' ').includes(attack.name), attack.name);
+  }
+  // "Find a planted bug: npx raft-notebook watch 8 --bug"
+  t.match(stdout, /Find a planted bug: .*watch.* 8 --bug/);
+
+  // The `run` command opens the chapter's challenge, both in the project and in a checkout.
+  const [challenge] = persistence.challenges;
+  t.ok(stdout.includes(challenge.title));
+  for (const folder of [project, packageRoot]) {
+    const opened = runCliIn(folder, findSuggestedCommand(stdout, 'run'));
+    t.ok(opened.stdout.includes(challenge.title));
+  }
+
+  // The first `notebook` command leads to the capstone.
+  const [, page] = findSuggestedCommand(stdout, 'notebook');
+  t.equal(resolveNotebookPage(page), 'chapters/capstone/index.html');
+
+  // The `cluster` command says "The cluster uses your Raft from chapter 8", and `get x` prints 1.
+  const clusterCommand = [...findSuggestedCommand(stdout, 'cluster'), '--port', `${port}`];
+  const cluster = startInteractiveCli(t, project, clusterCommand);
   await cluster.type('set x 1\nget x\n', /your Raft from chapter 8[^]*^(get x: )?1$/m);
 });
 
-test('a node that `cluster --own` would not find is sent to the manual', (t) => {
-  const said = (submission?: string) =>
-    findingFor(persistence, submission).problem.facts.join('\n');
-  t.match(said(), /cluster.* --own/);
-  t.doesNotMatch(said('elsewhere/raft.ts'), /--own/);
-  const [, page] = commandIn(said('elsewhere/raft.ts'), 'notebook');
+test('for a file that `cluster --own` would not find, the manual is suggested instead', (t) => {
+  const inUsualPlace = describeSolved(persistence).facts.join('\n');
+  const elsewhere = describeSolved(persistence, 'elsewhere/raft.ts').facts.join('\n');
+
+  // "Run your Raft as a database: npm run cluster -- --own"
+  t.match(inUsualPlace, /cluster.* --own/);
+  t.doesNotMatch(elsewhere, /--own/);
+  const [, page] = findSuggestedCommand(elsewhere, 'notebook');
   t.equal(resolveNotebookPage(page), 'docs/database-own-node.html');
   t.end();
 });

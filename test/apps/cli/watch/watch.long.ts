@@ -1,78 +1,133 @@
-// The two stages of `watch` end with the result of `grade`, whatever a save brings.
+// `watch` grades in two stages: first a "smoke test" of a few runs, for a quick answer, and then
+// all runs. Its final result must be that of `grade`, and a new save must cancel a grading.
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'tape';
 import { formatWatchAnswer } from '../../../../apps/cli/watch/screen.ts';
-import { chapter as roles } from '../../../../chapters/01-roles/teaching/chapter.ts';
-import { chapter as voting } from '../../../../chapters/03-voting/teaching/chapter.ts';
 import { loadCourse } from '../../../../apps/grader/course/course.ts';
 import { gradeSubmission } from '../../../../apps/grader/grade.ts';
 import { openSubmissionAtPath } from '../../../../apps/grader/submission/submissions.ts';
 import { Workers } from '../../../../apps/grader/jobs/workers.ts';
+import { chapterNamed } from '../../../support.ts';
 import { startWatchIn } from '../command.ts';
 import { createFolderWith } from '../../grader/handed-in.ts';
 import { solutionText } from '../solutions.ts';
 
+const roles = chapterNamed('01-roles');
+const voting = chapterNamed('03-voting');
+
 const folder = createFolderWith({});
 const file = join(folder, 'exercise.ts');
+
+// All gradings in this process share one worker thread. The test with the last of them stops it.
 const workers = new Workers(1);
 
-/** The tests of a report, without their times. */
-async function graded(chapter, text: string, options = {}) {
+/** Grades this text, and returns the tests' results without their durations. */
+async function grade(chapter, text: string, options = {}) {
   writeFileSync(file, text);
   const submission = await openSubmissionAtPath(file, { chapters: [chapter] });
   const course = await loadCourse(undefined, [chapter]);
-  const runs = { folder: join(folder, 'runs') };
   const { tests } = await gradeSubmission(submission, {
     course,
     workers,
     seed: 1,
-    runs,
+    runs: { folder: join(folder, 'runs') },
     skipTypes: true,
     ...options,
   });
-  return tests.map((each) => ({ ...each, milliseconds: 0 }));
+  return tests.map((result) => ({ ...result, milliseconds: 0 }));
 }
 
-const vote = 'me.votedFor = request.from;';
-const lead = "me.role = 'leader';";
-const todo = "import { todo } from '../../lib/exercise/todo.ts';\n";
-const voter = (code: string) => todo + solutionText(voting).replace(vote, code);
-const leader = (code: string) => solutionText(roles).replace(lead, code);
+/** Grades with the options of `watch`, which runs the node outside the sandbox. */
+const gradeLikeWatch = (chapter, text: string, options) =>
+  grade(chapter, text, { skipsSandbox: true, ...options });
 
-for (const [what, chapter, text, firstSays] of [
-  ['a correct node', voting, voter(vote), /^$/],
-  ['a mistake', voting, voter(''), /The cause is in grant-vote/],
-  ['an exception', voting, voter("throw new Error('no');"), /exercise\.ts:\d+.*\n> *\d+ │ +throw/s],
-  ['an unfinished exercise', voting, voter("todo('grant-vote');"), /^$/],
-  ['an endless loop', roles, leader('for (;;);'), /the node takes too long/],
-] as const) {
-  test(`${what} gets a smoke test, and then the result that grade gives`, async (t) => {
-    const smokeTests = [];
+const recordVote = 'me.votedFor = request.from;';
+
+/** Chapter 3's solution, with this code in place of grant-vote's line that records the vote. */
+function votingWith(code: string) {
+  const importTodo = "import { todo } from '../../lib/exercise/todo.ts';\n";
+  return importTodo + solutionText(voting).replace(recordVote, code);
+}
+
+/** Chapter 1's solution, but a node hangs when it should become leader. */
+const endlessLoop = solutionText(roles).replace("me.role = 'leader';", 'for (;;);');
+
+const nothing = /^$/;
+const cases = [
+  {
+    label: 'a correct node',
+    chapter: voting,
+    text: votingWith(recordVote),
+    smokeTestSays: nothing,
+  },
+  {
+    label: 'a node that forgets its vote',
+    chapter: voting,
+    text: votingWith(''),
+    smokeTestSays: /The cause is in grant-vote/,
+  },
+  {
+    label: 'a node that throws',
+    chapter: voting,
+    text: votingWith("throw new Error('no');"),
+    // "exercise.ts:93 in grant-vote", then an excerpt with "> 93 │   throw new Error('no');"
+    smokeTestSays: /exercise\.ts:\d+.*\n> *\d+ │ +throw/s,
+  },
+  {
+    label: 'an unfinished exercise',
+    chapter: voting,
+    text: votingWith("todo('grant-vote');"),
+    smokeTestSays: nothing,
+  },
+  {
+    label: 'an endless loop',
+    chapter: roles,
+    text: endlessLoop,
+    smokeTestSays: /the node takes too long/,
+  },
+];
+
+for (const { label, chapter, text, smokeTestSays } of cases) {
+  test(`${label} gets a smoke test, and then the result that grade gives`, async (t) => {
+    const smokeTestOutputs = [];
     const onSmokeTest = ({ failure }) =>
-      smokeTests.push(formatWatchAnswer({ kind: 'wrong', problem: failure }, false));
-    const watched = await graded(chapter, text, { skipsSandbox: true, onSmokeTest });
-    t.deepEqual(watched, await graded(chapter, text));
-    t.match(smokeTests.at(-1), firstSays);
+      smokeTestOutputs.push(formatWatchAnswer({ kind: 'wrong', problem: failure }, false));
+
+    const resultsOfWatch = await gradeLikeWatch(chapter, text, { onSmokeTest });
+    const resultsOfGrade = await grade(chapter, text);
+
+    t.deepEqual(resultsOfWatch, resultsOfGrade);
+    t.match(smokeTestOutputs.at(-1), smokeTestSays);
   });
 }
 
-test('a cancelled grading has no result, and the next one is not affected', async (t) => {
+test('a canceled grading has no result, and the next one is not affected', async (t) => {
+  // This imitates a save right after the smoke test.
   const save = new AbortController();
-  const following = { skipsSandbox: true, signal: save.signal, onSmokeTest: () => save.abort() };
-  t.equal(await graded(voting, voter(vote), following).catch(({ name }) => name), 'AbortError');
-  t.ok((await graded(roles, leader(lead))).every(({ status }) => status === 'passed'));
+  const options = { signal: save.signal, onSmokeTest: () => save.abort() };
+
+  const error = await gradeLikeWatch(voting, votingWith(recordVote), options).catch(
+    (thrown) => thrown,
+  );
+  const nextResults = await grade(roles, solutionText(roles));
   await workers.stop();
+
+  t.equal(error.name, 'AbortError');
+  t.ok(nextResults.every(({ status }) => status === 'passed'));
 });
 
-test('watch says that it checks, and a save ends the check of an endless loop', async (t) => {
-  writeFileSync(file, leader('for (;;);'));
+test('a save cancels the check of an endless loop, and watch checks the new text', async (t) => {
+  writeFileSync(file, endlessLoop);
   const { until } = startWatchIn(t, folder, ['1', file]);
   await until('Checking');
-  writeFileSync(file, leader(lead));
-  const said = await until('is solved');
-  const last = said.slice(said.lastIndexOf('Checking'));
-  t.match(last, /No problems so far[^]*points[^]*is solved/);
-  t.doesNotMatch(last, /too long/);
+
+  writeFileSync(file, solutionText(roles));
+  const output = await until('is solved');
+
+  // "No problems so far. Still checking…", then "20 of 20 points", then "Chapter 1 is solved."
+  const lastCheck = output.slice(output.lastIndexOf('Checking'));
+  t.match(lastCheck, /No problems so far[^]*points[^]*is solved/);
+  t.doesNotMatch(lastCheck, /too long/);
 });
