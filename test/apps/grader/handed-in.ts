@@ -1,4 +1,5 @@
-// Folders and zip files as students and platforms make them.
+// Creates the folders and zip files that tests hand to the grader. The folders are temporary, and
+// are deleted when all tests have finished.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,20 +7,20 @@ import { dirname, join } from 'node:path';
 import { Uint8ArrayReader, Uint8ArrayWriter, ZipWriter } from '@zip.js/zip.js';
 import test from 'tape';
 
-const top = mkdtempSync(join(tmpdir(), 'raft-handed-in-'));
-test.onFinish(() => rmSync(top, { recursive: true, force: true }));
+const temporaryRoot = mkdtempSync(join(tmpdir(), 'raft-handed-in-'));
+test.onFinish(() => rmSync(temporaryRoot, { recursive: true, force: true }));
 
-/** A new folder with these files. */
+/** Creates a folder with these contents by relative path, and returns its path. */
 export function createFolderWith(files: Record<string, string | Buffer>): string {
-  const home = mkdtempSync(join(top, 'folder-'));
+  const folder = mkdtempSync(join(temporaryRoot, 'folder-'));
   for (const [file, text] of Object.entries(files)) {
-    mkdirSync(dirname(join(home, file)), { recursive: true });
-    writeFileSync(join(home, file), text);
+    mkdirSync(dirname(join(folder, file)), { recursive: true });
+    writeFileSync(join(folder, file), text);
   }
-  return home;
+  return folder;
 }
 
-/** At level 0, the files are stored as they are. */
+/** Returns the bytes of a zip file with these contents. At `level` 0, they are not compressed. */
 export async function zipFiles(files: Record<string, string | Buffer>, level = 6): Promise<Buffer> {
   const zip = new ZipWriter(new Uint8ArrayWriter(), { useWebWorkers: false, level });
   for (const [file, text] of Object.entries(files))

@@ -1,4 +1,7 @@
-// `grade --all --continue` gives what a fresh grading of everybody's latest submission would give.
+// `grade --all --continue` reuses the results in its output folder, and must give what a fresh
+// grading of everybody's latest work would give. A "download" is a folder or zip file of
+// submissions, a "page" is one student's report, and a "row" is one student's stored result.
+// Canvas names a file <student>_[LATE_]<student ID>_<attachment ID>_<original name>.
 
 import fs, {
   appendFileSync,
@@ -30,462 +33,658 @@ import { gradeWithArguments } from '../../cli/solutions.ts';
 import { copyReleasedFolder } from '../../database/folders.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 
-/** Stands in for the judge, which is not the subject here. Its verdict changes with each of its inputs, so a stale one shows. */
-const workers = Object.assign(new Workers(0), {
+/**
+ * Workers that run no node. Their verdict is a checksum of the seed, the course's helper.ts, and
+ * the student's files, so a stale result differs from a fresh one. So may its points, because an
+ * odd checksum passes the test `safety`.
+ */
+const checksumWorkers = Object.assign(new Workers(0), {
   async run({ kind, chapter, seed, submitted, suite }) {
     if (kind === 'types') return { mistakes: [] };
+
     const helper = suite && readFileSync(join(suite, '../../helper.ts'), 'utf8');
-    const inputs = crc32(JSON.stringify([seed, helper, [...submitted.files.values()]]));
-    const result = { chapter, details: '', milliseconds: 0, verdict: `inputs ${inputs}` };
+    const checksum = crc32(JSON.stringify([seed, helper, [...submitted.files.values()]]));
+    const result = { chapter, details: '', milliseconds: 0, verdict: `inputs ${checksum}` };
+    const safetyStatus = checksum % 2 ? 'passed' : 'failed';
     return {
       results: [
         { ...result, id: `${chapter}/paper`, name: 'paper', status: 'failed', isMain: true },
-        {
-          ...result,
-          id: `${chapter}/safety`,
-          name: 'safety',
-          status: inputs % 2 ? 'passed' : 'failed',
-        },
+        { ...result, id: `${chapter}/safety`, name: 'safety', status: safetyStatus },
       ],
     };
   },
 });
 
-async function grade(download, out, ...flags) {
-  const chapter = flags.includes('--chapter') ? [] : ['--chapter', '1'];
-  return (
-    await gradeWithArguments(
-      [download, '--all', '--out', out, ...chapter, ...flags].flat(),
-      workers,
-    )
-  ).text;
+/** Runs `grade --all` on one download or a list of them, and returns what it prints. */
+async function grade(downloads, out, ...flags) {
+  const defaultChapter = flags.includes('--chapter') ? [] : ['--chapter', '1'];
+  const args = [downloads, '--all', '--out', out, ...defaultChapter, ...flags].flat();
+  const { text } = await gradeWithArguments(args, checksumWorkers);
+  return text;
 }
 
 const code = (version) => `export const version = ${version};`;
-const classOf = (...names) =>
-  createFolderWith(Object.fromEntries(names.map((name) => [name, code(0)])));
 
-const zipOf = async (files) =>
+const createEmptyFolder = () => createFolderWith({});
+
+/** Creates a download with these files, which all have the same code. */
+const createDownload = (...paths) =>
+  createFolderWith(Object.fromEntries(paths.map((path) => [path, code(0)])));
+
+const createZip = async (files) =>
   join(createFolderWith({ 'class.zip': await zipFiles(files) }), 'class.zip');
 
-const isPrevious = (name) => name.startsWith('summary-previous-');
-const previousIn = (out) =>
-  readdirSync(out)
-    .filter(isPrevious)
-    .map((name) => readFileSync(join(out, name), 'utf8'));
-
-/** The texts of the current pages and gradebooks, by name. */
-const filesIn = (out) =>
-  Object.fromEntries(
-    readdirSync(out)
-      .filter((name) => /^[^.].*\.(txt|html|xml|csv)$/.test(name) && !isPrevious(name))
-      .map((name) => [name, readFileSync(join(out, name), 'utf8')]),
-  );
-
-const pagesIn = (out) =>
-  readdirSync(out).filter((name) => name.endsWith('.html') && !isJunkFile({ name }));
-
-/** Each student's points and the maximum, as Canvas gets them. */
-function gradesIn(files) {
-  const [, most, ...rows] = files['canvas.csv']
-    .trim()
-    .split('\r\n')
-    .map((row) => row.split(','));
-  return new Map(rows.map(([name, , , points]) => [JSON.parse(name), `${points} / ${most[3]}`]));
-}
-
-function copyOf(...folders) {
-  const copy = createFolderWith({});
+/** Copies the contents of these folders into one new folder. */
+function copyTogether(...folders) {
+  const copy = createEmptyFolder();
   for (const folder of folders) cpSync(folder, copy, { recursive: true });
   return copy;
 }
 
-const pointsWith = (safety) =>
+const isPreviousSummary = (name) => name.startsWith('summary-previous-');
+
+const readPreviousSummaries = (out) =>
+  readdirSync(out)
+    .filter(isPreviousSummary)
+    .map((name) => readFileSync(join(out, name), 'utf8'));
+
+/** Reads the pages and gradebooks, by file name, except hidden files and previous summaries. */
+const readResults = (out) =>
+  Object.fromEntries(
+    readdirSync(out)
+      .filter((name) => /^[^.].*\.(txt|html|xml|csv)$/.test(name) && !isPreviousSummary(name))
+      .map((name) => [name, readFileSync(join(out, name), 'utf8')]),
+  );
+
+const listPages = (out) =>
+  readdirSync(out).filter((name) => name.endsWith('.html') && !isJunkFile({ name }));
+
+/** Matches the notice that a file was moved aside, whether it is an edited file or the summary. */
+const movedFileNotice = / is now | was renamed to /;
+
+const formatPoints = (safety) =>
   JSON.stringify({ '01-roles': { 'leader-crashes': 1, recovery: 1, paper: 1, safety, own: 1 } });
 
-const newCourse = () =>
+/** Creates a course with one test of its own, which imports a helper and a package. */
+const createCourse = () =>
   createFolderWith({
-    'points.json': pointsWith(1),
+    'points.json': formatPoints(1),
     'helper.ts': code(0),
     'node_modules/shared/index.js': "require('./inner.js');",
     'node_modules/shared/inner.js': '',
     '01-roles/course.ts': `import test from 'tape'; import '../helper.ts'; import 'shared'; test('own', async (t) => t.pass());`,
   });
 
-/** As if the process were killed after so many changes to files. Returns whether it got that far. */
-async function isKilledAfter(changes, grading) {
-  const real = { renameSync: fs.renameSync, rmSync: fs.rmSync };
-  for (const [name, change] of Object.entries(real))
-    fs[name] = (path, more) => {
-      if (changes < 0 || (existsSync(path) && --changes < 0)) throw new Error('killed');
-      change(path, more);
+/**
+ * Runs a grading as if its process were killed after it has renamed or deleted `maxChanges` files:
+ * from then on, both operations throw. Returns false if the grading finished before that.
+ */
+async function killAfterChanges(maxChanges, runGrading) {
+  let changesLeft = maxChanges;
+  const isKilled = () => changesLeft < 0;
+
+  const realFunctions = { renameSync: fs.renameSync, rmSync: fs.rmSync };
+  for (const [name, realFunction] of Object.entries(realFunctions)) {
+    fs[name] = (path, argument) => {
+      if (existsSync(path)) changesLeft--;
+      if (isKilled()) throw new Error('killed');
+      realFunction(path, argument);
     };
-  try {
-    await grading();
-  } catch (error) {
-    if (changes >= 0) throw error;
-  } finally {
-    Object.assign(fs, real);
   }
-  return changes < 0;
+
+  try {
+    await runGrading();
+  } catch (error) {
+    if (!isKilled()) throw error;
+  } finally {
+    Object.assign(fs, realFunctions);
+  }
+  return isKilled();
+}
+
+const canvasStudents = ['ada_4001', 'bob_4002', 'cy_4003', 'di_4004'];
+
+/** A class on Canvas whose work and settings change at random. Bob and Cy have handed in. */
+class RandomClass {
+  course = createCourse();
+  flags = { '--course': this.course, '--chapter': '1', '--seed': '1', '--format': 'text' };
+  /** A folder with the latest file of each student. */
+  latestWork = createEmptyFolder();
+  fileNameByStudent = new Map();
+  /** A counter that makes attachment IDs and repaired code unique. */
+  serial = 0;
+
+  constructor(random) {
+    this.random = random;
+    this.handIn('bob_4002');
+    this.handIn('cy_4003');
+    /** All downloads so far, oldest first. */
+    this.downloads = [copyTogether(this.latestWork)];
+  }
+
+  grade(downloads, out, ...moreFlags) {
+    return grade(downloads, out, ...Object.entries(this.flags).flat(), ...moreFlags);
+  }
+
+  /**
+   * Replaces a student's work, and returns a download with only the new file. Either the student
+   * resubmits, which gives the file a new name, or an assistant repairs the file in place.
+   */
+  handIn(student) {
+    const oldName = this.fileNameByStudent.get(student);
+    const isRepair = oldName !== undefined && this.random.chance(0.5);
+    this.serial++;
+    const name = isRepair ? oldName : `${student}_${90_000 + this.serial}_exercise.ts`;
+    // A resubmission has version 0, 1, or 2, and so may repeat earlier code. A repair never does.
+    const text = code(isRepair ? this.serial + 2 : this.random.between(0, 2));
+
+    if (oldName) rmSync(join(this.latestWork, oldName));
+    writeFileSync(join(this.latestWork, name), text);
+    this.fileNameByStudent.set(student, name);
+    return createFolderWith({ [name]: text });
+  }
+
+  /** Gives one setting a random value, which may be the value that it has. */
+  changeSetting() {
+    const { random, course, flags } = this;
+    const change = random.pick([
+      () => writeFileSync(join(course, 'helper.ts'), code(random.between(0, 1))),
+      () => writeFileSync(join(course, 'points.json'), formatPoints(random.between(1, 2))),
+      () => (flags['--seed'] = random.pick(['1', '2'])),
+      () => (flags['--chapter'] = random.pick(['1', '2'])),
+      () => (flags['--format'] = random.pick(['text', 'junit'])),
+    ]);
+    change();
+  }
+
+  /** Returns a download without new work: an old download in some form, or a student's note. */
+  createRedundantDownload(kind) {
+    const { random, downloads } = this;
+    const index = random.between(0, downloads.length - 1);
+    if (kind === 'repeated') return downloads[index];
+    if (kind === 'copied') return copyTogether(downloads[index]);
+    if (kind === 'merged') return copyTogether(...downloads);
+    if (kind === 'renamed') {
+      const newPath = join(createEmptyFolder(), 'renamed');
+      renameSync(downloads[index], newPath);
+      downloads[index] = newPath;
+      return newPath;
+    }
+
+    const student = random.pick([...this.fileNameByStudent.keys()]);
+    const prefix = student.replace('_', random.pick(['_', '_LATE_']));
+    this.serial++;
+    return createFolderWith({ [`${prefix}_${90_000 + this.serial}_note.txt`]: 'Sorry.' });
+  }
+}
+
+const redundantKinds = ['repeated', 'copied', 'renamed', 'merged', 'note'];
+
+/** Maps each student in canvas.csv to a grade such as `10 / 20`. */
+function parseCanvasGrades(results) {
+  // After the header come `"Points Possible","","",20` and rows such as `"ada",4001,"",10`.
+  const lines = results['canvas.csv'].trim().split('\r\n');
+  const [, pointsPossible, ...rows] = lines.map((line) => line.split(','));
+  return new Map(
+    rows.map(([name, , , points]) => [JSON.parse(name), `${points} / ${pointsPossible[3]}`]),
+  );
+}
+
+function listStudentsWithNewGrade(oldResults, newResults) {
+  const oldGrades = parseCanvasGrades(oldResults);
+  const newGrades = parseCanvasGrades(newResults);
+  return [...newGrades.keys()].filter((name) => oldGrades.get(name) !== newGrades.get(name));
+}
+
+/** Whether a killed grading has left gradebooks that are all old or all new, and lost no page. */
+function isIntact(results, { before, expected }) {
+  const gradebooks = Object.keys(results).filter((name) => name.endsWith('.csv'));
+  const areGradebooksFrom = (grading) =>
+    gradebooks.every((name) => results[name] === grading[name]);
+  const hasPage = (files, student) => Object.keys(files).some((name) => name.startsWith(student));
+  const hasLostPage = (student) => hasPage(before, student) && !hasPage(results, student);
+
+  return [before, expected].some(areGradebooksFrom) && !canvasStudents.some(hasLostPage);
 }
 
 longTest(
-  'after any edits, late arrivals, notes, old downloads, changes of the course, and interruptions, continuing equals grading afresh, and says what changed',
+  'after random changes and interruptions, continuing equals a fresh grading, and lists new grades',
   async (t) => {
     const outcomes = new Set();
     for (let seed = 1; seed <= 8; seed++) {
       const random = randomFrom(seed);
-      const [course, everybody, out] = [newCourse(), createFolderWith({}), createFolderWith({})];
-      const flags = { '--course': course, '--chapter': '1', '--seed': '1', '--format': 'text' };
-      const gradeNow = (download, into, ...more) =>
-        grade(download, into, ...Object.entries(flags).flat(), ...more);
-      const fileNames = new Map();
-      let version = 0;
-      /** Canvas renames a resubmission, but an assistant repairs a file in place. Returns a download with only this file. */
-      const handIn = (student) => {
-        const old = fileNames.get(student);
-        const name =
-          old && random.chance(0.5) ? old : `${student}_${90_000 + ++version}_exercise.ts`;
-        if (old) rmSync(join(everybody, old));
-        fileNames.set(student, name);
-        // Under a new name, it may be what the student had before.
-        const text = code(name === old ? ++version + 2 : random.between(0, 2));
-        writeFileSync(join(everybody, name), text);
-        return createFolderWith({ [name]: text });
-      };
-      const students = ['ada_4001', 'bob_4002', 'cy_4003', 'di_4004'];
-      for (const student of students.slice(1, 3)) handIn(student);
-      const downloads = [copyOf(everybody)];
-      await gradeNow(downloads[0], out);
-      /** Returns a download that must change nothing. */
-      const again = (kind) => {
-        const index = random.between(0, downloads.length - 1);
-        if (kind === 'repeated') return downloads[index];
-        if (kind === 'copied') return copyOf(downloads[index]);
-        if (kind === 'merged') return copyOf(...downloads);
-        if (kind === 'note') {
-          const student = random
-            .pick([...fileNames.keys()])
-            .replace('_', random.pick(['_', '_LATE_']));
-          return createFolderWith({ [`${student}_${90_000 + ++version}_note.txt`]: 'Sorry.' });
-        }
-        const renamed = join(createFolderWith({}), 'renamed');
-        renameSync(downloads[index], renamed);
-        return (downloads[index] = renamed);
-      };
+      const randomClass = new RandomClass(random);
+      const out = createEmptyFolder();
+      await randomClass.grade(randomClass.downloads[0], out);
+
       for (let round = 1; round <= 10; round++) {
         const label = `seed ${seed}, round ${round}`;
-        if (random.chance(0.5))
-          random.pick([
-            () => writeFileSync(join(course, 'helper.ts'), code(random.between(0, 1))),
-            () => writeFileSync(join(course, 'points.json'), pointsWith(random.between(1, 2))),
-            () => (flags['--seed'] = random.pick(['1', '2'])),
-            () => (flags['--chapter'] = random.pick(['1', '2'])),
-            () => (flags['--format'] = random.pick(['text', 'junit'])),
-          ])();
-        const late = handIn(random.pick(students));
-        const whole = copyOf(everybody);
-        downloads.push(late);
-        const fresh = createFolderWith({});
-        await gradeNow(whole, fresh);
-        const [before, expected] = [filesIn(out), filesIn(fresh)];
-        const keptBefore = previousIn(out);
-        let download = random.pick([late, late, whole]);
-        let text = '';
-        const finish = async () => {
-          text = await gradeNow(download, out, '--continue').catch((error) => {
+        const before = readResults(out);
+        const summariesBefore = readPreviousSummaries(out);
+
+        // A setting may change, and one student hands in.
+        if (random.chance(0.5)) randomClass.changeSetting();
+        const lateDownload = randomClass.handIn(random.pick(canvasStudents));
+        randomClass.downloads.push(lateDownload);
+
+        // A fresh grading of everybody's latest work says what to expect.
+        const fullDownload = copyTogether(randomClass.latestWork);
+        const freshOut = createEmptyFolder();
+        await randomClass.grade(fullDownload, freshOut);
+        const expected = readResults(freshOut);
+
+        // The teacher continues, usually with only the late download. After a change of settings,
+        // the grader refuses that, because it must regrade everybody. Then they pass all downloads.
+        let given = random.pick([lateDownload, lateDownload, fullDownload]);
+        let output = '';
+        const continueGrading = async () => {
+          try {
+            output = await randomClass.grade(given, out, '--continue');
+          } catch (error) {
             if (!/out of date/.test(error.message)) throw error;
             outcomes.add('refused');
-            t.deepEqual(filesIn(out), before, `${label}: a refusal changes nothing`);
-            download = downloads;
-            return gradeNow(download, out, '--continue');
-          });
+            t.deepEqual(readResults(out), before, `${label}: a refusal changes nothing`);
+
+            given = randomClass.downloads;
+            output = await randomClass.grade(given, out, '--continue');
+          }
         };
-        const isKilled = await isKilledAfter(random.between(0, 30), finish);
-        outcomes.add(isKilled ? 'killed' : 'finished');
-        const after = filesIn(out);
-        const gradebooks = Object.keys(after).filter((name) => name.endsWith('.csv'));
-        const hasPage = (files, student) =>
-          Object.keys(files).some((name) => name.startsWith(student));
-        if (isKilled)
+
+        // If that grading is killed, the teacher runs it again.
+        const wasKilled = await killAfterChanges(random.between(0, 30), continueGrading);
+        outcomes.add(wasKilled ? 'killed' : 'finished');
+        if (wasKilled) {
           t.ok(
-            [before, expected].some((one) =>
-              gradebooks.every((name) => after[name] === one[name]),
-            ) && students.every((student) => hasPage(after, student) || !hasPage(before, student)),
+            isIntact(readResults(out), { before, expected }),
             `${label}: the gradebooks are of one grading, and no result is lost`,
           );
-        if (isKilled) await finish();
-        t.deepEqual(filesIn(out), expected, label);
-        const [old, now] = [gradesIn(before), gradesIn(expected)];
-        const changed = [...now.keys()].filter((name) => old.get(name) !== now.get(name));
-        const listed = [...text.matchAll(/^ {2}(\w+): .* → /gm)].map(([, name]) => name);
+          await continueGrading();
+        }
+
+        t.deepEqual(readResults(out), expected, label);
+
+        const changed = listStudentsWithNewGrade(before, expected);
+        // "  bob: 10 → 0, because the work changed. …"
+        const listed = [...output.matchAll(/^ {2}(\w+): .* → /gm)].map(([, name]) => name);
         t.deepEqual(listed.sort(), changed.sort(), `${label}: the changes are listed`);
-        const kept = previousIn(out);
+
+        const summaries = readPreviousSummaries(out);
         t.ok(
           changed.length > 0
-            ? kept.includes(before['summary.csv'])
-            : kept.length === keptBefore.length,
+            ? summaries.includes(before['summary.csv'])
+            : summaries.length === summariesBefore.length,
           `${label}: the previous summary is kept if a grade changed`,
         );
-        const kinds = ['repeated', 'copied', 'renamed', 'merged', 'note'];
-        const kind = kinds[(seed + round) % kinds.length];
-        t.match(await gradeNow(again(kind), out, '--continue'), /0 graded.*\nNo grade changed/);
-        t.deepEqual([filesIn(out), previousIn(out)], [expected, kept], `${label}: ${kind}`);
+
+        // Continuing with a download that has no new work changes nothing.
+        const kind = redundantKinds[(seed + round) % redundantKinds.length];
+        const redundantDownload = randomClass.createRedundantDownload(kind);
+        const redundantOutput = await randomClass.grade(redundantDownload, out, '--continue');
+
+        // "Results: 3 kept, 0 graded, 0 removed.\nNo grade changed."
+        t.match(redundantOutput, /0 graded.*\nNo grade changed/);
+        t.deepEqual(
+          [readResults(out), readPreviousSummaries(out)],
+          [expected, summaries],
+          `${label}: the results and the previous summaries stay (${kind})`,
+        );
       }
     }
-    t.deepEqual([...outcomes].sort(), ['finished', 'killed', 'refused']);
+
+    t.deepEqual([...outcomes].sort(), ['finished', 'killed', 'refused'], 'every path was taken');
   },
 );
 
+/** How Canvas, Moodle, Blackboard, and a plain folder name a file that is handed in on a day. */
+const namingSchemes = [
+  ({ name, id, day, file }) => `${name}_${id}_${90_000 + 10 * day + (id % 10)}_${file}`,
+  ({ name, id, file }) => `${name}_${id}_assignsubmission_file/${file}`,
+  ({ name, day, file }) => `HW_x_${name}_attempt_2026-10-0${day}-12-00-00_${file}`,
+  ({ name, file }) => `${name}/${file}`,
+];
+
+/**
+ * Creates one day's download. The student whose turn it is hands in work, and each other student
+ * hands in work, a note, or nothing. `workByStudent` has the path and the text of each exercise.
+ */
+async function createRandomDownload(random, namingScheme, day) {
+  const files = {};
+  const workByStudent = {};
+  for (const [index, name] of ['ada', 'bob', 'cy'].entries()) {
+    const hasTurn = index === day % 3;
+    if (!hasTurn && random.chance(0.4)) continue;
+
+    const isNote = !hasTurn && random.chance(0.4);
+    const file = isNote ? 'note.txt' : 'exercise.ts';
+    const path = namingScheme({ name, id: 4001 + index, day, file });
+    files[path] = code(random.between(0, 2));
+    if (!isNote) workByStudent[name] = [path, files[path]];
+  }
+
+  const path = day === 2 ? await createZip(files) : createFolderWith(files);
+  return { path, workByStudent };
+}
+
+/** Reads the rows that have points, each as a string with its files, points, and verdict. */
+const readGradedRows = (out) =>
+  new ResultsFolder(out, 'text').earlierRows
+    .filter(({ points }) => points !== null)
+    .map(({ originals, points, problem }) => JSON.stringify([originals, points, problem]));
+
 longTest(
-  'whatever was graded before, the last download with work counts, as in an empty folder',
+  "the last download that has a student's work counts, whatever was graded before",
   async (t) => {
-    const namings = [
-      (name, id, number, file) => `${name}_${id}_${90_000 + 10 * number + (id % 10)}_${file}`,
-      (name, id, _, file) => `${name}_${id}_assignsubmission_file/${file}`,
-      (name, _, number, file) => `HW_x_${name}_attempt_2026-10-0${number}-12-00-00_${file}`,
-      (name, _id, _number, file) => `${name}/${file}`,
-    ];
-    const countedIn = (out) =>
-      new ResultsFolder(out, 'text').earlierRows
-        .filter(({ points }) => points !== null)
-        .map(({ originals, points, problem }) => JSON.stringify([originals, points, problem]));
     for (let seed = 0; seed < 12; seed++) {
-      const [random, out, downloads] = [randomFrom(seed), createFolderWith({}), []];
-      for (let number = 1; number <= 4; number++) {
-        const [files, work] = [{}, {}];
-        for (const [index, name] of ['ada', 'bob', 'cy'].entries()) {
-          if (index !== number % 3 && random.chance(0.4)) continue;
-          const isNote = index !== number % 3 && random.chance(0.4);
-          const file = namings[seed % 4](
-            name,
-            4001 + index,
-            number,
-            isNote ? 'note.txt' : 'exercise.ts',
-          );
-          files[file] = code(random.between(0, 2));
-          if (!isNote) work[name] = [file, files[file]];
-        }
-        downloads.push({ path: number === 2 ? await zipOf(files) : createFolderWith(files), work });
+      const random = randomFrom(seed);
+      const namingScheme = namingSchemes[seed % namingSchemes.length];
+      const downloads = [];
+      for (let day = 1; day <= 4; day++) {
+        downloads.push(await createRandomDownload(random, namingScheme, day));
       }
-      await grade(
-        downloads.map(({ path }) => path),
-        out,
-        '--seed',
-        '1',
-      );
+      const allPaths = downloads.map(({ path }) => path);
+      const out = createEmptyFolder();
+      await grade(allPaths, out, '--seed', '1');
+
       for (let round = 1; round <= 4; round++) {
+        const label = `seed ${seed}, round ${round}`;
+        // One arbitrary download adds to the history in `out`.
         await grade(random.pick(downloads).path, out, '--continue');
-        const named = Array.from({ length: random.between(2, 4) }, () => random.pick(downloads));
-        const paths = named.map(({ path }) => path);
-        const latest = Object.values(Object.assign({}, ...named.map(({ work }) => work)));
-        const [alone, fresh, label] = [
-          createFolderWith({}),
-          createFolderWith({}),
-          `seed ${seed}, round ${round}`,
-        ];
-        await grade(createFolderWith(Object.fromEntries(latest)), alone, '--seed', '1');
-        await grade(paths, fresh, '--seed', '1');
-        t.deepEqual(countedIn(fresh), countedIn(alone), label);
-        await isKilledAfter(random.between(0, 15), () => grade(paths, out, '--continue'));
+
+        // The teacher lists a few downloads in any order, perhaps with repeats.
+        const listed = Array.from({ length: random.between(2, 4) }, () => random.pick(downloads));
+        const paths = listed.map(({ path }) => path);
+
+        // In an empty folder, that equals a grading of only each student's last work in the list.
+        const lastWork = Object.assign({}, ...listed.map(({ workByStudent }) => workByStudent));
+        const lastWorkDownload = createFolderWith(Object.fromEntries(Object.values(lastWork)));
+        const lastWorkOut = createEmptyFolder();
+        const freshOut = createEmptyFolder();
+        await grade(lastWorkDownload, lastWorkOut, '--seed', '1');
+        await grade(paths, freshOut, '--seed', '1');
+
+        const freshRows = readGradedRows(freshOut);
+        t.deepEqual(freshRows, readGradedRows(lastWorkOut), label);
+
+        // Continuing gives the same rows, even if it is killed once. It also keeps the row of a
+        // student who has no work in the list.
+        await killAfterChanges(random.between(0, 15), () => grade(paths, out, '--continue'));
         await grade(paths, out, '--continue');
-        const lacking = countedIn(fresh).filter((row) => !countedIn(out).includes(row));
-        t.deepEqual([lacking, countedIn(out).length], [[], 3], `${label}: continued`);
-        t.match(await grade(paths, out, '--continue'), /3 kept, 0 graded.*\nNo grade changed/);
+
+        const continuedRows = readGradedRows(out);
+        const missingRows = freshRows.filter((row) => !continuedRows.includes(row));
+        t.deepEqual(
+          [missingRows, continuedRows.length],
+          [[], 3],
+          `${label}: no fresh row is missing, and all three students have a row`,
+        );
+
+        const repeatedOutput = await grade(paths, out, '--continue');
+
+        // "Results: 3 kept, 0 graded, 0 removed.\nNo grade changed."
+        t.match(repeatedOutput, /3 kept, 0 graded.*\nNo grade changed/);
       }
     }
   },
 );
 
-test('downloads in a doubtful order get a warning, and one inside another is refused', async (t) => {
-  const [old, late] = [
-    classOf('bob_4002_90002_exercise.ts'),
-    classOf('bob_4002_90004_exercise.ts'),
-  ];
-  t.match(
-    await grade([late, old], createFolderWith({})),
-    /is based on .*90002.*, but .*90004.* listed the downloads oldest first/,
-  );
-  t.doesNotMatch(
-    await grade([old, late], createFolderWith({})),
-    /listed the downloads oldest first/,
-  );
-  const outer = classOf('ada.ts', 'late/bob.ts');
-  t.match(
-    await grade([outer, join(outer, 'late')], createFolderWith({})).catch(String),
-    /late is inside/,
-  );
+test('Canvas downloads get a warning if they are listed newest first', async (t) => {
+  const older = createDownload('bob_4002_90002_exercise.ts');
+  const newer = createDownload('bob_4002_90004_exercise.ts');
+
+  const newestFirst = await grade([newer, older], createEmptyFolder());
+  const oldestFirst = await grade([older, newer], createEmptyFolder());
+
+  // "The grade is based on bob_4002_90002_exercise.ts in …, but bob_4002_90004_exercise.ts in …
+  // seems to be newer: … Check that you listed the downloads oldest first."
+  t.match(newestFirst, /is based on .*90002.*, but .*90004.* listed the downloads oldest first/);
+  t.doesNotMatch(oldestFirst, /listed the downloads oldest first/);
 });
 
-test("a teacher's edits are kept under another name, and their own files stay", async (t) => {
+test('a download inside another download is refused', async (t) => {
+  const outer = createDownload('ada.ts', 'late/bob.ts');
+
+  const refusal = await grade([outer, join(outer, 'late')], createEmptyFolder()).catch(String);
+
+  t.match(refusal, /late is inside the download/);
+});
+
+test("a teacher's edits of results are kept under new names, and their own files stay", async (t) => {
   const ada = 'ada_4001_90001_exercise';
-  const own = { [`runs/${ada}/notes.md`]: 'Mine', [`${ada}.txt`]: 'Mine' };
-  const [download, out] = [classOf(`${ada}.ts`), createFolderWith(own)];
-  const again = (into = out) => grade(download, into, '--format', 'gradescope', '--seed', '1');
-  await again();
-  const [written, copy] = [filesIn(out), createFolderWith({})];
+  // The texts that must be in `out` at the end. The edited files are added below.
+  const teacherFiles = { [`runs/${ada}/notes.md`]: 'Mine', [`${ada}.txt`]: 'Mine' };
+  const download = createDownload(`${ada}.ts`);
+  const out = createFolderWith(teacherFiles);
+  const gradeInto = (folder) => grade(download, folder, '--format', 'gradescope', '--seed', '1');
+  await gradeInto(out);
+  const unedited = readResults(out);
+
+  // Hidden files record what the grader wrote. It also accepts a copy of the folder without them.
+  const copy = createEmptyFolder();
   cpSync(out, copy, { recursive: true, filter: (file) => !basename(file).startsWith('.') });
-  t.match(await again(copy), /Files to upload/, 'a copy without the hidden files');
-  const edited = ['summary.csv', 'canvas.csv', `${ada}.html`];
-  for (const name of edited) appendFileSync(join(out, name), 'Mine');
-  t.ok(await isKilledAfter(6, again));
+  const outputForCopy = await gradeInto(copy);
+  t.match(outputForCopy, /Files to upload/, 'a copy without the hidden files');
+
+  // The teacher edits three results. The next grading is killed after it has moved the page aside.
+  const editedNames = ['summary.csv', 'canvas.csv', `${ada}.html`];
+  for (const name of editedNames) appendFileSync(join(out, name), 'Mine');
+  const wasKilled = await killAfterChanges(6, () => gradeInto(out));
+  t.ok(wasKilled, 'the grading makes more than 6 changes');
   t.ok(existsSync(join(out, `${ada}-previous-1.html`)), 'it is moved before the interruption');
-  const text = await again();
-  for (const name of edited) {
-    const kept = name.replace('.', '-previous-1.');
-    t.ok(text.includes(`${name} is now ${join(out, kept)}`));
-    t.equal(filesIn(out)[name], written[name]);
-    own[kept] = `${written[name]}Mine`;
+
+  // The grading after that reports all three files, and writes them afresh.
+  const output = await gradeInto(out);
+  for (const name of editedNames) {
+    const newName = name.replace('.', '-previous-1.');
+    t.ok(output.includes(`${name} is now ${join(out, newName)}`), name);
+    t.equal(readResults(out)[name], unedited[name], name);
+    teacherFiles[newName] = `${unedited[name]}Mine`;
   }
-  t.doesNotMatch(await again(), / is now | was renamed to /);
+
+  const repeatedOutput = await gradeInto(out);
+  t.doesNotMatch(repeatedOutput, movedFileNotice, 'they are reported only once');
+
+  // A second edit gets the next number, even in a grading that removes Ada.
   appendFileSync(join(out, `${ada}.html`), 'Mine');
-  t.match(await grade(classOf('bob.ts'), out, '--format', 'tap'), /exercise-previous-2\.html/);
-  for (const name in own) t.equal(readFileSync(join(out, name), 'utf8'), own[name], name);
-});
+  const outputWithoutAda = await grade(createDownload('bob.ts'), out, '--format', 'tap');
+  t.match(outputWithoutAda, /exercise-previous-2\.html/);
 
-longTest(
-  'the results of 0.9.0 open: a doubtful gradebook is kept once, and the column keeps its name for that chapter',
-  async (t) => {
-    const out = copyReleasedFolder(t, 'c46c0178/class');
-    const before = filesIn(out);
-    const downloads = [
-      classOf('ada_4001_90001_exercise.ts'),
-      classOf('bob_4002_90009_exercise.ts'),
-    ];
-    t.match(await grade(downloads, out, '--continue'), /might contain your edits/);
-    t.equal(filesIn(out)['canvas-previous-1.csv'], before['canvas.csv']);
-    t.ok(previousIn(out).includes(before['summary.csv']));
-    t.deepEqual([pagesIn(out).length, readdirSync(join(out, 'runs'))], [2, []]);
-    t.doesNotMatch(await grade(downloads, out, '--continue'), / is now | was renamed to /);
-    t.match(filesIn(out)['canvas.csv'], /"Raft notebook"/);
-    await grade(downloads, out, '--chapter', '2');
-    t.match(filesIn(out)['canvas.csv'], /"Raft notebook: 02-terms"/);
-  },
-);
-
-longTest('only what has changed is graded again, with the seed that the class has', async (t) => {
-  const [download, out, course] = [
-    classOf('ada.ts', 'bob/exercise.ts', 'eve.pdf'),
-    createFolderWith({}),
-    newCourse(),
-  ];
-  const again = (...flags) => grade(download, out, '--continue', '--course', course, ...flags);
-  t.match(await again(), /Results: 0 kept, 3 graded, 0 removed/);
-  t.match(await again(), /3 kept, 0 graded/);
-  writeFileSync(join(download, 'bob/util.ts'), '');
-  t.match(await again(), /2 kept, 1 graded/);
-  rmSync(join(out, 'ada.html'));
-  t.match(await again(), /2 kept, 1 graded/, 'a page is missing');
-  cpSync(join(course, '01-roles'), join(course, '02-terms'), { recursive: true });
-  t.match(await again(), /3 kept/, "next week's tests don't count");
-  writeFileSync(join(course, 'node_modules/shared/inner.js'), '// Changed');
-  t.match(await again(), /0 kept/, 'a package that the course imports');
-  t.match(await again('--skip-types'), /0 kept/);
-});
-
-test('a late submission replaces that of its own student, and nobody else', async (t) => {
-  const attempt = (user, day) => `HW 3_${user}_attempt_2026-10-0${day}-12-00-00_exercise`;
-  for (const [first, late, pages] of [
-    [['ada.ts', 'eve.rar'], 'eve/exercise.ts', ['ada', 'eve']],
-    [['a+b.ts', 'eve.ts'], 'a=b.ts', ['a_b-2', 'a_b', 'eve']],
-    [
-      ['cs_425_3_ann.ts', 'cs_425_3_bob.ts'],
-      'cs_425_3_cy.ts',
-      ['cs_425_3_ann', 'cs_425_3_bob', 'cs_425_3_cy'],
-    ],
-    [
-      [`${attempt('doe', 1)}.ts`, `${attempt('j_doe', 1)}.ts`],
-      `${attempt('j_doe', 2)}.ts`,
-      [attempt('doe', 1), attempt('j_doe', 2)],
-    ],
-  ]) {
-    const out = createFolderWith({});
-    await grade(classOf(...first), out);
-    await grade(classOf(late), out, '--continue');
-    t.deepEqual(
-      pagesIn(out),
-      pages.map((name) => `${name}.html`),
-    );
-    t.notOk(existsSync(join(out, 'canvas.csv')));
+  for (const [name, text] of Object.entries(teacherFiles)) {
+    t.equal(readFileSync(join(out, name), 'utf8'), text, name);
   }
 });
 
-longTest(
-  'replaced work does not come back, zipped or not, until it has a new file name',
-  async (t) => {
-    const [download, out] = [classOf('ada.ts', 'bob/exercise.ts'), createFolderWith({})];
-    mkdirSync(join(download, 'bob/empty'));
-    await grade(download, out);
-    const late = createFolderWith({ 'bob/exercise.ts': code(1) });
-    await grade(late, out, '--continue');
-    const repaired = filesIn(out);
-    const zip = await zipOf({ 'ada.ts': code(0), 'bob/exercise.ts': code(0) });
-    for (const each of [download, zip]) {
-      t.match(
-        await grade(each, out, '--continue'),
-        /Left out:\n {2}bob: this work was graded earlier/,
-      );
-      t.deepEqual(filesIn(out), repaired);
-    }
-    t.match(
-      await grade([late, download], copyOf(out), '--continue'),
-      /Now graded: bob\n/,
-      'named last',
-    );
-    t.match(await grade(classOf('bob/exercise-1.ts'), out, '--continue'), /Now graded: bob\n/);
-  },
-);
+longTest('continuing results of 0.9.0 keeps their gradebooks and their column name', async (t) => {
+  // These results have pages for Ada and Bob, and a failing run of Bob's earlier work.
+  const out = copyReleasedFolder(t, 'c46c0178/class');
+  const before = readResults(out);
+  const downloads = [
+    createDownload('ada_4001_90001_exercise.ts'),
+    createDownload('bob_4002_90009_exercise.ts'),
+  ];
 
-longTest(
-  'old and new work in one folder are told apart, also if Canvas would take them for one submission',
-  async (t) => {
-    for (const name of ['bob_4002_90004_exercise-1.ts', 'bob_LATE_4002_90004_exercise-1.ts']) {
-      const download = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
-      const [late, out, fresh] = [
-        createFolderWith({ [name]: code(1) }),
-        createFolderWith({}),
-        createFolderWith({}),
-      ];
-      await grade(download, out, '--seed', '1');
-      await grade(late, out, '--continue');
-      await grade(copyOf(download, late), out, '--continue', '--seed', '2');
-      await grade(copyOf(classOf('ada_4001_90001_exercise.ts'), late), fresh, '--seed', '2');
-      t.deepEqual(filesIn(out), filesIn(fresh), name);
-    }
-  },
-);
+  // That release didn't record what it wrote, so its gradebooks may have been edited.
+  const firstOutput = await grade(downloads, out, '--continue');
+  t.match(firstOutput, /might contain your edits/);
+  t.equal(readResults(out)['canvas-previous-1.csv'], before['canvas.csv']);
+  t.ok(readPreviousSummaries(out).includes(before['summary.csv']));
+  t.deepEqual(
+    [listPages(out).length, readdirSync(join(out, 'runs'))],
+    [2, []],
+    "each student has one page, and Bob's old run is deleted",
+  );
+
+  const secondOutput = await grade(downloads, out, '--continue');
+  t.doesNotMatch(secondOutput, movedFileNotice, 'nothing is moved aside again');
+  t.match(readResults(out)['canvas.csv'], /"Raft notebook"/, 'the column keeps its old name');
+
+  await grade(downloads, out, '--chapter', '2');
+  t.match(readResults(out)['canvas.csv'], /"Raft notebook: 02-terms"/, 'but only in chapter 1');
+});
+
+longTest('a result is graded again only if its work, page, or settings change', async (t) => {
+  const download = createDownload('ada.ts', 'bob/exercise.ts', 'eve.pdf');
+  const out = createEmptyFolder();
+  const course = createCourse();
+  // There is no --seed, so a result is kept only if the first grading's seed is reused.
+  const continueGrading = (...flags) =>
+    grade(download, out, '--continue', '--course', course, ...flags);
+
+  const first = await continueGrading();
+  t.match(first, /Results: 0 kept, 3 graded, 0 removed/);
+
+  const unchanged = await continueGrading();
+  t.match(unchanged, /3 kept, 0 graded/);
+
+  writeFileSync(join(download, 'bob/util.ts'), '');
+  const withNewFile = await continueGrading();
+  t.match(withNewFile, /2 kept, 1 graded/, 'Bob has another file');
+
+  rmSync(join(out, 'ada.html'));
+  const withoutPage = await continueGrading();
+  t.match(withoutPage, /2 kept, 1 graded/, "Ada's page is missing");
+
+  cpSync(join(course, '01-roles'), join(course, '02-terms'), { recursive: true });
+  const withNextChapter = await continueGrading();
+  t.match(withNextChapter, /3 kept, 0 graded/, "next week's tests don't count");
+
+  writeFileSync(join(course, 'node_modules/shared/inner.js'), '// Changed');
+  const withChangedPackage = await continueGrading();
+  t.match(withChangedPackage, /0 kept, 3 graded/, 'a package that the course imports has changed');
+
+  const withOtherFlag = await continueGrading('--skip-types');
+  t.match(withOtherFlag, /0 kept, 3 graded/, 'a flag has changed');
+});
+
+test("a late submission replaces its own student's page, and nobody else's", async (t) => {
+  const blackboardName = (user, day) => `HW 3_${user}_attempt_2026-10-0${day}-12-00-00_exercise`;
+  const cases = [
+    {
+      why: 'a folder replaces an archive of the same name',
+      onTime: ['ada.ts', 'eve.rar'],
+      late: 'eve/exercise.ts',
+      pages: ['ada', 'eve'],
+    },
+    {
+      why: 'two students stay apart, although both names become a_b',
+      onTime: ['a+b.ts', 'eve.ts'],
+      late: 'a=b.ts',
+      pages: ['a_b-2', 'a_b', 'eve'],
+    },
+    {
+      why: 'the names only look like those of Canvas user 425',
+      onTime: ['cs_425_3_ann.ts', 'cs_425_3_bob.ts'],
+      late: 'cs_425_3_cy.ts',
+      pages: ['cs_425_3_ann', 'cs_425_3_bob', 'cs_425_3_cy'],
+    },
+    {
+      why: 'j_doe is not doe',
+      onTime: [`${blackboardName('doe', 1)}.ts`, `${blackboardName('j_doe', 1)}.ts`],
+      late: `${blackboardName('j_doe', 2)}.ts`,
+      pages: [blackboardName('doe', 1), blackboardName('j_doe', 2)],
+    },
+  ];
+
+  for (const { why, onTime, late, pages } of cases) {
+    const out = createEmptyFolder();
+    await grade(createDownload(...onTime), out);
+
+    await grade(createDownload(late), out, '--continue');
+
+    const expectedFiles = pages.map((name) => `${name}.html`);
+    t.deepEqual(listPages(out), expectedFiles, why);
+    t.notOk(existsSync(join(out, 'canvas.csv')), 'no name is taken for one from Canvas');
+  }
+});
+
+longTest('replaced work counts again only if it is listed last or is renamed', async (t) => {
+  const original = createDownload('ada.ts', 'bob/exercise.ts');
+  // The zip file below lacks this empty folder, and must still be recognized as the same work.
+  mkdirSync(join(original, 'bob/empty'));
+  const repair = createFolderWith({ 'bob/exercise.ts': code(1) });
+  const out = createEmptyFolder();
+  await grade(original, out);
+  await grade(repair, out, '--continue');
+  const repairedResults = readResults(out);
+
+  const zippedOriginal = await createZip({ 'ada.ts': code(0), 'bob/exercise.ts': code(0) });
+  for (const download of [original, zippedOriginal]) {
+    const output = await grade(download, out, '--continue');
+
+    t.match(output, /Left out:\n {2}bob: this work was graded earlier/);
+    t.deepEqual(readResults(out), repairedResults);
+  }
+
+  const listedLast = await grade([repair, original], copyTogether(out), '--continue');
+  t.match(listedLast, /Now graded: bob\n/, 'listed last');
+
+  const renamed = await grade(createDownload('bob/exercise-1.ts'), out, '--continue');
+  t.match(renamed, /Now graded: bob\n/, 'the old code under a new file name');
+});
+
+longTest('if old and new work are copied into one folder, only the new work counts', async (t) => {
+  // Without LATE_, Bob's old and new files look like a single submission. With it, like two.
+  for (const name of ['bob_4002_90004_exercise-1.ts', 'bob_LATE_4002_90004_exercise-1.ts']) {
+    const onTime = createDownload('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
+    const late = createFolderWith({ [name]: code(1) });
+    const onlyLatest = copyTogether(createDownload('ada_4001_90001_exercise.ts'), late);
+    const out = createEmptyFolder();
+    const freshOut = createEmptyFolder();
+    await grade(onTime, out, '--seed', '1');
+    await grade(late, out, '--continue');
+
+    // With another seed, everybody is graded again.
+    await grade(copyTogether(onTime, late), out, '--continue', '--seed', '2');
+    await grade(onlyLatest, freshOut, '--seed', '2');
+
+    t.deepEqual(readResults(out), readResults(freshOut), name);
+  }
+});
 
 test('a note replaces no work, in either order or in one folder, and also with --exec', async (t) => {
-  const work = classOf('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
+  const work = createDownload('ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts');
   const note = createFolderWith({ 'ada_LATE_4001_90009_note.txt': 'Sorry.' });
-  const said =
+  // "No exercise was found in ada_LATE_4001_90009_note.txt. Expected … That submission was …"
+  const skippedWarning =
     /Please check:\n {2}No exercise was found in ada_LATE.* That submission was skipped, and does not replace the work in ada_4001_90001_exercise\.ts\./;
-  const [first, second, together] = [
-    createFolderWith({}),
-    createFolderWith({}),
-    createFolderWith({}),
-  ];
-  await grade(work, first, '--seed', '1');
-  t.match(await grade(note, first, '--continue'), said);
-  await grade(note, second, '--seed', '1');
-  await grade(work, second, '--continue');
-  t.match(await grade(copyOf(work, note), together, '--seed', '1'), said);
-  t.deepEqual([filesIn(second), filesIn(together)], [filesIn(first), filesIn(first)]);
-  const settings = { commands: { command: 'true' } };
-  const rows = new ResultsFolder(first, 'text').earlierRows;
-  const { latest, reviewNotes: doubts } = await findLatestWork(
-    [await openClassDownload(note, first)],
-    rows,
-    settings,
+
+  const workFirstOut = createEmptyFolder();
+  await grade(work, workFirstOut, '--seed', '1');
+  const workFirstOutput = await grade(note, workFirstOut, '--continue');
+
+  const noteFirstOut = createEmptyFolder();
+  await grade(note, noteFirstOut, '--seed', '1');
+  await grade(work, noteFirstOut, '--continue');
+
+  const togetherOut = createEmptyFolder();
+  const togetherOutput = await grade(copyTogether(work, note), togetherOut, '--seed', '1');
+
+  t.match(workFirstOutput, skippedWarning);
+  t.match(togetherOutput, skippedWarning);
+  t.deepEqual(
+    [readResults(noteFirstOut), readResults(togetherOut)],
+    [readResults(workFirstOut), readResults(workFirstOut)],
+    'all three ways give the same results',
   );
-  t.deepEqual([latest.length, doubts.length], [0, 1]);
+
+  // With --exec, a program may be in any language, but a text file is still not taken for one.
+  const execSettings = { commands: { command: 'true' } };
+  const { earlierRows } = new ResultsFolder(workFirstOut, 'text');
+  const noteDownload = await openClassDownload(note, workFirstOut);
+  const { latest, reviewNotes } = await findLatestWork([noteDownload], earlierRows, execSettings);
+  t.deepEqual([latest.length, reviewNotes.length], [0, 1], 'no new work, and one warning');
 });
 
-test('removals and falls come first, each with its cause', (t) => {
-  const row = (name, points, more = {}) => ({
-    ...{ name, points, maxPoints: 30, originals: [`${name}.ts`], owner: name },
-    ...{ contentHash: 'a', gradingHash: 'a', ...more },
+test('the list of changes puts removed and lower grades first, and gives their causes', (t) => {
+  // `contentHash` stands for the student's work, and `gradingHash` for the settings.
+  const row = (name, points, changes = {}) => ({
+    name,
+    points,
+    maxPoints: 30,
+    originals: [`${name}.ts`],
+    owner: name,
+    contentHash: 'a',
+    gradingHash: 'a',
+    ...changes,
   });
   const before = ['ada', 'bob', 'cy', 'di', 'eve', 'flo', 'gus'].map((name) => row(name, 10));
   const after = [
@@ -494,10 +693,13 @@ test('removals and falls come first, each with its cause', (t) => {
     row('bob', 10, { contentHash: 'b' }),
     row('cy', 10, { maxPoints: 40, gradingHash: 'b' }),
     row('di', null, { maxPoints: null }),
-    row('flo', 10, { gradingHash: 'b' }),
+    row('flo', 10, { gradingHash: 'b' }), // The same work and the same grade get no line.
     row('gus', 0, { contentHash: 'b' }),
   ];
-  t.deepEqual(describeGradeChanges(listGradeChanges(before, after)).split('\n'), [
+
+  const description = describeGradeChanges(listGradeChanges(before, after));
+
+  t.deepEqual(description.split('\n'), [
     'Grades that changed:',
     '  eve: 10 → removed, because none of the downloads has work from this student',
     '  di: 10 → no grade, although the work and the settings are the same',
@@ -512,63 +714,97 @@ test('removals and falls come first, each with its cause', (t) => {
   t.end();
 });
 
-test('a refusal names every file that it needs', async (t) => {
-  const [names, out] = [[...'abcdefg'].map((name) => `${name}.ts`), createFolderWith({})];
-  await grade(classOf(...names), out, '--seed', '1');
-  const refusal = await grade(classOf('z.ts'), out, '--continue', '--seed', '2').catch(String);
-  t.deepEqual(refusal.match(/(?<=^ {2}).*/gm), names);
+test('continuing with a new seed is refused, and names each file that it must regrade', async (t) => {
+  const fileNames = [...'abcdefg'].map((name) => `${name}.ts`);
+  const out = createEmptyFolder();
+  await grade(createDownload(...fileNames), out, '--seed', '1');
+
+  const late = createDownload('z.ts');
+  const refusal = await grade(late, out, '--continue', '--seed', '2').catch(String);
+
+  // "These submissions are missing:\n  a.ts\n  b.ts\n…"
+  const indentedLines = refusal.match(/(?<=^ {2}).*/gm);
+  t.deepEqual(indentedLines, fileNames);
 });
 
-test('without --continue, those who are removed are named, and can be brought back', async (t) => {
-  const [download, out] = [classOf('ada.ts', 'rows.ts'), createFolderWith({})];
-  await grade(download, out);
-  t.match(
-    await grade(classOf('cy.ts'), out),
-    /1 graded, 2 removed\.\n.*\n {2}ada: \S+ → removed.*\n {2}rows: \S+ → removed/,
-  );
-  t.deepEqual(pagesIn(out), ['cy.html']);
-  t.match(await grade([download, classOf('cy.ts')], out, '--continue'), /1 kept, 2 graded/);
+test('without --continue, absent students are removed and named, and can be restored', async (t) => {
+  // The student `rows` has a name like that of the grader's own .rows.json.
+  const onTime = createDownload('ada.ts', 'rows.ts');
+  const out = createEmptyFolder();
+  await grade(onTime, out);
+
+  const removal = await grade(createDownload('cy.ts'), out);
+
+  // Results: 0 kept, 1 graded, 2 removed.
+  // Grades that changed:
+  //   ada: 10 → removed, because none of the downloads has work from this student
+  //   rows: 0 → removed, because …
+  t.match(removal, /1 graded, 2 removed\.\n.*\n {2}ada: \S+ → removed.*\n {2}rows: \S+ → removed/);
+  t.deepEqual(listPages(out), ['cy.html']);
+
+  const restoration = await grade([onTime, createDownload('cy.ts')], out, '--continue');
+
+  t.match(restoration, /1 kept, 2 graded/);
 });
 
-test('the results of 0.7.0 open, and count as out of date', async (t) => {
-  const out = createFolderWith({});
-  cpSync(join(packageRoot, 'test/released/710965f8/class'), out, { recursive: true });
-  const before = filesIn(out);
-  const [ada, bob] = ['ada_4001_90001_exercise.ts', 'bob_4002_90002_exercise.ts'];
-  t.match(
-    await grade(classOf(bob), out, '--continue').catch(String),
-    /out of date.*\n {2}ada_4001_90001_exercise\.ts\n/,
-  );
-  t.deepEqual(filesIn(out), before);
-  t.match(await grade(classOf(ada, bob), out, '--continue'), /0 kept, 2 graded, 0 removed/);
+test('results of 0.7.0 are out of date, so continuing needs all their submissions', async (t) => {
+  const out = copyTogether(join(packageRoot, 'test/released/710965f8/class'));
+  const before = readResults(out);
+  const ada = 'ada_4001_90001_exercise.ts';
+  const bob = 'bob_4002_90002_exercise.ts';
+
+  const refusal = await grade(createDownload(bob), out, '--continue').catch(String);
+
+  // "… are out of date: … These submissions are missing:\n  ada_4001_90001_exercise.ts\n"
+  t.match(refusal, /out of date.*\n {2}ada_4001_90001_exercise\.ts\n/);
+  t.deepEqual(readResults(out), before, 'a refusal changes nothing');
+
+  const output = await grade(createDownload(ada, bob), out, '--continue');
+
+  t.match(output, /0 kept, 2 graded, 0 removed/);
 });
 
-test('the results of 0.8.0 open, with their seed and their students', async (t) => {
-  const out = createFolderWith({});
-  cpSync(join(packageRoot, 'test/released/37762a6f/class'), out, { recursive: true });
-  const resubmitted = classOf('ada_4001_90003_exercise.ts', 'bob_4002_90004_exercise.ts');
-  t.match(await grade(resubmitted, out, '--continue'), /0 kept, 2 graded, 0 removed/);
-  t.deepEqual(pagesIn(out), ['ada_4001_90003_exercise.html', 'bob_4002_90004_exercise.html']);
-  t.match(filesIn(out)['summary.csv'], /,392387,/);
+test('continuing results of 0.8.0 recognizes their students and reuses their seed', async (t) => {
+  const out = copyTogether(join(packageRoot, 'test/released/37762a6f/class'));
+  const resubmitted = createDownload('ada_4001_90003_exercise.ts', 'bob_4002_90004_exercise.ts');
+
+  const output = await grade(resubmitted, out, '--continue');
+
+  t.match(output, /0 kept, 2 graded, 0 removed/);
+  t.deepEqual(listPages(out), ['ada_4001_90003_exercise.html', 'bob_4002_90004_exercise.html']);
+  t.match(readResults(out)['summary.csv'], /,392387,/, 'the seed of the old summary.csv');
 });
 
 test('work that was replaced under 0.8.0 stays replaced', async (t) => {
-  const [download, out] = [classOf('bob.ts'), createFolderWith({})];
-  const read = () => JSON.parse(readFileSync(join(out, '.rows.json'), 'utf8'));
-  await grade(download, out);
-  const seenIn = { '../old': read()[0].contentHash };
+  const oldWork = createDownload('bob.ts');
+  const out = createEmptyFolder();
+  const rowsFile = join(out, '.rows.json');
+  const readBobsRow = () => JSON.parse(readFileSync(rowsFile, 'utf8'))[0];
+  await grade(oldWork, out);
+  const oldHash = readBobsRow().contentHash;
   await grade(createFolderWith({ 'bob.ts': code(1) }), out, '--continue');
-  writeFileSync(
-    join(out, '.rows.json'),
-    JSON.stringify([{ ...read()[0], replaced: undefined, seenIn }]),
-  );
-  t.match(await grade(download, out, '--continue'), /bob\.ts: this work was graded earlier/);
+  // Instead of `replaced`, 0.8.0 stored `seenIn`: the hash of the work in each download.
+  const oldStyleRow = { ...readBobsRow(), replaced: undefined, seenIn: { '../old': oldHash } };
+  writeFileSync(rowsFile, JSON.stringify([oldStyleRow]));
+
+  const output = await grade(oldWork, out, '--continue');
+
+  t.match(output, /bob\.ts: this work was graded earlier/);
 });
 
-test('damaged rows are refused', async (t) => {
-  for (const rows of ['{}', '[null]', '[{"name":".."}]', '[{"name":"a","replaced":[1]}]'])
-    t.match(
-      await grade(classOf('ada.ts'), createFolderWith({ '.rows.json': rows })).catch(String),
-      /is corrupted/,
-    );
+test('a results folder with a damaged .rows.json is refused', async (t) => {
+  const textByDamage = {
+    'no list': '{}',
+    'a row that is no object': '[null]',
+    'a name that leads out of the folder': '[{"name":".."}]',
+    'replaced work that is no object': '[{"name":"a","replaced":[1]}]',
+  };
+
+  for (const [damage, text] of Object.entries(textByDamage)) {
+    const out = createFolderWith({ '.rows.json': text });
+
+    const refusal = await grade(createDownload('ada.ts'), out).catch(String);
+
+    t.match(refusal, /\.rows\.json is corrupted/, damage);
+  }
 });

@@ -1,4 +1,6 @@
-// "Please check" lists what doesn't load, another chapter's file, and a copy of our solution. All of them keep their points.
+// After the table of points, `grade --all` prints "Please check", a list for the instructor. A
+// submission is "listed" there if it doesn't load, is for another chapter, copies our solution, or
+// leaves doubt about whose work or which file counts. Being listed doesn't change its points.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,6 +11,7 @@ import { gradeBriefly } from '../../cli/short-gradings.ts';
 import { solutionText } from '../../cli/solutions.ts';
 import { createFolderWith } from '../handed-in.ts';
 
+/** Grades a class, and splits the output at "Please check". `read` reads a file of the results. */
 async function gradeClass(chapter, files) {
   const out = createFolderWith({});
   const flags = ['--all', '--chapter', chapter, '--seed', '1', '--skip-types', '--out', out];
@@ -25,72 +28,84 @@ test('a file that does not load is listed, whatever the reason', async (t) => {
     'nodeless.ts': 'export const answer = 42;',
     'empty.ts': '',
   };
+
   const { table, toCheck } = await gradeClass('1', files);
+
   for (const file of Object.keys(files)) t.ok(toCheck.includes(`${file} cannot be loaded: `), file);
-  t.equal(table.match(/ 0 \/ 20 /g).length, 5);
+  t.equal(table.match(/ 0 \/ 20 /g).length, 5, 'all five get 0 points');
 });
 
 test("another chapter's file is listed, and its student is told", async (t) => {
+  const chapter2Exercise = readPackageFile('chapters/02-terms/exercise.ts');
+
   const { table, toCheck, read } = await gradeClass('3', {
-    'ada.ts': readPackageFile('chapters/02-terms/exercise.ts'),
+    'ada.ts': chapter2Exercise,
     'bob.ts': readPackageFile('chapters/04-replication/exercise.ts'),
-    'renamed.ts': readPackageFile('chapters/02-terms/exercise.ts').replace(
-      'const terms',
-      'const mine',
-    ),
+    // Once its node has another name, the file is no longer recognized as chapter 2's.
+    'renamed.ts': chapter2Exercise.replace('const terms', 'const mine'),
   });
-  for (const [name, chapter] of Object.entries({ ada: 2, bob: 4 }))
-    for (const text of [table, toCheck, read(`${name}.txt`), read(`${name}.html`)])
-      t.match(text, new RegExp(`belongs to chapter ${chapter} .*, not to chapter 3`), name);
-  t.equal(table.match(/ 0 \/ \d+ /g).length, 3);
-  t.doesNotMatch(read('ada.txt'), /needs the field `votedFor`/);
-  t.match(read('renamed.txt'), /needs the field `votedFor`/, 'the advice to rename the node works');
+
+  for (const [name, chapter] of Object.entries({ ada: 2, bob: 4 })) {
+    // "The file ada.ts belongs to chapter 2 (Terms), not to chapter 3 (Voting)."
+    const notice = new RegExp(`belongs to chapter ${chapter} .*, not to chapter 3`);
+    for (const text of [table, toCheck, read(`${name}.txt`), read(`${name}.html`)]) {
+      t.match(text, notice, name);
+    }
+  }
+  // "ada              0 / 30  The file …"
+  t.equal(table.match(/ 0 \/ \d+ /g).length, 3, 'all three get 0 points');
+  t.doesNotMatch(read('ada.txt'), /needs the field `votedFor`/, 'the notice replaces the verdict');
+  t.match(read('renamed.txt'), /needs the field `votedFor`/, 'a renamed node gets the verdict');
 });
 
-test("another chapter's node keeps the points that it earns", async (t) => {
+test("another chapter's node is listed, but keeps the points that it earns", async (t) => {
   const { table, toCheck, read } = await gradeClass('7', {
     'ada.ts': solutionText(chapterNamed('06-partitions')),
   });
-  t.match(table, /ada +[1-9]\d* \//);
-  for (const text of [toCheck, read('ada.txt')]) t.match(text, /belongs to chapter 6/, 'says so');
+
+  // "ada             24 / 60"
+  t.match(table, /ada +[1-9]\d* \//, 'more than 0 points');
+  t.match(toCheck, /belongs to chapter 6/, 'the instructor is told');
+  t.match(read('ada.txt'), /belongs to chapter 6/, 'the student is told');
 });
 
-test('only the instructor hears of a copy, and an unfinished exercise is not listed', async (t) => {
+test('a copy of our solution is listed, but an unfinished exercise is not', async (t) => {
   const { table, toCheck, read } = await gradeClass('1', {
     'ada.ts': readPackageFile('chapters/01-roles/roles.ts'),
     'bob.ts': readPackageFile('chapters/01-roles/exercise.ts'),
   });
-  t.match(table, /ada +20 \/ 20\s+bob/);
+
+  // "ada             20 / 20\nbob …"
+  t.match(table, /ada +20 \/ 20\s+bob/, 'the copy has full marks, and no remark in the table');
   t.match(toCheck, /ada: The file ada\.ts is a copy/);
   t.doesNotMatch(toCheck, /bob/);
-  t.doesNotMatch(read('ada.txt') + read('ada.html'), /is a copy/);
+  t.doesNotMatch(read('ada.txt') + read('ada.html'), /is a copy/, 'the student is not told');
 });
 
-test('a backup is listed only if points are missing', async (t) => {
+test('a backup beside the exercise is listed only if its student lacks points', async (t) => {
   const solved = solutionText(chapterNamed('01-roles'));
   const blank = readPackageFile('chapters/01-roles/exercise.ts');
+
   const { toCheck } = await gradeClass('1', {
     'ada/exercise.ts': solved,
     'ada/exercise-old.ts': blank,
     'bob/exercise.ts': blank,
     'bob/exercise-old.ts': `${blank}// old`,
   });
-  t.same(toCheck.match(/\w+(?=: (?:More than one file could be|It is unclear))/g), ['bob']);
+
+  // "bob: More than one file could be the exercise. …"
+  const listedStudents = toCheck.match(/\w+(?=: (?:More than one file could be|It is unclear))/g);
+  t.same(listedStudents, ['bob']);
 });
 
-test('mailed work that is named like a student is listed, and not merged', async (t) => {
-  const downloads = ['leeada_4012_90013_exercise.ts', 'Lee, Ada.ts'].map((name) =>
-    createFolderWith({ [name]: 'const (' }),
-  );
-  const { text } = await gradeBriefly(
-    ...downloads,
-    '--all',
-    '--chapter',
-    '1',
-    '--skip-types',
-    '--out',
-    createFolderWith({}),
-  );
+test('a file that is named like a student from Canvas is listed, and gets its own row', async (t) => {
+  // Neither file loads, so both get 0 points.
+  const fromCanvas = createFolderWith({ 'leeada_4012_90013_exercise.ts': 'const (' });
+  const fromMail = createFolderWith({ 'Lee, Ada.ts': 'const (' });
+  const flags = ['--all', '--chapter', '1', '--skip-types', '--out', createFolderWith({})];
+
+  const { text } = await gradeBriefly(fromCanvas, fromMail, ...flags);
+
   t.match(text, /matches the name of the student who submitted leeada_4012/);
-  t.equal(text.match(/ 0 \/ 20 /g).length, 2);
+  t.equal(text.match(/ 0 \/ 20 /g).length, 2, 'the table has two rows');
 });

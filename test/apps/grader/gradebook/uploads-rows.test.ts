@@ -1,26 +1,32 @@
-// Who gets a row in a platform's gradebook. Nothing is graded here.
+// Which students get a row in canvas.csv, the gradebook that a teacher uploads to Canvas.
 
 import { join } from 'node:path';
 import test from 'tape';
 import { preparePlatformExports } from '../../../../apps/grader/gradebook/platform-exports.ts';
 import { createFolderWith } from '../handed-in.ts';
 
-const line = (name, id, points) => [
+/** A gradebook entry is a pair: who handed in, and their result. */
+const createEntry = ({ name, id, points }) => [
   { student: { name, id, platform: 'canvas' } },
   { name, points, maxPoints: 20 },
 ];
 
-test('only a student with exactly one submission, which has points, gets a row', async (t) => {
+test('a student gets a row only if they have exactly one submission, and it has a grade', async (t) => {
   const out = createFolderWith({});
-  const { files, advice } = await preparePlatformExports(
-    [line('doe', '1', 20), line('doe', '1', 5), line('poe', '2', null), line('roe', '3', 0)],
-    out,
-    'Week 1',
-  );
-  const rows = files.get(join(out, 'canvas.csv')).split('\r\n');
-  t.deepEqual(rows.slice(2), ['"roe",3,"",0', '']);
+  const entries = [
+    { name: 'doe', id: '1', points: 20 },
+    { name: 'doe', id: '1', points: 5 },
+    { name: 'poe', id: '2', points: null }, // This submission has no grade.
+    { name: 'roe', id: '3', points: 0 },
+  ].map(createEntry);
+
+  const { files, advice } = await preparePlatformExports(entries, out, 'Week 1');
+
+  // The first two lines are the header and the possible points.
+  const studentLines = files.get(join(out, 'canvas.csv')).split('\r\n').slice(2);
+  t.deepEqual(studentLines, ['"roe",3,"",0', '']);
   t.match(
     advice,
-    /not included in the files to upload: doe, doe, poe\. .* in Canvas, under Grades/,
+    /not included in the files to upload: doe, doe, poe\. Enter their points by hand in Canvas, under Grades/,
   );
 });

@@ -1,4 +1,5 @@
-// Which files count as rivals of the exercise that is graded.
+// If several files in a submission could be the exercise, the grader chooses one, and adds a note
+// that names the others. These tests check which file it chooses, and when it adds that note.
 
 import test from 'tape';
 import { openClassDownload } from '../../../../apps/grader/intake/class-download.ts';
@@ -11,88 +12,108 @@ import { readPackageFile } from '../../../../lib/root.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 
-const exercise = readPackageFile('chapters/10-snapshots/exercise.ts');
-const plans = readPackageFile('chapters/teaching/exercises/exercise-plans.ts');
+// What the grader is asked to grade. The capstone is the final project, a whole Raft.
+const chapter1 = { chapters: [chapterNamed('01-roles')] };
+const chapter3 = { chapters: [chapterNamed('03-voting')] };
+const chapter10 = { chapters: [chapterNamed('10-snapshots')] };
+const capstone = { chapters: [milestones[0]], isCapstone: true };
 
-async function notesOn(more) {
-  const folder = createFolderWith({
-    'chapters/chapters.ts': readPackageFile('chapters/chapters.ts'),
-    'chapters/10-snapshots/exercise.ts': exercise,
-    ...more,
-  });
-  const { exercises } = await openSubmissionAtPath(folder, {
-    chapters: [chapterNamed('10-snapshots')],
-  });
+const chapter10Exercise = readPackageFile('chapters/10-snapshots/exercise.ts');
+const minimalNode = 'export const node = nodeFromRules();';
+
+/** Opens a submission with these files, and returns the grader's notes on its choice. */
+async function readNotes(files, scope) {
+  const { exercises } = await openSubmissionAtPath(createFolderWith(files), scope);
   return [...exercises.values()].flatMap(({ notes }) => notes).join(' ');
 }
 
-test("in a checkout of any age, our own sources are no rivals, but a student's second copy is", async (t) => {
-  for (const folder of ['chapters', 'chapters/teaching/exercises'])
-    t.equal(await notesOn({ [`${folder}/exercise-plans.ts`]: plans }), '', folder);
-  t.match(
-    await notesOn({ 'exercise.ts': `${exercise}// mine` }),
-    /More than one file could be the exercise/,
-  );
+/** The grader recognizes a checkout of our repository by its chapters.ts. */
+const checkout = {
+  'chapters/chapters.ts': readPackageFile('chapters/chapters.ts'),
+  'chapters/10-snapshots/exercise.ts': chapter10Exercise,
+};
+
+test('in a checkout, our exercise-plans.ts gets no note, despite its name', async (t) => {
+  const plans = readPackageFile('chapters/teaching/exercises/exercise-plans.ts');
+
+  // An older checkout has the file in the first of these folders.
+  for (const folder of ['chapters', 'chapters/teaching/exercises']) {
+    const files = { ...checkout, [`${folder}/exercise-plans.ts`]: plans };
+
+    const notes = await readNotes(files, chapter10);
+
+    t.equal(notes, '', folder);
+  }
 });
 
-test("of a student's files that tie, the higher Canvas attachment ID wins, with a warning", async (t) => {
-  const [old, latest] = ['longer', 'last'].map(
-    (name) => `import './util'; export const ${name} = nodeFromRules();`,
-  );
-  const voting = { chapters: [chapterNamed('03-voting')] };
-  const capstone = { chapters: [milestones[0]], isCapstone: true };
-  const packed = (name, text, util) =>
-    name.endsWith('.zip') ? zipFiles({ 'exercise.ts': text, 'util.ts': util }) : text;
-  for (const [first, second, util, asked = voting] of [
-    ['exercise-1.ts', 'exercise-2.ts', 'util-1.ts'],
-    ['exercise.ts', 'exercise-1.ts', 'util-1.ts'],
-    ['exercise.ts', 'exercise.ts', 'util.ts'],
-    ['work.zip', 'work-1.zip', 'util-1.ts'],
-    ['raft.ts', 'raft-1.ts', 'util-1.ts', capstone],
-  ]) {
-    const files = {
+test("in a checkout, a student's second copy of the exercise gets a note", async (t) => {
+  const files = { ...checkout, 'exercise.ts': `${chapter10Exercise}// mine` };
+
+  const notes = await readNotes(files, chapter10);
+
+  t.match(notes, /More than one file could be the exercise/);
+});
+
+test('of two uploads to Canvas, the later one and its helper win, with a note', async (t) => {
+  // The old code is longer, so a choice by length would be wrong.
+  const oldCode = "import './util'; export const longer = nodeFromRules();";
+  const newCode = "import './util'; export const last = nodeFromRules();";
+  const contentOf = (name, code, util) =>
+    name.endsWith('.zip') ? zipFiles({ 'exercise.ts': code, 'util.ts': util }) : code;
+  const cases = [
+    { oldName: 'exercise-1.ts', newName: 'exercise-2.ts', newUtil: 'util-1.ts' },
+    { oldName: 'exercise.ts', newName: 'exercise-1.ts', newUtil: 'util-1.ts' },
+    { oldName: 'exercise.ts', newName: 'exercise.ts', newUtil: 'util.ts' },
+    { oldName: 'work.zip', newName: 'work-1.zip', newUtil: 'util-1.ts' },
+    { oldName: 'raft.ts', newName: 'raft-1.ts', newUtil: 'util-1.ts', scope: capstone },
+  ];
+
+  for (const { oldName, newName, newUtil, scope = chapter3 } of cases) {
+    // Canvas names a file <student>_<student ID>_<attachment ID>_<original name>. A later upload
+    // has a higher attachment ID.
+    const download = createFolderWith({
       'ada_4001_90001_exercise.ts': '',
-      [`bob_4002_90002_${first}`]: await packed(first, old, '// old'),
+      [`bob_4002_90002_${oldName}`]: await contentOf(oldName, oldCode, '// old'),
       'bob_4002_90003_util.ts': '// old',
-      [`bob_4002_90008_${second}`]: await packed(second, latest, '// new'),
-      [`bob_4002_90009_${util}`]: '// new',
-    };
-    const [, bob] = (await openClassDownload(createFolderWith(files), 'graded')).handedIn;
-    const [{ submitted, notes }] = (
-      await openSubmissionInFolder('bob', bob.folder, asked)
-    ).exercises.values();
-    t.deepEqual(
-      [...submitted.files.values()].map(({ text }) => text),
-      [latest, '// new'],
-      second,
-    );
+      [`bob_4002_90008_${newName}`]: await contentOf(newName, newCode, '// new'),
+      [`bob_4002_90009_${newUtil}`]: '// new',
+    });
+
+    const { handedIn } = await openClassDownload(download, 'graded');
+    const [, bob] = handedIn;
+    const { exercises } = await openSubmissionInFolder('bob', bob.folder, scope);
+
+    const [{ submitted, notes }] = exercises.values();
+    const gradedTexts = [...submitted.files.values()].map(({ text }) => text);
+    t.deepEqual(gradedTexts, [newCode, '// new'], newName);
+    // "The grader chose exercise-2.ts over exercise-1.ts."
     t.match(notes.join(), /The grader chose .+ over /);
   }
 });
 
-test('in a tie, the path that we assigned wins over a backup, which the result names', async (t) => {
-  const roles = { chapters: [chapterNamed('01-roles')] };
-  const node = 'export const node = nodeFromRules();';
-  for (const [assigned, backup, asked = roles] of [
-    ['chapters/01-roles/exercise.ts', 'chapters/01-roles/exercise-old.ts'],
-    ['chapters/01-roles/exercise.ts', 'backup/01-roles/exercise.ts'],
-    ['chapters/01-roles/exercise.ts', 'notes/exercise.ts'],
-    ['work/exercise.ts', 'work/exercise.backup.ts'],
-    ['capstone/raft.ts', 'backup/raft.ts', { chapters: [milestones[0]], isCapstone: true }],
-  ]) {
-    const folder = createFolderWith({ [assigned]: node, [backup]: node.replace('node', 'copy') });
-    const [{ notes }] = (await openSubmissionAtPath(folder, asked)).exercises.values();
-    t.match(notes.join(), new RegExp(`chose ${assigned} over ${backup}`));
+test('the path that we assigned wins over an equally complete backup, with a note', async (t) => {
+  const cases = [
+    { assigned: 'chapters/01-roles/exercise.ts', backup: 'chapters/01-roles/exercise-old.ts' },
+    { assigned: 'chapters/01-roles/exercise.ts', backup: 'backup/01-roles/exercise.ts' },
+    { assigned: 'chapters/01-roles/exercise.ts', backup: 'notes/exercise.ts' },
+    { assigned: 'work/exercise.ts', backup: 'work/exercise.backup.ts' },
+    { assigned: 'capstone/raft.ts', backup: 'backup/raft.ts', scope: capstone },
+  ];
+
+  for (const { assigned, backup, scope = chapter1 } of cases) {
+    // The backup must differ, because an identical copy gets no note.
+    const files = { [assigned]: minimalNode, [backup]: minimalNode.replace('node', 'copy') };
+
+    const notes = await readNotes(files, scope);
+
+    t.match(notes, new RegExp(`chose ${assigned} over ${backup}`));
   }
 });
 
-test('a capstone that is barely begun in the assigned path does not beat a longer one elsewhere', async (t) => {
-  const begun = 'export const node = nodeFromRules();';
-  const folder = createFolderWith({
-    'capstone/raft.ts': begun,
-    'src/raft.ts': `${begun} elect();`,
-  });
-  const asked = { chapters: [milestones[0]], isCapstone: true };
-  const [{ notes }] = (await openSubmissionAtPath(folder, asked)).exercises.values();
-  t.match(notes.join(), /chose src\/raft.ts over capstone\/raft.ts/);
+test('a barely begun capstone in the assigned path loses to a longer one elsewhere', async (t) => {
+  const files = { 'capstone/raft.ts': minimalNode, 'src/raft.ts': `${minimalNode} elect();` };
+
+  const notes = await readNotes(files, capstone);
+
+  t.match(notes, /chose src\/raft.ts over capstone\/raft.ts/);
 });

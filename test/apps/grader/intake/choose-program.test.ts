@@ -1,4 +1,6 @@
-// Finding a student's own Raft among what they have handed in.
+// How the grader finds a student's own Raft among their files, either for the "capstone" (the final
+// project, a whole Raft) or for a list of features (`--features`). A project comes with a capstone
+// "starter" in each language. A starter is "blank" until the student adds code, and then "begun".
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -14,107 +16,170 @@ import { readPackageFile } from '../../../../lib/root.ts';
 import { createFolderWith, zipFiles } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
-const ts = readPackageFile('test/plain/figure-2.ts');
-const py = readPackageFile('test/cases/capstone/correct.py');
-const go = readPackageFile('test/cases/capstone/correct.go');
-const blanks = Object.fromEntries(
+const raftInTypeScript = readPackageFile('test/plain/figure-2.ts');
+const raftInPython = readPackageFile('test/cases/capstone/correct.py');
+const raftInGo = readPackageFile('test/cases/capstone/correct.go');
+
+const blankStarters = Object.fromEntries(
   readCapstoneStarters().map(([name, text]) => [`capstone/${name}`, text]),
 );
-const project = {
-  ...blanks,
+const untouchedProject = {
+  ...blankStarters,
   'chapters/08-persistence/exercise.ts': readPackageFile('chapters/08-persistence/exercise.ts'),
   'chapters/08-persistence/bug.ts': readPackageFile('chapters/08-persistence/bug.ts'),
 };
-const capstone = { chapters: milestones, isCapstone: true };
-const figure2 = { chapters: [withFeatures([])] };
 
-/** The name of the script that is taken with its notes, or why there is none. */
-async function taken(files, asked, path = 'ada.zip') {
-  const home = createFolderWith({ ...files, 'ada.zip': await zipFiles(files) });
+// What the grader is asked to grade. With no further features, that is the paper's Figure 2.
+const asCapstone = { chapters: milestones, isCapstone: true };
+const byFeatures = { chapters: [withFeatures([])] };
+
+/**
+ * Opens ada.zip with these files, or else the one file at `path`. Returns the name of the chosen
+ * file followed by the grader's notes, or the error if the grader refuses.
+ */
+async function describeChoice(files, scope, path = 'ada.zip') {
+  const folder = createFolderWith({ ...files, 'ada.zip': await zipFiles(files) });
   try {
-    const { exercises } = await openSubmissionAtPath(join(home, path), asked);
+    const { exercises } = await openSubmissionAtPath(join(folder, path), scope);
     const [{ submitted, notes }] = exercises.values();
-    return [submitted.files.get(submitted.place).name, ...notes].join(' ');
+    const mainFile = submitted.files.get(submitted.place);
+    return [mainFile.name, ...notes].join(' ');
   } catch (error) {
     return error.message;
   }
 }
 
-test('a starter is blank, also from an earlier release, reformatted, or with a comment', (t) => {
-  for (const ending of ['ts', 'py', 'go']) {
-    const text = readPackageFile(`test/released/6ed37a5d/starter.${ending}.txt`);
-    const comment = ending === 'py' ? '#' : '//';
-    t.ok(isBlankStarter(text.replaceAll('../../', 'raft-notebook/')), ending);
-    t.ok(
-      isBlankStarter(`${comment} Ada\n${text}`.replaceAll('\n', '\r\n').replaceAll("'", '"')),
-      ending,
-    );
-    t.notOk(isBlankStarter(text.replace('follower', 'leader')), ending);
-    const untouched = { [`raft.${ending}`]: text.replaceAll("'../../", "'raft-notebook/") };
-    t.equal(
-      findBegunCapstoneFile(createFolderWith(untouched)),
-      undefined,
-      `raft.${ending} is not begun`,
-    );
+test("an earlier release's starter is blank, even if reformatted, until its code changes", (t) => {
+  for (const extension of ['ts', 'py', 'go']) {
+    const starter = readPackageFile(`test/released/6ed37a5d/starter.${extension}.txt`);
+    const withPackageImports = starter.replaceAll('../../', 'raft-notebook/');
+    const comment = extension === 'py' ? '# Ada' : '// Ada';
+    const reformatted = `${comment}\n${starter}`.replaceAll('\n', '\r\n').replaceAll("'", '"');
+    const edited = starter.replace('follower', 'leader');
+    const folder = createFolderWith({
+      [`raft.${extension}`]: starter.replaceAll("'../../", "'raft-notebook/"),
+    });
+
+    t.ok(isBlankStarter(withPackageImports), `${extension}: imports from our package`);
+    t.ok(isBlankStarter(reformatted), `${extension}: a comment, CRLF, and other quotes`);
+    t.notOk(isBlankStarter(edited), `${extension}: one word of code differs`);
+    t.equal(findBegunCapstoneFile(folder), undefined, `raft.${extension} is not begun`);
   }
   t.end();
 });
 
 longTest('the program that is begun is found, for the capstone and by features', async (t) => {
-  for (const asked of [capstone, figure2]) {
-    for (const [files, expected] of [
-      [{ ...project, 'capstone/raft.ts': ts }, /^ada.zip\/capstone\/raft.ts$/],
-      [
-        { ...project, 'capstone/raft.py': py },
+  // For Python and Go, the refusal to run a program without a sandbox shows which file was chosen.
+  const cases = [
+    {
+      why: 'TypeScript in a project',
+      files: { ...untouchedProject, 'capstone/raft.ts': raftInTypeScript },
+      expected: /^ada.zip\/capstone\/raft.ts$/,
+    },
+    {
+      why: 'Python in a project',
+      files: { ...untouchedProject, 'capstone/raft.py': raftInPython },
+      // "… no sandbox for Python. To run it anyway, …, add `--allow-unsandboxed`."
+      expected:
         /^The program ada.zip\/capstone\/raft.py was not run, because the grader has no sandbox for Python.*sandboxed`.$/,
-      ],
-      [
-        { ...blanks, 'capstone/raft.go': go },
+    },
+    {
+      why: 'Go beside blank starters',
+      files: { ...blankStarters, 'capstone/raft.go': raftInGo },
+      expected:
         /^The program ada.zip\/capstone\/raft.go was not run, because the grader has no sandbox for Go/,
-      ],
-      [{ ...blanks, 'capstone/Raft (1).ts': ts }, /^ada.zip\/capstone\/Raft \(1\).ts$/],
-      [
-        { ...blanks, 'mine.py': py, 'setup.py': 'setup()' },
+    },
+    {
+      why: 'a renamed copy beside blank starters',
+      files: { ...blankStarters, 'capstone/Raft (1).ts': raftInTypeScript },
+      expected: /^ada.zip\/capstone\/Raft \(1\).ts$/,
+    },
+    {
+      why: 'another name, beside a script that is no Raft',
+      files: { ...blankStarters, 'mine.py': raftInPython, 'setup.py': 'setup()' },
+      expected:
         /^The program ada.zip\/mine.py was not run, because the grader has no sandbox for Python/,
-      ],
-      [{ 'mine.ts': ts, 'plot.py': 'plot()' }, /^ada.zip\/mine.ts$/],
-      [{ 'raft.ts': "export * from './node.ts';", 'node.ts': ts }, /^ada.zip\/raft.ts$/],
-      [{ 'raft.ts': ts, 'raft.js': `${ts}compiled()` }, /^ada.zip\/raft.ts$/],
-    ])
-      t.match(await taken(files, asked), expected);
+    },
+    {
+      why: 'another name, beside a script in another language',
+      files: { 'mine.ts': raftInTypeScript, 'plot.py': 'plot()' },
+      expected: /^ada.zip\/mine.ts$/,
+    },
+    {
+      why: 'a short raft.ts that exports a longer file',
+      files: { 'raft.ts': "export * from './node.ts';", 'node.ts': raftInTypeScript },
+      expected: /^ada.zip\/raft.ts$/,
+    },
+    {
+      why: 'a source beside its longer compiled copy',
+      files: { 'raft.ts': raftInTypeScript, 'raft.js': `${raftInTypeScript}compiled()` },
+      expected: /^ada.zip\/raft.ts$/,
+    },
+  ];
+
+  for (const scope of [asCapstone, byFeatures]) {
+    for (const { why, files, expected } of cases) {
+      t.match(await describeChoice(files, scope), expected, why);
+    }
   }
 });
 
-test('of several that are begun, the longest is taken, and the others are named', async (t) => {
-  const tried = blanks['capstone/raft.py'].replace('follower', 'leader');
-  t.match(
-    await taken({ 'raft.py': tried, 'raft.ts': ts }, capstone),
-    /chose ada.zip\/raft.ts over ada.zip\/raft.py/,
-  );
-  t.match(
-    await taken({ 'raft.py': py, 'raft.ts': 'let term;' }, capstone),
-    /no sandbox for Python.*chose ada.zip\/raft.py over ada.zip\/raft.ts/,
-  );
+test('of two programs that are begun, the longer is chosen, and the other is named', async (t) => {
+  const barelyBegunPython = blankStarters['capstone/raft.py'].replace('follower', 'leader');
+  const longerTypeScript = { 'raft.py': barelyBegunPython, 'raft.ts': raftInTypeScript };
+  const longerPython = { 'raft.py': raftInPython, 'raft.ts': 'let term;' };
+
+  const typeScriptChoice = await describeChoice(longerTypeScript, asCapstone);
+  const pythonChoice = await describeChoice(longerPython, asCapstone);
+
+  t.match(typeScriptChoice, /chose ada.zip\/raft.ts over ada.zip\/raft.py/);
+  // "… has no sandbox for Python. … The grader chose ada.zip/raft.py over ada.zip/raft.ts."
+  t.match(pythonChoice, /no sandbox for Python.*chose ada.zip\/raft.py over ada.zip\/raft.ts/);
 });
 
-test('neither a starter, nor an exercise, nor a Raft of ours is taken for a capstone', async (t) => {
-  const checkout = { 'chapters/chapters.ts': '', 'starters/python/node.py': py, 'lib/a.ts': ts };
-  for (const files of [project, { ...blanks, ...checkout }])
-    t.match(await taken(files, capstone), /No capstone was found.*no code has been added to/);
-  const renamed = { 'ada.ts': project['chapters/08-persistence/exercise.ts'] };
-  t.match(await taken(renamed, capstone), /No capstone was found.*found ada.zip\/ada.ts/);
+test('neither a blank starter nor a Raft in our repository is taken for a capstone', async (t) => {
+  // The grader recognizes a checkout of our repository by its chapters.ts.
+  const checkout = {
+    ...blankStarters,
+    'chapters/chapters.ts': '',
+    'starters/python/node.py': raftInPython,
+    'lib/a.ts': raftInTypeScript,
+  };
+
+  for (const files of [untouchedProject, checkout]) {
+    const refusal = await describeChoice(files, asCapstone);
+
+    // "No capstone was found in ada.zip. Expected …, but no code has been added to …"
+    t.match(refusal, /No capstone was found.*no code has been added to/);
+  }
 });
 
-test('by features, an exercise is still graded, and named if a capstone comes first', async (t) => {
-  const solved = { ...project, 'chapters/08-persistence/exercise.ts': ts };
-  t.equal(await taken(solved, figure2), 'ada.zip/chapters/08-persistence/exercise.ts');
-  t.match(
-    await taken({ ...solved, 'capstone/raft.ts': `${ts};` }, figure2),
-    /chose \S*raft.ts over .*exercise.ts/,
-  );
+test("a chapter's exercise is not taken for a capstone, even under another name", async (t) => {
+  const files = { 'ada.ts': untouchedProject['chapters/08-persistence/exercise.ts'] };
+
+  const refusal = await describeChoice(files, asCapstone);
+
+  // "No capstone was found in ada.zip. Expected …, but found ada.zip/ada.ts."
+  t.match(refusal, /No capstone was found.*found ada.zip\/ada.ts/);
 });
 
-test('a file without a chapter is answered with the flag for the capstone', async (t) => {
-  for (const name of ['raft.ts', 'raft.py'])
-    t.match(await taken({ [name]: ts }, { chapters: [] }, name), /--chapter capstone/);
+test('by features, a solved exercise is chosen, unless there is a capstone', async (t) => {
+  const solved = { ...untouchedProject, 'chapters/08-persistence/exercise.ts': raftInTypeScript };
+  // The semicolon keeps the two files from being identical.
+  const withCapstone = { ...solved, 'capstone/raft.ts': `${raftInTypeScript};` };
+
+  const choiceWithoutCapstone = await describeChoice(solved, byFeatures);
+  const choiceWithCapstone = await describeChoice(withCapstone, byFeatures);
+
+  t.equal(choiceWithoutCapstone, 'ada.zip/chapters/08-persistence/exercise.ts');
+  // "chose ada.zip/capstone/raft.ts over ada.zip/chapters/08-persistence/exercise.ts"
+  t.match(choiceWithCapstone, /chose \S*raft.ts over .*exercise.ts/);
+});
+
+test('without a chapter, raft.ts or raft.py is refused with advice on --chapter', async (t) => {
+  for (const name of ['raft.ts', 'raft.py']) {
+    const refusal = await describeChoice({ [name]: raftInTypeScript }, { chapters: [] }, name);
+
+    t.match(refusal, /--chapter capstone/, name);
+  }
 });

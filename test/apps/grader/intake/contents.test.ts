@@ -1,4 +1,5 @@
-// Archives other than a plain zip file are opened within the same limits, or say why not.
+// A student may hand in a tar file, or a zip file that is compressed with Deflate64. The grader
+// reads these within the same limits as a plain zip file, or says why it can't.
 
 import { readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,68 +16,113 @@ import { packageRoot } from '../../../../lib/root.ts';
 import { createFolderWith } from '../handed-in.ts';
 import { longTest } from '../../../tiers.ts';
 
-async function found(files) {
+/** Opens a submission. Lists each file as `path: text` or `path: error`, and then any problems. */
+async function describeContents(files) {
   const contents = await listSubmissionContents(openIntakeItem(createFolderWith(files)));
-  const texts = contents.files.map(
+  const fileLines = contents.files.map(
     async ({ path, file }) => `${path.join('/')}: ${await file.read().catch(String)}`,
   );
-  return [...(await Promise.all(texts)), ...contents.problems];
+  return [...(await Promise.all(fileLines)), ...contents.problems];
 }
 
-function tarOf(files) {
+/** Returns the bytes of a tar file with these files, and with a symbolic link called link.ts. */
+function createTarWithLink(files) {
   const cwd = createFolderWith(files);
   symlinkSync('nowhere', join(cwd, 'link.ts'));
   return create({ cwd, sync: true }, ['.']).read();
 }
 
-test('a tar file is a folder, with or without gzip, and its links are not followed', async (t) => {
-  const long = `${'ü'.repeat(80)}/exercise.ts`;
-  const tar = tarOf({ [long]: 'mine', '._litter': '' });
-  for (const [name, bytes] of [
+test('a tar file is read like a folder, with or without gzip, but its links are not', async (t) => {
+  // This path doesn't fit into a plain tar header. Files such as `._litter` come from macOS.
+  const longPath = `${'ü'.repeat(80)}/exercise.ts`;
+  const tar = createTarWithLink({ [longPath]: 'mine', '._litter': '' });
+  const gzipped = gzipSync(tar);
+  const archives = [
     ['a.tar', tar],
-    ['a.tar.gz', gzipSync(tar)],
+    ['a.tar.gz', gzipped],
+    // The name promises gzip, but the file is not compressed.
     ['a.TGZ', tar],
-    ['a.tar-1.gz', gzipSync(tar)],
-    ['a.tar (2).gz', gzipSync(tar)],
-    ['a.tar.3.gz', gzipSync(tar)],
-    ['a.zip', gzipSync(tar)],
+    // These are renamed copies of a.tar.gz.
+    ['a.tar-1.gz', gzipped],
+    ['a.tar (2).gz', gzipped],
+    ['a.tar.3.gz', gzipped],
+    // These only claim to be zip files.
+    ['a.zip', gzipped],
     ['a.zip', tar],
-  ])
-    t.deepEqual(await found({ [name]: bytes }), [
-      `${name}/${long}: mine`,
-      `${name}/link.ts is a link, not a file.`,
-    ]);
+  ];
+
+  for (const [name, bytes] of archives) {
+    const contents = await describeContents({ [name]: bytes });
+
+    t.deepEqual(contents, [`${name}/${longPath}: mine`, `${name}/link.ts is a link, not a file.`]);
+  }
 });
 
-test('a tar file that is broken or past a limit is refused', async (t) => {
-  const tar = tarOf({ 'a.ts': 'x'.repeat(5000), 'b.ts': '' });
-  for (const bytes of [
-    gzipSync(tar).subarray(0, 60),
-    tar.subarray(0, 3000),
-    gzipSync(gzipSync(tar)),
-    'text',
-    '',
-  ])
+const twoFiles = { 'a.ts': 'x'.repeat(5000), 'b.ts': '' };
+
+test('a broken tar file is refused, with the advice to resubmit', async (t) => {
+  const tar = createTarWithLink(twoFiles);
+  const bytesByDefect = {
+    'the gzip stream is cut off': gzipSync(tar).subarray(0, 60),
+    'the tar file is cut off': tar.subarray(0, 3000),
+    'it is compressed twice': gzipSync(gzipSync(tar)),
+    'it is no archive': 'text',
+    'it is empty': '',
+  };
+
+  for (const [defect, bytes] of Object.entries(bytesByDefect)) {
+    const contents = await describeContents({ 'a.tgz': bytes });
+
+    // "The archive a.tgz cannot be unpacked: unexpected end of file. Resubmit the work as …"
     t.match(
-      (await found({ 'a.tgz': bytes })).join(),
+      contents.join(),
       /^The archive a\.tgz cannot be unpacked: .* Resubmit the work/,
+      defect,
     );
-  const within = (less) =>
-    untar('a.tgz', gzipSync(tar), { ...submissionLimits, ...less }).catch(String);
-  t.match(await within({ unpackedBytes: 4000 }), /exceeds the limit of \S+ MB when unpacked/);
-  t.match(await within({ files: 2 }), /exceeds the limit of 2 files/);
+  }
 });
 
-test('a file of a tar file that was not kept is read in another pass', async (t) => {
-  const [modules] = (await untar('a.tar', tarOf({ 'node_modules/a.ts': 'late' }), submissionLimits))
-    .items()
-    .filter(({ kind }) => kind === 'folder');
-  t.equal(String(await modules.items()[0].read()), 'late');
+test('a tar file with too many bytes or too many files is refused', async (t) => {
+  const archive = gzipSync(createTarWithLink(twoFiles));
+  const unpackWithin = (limits) =>
+    untar('a.tgz', archive, { ...submissionLimits, ...limits }).catch(String);
+
+  const tooLarge = await unpackWithin({ unpackedBytes: 4000 });
+  const tooMany = await unpackWithin({ files: 2 });
+
+  // "The archive a.tgz exceeds the limit of 0.004 MB when unpacked."
+  t.match(tooLarge, /exceeds the limit of \S+ MB when unpacked/);
+  t.match(tooMany, /exceeds the limit of 2 files/, 'the link counts, too');
 });
 
-longTest('Deflate64 is read, and stopped if it is longer than it claims', async (t) => {
-  const zip = readFileSync(join(packageRoot, 'test/cases/archives/deflate64.zip'));
-  t.match((await found({ 'a.zip': zip })).join(), /^a\.zip\/exercise\.ts: .*nodeFromRules/s);
-  zip.writeUInt32LE(10, zip.indexOf('PK\x01\x02') + 24);
-  t.match((await found({ 'a.zip': zip })).join(), /exercise\.ts cannot be unzipped/);
+test("a file in a tar file's node_modules is not kept in memory, but can be read", async (t) => {
+  const tar = createTarWithLink({ 'node_modules/a.ts': 'late' });
+  const archive = await untar('a.tar', tar, submissionLimits);
+  const nodeModules = archive.items().find(({ kind }) => kind === 'folder');
+  const [file] = nodeModules.items();
+
+  // This has to scan the archive a second time.
+  const content = await file.read();
+
+  t.equal(String(content), 'late');
+});
+
+const readDeflate64Zip = () => readFileSync(join(packageRoot, 'test/cases/archives/deflate64.zip'));
+
+longTest('a file that is compressed with Deflate64 is read', async (t) => {
+  const contents = await describeContents({ 'a.zip': readDeflate64Zip() });
+
+  // "a.zip/exercise.ts: // Chapter 3: voting. … export const voting = nodeFromRules<Voting>({ …"
+  t.match(contents.join(), /^a\.zip\/exercise\.ts: .*nodeFromRules/s);
+});
+
+longTest('a Deflate64 file that is longer than its zip file claims is refused', async (t) => {
+  // Claim 10 bytes. The uncompressed size is at offset 24 of the entry in the central directory.
+  const zip = readDeflate64Zip();
+  const directoryEntry = zip.indexOf('PK\x01\x02');
+  zip.writeUInt32LE(10, directoryEntry + 24);
+
+  const contents = await describeContents({ 'a.zip': zip });
+
+  t.match(contents.join(), /exercise\.ts cannot be unzipped/);
 });

@@ -1,4 +1,5 @@
-// Which files beside a Go program belong to it.
+// A student's Go program may span several files. Its "companions" are the other files in its folder
+// that are built with it. Tests, backups, and drafts are no companions: they could break the build.
 
 import test from 'tape';
 import {
@@ -6,73 +7,101 @@ import {
   selectGoCompanionFiles,
 } from '../../../../apps/grader/intake/go-companion-files.ts';
 
-const source = ([name, code]: string[]) => ({ name, text: `package main\n${code}` });
-const [main, vote, log] = ['func main() {}', 'func vote() {}', 'type Log []int'];
+const mainFunction = 'func main() {}';
+const voteFunction = 'func vote() {}';
+const logType = 'type Log []int';
 
-for (const [says, own, files, expected] of [
-  [
-    'tests and hidden files are left out',
-    main,
-    { 'a_test.go': vote, 'b_test-1.go': vote, '_a.go': vote },
-    [],
-  ],
-  ['a file that asks to be ignored is left out', main, { 'a.go': '//go:build ignore' }, []],
-  [
-    'a main in a comment or a string makes no backup',
-    main,
-    { 'a.go': `// ${main}\nvar a = "${main}"`, 'old.go': main },
-    ['a.go'],
-  ],
-  ['main may be in a file of its own', vote, { 'backup.go': main, 'main.go': main }, ['main.go']],
-  ['a copy gives way to its original', main, { 'a copy.go': vote, 'a.go': vote }, ['a.go']],
-  [
-    'numbered files with different code both count',
-    main,
-    { 'a-1.go': vote, 'a-2.go': log },
-    ['a-1.go', 'a-2.go'],
-  ],
-  [
-    'a function in two files is left to the compiler',
-    main,
-    { 'a.go': vote, 'b.go': vote },
-    ['a.go', 'b.go'],
-  ],
-] as const)
-  test(says, (t) => {
-    const parts = selectGoCompanionFiles(
-      source(['raft.go', own]),
-      Object.entries(files).map(source),
-    );
-    t.deepEqual(
-      parts.map(({ name }) => name),
-      expected,
-    );
+const inPackage = (code: string) => `package main\n${code}`;
+const createSource = (name: string, code: string) => ({ name, text: inPackage(code) });
+
+// `program` is the code of raft.go, and `others` are the files beside it.
+const companionCases = [
+  {
+    title: 'tests and hidden files are no companions',
+    program: mainFunction,
+    others: { 'a_test.go': voteFunction, 'b_test-1.go': voteFunction, '_a.go': voteFunction },
+    companions: [],
+  },
+  {
+    title: 'a file that asks to be ignored is no companion',
+    program: mainFunction,
+    others: { 'a.go': '//go:build ignore' },
+    companions: [],
+  },
+  {
+    title: 'a file with a second main is a backup, unless that main is in a comment or a string',
+    program: mainFunction,
+    others: { 'a.go': `// ${mainFunction}\nvar a = "${mainFunction}"`, 'old.go': mainFunction },
+    companions: ['a.go'],
+  },
+  {
+    title: 'a program without main gets it from main.go, and not from a backup',
+    program: voteFunction,
+    others: { 'backup.go': mainFunction, 'main.go': mainFunction },
+    companions: ['main.go'],
+  },
+  {
+    title: 'of a file and its copy, only the original is a companion',
+    program: mainFunction,
+    others: { 'a copy.go': voteFunction, 'a.go': voteFunction },
+    companions: ['a.go'],
+  },
+  {
+    title: 'numbered files with different declarations are both companions',
+    program: mainFunction,
+    others: { 'a-1.go': voteFunction, 'a-2.go': logType },
+    companions: ['a-1.go', 'a-2.go'],
+  },
+  {
+    title: 'unrelated files with the same function are both companions, for the compiler to report',
+    program: mainFunction,
+    others: { 'a.go': voteFunction, 'b.go': voteFunction },
+    companions: ['a.go', 'b.go'],
+  },
+];
+
+for (const { title, program, others, companions } of companionCases) {
+  test(title, (t) => {
+    const folder = Object.entries(others).map(([name, code]) => createSource(name, code));
+
+    const selected = selectGoCompanionFiles(createSource('raft.go', program), folder);
+
+    const names = selected.map(({ name }) => name);
+    t.deepEqual(names, companions);
     t.end();
   });
+}
 
 test('a program depends on a file that declares what it lacks, but not on a draft', (t) => {
-  const program = `package main\n${log}\nfunc main() { vote() }`;
+  const program = inPackage(`${logType}\nfunc main() { vote() }`);
+  const isNeeded = (code: string) => dependsOnGoFile(program, inPackage(code));
   const method = 'func (l Log) Len() int { return 0 }';
-  const isNeeded = (code: string) => dependsOnGoFile(program, `package main\n${code}`);
-  t.deepEqual([vote, method, 'func old() {}', `${log}\n${method}`].map(isNeeded), [
-    true,
-    true,
-    false,
-    false,
+
+  t.deepEqual([voteFunction, method, 'func old() {}', `${logType}\n${method}`].map(isNeeded), [
+    true, // The program calls this function.
+    true, // An interface may need a method that the program never names.
+    false, // The program doesn't call this function.
+    false, // A file that repeats the program's own type is a draft.
   ]);
   t.end();
 });
 
-test('a syntax error does not make a draft of a file that the program needs', async (t) => {
-  const isNeeded = (code: string) =>
-    dependsOnGoFile('package main\nfunc main() { vote() }', `package main\n${code}`);
-  t.deepEqual([`func open() {\n${vote}`, 'fun vote() {}', 'fun old() {}'].map(isNeeded), [
-    true,
-    true,
-    false,
-  ]);
+test('a program depends on a file that declares what it lacks, despite a syntax error', (t) => {
+  const program = inPackage('func main() { vote() }');
+  const isNeeded = (code: string) => dependsOnGoFile(program, inPackage(code));
+  const afterMissingBrace = (code: string) => `func open() {\n${code}`;
+
+  t.deepEqual(
+    [afterMissingBrace(voteFunction), 'fun vote() {}', 'fun old() {}'].map(isNeeded),
+    [true, true, false],
+    'only the files that try to declare vote are needed',
+  );
+
   for (const code of ['func (s *State) vote() {}', 'var (\n\tvote = old\n)']) {
-    t.ok(isNeeded(`func open() {\n${code}`), `${code} after a missing brace`);
-    t.ok(isNeeded(code.slice(1)), `${code} with a mistyped keyword`);
+    const withoutFirstLetter = code.slice(1);
+
+    t.ok(isNeeded(afterMissingBrace(code)), `${code} after a missing brace`);
+    t.ok(isNeeded(withoutFirstLetter), `${code} with a mistyped keyword`);
   }
+  t.end();
 });

@@ -1,4 +1,6 @@
-// A student's own file has the name of one of ours: `storing.ts`, a part of chapter 4's solution.
+// Which file an exercise's import means if a student's own file has the name of one of ours. The
+// example is `storing.ts`, a part of chapter 4's solution, which students must not import. A
+// "clone" is a submission that is a copy of our repository, and so contains the solution.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -18,29 +20,32 @@ const folder = 'chapters/04-replication';
 const ownFile = "export const mine = 'written by the student';";
 
 // Through finished.ts, this exercise also needs our storing.ts, which doesn't export `mine`.
-const importing = (path) => `export { mine } from '${path}';
+const exerciseImporting = (path) => `export { mine } from '${path}';
 export * as finished from './finished.ts';
 `;
 const project = {
-  [`${folder}/exercise.ts`]: importing('./storing.ts'),
+  [`${folder}/exercise.ts`]: exerciseImporting('./storing.ts'),
   [`${folder}/storing.ts`]: ownFile,
 };
 
-async function submittedAt(path, chapter = replication) {
+async function openProgramAt(path, chapter = replication) {
   const { exercises } = await openSubmissionAtPath(path, { chapters: [chapter] });
   return exercises.get(chapter).submitted;
 }
 
 /** The bundled program, or else the reason why there is none. */
 const bundleAt = async (path, chapter) =>
-  bundleSubmission(await submittedAt(path, chapter)).catch((error) => error.message);
+  bundleSubmission(await openProgramAt(path, chapter)).catch((error) => error.message);
 
 test("a student's own storing.ts is imported from a folder, a zip, or beside a file", async (t) => {
   const paths = {
     folder: createFolderWith(project),
     zip: join(createFolderWith({ 'ada.zip': await zipFiles(project) }), 'ada.zip'),
     file: join(createFolderWith(project), folder, 'exercise.ts'),
-    index: createFolderWith({ 'exercise.ts': importing('./storing'), 'storing/index.ts': ownFile }),
+    index: createFolderWith({
+      'exercise.ts': exerciseImporting('./storing'),
+      'storing/index.ts': ownFile,
+    }),
   };
 
   for (const [layout, path] of Object.entries(paths)) {
@@ -50,7 +55,7 @@ test("a student's own storing.ts is imported from a folder, a zip, or beside a f
 
 test("the type check and the quoted source use the student's storing.ts", async (t) => {
   const wronglyTyped = "export const mine: number = 'text';";
-  const submitted = await submittedAt(
+  const submitted = await openProgramAt(
     createFolderWith({ ...project, [`${folder}/storing.ts`]: wronglyTyped }),
   );
 
@@ -60,15 +65,16 @@ test("the type check and the quoted source use the student's storing.ts", async 
   t.same(
     mistakes.map(({ file, expression }) => [file.endsWith('storing.ts'), expression]),
     [[true, 'mine']],
+    'the only mistake is in storing.ts, at `mine`',
   );
   t.equal(source.findImportedModule('./storing.ts').text, wronglyTyped);
 });
 
-test("no file of a clone's chapter becomes importable, even in a subfolder", async (t) => {
+test("in a clone, a chapter's own files can't be imported, even from a subfolder", async (t) => {
   for (const file of ['storing.ts', 'teaching/hints.ts']) {
     const clone = createFolderWith({
-      [`${folder}/exercise.ts`]: importing(`./${file}`),
-      [`${folder}/teaching/chapter.ts`]: '',
+      [`${folder}/exercise.ts`]: exerciseImporting(`./${file}`),
+      [`${folder}/teaching/chapter.ts`]: '', // This file marks the folder as a clone's.
       [`${folder}/${file}`]: ownFile,
     });
 
@@ -79,9 +85,9 @@ test("no file of a clone's chapter becomes importable, even in a subfolder", asy
 test('our storing.ts is refused by its path in the package, or if the student has none', async (t) => {
   const byPackage = createFolderWith({
     ...project,
-    [`${folder}/exercise.ts`]: importing(`raft-notebook/${folder}/storing.ts`),
+    [`${folder}/exercise.ts`]: exerciseImporting(`raft-notebook/${folder}/storing.ts`),
   });
-  const withoutOwn = createFolderWith({ 'exercise.ts': importing('./storing.ts') });
+  const withoutOwn = createFolderWith({ 'exercise.ts': exerciseImporting('./storing.ts') });
 
   t.match(await bundleAt(byPackage), /storing\.ts cannot be imported/);
   t.match(await bundleAt(withoutOwn), /storing\.ts cannot be imported/);
@@ -96,7 +102,7 @@ test('a file that an exercise may import stays ours, even if the student has one
 
     const program = await bundleAt(submission);
 
-    t.match(program, /^var program=/, path);
+    t.match(program, /^var program=/, `${path}: it is a bundle, and not an error`);
     t.doesNotMatch(program, /written by the student/, path);
   }
 });
@@ -110,14 +116,10 @@ test('chapter 5 builds on a chapter 4 with its own storing.ts, and still gets ou
   });
   const submission = await openSubmissionAtPath(path, { chapters: [backoff] });
 
-  const { earlierExercises: carried, source } = await buildOnEarlierExercises(
-    submission,
-    backoff,
-    path,
-  );
+  const { earlierExercises, source } = await buildOnEarlierExercises(submission, backoff, path);
 
   t.same(
-    carried.map(({ chapter }) => chapter),
+    earlierExercises.map(({ chapter }) => chapter),
     ['04-replication'],
   );
   t.equal(source.earlier[0].findImportedModule('./storing.ts').text, ownFile);
@@ -130,7 +132,8 @@ test('the teacher is told of a copy of any file of our solution', async (t) => {
     'storing.ts': readPackageFile(`${folder}/storing.ts`),
   });
 
-  const notes = describeSolutionCopies(replication, await submittedAt(copied));
+  const notes = describeSolutionCopies(replication, await openProgramAt(copied));
 
+  // "The file storing.ts is a copy of the notebook's solution, chapters/04-replication/storing.ts."
   t.match(notes.join(), /storing\.ts is a copy of the notebook's solution, chapters\S+storing\.ts/);
 });

@@ -1,4 +1,5 @@
-// What a node does in one of a course's tests stays out of the others.
+// A course can add its own tests, and hide some of them from students. What a student's node does
+// in one test must not affect another test, or reveal the input of a hidden test.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -13,6 +14,8 @@ import { withShortGradings } from '../../cli/short-gradings.ts';
 import { createFolderWith } from '../handed-in.ts';
 
 const roles = chapterNamed('01-roles');
+
+/** Only the test `secret` has a node called SECRET, and only `open` lets one with a peer Y step. */
 const course = `import test from 'tape';
 import { underTest } from 'raft-notebook';
 const { start } = underTest(1);
@@ -22,49 +25,71 @@ test('secret', async (t) => {
 });
 test('open', async () => { start('X', 'Y', 'Z').timeout('X'); start('X', 'Y', 'N0'); });`;
 
-async function judged(submitted: GradingJob['submitted'], hidden = ['01-roles/secret']) {
+/** Grades a program with the course's two tests, of which `secret` is hidden by default. */
+async function gradeWithCourse(submitted: GradingJob['submitted'], hidden = ['01-roles/secret']) {
   const suite = join(createFolderWith({ 'course.ts': course }), 'course.ts');
   const job = { kind: 'runs', chapter: roles.name, seed: 1, waived: [], tellsCrash: true };
-  const early = [];
+  const interimMessages = [];
+
   const { results } = await withShortGradings(() =>
-    judgeJob({ ...job, submitted, suite, hidden }, (told) => early.push(told)),
+    judgeJob({ ...job, submitted, suite, hidden }, (message) => interimMessages.push(message)),
   );
-  const [secret] = results.splice(-2, 1);
-  return { secret, open: results.at(-1), shown: JSON.stringify(results), early };
+
+  // The results of the course's tests come last.
+  const [secret, open] = results.slice(-2);
+  const visibleText = JSON.stringify(results.filter((result) => result !== secret));
+  return { secret, open, visibleText, interimMessages };
 }
 
 const needsPython = { skip: !isCommandInstalled('python3') };
-const starterWith = (code: string, before: string) =>
-  pythonWith('starters/python/node.py', [[before, `    ${code}\n${before}`]]);
+
+/** Our Python starter, which solves chapter 1, with a statement inserted before `anchor`. */
+const insertIntoStarter = (statement: string, anchor: string) =>
+  pythonWith('starters/python/node.py', [[anchor, `    ${statement}\n${anchor}`]]);
+const endOfInit = '    return {"id": id';
+const endOfStep = '    return effects';
 
 test('a program that cannot start in one test passes the next', needsPython, async (t) => {
-  const program = starterWith('assert "SECRET" not in peers, peers', '    return {"id": id');
-  const { secret, open, shown } = await judged(program);
+  const program = insertIntoStarter('assert "SECRET" not in peers, peers', endOfInit);
+
+  const { secret, open, visibleText } = await gradeWithCourse(program);
+  const withNothingHidden = await gradeWithCourse(program, []);
+
+  // "AssertionError: ['SECRET', 'N0']"
   t.match(JSON.stringify(secret), /AssertionError.*SECRET/);
   t.equal(open.status, 'passed');
-  t.doesNotMatch(shown, /SECRET/);
-  t.equal((await judged(program, [])).open.status, 'passed', 'also if both are visible');
+  t.doesNotMatch(visibleText, /SECRET/);
+  t.equal(withNothingHidden.open.status, 'passed', 'also if both tests are visible');
 });
 
-test('what a program prints in a hidden test is in no other verdict', needsPython, async (t) => {
-  const code = 'sys.exit(1) if "Y" in state["peers"] else print(state, file=sys.stderr)';
-  const { open, shown } = await judged(starterWith(code, '    return effects'));
+test('what a program prints in a hidden test is in no other result', needsPython, async (t) => {
+  // It prints its state in `secret`, and exits in `open`. A crash's result quotes what was printed.
+  const statement = 'sys.exit(1) if "Y" in state["peers"] else print(state, file=sys.stderr)';
+  const program = insertIntoStarter(statement, endOfStep);
+
+  const { open, visibleText } = await gradeWithCourse(program);
+
   t.equal(open.status, 'failed');
-  t.doesNotMatch(shown, /SECRET/);
+  t.doesNotMatch(visibleText, /SECRET/);
 });
 
-test('a crash in a hidden test is not told early', needsPython, async (t) => {
-  const code = 'assert "SECRET" not in state["peers"]';
-  const { secret, early } = await judged(starterWith(code, '    return effects'));
+test('a crash in a hidden test is not reported in an interim message', needsPython, async (t) => {
+  const program = insertIntoStarter('assert "SECRET" not in state["peers"]', endOfStep);
+
+  const { secret, interimMessages } = await gradeWithCourse(program);
+
   t.equal(secret.status, 'failed');
-  t.notOk(early.some((told) => 'crash' in told));
+  t.notOk(interimMessages.some((message) => 'crash' in message));
 });
 
-test('a hidden test uses up none of the limits of a visible one', async (t) => {
+test('a node that runs out of memory in a hidden test still passes a visible one', async (t) => {
+  // This is the solution, except that it allocates 100 MB when it starts an election in `secret`.
   const text = readMergedSolution(roles).replace(
     "me.role = 'candidate';",
     "$& if (me.peers.includes('SECRET')) new ArrayBuffer(1e8);",
   );
-  const { secret, open } = await judged(buildSubmittedFromText(roles, text));
+
+  const { secret, open } = await gradeWithCourse(buildSubmittedFromText(roles, text));
+
   t.deepEqual([secret.status, open.status], ['failed', 'passed']);
 });

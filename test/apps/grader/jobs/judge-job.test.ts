@@ -1,4 +1,5 @@
-// The points of a submission are known before its failure is explained, so they stand if its thread is stopped.
+// `judgeJob` grades one submission for one chapter. Explaining a failure takes further runs, so it
+// first reports "interim" results, whose points stand if its thread is stopped.
 
 import { join } from 'node:path';
 import test from 'tape';
@@ -10,39 +11,52 @@ import { openSubmissionAtPath } from '../../../../apps/grader/submission/submiss
 import { packageRoot } from '../../../../lib/root.ts';
 import { longTest } from '../../../tiers.ts';
 
+const listStatuses = (results) => results.map(({ id, status }) => [id, status]);
+
+/** `isMain` marks the one failure that the grader explains. */
+const hasExplainedFailure = (results) => results.some(({ isMain }) => isMain);
+
 longTest(
-  'a job tells the results before it explains them, and explaining changes none',
+  'a job reports its results before it explains a failure, which changes none',
   async (t) => {
+    // The blank starter for the capstone fails chapter 1, so there is a failure to explain.
     const chapter = assignmentNamed('01-roles');
-    const file = join(packageRoot, 'starters/capstone/raft.ts');
-    const { submitted } = (await openSubmissionAtPath(file, { chapters: [chapter] })).exercises.get(
-      chapter,
-    );
-    const told = [];
+    const starter = join(packageRoot, 'starters/capstone/raft.ts');
+    const { exercises } = await openSubmissionAtPath(starter, { chapters: [chapter] });
+    const { submitted } = exercises.get(chapter);
     const job = { kind: 'runs', chapter: chapter.name, submitted, seed: 1, waived: [] };
-    const { results } = await judgeJob(job, ({ interim }) => told.push(interim));
-    const statuses = (each) => each.map(({ id, status }) => [id, status]);
-    t.deepEqual(told.map(statuses), [statuses(results)]);
+    const interimReports = [];
+
+    const { results } = await judgeJob(job, ({ interim }) => interimReports.push(interim));
+
     t.deepEqual(
-      [told[0], results].map((each) => each.some(({ isMain }) => isMain)),
+      interimReports.map(listStatuses),
+      [listStatuses(results)],
+      'there is one interim report, and it has the final statuses',
+    );
+    t.deepEqual(
+      [hasExplainedFailure(interimReports[0]), hasExplainedFailure(results)],
       [false, true],
+      'only the final results explain a failure',
     );
   },
 );
 
-test('a missing brace comes with the code of the block that lacks it', async (t) => {
+test('the error for a missing brace marks the line that opens the unclosed block', async (t) => {
+  // This puts an `if` that is never closed before a line of the solution, and indents that line.
   const chapter = assignmentNamed('03-voting');
-  const opening = '    if (me.votedFor === null) {';
+  const unclosedLine = '    if (me.votedFor === null) {';
   const text = readMergedSolution(chapter).replace(
     '    me.votedFor = request.from',
-    `${opening}\n  $&`,
+    `${unclosedLine}\n  $&`,
   );
   const submitted = buildSubmittedFromText(chapter, text);
+
   const { results } = await judgeJob({ kind: 'runs', chapter: chapter.name, submitted, seed: 1 });
-  const { says, code } = results[0].problem;
-  t.match(says, /A `}` is missing/);
-  t.deepEqual(
-    code.map(({ line, lines, markedLine }) => lines[markedLine - line]),
-    [opening],
-  );
+
+  const { problem } = results[0];
+  // Each excerpt of code begins at the line with the number `line`.
+  const markedLines = problem.code.map(({ line, lines, markedLine }) => lines[markedLine - line]);
+  t.match(problem.says, /A `}` is missing/);
+  t.deepEqual(markedLines, [unclosedLine]);
 });

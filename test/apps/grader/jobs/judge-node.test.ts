@@ -1,4 +1,6 @@
-// When the first attempt to judge a program that starts slowly ends early.
+// A program that is too slow gets a second attempt, with no other job beside it (`isAlone`). So the
+// first attempt gives up as soon as it can foresee that slow starts will use up the time. Starts
+// have a budget of their own, `secondsForStarts`, and after that they count toward `secondsInAll`.
 
 import test from 'tape';
 import { StepWatchdog } from '../../../../apps/grader/jobs/step-watchdog.ts';
@@ -9,30 +11,51 @@ import { timedProgram } from '../../../lib/grader/sandbox/timed-program.ts';
 import { chapterNamed } from '../../../support.ts';
 import { longTest } from '../../../tiers.ts';
 
-/** Judges a chapter's solution as a program whose only cost is a second for each start. */
-async function attempt(t, chapter, limits, isAlone) {
+/**
+ * Judges a chapter's solution as a program that takes one simulated second for each start. Returns
+ * the `results` or the `error`, and the number of starts.
+ */
+async function judgeSlowStarter(t, { chapter, limits, isAlone }) {
   const assignment = chapterNamed(chapter);
   const { init, step } = assignment.node;
   let starts = 0;
-  const secondsFor = (request) => (request.init ? (starts++, 1) : 0);
-  const runner = createProcessRunner(timedProgram(t, { init, step }, secondsFor, limits));
+  function chargeSeconds(request) {
+    if (!request.init) return 0;
+    starts++;
+    return 1;
+  }
+  const runner = createProcessRunner(timedProgram(t, { init, step }, chargeSeconds, limits));
   const job = { chapter, submitted: {}, seed: 1, waived: [], isAlone };
-  const judging = { assignment, job, pulse: new StepWatchdog(), runner };
-  const outcome = await judgeInFull(judging, () => {}).catch((error) => ({ error }));
+  const context = { assignment, job, pulse: new StepWatchdog(), runner };
+
+  const outcome = await judgeInFull(context, () => {}).catch((error) => ({ error }));
   return { ...outcome, starts };
 }
 
-test('only the second attempt waits until slow starts have used up the time', async (t) => {
-  const limits = { secondsForStarts: 10, secondsInAll: 3.5 };
-  const first = await attempt(t, '08-persistence', limits, false);
-  t.ok(first.error.wasTooSlow, 'the first attempt asks for a second');
-  t.ok(first.starts < limits.secondsForStarts, 'it ends before a limit is reached');
-  const second = await attempt(t, '08-persistence', limits, true);
-  t.equal(second.starts, 14);
-  t.match(second.results[0].verdict, /starting it and answering `init` 14 times took/);
+/** Chapter 8 restarts nodes, which takes far more starts than these 13.5 seconds allow. */
+const withRestarts = {
+  chapter: '08-persistence',
+  limits: { secondsForStarts: 10, secondsInAll: 3.5 },
+};
+
+test('with slow starts, the first attempt gives up before it reaches a limit', async (t) => {
+  const { error, starts } = await judgeSlowStarter(t, { ...withRestarts, isAlone: false });
+
+  t.ok(error.wasTooSlow, 'it asks for a second attempt');
+  t.ok(starts < withRestarts.limits.secondsForStarts, 'at a second each, the starts had time left');
 });
 
-longTest('without restarts, few starts are needed, so one attempt is enough', async (t) => {
-  const { results } = await attempt(t, '01-roles', { secondsForStarts: 40, secondsInAll: 10 });
+test('with slow starts, the second attempt goes on until the time is used up', async (t) => {
+  const { results, starts } = await judgeSlowStarter(t, { ...withRestarts, isAlone: true });
+
+  t.equal(starts, 14, 'this is the first start to end after 13.5 s');
+  t.match(results[0].verdict, /starting it and answering `init` 14 times took/);
+});
+
+longTest('a chapter without restarts needs few starts, so the first attempt passes', async (t) => {
+  const limits = { secondsForStarts: 40, secondsInAll: 10 };
+
+  const { results } = await judgeSlowStarter(t, { chapter: '01-roles', limits });
+
   t.ok(results.every(isPassed));
 });

@@ -1,4 +1,5 @@
-// Threads: a job can have the machine to itself, and is charged only for its own thread.
+// Workers is the pool of threads that grade submissions, one "job" each. A job can ask to have the
+// machine to itself (`isAlone`), and is charged only for the CPU time of its own thread.
 
 import '../../../../bin/refresh.js';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -9,11 +10,11 @@ import { Workers } from '../../../../apps/grader/jobs/workers.ts';
 import { chapterNamed } from '../../../support.ts';
 import { createFolderWith } from '../handed-in.ts';
 
-const job = { kind: 'runs', chapter: '01-roles', seed: 1, waived: [] };
+const baseJob = { kind: 'runs', chapter: '01-roles', seed: 1, waived: [] };
 
-/** A job that is over once this command is. */
-const running = (command: string, folder: string) => ({
-  ...job,
+/** A job that only runs a shell command: the command is its build, which then fails. */
+const createShellJob = (command: string, folder: string) => ({
+  ...baseJob,
   submitted: { build: `${command}; false`, command: 'true', folder },
 });
 
@@ -21,31 +22,43 @@ test('a job that runs alone waits for those before it, and holds back those afte
   const workers = new Workers(3);
   t.teardown(() => workers.stop());
   const folder = createFolderWith({});
-  const logging = (name) => running(`printf ${name} >>log; sleep 1; printf ${name} >>log`, folder);
-  await Promise.all(
-    [...'abc'].map((name) => workers.run({ ...logging(name), isAlone: name === 'b' })),
-  );
-  t.equal(readFileSync(join(folder, 'log'), 'utf8'), 'aabbcc');
+  // Each job logs its letter when it begins, and again when it ends.
+  const createLoggingJob = (letter) =>
+    createShellJob(`printf ${letter} >>log; sleep 1; printf ${letter} >>log`, folder);
+
+  await Promise.all([
+    workers.run({ ...createLoggingJob('a'), isAlone: false }),
+    workers.run({ ...createLoggingJob('b'), isAlone: true }),
+    workers.run({ ...createLoggingJob('c'), isAlone: false }),
+  ]);
+
+  t.equal(readFileSync(join(folder, 'log'), 'utf8'), 'aabbcc', 'no two jobs overlap');
 });
 
 test(
-  'a thread is stopped for its own CPU time only',
+  'a job that exceeds its CPU time is stopped, but an idle job beside it is not',
   { skip: process.platform !== 'linux' },
   async (t) => {
-    const workers = new Workers(2, 3000);
+    const maxCpuMs = 3000;
+    const workers = new Workers(2, maxCpuMs);
     t.teardown(() => workers.stop());
     const folder = createFolderWith({});
-    const waiting = workers.run(running('until [ -e go ]; do sleep 0.1; done', folder));
-    // The engine cannot interrupt a single call.
-    const submitted = buildSubmittedFromText(
+    // This is one very slow call, which the sandbox can't interrupt, so the pool must stop it.
+    const busyProgram = buildSubmittedFromText(
       chapterNamed('01-roles'),
       "globalThis.at = 'a'.repeat(1e6).indexOf('a'.repeat(5e5) + 'b')",
     );
-    t.deepEqual(await workers.run({ ...job, submitted }), {
+
+    // The idle job starts first, and waits for the file `go` until the busy job is over.
+    const idleJob = workers.run(createShellJob('until [ -e go ]; do sleep 0.1; done', folder));
+    const busyResult = await workers.run({ ...baseJob, submitted: busyProgram });
+    writeFileSync(join(folder, 'go'), '');
+    const idleResult = await idleJob;
+
+    t.deepEqual(busyResult, {
       stopped: 'grading timed out after 3 s of CPU time',
       wasTooSlow: true,
     });
-    writeFileSync(join(folder, 'go'), '');
-    t.ok('results' in (await waiting));
+    t.ok('results' in idleResult, 'the idle job ran to its end');
   },
 );

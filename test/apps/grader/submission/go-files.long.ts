@@ -1,4 +1,6 @@
-// A capstone in several files of Go, at home and in a class.
+// A student may split their capstone (the final project, a whole Raft) over several Go files, and
+// keep backups, drafts, and tests beside them. `grade` and `watch` must build the right files.
+// These tests grade only `elect`, the capstone's first milestone.
 
 import { spawnSync } from 'node:child_process';
 import { readFileSync, rmSync, utimesSync } from 'node:fs';
@@ -13,77 +15,102 @@ import { createFolderWith, zipFiles } from '../handed-in.ts';
 
 const skip = spawnSync('go', ['version']).status !== 0 && !process.env.NO_SKIPS;
 
-const whole = readPackageFile('test/cases/capstone/correct.go');
-const [stepFunction] = /^func step[^]*?^\}/m.exec(whole);
-const [rest, step] = [whole.replace(stepFunction, ''), `package main\n${stepFunction}`];
-const typo = `${step}\nvar x = missing`;
-const split = { 'raft.go': rest, 'step.go': step, 'old.go': whole, 'step_test.go': typo };
-const besideDraft = { 'raft.go': whole, 'old.go': whole, 'draft.go': typo };
-const debugIf = (tag: string) => `//go:build ${tag}\n\npackage main\nconst debug = "${tag}"`;
-const withTags = {
-  'raft.go': `${whole}\nvar _ = debug`,
-  'on.go': debugIf('debug'),
-  'off.go': debugIf('!debug'),
+// A correct Raft in one file, and the same Raft in two: its function `step`, and all the rest.
+const wholeRaft = readPackageFile('test/cases/capstone/correct.go');
+const [stepFunction] = /^func step[^]*?^\}/m.exec(wholeRaft);
+const withoutStep = wholeRaft.replace(stepFunction, '');
+const onlyStep = `package main\n${stepFunction}`;
+/** This file doesn't compile. */
+const brokenStep = `${onlyStep}\nvar x = missing`;
+
+// Each of these folders builds only if the grader leaves out some of its files.
+const splitInTwo = {
+  'raft.go': withoutStep,
+  'step.go': onlyStep,
+  'old.go': wholeRaft,
+  'step_test.go': brokenStep,
+};
+const besideDraft = { 'raft.go': wholeRaft, 'old.go': wholeRaft, 'draft.go': brokenStep };
+const declareDebugIf = (tag: string) => `//go:build ${tag}\n\npackage main\nconst debug = "${tag}"`;
+const withBuildTags = {
+  'raft.go': `${wholeRaft}\nvar _ = debug`,
+  'on.go': declareDebugIf('debug'),
+  'off.go': declareDebugIf('!debug'),
 };
 
-const projectWith = (files: object) =>
+/** Creates a student's project with these files in its folder `capstone`. */
+const createProject = (files: object) =>
   createFolderWith(
     Object.fromEntries(Object.entries(files).map(([name, text]) => [`capstone/${name}`, text])),
   );
 
 test(
-  'grade builds the files that a program needs, and the database can load it',
+  'grade builds only the files that a program needs, and the database can load the binary',
   { skip },
   async (t) => {
-    for (const files of [split, besideDraft, withTags]) {
-      const home = projectWith(files);
-      t.match(runCliIn(home, ['grade', 'capstone', 'elect']).stdout, /raft.go passes Elect/);
-      const { rules, stop } = await loadChosenNode({
-        exec: quoteForShell(join(home, 'capstone/raft')),
-      });
-      t.equal(rules.step(rules.init('A', []), { type: 'ElectionTimeout' }).state.role, 'leader');
+    for (const [label, files] of Object.entries({ splitInTwo, besideDraft, withBuildTags })) {
+      const project = createProject(files);
+
+      const { stdout } = runCliIn(project, ['grade', 'capstone', 'elect']);
+
+      t.match(stdout, /raft.go passes Elect/, label);
+
+      // The database command runs a student's node from the binary that the grading has left.
+      const binary = join(project, 'capstone/raft');
+      const { rules, stop } = await loadChosenNode({ exec: quoteForShell(binary) });
+      const { state } = rules.step(rules.init('A', []), { type: 'ElectionTimeout' });
       stop();
+
+      t.equal(state.role, 'leader', `${label}: a node without peers elects itself`);
     }
   },
 );
 
-test('watch follows the file that was saved last, and shows its error', { skip }, (t) => {
-  const home = projectWith({ ...split, 'step.go': typo, 'raft.py': 'begun' });
-  utimesSync(join(home, 'capstone/raft.go'), 1, 1);
-  utimesSync(join(home, 'capstone/raft.py'), 2, 2);
-  t.equal(findBegunCapstoneFile(join(home, 'capstone')), join(home, 'capstone/raft.go'));
-  t.match(
-    runCliIn(home, ['watch', 'capstone', '--once']).stdout,
-    /capstone\/step.go[^]*var x = missing/,
-  );
+test('watch follows the program with the newest file, and shows its error', { skip }, (t) => {
+  // raft.py is newer than raft.go, but step.go, a part of the Go program, is the newest.
+  const project = createProject({ ...splitInTwo, 'step.go': brokenStep, 'raft.py': 'begun' });
+  utimesSync(join(project, 'capstone/raft.go'), 1, 1);
+  utimesSync(join(project, 'capstone/raft.py'), 2, 2);
+
+  const followedFile = findBegunCapstoneFile(join(project, 'capstone'));
+  const { stdout } = runCliIn(project, ['watch', 'capstone', '--once']);
+
+  t.equal(followedFile, join(project, 'capstone/raft.go'));
+  // "capstone/step.go:129\n … >129 │ var x = missing"
+  t.match(stdout, /capstone\/step.go[^]*var x = missing/);
   t.end();
 });
 
-test('a class is graded by the latest upload of each file', { skip }, async (t) => {
-  const home = createFolderWith({
-    'class/ada_11_101_raft.go': rest,
-    'class/ada_11_102_step.go': typo,
-    'class/ada_11_103_step-1.go': step,
+test('in a class, each Go program is built from the latest of its files', { skip }, async (t) => {
+  // Canvas names a file <student>_<student ID>_<attachment ID>_<original name>.
+  const folder = createFolderWith({
+    // Ada has uploaded a broken step.go, and then a repaired one.
+    'class/ada_11_101_raft.go': withoutStep,
+    'class/ada_11_102_step.go': brokenStep,
+    'class/ada_11_103_step-1.go': onlyStep,
     'class/bo_12_104_raft.zip': await zipFiles(besideDraft),
+    // Cy's function `main` is not in raft.go.
     'class/cy_13_105_raft.zip': await zipFiles({
-      'raft.go': step,
-      'main.go': rest,
-      'on.go': withTags['on.go'],
-      'off.go': withTags['off.go'],
+      'raft.go': onlyStep,
+      'main.go': withoutStep,
+      'on.go': withBuildTags['on.go'],
+      'off.go': withBuildTags['off.go'],
       'go.mod': 'module raft\ngo 1.18\n',
     }),
   });
-  const { stdout } = runCliIn(
-    home,
-    'grade class --all --chapter elect --allow-unsandboxed'.split(' '),
-  );
-  const rows = JSON.parse(readFileSync(join(home, 'graded/.rows.json'), 'utf8'));
-  t.deepEqual(
-    rows.map(({ points }) => points),
-    [60, 60, 60],
-  );
-  t.doesNotMatch(stdout, /main\.go/, 'main.go is no second program');
-  for (const other of ['bo_12_104', 'cy_13_105']) rmSync(join(home, `class/${other}_raft.zip`));
-  const alone = runCliIn(home, 'grade class --chapter elect --allow-unsandboxed'.split(' '));
-  t.equal(alone.status, 0, 'so are the uploads of one student');
+  const flags = ['--chapter', 'elect', '--allow-unsandboxed'];
+
+  const { stdout } = runCliIn(folder, ['grade', 'class', '--all', ...flags]);
+
+  const rows = JSON.parse(readFileSync(join(folder, 'graded/.rows.json'), 'utf8'));
+  const points = rows.map((row) => row.points);
+  t.deepEqual(points, [60, 60, 60], 'all three get full marks');
+  t.doesNotMatch(stdout, /main\.go/, 'main.go is not reported as a second program');
+
+  // Without --all, a folder with only Ada's uploads is a single submission.
+  rmSync(join(folder, 'class/bo_12_104_raft.zip'));
+  rmSync(join(folder, 'class/cy_13_105_raft.zip'));
+  const onlyAda = runCliIn(folder, ['grade', 'class', ...flags]);
+
+  t.equal(onlyAda.status, 0, "Ada's repaired file is used there, too");
 });
